@@ -65,6 +65,23 @@ test.each([
   expect(findings(paths, vaguePhrases)).toEqual([]);
 });
 
+test('a camelCase name in backticks exists in the code, so that a rename leaves no old name behind', () => {
+  const comment = /\/\*[\s\S]*?\*\/|(?:^|\s)\/\/.*$/gm;
+  const read = (path: string) => readFileSync(join(projectFolder, path), 'utf8');
+  const sources = ['src', 'test', 'scripts', 'bin'].flatMap((folder) => filesIn(folder, /\.(?:tsx?|[cm]js)$/));
+  const namesInCode = new Set(sources.flatMap((path) => `${path} ${read(path).replace(comment, '')}`.match(/\w+/g)!));
+  const prose = [
+    ...sources.map((path) => [path, read(path).match(comment)?.join('\n') ?? ''] as const),
+    ...filesIn('docs', /\.md$/).map((path) => [path, read(path)] as const),
+  ];
+  const unknown = prose.flatMap(([path, text]) =>
+    Array.from(text.matchAll(/`(?:[a-z]\w*\.)*([a-z]+[A-Z]\w*)`/g), ([, name]) => name!)
+      .filter((name) => !namesInCode.has(name))
+      .map((name) => `${path}: ${name} - write today's name, or a name of Java without backticks`),
+  );
+  expect(unknown).toEqual([]);
+});
+
 test('Korean texts use one term for one thing', () => {
   const paths = [
     'README.ko.md',

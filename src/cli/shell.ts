@@ -101,7 +101,6 @@ function promptText(context: CliContext): string {
 
 function labText(context: CliContext): string {
   const attempt = activeAttempt(context);
-  // `front` is the YAML front matter of the lab's file.
   return attempt ? `, ${attempt.lab.frontMatter.id} ${localized(context, ['step {0}', attempt.step.number])}` : '';
 }
 

@@ -54,7 +54,7 @@ export class ZooKeeperClient {
     return { ok: outcome.ok.path.slice(this.chroot.length) };
   }
 
-  /** ZooKeeper's `setData`. If `version` is given, the znode must have this version. */
+  /** ZooKeeper's setData. If `version` is given, the znode must have this version. */
   set(path: string, data: string, version: number | undefined): ZnodeOutcome<undefined> {
     return this.server.set(this.withChroot(path), data, version, this.identities);
   }
@@ -77,7 +77,7 @@ export class ZooKeeperClient {
   }
 
   /**
-   * ZooKeeper's `addAuthInfo`. The scheme "digest" needs "name:password". The scheme "ip" changes nothing. Returns
+   * ZooKeeper's addAuthInfo. The scheme "digest" needs "name:password". The scheme "ip" changes nothing. Returns
    * false for any other scheme, because the server then ends the session.
    */
   addIdentity(scheme: string, credentials: string): boolean {

@@ -33,7 +33,7 @@ export function javaTableSizeFor(n: number): number {
   return n <= 1 ? 1 : 2 ** (32 - Math.clz32(n - 1));
 }
 
-/** The table size of `new HashMap<>(otherMap)`, and of an empty new map after `putAll`. */
+/** The table size of `new HashMap<>(otherMap)`, and of an empty new map after putAll. */
 export function javaMapCopyCapacity(size: number): number {
   return javaTableSizeFor(Math.floor(Math.fround(Math.fround(size / 0.75) + 1)));
 }
@@ -99,7 +99,7 @@ export function javaHashMapOrder(keys: readonly string[], initialCapacity?: numb
 }
 
 /**
- * The iteration order of a `HashMap` filled with `computeIfAbsent`, which inserts a new key at the front of its bucket.
+ * The iteration order of a `HashMap` filled with computeIfAbsent, which inserts a new key at the front of its bucket.
  */
 export function javaComputedMapOrder(keys: readonly string[]): string[] {
   return javaHashMapOrder([...new Set(keys)].reverse());

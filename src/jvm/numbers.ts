@@ -10,7 +10,7 @@ export const javaIntMax = 2147483647;
 /** `Long.MAX_VALUE`. */
 export const javaLongMax = 9223372036854775807n;
 
-/** `Integer.parseInt` of JDK 17, also Scala's `toInt`. Accepts only ASCII digits. */
+/** `Integer.parseInt` of JDK 17, also Scala's toInt. Accepts only ASCII digits. */
 export function parseJavaInt(text: string): ParsedNumber<number> {
   const parsed = parseInteger(text, 32);
   return parsed.kind === 'error' ? parsed : { kind: 'number', value: Number(parsed.value) };

@@ -31,7 +31,7 @@ export class LabAttempt {
   }
 
   /**
-   * Starts a lab: creates the cluster that its front matter (`front`) describes, and begins the first step.
+   * Starts a lab: creates the cluster that its front matter describes, and begins the first step.
    * @param home the folder of the learner's own cluster
    * @param path the lab's file
    * @param allowShell whether the set-up may run other programs than Kafka Lab's tools

@@ -32,8 +32,8 @@ export function translationsOf(path: string): readonly string[] {
 }
 
 /**
- * A lab in another language. Commands, checks and untranslated steps come from the original. `front` is the file's
- * front matter. A lab's `after` is the text after its last step. A step's `after` is shown when the step is done.
+ * A lab in another language. Commands, checks and untranslated steps come from the original.
+ * A lab's `after` is the text after its last step. A step's `after` is shown when the step is done.
  */
 export function applyTranslation(original: Lab, translation: Lab): Lab {
   return {

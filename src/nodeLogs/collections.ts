@@ -11,7 +11,7 @@ const hashOf = (item: Item): number => ('topicPartition' in item ? item.topicPar
 
 const hashMapLoadFactor = 0.75;
 
-/** The order of partitions in a java.util.HashMap whose first `putAll` added `firstCount` of them. */
+/** The order of partitions in a java.util.HashMap whose first putAll added `firstCount` of them. */
 export const javaMapOrder = <T extends Item>(items: readonly T[], firstCount: number): readonly T[] =>
   javaHashOrder(items, hashOf, Math.floor(firstCount / hashMapLoadFactor) + 1);
 /** The order in Scala's immutable collections of more than four items. A filtered subset keeps this order. */

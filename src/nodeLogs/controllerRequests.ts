@@ -65,7 +65,7 @@ export function requestValues(
   }));
   const leaderIds = new Set(partitions.map(({ leader }) => leader));
   return {
-    // The templates in fixtures/logs select their text by a flag such as `isLeaderAndIsr`.
+    // The templates in fixtures/logs select their text by a flag such as isLeaderAndIsr.
     [`is${type}`]: true,
     deletePartitions,
     partitions,

@@ -7,8 +7,6 @@ import type { TemplateValues } from './templates';
  * @param passage the name of the lines in fixtures/logs
  */
 export function logReplay(cluster: LoggedCluster, passage: string, ...values: TemplateValues): void {
-  // `hasQuorum`: the controller is a KRaft quorum, with or without a majority.
-  // `isControllerWanted` and `isLogWanted`: the caller has asked for the log of a controller, or of that node.
   if (!cluster.isControllerKraft || !cluster.isControllerLogWanted) return;
   cluster.replayPassages.push({ passage, values });
   for (const node of cluster.nodes.values()) logMissingReplays(cluster, node);

@@ -32,7 +32,6 @@ const defaultState = { elr: [], lastKnownElr: [], addingReplicas: [], removingRe
  *
  * - A name such as 'voters-changed' selects a group of log lines in fixtures/logs.
  * - `cluster.write` writes these lines to one node's log. `logReplay` writes them to the log of each KRaft controller.
- * - `cluster.hasQuorum` is true if the controller is a KRaft quorum, and false in ZooKeeper mode.
  */
 export const logReaders: RecordReaders<[LoggedCluster], void> = {
   RegisterNodeRecord(record, cluster) {

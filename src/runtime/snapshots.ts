@@ -75,7 +75,7 @@ export function deleteSnapshot(clusterPath: string, name: string): void {
 /**
  * Returns the path of a snapshot.
  * @throws ClusterFileError when the snapshot does not exist, when another user controls it or the cluster
- * (`requireTrusted`), or when it is a symbolic link or not a cluster's file (`requireOwnFile`)
+ * (`requireTrusted`), or when it is a symbolic link or not a cluster's file (`requireReplaceableCluster`)
  */
 function requireSnapshot(clusterPath: string, name: string): string {
   const path = pathOf(clusterPath, name);

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { profiles } from '../../src/profiles/profiles';
 import { Console } from '../property/console';
 
-/** A cluster whose commands run in this process. `look` opens its file to read the state. */
+/** A cluster whose commands run in this process. `withSession` opens its file to read the state. */
 let console: Console;
 beforeEach(() => {
   console = new Console();

@@ -13,7 +13,7 @@ const servers = '--bootstrap-server localhost:9092';
 
 const maxEvents = 50;
 
-/** A cluster whose commands run in this process. `look` opens its file to read the state. */
+/** A cluster whose commands run in this process. `withSession` opens its file to read the state. */
 let console: Console;
 beforeEach(() => {
   console = new Console();

@@ -3,7 +3,7 @@ import { coordinatorPartitionOf } from '../../src/coordinators/internalTopics';
 import { Console } from '../property/console';
 import { testedProfiles } from '../testedProfiles';
 
-/** A cluster whose commands run in this process. `look` opens its file to read the state. */
+/** A cluster whose commands run in this process. `withSession` opens its file to read the state. */
 let console: Console;
 beforeEach(() => {
   console = new Console();

@@ -86,7 +86,7 @@ async function findingsOf(context: CliContext, file: string, options: ConsentOpt
       lines,
     }));
   }
-  // `front` is the YAML front matter of a lab's file. It names the labs that the lab requires and the terms it teaches.
+  // The front matter names the labs that the lab requires and the terms it teaches.
   const otherLabs = [...labsIn(bundledLabsFolder(context.installedAt)), ...labsIn(dirname(resolve(file)))].map(
     (each) => each.lab.frontMatter,
   );

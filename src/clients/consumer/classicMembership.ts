@@ -20,7 +20,7 @@ const maxJoinAttempts = 100;
  * (org.apache.kafka.clients.consumer.internals.ConsumerCoordinator). It finds the coordinator, joins, and assigns
  * partitions if it is the leader. Requests that wait for other members stay open between polls.
  * The base class has `owned` (the member's current partitions), `generation` (-1 while the consumer is no member), and
- * `cluster.identity` (the client's id and environment).
+ * `cluster.clientContext` (the client's id and environment).
  */
 export class ClassicMembership extends GroupCoordinatorClient {
   private mustJoin = true;

@@ -87,7 +87,7 @@ function checkMetricReporters(catalog: ConfigCatalog, { before, after, changed }
   );
 }
 
-/** The listener's own value of an integer setting, or else the broker's value (`valuesWithPrefixOverride`). */
+/** The listener's own value of an integer setting, or else the broker's value (valuesWithPrefixOverride). */
 function listenerInt(catalog: ConfigCatalog, texts: ConfigTexts, listener: string, name: string): number {
   const listenerValue = texts.get(`listener.name.${listener.toLowerCase()}.${name}`);
   return intOf(catalog, listenerValue === undefined ? texts : new Map([[name, listenerValue]]), name);

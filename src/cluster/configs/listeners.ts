@@ -57,7 +57,7 @@ function listenerProtocols(catalog: ConfigCatalog, texts: ConfigTexts): Parsed<R
 }
 
 /**
- * Parses `listeners` or `advertised.listeners` (`listenerListToEndPoints`).
+ * Parses `listeners` or `advertised.listeners` (listenerListToEndPoints).
  * @param needsUniquePorts false for advertised listeners, which may share a port
  */
 function parseEndpoints(

@@ -81,7 +81,7 @@ export class KafkaLabReplacement {
   private readonly slowFollowers = new Set<number>();
 
   constructor(
-    /** `cluster.ended` has the state of each node that the lab has stopped, killed or paused. */
+    /** `cluster.downNodes` has the state of each node that the lab has stopped, killed or paused. */
     private readonly cluster: RealView & Pick<ClusterClient, 'downNodes'>,
     private readonly actions: ClusterActions,
     private readonly now: () => number,

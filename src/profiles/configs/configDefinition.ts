@@ -34,7 +34,7 @@ export interface ConfigDefinition {
   /** The default as kafka-configs prints it; null if there is none. */
   readonly defaultValue: string | null;
   readonly validator: ConfigValidator | undefined;
-  /** `defineInternal`: hidden in descriptions unless it is set. */
+  /** defineInternal: hidden in descriptions unless it is set. */
   readonly isInternal: boolean;
   /**
    * For a topic or group configuration: the name of the broker configuration that supplies its default. If several do,

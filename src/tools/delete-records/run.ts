@@ -41,7 +41,6 @@ function deleteAndPrint(context: ToolContext, admin: AdminClient, deletions: rea
 
 /**
  * Reads {"partitions":[{"topic":"t","partition":0,"offset":1}],"version":1} (parseOffsetJsonStringWithoutDedup).
- * `operationFailed` creates Kafka's AdminOperationException, and `commandFailed` its AdminCommandFailedException.
  */
 function readDeletions({ profile }: ToolContext, text: string): readonly RecordsToDelete[] {
   const parsed = parseJson(text, jacksonReleases[profile.toolVersion]);

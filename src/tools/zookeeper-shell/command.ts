@@ -56,7 +56,7 @@ export interface Shell {
   /**
    * Returns the client. Throws a ShellFailure if no server answers.
    * @param path appears in the error message
-   * @param command `get` passes its name, because its error message differs (see `getShowsExceptions`)
+   * @param command `get` passes its name, because its error message differs (see `printsExceptionsInGet`)
    */
   zooKeeper(path: string, command?: 'get'): ZooKeeperClient;
   /** Ends the ZooKeeper session. The shell keeps running. */

@@ -71,7 +71,7 @@ export const deleteOne: ShellCommand = {
   },
 };
 
-/** "deleteall" or "rmr": deletes a znode and all znodes below it. `hasBatches` adds the option -b (batch size). */
+/** "deleteall" or "rmr": deletes a znode and all znodes below it. */
 export function deleteAll({ hasBatchSizeOption: hasBatches }: { readonly hasBatchSizeOption: boolean }): ShellCommand {
   return {
     usage: hasBatches ? 'path [-b batch size]' : 'path',
