@@ -111,6 +111,7 @@ function cutProblem(turn: Turn, { node: id, other, isOutgoing }: FaultOf<'cut'>)
 
 function parsePeer(text: string): number | LinkGroup {
   if (peerGroups.includes(text)) return text as LinkGroup;
-  if (!isNodeId(text)) throw invalidValue(['Write the id of a node, or {0}.', peerGroups.join(', ')]);
+  if (!isNodeId(text))
+    throw invalidValue(['Write the id of a node, or one of these words: {0}.', peerGroups.join(', ')]);
   return Number(text);
 }

@@ -16,7 +16,7 @@ export function addFillDiskCommand(fault: Command, context: CliContext): void {
     .command('fill-disk')
     .argument('<id...>', 'ids of brokers', nodeIds)
     .option('--dir <directory>', 'fill only the disk of this log directory')
-    .description("fill a broker's disks; a full directory goes offline, and a broker without directories stops")
+    .description("fill a broker's disks; a full log directory goes offline, and the broker stops if all are offline")
     .addHelpText(
       'after',
       example(

@@ -21,7 +21,7 @@ export function* metricsLines(
   if (downNodes.length > 0) yield '';
   const problems = problemRows(nodes, canvas);
   if (problems.length > 0) {
-    const head: readonly Phrase[] = [['Not healthy'], ['Node: value'], ['What it counts']];
+    const head: readonly Phrase[] = [['Not healthy'], ['Values'], ['What it counts']];
     yield* tableLines(paint, head.map(translate), () => problems, canvas.columns);
     yield '';
   } else if (downNodes.length === 0) {
@@ -43,7 +43,9 @@ export function* metricsLines(
 function problemRows(nodes: readonly NodeReadings[], { paint, translate }: Canvas): readonly (readonly string[])[] {
   return metrics.flatMap(({ name, description }) => {
     const values = nodes.flatMap(({ id, metrics: readings }) =>
-      readings.filter(({ shortName, healthy }) => shortName === name && !healthy).map(({ value }) => `${id}: ${value}`),
+      readings
+        .filter(({ shortName, healthy }) => shortName === name && !healthy)
+        .map(({ value }) => translate(['{0} on node {1}', value, id])),
     );
     return values.length === 0 ? [] : [[paint.bad(name), values.join(', '), translate([description])]];
   });

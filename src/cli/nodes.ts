@@ -60,7 +60,7 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
     .argument('<id...>', `ids of ${role}s`, nodeIds)
     .description(
       role === 'broker'
-        ? 'shut down cleanly (SIGTERM); other brokers become the leaders first'
+        ? 'shut down cleanly (SIGTERM); the broker first moves its leadership to other brokers'
         : 'shut down cleanly (SIGTERM)',
     )
     .option('--no-wait', 'do not wait until the shutdown is complete')

@@ -19,9 +19,9 @@ export function writeOutput(path: string, text: string, marker: string): void {
       ]);
     writeFileSync(path, text);
   } catch (error) {
-    throw error instanceof CliRefusal
-      ? error
-      : new CliRefusal(["{0} can't be written: {1}", path, String((error as NodeJS.ErrnoException).code)]);
+    if (error instanceof CliRefusal) throw error;
+    const code = String((error as NodeJS.ErrnoException).code);
+    throw new CliRefusal(["{0} can't be written: {1}", path, code === 'ENOENT' ? ['its folder does not exist'] : code]);
   }
 }
 

@@ -38,22 +38,20 @@ export function addProduceCommand(program: Command, context: CliContext): void {
     .argument('<value...>', 'one record for each value')
     .description('write records; with --transactional-id, write them in one transaction')
     .addOption(
-      new Option('--acks <acks>', 'how many replicas must have a record before the leader acknowledges it').choices([
-        '0',
-        '1',
-        'all',
-      ]),
+      new Option('--acks <acks>', 'which replicas the producer waits for: none, the leader, or all in the ISR').choices(
+        ['0', '1', 'all'],
+      ),
     )
     .option('--key <key>', 'key of all records')
     .option('--partition <number>', 'partition of all records', wholeNumber(0, maxPartition))
     .option('--transactional-id <id>', 'write one transaction under this id')
     .option(
       '--epoch <number>',
-      'use this producer epoch; an old epoch simulates a zombie producer',
+      'with --transactional-id: use this producer epoch; an old one simulates a zombie producer',
       wholeNumber(0, maxProducerEpoch),
     )
     .addOption(
-      new Option('--end <how>', 'how to end the transaction; none leaves it open')
+      new Option('--end <how>', 'with --transactional-id: how to end the transaction; none leaves it open')
         .choices(['commit', 'abort', 'none'])
         .default('commit'),
     )
@@ -66,7 +64,10 @@ export function addProduceCommand(program: Command, context: CliContext): void {
         'kafka-lab produce orders late --transactional-id pay --epoch 0 || echo fenced',
       ),
     )
-    .action((topic: string, values: readonly string[], options: ProduceOptions) => {
+    .action((topic: string, values: readonly string[], options: ProduceOptions, command: Command) => {
+      for (const name of ['end', 'epoch'])
+        if (options.transactionalId === undefined && command.getOptionValueSource(name) === 'cli')
+          context.err(userTranslator(context)(['kafka-lab: --{0} has no effect without --transactional-id', name]));
       produce(context, topic, values, options);
     });
 }
@@ -147,7 +148,8 @@ function waitPhrase({ writtenMs, waitedMs, isr, fetchedBy, leftIsr }: Acknowledg
   const leaderlessMs = writtenMs - startMs;
   const totalMs = waitedMs + leaderlessMs;
   const isLongWait = leaderlessMs >= minReportedWaitMs;
-  if (waitedMs === 0 && !isLongWait) return ['Acknowledged at once: every replica in the ISR ({0}) has it', isr.join()];
+  if (waitedMs === 0 && !isLongWait)
+    return ['Acknowledged at once: every replica in the ISR ({0}) has the batch', isr.join()];
   const duration: Phrase = ['Acknowledged after {0} s of cluster time', (isLongWait ? totalMs : waitedMs) / 1000];
   const durationAndLeaderWait: Phrase = isLongWait
     ? ['{0}. The producer waited {1} s before the attempt that succeeded', duration, leaderlessMs / 1000]

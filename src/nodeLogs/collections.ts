@@ -6,7 +6,7 @@ import type { LoggedPartition, Replica } from './state';
 // Kafka logs collections in their iteration order. These functions give the same order.
 
 type Item = LoggedPartition | Replica;
-/** The `hashCode` of the item's TopicPartition. */
+/** The hashCode of the item's TopicPartition. */
 const hashOf = (item: Item): number => ('topicPartition' in item ? item.topicPartition : item).hash;
 
 const hashMapLoadFactor = 0.75;

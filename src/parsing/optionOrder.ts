@@ -2,7 +2,7 @@ import { javaHashOrder, javaStringHash } from '../jvm/hashOrder';
 import { scalaTrieOrder } from '../jvm/scalaOrder';
 
 /**
- * The `hashCode` of a joptsimple option. It is Java's hash of the list of the option's names, and Kafka's options have
+ * The hashCode of a joptsimple option. It is Java's hash of the list of the option's names, and Kafka's options have
  * only one name. Do not use this function for an option whose argument is optional: the result would be wrong.
  */
 const optionHash = (name: string): number => (31 + javaStringHash(name)) | 0;

@@ -55,7 +55,7 @@ export class LossCauses {
     )?.event;
     let loss: LossEvent | undefined = missedElection && {
       ...missedElection,
-      what: ['{0} (unknown to the old leader)', missedElection.what],
+      what: ['{0}, while the old leader still accepted writes', missedElection.what],
     };
     for (const { event, log, diskLoss } of partitionHistory.elections) {
       if (event.record < record) continue;

@@ -196,7 +196,7 @@ export class ControlRequests {
     const newBrokers = this.aliveIds(this.newBrokerIds);
     return newBrokers.length === 0
       ? undefined
-      : ['LeaderAndIsr to {0} for all replicas there', brokersPhrase(newBrokers)];
+      : ['LeaderAndIsr to {0} (all of its partitions)', brokersPhrase(newBrokers)];
   }
 
   private stopReplicaText(): Phrase | undefined {

@@ -9,6 +9,15 @@ import { faultEvent } from './faultStory';
 import { replicaLogEvents } from './logStory';
 import { userEventBuilders } from './userStory';
 
+const phaseNames = {
+  'not-started': 'not started',
+  'controllers-provisioned': 'controllers provisioned',
+  'brokers-in-migration-mode': 'brokers in migration mode',
+  'dual-write': 'dual write',
+  'brokers-in-kraft': 'brokers in KRaft mode',
+  finalised: 'finalised',
+} as const;
+
 const processTexts: Readonly<Record<ProcessState, Phrase>> = {
   running: ['process started'],
   stopped: ['process stopped'],
@@ -66,16 +75,16 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
       yield nodeEvent('controller', facts, controllerId, ['is the active controller (epoch {0})', epoch], 'controller');
   },
   *MigrationRecord({ phase }) {
-    yield basicEvent('cluster', ['migration to KRaft'], phase.replaceAll('-', ' '), phase);
+    yield basicEvent('cluster', ['migration to KRaft'], [phaseNames[phase]], phase);
   },
   *ControllerFencedRecord({ brokerId, epoch, currentEpoch }, facts) {
     const refusal: Phrase = [
-      'the brokers know epoch {2} and refuse its {0} requests ({1}). It stops acting as the controller',
+      'the brokers know epoch {2} and refused its {0} requests ({1}). It then stopped acting as the controller',
       ['{0} and {1}', 'LeaderAndIsr, UpdateMetadata', 'StopReplica'],
       'STALE_CONTROLLER_EPOCH',
       currentEpoch,
     ];
-    const what: Phrase = ['still acts as the controller of epoch {0}: {1}', epoch, refusal];
+    const what: Phrase = ['sent requests as the old controller (epoch {0}): {1}', epoch, refusal];
     yield nodeEvent('controller', facts, brokerId, what, 'resigns');
   },
   *TopicDeletionRecord({ topicId, mark }, facts) {

@@ -51,7 +51,7 @@ export class Reachability {
       'closed-port': ['no listener accepts connections at this address'],
     } as const;
     const reason: Phrase = typeof end === 'string' ? reasons[end] : ['this address belongs to node {0}', end.node.id];
-    return ['it advertises {0} for {1}, and {2}', addressText(address), name, reason];
+    return ['it advertises {0} for {1}: {2}', addressText(address), name, reason];
   }
 
   /**

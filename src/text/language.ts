@@ -23,8 +23,9 @@ function endsInConsonant(text: string, particle: string): boolean {
     const finalIndex = (last.charCodeAt(0) - firstHangulSyllable) % finalConsonantCount;
     return finalIndex > 0 && !(treatsRieulAsVowel && finalIndex === rieulIndex);
   }
-  // In Korean, the names of the Latin letters m and n end in a consonant, and the names of l and r end in ㄹ.
-  return /[mn]/i.test(last) || (/[lr]/i.test(last) && !treatsRieulAsVowel);
+  // In Korean, the names of the Latin letters m and n end in a consonant, and the names of l and R end in ㄹ.
+  // A lower-case r ends a word such as ZooKeeper, which is read with a final vowel.
+  return /[mn]/i.test(last) || (/[lLR]/.test(last) && !treatsRieulAsVowel);
 }
 
 /** The languages other than English, by their codes. A table of sentences is loaded when it is first used. */

@@ -107,7 +107,7 @@ describe.each(testedProfiles)('cut links: %s', (profile) => {
       ['1 9', 'There is no node 9'],
       ['1 1', 'node 1 has no link to itself'],
       ['1 clients --outgoing', 'node 1 opens no connections to clients'],
-      ['1 somebody', 'Write the id of a node, or controllers, zookeeper, clients.'],
+      ['1 somebody', 'Write the id of a node, or one of these words: controllers, zookeeper, clients.'],
       ...(isKRaft ? [['1 zookeeper', 'this cluster has no ZooKeeper']] : []),
     ] as const) {
       const { err, exitCode } = await console.run(`kafka-lab fault cut ${words}`);

@@ -58,7 +58,7 @@ describe('sentences in two languages', () => {
   });
 
   test('a Korean particle fits the word before it, also after digits and Latin letters', () => {
-    const notInIsr = (name: string) => ko(['Broker {0} is not in its ISR', name]);
+    const notInIsr = (name: string) => ko(['Broker {0} is not in the ISR', name]);
     expect(
       ['1', '2', '3', '10', 'orders-5', '토픽', '주제'].map((name) => notInIsr(name).slice('브로커 '.length)),
     ).toEqual([

@@ -90,7 +90,7 @@ export function causesOf(view: StoredCluster, partition: Partition, translate: T
       },
       ...outOfSyncIds.map(
         (id): Explanation => ({
-          about: ['Broker {0} is not in its ISR', id],
+          about: ['Broker {0} is not in the ISR', id],
           chain: chain(isrRemovals.get(id) ?? leaderEvent),
         }),
       ),

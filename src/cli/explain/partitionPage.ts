@@ -100,7 +100,7 @@ function* offlineLines({ partition, next }: PartitionAnswer, offline: OfflineSta
       [
         value === 'true'
           ? 'It becomes the leader at the next check of the controller, because of {0} ({1}).'
-          : 'It is not elected because of {0} ({1}).',
+          : 'The controller does not elect it, because of {0} ({1}).',
         `unclean.leader.election.enable=${value}`,
         configSourceText(isSetForTopic),
       ],
@@ -116,7 +116,7 @@ function* preferredLines(
 ): Iterable<Phrase> {
   if (!canLead) for (const why of because) yield ['{0}.', ['{0}, so a clean election cannot choose it', why]];
   if (next) yield ['It automatically becomes the leader at {0}, {1}.', timeText(next.atMs), electionCause(next)];
-  else if (next === null) yield ['In the present state, waiting does not make it the leader.'];
+  else if (next === null) yield ['If nothing changes, it will not become the leader.'];
   if (canLead) yield ['It is in sync. This command makes it the leader now:'];
 }
 
@@ -196,5 +196,5 @@ function* writesLines({ partition: { isr, replicas }, writes, offline }: Partiti
 }
 
 function configSourceText(isSetForTopic: boolean): Phrase {
-  return [isSetForTopic ? 'set for the topic' : 'set for the brokers'];
+  return [isSetForTopic ? 'set for the topic' : "the brokers' value"];
 }

@@ -121,7 +121,7 @@ export function printConfig(
         ? [["if it is not set, the brokers' {0} applies", fallsBackTo] as const]
         : []),
       ...(scope === 'broker' && standsInFor.length > 0
-        ? [['for topics that have no {0} of their own', standsInFor.join(', ')] as const]
+        ? [['it applies to topics that do not set {0}', standsInFor.join(', ')] as const]
         : []),
     ];
     rows.push({ label: ['Scope'], text: joinPhrases([[scopeTexts[scope]], ...details])! });

@@ -28,7 +28,9 @@ interface LabContext {
 export function requireAttempt(context: CliContext, id = activeLab(context.home)): LabAttempt {
   const attempt = id === undefined ? undefined : LabAttempt.find(context, context.home, id);
   if (!attempt)
-    throw new CliRefusal(['No lab is active here. See them: kafka-lab lab list, then: kafka-lab lab start 1']);
+    throw new CliRefusal([
+      'No lab is active here. List the labs: kafka-lab lab list    Start one: kafka-lab lab start 1',
+    ]);
   return attempt;
 }
 
@@ -96,7 +98,7 @@ export function skip(context: CliContext, { format, shell }: FormatOption & Cons
     const fileCommands = commands.filter((command) => writesFileFor(command, laterCommands));
     const others = commands.filter((command) => !fileCommands.includes(command));
     printer.printCommands(['kafka-lab ran this for you:'], others);
-    printer.printCommands(['Later steps need these files. Write them yourself:'], fileCommands);
+    printer.printCommands(['Later steps need files that are not in your folder yet. Create them with:'], fileCommands);
     if (attempt.isFinished) return printer.printEnd();
     printer.printStep();
     return askOpenQuestion(context, { attempt, printer });
@@ -131,7 +133,10 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
         hint: nextHint ? textOf(nextHint.parts) : null,
         repair: stuck?.repair ?? null,
       });
-    if (isGoalReached) return printer.print(['You have reached the goal of this step. Go on: kafka-lab lab next']);
+    // A step without checks is done when the learner has answered its questions.
+    const isDone = !stuck && attempt.step.checks.length === 0 && attempt.stepProgress.doneMs !== null;
+    if (isGoalReached || (isDone && !nextHint))
+      return printer.print(['You have reached the goal of this step. Go on: kafka-lab lab next']);
     printer.printTypoWarnings();
     if (nextHint) printer.printHint(nextHint);
     if (stuck) return printer.printRecovery(stuck);

@@ -1,5 +1,6 @@
 import { modeNames } from '../../profiles/profiles';
 import { wrapWords } from '../../text/columns';
+import { secondsPhrase } from '../../text/durations';
 import { countPhrase, type Phrase } from '../../text/phrase';
 import { tableLines } from '../../text/table';
 import { timeText } from '../../text/timeText';
@@ -168,7 +169,7 @@ function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, translate,
     case 'silent': {
       // The broker sends no heartbeats. Null means that its session cannot expire, because KRaft has no quorum.
       if (sessionLeftMs === null) return paint.warning(translate(['silent, session held']));
-      const remaining = secondsText(sessionLeftMs);
+      const remaining = secondsPhrase(sessionLeftMs);
       return paint.warning(translate([isNarrow ? 'alive, {0} left' : 'alive, session expires in {0}', remaining]));
     }
     case 'joining':
@@ -180,11 +181,6 @@ function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, translate,
     default:
       return state satisfies never;
   }
-}
-
-/** Formats a duration in seconds, such as "9.0 s". */
-export function secondsText(ms: number): string {
-  return `${(ms / 1000).toFixed(1)} s`;
 }
 
 /** Consumer groups as a table. */

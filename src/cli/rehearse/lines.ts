@@ -1,8 +1,8 @@
 import { wrapWords } from '../../text/columns';
+import { durationPhrase, secondsPhrase } from '../../text/durations';
 import { countPhrase, type Phrase } from '../../text/phrase';
 import { tableLines } from '../../text/table';
 import type { Canvas } from '../overview/canvas';
-import { secondsText } from '../overview/draw';
 import type { Outage } from './outages';
 import { countsOf } from './ranking';
 import type { BrokerLoss, RollingRestart } from './trials';
@@ -81,16 +81,18 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
   const { restarts, waitedMs, startFirst: deadBrokerIds, hasBetterOrder } = result;
   if (waitedMs > 0)
     yield* wrapText(
-      translate([
-        'The restarts begin after {0}, when the throttled replicas have caught up',
-        longDurationText(waitedMs),
-      ]),
+      translate(['The restarts begin after {0}, when the throttled replicas have caught up', durationPhrase(waitedMs)]),
       canvas,
     );
   const harmlessIds = restarts.filter(({ outages }) => outages.length === 0).map(({ broker }) => broker);
   if (harmlessIds.length > 0)
     yield* wrapText(
-      paint.good(translate(['Brokers that restart without an interruption: {0}', harmlessIds.join(', ')])),
+      paint.good(
+        translate([
+          'No further partition goes offline or under min ISR when these brokers restart: {0}',
+          harmlessIds.join(', '),
+        ]),
+      ),
       canvas,
     );
   for (const { broker, outages } of restarts)
@@ -134,7 +136,7 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
   yield* wrapText(
     translate([
       'A simulated restart takes up to {0}. If your real brokers restart more slowly, the interruptions are longer.',
-      secondsText(longestMs),
+      secondsPhrase(longestMs),
     ]),
     canvas,
   );
@@ -208,7 +210,7 @@ function partitionRangesText(group: OutageGroup, { translate }: Canvas): string 
 
 function durationText(ms: number | null, { paint, translate }: Canvas): string {
   if (ms === null) return paint.bad(translate(['until a broker returns']));
-  return ms === 0 ? '-' : paint.warning(longDurationText(ms));
+  return ms === 0 ? '-' : paint.warning(translate(durationPhrase(ms)));
 }
 
 function problemText(group: OutageGroup, { paint, translate }: Canvas): string {
@@ -221,7 +223,7 @@ function problemText(group: OutageGroup, { paint, translate }: Canvas): string {
       ? [['under min ISR: {0} < {1}', isrSize, minIsr] as const]
       : []),
     ...(hasUncleanElection && lost === 0 ? [['unclean election: records may be lost'] as const] : []),
-    ...(belowMinIsrMs ? [['under min ISR for {0}', longDurationText(belowMinIsrMs)] as const] : []),
+    ...(belowMinIsrMs ? [['under min ISR for {0}', durationPhrase(belowMinIsrMs)] as const] : []),
     ...(waitsForDead ? [['a dead broker stays in the ISR'] as const] : []),
   ];
   return texts.length === 0 ? '-' : paint.bad(texts.map(translate).join(', '));
@@ -247,11 +249,4 @@ export function orderLines({ restarts }: RollingRestart, canvas: Canvas): Iterab
     ),
     canvas,
   );
-}
-
-/** "9.0 s", "17 min" or "2 h 5 min". */
-export function longDurationText(ms: number): string {
-  const minutes = Math.round(ms / 60_000);
-  if (minutes < 10) return secondsText(ms);
-  return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }

@@ -1,8 +1,9 @@
 import { noLeader } from '../../model/cluster';
 import { partitionText } from '../../protocol/topicPartition';
+import { durationPhrase } from '../../text/durations';
 import { countPhrase, type Phrase } from '../../text/phrase';
 import type { Canvas } from '../overview/canvas';
-import { limitedTable, longDurationText, wrapText } from './lines';
+import { limitedTable, wrapText } from './lines';
 import type { Move, Reassignment } from './reassign';
 
 /**
@@ -59,7 +60,7 @@ function durationOrHint({ brokers: [busiest], throttle, durationMs }: Reassignme
   return [
     'At {0}/s the reassignment takes about {1}. Broker {2} needs the most time. New records make it longer',
     sizeText(throttle),
-    longDurationText(durationMs!),
+    durationPhrase(durationMs!),
     busiest.broker,
   ];
 }

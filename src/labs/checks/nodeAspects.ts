@@ -29,7 +29,7 @@ function explainBrokerState(view: StoredCluster, id: number): readonly Phrase[] 
   if (problem !== undefined) return [problem];
   const cause = view.events.lastOfNode(id)?.cause;
   // `causePhrase` completes the sentence with the command or timer that made the change.
-  return cause ? [['it last changed {0}', causePhrase(cause)]] : [];
+  return cause ? [['it changed to this state {0}', causePhrase(cause)]] : [];
 }
 
 /** `silent`: the broker sends no heartbeats, but its session has not expired yet. `gone`: it is not registered. */

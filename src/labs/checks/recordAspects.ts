@@ -40,18 +40,13 @@ function* writtenRecords(view: StoredCluster, scope: RecordScope): Iterable<Reco
 /** Whether the record is in the leader's log. Without a leader, the logs of the replicas that may lead count. */
 const isInLog = ({ fate }: RecordWithFate) => fate === 'committed' || fate === 'waiting' || fate === 'aborted';
 
-/** The end of a check's label, "number of records that ...". */
-type LabelEnd =
-  | 'are there'
-  | 'are not committed yet'
-  | 'were written'
-  | 'were acknowledged'
-  | 'were lost after an acknowledgement';
+/** The word before "records" in the label of a check. */
+type RecordKind = 'stored' | 'uncommitted' | 'written' | 'acknowledged' | 'lost acknowledged';
 
-function countAspect(labelEnd: LabelEnd, matches: (record: RecordWithFate) => boolean): Aspect<RecordScope> {
+function countAspect(kind: RecordKind, matches: (record: RecordWithFate) => boolean): Aspect<RecordScope> {
   return {
     kind: 'number',
-    label: (scope) => [`number of records{0} that ${labelEnd}`, scopePhrase(scope)],
+    label: (scope) => [`number of ${kind} records{0}`, scopePhrase(scope)],
     read(view, scope) {
       let count = 0;
       for (const record of writtenRecords(view, scope)) if (matches(record)) count++;
@@ -96,7 +91,7 @@ function hex(bytes: Uint8Array | null): string {
 export const recordChecks: SubjectKind<RecordScope> = {
   aspects: {
     count: {
-      ...countAspect('are there', isInLog),
+      ...countAspect('stored', isInLog),
       // `readReal` reads from a real Kafka cluster. It counts offsets, even those without a record, because an exact
       // count would have to read the whole log.
       readReal: async (cluster, { topic, partition }) => {
@@ -113,16 +108,16 @@ export const recordChecks: SubjectKind<RecordScope> = {
         return count;
       },
     },
-    written: countAspect('were written', () => true),
-    waiting: countAspect('are not committed yet', ({ fate }) => fate === 'waiting'),
+    written: countAspect('written', () => true),
+    waiting: countAspect('uncommitted', ({ fate }) => fate === 'waiting'),
     refused: {
       kind: 'number',
-      label: (scope) => ['number of records{0} that were refused', scopePhrase(scope)],
+      label: (scope) => ['number of refused records{0}', scopePhrase(scope)],
       read: refusedCount,
     },
-    acknowledged: countAspect('were acknowledged', ({ batch }) => batch.isAcknowledged),
+    acknowledged: countAspect('acknowledged', ({ batch }) => batch.isAcknowledged),
     lost: {
-      ...countAspect('were lost after an acknowledgement', ({ fate }) => fate === 'lost'),
+      ...countAspect('lost acknowledged', ({ fate }) => fate === 'lost'),
       explainFailure: (view, scope) => {
         const losses = [...writtenRecords(view, scope)].flatMap(({ lostBy }) => (lostBy ? [lostBy] : []));
         // `loss.record` is the offset of the event in the history. One event can lose many records.
@@ -132,7 +127,7 @@ export const recordChecks: SubjectKind<RecordScope> = {
     },
     duplicated: {
       kind: 'number',
-      label: (scope) => ['number of records{0} that are there twice', scopePhrase(scope)],
+      label: (scope) => ['number of duplicate records{0}', scopePhrase(scope)],
       read: duplicateCount,
     },
   },

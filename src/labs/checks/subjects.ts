@@ -60,7 +60,9 @@ export function parseSubject(words: readonly string[]): ParseResult {
   const partition = /^(.+)-(\d{1,9}|\*)$/.exec(first);
   if (partition) return parsePartitions(partition[1]!, partition[2]!, rest);
   const parse = Object.hasOwn(subjectParsers, first) ? subjectParsers[first] : undefined;
-  return parse?.(rest) ?? { problem: ['"{0}": a check begins with {1}', words.join(' '), subjectForms] };
+  return (
+    parse?.(rest) ?? { problem: ['"{0}": a check must begin with one of these: {1}', words.join(' '), subjectForms] }
+  );
 }
 
 /**

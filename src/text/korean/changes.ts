@@ -60,7 +60,7 @@ export const changeSentences = {
   'this cluster has no ZooKeeper': '이 클러스터에는 ZooKeeper가 없습니다',
   'node {0} opens no connections to clients': '노드 {0}{은/는} 클라이언트에 먼저 연결하지 않습니다',
   'controller {0} opens no connections to brokers': '컨트롤러 {0}{은/는} 브로커에 먼저 연결하지 않습니다',
-  'Write the id of a node, or {0}.': '노드 ID 또는 {0} 중 하나를 입력하세요.',
+  'Write the id of a node, or one of these words: {0}.': '노드 ID 또는 {0} 중 하나를 입력하세요.',
   'broker {0} has no log directory {1}; it has {2}':
     '브로커 {0}에는 로그 디렉터리 {1}{이/가} 없습니다. 사용할 수 있는 디렉터리: {2}',
   'broker {0} needs no kafka-storage format: with ZooKeeper it formats its disk when it starts':

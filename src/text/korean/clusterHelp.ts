@@ -2,7 +2,7 @@
 export const clusterHelpSentences = {
   // broker and controller.
   'stop, kill, start, list, add and remove brokers': '브로커를 종료, 강제 종료, 시작, 조회, 추가, 제거합니다',
-  'shut down cleanly (SIGTERM); other brokers become the leaders first':
+  'shut down cleanly (SIGTERM); the broker first moves its leadership to other brokers':
     '정상 종료합니다(SIGTERM). 리더 역할을 먼저 다른 브로커로 넘깁니다',
   'ids of brokers': '브로커 ID(여러 개 가능)',
   'do not wait until the shutdown is complete': '종료가 끝날 때까지 기다리지 않습니다',
@@ -43,14 +43,15 @@ export const clusterHelpSentences = {
     '레코드를 씁니다. --transactional-id를 주면 트랜잭션 하나로 씁니다',
   'topic to write to': '레코드를 쓸 토픽',
   'one record for each value': '레코드 값. 값 하나가 레코드 하나입니다',
-  'how many replicas must have a record before the leader acknowledges it':
-    '응답하기 전에 레코드를 받아야 하는 레플리카 수',
+  'which replicas the producer waits for: none, the leader, or all in the ISR':
+    '프로듀서가 기다리는 레플리카. 0은 기다리지 않음, 1은 리더만, all은 ISR 전체',
   'key of all records': '모든 레코드에 쓸 키',
   'partition of all records': '모든 레코드를 쓸 파티션',
   'write one transaction under this id': '이 트랜잭션 ID로 트랜잭션 하나를 씁니다',
-  'use this producer epoch; an old epoch simulates a zombie producer':
-    '이 프로듀서 에포크를 사용합니다. 이전 에포크를 주면 좀비 프로듀서가 됩니다',
-  'how to end the transaction; none leaves it open': '트랜잭션을 끝내는 방법. none은 열어 둡니다',
+  'with --transactional-id: use this producer epoch; an old one simulates a zombie producer':
+    '--transactional-id와 함께: 사용할 프로듀서 에포크. 이전 에포크를 쓰면 좀비 프로듀서가 됩니다',
+  'with --transactional-id: how to end the transaction; none leaves it open':
+    '--transactional-id와 함께: 트랜잭션을 끝내는 방법. none이면 열어 둡니다',
 
   // fault.
   'cause a fault: a frozen process, a slow follower, a cut or slow link, a lost response, a lost or full disk':
@@ -72,7 +73,7 @@ export const clusterHelpSentences = {
     'log.dirs 중 이 디렉터리만 고장 냅니다. 실행 중인 브로커는 나머지 디렉터리로 계속 동작합니다',
   'KRaft: leave the new disk unformatted; run kafka-storage format before the start':
     'KRaft: 새 디스크를 포맷하지 않습니다. 시작하기 전에 kafka-storage format을 실행하세요',
-  "fill a broker's disks; a full directory goes offline, and a broker without directories stops":
+  "fill a broker's disks; a full log directory goes offline, and the broker stops if all are offline":
     '브로커의 디스크를 가득 채웁니다. 가득 찬 디렉터리는 오프라인이 되고, 남은 디렉터리가 없으면 브로커가 종료됩니다',
   'fill only the disk of this log directory': '이 로그 디렉터리의 디스크만 채웁니다',
   'break the link between a node and others; kafka-lab fault clear repairs it':

@@ -41,6 +41,11 @@ export const commandSentences = {
   'This step restarts nodes one by one, so all nodes must be running. Ids of nodes that are not running: {0}':
     '이 단계에서는 노드를 차례로 재시작하므로 모든 노드가 실행 중이어야 합니다. 실행 중이 아닌 노드: {0}',
 
+  // Durations.
+  '{0} s': '{0}초',
+  '{0} min': '{0}분',
+  '{0} h {1} min': '{0}시간 {1}분',
+
   // The timeline.
   From: '시작',
   Why: '원인',

@@ -34,7 +34,7 @@ export const explainSentences = {
   'you can change it without a restart, for one broker at a time': '재시작 없이 브로커별로 변경 가능',
   'in server.properties; the node reads it when it starts': 'server.properties, 시작할 때 읽음',
   "if it is not set, the brokers' {0} applies": '설정하지 않으면 브로커의 {0} 적용',
-  'for topics that have no {0} of their own': '{0} 설정이 따로 없는 토픽에 적용',
+  'it applies to topics that do not set {0}': '{0} 설정이 따로 없는 토픽에 적용',
   'It has no effect in this simulation. Kafka Lab only validates, stores and shows it.':
     '이 시뮬레이션의 동작에는 영향이 없습니다. 값의 검증, 저장, 조회만 지원합니다.',
   'Look at it:': '살펴보기:',
@@ -76,7 +76,7 @@ export const explainSentences = {
     '{0}: 리더 {1}, 레플리카 {2}, ISR {3}, ELR {5}, 리더 에포크 {4}',
   'It has no leader': '리더가 없습니다',
   'Broker {0} leads it': '리더는 브로커 {0}입니다',
-  'Broker {0} is not in its ISR': '브로커 {0}{은/는} ISR에 없습니다',
+  'Broker {0} is not in the ISR': '브로커 {0}{은/는} ISR에 없습니다',
   '{0}. {1}': '{0}. {1}',
   '{0}:': '{0}:',
 
@@ -98,16 +98,16 @@ export const explainSentences = {
   'Alive, but not in sync: {0}. {1}': '살아 있지만 ISR에 없는 레플리카: {0}. {1}',
   'It becomes the leader at the next check of the controller, because of {0} ({1}).':
     '{0}({1})이므로 컨트롤러가 다음에 확인할 때 리더가 됩니다.',
-  'It is not elected because of {0} ({1}).': '{0}({1}) 때문에 리더로 선출되지 않습니다.',
+  'The controller does not elect it, because of {0} ({1}).': '{0}({1}) 때문에 리더로 선출되지 않습니다.',
   'set for the topic': '토픽에 설정한 값',
-  'set for the brokers': '브로커 설정',
+  "the brokers' value": '브로커 설정',
   'The partition stays offline until you act.': '그대로 두면 복구되지 않습니다.',
 
   // Why the preferred leader does not lead.
   'Broker {0} is the preferred leader, but broker {1} leads:':
     '선호 리더는 브로커 {0}인데 지금은 브로커 {1}{이/가} 리더입니다:',
   '{0}.': '{0}.',
-  'In the present state, waiting does not make it the leader.': '지금 상태에서는 기다려도 리더가 되지 않습니다.',
+  'If nothing changes, it will not become the leader.': '지금 상태에서는 기다려도 리더가 되지 않습니다.',
   'It is in sync. This command makes it the leader now:': 'ISR에 있으므로 다음 명령을 실행하면 바로 리더가 됩니다:',
 
   // Solutions.

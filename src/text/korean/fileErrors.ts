@@ -55,6 +55,7 @@ export const fileErrorSentences = {
   '{0} cannot be written: {1}': '{0}에 쓸 수 없습니다: {1}',
   '{0} is {1}, not the file of a cluster. Move it away, then run: kafka-lab init':
     '{0}{은/는} 클러스터 파일이 아니라 {1}입니다. 다른 곳으로 옮긴 뒤 실행하세요: kafka-lab init',
+  'its folder does not exist': '폴더가 없습니다',
   'a folder': '폴더',
   'a special file': '특수 파일',
   '{0} is not a cluster of kafka-lab, or it is badly damaged. Move it away, then run: kafka-lab init':

@@ -33,7 +33,8 @@ export const labSentences = {
   'All checks pass, but step {0} would not work with the cluster as it is now.':
     '조건은 모두 맞지만, 지금 클러스터 상태로는 {0}단계를 진행할 수 없습니다.',
   'Step {0} is skipped.': '{0}단계를 건너뛰었습니다.',
-  'Later steps need these files. Write them yourself:': '이후 단계에 필요한 파일입니다. 아래 명령으로 직접 만드세요:',
+  'Later steps need files that are not in your folder yet. Create them with:':
+    '이후 단계에 필요한 파일입니다. 아래 명령으로 직접 만드세요:',
   'kafka-lab ran this for you:': '대신 실행한 명령:',
   'No other hint now. Show the solution: kafka-lab lab solution    Start the step again: kafka-lab lab reset':
     '지금은 다른 힌트가 없습니다. 해답 보기: kafka-lab lab solution    단계 다시 시작: kafka-lab lab reset',
@@ -62,8 +63,8 @@ export const labSentences = {
   'The right answer is "{0}".': '정답: "{0}".',
 
   // Checks that only labs need.
-  'number of records{0} that are not committed yet': '아직 커밋되지 않은{0} 레코드 수',
-  'number of records{0} that were refused': '거부된{0} 레코드 수',
+  'number of uncommitted records{0}': '아직 커밋되지 않은{0} 레코드 수',
+  'number of refused records{0}': '거부된{0} 레코드 수',
 
   // The list of labs, and leaving a lab.
   'Which lab?': '어느 실습을 할까요?',
@@ -83,7 +84,7 @@ export const labSentences = {
     '실습에서 나왔습니다. 이어서 하기: kafka-lab lab start {0}',
 
   // Errors.
-  'No lab is active here. See them: kafka-lab lab list, then: kafka-lab lab start 1':
+  'No lab is active here. List the labs: kafka-lab lab list    Start one: kafka-lab lab start 1':
     '이 폴더에서 진행 중인 실습이 없습니다. 목록 보기: kafka-lab lab list, 시작하기: kafka-lab lab start 1',
   'No lab is active here': '이 폴더에서 진행 중인 실습이 없습니다',
   'There is no lab {0}. See the labs: kafka-lab lab list': '실습 {0}{이/가} 없습니다. 목록 보기: kafka-lab lab list',
@@ -94,8 +95,8 @@ export const labSentences = {
     '이 실습은 다른 옵션으로 이미 진행 중입니다. 새로 시작하려면 --again을 함께 쓰고, 이어서 하려면 {0} 없이 실행하세요',
   'There is a question to answer first: kafka-lab lab answer': '먼저 답할 질문이 있습니다: kafka-lab lab answer',
   'There is no step {0}': '{0}단계는 없습니다',
-  'You have not reached step {0} yet. Go on with: kafka-lab lab next':
-    '{0}단계는 아직 시작하지 않았습니다. 계속하기: kafka-lab lab next',
+  'You have not reached step {0} yet. Finish the current step, or skip it: kafka-lab lab skip':
+    '{0}단계는 아직 시작하지 않았습니다. 현재 단계를 마치거나 건너뛰세요: kafka-lab lab skip',
   'This is the first step': '첫 단계입니다',
   'There is no question to answer now': '지금은 답할 질문이 없습니다',
   'Answer with a number': '숫자만 입력하세요',

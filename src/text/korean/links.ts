@@ -11,7 +11,7 @@ export const linkSentences = {
   'its delay of {1} ms to {0} ends': '{0}{과/와}의 연결 지연({1} ms)이 해소됨',
   '{0} fetched over a slow link': '{0}{이/가} 지연된 연결로 복제함',
   'all brokers and clients': '모든 브로커 및 클라이언트',
-  '{0} (unknown to the old leader)': '이전 리더가 알지 못한 {0}',
+  '{0}, while the old leader still accepted writes': '{0}(이전 리더는 모르고 계속 쓰기를 받음)',
   '{0} got a new session': '{0}{이/가} 세션을 새로 맺음',
   '{0}, still leads': '{0}, 아직 리더로 동작',
   '{0}, link cut': '{0}, 연결 끊김',

@@ -89,7 +89,7 @@ export const lintSentences = {
   'the id of a node': '노드 ID',
   'a topic or a partition': '토픽 또는 파티션',
   'the path of a znode': 'znode 경로',
-  '"{0}": a check begins with {1}': '"{0}": 조건은 다음 중 하나로 시작해야 합니다: {1}',
+  '"{0}": a check must begin with one of these: {1}': '"{0}": 조건은 다음 중 하나로 시작해야 합니다: {1}',
   '{0} is not {1}': '{1}{이/가} 필요합니다(입력한 값: {0})',
   nothing: '없음',
   'no other word may follow "{0}"': '"{0}" 뒤에는 다른 단어를 쓸 수 없습니다',

@@ -2,7 +2,8 @@
 export const metricSentences = {
   'Node {0} does not answer. State of its process: {1}': '노드 {0}{이/가} 응답하지 않습니다. 프로세스: {1}',
   'Not healthy': '문제 있음',
-  'Node: value': '노드: 값',
+  Values: '노드별 값',
+  '{0} on node {1}': '노드 {1}: {0}',
   'What it counts': '의미',
   'All metrics are healthy': '모든 메트릭이 정상입니다',
   'The JMX name of each metric: kafka-lab metrics --format json': '메트릭의 JMX 이름: kafka-lab metrics --format json',

@@ -26,10 +26,12 @@ export const recordSentences = {
   // A write.
   'Wrote {0} to {1}': '{1}에 {0}{을/를} 썼습니다',
   '{0} as producer {1}, epoch {2}. {3}': '{0}(프로듀서 {1}, 에포크 {2}). {3}',
+  'kafka-lab: --{0} has no effect without --transactional-id':
+    'kafka-lab: --{0} 옵션은 --transactional-id 없이는 효과가 없습니다',
   'The transaction is open': '트랜잭션이 열려 있습니다',
   'The transaction is committed': '트랜잭션을 커밋했습니다',
   'The transaction is aborted': '트랜잭션을 중단했습니다',
-  'Acknowledged at once: every replica in the ISR ({0}) has it':
+  'Acknowledged at once: every replica in the ISR ({0}) has the batch':
     'ISR의 모든 레플리카({0})에 복제되어 바로 성공 응답을 받았습니다',
   'Acknowledged after {0} s of cluster time': '클러스터 시간으로 {0}초 뒤에 성공 응답을 받았습니다',
   '{0}. The producer waited {1} s before the attempt that succeeded':

@@ -12,7 +12,8 @@ export const rehearsalSentences = {
   'a dead broker stays in the ISR': 'ISR에 죽은 브로커가 남음',
   '{0} interrupted only temporarily': '일시 중단: {0}',
   'No partition is interrupted': '중단되는 파티션이 없습니다',
-  'Brokers that restart without an interruption: {0}': '재시작해도 중단이 없는 브로커: {0}',
+  'No further partition goes offline or under min ISR when these brokers restart: {0}':
+    '재시작해도 새로 오프라인이나 min ISR 미달이 되는 파티션이 없는 브로커: {0}',
   'Restart of broker {0}: {1} interrupted': '브로커 {0} 재시작: {1} 중단',
   'A simulated restart takes up to {0}. If your real brokers restart more slowly, the interruptions are longer.':
     '시뮬레이션에서는 재시작에 최대 {0}{이/가} 걸립니다. 실제 재시작이 더 오래 걸리면 중단도 그만큼 길어집니다.',

@@ -30,7 +30,7 @@ function parser({ hasBrokerList = false, hasNewOptionNames = false }): ArgparseP
         type: 'Integer',
         choices: [0, 1, -1],
         defaultValue: -1,
-        help: 'how many replicas must have a record before the leader acknowledges it',
+        help: 'which replicas the producer waits for: none, the leader, or all in the ISR',
       },
       { flags: ['--producer.config'], metavar: file, help: 'properties file for the producer' },
       {
