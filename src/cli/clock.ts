@@ -56,7 +56,7 @@ export function addClockCommand(program: Command, context: CliContext): void {
         // Stepwise replication is stored as a fault. Its target is '', because it applies to the whole cluster.
         if (turn.faultSinceMs('stepwise', '') === undefined)
           throw new CliRefusal([
-            'There is no step to take, because followers fetch immediately. To change that: kafka-lab replication stepwise',
+            'No step is pending: followers fetch immediately. To change that: kafka-lab replication stepwise',
           ]);
         return runFetchStep(turn);
       });

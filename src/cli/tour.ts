@@ -32,9 +32,7 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
     {
       notes: [
         ['A topic with a replica on each broker. The first replica is the preferred leader.'],
-        [
-          'Isr lists the in-sync replicas (ISR). This topic accepts writes with acks=all only if the ISR has two or more.',
-        ],
+        ['Isr lists the in-sync replicas (ISR). With fewer than two, this topic refuses acks=all.'],
       ],
       commands: [
         'kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replica-assignment 1:2:3 ' +
@@ -43,7 +41,7 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
       ],
     },
     {
-      notes: [['Write two records. With acks=all, the leader acknowledges them when every in-sync replica has them.']],
+      notes: [['With acks=all, the leader acknowledges two records when every in-sync replica has them.']],
       commands: ['kafka-lab produce orders paid shipped --acks all', 'kafka-lab ledger orders'],
     },
     {
@@ -91,7 +89,7 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
     },
     {
       notes: [
-        ['If you cannot wait for broker 1, run an unclean election. The topic works again, but it loses records.'],
+        ['If you cannot wait for broker 1, an unclean election repairs the topic. It can lose records.'],
         ['Records that only broker 1 had are lost. The other brokers now follow broker 2.'],
       ],
       commands: [

@@ -159,7 +159,7 @@ function* writesLines({ partition: { isr, replicas }, writes, offline }: Partiti
     const rest = isr.length - waitFor.length;
     yield rest < Math.min(minIsr, replicas.length)
       ? [
-          'They fail when the size of the ISR falls to {0}, because min.insync.replicas is {1}.',
+          'They fail when the ISR shrinks to {0}, because min.insync.replicas is {1}.',
           countPhrase(rest, 'broker'),
           minIsr,
         ]
@@ -168,8 +168,8 @@ function* writesLines({ partition: { isr, replicas }, writes, offline }: Partiti
   }
   yield [
     areRefusedWithAll
-      ? 'The leader refuses acks=all (NOT_ENOUGH_REPLICAS). The size of the ISR is {0}, but min.insync.replicas is {1} ({2}).'
-      : 'They succeed, even with acks=all. The size of the ISR is {0}, and min.insync.replicas is {1} ({2}).',
+      ? 'The leader refuses acks=all (NOT_ENOUGH_REPLICAS): the ISR size is {0}, but min.insync.replicas is {1} ({2}).'
+      : 'They succeed, even with acks=all: the ISR size is {0}, and min.insync.replicas is {1} ({2}).',
     isr.length,
     minIsr,
     configSourceText(isSetForTopic),

@@ -94,7 +94,7 @@ function parseAspect<S>(kind: SubjectKind<S>, subject: S, words: readonly string
   if (!aspect) {
     if (Object.hasOwn(kind.states, name)) return { problem: ['no other word may follow "{0}"', name] };
     const validNames = [...Object.keys(kind.states), ...Object.keys(aspects)].join(', ');
-    return { problem: ['"{0}" is not something that this check can test. Write one of {1}', name, validNames] };
+    return { problem: ['after the subject, a check needs one of these words, not "{0}": {1}', name, validNames] };
   }
   let rest = words.slice(hasTwoWords ? 2 : 1);
   let argument = '';

@@ -121,13 +121,13 @@ export const explainSentences = {
   'Writes:': '쓰기:',
   'Producers wait for a leader. They fail if none answers in time.':
     '프로듀서는 리더를 기다립니다. 제때 응답하는 리더가 없으면 쓰기가 실패합니다.',
-  'They succeed, even with acks=all. The size of the ISR is {0}, and min.insync.replicas is {1} ({2}).':
+  'They succeed, even with acks=all: the ISR size is {0}, and min.insync.replicas is {1} ({2}).':
     'acks=all 쓰기도 성공합니다. ISR에 {0}개가 있고 min.insync.replicas는 {1}입니다({2}).',
-  'The leader refuses acks=all (NOT_ENOUGH_REPLICAS). The size of the ISR is {0}, but min.insync.replicas is {1} ({2}).':
+  'The leader refuses acks=all (NOT_ENOUGH_REPLICAS): the ISR size is {0}, but min.insync.replicas is {1} ({2}).':
     '리더가 acks=all 쓰기를 거부합니다(NOT_ENOUGH_REPLICAS). ISR에는 {0}개뿐인데 min.insync.replicas는 {1}입니다({2}).',
   'Writes with acks=all wait. Still in the ISR, but not fetching: {0}.':
     'acks=all 쓰기는 대기합니다. {0}{이/가} 복제하지 않는데 아직 ISR에 있기 때문입니다.',
-  'They fail when the size of the ISR falls to {0}, because min.insync.replicas is {1}.':
+  'They fail when the ISR shrinks to {0}, because min.insync.replicas is {1}.':
     'min.insync.replicas가 {1}이므로 ISR에 {0}만 남으면 쓰기가 실패합니다.',
   'They succeed when the ISR has shrunk. Writes with acks=1 do not wait.':
     'ISR이 줄어든 뒤에 성공합니다. acks=1 쓰기는 대기하지 않습니다.',

@@ -93,7 +93,7 @@ export const lintSentences = {
   '{0} is not {1}': '{1}{이/가} 필요합니다(입력한 값: {0})',
   nothing: '없음',
   'no other word may follow "{0}"': '"{0}" 뒤에는 다른 단어를 쓸 수 없습니다',
-  '"{0}" is not something that this check can test. Write one of {1}':
+  'after the subject, a check needs one of these words, not "{0}": {1}':
     '"{0}": 검사할 수 없는 항목입니다. 사용할 수 있는 항목: {1}',
   '{0} of what?': '{0} 뒤에 대상을 쓰세요',
   '"{0}" is not an event: write one of {1}': '"{0}": 알 수 없는 이벤트입니다. 사용할 수 있는 이벤트: {1}',

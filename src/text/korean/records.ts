@@ -66,7 +66,7 @@ export const recordSentences = {
   // The clock.
   '{0} (manual: it stands still between commands)': '{0}(수동: 명령 사이에는 멈춰 있음)',
   '{0} (live: it follows the wall clock)': '{0}(실시간: 실제 시계를 따름)',
-  'There is no step to take, because followers fetch immediately. To change that: kafka-lab replication stepwise':
+  'No step is pending: followers fetch immediately. To change that: kafka-lab replication stepwise':
     '팔로워가 즉시 복제하고 있어 진행할 단계가 없습니다. 한 단계씩 복제하려면: kafka-lab replication stepwise',
   'Nothing to fetch: every follower has all records and knows the high watermark':
     '가져갈 것이 없습니다. 모든 팔로워의 레코드와 하이 워터마크가 최신입니다',

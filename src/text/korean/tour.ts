@@ -4,9 +4,9 @@ export const tourSentences = {
     '브로커 3개로 된 클러스터입니다. 파일 하나이며 서버는 실행되지 않습니다.',
   'A topic with a replica on each broker. The first replica is the preferred leader.':
     '브로커마다 레플리카가 하나씩 있는 토픽입니다. 첫 번째 레플리카가 선호 리더입니다.',
-  'Isr lists the in-sync replicas (ISR). This topic accepts writes with acks=all only if the ISR has two or more.':
+  'Isr lists the in-sync replicas (ISR). With fewer than two, this topic refuses acks=all.':
     'Isr은 동기화된 레플리카 목록(ISR)입니다. 이 토픽은 ISR에 레플리카가 두 개 이상일 때만 acks=all 쓰기를 받습니다.',
-  'Write two records. With acks=all, the leader acknowledges them when every in-sync replica has them.':
+  'With acks=all, the leader acknowledges two records when every in-sync replica has them.':
     '레코드 2개를 씁니다. acks=all이면 ISR의 모든 레플리카에 복제된 뒤에 리더가 성공 응답을 보냅니다.',
   'Broker 1 shuts down cleanly. Before it stops, its leadership moves to the next in-sync replica.':
     '브로커 1을 정상 종료합니다. 종료하기 전에 리더 역할을 ISR의 다음 레플리카로 넘깁니다.',
@@ -26,7 +26,7 @@ export const tourSentences = {
     '이렇게 쓴 레코드는 디스크 하나에만 있습니다. 이어서 브로커 1도 죽습니다.',
   'Broker 2 comes back. It may lack records that broker 1 has, so it cannot become the leader.':
     '브로커 2가 돌아옵니다. 브로커 1에 있는 레코드가 브로커 2에는 없을 수 있으므로 리더가 될 수 없습니다.',
-  'If you cannot wait for broker 1, run an unclean election. The topic works again, but it loses records.':
+  'If you cannot wait for broker 1, an unclean election repairs the topic. It can lose records.':
     '브로커 1을 기다릴 수 없다면 언클린 선출을 실행합니다. 토픽은 다시 동작하지만 레코드가 유실됩니다.',
   'Records that only broker 1 had are lost. The other brokers now follow broker 2.':
     '브로커 1에만 있던 레코드는 유실됩니다. 다른 브로커는 이제 브로커 2의 팔로워가 됩니다.',
