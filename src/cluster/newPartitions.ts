@@ -6,7 +6,7 @@ import type { ClusterView } from '../model/turn';
 /**
  * The records that create partitions. The ISR has all live replicas, and the first of them is the leader.
  * @param assignments replicas by partition number
- * @param epochOf returns the initial leader epoch and partition epoch for an ISR
+ * @param epochOf returns the first leader epoch of a partition with this ISR. The first partition epoch is the same
  */
 export function* newPartitions(
   view: ClusterView,

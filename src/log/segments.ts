@@ -35,8 +35,8 @@ function segmentOf(log: ReplicaLog, { baseOffset, segment }: BatchPosition): num
 }
 
 /**
- * The positions of the batches in a log's files, in order. `cleaning` identifies the log's last compaction, so the
- * batches are read as they were after that compaction.
+ * The positions of the batches in a log's files, in order. The batches are read as they were after the log's last
+ * compaction, which `log.cleaned.cleaning` identifies.
  */
 export function* batchPositions(
   view: ClusterView,

@@ -27,7 +27,7 @@ export function bootstrapServer(view: ClusterView): string {
   return `${host}:${port}`;
 }
 
-/** The process that already listens at a port of this machine, such as "broker 1"; undefined if the port is free. */
+/** The process that has this port, such as "broker 1"; undefined if the port is free. Stopped nodes count too. */
 export function processAtPort(view: ClusterView, port: number): Phrase | undefined {
   if (isZooKeeperAt(view, port)) return 'ZooKeeper';
   const node = view.nodes().find((each) => each.port === port || controllerPort(each) === port);

@@ -23,12 +23,13 @@ export function logLostMajority(cluster: LoggedCluster, node: LoggedNode): void 
   const connectedNodes = () => cluster.filterNodes((each) => each.isRunning && !cluster.isCut(each, node));
   const timeoutMs = 1.5 * cluster.numberSetting(node, 'controller.quorum.fetch.timeout.ms');
   cluster.schedule(node, timeoutMs, () => {
-    const hasRecovered = cluster.epoch === epoch && cluster.lastElection.lostSinceMs === null;
+    const hasMajority = cluster.lastElection.lostSinceMs === null;
+    const hasRecovered = cluster.epoch === epoch && hasMajority;
     if (hasRecovered || !node.isRunning || !knownController || node.memory.knownController !== knownController) return;
     const connected = connectedNodes();
     const fetchingVoters = cluster.voters.filter((each) => each !== node && connected.includes(each));
     cluster.write(node, 'majority-lost', { timeoutMs, fetchingVoters, epoch });
-    const brokers = connected.filter(({ isAlive }) => isAlive);
+    const brokers = connected.filter(({ isAlive }) => isAlive); // `isAlive` is true only for a broker with a session.
     logFailedEvents(cluster, node, timeoutMs, brokers);
     for (const peer of brokers) cluster.write(node, 'heartbeat-rejected', { peer, listenerPort: node.quorumPort });
     resignFromQuorum(cluster, node, epoch);

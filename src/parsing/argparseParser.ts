@@ -84,7 +84,7 @@ export function groupsOf(parser: ArgparseParser): readonly ArgparseGroup[] {
   return parser.arguments.filter(isGroup);
 }
 
-/** All arguments of a parser, including those in groups. Help comes first. */
+/** All options of a parser, including those in groups, but not its positional argument. Help comes first. */
 export function argumentsOf(parser: ArgparseParser): readonly ArgparseArgument[] {
   return [
     ...(parser.withoutHelp ? [] : [helpArgument]),

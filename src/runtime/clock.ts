@@ -18,8 +18,8 @@ export interface ClockState {
 export const seededStartMs = Date.UTC(2026, 0, 1);
 
 /**
- * Cluster time (ms) at this real time. It never goes back, even if the system's clock does. It stops at
- * `lastInstantMs`, the end of the year 9999.
+ * Cluster time (ms) at this real time. It is never before `clock.nowMs`, even if the system's clock goes back. It stops
+ * at `lastInstantMs`, the end of the year 9999.
  */
 export function clusterTimeMs(clock: ClockState, wallMs: number): number {
   if (clock.mode === 'manual') return clock.nowMs;

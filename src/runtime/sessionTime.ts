@@ -33,6 +33,7 @@ export class SessionTime {
   /**
    * Runs the due events up to the present. If they do not end, the clock stops before them, and the result is false:
    * the caller must start the transaction again.
+   * @throws EndlessEventsError if the events do not end although the clock has stopped already
    */
   advanceToNow(writer: TransactionWriter, clock: ClockState): boolean {
     // If the clock has stopped at the time in the file, the endless events may be due already. So run no events.

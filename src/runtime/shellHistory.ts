@@ -4,7 +4,7 @@ import { whyUntrusted } from './ownership';
 
 /**
  * How many lines a new shell loads from the file, for the arrow keys. When a running shell has more than twice as many
- * lines in memory, it removes this many old lines and rewrites the file.
+ * lines in memory, it keeps only this many of the newest lines and rewrites the file.
  */
 const maxLines = 1000;
 /** The first line identifies the file as ours. */

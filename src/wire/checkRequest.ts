@@ -33,8 +33,8 @@ export function checkRequest(message: Message, context: RequestContext): PartlyR
   if (!checks) return undefined;
   const { request } = context;
   const failures = new Map<MessageData, Failure>();
-  // Brokers pass most of these requests on to the controller, so its rules apply. They can differ from the brokers'
-  // rules during a migration to KRaft.
+  // Brokers forward most requests with the prefixes below to the controller, so the controller's rules apply. They can
+  // differ from the brokers' rules during a migration to KRaft.
   const isForwarded = /^(Create|Delete|Elect|Alter|Incremental)/.test(message.name);
   const { requestRules } = isForwarded ? controllerProfile(context.view) : context.view.profile;
   for (const { field, refuses, releases, error, message: template } of checks) {

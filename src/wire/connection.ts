@@ -147,7 +147,7 @@ export class Connection {
     if (this.closeReason !== undefined && this.delayed.length === 0) this.end(this.closeReason);
   }
 
-  /** Throws all other errors again. */
+  /** @throws the same error, unless it is a MalformedMessage */
   private closeIfMalformed(error: unknown): void {
     if (!(error instanceof MalformedMessage)) throw error;
     this.closeReason = ['the node cannot read the request ({0})', error.message];

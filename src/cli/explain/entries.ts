@@ -118,8 +118,8 @@ const maxSuggestions = 6;
 const maxDistance = 0.3;
 
 /**
- * The names that contain an unknown name, or differ from it in few characters. The name with the smallest `distance`
- * comes first.
+ * Suggests names of terms and configurations that contain `spelling`, or differ from it in few characters. The name
+ * with the smallest `distance` comes first.
  */
 export function similarNames(terms: readonly Term[], configs: Iterable<string>, spelling: string): readonly string[] {
   const searchKey = keyOf(spelling);

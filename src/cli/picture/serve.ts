@@ -79,7 +79,8 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
     }
   };
   const source: PageSource = {
-    page: (nonce) => pageText(code, '', nonce, { kind: 'live', canAct: !options.readOnly, language }),
+    page: (nonce) =>
+      pageText(code, /* extra <head> lines */ '', nonce, { kind: 'live', canAct: !options.readOnly, language }),
     initialEvents: () => [currentScene(), ...sentParts.map((data) => ({ name: 'past', data }))],
     act: options.readOnly
       ? undefined

@@ -24,7 +24,7 @@ export type Subscription =
 /** A consumer's metadata about topics (org.apache.kafka.clients.consumer.internals.ConsumerMetadata). */
 export class TopicMetadata {
   private lastLoggedErrors = '';
-  /** The correlation id for the next warning about topic errors. It starts at 2, and is printed but never sent. */
+  /** The correlation id in the next warning about topic errors. It is only printed, so any start value works. */
   private correlationId = 2;
   private topics = new Map<string, MetadataResponseTopic>();
   /** The cluster time (ms) of the last complete metadata; undefined if it must be read again. */

@@ -44,6 +44,7 @@ export class ConfigWrites {
   }
 }
 
+/** The path below /config, such as "topics/orders". Undefined if ZooKeeper does not store this kind of entity. */
 function entityPath(record: ConfigChange): string | undefined {
   if (record.type === 'ConfigRecord') return configEntityPath(record.resourceType, record.resourceName);
   return quotaEntityPath(record.type === 'ClientQuotaRecord' ? record.entity : { user: record.name });

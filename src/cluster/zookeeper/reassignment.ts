@@ -56,8 +56,8 @@ export function resumeReassignments(
   stateWriter: PartitionWriter,
   isAffected: (targetReplicas: readonly number[]) => boolean,
 ): void {
-  for (const page of turn.reassigningPartitions()) {
-    for (const partition of page)
+  for (const pageOfPartitions of turn.reassigningPartitions()) {
+    for (const partition of pageOfPartitions)
       if (isAffected(targetReplicas(partition))) advanceReassignment(turn, stateWriter, partition, partition);
   }
 }
@@ -111,7 +111,7 @@ export function areTargetReplicasInSync(partition: Partition): boolean {
 
 /** Whether any partition is being reassigned. */
 export function hasReassignment(view: ClusterView): boolean {
-  for (const page of view.reassigningPartitions()) if (page.length > 0) return true;
+  for (const pageOfPartitions of view.reassigningPartitions()) if (pageOfPartitions.length > 0) return true;
   return false;
 }
 
@@ -144,7 +144,7 @@ function writeAssignment(
       partitionEpoch,
       controllerEpoch,
     },
-    partition,
+    /* the state before the change */ partition,
   );
 }
 

@@ -58,7 +58,7 @@ export const zooKeeperSessions: SessionControl = {
     if (id === node.id) return syncWithZooKeeper(turn);
     // The broker now handles the requests to delete replicas that arrived while it was frozen.
     if (turn.controller.isAvailable(turn)) resumeDeletions(turn);
-    // A controller that was replaced while it was frozen still sends requests. Brokers refuse them for their old epoch.
+    // A controller that was replaced while it was frozen still sends requests with its old epoch. Brokers refuse them.
     const oldEpoch = lastControllerEpoch(turn, node);
     if (oldEpoch !== undefined && oldEpoch < epoch)
       turn.emit({ type: 'ControllerFencedRecord', brokerId: node.id, epoch: oldEpoch, currentEpoch: epoch });
@@ -66,7 +66,7 @@ export const zooKeeperSessions: SessionControl = {
 
   removeBroker(turn, broker) {
     endSession(turn, broker);
-    return undefined;
+    return undefined; // No error message: the removal cannot fail.
   },
 
   unregister: (turn) => failure('UNSUPPORTED_VERSION', turn.profile.messages.unregisterNotSupported),

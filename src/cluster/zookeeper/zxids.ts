@@ -3,7 +3,7 @@ export const firstSession = 0x100003ab49e0000n;
 /** The lowest session id of a zookeeper-shell. The gap keeps these ids apart from the brokers' session ids. */
 const firstShellSession = firstSession + 0x8000n;
 
-/** As in a real cluster, the first broker then registers with zxid 0x19 and becomes the controller with zxid 0x1b. */
+/** With this value, the first broker registers at zxid 0x19 and becomes the controller at 0x1b, as in real runs. */
 const firstZxid = 0x15;
 /** Each record of the history gets two zxids, because some records need a second ZooKeeper transaction. */
 const zxidsPerRecord = 2;

@@ -26,6 +26,7 @@ interface Mask {
 
 const masks: readonly Mask[] = [
   { pattern: /\[\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}\]/g, replacement: '[TIME]' },
+  // A time in ms since the epoch. The replacement also has 13 characters, so that columns stay aligned.
   { pattern: /\b1[6-9]\d{11}\b/g, replacement: 'MILLISECONDS_' },
   // The identity hash of a Java object.
   { pattern: /(\[I@|@)[0-9a-f]{6,8}\b/g, replacement: '$1HASH' },

@@ -27,9 +27,10 @@ const commonOptions = [
 
 /** `required: false` means that the option may be given without its argument. */
 function decoderOptions(defaultValue: string) {
+  const noPlaceholder = '';
   return [
-    text('key-decoder-class', '', 'Class that decodes keys.', { required: false, defaultValue }),
-    text('value-decoder-class', '', 'Class that decodes values.', { required: false, defaultValue }),
+    text('key-decoder-class', noPlaceholder, 'Class that decodes keys.', { required: false, defaultValue }),
+    text('value-decoder-class', noPlaceholder, 'Class that decodes values.', { required: false, defaultValue }),
   ] as const;
 }
 
