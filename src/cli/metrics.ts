@@ -37,7 +37,7 @@ export function chosenNodes(view: StoredCluster, ids: readonly number[]): readon
   if (ids.length === 0) return view.nodes();
   return [...new Set(ids)].map((id) => {
     const node = view.node(id);
-    if (!node) throw unknownNode(id, view.nodes(), 'node');
+    if (!node) throw unknownNode(id, view.nodes(), /* role: any */ 'node');
     return node;
   });
 }

@@ -137,7 +137,7 @@ const endPhrases: Readonly<Record<ProduceOptions['end'], Phrase>> = {
   abort: ['The transaction is aborted'],
 };
 
-/** A wait for a leader is reported only if it took at least this long. */
+/** The producer's wait before its successful attempt is reported only if it took at least this long. */
 const minReportedWaitMs = 1000;
 
 /**
@@ -145,14 +145,14 @@ const minReportedWaitMs = 1000;
  * `waitedMs` until each follower had fetched the batch (`fetchedBy`) or had left the ISR (`leftIsr`).
  */
 function waitPhrase({ writtenMs, waitedMs, isr, fetchedBy, leftIsr }: Acknowledgement, startMs: number): Phrase {
-  const leaderlessMs = writtenMs - startMs;
-  const totalMs = waitedMs + leaderlessMs;
-  const isLongWait = leaderlessMs >= minReportedWaitMs;
+  const retryWaitMs = writtenMs - startMs;
+  const totalMs = waitedMs + retryWaitMs;
+  const isLongWait = retryWaitMs >= minReportedWaitMs;
   if (waitedMs === 0 && !isLongWait)
     return ['Acknowledged at once: every replica in the ISR ({0}) has the batch', isr.join()];
   const duration: Phrase = ['Acknowledged after {0} s of cluster time', (isLongWait ? totalMs : waitedMs) / 1000];
   const durationAndLeaderWait: Phrase = isLongWait
-    ? ['{0}. The producer waited {1} s before the attempt that succeeded', duration, leaderlessMs / 1000]
+    ? ['{0}. The producer waited {1} s before the attempt that succeeded', duration, retryWaitMs / 1000]
     : duration;
   const waits = joinPhrases(
     [

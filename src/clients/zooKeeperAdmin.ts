@@ -127,12 +127,12 @@ export class ZooKeeperAdmin {
     return noError;
   }
 
-  /** Asks the controller to delete the topic. Returns false if the topic is already marked. */
+  /** Asks the controller to delete the topic. Returns false if that fails, as for an already marked topic. */
   markForDeletion(topic: string): boolean {
     return this.createAdminZnode(`/admin/delete_topics/${topic}`, null);
   }
 
-  /** Asks the controller for a preferred leader election. Returns false if one is already requested. */
+  /** Asks the controller for a preferred leader election. Returns false if that fails, as for a second request. */
   requestPreferredElection(partitionsJson: string): boolean {
     return this.createAdminZnode('/admin/preferred_replica_election', partitionsJson);
   }

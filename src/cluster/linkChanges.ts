@@ -13,7 +13,7 @@ export function cutLink(turn: Turn, cut: FaultOf<'cut'>): void {
 
 /**
  * Repairs a network link. The quorum may then elect a leader, and a voter that was isolated may force a new election.
- * A broker that reaches its controller or ZooKeeper again behaves like a frozen broker that is resumed.
+ * A broker that reaches its controller or ZooKeeper again behaves like a paused broker that is resumed.
  */
 export function repairLink(turn: Turn, cut: FaultOf<'cut'>): void {
   const { quorum, sessions } = turn.controller;
@@ -40,7 +40,7 @@ export function delayLink(turn: Turn, delay: FaultOf<'delay'>): void {
   if (delay.delayMs > 0) turn.emit(faultRecord(delay, turn.nowMs));
 }
 
-/** The cluster time (ms) since which a controller cannot connect to any other controller; undefined if it can. */
+/** The cluster time (ms) since which a controller reaches no other one. Undefined if it does, or is the only one. */
 function isolatedSinceMs(turn: Turn, id: number): number | undefined {
   const others = turn.nodes().filter((node) => isController(node) && node.id !== id);
   const sinceMs = Math.max(...others.map((other) => unlinkedSinceMs(turn, id, other.id) ?? Number.POSITIVE_INFINITY));

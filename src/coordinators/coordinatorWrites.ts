@@ -64,8 +64,8 @@ export function coordinatorWriteStatus(view: ClusterView, { place, untilMs }: Co
 
 /**
  * The offset up to which records are visible in a coordinator's responses. CoordinatorRuntime shows only replicated
- * records. The old coordinator also shows the records that were in the log when it became coordinator. If it writes
- * with acks 0 or 1, it shows all records.
+ * records. The old coordinator shows replicated records, and those that were in the log when it became coordinator. If
+ * it writes with acks 0 or 1, it shows all records.
  */
 export function visibleEndOffset(view: ClusterView, partition: Partition): number {
   const { highWatermark, lineage, endOffset } = leaderLog(view, partition);

@@ -15,7 +15,8 @@ import { appendToCoordinator, coordinatorPartitionOf } from './internalTopics';
 import { type Group, groupsIn, newGroup, readableGroupsIn } from './loadedGroups';
 
 // A `Group` is read from __consumer_offsets. A classic group has `metadata`; a KIP-848 group has `consumer` instead.
-// `view.groupMetadata` is different: it is the coordinator's memory. There, a KIP-848 group has the phase 'Heard'.
+// `view.groupMetadata` is different: it is the coordinator's memory. There, the phase 'Heard' marks a KIP-848 group,
+// for which the memory only tracks when heartbeats were heard, and deadlines.
 
 /** A group's state in ListGroups and DescribeGroups. Kafka has no state 'Heard'. */
 export type GroupState = 'Empty' | 'Stable' | 'Assigning' | 'Reconciling' | Exclude<GroupMetadata['phase'], 'Heard'>;
@@ -52,7 +53,7 @@ export function groupsOf(view: ClusterView, brokerId: number): readonly Pick<Gro
   return [...groupsInLog, ...memoryOnlyGroups];
 }
 
-/** A group by its id; undefined if its coordinator does not know it or does not run. */
+/** A group by its id; undefined if it has no records in __consumer_offsets, or if it has no running coordinator. */
 export function findGroup(view: ClusterView, groupId: string): Group | undefined {
   const partition = coordinatorPartitionOf(view, 'group', groupId);
   return partition && groupsIn(view, partition).get(groupId);

@@ -66,7 +66,7 @@ function readRangeEnd(reader: PatternReader): number {
 function withOtherCases(from: number, to: number, range: string): string {
   let letters = '';
   for (const letter of 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ') {
-    // The codes of an upper-case and a lower-case ASCII letter differ only in this bit.
+    // The codes of an upper-case and a lower-case ASCII letter differ only in the bit with the value 32.
     const otherCase = letter.charCodeAt(0) ^ 32;
     if (otherCase >= from && otherCase <= to) letters += letter;
   }

@@ -78,7 +78,7 @@ function decodeBase64Url(text: string): Uint8Array | UuidError {
 }
 
 /**
- * java.util.UUID.randomUUID().toString().
+ * A random text in the format of java.util.UUID.randomUUID().toString(). It has fewer random bits than Java's.
  * @param randomInt returns a random integer from 0 to bound - 1
  */
 export function javaUuidText(randomInt: (bound: number) => number): string {

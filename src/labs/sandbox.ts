@@ -38,7 +38,7 @@ const commands = new Map(
   ['kafka-lab', ...toolNames].map((name) => [name, { readsInput: stdinTools.has(name) }] as const),
 );
 
-/** Replaces the path of the scratch folder in output, so that the output is the same in each run. */
+/** Output shows this path instead of the scratch folder's path, so that the output is the same in each run. */
 const shownFolder = '/lab';
 
 /** A shell in a scratch folder, and the cluster that its commands use. */
@@ -82,9 +82,9 @@ export class Sandbox {
   }
 
   /** Makes the cluster that a lab begins with. */
-  createCluster(front: FrontMatter, profile: ProfileId): void {
+  createCluster(frontMatter: FrontMatter, profile: ProfileId): void {
     mkdirSync(dirname(this.cluster), { recursive: true, mode: 0o755 });
-    createLabCluster(this.cluster, front, profile, this.host.wallClock);
+    createLabCluster(this.cluster, frontMatter, profile, this.host.wallClock);
   }
 
   /** Replaces the sandbox's cluster by a copy of another cluster. @throws ClusterFileError */

@@ -38,17 +38,17 @@ export function logEarlyFetches(
  */
 export function logFencedFetches(cluster: LoggedCluster, node: LoggedNode, states: SentStates): void {
   if (!cluster.wouldLog(node, 'fetch-fenced')) return;
-  const moved = [...states].flatMap(([partition, { leader, replicas }]) => {
+  const leaderChanges = [...states].flatMap(([partition, { leader, replicas }]) => {
     const replica = node.localReplicas.get(partition);
     const oldLeader = replica?.appliedState?.leader ?? leader;
     return replica && oldLeader !== leader && replicas.includes(oldLeader) ? { replica, leader } : [];
   });
-  const newLeaders = new Set(moved.map(({ leader }) => leader));
+  const newLeaders = new Set(leaderChanges.map(({ leader }) => leader));
   if (!newLeaders.has(node.id)) return;
-  for (const { replica, leader } of moved) {
+  for (const { replica, leader } of leaderChanges) {
     const peer = cluster.nodes.get(replica.fetchesFrom);
     if (!peer || leader === node.id || newLeaders.has(peer.id)) continue;
-    // A follower that the leader has already refused no longer fetches the partition.
+    // `fetchers` has the replicas that fetch from each leader. A replica that its leader has refused is not in it.
     const isFetching = node.memory.fetchers.get(peer.id)?.has(replica);
     // `peer` must get the controller's decisions to know the new epoch, and the link to it must not be cut.
     if (isFetching && cluster.getsDecisions(peer) && !cluster.isCut(node, peer))

@@ -104,7 +104,7 @@ function commandRows(parser: ArgparseParser): readonly string[] {
   return [`  ${commandSyntax(parser)}`, ...rows];
 }
 
-/** Exclusive groups without a title and a description have no section. Their arguments are listed with the others. */
+/** An exclusive group with neither title nor description has no section. Its arguments are listed with the others. */
 const hasOwnSection = (group: ArgparseGroup): boolean =>
   !group.exclusive || group.title !== undefined || group.description !== undefined;
 

@@ -18,7 +18,7 @@ export const kafka39kraft: Profile = {
   offersConsumerProtocol: 'by-config', // Only if group.coordinator.rebalance.protocols includes it.
   brokerLoggers: brokerLoggers39kraft,
   extraBrokerLoggers: { configChange: '', quota: '' }, // Changes of configurations or quotas add no loggers.
-  brokerLoggerOrder: 'name',
+  brokerLoggerOrder: 'name', // A broker's response lists the loggers sorted by name.
   metaPropertiesVersion: 1, // The format of the file meta.properties.
   // The schema version of each record type in __cluster_metadata. Other types have version 0.
   metadataRecordVersions: { RegisterBrokerRecord: 3, PartitionRecord: 1, PartitionChangeRecord: 1 },

@@ -197,7 +197,7 @@ function clusterBytes(
 ): Uint8Array {
   const { profile } = cluster;
   const random = SeededRandom.fromSeed(cluster.seed);
-  // A copy of a real cluster (`kafka-lab init --like`) keeps the cluster id of the original.
+  // Only a copy of a real cluster (`kafka-lab init --like`) has `control`. It keeps the cluster id of the original.
   const clusterId = cluster.control?.clusterId ?? profile.clusterId ?? uuidText(random.bytes(16));
   // The large `plannedBrokers` are not stored, because every command reads the stored plan. Only a copy of a real
   // cluster has them, and `kafka-lab reset` restores such a copy from its snapshot.

@@ -22,7 +22,7 @@ export interface ElectionFileTexts {
   readonly invalidJson: string;
   readonly noPartitions: string;
   readonly duplicates: (partitions: readonly string[]) => string;
-  /** Errors in reading or decoding the file are wrapped in a RuntimeException (since 3.9). */
+  /** Whether a RuntimeException wraps the error for an unreadable file, and a JsonMappingException (since 3.9). */
   readonly wrapsInRuntimeException: boolean;
   /** Whether errors about JSON values have the wording of Kafka's Scala code or of its Java code. */
   readonly jsonMessageStyle: JsonMessageStyle;

@@ -24,8 +24,9 @@ export const deleteTopicsHandler: Handler<'DeleteTopics'> = {
       responses: topics.map(({ name: requestedName, topicId }) => {
         const name = requestedName ?? '';
         // Read the id before the topic is deleted. A client that deletes by id needs it in the response.
-        // With a ZooKeeper controller (`areWatchedByController`), the response only repeats the id of the request.
-        const id = (turn.controller.znodes.areWatchedByController ? topicId : turn.topic(name)?.topicId) ?? zeroUuid;
+        // With a ZooKeeper controller, the response only repeats the id of the request.
+        const isZooKeeperController = turn.controller.znodes.areWatchedByController;
+        const id = (isZooKeeperController ? topicId : turn.topic(name)?.topicId) ?? zeroUuid;
         if (!results.has(name)) results.set(name, deleteTopic(turn, name, header.apiVersion));
         return { name, topicId: id, ...results.get(name)! };
       }),

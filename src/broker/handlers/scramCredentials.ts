@@ -81,7 +81,7 @@ function alterationProblem(
   // The decoder converts known mechanisms to names. An unknown mechanism remains a number.
   if (changes.some(({ mechanism }) => typeof mechanism === 'number'))
     return failure('UNSUPPORTED_SASL_MECHANISM', 'Unknown SCRAM mechanism');
-  // KRaft (this branch) allows one change for each user. ZooKeeper mode allows one for each mechanism of a user.
+  // KRaft (`rejectsDuplicateUsers`) allows one change per user. ZooKeeper mode allows one per mechanism of a user.
   if (view.controller.users.rejectsDuplicateUsers) {
     const [first] = changes;
     if (!first) return undefined;

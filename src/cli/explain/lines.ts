@@ -79,7 +79,7 @@ export function fieldsIn(fields: readonly Field[], line: string): readonly Found
   // A row of that table: group, topic, partition, and three offsets or "-".
   if (/^\s*\S+\s+\S+\s+\d+\s+(?:\d+|-)\s+(?:\d+|-)\s+(?:\d+|-)\s/.test(`${line} `))
     return groupColumns.flatMap((name, index) => withValue(name, words[index]));
-  // Any other line has the form "Label: value Label: value".
+  // Any other line is read as "Label: value Label: value".
   const labels = fields.flatMap((each) => each.fields).sort((one, other) => other.length - one.length);
   const parts = line.split(new RegExp(`(?<![\\w-])(${labels.join('|')}):`));
   return parts.flatMap((name, index) => (index % 2 === 1 ? withValue(name, parts[index + 1]!.trim()) : []));
@@ -96,7 +96,8 @@ export function isKnownLine(installedAt: string, line: string): boolean {
 }
 
 /**
- * Explains a line that one of Kafka's tools printed: the meaning of each field, or an error and its solution.
+ * Explains a line from one of Kafka's tools or from a node's log. It prints the meaning of each field, of a log line,
+ * or of an error with its solution.
  * @returns an error message if there is no explanation for the line
  */
 export async function explainLine(
@@ -110,6 +111,7 @@ export async function explainLine(
   const foundFields = entry || code ? [] : fieldsIn(readTable(context.installedAt, 'fields'), line);
   if (code) {
     const [exception, message] = exceptionFacts[code];
+    // `way` lists commands that help to find the cause. Only entries of errors.yaml and logs.yaml can have them.
     if (format === 'json') printEnvelope(context.print, 'explain', { error: { title: code, text: message, way: [] } });
     else {
       printer.printHeading(code);
@@ -125,7 +127,6 @@ export async function explainLine(
   return ExampleCluster.use(context, (cluster) => {
     if (entry) {
       const { title, text } = translationOf(entry, lang) ?? entry;
-      // `way` lists commands that help to find the cause.
       const way = entry.way ? cluster.runnableCommands(entry.way) : [];
       if (format === 'json') printEnvelope(context.print, 'explain', { error: { title, text, way } });
       else {

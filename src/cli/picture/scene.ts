@@ -67,12 +67,11 @@ export function sceneOf(
   lastOffset = Number.MAX_SAFE_INTEGER,
 ): Scene {
   const overview = clusterOverview(view, { maxPartitions, ...scope });
-  const recordCounts = new Map<string, number>();
+  const offsetSums = new Map<string, number>();
   for (const { topic, logs } of overview.partitions)
-    recordCounts.set(topic, (recordCounts.get(topic) ?? 0) + Math.max(0, ...logs.map(({ endOffset }) => endOffset)));
+    offsetSums.set(topic, (offsetSums.get(topic) ?? 0) + Math.max(0, ...logs.map(({ endOffset }) => endOffset)));
   const records = new Map<string, SceneRecord[]>();
-  for (const [topic, count] of recordCounts)
-    if (count > 0 && count <= maxRecords) addRecords(view, topic, lastOffset, records);
+  for (const [topic, sum] of offsetSums) if (sum > 0 && sum <= maxRecords) addRecords(view, topic, lastOffset, records);
   const partitions = overview.partitions.map((partition) => ({
     ...partition,
     records: records.get(`${partition.topic}-${partition.partition}`) ?? [],
@@ -86,8 +85,8 @@ export function sceneOf(
   };
 }
 
-/** The znodes about leaders and running brokers. Other znodes, such as those with configurations, are left out. */
-const shownZnodes = ['/controller', '/controller_epoch', '/brokers/ids', '/brokers/topics'];
+/** The page shows only these znodes and those below them. They describe the leaders and the running brokers. */
+const shownZnodeRoots = ['/controller', '/controller_epoch', '/brokers/ids', '/brokers/topics'];
 
 function znodesOf(view: StoredCluster): Scene['znodes'] {
   const result: Scene['znodes'][number][] = [];
@@ -95,11 +94,11 @@ function znodesOf(view: StoredCluster): Scene['znodes'] {
     const znode = result.length < maxZnodes ? znodeAt(view, path) : undefined;
     if (!znode) return;
     const children = [...znode.children()].sort();
-    // Parents such as /brokers/topics/T/partitions have no data, so they get no line.
+    // Parents such as /brokers/topics/T/partitions have no data, so they are left out.
     if (znode.data) result.push({ path, data: znode.data });
     for (const child of children) add(`${path}/${child}`);
   };
-  for (const path of shownZnodes) add(path);
+  for (const path of shownZnodeRoots) add(path);
   return result;
 }
 

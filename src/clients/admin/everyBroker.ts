@@ -16,7 +16,7 @@ export type BrokerAnswer<T> = { readonly broker: MetadataResponseBroker } & (
  * Sends a request to several brokers. Kafka sends the requests in parallel. Here they are sent one after another, with
  * one shared deadline. Brokers that do not answer are asked last, so that they do not use up the time of the others. A
  * coordinator that is still loading is asked again.
- * @returns the answer or error of each broker, in their order
+ * @returns the answer or error of each broker, in the order of `brokers`
  */
 export function askEachBroker<T extends { readonly errorCode: ErrorCode }>(
   admin: AdminClient,

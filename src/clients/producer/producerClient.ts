@@ -14,7 +14,7 @@ import { type ProducerSettings, readProducerSettings } from './producerSettings'
 import { finishBatch, newBatch, type ReadyBatch, type SendCallback } from './readyBatch';
 import { Sender } from './sender';
 
-/** A record to write. Without a partition, its key or a random number decides. */
+/** A record to write. If `partition` is missing, the producer chooses one by the key or at random. */
 export interface ProducerRecord {
   readonly topic: string;
   readonly partition?: number;
@@ -30,7 +30,7 @@ interface OpenBatch extends ReadyBatch {
 
 /** The open transaction that new records belong to. */
 export interface Transaction extends ProducerIdentity {
-  /** Called for each partition before the first write to it. */
+  /** Called before each batch is sent. Adds the partition to the transaction, unless it was already added. */
   readonly addPartition: (topic: string, partition: number) => JavaException | undefined;
   /** Called for each record that could not be written. */
   readonly onFailure: (thrown: JavaException) => void;
@@ -47,8 +47,8 @@ export class ProducerClient {
   private identity: ProducerIdentity | undefined;
   private transaction: Transaction | undefined;
   /**
-   * Whether `send` waits until a full batch is written, by moving the cluster's clock. Otherwise the caller must call
-   * `poll` from time to time, like a real producer's thread.
+   * Whether `send` waits until a full batch is written, by moving the cluster's clock. If false, it waits only when
+   * buffer.memory is used up, and the caller must call `poll` from time to time, like a real producer's thread.
    */
   isBlocking = true;
 

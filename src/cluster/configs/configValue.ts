@@ -50,7 +50,7 @@ function parseConfigType(definition: ConfigDefinition, text: string): ParsedConf
   }
 }
 
-/** `ConfigDef.parseValue`: parses and checks the text, or the default if there is no text. */
+/** `ConfigDef.parseValue`: parses and checks the text. If there is no text, it parses the default. */
 export function parseConfig(definition: ConfigDefinition, text: string | undefined): ParsedConfig {
   const raw = text ?? definition.defaultValue;
   const parsed = raw === null ? value(null) : parseConfigType(definition, raw);

@@ -43,12 +43,14 @@ export function snapshotsOf(view: ClusterView, node: ClusterNode): readonly Meta
   const snapshots: MetadataSnapshot[] = [...firstSnapshot(view, node)];
   for (const { startedMs, fromMs, untilMs, term } of periodsOf(view, node)) {
     const dueMs = Math.max(Math.max(startedMs, snapshots.at(-1)?.timeMs ?? 0) + intervalMs, fromMs);
+    // The time of the first NoOpRecord at or after `dueMs`.
     const firstMs = term.sinceMs + Math.ceil((dueMs - term.sinceMs) / noOpIntervalMs) * noOpIntervalMs;
     // Skip the snapshots that retention has deleted. Keep the last of them, because it may be the newest snapshot.
     const deletedCount = Math.max(0, Math.floor((Math.min(keptFromMs, untilMs) - firstMs) / intervalMs));
     for (let timeMs = firstMs + deletedCount * intervalMs; timeMs <= untilMs; timeMs += intervalMs) {
       // Records written at `timeMs` come after the NoOpRecord that triggers the snapshot, so they do not count.
-      const offset = view.countRecords(metadataRecordTypes, timeMs - 1) + unstoredRecordCount(term, timeMs);
+      const storedCount = view.countRecords(metadataRecordTypes, /* untilMs */ timeMs - 1);
+      const offset = storedCount + unstoredRecordCount(term, timeMs);
       snapshots.push({ offset, epoch: term.epoch, timeMs });
     }
   }
@@ -73,7 +75,7 @@ function* firstSnapshot(view: ClusterView, node: ClusterNode): Iterable<Metadata
 
 /** A period (ms) in which a node ran and the quorum had one leader. */
 interface Period {
-  /** The start of the node's process. */
+  /** The start of the node's process, or the first registration of a controller if that was later. */
   readonly startedMs: number;
   readonly fromMs: number;
   readonly untilMs: number;
@@ -144,6 +146,7 @@ export function snapshotFile(view: ClusterView, { offset, epoch, timeMs }: Metad
     else if (entry.type !== 'LeaderChangeMessage') controlRecordsByType.set(entry.type, controlRecordOf(view, entry));
   }
   // `lastContainedMs` is the header's field LastContainedLogTimestamp.
+  // `quorum` has the control records with kraft.version and the voters.
   const headerData = { epoch, timeMs, lastContainedMs: timeMs, quorum: [...controlRecordsByType.values()] };
   return snapshotBatches(headerData, offset === 0 ? [] : imageRecords(image, view.profile));
 }

@@ -127,12 +127,12 @@ export class AclWrites {
     LITERAL: new Notifications(`${stores.LITERAL.changes}/acl_changes_`),
     PREFIXED: new Notifications(`${stores.PREFIXED.changes}/acl_changes_`),
   };
-  /** The request and the resource of the last write. */
+  /** The cause and the resource of the last write. */
   private lastWriteKey = '';
 
   /**
-   * The writes for a record. All changes of a resource in one request (`cause`) are one write and one notification.
-   * The notification is the next ZooKeeper transaction, `zxid + 1`.
+   * The writes for a record. Consecutive changes of a resource with the same cause are one write and one notification.
+   * `cause` is the id of the record's cause. The notification is the next ZooKeeper transaction, `zxid + 1`.
    */
   *writes(
     record: AclChange,

@@ -100,8 +100,8 @@ export const brokerChecks: SubjectKind<number> = {
         return count;
       },
       readReal: async (cluster, id) => {
-        const topics = await Promise.all((await cluster.topics()).map((name) => cluster.partitions(name)));
-        return topics.flatMap((partitions) => partitions ?? []).filter(({ leader }) => leader === id).length;
+        const partitionLists = await Promise.all((await cluster.topics()).map((name) => cluster.partitions(name)));
+        return partitionLists.flatMap((partitions) => partitions ?? []).filter(({ leader }) => leader === id).length;
       },
       explainFailure: explainBrokerState,
     },

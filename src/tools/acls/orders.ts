@@ -101,7 +101,7 @@ function scalaOrders(hashes: ConstantHashes): AclOrders {
   };
 }
 
-/** Keeps the order of the options and of the answers. */
+/** Keeps the order that the items have on the command line or in the broker's response. */
 const plainOrders: AclOrders = {
   orderRequested: (resources) => resources.map(({ sets, ...resource }) => ({ ...resource, entries: union(sets) })),
   orderLines: (lines) => lines,

@@ -36,7 +36,7 @@ export const transactions: Tool = (context) =>
   );
 
 /** Prints an error (TransactionsCommand.printErrorAndExit). `options` is undefined if their parsing failed. */
-function fail(context: ToolContext, thrown: JavaException, _: ThrownIn, options?: TransactionsOptions): number {
+function fail(context: ToolContext, thrown: JavaException, _phase: ThrownIn, options?: TransactionsOptions): number {
   if (!options) return failUncaught(context, thrown);
   context.err(`${failureMessages[options.command]}: ${thrown.message}. Enable debug logging for additional detail.`);
   return 1;

@@ -18,7 +18,7 @@ interface VerifiableProducerOptions {
   readonly topic: string;
   /** A negative number means no limit, which the simulation refuses. */
   readonly maxMessages: number;
-  /** Records per second. A negative number means no limit. */
+  /** Records per second. 0 or a negative number means no limit. */
   readonly throughput: number;
   /** With the prefix 7, the values are "7.0", "7.1" and so on. */
   readonly valuePrefix: number | undefined;

@@ -13,7 +13,7 @@ const commandNotFoundExitCode = 127;
 /** `history` prints this many earlier commands. */
 const historyLength = 10;
 
-/** Commands of the shell itself, with their usage. They take precedence over commands for the server. */
+/** The commands that the shell handles itself, with their usage. */
 const ownCommands: Readonly<Record<string, string>> = {
   connect: 'host:port',
   history: '',
@@ -86,12 +86,12 @@ export class InteractiveShell implements Shell {
     return new ShellFailure(showsClass ? `org.apache.zookeeper.KeeperException$${code}Exception: ${text}` : text);
   }
 
-  /** Returns the client, or undefined if no server answers. Prints the SyncConnected event when it opens a session. */
+  /** Opens a session if needed, and prints its event. Undefined if no server answers or the session was closed. */
   connect(): ZooKeeperClient | undefined {
     if (this.client || this.isClosed || !zooKeeperAnswers(this.context.zooKeeper, this.connection.addresses))
       return this.client;
     this.client = new ZooKeeperClient(this.context.zooKeeper, this.connection.chroot, this.sessionTimeoutMs);
-    this.printEvent('SyncConnected', 'None', 'null');
+    this.printEvent('SyncConnected', /* type */ 'None', /* path */ 'null');
     return this.client;
   }
 
@@ -100,7 +100,7 @@ export class InteractiveShell implements Shell {
   }
 
   failAuthentication(): void {
-    // In a script, the next command is sent before the refusal arrives and gets the error. At a terminal it is not.
+    // Only a script sends its next command before the refusal arrives. That command then gets the error.
     this.hasPendingAuthError = !this.context.isTerminal;
     this.endSession('AuthFailed');
   }
@@ -110,7 +110,7 @@ export class InteractiveShell implements Shell {
     this.client = undefined;
     this.isClosed = true;
     this.watches = new Watches();
-    this.printEvent(state, 'None', 'null');
+    this.printEvent(state, /* type */ 'None', /* path */ 'null');
   }
 
   watch(path: string, kind: WatchKind): void {

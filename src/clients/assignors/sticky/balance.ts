@@ -15,7 +15,10 @@ interface AssignmentState {
   readonly subscribers: ReadonlyMap<string, readonly string[]>;
   /** The number of partitions of each topic. */
   readonly counts: PartitionCounts;
-  /** A member may have this many more partitions than another member, and the assignment is still balanced. */
+  /**
+   * If the members' partition counts differ by more than 1, `isBalanced` compares each pair of members. A member may
+   * then have this many more partitions than a member that could take one of them.
+   */
   readonly allowedDifference: 0 | 1;
 }
 
