@@ -49,11 +49,11 @@ export function addCompletionCommand(program: Command, context: CliContext): voi
       runCompanion(
         { shell: Number(shell), folder, program: join(context.installedAt, 'dist', 'modules.js') },
         context.pause,
-        async (question) => {
+        async (completionRequest) => {
           const { texts } = await context.runCall({
-            ...question,
+            ...completionRequest,
             name: 'kafka-lab',
-            argv: ['complete', '--line', question.line],
+            argv: ['complete', '--line', completionRequest.line],
             input: new Uint8Array(),
             language: context.language ?? 'en',
           });

@@ -68,6 +68,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
     sendBeforeInitMessage: () =>
       "Cannot perform a 'send' before completing a call to initTransactions when transactions are enabled.",
     keepsRecordsSentBeforeInit: false,
+    // The default messages of error codes that differ from those of 4.3.
     errorTexts: { INVALID_GROUP_ID: 'The configured groupId is invalid.' },
     hasMaxBackoff: false,
     warnsOfRefusedZooKeeper: false,
@@ -84,6 +85,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
     nodesShowFencing: false,
     legacyAdminLogger: 'kafka.admin.BrokerApiVersionsCommand$AdminClient',
     callName: legacyCallName,
+    // The messages for an admin call that found no node, was not sent, or got no answer.
     noNodeTimeout: timedOutCall,
     noSendTimeout: timedOutCall,
     unansweredTimeout: timedOutCall,
@@ -99,7 +101,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
     maxInFlightCheck: 'asked',
     classicMemberLogger: 'ConsumerCoordinator',
     checksCompressionInConstructor: false,
-    stickyRules: 'each-generation',
+    stickyRules: 'each-generation', // Members keep partitions from any generation.
     defaultAssignors: ['range', 'cooperative-sticky'],
     duplicateAssignors: 'refused',
     subscriptionVersion: 3,
@@ -137,7 +139,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
     adminClient: { ...adminClient39, hasJmxReporterSetting: false },
     producerTimesOutFirst: true,
     listGroupsMethod: 'listGroups',
-    maxInFlightCheck: 'always',
+    maxInFlightCheck: 'always', // ProducerConfig also refuses if idempotence is only the default.
     groupProtocols: 'both',
     heartbeats: {
       request: 'ConsumerGroupHeartbeatRequest',
@@ -155,7 +157,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
   },
   '4.3': {
     retriesIfBrokerLeft: true,
-    duplicateAssignors: 'left-out',
+    duplicateAssignors: 'left-out', // The second entry of an assignor is ignored.
     expiryMessageSuffix: '. The request has not been sent, or no server response has been received yet.',
     halvesSplitBatches: true,
     transactionTimeout: (ms, request) =>

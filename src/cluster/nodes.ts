@@ -113,7 +113,7 @@ export function resumeNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   return undefined;
 }
 
-/** The time (ms) at which a broker without heartbeats is declared dead; null if it has no session that could expire. */
+/** The time (ms) at which a broker without heartbeats is declared dead; null if no session is about to expire. */
 export function nextExpiryMs(view: ClusterView, node: ClusterNode): number | null {
   if (!isBroker(node) || !isAlive(node) || isHeartbeating(node)) return null;
   const { sessions } = view.controller;
@@ -142,7 +142,7 @@ export function registerBroker(turn: Turn, node: ClusterNode): void {
 /** The part of an error message that lists the commands which format a node's directories. */
 function formatAdvice(turn: Turn, node: ClusterNode, problem: StorageProblem): Message {
   const { id, role } = node;
-  // 'none' means that a directory is already formatted for another node or cluster. Then formatting does not help.
+  // `unformatted` says which directories to format. It is 'none' if a directory belongs to another node or cluster.
   if (problem.unformatted === 'none')
     return ['Replace the disk with an empty one: kafka-lab fault lose-disk {0} --unformatted', id];
   const file = `server-${id}.properties`;

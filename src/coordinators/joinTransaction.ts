@@ -13,7 +13,7 @@ import { type Answer, isFailure, mapAnswer, PendingResult } from './transactionS
 
 /**
  * How much of KIP-890 a client's API version supports.
- * - `is-added`: the leader adds the partition to the transaction, so the client sends no AddPartitionsToTxn.
+ * - `is-added`: the leader can add the partition to the transaction. The client then sends no AddPartitionsToTxn.
  * - `knows-abortable`: the leader only verifies that the partition is in the transaction.
  * - `earlier`: like `knows-abortable`, but the client does not know the error TRANSACTION_ABORTABLE.
  */

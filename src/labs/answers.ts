@@ -23,7 +23,7 @@ export function parseAnswer(question: Question | undefined, text: string): strin
   // Accept a number with an extra word: "broker 2", "3 records", or the Korean "브로커 2" (broker 2), "2번"
   // (number 2) and "1개" (1 item).
   const number = /^(?:broker|\ube0c\ub85c\ucee4)?\s*(\d+)\s*(?:\ubc88|\uac1c|records?|\.)?$/i.exec(text.trim())?.[1];
-  // If the question has choices, only "2", "2." and "2번" select the second choice. "broker 2" does not.
+  // If the question has choices, "2", "2." and "2번" select the second one. "broker 2" must match a choice's text.
   const input =
     number !== undefined && (choices.length === 0 || /^\d+(?:\ubc88|\.)$/.test(text.trim())) ? number : text.trim();
   const choice = choices[Number(input) - 1] ?? choices.find((each) => each.text === input);

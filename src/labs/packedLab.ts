@@ -67,7 +67,7 @@ export function packLab(home: string, id: string, path: string, forceHint: strin
  * Unpacks a lab beside the user's cluster, with the learner's progress. Nothing in it is run.
  * @param forceHint the same command with --force, for the error message; undefined if the user gave --force
  * @returns the lab's id
- * @throws ClusterFileError if the file is damaged, or if the same lab was started here
+ * @throws ClusterFileError if the file is damaged, or if the same lab was started here and --force is missing
  */
 export function unpackLab(path: string, home: string, forceHint: string | undefined): string {
   const { id, files } = readPackedLab(path);

@@ -93,7 +93,7 @@ export class Addresses {
     return this.listenersOf(broker).advertised.find((each) => name === undefined || each.name === name);
   }
 
-  /** Whether the address that a broker advertises for a listener connects to this broker. */
+  /** Whether the address that a broker advertises for a listener leads to this broker, and not to a controller port. */
   reaches(origin: Origin, broker: ClusterNode, name: string): boolean {
     const address = this.advertisedListener(broker, name);
     const destination = address && this.route(origin, address).end;
@@ -174,6 +174,7 @@ export class Addresses {
    * The container's listener to which a port of this computer is forwarded (Docker's "published" port). A container
    * publishes each port at which it listens, unless another container listens at the same port. It also publishes its
    * external listener at `ClusterNode.port`.
+   * @param owner the node in a container whose `ClusterNode.port` is `port`, if there is one
    */
   private publishedListener(port: number, owner: ClusterNode | undefined): Destination | undefined {
     const candidates = this.nodes.flatMap((node) => (node.container && this.listenerAt([node], port, 'network')) || []);

@@ -49,7 +49,7 @@ export type FaultOf<Kind extends FaultKind> = { readonly kind: Kind } & FaultFie
 /** A cut link, with the cluster time (ms) at which it was cut. */
 export type Cut = FaultOf<'cut'> & {
   readonly sinceMs: number;
-  /** Set if this cut is derived from a `wrong-address` fault of `node`. In that case `other` equals `node`. */
+  /** Set if this cut stands for a `wrong-address` fault of `node`. Then `other` equals `node`, so no link is cut. */
   readonly affectedPeer?: AffectedPeer;
 };
 

@@ -35,8 +35,8 @@ export function isOpenToClients(view: ClusterView, nodeId: number): boolean {
 }
 
 /**
- * Whether a broker and the partition's leader know the same leader epoch. They do not if one of them has missed the
- * last election. `partition` must be the state that the leader knows.
+ * Whether a broker and the partition's leader know the same leader epoch. They do not if one of them has missed an
+ * election that the other knows. `partition` must be the state that the leader knows.
  */
 export function knowsEpoch(view: ClusterView, partition: Partition, brokerId: number): boolean {
   // Only a cut link can make a broker miss an election.

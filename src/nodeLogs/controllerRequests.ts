@@ -49,7 +49,7 @@ export function requestValues(
   cluster: LoggedCluster,
   { type, states, deletePartitions = false }: ControllerRequest,
 ): object {
-  const newPartitions = new Set(cluster.newPartitions);
+  const justCreated = new Set(cluster.newPartitions);
   const partitions = [...states()].map(([partition, state]) => ({
     ...partition,
     ...state,
@@ -57,7 +57,7 @@ export function requestValues(
       const node = cluster.nodes.get(id);
       return !node?.isAlive || node.memory.isShuttingDown || node.failedDirs.has(node.dirOf(partition));
     }),
-    isNew: newPartitions.has(partition),
+    isNew: justCreated.has(partition),
   }));
   const topics = [...groupBy(partitions, ({ topic }) => topic).values()].map((all) => ({
     ...all[0]!,

@@ -47,7 +47,7 @@ export function receiveLeaderAndIsr(cluster: LoggedCluster, node: LoggedNode, st
     replica.appliedState ??= { ...state, leaderEpoch: -1 };
     return false;
   });
-  removeFetchers(cluster, mutableMapOrder(followers), /* setName */ 'HashSet');
+  removeFetchers(cluster, mutableMapOrder(followers), /* the set's class in the log line */ 'HashSet');
   if (accepted.length > leaders.length) cluster.write(node, 'followers-stop-fetching', { count: followers.length });
   if (!node.memory.isShuttingDown) addFetchers(cluster, node, immutableMapOrder(followers));
   shutDownFetchers(cluster, node);
@@ -76,7 +76,7 @@ export function receiveStopReplica(
     cluster.writeForReplica(replica, 'stop-replica-ignored', { deletePartitions });
     return [];
   });
-  // Both calls stop the fetching. They differ only in how the log line prints the set of partitions.
+  // Both calls stop the fetching. The releases with this flag only print the set of partitions differently.
   if (ignoresStopWithKnownEpoch) removeFetchers(cluster, stopped);
   else stopFetching(cluster, stopped);
   if (deletePartitions) deleteLogs(cluster, node, stopped);

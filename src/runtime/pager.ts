@@ -6,11 +6,11 @@ const pagedCommands: ReadonlySet<string> = new Set(['status', 'events', 'ledger'
 /**
  * Shows a command's output through the user's `$PAGER`. Prints it directly if it fits into the terminal, or if the
  * pager fails.
- * @param lines the command's whole output, with line ends
+ * @param chunks the command's whole output, in the pieces in which it was written
  * @param write prints a text directly
  */
-function show(lines: readonly string[], pager: string, write: (text: string) => void): void {
-  const text = lines.join('');
+function show(chunks: readonly string[], pager: string, write: (text: string) => void): void {
+  const text = chunks.join('');
   const height = text.split('\n').length;
   const isLong = height > (process.stdout.rows ?? Number.POSITIVE_INFINITY);
   // Options for the pager `less`. R shows colours, F ends it if the text fits, and X keeps the text on the screen.
@@ -30,6 +30,6 @@ export function pagerFor(
 ): { readonly add: (text: string) => void; readonly end: (write: (text: string) => void) => void } | undefined {
   const { PAGER: pager } = process.env;
   if (!isTerminal || !pager || !pagedCommands.has(argv[0] ?? '')) return undefined;
-  const lines: string[] = [];
-  return { add: (text) => void lines.push(text), end: (write) => show(lines, pager, write) };
+  const chunks: string[] = [];
+  return { add: (text) => void chunks.push(text), end: (write) => show(chunks, pager, write) };
 }

@@ -90,7 +90,7 @@ export class TransactionWriter {
       emit,
       storeBatch: storeAndCountBatch,
       storeCleanedBatch: appender.storeCleanedBatch.bind(appender),
-      storeFailure: appender.storeFailure,
+      storeFailure: appender.storeFailure, // Stores a failed action for the nodes' log files.
       dryRun: runAndRollBack,
       nextOffset: () => appender.nextOffset,
     } satisfies Omit<Turn, keyof ClusterView>);

@@ -87,6 +87,7 @@ function convertCausesToJson(db: Connection): void {
 
 /** Up to version 4 a voter was identified by its id. Since version 5 it also has a directory id. */
 function addVoterDirectories(db: Connection): void {
+  // DATA is a placeholder for the column `data` of each table below.
   const votersSql = `(SELECT json_group_array(json_object('id', node.id, 'directoryId', node.directory_id))
     FROM (SELECT value FROM json_each(DATA, '$.voters') ORDER BY value) JOIN node ON node.id = value)`;
   for (const table of ['record', 'undone_record'])
@@ -168,6 +169,7 @@ function addSegments(db: Connection): void {
     .pluck()
     .all('command', 'before_image') as string[];
   for (const table of tables) db.exec(`DROP TABLE ${table}`);
+  // The INSERT fills three new columns: `segment` (0), `position` (the size of the earlier batches), `compression` (0).
   db.exec(`${undoTables}
     ALTER TABLE batch RENAME TO whole_log;
     DROP INDEX batch_place;

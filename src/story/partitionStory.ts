@@ -47,8 +47,8 @@ export function applyChange(before: PartitionState, record: PartitionChangeRecor
 }
 
 /**
- * The event for a PartitionChangeRecord. The constructor computes only `kind` and `groupKey`, because there may be
- * thousands of similar events. The text is created when it is needed.
+ * The event for a PartitionChangeRecord. Its text is created only when it is needed, because there may be thousands of
+ * similar events.
  */
 export class PartitionChangeEvent implements StoryEvent {
   readonly kind: EventKind;

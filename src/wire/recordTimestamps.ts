@@ -65,7 +65,7 @@ export function timestampErrors(
   return { recordErrors, logStartOffset: view.replicaLogs(partition).get(nodeId)?.startOffset ?? 0 };
 }
 
-/** The timestamp of each record of a batch. Empty for a damaged batch, because a later check reports the damage. */
+/** The timestamp of each record of the first batch. Empty for a damaged batch, which a later check reports. */
 function timesOf(records: Buffer): readonly (readonly [index: number, timeMs: number])[] {
   try {
     const [batch] = decodeBatches(records);

@@ -39,7 +39,7 @@ const isUnset = (value: unknown) => value === null || value === undefined || val
 const list = (value: unknown): readonly MessageData[] => (value ?? []) as readonly MessageData[];
 const metadataLog = '__cluster_metadata';
 
-/** Refuses configurations without a value, and returns their names. */
+/** Refuses configurations without a value, unless the request deletes them. Returns their names. */
 const nullConfigs: Condition = (value) => {
   const withoutValue = list(value).filter((config) => config.value === null && config.configOperation !== 'delete');
   return withoutValue.length > 0 && withoutValue.map(({ name }) => name).join(',');
@@ -102,8 +102,8 @@ const entityText = (value: unknown) =>
  * for example a topic name that "is empty". In a request, the number -1 usually means "not given".
  */
 export const conditions: Readonly<Record<string, Condition>> = {
-  // Brokers also refuse an empty string. kafka-lab allows it, so that clients that worked with earlier releases of
-  // kafka-lab keep working.
+  // For the name and version of the client's software, which ApiVersions has since version 3. Real brokers also refuse
+  // an empty string. kafka-lab allows it, so that clients that worked with earlier releases of kafka-lab keep working.
   'has illegal characters': (value, { version }) =>
     version >= 3 && value !== '' && !/^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/.test(value as string),
   'is empty': (value) => value === '' || (Array.isArray(value) && value.length === 0),
@@ -145,8 +145,8 @@ export const conditions: Readonly<Record<string, Condition>> = {
     );
     return invalidConfig !== undefined && String(invalidConfig.name);
   },
-  'is unknown to the release': (value, { view }) =>
-    typeof value === 'number' || (value === 'group' && catalogOf(view).group === undefined),
+  'is unknown to the release': (resourceType, { view }) =>
+    typeof resourceType === 'number' || (resourceType === 'group' && catalogOf(view).group === undefined),
   'is a repeated resource': (value, { siblings, element }) =>
     siblings.some(
       (each) => each !== element && each.resourceName === value && each.resourceType === element.resourceType,

@@ -32,5 +32,6 @@ function endOffset(
   // A string is an error code, such as NOT_LEADER_OR_FOLLOWER.
   if (typeof partition === 'string') return { errorCode: partition };
   const end = endOfEpoch(leaderLog(view, partition), partition.leaderEpoch, leaderEpoch);
+  // `end` is undefined if the requested epoch is -1 or newer than the leader's. Both fields then default to -1.
   return { errorCode: 'NONE' as const, ...(end && { leaderEpoch: end.epoch, endOffset: end.endOffset }) };
 }

@@ -30,7 +30,11 @@ export function addLearnerCommands(lab: Command, context: CliContext): void {
       ),
     )
     .addOption(language())
-    .option('--seed <n>', 'select a scenario of the lab; the same seed gives the same scenario', wholeNumber(1))
+    .option(
+      '--seed <n>',
+      'select a scenario of the lab; the same seed gives the same scenario',
+      wholeNumber(/* min */ 1),
+    )
     .option('--again', 'begin again, even if you are in the middle of the lab')
     .option('--yes', "run the lab's set-up commands without asking")
     .option('--shell', "allow the lab's set-up to run other programs")

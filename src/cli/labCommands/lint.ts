@@ -51,7 +51,7 @@ export async function lint(
       '{0} of {1} labs have problems. {2}',
       failedReports.length,
       files.length,
-      diffAdvice('FILE'),
+      diffAdvice(/* placeholder in the suggested command */ 'FILE'),
     ]);
 }
 

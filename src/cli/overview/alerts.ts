@@ -16,7 +16,7 @@ export interface Alert {
 
 /**
  * The four most important alerts. As in a real monitoring system, only running nodes report their metrics.
- * @param cache counts of the topics that have not changed since an earlier call
+ * @param cache keeps the partition counts of each topic between calls, until the topic changes
  */
 export function alertsOf(view: StoredCluster, cache = new TopicCache<PartitionCounts>()): readonly Alert[] {
   const cluster = new Measurements(view);

@@ -36,7 +36,7 @@ export function lastEvents(
     .map((group) => eventOverview(group, translate));
 }
 
-/** Events as lines. Events with the same cause are followed by one line with the time and the cause. */
+/** Events as lines. Consecutive events with the same cause show their time and cause once, below the last event. */
 export function* eventLines(events: Iterable<EventOverview>, { paint, translate, columns }: Canvas): Iterable<string> {
   const wrap = (text: string) => (columns === undefined ? [text] : wrapWords(text, columns - 2));
   let last: EventOverview | undefined;

@@ -47,7 +47,8 @@ function problemsText(partition: PartitionOverview, silentIds: ReadonlySet<numbe
   const { paint, translate, isNarrow } = canvas;
   const { offline, underMinIsr, underReplicated, notPreferred, lostRecords, isr, minIsr, replicas, leader } = partition;
   const isSilent = !offline && leader !== null && silentIds.has(leader);
-  // A partition is `offline` if it has no leader or its leader is not alive. `underMinIsr` is then true for any ISR.
+  // A partition is `offline` if it has no leader or its leader is not alive. `underMinIsr` is then true even for a
+  // large ISR, so the ISR's size is checked too.
   const texts: readonly Phrase[] = [
     ...(offline ? [leader === null ? (['offline'] as const) : (['offline: {0} is gone', leader] as const)] : []),
     ...(isSilent ? [['leader {0} does not answer', leader] as const] : []),

@@ -181,8 +181,8 @@ function partHeights(parts: readonly Part[], height: number, gap: number): reado
 }
 
 /**
- * The header: texts about the whole cluster, several on a line if they fit. It gets at most a third of the screen. If
- * it is longer, its first lines are left out. `position` is set only while the screen shows the past.
+ * The header: texts about the whole cluster, several on a line if they fit. It may use a third of the screen, or two
+ * lines if that is more. Excess lines are cut from its top. `position` is set only while the screen shows the past.
  */
 export function headerLines(
   { overview, position, alerts }: Content,
@@ -190,6 +190,7 @@ export function headerLines(
   { columns, rows }: Size,
 ): readonly string[] {
   const lines: string[] = [];
+  const separator = '   ';
   // A screen with few rows shows only the alerts that fire.
   const alertTexts = alerts.flatMap(({ name, value, isFiring }) => {
     if (isFiring) return [style.paint.bad(style.translate(['ALERT {0} {1}', name, value]))];
@@ -197,8 +198,8 @@ export function headerLines(
   });
   for (const text of [...headerTexts(overview, style, position !== undefined), ...alertTexts]) {
     const last = lines.at(-1);
-    if (last !== undefined && displayWidth(last) + displayWidth(text) + 3 <= columns)
-      lines[lines.length - 1] = `${last}   ${text}`;
+    if (last !== undefined && displayWidth(last) + displayWidth(text) + separator.length <= columns)
+      lines[lines.length - 1] = `${last}${separator}${text}`;
     else lines.push(...wrapWords(text, columns));
   }
   return lines.slice(-Math.max(2, Math.floor(rows / 3)));

@@ -15,8 +15,8 @@ const unsampledMetrics = /^(?:reauthentication|partition-lost|heartbeat-response
 /**
  * The default values of a group's metrics: 0 or NaN. The simulation measures neither times nor network traffic. Callers
  * overwrite the values that they know.
- * @param names the names that `all` releases have, and those that `only` some have, separated by white space
- * @param version adds the metrics that exist only in this release
+ * @param names `names.all` has the metrics of every release, separated by white space
+ * @param version the release whose additional metrics (`names.only`) are included
  */
 export function initialMetrics(names: MetricNames, version?: Profile['toolVersion']): Readonly<Record<string, number>> {
   const releaseNames = version === undefined ? '' : (names.only?.[version] ?? '');

@@ -80,6 +80,7 @@ export const zooKeeperTopics: TopicControl = {
     return found;
   },
 
+  // The client gets an error even if the topic was created, because the topic has no leaders yet.
   autoCreationError: (refusal) => refusal ?? failure('LEADER_NOT_AVAILABLE'),
 };
 

@@ -125,15 +125,18 @@ function whyOffline(view: StoredCluster, partition: Partition): readonly Phrase[
   return [...nodeProblems(view, candidates), ['only {0} may lead it', candidates.join()]];
 }
 
-/** The aspects of a partition that a check can read. The order of broker ids matters in a `list`, but not in `ids`. */
+/**
+ * The aspects of a partition that a check can read. The kinds of values are `id` (one broker), `ids` (brokers in any
+ * order), `list` (brokers in a fixed order), `number` and `state` (a word such as "offline").
+ */
 export const partitionChecks: SubjectKind<TopicPartition> = {
   aspects: {
     leader: metadataAspect(
       'id',
       'leader',
       ({ leader }) => (leader === noLeader ? null : leader),
-      (view, partition, [id]) => {
-        if (id !== undefined) return whyNotLeading(view, partition, id);
+      (view, partition, [expectedLeader]) => {
+        if (expectedLeader !== undefined) return whyNotLeading(view, partition, expectedLeader);
         return partition.leader === noLeader ? whyOffline(view, partition) : whyLeading(view, partition);
       },
     ),

@@ -13,7 +13,7 @@ const fixedIds: ReadonlySet<string> = new Set([zeroUuid, 'MkU3OEVBNTcwNTJENDM2Qg
 export class RandomIds {
   private readonly placeholders = new Map<string, string>();
 
-  /** Returns a name with the same length as the id, so that the columns of a table do not move. */
+  /** The placeholder is padded to the id's length, so that a table's columns do not move. Fixed ids are unchanged. */
   placeholderFor(id: string): string {
     if (fixedIds.has(id)) return id;
     if (!this.placeholders.has(id)) this.placeholders.set(id, `id${this.placeholders.size + 1}`.padEnd(id.length, '_'));

@@ -1,6 +1,7 @@
 import { type Definitions, list, type ValuesOf } from '../definition';
 
-// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
+// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts. `key` is a request's number in
+// Kafka's ApiKeys. `flexibleFrom` is its first version with varint lengths and tagged fields (KIP-482).
 /** Elections, reassignments and log directories. */
 export const replicaMessages = {
   /** Moves replicas of the receiving broker to other log directories. */
@@ -31,12 +32,12 @@ export const replicaMessages = {
             partitionIndex: 'int32',
             partitionSize: 'int64',
             offsetLag: 'int64',
-            isFutureKey: 'bool',
+            isFutureKey: 'bool', // This is the new copy of a replica that is moving to this directory.
           }),
         }),
         totalBytes: 'int64@4+=-1',
         usableBytes: 'int64@4+=-1',
-        isCordoned: 'bool@5+',
+        isCordoned: 'bool@5+', // The directory gets no new replicas.
       }),
     },
   },

@@ -138,7 +138,7 @@ function readTopic(line: Line, text: string): ConsumerGroupsOptions['topics'][nu
   const partitions = javaSplit(list, ',').map((piece) => {
     const parsed = parseJavaInt(piece);
     if (parsed.kind === 'number') return parsed.value;
-    // The real tool's message also ends with two quotes.
+    // The second quote at the end of the message is a typo of the real tool.
     return line.usage(isStrict ? `Invalid partition '${piece}' specified in topic arg '${text}''` : parsed.message);
   });
   return { topic, partitions };

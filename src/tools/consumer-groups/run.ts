@@ -117,8 +117,9 @@ function listGroups(session: Session, rules: OutputRules, { states, types }: Con
       (stateFilter.length === 0 || stateFilter.includes(state.toLowerCase())) &&
       (typeFilter.length === 0 || typeFilter.includes(type)),
   );
+  const minGroupWidth = 15;
   const widths = rules.listColumnWidths(
-    Math.max(15, ...shown.map(({ group }) => group.length)),
+    Math.max(minGroupWidth, ...shown.map(({ group }) => group.length)),
     types !== undefined,
     states !== undefined,
   );
@@ -156,11 +157,11 @@ function deleteGroups(session: Session, rules: OutputRules, groups: readonly str
 function deleteOffsets(session: Session, rules: OutputRules, { groups, topics }: ConsumerGroupsOptions): void {
   const { context } = session;
   const group = groups.at(-1) ?? '';
-  const unknown: { readonly topic: string; readonly answer: Failure }[] = [];
+  const failedTopics: { readonly topic: string; readonly answer: Failure }[] = [];
   const partitions: TopicPartition[] = topics.flatMap(({ topic, partitions: ids }) => {
     const known = ids ?? resultOrFailure(() => findPartitions(session, topic));
-    if ('errorCode' in known) unknown.push({ topic, answer: known });
-    else if (known.length === 0) unknown.push({ topic, answer: failure('UNKNOWN_TOPIC_OR_PARTITION') });
+    if ('errorCode' in known) failedTopics.push({ topic, answer: known });
+    else if (known.length === 0) failedTopics.push({ topic, answer: failure('UNKNOWN_TOPIC_OR_PARTITION') });
     return 'errorCode' in known ? [] : known.map((partition) => ({ topic, partition }));
   });
   const result = resultOrFailure(() => {
@@ -183,7 +184,7 @@ function deleteOffsets(session: Session, rules: OutputRules, { groups, topics }:
   }
   const rows = [
     ...partitions.map((each, index) => ({ ...each, answer: answers[index]! })),
-    ...unknown.map((each) => ({ ...each, partition: rules.unknownPartitionText })),
+    ...failedTopics.map((each) => ({ ...each, partition: rules.unknownPartitionText })),
   ]
     .sort((a, b) => (`${a.topic}${a.partition}` < `${b.topic}${b.partition}` ? -1 : 1))
     .map(({ topic, partition, answer }) => [

@@ -70,7 +70,7 @@ const commandConfig = 'Property file containing configs to be passed to Admin Cl
 
 interface MetadataQuorumVersion {
   readonly parser: ArgparseParser;
-  /** An unknown directory id, as in a static quorum, is printed as null. Later releases omit the field. */
+  /** An unknown directory id, as in a static quorum, is printed as null. If false, the field is omitted. */
   readonly showsUnknownDirectory: boolean;
 }
 

@@ -32,7 +32,7 @@ export class PerfStats {
     const line =
       `${this.windowRecords}${this.label} records sent, ${perSecond(this.windowRecords, elapsedMs).toFixed(1)} ` +
       `records/sec (${megabytesPerSecond(this.windowBytes, elapsedMs)} MB/sec), ` +
-      `${latencyText(this.latenciesMs.slice(-this.windowRecords), 1)}.`;
+      `${latencyText(this.latenciesMs.slice(-this.windowRecords), /* decimals */ 1)}.`;
     this.windowRecords = 0;
     this.windowBytes = 0;
     this.windowStartMs = nowMs;
@@ -43,7 +43,7 @@ export class PerfStats {
     const elapsedMs = Math.max(1, nowMs - this.startMs);
     const sorted = Int32Array.from(this.latenciesMs).sort();
     const records = sorted.length;
-    const latency = latencyText(this.latenciesMs, 2);
+    const latency = latencyText(this.latenciesMs, /* decimals */ 2);
     const percentiles = [50, 95, 99, 99.9].map((n) => `${sorted[Math.floor((n / 100) * records)] ?? 0} ms ${n}th`);
     return (
       `${records}${this.label} records sent, ${perSecond(records, elapsedMs).toFixed(rateDecimals)} records/sec ` +
@@ -52,10 +52,10 @@ export class PerfStats {
   }
 }
 
-function latencyText(latenciesMs: readonly number[], digits: number): string {
+function latencyText(latenciesMs: readonly number[], decimals: number): string {
   const average = latenciesMs.reduce((sum, ms) => sum + ms, 0) / latenciesMs.length;
   const longest = latenciesMs.reduce((max, ms) => Math.max(max, ms), 0);
-  return `${average.toFixed(digits)} ms avg latency, ${longest.toFixed(digits)} ms max latency`;
+  return `${average.toFixed(decimals)} ms avg latency, ${longest.toFixed(decimals)} ms max latency`;
 }
 
 function perSecond(count: number, elapsedMs: number): number {

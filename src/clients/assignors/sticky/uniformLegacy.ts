@@ -15,10 +15,10 @@ import type { StickyAssignment } from './uniform';
  */
 export function assignUniformlyLegacy(
   { owned, contested }: Ownership,
-  counts: PartitionCounts,
+  countsByTopic: PartitionCounts,
   pool: PartitionPool,
 ): StickyAssignment {
-  const free = new Set(pool.all([...counts.keys()].sort(), counts));
+  const free = new Set(pool.all([...countsByTopic.keys()].sort(), countsByTopic));
   const [minQuota, maxQuota] = [Math.floor(free.size / owned.size), Math.ceil(free.size / owned.size)];
   const assignment = new Map([...owned.keys()].map((memberId) => [memberId, [] as TopicPartition[]]));
   const revoked = new Set<TopicPartition>();
