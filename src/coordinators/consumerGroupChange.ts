@@ -135,8 +135,8 @@ export class ConsumerGroupChange {
       return { regex, topics, before: group.patterns.get(regex)?.topics.join() };
     });
     if (matches.every(({ topics, before }) => topics.join() === before)) return;
-    const lastHistoryOffset = turn.nextOffset() - 1;
-    const versionAndTime = { version: lastHistoryOffset, timestamp: turn.nowMs };
+    // Kafka's `version` is the offset of the metadata that was searched. We use the last offset of the history.
+    const versionAndTime = { version: turn.nextOffset() - 1, timestamp: turn.nowMs };
     for (const { regex, topics } of matches)
       this.add({ kind: 'regex', group: groupId, member: regex, value: { topics, ...versionAndTime } });
     if (matches.some(({ topics, before = '' }) => topics.join() !== before)) this.bumpEpoch();

@@ -1,7 +1,7 @@
 import type { StoredCluster } from '../model/storedCluster';
 import { shellText } from '../text/shell';
 
-/** Gives the cluster time to notice a dead broker. */
+/** Advances the clock, so that the cluster can notice a dead broker. */
 export const waitCommand = 'kafka-lab clock advance 20s';
 
 const server = '--bootstrap-server localhost:9092';

@@ -41,7 +41,7 @@ export function nextFetchStep(view: ClusterView): FetchStep | undefined {
   return undefined;
 }
 
-/** Runs the next fetch. Returns undefined if no follower can get new records or a new high watermark. */
+/** Runs the next fetch. Returns undefined if `nextFetchStep` finds none. */
 export function runFetchStep(turn: Turn): FetchStep | undefined {
   const step = nextFetchStep(turn);
   if (step) recordFetch(turn, step.partition, step.after);

@@ -21,7 +21,10 @@ export interface ReplicaLog {
   readonly endOffset: number;
   /** The high watermark that this replica knows. A follower learns it one fetch after the leader. */
   readonly highWatermark: number;
-  /** This follower's LEO as the leader knows it from the last fetch; -1 if it has not fetched from this leader. */
+  /**
+   * This follower's LEO as the leader knows it from the last fetch. If a new leader has records above its high
+   * watermark, the value is -1 (unknown) until the follower's first fetch from that leader.
+   */
   readonly fetchedOffset: number;
   /** The start offset of each leader epoch in this log, in ascending order. Epochs without entries are left out. */
   readonly lineage: readonly EpochStart[];

@@ -60,9 +60,10 @@ export function logProcessStart(cluster: LoggedCluster, node: LoggedNode): void 
   for (const key of ['num.partitions', 'default.replication.factor'])
     if (!node.isController && key in node.properties) cluster.write(node, 'setting-in-wrong-role', { key });
   const metadataLog = { name: '__cluster_metadata-0', dir: node.metadataDir, endOffset: node.lastMetadataOffset };
-  const dir = node.dirs.find((each) => node.hasNewDisk || node.unclosedDirs.has(each));
+  const newOrUnclosedDir = node.dirs.find((dir) => node.hasNewDisk || node.unclosedDirs.has(dir));
   cluster.write(node, 'process-starts', zooKeeperValues(cluster, node), metadataLog, { baseOffset: 0 });
-  if (node.isKraft && node.isBroker && dir) cluster.write(node, 'broker-epoch-unknown', { dir });
+  if (node.isKraft && node.isBroker && newOrUnclosedDir)
+    cluster.write(node, 'broker-epoch-unknown', { dir: newOrUnclosedDir });
   // A node with a new disk does not know the high watermark of the metadata log yet.
   if (node.isKraft && node.hasNewDisk) enterRaftState(cluster, node, { epoch: 0, hasWatermark: false });
 }
@@ -196,6 +197,7 @@ function resetMemory(cluster: LoggedCluster, node: LoggedNode): void {
  */
 export function logFailedDir(cluster: LoggedCluster, node: LoggedNode, dir: string, isFull: boolean): boolean {
   node.failedDirs.add(dir);
+  // The log lines list the replicas in the order of an immutable Scala collection that was made from a mutable one.
   const lost = immutableMapOrder(mutableMapOrder([...node.localReplicas.values()].filter((each) => each.dir === dir)));
   const isLast = node.dirs.every((each) => node.failedDirs.has(each));
   const values = { dir, dirId: node.idOfDir(dir), lost, isLast, isFull, hasMetadata: dir === node.metadataDir };

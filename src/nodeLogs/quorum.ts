@@ -76,6 +76,7 @@ function becomeFollower(
   const isFirstElection = cluster.metadataRecordCount === 0;
   const votedFor = (hasWatermark || isFirstElection) && cluster.voters.includes(node) && leader;
   const vote = { lastEpoch: knownController?.epoch ?? 0, voteEpoch: cluster.epoch };
+  // A template takes a value from the first object that has it. So the pre-vote's `voteEpoch` overrides that of `vote`.
   if (votedFor && cluster.view.profile.hasPreVote)
     cluster.write(node, 'vote-granted', { voteEpoch: cluster.epoch - 1, isPreVote: true }, vote);
   if (hasWatermark || votedFor) enterRaftState(cluster, node, { hasWatermark, isObserver: !votedFor });

@@ -130,7 +130,7 @@ function switchToWal(path: string): void {
   }
 }
 
-/** Moves all commits from the journal into the file itself. */
+/** Moves all commits from the write-ahead log into the file itself. */
 export function mergeJournal(db: Connection): void {
   db.pragma('wal_checkpoint(TRUNCATE)');
 }

@@ -112,6 +112,7 @@ export class LatestCommands {
 
   private continuesLast(): boolean {
     const last = this.lastCommandRow();
+    // Compare `start` too, because SQLite reuses the id of a deleted row.
     return this.ownCommand !== undefined && last?.id === this.ownCommand.id && last.start === this.ownCommand.start;
   }
 

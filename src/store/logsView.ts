@@ -41,12 +41,12 @@ export class LogsView extends BatchReader implements LogView {
   }
 
   /** Clears cached values, because a log was written. */
-  markLogChanged(topic: number, partition: number): void {
+  markLogChanged(topicKey: number, partition: number): void {
     this.logs.none = undefined;
-    this.logCache.markChanged(topic, partition);
+    this.logCache.markChanged(topicKey, partition);
   }
 
-  /** Each partition with records, and the result of `derive` for it. The results are cached. */
+  /** Each partition with batches, and the result of `derive` for it. The results are cached. */
   cachedPerLog<T>(derive: (partition: Partition) => T): Iterable<readonly [Partition, T]> {
     return this.logCache.cachedPerLog(this, derive);
   }
@@ -91,6 +91,7 @@ export class LogsView extends BatchReader implements LogView {
     return row && (JSON.parse(row.data) as GroupMetadata);
   }
 
+  /** Table `group_metadata` stores what a real coordinator has in its memory: the groups that have members. */
   groupsInMemory(): readonly { readonly group: string; readonly metadata: GroupMetadata }[] {
     const rows = this.sql('SELECT id, data FROM group_metadata ORDER BY id').all() as { id: string; data: string }[];
     return rows.map(({ id, data }) => ({ group: id, metadata: JSON.parse(data) as GroupMetadata }));
@@ -164,14 +165,16 @@ export class LogsView extends BatchReader implements LogView {
     return (rows.raw().all() as PartitionRow[]).map((row) => partitionFromRow(row, this.topicByKey(row[0])));
   }
 
-  hasBatches(topic: number, partition: number): boolean {
-    return this.sql('SELECT 1 FROM batch WHERE topic = ? AND partition = ?').get(topic, partition) !== undefined;
+  hasBatches(topicKey: number, partition: number): boolean {
+    return this.sql('SELECT 1 FROM batch WHERE topic = ? AND partition = ?').get(topicKey, partition) !== undefined;
   }
 
+  /** The first id of the next block of producer ids. */
   nextProducerId(): number {
     return this.counter('nextProducerId') ?? 0;
   }
 
+  /** The last producer id that the broker has given out since it started. */
   lastProducerId(brokerId: number): number | undefined {
     return this.counter(lastProducerIdCounter(brokerId));
   }

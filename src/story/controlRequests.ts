@@ -157,7 +157,7 @@ export class ControlRequests {
     if (hasStopped && isNewEpoch) this.stopReplica.add(topic, after.partition, after.leaderEpoch);
   }
 
-  /** Returns the text of the collected requests, and clears them. Undefined if there are none. */
+  /** Returns the text of the collected requests, and clears them. Undefined without requests or a controller. */
   finish(): Phrase | undefined {
     const sender = this.controllerId;
     const aliveIds = this.aliveIds(this.facts.nodes().map(({ id }) => id));

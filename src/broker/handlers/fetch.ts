@@ -59,7 +59,10 @@ function contextOf(request: FetchRequest, { connection, header }: RequestContext
   return { nodeId: connection.nodeId, clientId: header.clientId ?? '', request, mayReadFromFollower };
 }
 
-/** Whether `neededBytes` can be read now, or a partition has an error (DelayedFetch.tryComplete). */
+/**
+ * Whether the broker can answer now (DelayedFetch.tryComplete). It can if `neededBytes` are available, or if a
+ * partition has an error, a redirect to a follower or a diverging epoch.
+ */
 function canComplete(view: ClusterView, context: FetchContext, neededBytes: number): boolean {
   const { topics, isolationLevel = 'read_uncommitted' } = context.request;
   let bytes = 0;

@@ -58,7 +58,7 @@ export const produceHandler: Handler<'Produce'> = {
         isAnswerLost ||= losesAnswer && acks !== 0;
         return write(currentTurn, writer, topicPartition, acks, batch, losesAnswer);
       });
-      // The fault 'lose-ack' closes the connection after the write.
+      // The fault 'lose-ack' closes the connection after the write, unless the producer expects no answer (acks=0).
       return isAnswerLost ? 'disconnect' : answerWhenConfirmed(currentTurn, writes, timeoutMs);
     };
     // The error that is passed to `writeAll` applies only to transactional batches. Other batches are written.
@@ -167,7 +167,7 @@ function write(
   const answer = { ...topicPartition, ...noError, ...appendTime, baseOffset, logStartOffset };
   const isNewBatch = baseOffset >= endOffset; // `endOffset` is the end of the log before the append.
   if (cannotWait && isNewBatch) return { ...answer, ...failure('REQUEST_TIMED_OUT') };
-  // If `cannotWait` is true here, the batch is a retry of an earlier write. It succeeds if the replicas have it by now.
+  // If `cannotWait` is true here, the batch is a retry. Its status is 'written' if the ISR has fetched it by now.
   if (cannotWait && status === 'written' && !losesAnswer) acknowledge(turn, written);
   return { ...answer, ...(status === 'waiting' && { waiting: written }) };
 }

@@ -63,12 +63,12 @@ function remedyFor(view: StoredCluster, { leader }: Partition, broker: number): 
   // The follower needs a session and metadata. The leader needs the controller to change the ISR.
   const isCutOff = (node?: LinkEnd) => isCut(node, controller) || isCut(controller, node) || isCut(node, 'zookeeper');
   const isBlocked = isCut(follower, leaderNode) || isCutOff(follower) || isCutOff(leaderNode);
-  const isSlow =
-    view.faultSinceMs('slow-follower', String(broker)) !== undefined || roundTripMs(view, broker, leader) > 0;
+  const hasDelayFault = roundTripMs(view, broker, leader) > 0;
+  const isSlow = hasDelayFault || view.faultSinceMs('slow-follower', String(broker)) !== undefined;
   return isBlocked || isSlow ? 'clear' : 'settle';
 }
 
-/** A partition without a running leader: which brokers could lead it, and why the others cannot. */
+/** A partition without a leader that answers clients: which brokers could lead it, and why the others cannot. */
 export interface OfflineStatus {
   /** The last ISR that was not empty. */
   readonly lastInIsr: readonly number[];
@@ -104,6 +104,7 @@ export interface PartitionAnswer extends Causes {
   readonly staleLeaders?: readonly StaleLeader[];
   /** Why clients or followers cannot reach the leader. */
   readonly unreachable: readonly Phrase[];
+  /** Warnings about slow links to the leader, and about replicas that get no metadata from the controller. */
   readonly linkWarnings: readonly Phrase[];
   /** The next leader if the user does nothing. Undefined if that was not tried; null if none is elected. */
   readonly next?: NextLeader | null;

@@ -14,6 +14,7 @@ const permissions: Readonly<Partial<Record<ClusterPart, string>>> = {
  * Whether a real broker has answered without an error. After an error, this function records a gap in `cluster`. A gap
  * says which data is missing, and why.
  * @param cluster the copy of a real cluster that `kafka-lab init --like` is reading
+ * @param errorCode undefined counts as no error
  * @param part what the copy lacks after an error. 'whole topics' means that the topic itself is missing
  * @param name the topic, broker or group that the answer is about
  */
