@@ -6,7 +6,7 @@ import { CliRefusal } from './context';
 const headBytes = 4096;
 
 /**
- * Writes a file that the user names. An existing file is replaced only if the same command wrote it.
+ * Writes a file that the user names. An existing file is replaced only if it is empty or the same command wrote it.
  * @param marker text near the beginning of every file that the command writes. Other files do not contain it
  * @throws CliRefusal if the file can't be written, or if another file has this path
  */

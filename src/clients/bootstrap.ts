@@ -11,7 +11,7 @@ const reconnectBackoffMs = 50;
 const reconnectBackoffMaxMs = 1000;
 const setupTimeoutMaxMs = 30_000;
 
-/** The pause before the next connection attempt, ms. It doubles each time. */
+/** The pause before the next connection attempt, ms. It doubles with each failure, up to a maximum. */
 export const reconnectPauseMs = (failures: number) =>
   Math.min(reconnectBackoffMs * 2 ** failures, reconnectBackoffMaxMs);
 
@@ -55,8 +55,8 @@ function socketText({ host, port }: Address, ip: string): string {
 }
 
 /**
- * Parses a bootstrap list and warns of names that do not resolve. If no address is usable, it returns a KafkaException
- * with `failureMessage`, as the client's constructor does.
+ * Parses a bootstrap list and warns of names that do not resolve. If an address is malformed or none resolves, it
+ * returns a KafkaException with `failureMessage`. The constructor of a real client throws this exception.
  */
 export function resolveBootstrap(
   environment: ClientEnvironment,
@@ -136,8 +136,8 @@ export function connectToAny(
  * connection but does not answer.
  */
 export function isAnswering({ clientId }: ClientContext, connection: NodeConnection): boolean {
-  const ignoreResponse = () => true;
-  const request = connection.send('ApiVersions', {}, { clientId, correlationId: 0, timeoutMs: 0 }, ignoreResponse);
+  const extractNothing = () => true;
+  const request = connection.send('ApiVersions', {}, { clientId, correlationId: 0, timeoutMs: 0 }, extractNothing);
   return request.state === 'answered';
 }
 

@@ -32,7 +32,9 @@ export function expireOffsetsIn(turn: Turn, partition: Partition): void {
 /**
  * The time (ms) at which each offset expires (offsetExpirationCondition). The retention starts at the commit. In an
  * empty classic group that once had members, it starts when the last member left. An old client may set its own expiry
- * time (`expireTimestampMs`). These offsets do not expire and are left out:
+ * time (`expireTimestampMs`).
+ *
+ * The result leaves out the offsets that do not expire:
  * - the offsets of subscribed topics, or all offsets if the subscriptions are not known
  * - all offsets of a classic group that rebalances, or whose members are not consumers
  * - an offset for which a newer commit waits (`pendingPartitions`)

@@ -48,6 +48,7 @@ export function startOrContinueRebalance(turn: Turn, group: string, state: Group
 function completeIfJoined(turn: Turn, group: string): void {
   const state = classicGroupState(turn, group);
   if (state?.phase !== 'PreparingRebalance') return;
+  // `pendingMembers` got a member id and must join again with it (KIP-394).
   const { isInitial, untilMs, members, pendingMembers = [] } = state;
   const isComplete = isInitial
     ? turn.nowMs >= untilMs
@@ -78,7 +79,7 @@ export function completeJoin(turn: Turn, group: string): void {
     generation: state.generation + 1,
     leader: leader.memberId,
     protocol: commonProtocol(members),
-    untilMs,
+    untilMs, // In this phase it is the deadline for SyncGroup.
     members: members.map(({ isNew: _isNew, ...member }) => ({
       ...member,
       hasJoined: false,
@@ -108,7 +109,7 @@ function becomeEmpty(turn: Turn, group: string, state: GroupMetadata): void {
     ...empty,
     phase: 'Empty',
     isInitial: false,
-    untilMs: 0,
+    untilMs: 0, // An empty group has no deadline.
     pendingMembers,
     ...(failedCommits && { failedCommits }),
   });

@@ -24,6 +24,7 @@ export type LabAction =
 
 /**
  * All actions of a lab, in order. The list begins with the set-up commands that the front matter has for the variant.
+ * `step.after` is the text that is shown when a step is done. The lab's `after` is the text after the last step.
  * @param scenario the profile and the variant in which the lab runs
  */
 export function actionsOf({ frontMatter, intro, steps, after }: Lab, scenario: Scenario): readonly LabAction[] {

@@ -101,7 +101,8 @@ export class LogTemplates {
 
   /**
    * `{name}` inserts a defined text or a value. `{list,}` and `{list }` join the items of a list with a comma or a
-   * space. `{peer:id}` inserts `{id}` of the object `peer`, or of each item if `peer` is a list.
+   * space. `{peer:id}` inserts `{id}` of the object `peer`, or of each item if `peer` is a list. An item that is not an
+   * object has the name `item`. If several definitions of a text apply, the last one is used.
    * @param placeholder the text between the braces
    */
   private compilePlaceholder(placeholder: string): Renderer {

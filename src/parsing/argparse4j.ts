@@ -38,7 +38,7 @@ const looksLikeFlag = (word: string): boolean => word === '--' || (/^-+[^-]/.tes
 /** The name of an option in messages, such as "-h/--help". */
 const displayName = ({ flags }: ArgparseArgument): string => flags.join('/');
 
-/** One run over the words of a command line (ArgumentParserImpl.parseArgs). */
+/** One run over a command line (ArgumentParserImpl.parseArgs). `path` has the current parser and its parents. */
 class ParseRun {
   private index = 0;
   /** After the word "--", no word is an option. */

@@ -59,7 +59,7 @@ export class CommandLine<N extends string> extends OptionsReader {
     return super.fail(exception, message);
   }
 
-  /** Runs `read`. If it throws, the tool prints its usage text instead of the exception. */
+  /** Runs `read`. If it calls `fail` during the option checks, the tool prints its usage text, not the exception. */
   withUsageOnError<T>(read: () => T): T {
     const before = this.exceptionsShowUsage;
     this.exceptionsShowUsage = true;

@@ -63,7 +63,7 @@ export class LossCauses {
       if (log && containsRecord(log, leaderEpoch, baseOffset)) loss = undefined;
       else loss ??= diskLoss && diskLoss.record > record ? diskLoss : event;
     }
-    // If no election lost the batch, the last loss of a disk did.
+    // If no election lost the batch, the cause is a disk that was lost after the write.
     return loss ?? [...partitionHistory.diskLosses.values()].findLast((event) => event.record > record);
   }
 

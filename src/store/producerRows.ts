@@ -6,10 +6,10 @@ export const lastProducerIdCounter = (brokerId: number) => `lastProducerId/${bro
 
 /** The functions that apply records about producer ids to the table `counter`. */
 export function producerReaders(
-  file: () => Pick<Statements, 'sql'>,
+  database: () => Pick<Statements, 'sql'>,
 ): Pick<RecordReaders<[], void>, 'ProducerIdsRecord' | 'ProducerIdRecord'> {
   const setCounter = (name: string, value: number): void => {
-    file().sql('INSERT OR REPLACE INTO counter (name, value) VALUES (?, ?)').run(name, value);
+    database().sql('INSERT OR REPLACE INTO counter (name, value) VALUES (?, ?)').run(name, value);
   };
   return {
     // A broker takes a block of ids. `nextProducerId` is the first id after the block.

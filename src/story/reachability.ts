@@ -14,8 +14,8 @@ export const clientPhrases = {
 } as const satisfies Readonly<Record<ClientPlace, Phrase>>;
 
 /**
- * Explains why a broker cannot be reached. Each method returns undefined if it finds no such reason. `origin` is the
- * side that connects: either another broker (an object), or the place of a client (a string).
+ * Explains why a broker cannot be reached. An undefined result means that no reason was found. `origin` is the side
+ * that connects: either another broker (an object), or the place of a client (a string).
  */
 export class Reachability {
   readonly addresses: Addresses;

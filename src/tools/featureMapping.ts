@@ -39,9 +39,9 @@ export function featureDependencies(profile: Profile, features: readonly string[
       if (!version) throw exitError(`Unknown metadata.version ${level}`);
       return [`${name}=${level} (${version.name}) has no dependencies.`];
     }
-    const levels = new Map(toolsVersions[profile.toolVersion].featureDefaults).get(name);
-    if (!levels) throw exitError(`Unknown feature: ${name}`);
-    if (level < 0 || level > levels.length) throw exitError(`No feature:${name} with feature level ${level}`);
+    const entryPerLevel = new Map(toolsVersions[profile.toolVersion].featureDefaults).get(name);
+    if (!entryPerLevel) throw exitError(`Unknown feature: ${name}`);
+    if (level < 0 || level > entryPerLevel.length) throw exitError(`No feature:${name} with feature level ${level}`);
     const requiredLevel = profile.featureDependencies[`${name}=${level}`];
     if (requiredLevel === undefined) return [`${name}=${level} has no dependencies.`];
     return [
@@ -52,7 +52,7 @@ export function featureDependencies(profile: Profile, features: readonly string[
 }
 
 /**
- * Throws the error for an unknown version, with a list of the known ones.
+ * Throws the error for an unknown version, with a list of the versions that can be set.
  * @param newest the highest level of metadata.version in that list
  */
 export function throwUnknownVersion(

@@ -8,7 +8,10 @@ const fieldNames = [
 ];
 const fieldName = new RegExp(`(${fieldNames.join('|')}):`);
 
-/** Parses a line of `kafka-topics --describe`, which may be wrapped. `read` returns undefined if it is invalid. */
+/**
+ * Parses a line of `kafka-topics --describe`, which may be wrapped. `read` returns undefined if the line is invalid.
+ * Otherwise it returns a function that adds the data to a saved cluster. `location` is the file and the line number.
+ */
 export const topicParser: EntryParser = {
   isFirstLine: (line) => /^\s*Topic:/.test(line),
   read(lines) {

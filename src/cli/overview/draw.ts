@@ -18,6 +18,7 @@ import { areClientsBlocked, waitingTexts } from './waiting';
  * An overview as lines for a terminal: cluster, clock, controller and problems, then brokers, partitions, groups and
  * the latest events. The parts for groups and events are left out if they are empty.
  * @param canvas the terminal's colours (`paint`), language and width (`columns`; undefined for no limit)
+ * @param onlyProblems the user gave --problems. It changes only a hint, because `overview` is already filtered
  */
 export function* overviewLines(overview: ClusterOverview, canvas: Canvas, onlyProblems = false): Iterable<string> {
   const { brokers, groups, events } = overview;

@@ -40,7 +40,7 @@ const style =
  */
 export function timelineSvg({ moments, partitions }: Timeline, translate: Translator): string {
   const momentWidth = (width - 2 * margin - labelWidth) / Math.max(1, moments.length);
-  const x = (moment: number) => margin + labelWidth + moment * momentWidth;
+  const x = (momentIndex: number) => margin + labelWidth + momentIndex * momentWidth;
   const parts: string[] = [];
   let y = headerHeight;
   for (const [name, periods] of partitions) {

@@ -67,19 +67,20 @@ export const kraftSessions: SessionControl = {
   // A paused process continues (SIGCONT). KRaft needs no action.
   resume: () => undefined,
 
-  // Removes a stopped broker permanently. `unregister` below handles the UnregisterBroker request.
+  // Removes a stopped broker permanently.
   removeBroker(turn, broker) {
     if (!broker.registered) return undefined;
     if (!hasQuorum(turn)) return ['broker {0} cannot be unregistered: the controllers have no majority', broker.id];
-    unregister(turn, broker);
+    removeRegistration(turn, broker);
     return undefined;
   },
 
+  // Handles the UnregisterBroker request.
   unregister(turn, brokerId) {
     const broker = turn.node(brokerId);
     if (!broker || !isBroker(broker) || !broker.registered)
       return failure('BROKER_ID_NOT_REGISTERED', turn.profile.messages.brokerNotRegistered(brokerId));
-    unregister(turn, broker);
+    removeRegistration(turn, broker);
     return undefined;
   },
 };
@@ -140,7 +141,7 @@ function fence(turn: Turn, node: ClusterNode): void {
  * ReplicationControlManager.handleBrokerUnregistered: removes the broker from every ISR, updates the partitions with
  * the broker in their ELR, and removes its registration. A running process is not notified.
  */
-function unregister(turn: Turn, node: ClusterNode): void {
+function removeRegistration(turn: Turn, node: ClusterNode): void {
   removeFromIsrs(turn, node.id);
   updateElrsOf(turn, node.id);
   turn.emit({ type: 'UnregisterBrokerRecord', brokerId: node.id });

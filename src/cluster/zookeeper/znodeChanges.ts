@@ -32,6 +32,7 @@ const failed = (error: ZnodeError): { failed: ZnodeError } => ({ failed: error }
 /**
  * Creates a znode. Returns its path and its session's id. A new znode under /admin can start a topic deletion, an
  * election or a reassignment, if a broker is the controller (`areWatchedByController`).
+ * @param identities the identities with which the client has authenticated
  */
 export function createZnode(
   turn: Turn,
@@ -100,7 +101,8 @@ export function deleteZnode(
   const topicToDelete = topicName === undefined ? undefined : turn.topic(topicName);
   // `areWatchedByController`: a broker is the controller. If only `hasEphemeralBrokerZnodes` is true, a migration is in
   // its dual-write phase. Then the KRaft leader owns /controller, and it resigns if the znode is deleted.
-  if (path === '/controller' && areWatchedByController) electController(turn, turn.activeController().id);
+  if (path === '/controller' && areWatchedByController)
+    electController(turn, /* resigningId */ turn.activeController().id);
   else if (path === '/controller' && hasEphemeralBrokerZnodes) resign(turn);
   else if (brokerId !== undefined && areWatchedByController) deleteRegistration(turn, Number(brokerId));
   // `mark: 'removed'` records only that the znode is gone. The active controller does not notice this.

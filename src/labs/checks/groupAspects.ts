@@ -74,7 +74,7 @@ export const groupChecks: SubjectKind<string> = {
       label: (id) => ['number of members of group {0}', id],
       read: (view, id) => {
         const { metadata, consumer } = groupOf(view, id);
-        // `metadata` is the group's state in the coordinator's memory. `consumer` is set if the group uses KIP-848.
+        // `metadata` is the last stored generation of a classic group. `consumer` is set if the group uses KIP-848.
         return metadata?.members.length ?? consumer?.members.size ?? 0;
       },
       readReal: async (cluster, id) => (await realGroupOf(cluster, id)).members,

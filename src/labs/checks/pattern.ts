@@ -18,7 +18,8 @@ export interface Pattern {
   readonly operator: 'is' | 'not' | 'at least' | 'at most' | 'some' | 'none' | 'with' | 'without';
   /**
    * The alternatives after the operator, as in "2 or 3". For `is` and `with`, at least one of them must match. For
-   * `not` and `without`, no alternative may match.
+   * `not`, no alternative may match. `without` forbids every id or text that it names. `at least` and `at most` use
+   * only the first alternative.
    */
   readonly values: readonly string[];
 }
@@ -104,7 +105,7 @@ export function valueText(value: Value): string {
   return String(value);
 }
 
-/** The ids that a pattern requires. */
+/** The ids in all alternatives of an `is` or `with` pattern. Empty for other operators. */
 export function requiredIds({ operator, values }: Pattern): readonly number[] {
   return operator === 'is' || operator === 'with'
     ? values.flatMap((each) => (idList.test(each) ? idsOf(each) : []))

@@ -44,7 +44,7 @@ export function readKeyText(reader: BinaryReader, field: string): string {
 
 /**
  * A record of a coordinator's log as JSON, or the reason why it is skipped (CoordinatorRecordMessageParser). Undefined
- * if its type has no reader for values.
+ * if the record has a value, but its type has no `readValue`.
  * @throws Thrown if the record has no key
  */
 export function coordinatorContent(

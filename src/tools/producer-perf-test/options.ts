@@ -88,7 +88,10 @@ function readOldOptions(line: Line, readFile: ReadFile, setsClientId: boolean): 
   };
 }
 
-/** Reads the options since 4.1 (ProducerPerformance.ConfigPostProcessor). */
+/**
+ * Reads the options since 4.1 (ProducerPerformance.ConfigPostProcessor).
+ * @param hasNewOptionNames the tool has --command-property and --command-config, as in 4.3
+ */
 function readNewOptions(line: Line, readFile: ReadFile, hasNewOptionNames: boolean): ProducerPerfTestOptions {
   const failAsNotPositive = (name: string) =>
     line.usageError(`--${name} should be greater than zero${hasNewOptionNames ? '.' : ''}`);
