@@ -20,7 +20,10 @@ import type { ClusterHost } from './host';
 
 export type { MetaProperties };
 
-/** A batch in a segment's file. `control` says whether it is a transaction marker. */
+/**
+ * A batch in a segment's file. `control` says whether it is a transaction marker. `hasOmittedNoOpsBefore` marks a batch
+ * of the metadata log before which kafka-lab left out some NoOpRecords.
+ */
 export type FileBatch = RecordBatch & Pick<StoredBatch, 'control'> & Pick<MetadataBatch, 'hasOmittedNoOpsBefore'>;
 
 /** A segment's indexes. The files of the active segment are longer, because they have room for further entries. */

@@ -65,9 +65,9 @@ function valueError(sentence: Sentence, value: string, name: string, parserMessa
   return value !== '' && advice.includes(value) ? advice : [sentence, value, name, advice];
 }
 
-function withSuggestions(problem: Phrase, commands: readonly Phrase[]): Phrase {
-  if (commands.length === 0) return problem;
-  const all = commands.slice(0, maxSuggestions).reduce((one, other) => ['{0}, or {1}', one, other]);
+function withSuggestions(problem: Phrase, suggestions: readonly Phrase[]): Phrase {
+  if (suggestions.length === 0) return problem;
+  const all = suggestions.slice(0, maxSuggestions).reduce((one, other) => ['{0}, or {1}', one, other]);
   return ['{0} (Did you mean {1}?)', problem, all];
 }
 

@@ -9,7 +9,7 @@ export interface Candidate {
   readonly isPartial?: true;
 }
 
-/** The completion of a line: words, or file names. */
+/** The words that can come next in a line, or 'files' if a file name comes next. */
 export type Completions = readonly Candidate[] | 'files';
 
 /** Candidates without a description. */

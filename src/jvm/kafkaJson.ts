@@ -1,7 +1,10 @@
 import { jsonNodeText } from './jacksonText';
 import type { JsonNode } from './jsonNode';
 
-/** com.fasterxml.jackson.databind.JsonMappingException: a JSON value has the wrong type. */
+/**
+ * com.fasterxml.jackson.databind.JsonMappingException. The functions of this file throw it if a JSON value has the
+ * wrong type or a field is missing.
+ */
 export class JsonMappingError extends Error {}
 
 /**
@@ -10,7 +13,7 @@ export class JsonMappingError extends Error {}
  */
 export type JsonMessageStyle = 'scala' | 'java';
 
-/** The fields of an object (JsonValue.asJsonObject). Like all functions here, it throws JsonMappingError. */
+/** The fields of an object (JsonValue.asJsonObject). */
 export function jsonFields(node: JsonNode): ReadonlyMap<string, JsonNode> {
   if (node.kind !== 'object') throw new JsonMappingError(`Expected JSON object, received ${jsonNodeText(node)}`);
   return node.fields;

@@ -20,7 +20,7 @@ export interface WritePosition {
 /**
  * The state of a write with acks=all (DelayedProduce.tryComplete, Partition.checkEnoughReplicasReachOffset). The write
  * is `confirmed` once the leader's high watermark has passed its last record, unless the ISR is too small then. It
- * fails if another broker has become the leader. A new leader epoch with the same leader does not make it fail.
+ * fails once the broker learns that it is no longer the leader. A new leader epoch alone does not make it fail.
  */
 export function writeStatus(view: ClusterView, position: WritePosition): 'waiting' | 'confirmed' | Failure {
   const current = view.partitionById(position.topicId, position.partition);

@@ -91,6 +91,7 @@ export class Measurements {
   maxLag({ id }: ClusterNode): number {
     const { view } = this;
     let largestLag = 0;
+    // `hasNoLogs` is a shortcut for a cluster in which no record was ever written.
     for (const partition of view.hasNoLogs() ? [] : view.partitionsWithLogsOn(id)) {
       if (partition.leader === id || !hasActiveLeader(view, partition)) continue;
       const logs = view.replicaLogs(partition);

@@ -21,7 +21,7 @@ export interface JoiningMember {
   readonly isNew?: boolean;
   /** The member has asked for its partitions of this generation (SyncGroup). */
   readonly hasSynced?: boolean;
-  /** Cluster time (ms) of its last heartbeat or other request in a rebalance. */
+  /** Cluster time (ms) at which its session timeout last restarted, such as after a heartbeat or a JoinGroup. */
   readonly heardMs: number;
   /**
    * Only in a group of the consumer protocol (KIP-848): the cluster time (ms) by which the member must release

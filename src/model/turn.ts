@@ -132,8 +132,8 @@ export interface TopicControl {
   readonly creationChecks: readonly CreationCheck[];
   /** The error if a topic cannot have this number of partitions. It applies to every way of creating a topic. */
   partitionCountProblem(partitions: number): Failure | undefined;
-  /** What is wrong with the replicas of a new topic. `configs` is the number of its configurations. */
-  assignmentProblem(assignments: Assignments, configs: number): Failure | undefined;
+  /** What is wrong with the replicas of a new topic. Its configurations count towards `maxRecordsPerRequest`. */
+  assignmentProblem(assignments: Assignments, configCount: number): Failure | undefined;
   /**
    * The maximum number of records that one request may create. If added partitions exceed it, those that fit are
    * created, although the request fails.

@@ -12,6 +12,7 @@ import type { LoggedNode, LoggedPartition, LoggedTopic, Replica } from './state'
 
 // A name such as 'group-deleted' selects a passage: a group of log lines in fixtures/logs. `wouldLog` tells whether a
 // node would log any line of a passage. If it would not, the code skips the expensive calculation of the values.
+// A placeholder in a line gets its value from the first object that has it, so later objects provide defaults.
 
 /** Writes a passage to the log of a coordinator. */
 type PassageWriter = (passage: string, ...values: readonly object[]) => void;
@@ -65,11 +66,13 @@ export function logDeletedOffsets(cluster: LoggedCluster, node: LoggedNode, topi
     const replica = node.localReplicas.get(partition);
     if (!replica?.isCoordinator) continue;
     const count = countOffsets(groupRecords(cluster, replica), topic.topic);
+    // Since 4.0, Kafka logs a count for each partition of __consumer_offsets (a shard). Earlier releases log the total.
     cluster.writeForReplica(replica, 'shard-offsets-deleted', { count, deleted: topic });
     total += count;
   }
   cluster.write(node, 'offsets-deleted', {
     count: total,
+    // With ZooKeeper, Kafka lists the partitions in the order of a Scala mutable.Map.
     partitions: node.isKraft ? topic.partitions : mutableMapOrder(topic.partitions),
   });
 }
@@ -108,8 +111,8 @@ export function logGroupRecords(append: AppendRecord, cluster: LoggedCluster): v
     } else if (record.kind === 'group' && cluster.groups.get(record.group)?.phase === 'CompletingRebalance') {
       const { members } = record.value!;
       const staticCount = members.filter(({ groupInstanceId }) => groupInstanceId !== null).length;
-      if (!cluster.groups.get(record.group)!.written)
-        write('group-assigned', record.value!, { count: members.length, staticCount });
+      const wasAssignmentWritten = cluster.groups.get(record.group)!.written;
+      if (!wasAssignmentWritten) write('group-assigned', record.value!, { count: members.length, staticCount });
     } else if (record.kind === 'epoch') write('group-epoch', record.value!, { metadataHash: 0 });
     else if (record.kind === 'member' && !record.value) write('consumer-leaves', { hasFailed: isCausedByTimer });
     else if (
@@ -162,8 +165,8 @@ function logMembers(
   startsRebalance: boolean,
   write: PassageWriter,
 ): void {
-  // The timer 'members-missing' ends the wait for JoinGroup requests. Without a timer, a removed member left on
-  // purpose.
+  // The timer 'members-missing' ends the wait for JoinGroup requests. Without a timer, a removed member was replaced or
+  // left on purpose.
   const [newMember] = membersExcept(after.members, before);
   const removed = membersExcept(before, after.members);
   if (newMember && removed[0])

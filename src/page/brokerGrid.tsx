@@ -95,7 +95,7 @@ interface BrokerColumnProps {
 function BrokerColumn({ broker, column, rows, isController, lastEvent, onAction }: BrokerColumnProps) {
   const { id, process, state, sessionLeftMs } = broker;
   // `state` is how the cluster sees the broker. 'silent': the broker sends no heartbeats but still has a session.
-  // That session expires in `sessionLeftMs`.
+  // That session expires in `sessionLeftMs`. 'joining': the process runs, but `state` is not 'alive'.
   const status = process === 'running' ? (state === 'alive' ? 'alive' : 'joining') : process;
   const label = translate(
     state === 'silent' && sessionLeftMs !== null
@@ -153,6 +153,7 @@ const actionHints = {
 interface RowProps {
   readonly partition: ScenePartition;
   readonly brokers: readonly Broker[];
+  /** Consumer groups. Their committed offsets are drawn only on the leader's log. */
   readonly groups: Scene['groups'];
   /** Brokers that still act as leaders although another leader was elected. */
   readonly staleLeaders: Scene['staleLeaders'];

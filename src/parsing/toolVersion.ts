@@ -13,7 +13,7 @@ export interface ToolProfile {
   readonly commit: string;
 }
 
-/** The output of `--version` in 2.8 (`VersionInfo.getVersionString`) and of kafka-transactions (ToolsUtils). */
+/** The output of `--version` for tools of 2.8 (`VersionInfo.getVersionString`) and kafka-transactions (ToolsUtils). */
 export function versionWithCommit({ kafkaVersion, commit }: ToolProfile): string {
   return `${kafkaVersion} (Commit:${commit})`;
 }

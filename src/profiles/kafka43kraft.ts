@@ -21,7 +21,7 @@ export const kafka43kraft: Profile = {
   isrOrder: 'java-hash-set', // When a leader changes an ISR, the ids get the order of a java.util.HashSet.
   // Only the added replicas must be in sync, unless the reassignment lowers the replication factor.
   reassignmentCompletion: 'additions-in-sync',
-  unreleasedFeatures: [],
+  unreleasedFeatures: [], // Nodes now offer streams.version, which 4.1 had only in its code.
   // Features must be sorted by name. So transaction.version is removed above, and added again at the end.
   features: {
     ...features,

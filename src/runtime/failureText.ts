@@ -31,7 +31,7 @@ export function failureText(
 
 const unchanged: Message = ['nothing was changed'];
 
-/** The reason for the user: a limit, a file error, or a damaged cluster. Undefined for a bug in kafka-lab. */
+/** The reason: a limit of the simulation, a file error, or a damaged cluster. Undefined for a bug in kafka-lab. */
 function reasonOf(error: unknown, sessions: readonly ClusterSession[]): Phrase | undefined {
   if (error instanceof LimitReached) return ['{0}: {1}', 'kafka-lab', phraseOf(error)];
   if (error instanceof ClusterFileError) return error.phrase;

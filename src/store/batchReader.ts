@@ -109,9 +109,11 @@ export class BatchReader extends DisksView {
     const { newest } = this.sql(
       'SELECT max(max_timestamp_ms) AS newest FROM batch WHERE topic = ? AND partition = ? AND segment = ?',
     ).get(topicKey, partition, base) as { newest: number | null };
+    // The timestamp is -1 if the segment has no batch.
     return { maxTimestampMs: newest ?? -1, nextSegment: next !== null && next < endOffset ? next : undefined };
   }
 
+  /** The last cleaning that changed a batch of the partition; -1 if there was none. */
   lastCleaning({ topicKey, partition }: PartitionKey): number {
     const row = this.sql(
       'SELECT coalesce(max(cleaning), -1) AS cleaning FROM cleaned_batch WHERE topic = ? AND partition = ?',

@@ -4,7 +4,7 @@ import type { ClusterState } from '../model/clusterState';
 interface PartitionSource extends Pick<ClusterState, 'partition'> {
   topicByKey(key: number): Topic;
   partitionsWithBatches(): readonly Partition[];
-  hasBatches(topic: number, partition: number): boolean;
+  hasBatches(topicKey: number, partition: number): boolean;
 }
 
 interface CacheEntry {
@@ -18,13 +18,13 @@ interface CacheEntry {
  */
 export class LogCache {
   private readonly cache = new Map<string, CacheEntry>();
-  private readonly changed = new Map<string, readonly [topic: number, partition: number]>();
+  private readonly changed = new Map<string, readonly [topicKey: number, partition: number]>();
   /** The cache was filled for all partitions. */
   private isComplete = false;
 
-  /** Call it when a partition's logs or its leader have changed. `topic` is the key of the topic's row. */
-  markChanged(topic: number, partition: number): void {
-    if (this.isComplete) this.changed.set(`${topic}-${partition}`, [topic, partition]);
+  /** Call it when a partition's logs or its leader have changed. `topicKey` identifies the topic's row. */
+  markChanged(topicKey: number, partition: number): void {
+    if (this.isComplete) this.changed.set(`${topicKey}-${partition}`, [topicKey, partition]);
   }
 
   /** Call it if any partition may have changed. */

@@ -5,7 +5,7 @@ export const schemaVersion = 9;
 export const applicationId = 0x4b4c4142;
 
 /**
- * Columns of the tables to which commands only add rows. These columns are offsets in the history:
+ * Columns of the tables to which commands only add rows. Some columns hold offsets in the history:
  * - `event.first` and `event.last`: the offsets of the first and the last of the row's `count` events.
  * - `batch.record`: the offset at which the batch was appended.
  * - `failed_action.next_offset`: the offset of the first record after the action.

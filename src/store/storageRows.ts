@@ -3,7 +3,7 @@ import { inDir as brokerAndDirCondition, lostDirs } from './disksView';
 import type { StateView } from './stateView';
 
 /**
- * The functions that apply records about log directories and voters to the tables.
+ * One function for each type of record about log directories and voters. It reads the record and updates the tables.
  * @param topicKey returns the integer by which the tables refer to a topic
  */
 export function storageReaders(

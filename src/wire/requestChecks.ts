@@ -6,10 +6,11 @@ import { type Condition, conditions } from './requestConditions';
  * The checks that brokers and controllers make before they execute a request (KafkaApis, ControllerApis,
  * ReplicationControlManager, ConfigAdminManager, ZkAdminManager, ConfigHelper, ReplicaManager, the coordinators).
  *
- *     request | field | condition for refusing it | releases | error | message
+ *     requests | field | condition for refusing it | releases | error | message
  *
  * - field: a path in the request. If the path contains [], only the wrong element of that list fails, and the other
- *   elements are answered. Without [] the whole request fails.
+ *   elements are answered. Without [] the whole request fails. If the element does not have the field (such as
+ *   `acks`), the request's field of that name is checked.
  * - condition: the name of a condition in requestConditions.ts.
  * - releases: all, ZooKeeper, KRaft, 2.x, or 3.x (which also means 4.x).
  * - message: {value} is the refused value. {node} is the id of the node that received the request.

@@ -55,7 +55,7 @@ export interface RequestOptions extends AdvertiseOptions {
   readonly documentation?: Documentation;
 }
 
-/** Decodes the requests of a connection, lets the simulated node answer them, and encodes the responses. */
+/** Decodes the requests of all connections, lets the simulated nodes answer them, and encodes the responses. */
 export class Requests {
   private readonly sessions = new Map<number, FetchSessions>();
   /** The supported versions, by listener and API key. */
@@ -71,7 +71,8 @@ export class Requests {
   /**
    * Answers one request.
    * @param frame the request without its length
-   * @throws MalformedMessage if the request or its version is unknown. The connection must then be closed
+   * @throws MalformedMessage if the request or its version is not supported. The connection must then be closed. An
+   * unsupported version of ApiVersions gets an error response instead
    */
   answer(connection: BrokerConnection, frame: Buffer): Exchange {
     const reader = new MessageReader(frame);
@@ -125,6 +126,7 @@ export class Requests {
       : upgraded;
     const { nodeId, listener } = connection;
     const toCheck = { nodeId, listener, version, wallMs: this.options.now() };
+    // `checked` is undefined if nothing is refused. `checked.rest` is the accepted part of the request, if any.
     const checked = hasChecks(name)
       ? this.host.read((view) =>
           // Old versions of Metadata refuse a topic without a name, so check it without the added names.
@@ -149,7 +151,6 @@ export class Requests {
       const sent = respond(downgradeResponse(name, version, withReachableAddresses));
       return hasNoResponse ? { ...sent, bytes: undefined } : sent;
     };
-    // `checked` exists if a part of the request was refused. `checked.rest` is the accepted part.
     if (checked && !checked.rest) return { kind: 'response', value: finish({}) };
     const request = (checked?.rest ?? withTopics) as unknown as Request<ApiName>;
     return this.brokers.answer(connection, apiHeader, request, (response) =>

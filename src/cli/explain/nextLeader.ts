@@ -16,8 +16,8 @@ export interface NextLeader {
 }
 
 /**
- * How long (ms of cluster time) a copy of the cluster waits for a restarted broker to become the leader. `nextLeader`
- * adds two intervals of the controller's check for preferred leaders.
+ * How long (ms of cluster time) to wait for a partition's new leader in a copy of the cluster. `nextLeader` adds two
+ * intervals of the controller's check for preferred leaders.
  */
 export const leaderTimeoutMs = 120_000;
 
@@ -57,7 +57,10 @@ export function electionCommand(
   return ['kafka-leader-election', '--bootstrap-server', `${host}:${port}`, ...args];
 }
 
-/** Brokers that may lead a partition without losing records. If there are none: its last known leader. */
+/**
+ * Brokers that may lead a partition without losing records. If there are none, the result is `lastKnownElr`, in which
+ * the controller stores the last known leader.
+ */
 export function leaderCandidates({ isr, elr, lastKnownElr }: Partition): readonly number[] {
   const eligible = [...new Set([...isr, ...elr])];
   return eligible.length > 0 ? eligible : lastKnownElr;

@@ -17,7 +17,8 @@ export async function readOriginal(
   sources: readonly string[],
   configFile: string | undefined,
 ): Promise<SavedCluster> {
-  // A source can be a list of addresses with commas, and it may end with a comma. A non-address gives undefined.
+  // A source can be a list of addresses with commas, and it may end with a comma. An existing file gives undefined, and
+  // so does any text that is not an address.
   const addresses = sources.flatMap((each) =>
     existsSync(each) ? [undefined] : each.split(/,(?=.)/).map(parseAddress),
   );

@@ -39,7 +39,7 @@ export function groupOverviews(view: ClusterView): readonly GroupOverview[] {
       const isAnswering = hasActiveLeader(view, partition);
       const log = isAnswering ? leaderLog(view, partition) : latestLog(view, partition);
       const coordinator = isAnswering ? partition.leader : null;
-      return [...groupsIn(view, partition, /* endOffset */ undefined, log).values()].map((group) => ({
+      return [...groupsIn(view, partition, /* read to the end */ undefined, log).values()].map((group) => ({
         ...overviewOf(view, group),
         coordinator,
         place: `${offsetsTopic}-${partition.partition}`,

@@ -30,7 +30,7 @@ export interface Restart {
 /** The result of a rehearsal in which brokers restart one after another. */
 export interface RollingRestart {
   readonly restarts: readonly Restart[];
-  /** How long (cluster time, ms) the first restart had to wait until throttled replicas had caught up. */
+  /** How long (cluster time, ms) the cluster took to settle before the first restart; 0 if no broker was throttled. */
   readonly waitedMs: number;
   /** Dead brokers that the user should start first, because their partitions cannot lose another replica. */
   readonly startFirst: readonly number[];

@@ -7,7 +7,7 @@ import { voters } from './quorum';
 import type { ControlRecord } from './quorumBatch';
 import type { MetadataEntry } from './readMetadataLog';
 
-/** Encodes each type of entry as a Raft control record. */
+/** An encoder for each type of entry that can be a Raft control record. */
 const controlRecords: Readonly<Record<string, (view: ClusterView, entry: MetadataEntry) => ControlRecord>> = {
   // We do not simulate votes. The record lists the smallest majority, with the leader first.
   LeaderChangeMessage: (view, { fields, timeMs }) => {
@@ -32,10 +32,7 @@ const controlRecords: Readonly<Record<string, (view: ClusterView, entry: Metadat
   ],
 };
 
-/**
- * Whether an entry of the metadata log is a control record. The kraft.version entry is a control record if the quorum
- * is dynamic.
- */
+/** Whether an entry of the metadata log is a control record. For kraft.version, this requires a dynamic quorum. */
 export function isControlEntry(view: ClusterView, { type, fields, offset }: MetadataEntry): boolean {
   if (type === 'FeatureLevelRecord')
     // `quorumVoters` is null for a static quorum. In Kafka 3.9 a quorum can only be dynamic from its start. So that

@@ -14,7 +14,8 @@ export const handleVoterReconnect: QuorumControl['onLinkRestored'] = (turn, node
   if (!isController(node) || turn.profile.hasPreVote || node.process !== 'running' || !hasQuorum(turn)) return;
   const timeAsCandidateMs = turn.nowMs - cutMs - fetchTimeoutMs(turn);
   if (timeAsCandidateMs < 0) return;
-  const voterEpoch = epochAt(turn, cutMs) + 1 + Math.floor(timeAsCandidateMs / failedElectionMs);
+  const failedElectionCount = Math.floor(timeAsCandidateMs / failedElectionMs);
+  const voterEpoch = epochAt(turn, cutMs) + 1 + failedElectionCount;
   const active = turn.activeController();
   // The log of the isolated voter is too short to win.
   const candidates = upToDateVoters(turn, active).filter(({ id }) => id !== node.id);

@@ -17,7 +17,7 @@ export interface PartitionWriter {
   ): void;
   /**
    * OfflinePartitionLeaderElectionStrategy: elects the first replica in the assignment that is alive and in sync. If
-   * there is none and `unclean` is true, elects the first live replica.
+   * there is none, elects the first live replica, but only if `unclean` is true or the partition never had a leader.
    * @param unclean default: the topic's unclean.leader.election.enable
    */
   electOnline(partition: Partition, unclean?: boolean): boolean;
@@ -28,7 +28,7 @@ export interface PartitionWriter {
    * the leader, the partition has no leader afterwards.
    */
   removeFromIsr(partition: Partition, brokerId: number): void;
-  /** Visits the partitions with a replica on the broker, except those of topics that wait for deletion. */
+  /** Visits the partitions in which the broker has this role, except those of topics that wait for deletion. */
   forEachOn(brokerId: number, role: ReplicaRole, visit: (partition: Partition) => void): void;
 }
 

@@ -98,6 +98,7 @@ function parseAspect<S>(kind: SubjectKind<S>, subject: S, words: readonly string
   }
   let rest = words.slice(hasTwoWords ? 2 : 1);
   let argument = '';
+  // An optional argument must follow the word "of". Before a required argument, "of" may be left out.
   if (aspect.argument === 'required' || (aspect.argument === 'optional' && rest[0] === 'of')) {
     if (rest[0] === 'of') rest = rest.slice(1);
     [argument = '', ...rest] = rest;
@@ -139,7 +140,10 @@ function parseController(words: readonly string[]): ParseResult {
   return parseAspect(controllerChecks, /* subject */ undefined, isNamed ? words : ['id', ...words]);
 }
 
-/** Parses "happened unclean election [of orders-0] [none]". By default, at least one event is expected (`some`). */
+/**
+ * Parses "happened unclean election [of orders-0] [none]", where brackets mark optional words. By default, at least one
+ * event is expected (`some`).
+ */
 function parseEvent(words: readonly string[]): ParseResult {
   const text = words.join(' ');
   const name = (Object.keys(eventMatchers) as EventName[]).find((each) => text === each || text.startsWith(`${each} `));

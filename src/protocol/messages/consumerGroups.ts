@@ -1,6 +1,7 @@
 import { type Definitions, list, struct, type ValuesOf } from '../definition';
 
-// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
+// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts. `key` is a request's number in
+// Kafka's ApiKeys. `flexibleFrom` is its first version with varint lengths and tagged fields (KIP-482).
 const heartbeatTopicPartitions = { topicId: 'uuid', partitions: '[]int32' } as const;
 export type HeartbeatTopicPartitions = ValuesOf<typeof heartbeatTopicPartitions>;
 
@@ -34,7 +35,7 @@ const consumerDescribedGroup = {
   assignmentEpoch: 'int32',
   assignorName: 'string',
   members: list(consumerDescribedMember),
-  authorizedOperations: 'int32=-2147483648',
+  authorizedOperations: 'int32=-2147483648', // The default means that the client did not ask for them.
 } as const;
 export type ConsumerDescribedGroup = ValuesOf<typeof consumerDescribedGroup>;
 

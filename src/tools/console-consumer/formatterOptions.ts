@@ -22,7 +22,7 @@ export const formatterInterface = 'org.apache.kafka.common.MessageFormatter';
 
 /**
  * Reads the formatter's class and its properties (ConsoleConsumerOptions.buildFormatter).
- * @param hasNewOptionNames whether --property has the new name --formatter-property (since 4.3)
+ * @param hasNewOptionNames whether --property has the new name --formatter-property, as in 4.3
  */
 export function readFormatter(
   line: Line,
@@ -39,7 +39,8 @@ export function readFormatter(
       'stderr',
     );
   }
-  // The old classes in kafka.tools no longer exist, so the tool uses the new class. Other old classes are still used.
+  // A deprecated class in kafka.tools no longer exists, so the tool uses the new class. A deprecated class in another
+  // package still exists, so the tool uses it.
   const formatter =
     newClassName !== undefined && className.startsWith('kafka.tools.')
       ? `org.apache.kafka.tools.consumer.${newClassName}`

@@ -73,7 +73,7 @@ function queryOf({ profile }: ToolContext, text: string): ObjectQuery {
 
 /**
  * Finds the objects. With --wait (`waits`) and names without wildcards, it tries again until all of them exist.
- * @throws ToolExit if the wait times out
+ * @throws ToolExit if the wait times out. In 2.8, a name with a wildcard always fails: with ToolExit or Thrown
  */
 function findObjects(
   context: ToolContext,

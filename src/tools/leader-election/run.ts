@@ -11,10 +11,7 @@ import { versions } from './versions';
 /** The election's timeout. In releases after 2.8, default.api.timeout.ms in the properties file overrides it. */
 const defaultTimeoutMs = 30_000;
 
-/**
- * kafka-leader-election (LeaderElectionCommand). The real tool is written in Scala in 2.8, and later in Java.
- * Its package is kafka.admin in 2.8, and later org.apache.kafka.tools.
- */
+/** kafka-leader-election (org.apache.kafka.tools.LeaderElectionCommand; in 2.8 a Scala class in kafka.admin). */
 export const leaderElection: Tool = (context) =>
   runCommand(context, parseLeaderElectionOptions(context.argv, context.profile), (options) => elect(context, options));
 
@@ -40,7 +37,7 @@ function electionTexts(type: LeaderElectionOptions['electionType'], isScala: boo
     succeeded: `Successfully completed leader election (${type}) for partitions`,
     notNeeded: 'Valid replica already elected for partitions',
     failed: `Error completing leader election (${type}) for partition`,
-    notElected: 'replica(s) could not be elected',
+    notElected: 'replica(s) could not be elected', // Printed after the number of failed elections.
     isScalaTool: isScala,
   };
 }

@@ -31,6 +31,7 @@ export const leaderElectionOptions = byRelease({
 });
 
 interface LeaderElectionVersion {
+  /** The errors for a bad file in --path-to-json-file: their texts, and whether a RuntimeException wraps them. */
   readonly fileTexts: ElectionFileTexts;
   /** The real tool is written in Scala. Later releases have it in Java. */
   readonly isScala: boolean;

@@ -119,11 +119,11 @@ interface PerfTestVersion {
   /** The program's name in the usage text. */
   readonly prog: string;
   readonly parser: ArgparseParser;
-  /** The tool reads and checks its options as releases up to 3.9 do. */
+  /** The tool does not check that numbers are positive. Only --transaction-duration-ms turns transactions on. */
   readonly hasOldOptions: boolean;
   /**
-   * The tool has --command-property and --command-config, as in 4.3. Their old names work with a warning. The tool also
-   * has --warmup-records.
+   * The tool has --warmup-records, --command-property and --command-config. --producer-props and --producer.config
+   * still work, with a warning.
    */
   readonly hasNewOptionNames: boolean;
   /** The noun in the line "Number of ... read", which the tool prints after it has read --payload-file. */
