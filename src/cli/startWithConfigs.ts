@@ -19,6 +19,9 @@ const fixedConfigs = [
 /**
  * Changes lines of a broker's server.properties and starts it. An empty value removes a line. If the broker refuses
  * to start, the caller must roll the transaction back, because the lines are already changed.
+ * @returns the reason if the lines are valid but the broker cannot start, for example because its disk is full
+ * @throws CliRefusal if the broker runs, or if a setting is unknown or cannot be changed
+ * @throws RefusedStart if the new lines are invalid
  */
 export function startWithConfigs(
   turn: Turn,

@@ -12,8 +12,10 @@ export interface JavaException {
 
 /** The exception that a client throws for a failure (Errors.exception(message)). */
 export function exceptionOf({ errorCode, errorMessage }: Failure): JavaException {
-  const [name, text] = exceptionFacts[errorCode === 'NONE' ? 'UNKNOWN_SERVER_ERROR' : errorCode];
-  return { exception: name.includes('.') ? name : errorsPackage + name, message: errorMessage ?? text };
+  // NONE has no exception of its own.
+  const [className, defaultMessage] = exceptionFacts[errorCode === 'NONE' ? 'UNKNOWN_SERVER_ERROR' : errorCode];
+  const hasPackage = className.includes('.');
+  return { exception: hasPackage ? className : errorsPackage + className, message: errorMessage ?? defaultMessage };
 }
 
 /** org.apache.kafka.common.errors.TimeoutException */

@@ -9,7 +9,8 @@ import { decodeMessage, encodeMessage, type MessageDefinition, type MessageField
 
 /**
  * The key's version for each kind of record. `target` is the assignment that a member should reach, and `current` the
- * one that it has now. `epoch` is the group's epoch, and `targetEpoch` the epoch of the target assignment.
+ * one that it has now. `epoch` is the group's epoch, and `targetEpoch` the epoch of the target assignment. `topics`
+ * describes the subscribed topics (ConsumerGroupPartitionMetadataValue).
  */
 export const consumerKeyVersions = {
   epoch: 3,

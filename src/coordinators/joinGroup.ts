@@ -58,6 +58,7 @@ function canAcceptMember(
 /** Whether the member has the group's type and offers an assignor that all members support (supportsProtocols). */
 function supportsProtocols(state: GroupMetadata, protocolType: string, { protocols }: JoinRequestMember): boolean {
   if (state.phase === 'Empty') return protocolType !== '' && protocols.length > 0;
+  // A group has no type if an older kafka-lab stored it. Such a group is always a consumer group.
   if (protocolType !== (state.protocolType ?? 'consumer')) return false;
   const supports = (member: JoiningMember, name: string) => member.protocols.some((other) => other.name === name);
   return protocols.some(({ name }) => state.members.every((member) => supports(member, name)));

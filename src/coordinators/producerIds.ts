@@ -9,16 +9,16 @@ export function allocateProducerId(turn: Turn, brokerId: number): number | undef
   // -1: the broker has not allocated an id since its start.
   const lastId = turn.lastProducerId(brokerId) ?? -1;
   const needsBlock = (lastId + 1) % producerIdBlockSize === 0;
-  const producerId = needsBlock ? claimBlock(turn, brokerId, /* isFirstIdSinceStart */ lastId < 0) : lastId + 1;
+  const producerId = needsBlock ? takeBlock(turn, brokerId, /* isFirstIdSinceStart */ lastId < 0) : lastId + 1;
   if (producerId !== undefined) turn.emit({ type: 'ProducerIdRecord', brokerId, producerId });
   return producerId;
 }
 
 /**
- * Returns the first id of the broker's new block. In some releases the broker has already claimed one at its start.
- * `claimedBlocks` lists the id of the claiming broker for each block.
+ * Returns the first id of the broker's next block. The broker claims that block now, unless it has claimed it at its
+ * start, as in some releases. `claimedBlocks` lists the id of the claiming broker for each block.
  */
-function claimBlock(turn: Turn, brokerId: number, isFirstIdSinceStart: boolean): number | undefined {
+function takeBlock(turn: Turn, brokerId: number, isFirstIdSinceStart: boolean): number | undefined {
   const claimsAtStart = turn.profile.znodes.producerIdBlocks === 'at-start';
   if (claimsAtStart && isFirstIdSinceStart) return claimedBlocks(turn).lastIndexOf(brokerId) * producerIdBlockSize;
   if (!turn.controller.isAvailable(turn)) return undefined;

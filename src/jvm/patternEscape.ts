@@ -151,7 +151,7 @@ export function readProperty(reader: PatternReader): string {
     if (reader.position > reader.characters.length) throw reader.error('Unclosed character family');
     if (name === '') throw reader.error('Empty character family');
   } else {
-    name = reader.peekRaw() || '\0';
+    name = reader.peekRaw() || '\0'; // At the end of the pattern, Java reads the character NUL.
     reader.position++;
   }
   const source = reader.flags.has('i')

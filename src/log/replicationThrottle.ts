@@ -16,8 +16,9 @@ const defaultResponseMaxBytes = 10_485_760;
 /**
  * How long a throttled broker needs to fetch its missing records, ms; null if no records are missing or there is no
  * throttle. Kafka checks the quota before a fetch, not during it
- * (kafka.server.ReplicationQuotaManager.isQuotaExceeded). So neither the first fetch nor the first second's bytes are
- * throttled. The rest arrives at the throttle's rate, or at one fetch per `maxWindowMs` if that is faster.
+ * (kafka.server.ReplicationQuotaManager.isQuotaExceeded). So the first bytes arrive at once: one fetch or one second's
+ * quota, whichever is more. The rest arrives at the throttle's rate, or at one fetch per `maxWindowMs` if that is
+ * faster.
  */
 export function throttledFetchMs(view: ClusterView, brokerId: number): number | null {
   if (view.hasNoLogs()) return null;
@@ -52,7 +53,7 @@ export function allowedBurstBytes(rate: number): number {
 
 /**
  * How long a quota (bytes/s) pauses fetching after a fetch of this size, ms. It is the time that the bytes would take
- * at that rate, up to `maxWindowMs`.
+ * at that rate, up to `maxWindowMs`. A fetch that is smaller than the allowed burst causes no pause.
  */
 export function pauseMs(bytes: number, rate: number): number {
   return bytes < allowedBurstBytes(rate) ? 0 : Math.min(Math.round((bytes / Math.max(rate, 1)) * 1000), maxWindowMs);

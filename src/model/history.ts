@@ -55,15 +55,16 @@ export interface History {
   records(filter?: HistoryFilter): Iterable<HistoryEntry>;
   /** The records that caused the events of the topics with this name, or of one partition. */
   recordsOfTopic(topic: string, partition?: number): Iterable<HistoryEntry>;
-  /** The failed node starts and leader elections with an id of at least `firstId`. They are not history records. */
+  /** Failed node starts and failed leader elections, from the id `firstId` on. They are not history records. */
   failedActions(firstId: number): readonly FailedActionEntry[];
   /** The offset of the last record; -1 if there is none. */
   lastOffset(): number;
   /** The offset that the next record will get. */
   nextOffset(): number;
-  /** The ids of the causes that are timers of these kinds, such as 'session-expired'. */
+  /** The `cause.id` of each record whose cause is a timer of one of these kinds, such as 'session-expired'. */
   causeIdsOfTimers(timerKinds: readonly DueCause['rule'][]): ReadonlySet<number>;
   /** The whole history, divided into steps. */
   timelineSteps(): readonly PastStep[];
+  /** Undefined if no command has changed anything. Without `translate`, the events are in English. */
   lastCommand(translate?: Translator): LastCommand | undefined;
 }

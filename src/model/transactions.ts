@@ -46,7 +46,10 @@ export interface TransactionExtraState {
    * producer or the coordinator raised the epoch, or if the state was loaded from the log.
    */
   readonly lastProducerEpoch: number;
-  /** The producer id before the last change of the state; -1 if there was none. */
+  /**
+   * The `producerId` of the previous state; -1 if there is none. It identifies the retry of a producer that has used up
+   * its epochs and has not received its new id.
+   */
   readonly previousProducerId: number;
   /**
    * The producer id after the transaction's end, if the current id has no epochs left; -1 if the id does not change.

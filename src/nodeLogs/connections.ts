@@ -67,8 +67,9 @@ export function routeTo(cluster: LoggedCluster, node: LoggedNode, peer: LoggedNo
   return new Addresses(nodesView(cluster)).route(node as unknown as ClusterNode, peer.address);
 }
 
-/** Whether `node` reaches no listener at the advertised address of `peer`. Then `end` is the reason, as a string. */
+/** Whether `node` reaches no listener at the advertised address of `peer`. */
 function isUnreachable(cluster: LoggedCluster, node: LoggedNode, peer: LoggedNode): boolean {
+  // A route's `end` is either the listener (an object), or a reason such as 'unknown-host'.
   return typeof routeTo(cluster, node, peer).end === 'string';
 }
 
@@ -78,6 +79,7 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<FailedC
   for (const [leaderId, replicas] of node.memory.fetchers) {
     const peer = cluster.nodes.get(leaderId);
     if (!peer || replicas.size === 0) continue;
+    // `wrongAddressFor` says to whom the peer advertises a wrong address.
     const hasWrongAddress = peer.wrongAddressFor.has('brokers') && isUnreachable(cluster, node, peer);
     if (!hasWrongAddress && peer.memory.hasStarted && !timesOut(peer)) continue;
     const backoffMs =
@@ -124,7 +126,7 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<FailedC
         };
     return;
   }
-  // The remaining failures need a KRaft controller quorum.
+  // The remaining failures need a KRaft quorum as the controller. Early in a migration, a broker is the controller.
   if (!cluster.isControllerKraft) return;
   // `lostSinceMs` is null while the elected leader runs and has a majority.
   const hasLeader = controller !== undefined && lastElection.lostSinceMs === null;
@@ -140,7 +142,8 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<FailedC
       };
     else if (peer.isDown) yield { passage: 'voter-refuses', peer, firstDelayMs: 0, intervalMs: reconnectBackoffMs };
   }
-  // A pre-vote begins after a voter's fetch timeout or a leader's resignation. It fails after the election timeout.
+  // A pre-vote begins after a voter's fetch timeout, or when a leader resigns after 1.5 fetch timeouts. We use the
+  // longer time for both. The pre-vote fails after the election timeout.
   const roundMs = 1.5 * cluster.numberSetting(node, 'controller.quorum.fetch.timeout.ms') + electionTimeoutMs;
   if (cluster.voters.includes(node) && (!hasLeader || timesOut(controller)))
     yield {

@@ -3,7 +3,7 @@ import { scalaTrieOrder } from '../jvm/scalaOrder';
 
 /**
  * The hashCode of a joptsimple option. It is Java's hash of the list of the option's names, and Kafka's options have
- * only one name. Do not use this function for an option whose argument is optional: the result would be wrong.
+ * only one name. Do not use this function for an option whose argument is optional: joptsimple gives it another hash.
  */
 const optionHash = (name: string): number => (31 + javaStringHash(name)) | 0;
 

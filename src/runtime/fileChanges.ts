@@ -15,7 +15,7 @@ export class FileChanges {
 
   constructor(private readonly store: ClusterStore) {}
 
-  /** A number that grows with every change. Reading it is fast. */
+  /** A number that has grown if the file has changed since the last read of this number. Reading it is fast. */
   get count(): number {
     const version = this.store.dataVersion;
     if (version !== this.countedVersion) this.changes++;

@@ -63,7 +63,7 @@ const maxLinks = 20_000;
 
 /**
  * Collects changes until `flush`, which makes a long replay much faster. All changes of a partition become one, and
- * partitions with equal changes share one statement. A failover causes thousands of equal changes.
+ * one SQL call writes all partitions of a topic that have equal changes. A failover causes thousands of equal changes.
  */
 export class BufferedPartitionRows implements PartitionRows {
   /** By the topic's key, and then by the partition's number. */

@@ -57,7 +57,7 @@ export function tablesThatDifferFromReplay(
 /** SQLite's check stops after this many problems. */
 const maxProblems = 100;
 
-/** Lists the problems that SQLite's own check finds, missing tables, and unreadable rows of table `failed_action`. */
+/** Messages about the number of errors that SQLite's check finds, missing tables, or a damaged `failed_action` row. */
 export function fileProblems(view: StateView): string[] {
   const rows = view.db.pragma(`quick_check(${maxProblems})`) as { quick_check: string }[];
   const problemCount = rows.filter((row) => row.quick_check !== 'ok').length;

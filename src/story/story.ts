@@ -51,8 +51,9 @@ export class Story {
       }
       return;
     }
-    if (record.type === 'TopicRecord') this.countAdded(record.name, true, offset);
-    if (record.type === 'PartitionRecord') this.countAdded(this.facts.topicName(record.topicId), false, offset, record);
+    if (record.type === 'TopicRecord') this.countAdded(record.name, /* isNew */ true, offset);
+    if (record.type === 'PartitionRecord')
+      this.countAdded(this.facts.topicName(record.topicId), /* isNew */ false, offset, record);
     if (record.type === 'RegisterNodeRecord') this.isCreation ||= this.facts.nodes().length === 0;
     if (this.isCreation && creationRecordTypes.has(record.type)) return;
     for (const event of readRecord(eventBuilders, record, this.facts) ?? []) this.onEvent(event, offset, offset);
@@ -66,6 +67,7 @@ export class Story {
       const brokers = countPhrase(roles.length - controllers, 'broker');
       const nodes: Phrase =
         controllers > 0 ? ['{0} and {1}', brokers, countPhrase(controllers, 'controller')] : brokers;
+      // Events of one cause with the same group key can be shown as one group.
       const event = basicEvent(
         'cluster',
         /* subject */ ['cluster'],

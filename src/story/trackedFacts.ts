@@ -92,7 +92,7 @@ const noBrokers: readonly number[] = [];
 
 const stateUpdaters: RecordReaders<[TrackedStoryFacts], void> = {
   RegisterNodeRecord: ({ id, role }, facts) => {
-    // The first node of a KRaft cluster always has a controller role, so a plain broker means ZooKeeper mode.
+    // We assume that the first node of a KRaft cluster has a controller role. So a plain broker means ZooKeeper mode.
     if (facts.nodesById.size === 0) facts.beganWithZooKeeper = role === 'broker';
     facts.nodesById.set(id, { id, role, process: 'stopped', registered: false });
   },

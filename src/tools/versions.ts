@@ -8,7 +8,7 @@ interface MissingTool {
 interface ToolsVersion {
   /** Tools that the release does not have, by name. */
   readonly missingTools: Readonly<Record<string, MissingTool>>;
-  /** Tools that the release has, but without a script in Kafka's bin folder. The value is the command that runs one. */
+  /** The command that runs a tool, by the tool's name. Only for tools that have no script in Kafka's bin folder. */
   readonly toolsWithoutScript: Readonly<Record<string, string>>;
   /** Who prints an exception that the tool's command does not catch: the JVM, or the tool itself. */
   readonly uncaughtPrintedBy: 'jvm' | 'tool';
@@ -21,7 +21,7 @@ interface ToolsVersion {
   readonly featureDefaults: readonly (readonly [name: string, levels: readonly number[]])[];
   /** The highest level of metadata.version that `unknownMetadataVersion` lists as supported. Level 21 is 3.9-IV0. */
   readonly maxListedMetadataVersion: number;
-  readonly unknownMetadataVersion: (name: string, known: string) => string;
+  readonly unknownMetadataVersion: (name: string, supportedNames: string) => string;
   /**
    * The error message for an unknown release in the command version-mapping (of kafka-features and kafka-storage). If
    * undefined, the tool uses `unknownMetadataVersion`.
@@ -64,8 +64,8 @@ export const toolsVersions = factsByRelease<ToolsVersion>({
     messageFormatWarning: (value) => `${messageFormatIgnored(value)}.`,
     featureDefaults: [],
     maxListedMetadataVersion: 21,
-    unknownMetadataVersion: (name, known) =>
-      `Unsupported metadata.version ${name}. Supported metadata.version are ${known}`,
+    unknownMetadataVersion: (name, supportedNames) =>
+      `Unsupported metadata.version ${name}. Supported metadata.version are ${supportedNames}`,
   },
   '3.9': {
     missingTools: { ...newGroupTools, 'kafka-preferred-replica-election': preferredElection },
@@ -94,14 +94,14 @@ export const toolsVersions = factsByRelease<ToolsVersion>({
       ['streams.version', [29]],
     ],
     maxListedMetadataVersion: 27,
-    unknownMetadataVersion: (name, known) =>
-      `Unknown metadata.version ${name}. Supported metadata.version are ${known}`,
+    unknownMetadataVersion: (name, supportedNames) =>
+      `Unknown metadata.version ${name}. Supported metadata.version are ${supportedNames}`,
     unknownRelease: (name, latest) => `Unknown release version '${name}'. Supported versions are: 3.3-IV3 to ${latest}`,
   },
   '4.3': {
     maxListedMetadataVersion: 31,
-    unknownMetadataVersion: (name, known) =>
-      `Unknown metadata.version '${name}'. Supported metadata.version are: ${known}`,
+    unknownMetadataVersion: (name, supportedNames) =>
+      `Unknown metadata.version '${name}'. Supported metadata.version are: ${supportedNames}`,
     unknownRelease: undefined,
   },
 });

@@ -42,7 +42,7 @@ export function termAnswer(entries: readonly Term[], cluster: ExampleCluster, la
 export function labOf(term: Term, packageFolder: string, language: string): TermAnswer['lab'] {
   const matchesTerm = termMatcher(term);
   const lab = frontMattersIn(bundledLabsFolder(packageFolder), language).find(({ teaches }) =>
-    teaches.flat().some(matchesTerm),
+    teaches.some((spellings) => spellings.some(matchesTerm)),
   );
   return lab && { id: lab.id, title: lab.title };
 }

@@ -39,8 +39,8 @@ const skippedColumn: (typeof columns)[number] = [['Skipped steps'], ({ stepsSkip
 
 /**
  * `kafka-lab lab report`: prints the learners' results as a table, sorted by name and lab.
- * @throws CliRefusal if none of the files is a hand-in
- * @throws CheckFailed if one of them cannot be read
+ * @throws CliRefusal if a path cannot be read, or if none of the files is an intact hand-in
+ * @throws CheckFailed if a hand-in is damaged or too large. The other results are printed first
  */
 export async function report(context: CliContext, paths: readonly string[], options: ReportOptions): Promise<void> {
   const results: HandInResult[] = [];

@@ -4,7 +4,10 @@ import type { SavedCluster } from './savedCluster';
 /** Adds an entry's data to what is known about the real cluster. `location` is its file and line, for messages. */
 export type AddEntry = (cluster: SavedCluster, location: Message) => void;
 
-/** Parses one kind of entry in a tool's output. An entry is one line, unless a terminal or an email has wrapped it. */
+/**
+ * Parses one kind of entry in a tool's output. An entry is usually one line. It has several lines if it is formatted
+ * JSON, or if a terminal or an email has wrapped it.
+ */
 export interface EntryParser {
   /** Whether a line begins such an entry. */
   isFirstLine(line: string): boolean;

@@ -45,13 +45,13 @@ function requireCount(value: number): number {
 
 const offsetLine = /^\s*([\w.-]+):(\d{1,9}):(\d{0,15})\s*$/;
 
-/** A line of `kafka-get-offsets`: the end of a log. */
+/** A line of `kafka-get-offsets`, with the end offset of a partition. */
 export const endOffsetParser: EntryParser = {
   isFirstLine: (line) => offsetLine.test(line),
   read(lines) {
     const [, topic, partition, offset] = offsetLine.exec(lines.join(' ')) ?? [];
     if (offset === undefined) return undefined;
-    // The tool prints an empty offset if it has found none. Such a line adds nothing.
+    // The tool prints an empty offset if it has found none. Such a line adds nothing. The result is not used.
     return ({ offsets }) => offset === '' || offsets.latest.set(`${topic}-${partition}`, Number(offset));
   },
   expected: ['a line of {0}, such as: {1}', 'kafka-get-offsets', 'orders:0:1500'],

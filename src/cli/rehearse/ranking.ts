@@ -33,7 +33,7 @@ export function rankOf({
   return rank < 0 ? 3 : rank;
 }
 
-/** Sorts outages: the worst first, then the longest, then by topic and partition. */
+/** Sorts outages: the worst first, then the longest (a null duration counts as 0), then by topic and partition. */
 export function worstFirst(outages: readonly Outage[]): readonly Outage[] {
   const lengthOf = ({ withoutLeaderMs, belowMinIsrMs }: Outage) => (withoutLeaderMs ?? 0) + (belowMinIsrMs ?? 0);
   return [...outages].sort(

@@ -27,8 +27,8 @@ export function checkTopicConfigsAtController(
   existing: ConfigTexts,
   controllerTexts: ConfigTexts,
 ): ConfigFailure | undefined {
-  // Since 3.6, Kafka checks the overrides together with the broker's values for the other settings.
   if (!catalog.rules.checksOverridesWithBroker) return checkTopicConfigs(catalog, overrides);
+  // Since 3.6, Kafka checks the overrides together with the broker's values for the other settings.
   const combined = new Map([...topicDefaults(catalog, controllerTexts), ...overrides]);
   const { failure, valueOf } = checkNamesAndValues(catalog, overrides, combined);
   const firstFailure = failure ?? checkCompactionLag(valueOf);

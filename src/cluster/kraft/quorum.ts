@@ -19,7 +19,7 @@ const startUpMs = 1000;
 /** The average duration of an election without a winner: the randomized election timeout plus the backoff. */
 export const failedElectionMs = 2000;
 
-/** The quorum of a KRaft cluster (org.apache.kafka.raft.KafkaRaftClient). */
+/** The quorum of a KRaft cluster (org.apache.kafka.raft.KafkaRaftClient). Each mode adds `onLinkRestored`. */
 export const kraftQuorum: Omit<QuorumControl, 'onLinkRestored'> = {
   // Brokers get the metadata from this quorum's log, not from ZooKeeper.
   holdsMetadata: true,
@@ -205,7 +205,8 @@ export function becomeLeader(turn: Turn, controllerId: number, epoch: number): v
 
 /**
  * The running voters with the longest log, sorted by id. A voter that has run without a break since the quorum was lost
- * has the whole log. If there is no such voter, those that stopped last have the longest log.
+ * has the whole log. If there is no such voter, those that stopped last have the longest log. If network links are cut
+ * (`view.cuts()`), a majority must reach the voter, and `bestCandidates` prefers the voters with the fewest cut links.
  */
 export function upToDateVoters(view: ClusterView, active: ActiveController): readonly ClusterNode[] {
   const hasRecordsUntilMs = (voter: ClusterNode) =>

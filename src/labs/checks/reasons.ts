@@ -85,8 +85,8 @@ function undetectedFailure(view: StoredCluster, id: number): Phrase | undefined 
 
 /** Why a broker does not lead a partition. */
 export function whyNotLeading(view: StoredCluster, partition: Partition, id: number): readonly Phrase[] {
-  const isCandidate = partition.leader === noLeader && partition.replicas.includes(id) && !nodeProblem(view, id);
-  if (isCandidate && uncleanElectionEnabled(view, partition.topic))
+  const isAvailableReplica = partition.replicas.includes(id) && !nodeProblem(view, id);
+  if (partition.leader === noLeader && isAvailableReplica && uncleanElectionEnabled(view, partition.topic))
     return [['unclean election is enabled, but the controller has not checked yet (kafka-lab clock advance 5m)']];
   if (!partition.isr.includes(id))
     return whyOutOfSync(view, partition, [id]).map((why): Phrase => ['{0}, so a clean election cannot choose it', why]);

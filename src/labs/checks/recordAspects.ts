@@ -120,7 +120,7 @@ export const recordChecks: SubjectKind<RecordScope> = {
       ...countAspect('lost acknowledged', ({ fate }) => fate === 'lost'),
       explainFailure: (view, scope) => {
         const losses = [...writtenRecords(view, scope)].flatMap(({ lostBy }) => (lostBy ? [lostBy] : []));
-        // `loss.record` is the offset of the event in the history. One event can lose many records.
+        // Many records can share one loss, such as an unclean election. `loss.record` is its offset in the history.
         const distinctLosses = new Map(losses.map((loss) => [loss.record, loss])).values();
         return [...distinctLosses].map(({ what, cause }): Phrase => ['{0} ({1})', what, commandOrReason(cause)]);
       },

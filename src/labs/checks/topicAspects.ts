@@ -83,7 +83,7 @@ export const topicChecks: SubjectKind<string> = {
         return topic ? (topic.deleting ? 'marked for deletion' : 'there') : 'gone';
       },
       readReal: async (cluster, name) => ((await cluster.partitions(name)) ? 'there' : 'gone'),
-      notFoundError: topicNotFound,
+      notFoundError: topicNotFound, // Reported if the check fails because the topic does not exist.
     },
     partitions: countAspect('partitions', () => true),
     'replication-factor': {

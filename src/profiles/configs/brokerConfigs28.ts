@@ -3,8 +3,8 @@ import { kafkaVersion28 } from './sharedValidators';
 
 /**
  * Broker configurations of 2.8 (`KafkaConfig`). A row has the name, type, default (null for none), validator and
- * options. `isInternal` is Kafka's defineInternal. The validator `kafkaVersion28` accepts the version names that 2.8
- * knows, such as "2.8-IV1".
+ * options. `isInternal` marks a setting that Kafka leaves out of its documentation (ConfigDef.defineInternal). The
+ * validator `kafkaVersion28` accepts the version names that 2.8 knows, such as "2.8-IV1".
  */
 export const brokerConfigs28 = (): readonly ConfigRow[] => [
   ['zookeeper.connect', 'STRING', null],

@@ -8,7 +8,7 @@ import { type ConfigsOptions, parseConfigsOptions } from './options';
 import { configsThroughZooKeeper } from './throughZooKeeper';
 import { versions } from './versions';
 
-/** The tool prints only the message of these exceptions. For most others, it prints its command line and the stack. */
+/** The tool prints only the message of these exceptions. For most others, it adds its arguments and the class name. */
 const inputExceptions = new Set([
   'java.lang.IllegalArgumentException',
   'org.apache.kafka.common.errors.InvalidConfigurationException',

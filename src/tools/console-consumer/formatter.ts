@@ -122,7 +122,7 @@ function defaultFormatter(
   };
 }
 
-/** Fields that are printed only if a property selects them. */
+/** The properties that turn on the fields which are not printed by default. */
 const optionalFieldProperties = ['timestamp', 'partition', 'offset', 'delivery', 'epoch', 'headers', 'key'].map(
   (name) => `print.${name}`,
 );

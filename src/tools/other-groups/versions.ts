@@ -57,7 +57,7 @@ const latestTools = {
 
 /**
  * The options and messages of kafka-share-groups and kafka-streams-groups in each release. The tools exist only since
- * 4.1, but `byRelease` needs '2.8' as the first key. So the entry '2.8' is used for 4.1 and 4.2. In that entry,
+ * 4.1, but `byRelease` needs '2.8' as the first key. So the entry '2.8' describes the tools of 4.1. In that entry,
  * kafka-streams-groups cannot reset offsets.
  */
 export const groupKinds = byRelease({

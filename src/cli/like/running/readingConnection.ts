@@ -92,11 +92,12 @@ export class ReadOnlyConnection {
 
   /** Sends a request. Errors inside the response are returned. @throws ConnectionError */
   async sendRequest<A extends ReadOnlyApi>(name: A, request: ReadOnlyRequest<A>): Promise<Response<A>> {
-    const message = messages.get(apiKeys[name])!();
+    const loadSchema = messages.get(apiKeys[name])!;
+    const schema = loadSchema();
     const version = Math.min(readOnlyApis[name], this.maxVersionOf(name) ?? readOnlyApis[name]);
-    const isFlexible = version >= message.flexibleFrom;
+    const isFlexible = version >= schema.flexibleFrom;
     const body = new MessageWriter();
-    codecOf(message.request, version, isFlexible).write(body, request);
+    codecOf(schema.request, version, isFlexible).write(body, request);
     const { requestTimeout = defaultRequestTimeoutMs } = this.options;
     const timer = setTimeout(
       () =>
@@ -106,11 +107,11 @@ export class ReadOnlyConnection {
     const read = (bytes: Buffer) => {
       if (name === 'ApiVersions' && bytes.readInt16BE() === errorCodes.UNSUPPORTED_VERSION)
         throw new ConnectionError(['the broker is older than Kafka 2.4. {0}', savedOutputAdvice]);
-      return codecOf(message.response, version, isFlexible).read(new MessageReader(bytes)) as Response<A>;
+      return codecOf(schema.response, version, isFlexible).read(new MessageReader(bytes)) as Response<A>;
     };
     return new Promise<Response<A>>((resolve, reject) =>
       this.connection.send(
-        message.key,
+        schema.key,
         version,
         () => this.kafka.Writer.create().append(body.toBuffer()),
         (_id, _key, _version, reader) => read(reader.buffer.buffer),

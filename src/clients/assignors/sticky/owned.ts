@@ -15,7 +15,7 @@ export const noGeneration = -1;
 export interface Ownership {
   /** All members have the same subscription. */
   readonly isUniform: boolean;
-  /** Partitions by member, in the order of a Java map. */
+  /** Partitions by member id. The members have the order of the claimants, which is that of a Java HashMap. */
   readonly owned: ReadonlyMap<string, TopicPartition[]>;
   /** Partitions that several members claim for the same generation. No member keeps these partitions. */
   readonly contested: ReadonlySet<TopicPartition>;
@@ -55,7 +55,7 @@ export function resolveOwnership(
   let maxGeneration = noGeneration;
   for (const claimant of claimants) {
     const { memberId, subscription, claim } = claimant;
-    const isFirstMember = owners.size + owned.size === 0;
+    const isFirstMember = owners.size + owned.size === 0; // Both maps are still empty.
     if (!isFirstMember && !haveSameTopics(firstTopics, subscription.topics)) isUniform = false;
     const generation = claim.generation ?? noGeneration;
     maxGeneration = Math.max(maxGeneration, generation);
