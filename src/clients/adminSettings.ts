@@ -105,8 +105,9 @@ export function clientIdOf(properties: Properties, fallback = 'adminclient-1'): 
 
 /** Checks the settings in the order of AdminClientConfig's definitions, because the first error is reported. */
 function validateSettings(properties: Properties, definitions: AdminClientDefinitions): void {
-  const long = (name: string, min = 0) => readNumber(properties, name, 0, 'LONG', min);
-  const int = (name: string, min = 0) => readNumber(properties, name, 0, 'INT', min);
+  const unusedDefault = 0;
+  const long = (name: string, min = 0) => readNumber(properties, name, unusedDefault, 'LONG', min);
+  const int = (name: string, min = 0) => readNumber(properties, name, unusedDefault, 'INT', min);
   long('metadata.max.age.ms');
   int('send.buffer.bytes', -1);
   int('receive.buffer.bytes', -1);
@@ -115,7 +116,7 @@ function validateSettings(properties: Properties, definitions: AdminClientDefini
   long('retry.backoff.ms');
   if (definitions.hasBootstrapControllers) {
     long('retry.backoff.max.ms');
-    readFlag(properties, 'enable.metrics.push', true);
+    readFlag(properties, 'enable.metrics.push', /* default */ true);
   }
   int('request.timeout.ms');
   long('socket.connection.setup.timeout.ms', noMinimum);
@@ -125,7 +126,7 @@ function validateSettings(properties: Properties, definitions: AdminClientDefini
   int('default.api.timeout.ms');
   int('metrics.num.samples', 1);
   long('metrics.sample.window.ms');
-  if (definitions.hasJmxReporterSetting) readFlag(properties, 'auto.include.jmx.reporter', true);
+  if (definitions.hasJmxReporterSetting) readFlag(properties, 'auto.include.jmx.reporter', /* default */ true);
   checkOneOf(properties, 'metrics.recording.level', ['INFO', 'DEBUG', 'TRACE']);
   checkOneOf(properties, 'client.dns.lookup', definitions.dnsLookupValues);
   if (!definitions.checksProtocols) return;

@@ -12,11 +12,13 @@ import type { ClusterView, Turn } from '../model/turn';
  */
 export function joinIsrs(turn: Turn, brokerId: number): void {
   const writeIsr = turn.controller.partitions.isrWriter(turn);
-  const serving = servingBrokerIds(turn);
+  const connectedBrokers = servingBrokerIds(turn);
   for (const pageOfPartitions of turn.partitionsOnBroker(brokerId, 'out-of-sync')) {
     for (const partition of pageOfPartitions) {
-      if (partition.leader === noLeader || partition.leader === brokerId || !serving.has(partition.leader)) continue;
-      if (turn.isOffline(partition, brokerId)) continue;
+      if (partition.leader === noLeader || partition.leader === brokerId || !connectedBrokers.has(partition.leader))
+        continue;
+      const isInFailedDir = turn.isOffline(partition, brokerId);
+      if (isInFailedDir) continue;
       if (!isCaughtUp(turn, partition, brokerId)) continue;
       writeIsr(partition, orderedIsr(turn, [...partition.isr, brokerId]));
     }
@@ -29,9 +31,10 @@ export function joinIsrs(turn: Turn, brokerId: number): void {
  */
 export function leaveIsrs(turn: Turn, brokerId: number): void {
   const writeIsr = turn.controller.partitions.isrWriter(turn);
-  const serving = servingBrokerIds(turn);
+  const connectedBrokers = servingBrokerIds(turn);
   for (const partition of turn.partitionsWithLogsOn(brokerId)) {
-    if (partition.leader === brokerId || !partition.isr.includes(brokerId) || !serving.has(partition.leader)) continue;
+    if (partition.leader === brokerId || !partition.isr.includes(brokerId) || !connectedBrokers.has(partition.leader))
+      continue;
     const logs = turn.replicaLogs(partition);
     if ((logs.get(partition.leader)?.endOffset ?? 0) === (logs.get(brokerId)?.fetchedOffset ?? 0)) continue;
     const isr = partition.isr.filter((id) => id !== brokerId);

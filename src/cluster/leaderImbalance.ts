@@ -5,7 +5,7 @@ import type { Turn } from '../model/turn';
 /**
  * Records the start or end of a leader imbalance: a time in which some partition is not led by its preferred replica.
  * Up to Kafka 3.9, the KRaft controller runs preferred elections one check interval after the imbalance starts
- * ('since-imbalance'). Other controllers do not need this time, so nothing is recorded for them.
+ * ('since-imbalance'). Other controllers do not use the start time, so nothing is recorded for them.
  */
 export function recordImbalance(turn: Turn): void {
   if (

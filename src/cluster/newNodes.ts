@@ -45,7 +45,8 @@ function brokerIdsAndPorts(firstPort: number, count: number): readonly IdAndPort
 
 /**
  * Ids and ports of a new cluster's brokers. If the plan lists the ids, the ports have the same gaps as the ids. But if
- * such ports would reach the controllers' ports, they are consecutive.
+ * two ids are as far apart as `firstBrokerPort` and `firstControllerPort`, or further, the ports are consecutive. This
+ * keeps them away from the controllers' ports.
  */
 export function plannedIdsAndPorts(
   { brokers: brokerCount, plannedBrokers }: ClusterPlan,

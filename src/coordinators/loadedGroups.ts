@@ -44,7 +44,7 @@ export function groupsIn(
   onlyGroup?: string,
 ): ReadonlyMap<string, Group> {
   const groups = new Map<string, LoadedGroup>();
-  // For each partition and group: the base offset of the batch with the last applied commit.
+  // By partition and group: the base offset of the last commit that was applied while a transaction was open.
   const lastCommitOffsets = new Map<string, number>();
   const openTransactions = new Map<number, { readonly record: GroupRecord; readonly baseOffset: number }[]>();
   const apply = (record: GroupRecord, batchOffset: number) => {
@@ -65,7 +65,8 @@ export function groupsIn(
       openTransactions.delete(producerId);
       continue;
     }
-    if (onlyGroup !== undefined && batch.compression === 0 && !Buffer.from(batch.records).includes(onlyGroup)) continue;
+    const isUncompressed = batch.compression === 0;
+    if (onlyGroup !== undefined && isUncompressed && !Buffer.from(batch.records).includes(onlyGroup)) continue;
     for (const { key, value } of intactRecords(batch)) {
       const record = key && decodeGroupRecord(key, value);
       if (!record) continue;
@@ -81,7 +82,7 @@ export function groupsIn(
 
 /**
  * Like `groupsIn`, but as the coordinator's responses show the groups (OffsetFetch, DescribeGroups, ListGroups):
- * without unreplicated records. Offsets that are written but not replicated are pending.
+ * without the records that still wait for replication. The old coordinator reports such offsets as pending.
  */
 export function readableGroupsIn(
   view: ClusterView,
@@ -101,7 +102,7 @@ export function readableGroupsIn(
       ),
   );
   const groups = new Map(groupsIn(view, partition, endOffset, log, failedOffsets, onlyGroup));
-  // CoordinatorRuntime never shows unreplicated records.
+  // The new coordinator (CoordinatorRuntime) does not report unreplicated offsets as pending.
   if (endOffset >= log.endOffset || hasCoordinatorRuntime(view)) return groups;
   for (const batch of batchesOf(view, partition, log, endOffset)) {
     if (batch.control !== 'none' || failedOffsets.has(batch.baseOffset)) continue;

@@ -46,7 +46,7 @@ export interface Progress {
   readonly finishedMs: number | null;
   /** The learner had finished the lab before, and began it again. */
   readonly hasFinished?: boolean;
-  /** Number of the current step. */
+  /** The number of the current step, as in its heading: "## 1. Title". */
   readonly step: number;
   /** The progress in each step. The key is the step's number. */
   readonly steps: Readonly<Record<string, StepProgress>>;

@@ -39,10 +39,11 @@ export function producersAt(
   const log = { ...fullLog, endOffset, startOffset: 0 };
   const open = openTransactions(transactionalBatches(view, partition, log));
   const states = view.producerIds(partition).flatMap((producerId): ProducerState[] => {
-    // The batches come newest first. At the log's current end, only the newest `firstReadLimit` batches are read.
-    // For an earlier offset, all batches are read.
+    // The batches come newest first. At the log's current end, only the newest few are read. For an earlier offset,
+    // all batches are read.
+    const maxBatches = endOffset < fullLog.endOffset ? Number.MAX_SAFE_INTEGER : firstReadLimit;
     const batchesInLog = view
-      .producerBatches(partition, producerId, endOffset < fullLog.endOffset ? Number.MAX_SAFE_INTEGER : firstReadLimit)
+      .producerBatches(partition, producerId, maxBatches)
       .filter((batch) => containsRecord(log, batch.leaderEpoch, batch.baseOffset));
     const [last] = batchesInLog;
     if (!last || (!open.has(producerId) && isProducerExpired(view, partition, fullLog.broker, last))) return [];

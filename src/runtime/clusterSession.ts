@@ -14,8 +14,8 @@ import { SessionTime } from './sessionTime';
 import { type ChangeCounts, TransactionWriter } from './writer';
 
 /**
- * One process's access to a cluster's file. Each request is one transaction. It first runs the due events (expired
- * timers) in the order of their times. Several processes may use a file at the same time.
+ * One process's access to a cluster's file. Each request is one transaction. Before a request, the due events (expired
+ * timers) run in the order of their times. Several processes may use a file at the same time.
  */
 export class ClusterSession implements ClusterHost {
   readonly view: ClusterStore['view'];
@@ -23,7 +23,7 @@ export class ClusterSession implements ClusterHost {
   committed: ChangeCounts = { requests: 0, records: 0 };
   /** The cached time of the next due event, ms; undefined if it must be computed, because the cluster has changed. */
   nextDueMs: number | undefined;
-  readonly changes: FileChanges;
+  readonly changes: FileChanges; // Detects changes of the file, by this process or by others.
   private readonly time: SessionTime;
   private readonly loopGuard = new EndlessEventsGuard();
   readonly runningMembers: RunningMembers; // The consumer group members whose processes are running.
@@ -61,7 +61,7 @@ export class ClusterSession implements ClusterHost {
       this.begin('read');
       if (this.isEventDue()) {
         this.store.commit();
-        this.change({ kind: 'due', rule: 'time-passed' }, () => undefined);
+        this.change({ kind: 'due', rule: 'time-passed' }, () => undefined); // An empty change runs the due events.
         this.begin('read');
       }
       try {

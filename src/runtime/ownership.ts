@@ -124,7 +124,8 @@ function isWritableByOthers({ mode, gid }: Stats, { uid, sudoUid, programFile }:
   const unsafeBits = isOwnGroup ? 0o002 : 0o022;
   // Write permissions that the program file also gives are accepted.
   const acceptedBits = programFile === undefined ? 0 : programFile.mode & (programFile.gid === gid ? 0o022 : 0o002);
-  // WSL shows Windows drives with all permissions for everyone, but only one person uses them.
+  // On WSL, no path counts as writable by others. It shows Windows drives with all permissions for everyone, although
+  // only one person uses them.
   return (mode & unsafeBits & ~acceptedBits) !== 0 && !/microsoft/i.test(release());
 }
 

@@ -6,7 +6,10 @@ import type { StateView } from './stateView';
 
 const maxSearchedGroups = 300;
 
-/** The last command that changed something, with the events since then; undefined if none is known. */
+/**
+ * The last command that changed something; undefined if none is known. The result has the events since that command,
+ * but only the newest `maxSearchedGroups` groups of them.
+ */
 export function lastCommand(view: StateView, translate = english): LastCommand | undefined {
   // `changes` is 1 if the command changed something. `start` is the state before the command, as JSON.
   const row = view.sql('SELECT words, start FROM command WHERE changes = 1 ORDER BY id DESC LIMIT 1').get() as

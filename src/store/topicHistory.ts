@@ -8,7 +8,10 @@ import type { Statements } from './connection';
 import { topicRanges } from './eventRanges';
 import { history } from './history';
 
-/** All events, oldest first. Similar events are not grouped. `topics` selects these topics and their partitions. */
+/**
+ * All events, oldest first. Similar events are not grouped.
+ * @param topics if set, only the events of these topics and of their partitions
+ */
 export function* singleEvents(
   file: Statements,
   topics?: readonly string[],

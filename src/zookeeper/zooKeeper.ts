@@ -87,7 +87,7 @@ export interface ZooKeeper {
   ): ZnodeOutcome<undefined>;
   /** Paths of a session's ephemeral znodes. */
   ephemerals(session: string): readonly string[];
-  /** Keeps a session alive. It expires after `timeoutMs` without a ping. */
+  /** Keeps a session alive. Without another ping, it expires after at least half of `timeoutMs`, at most all of it. */
   ping(session: string, timeoutMs: number): void;
   /** Ends a session and deletes its ephemeral znodes. */
   endSession(session: string): void;

@@ -181,11 +181,9 @@ export class ZooKeeperServer implements ZooKeeper {
       const before = turn.configs(type, name);
       for (const key of before.keys()) if (!configs.has(key)) turn.emit({ ...entity, name: key, value: null });
       for (const [key, value] of configs) if (before.get(key) !== value) turn.emit({ ...entity, name: key, value });
-      if (
-        controllerProfile(turn).uncleanElection === 'on-config-change' &&
-        configs.get('unclean.leader.election.enable') === 'true' &&
-        turn.controller.isAvailable(turn)
-      )
+      const electsAsSoonAsEnabled = controllerProfile(turn).uncleanElection === 'on-config-change';
+      const isEnabled = configs.get('unclean.leader.election.enable') === 'true';
+      if (electsAsSoonAsEnabled && isEnabled && turn.controller.isAvailable(turn))
         turn.controller.partitions.electUnclean(turn, type === 'topic' ? name : undefined);
     });
   }

@@ -61,6 +61,7 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
   const language = options.lang ?? userLanguage(context);
   const printer = await ExplainPrinter.open(context, language);
   const { translate } = printer;
+  // The tables are files in the folder of the kafka-lab package (`installedAt`).
   const glossary = readTable(context.installedAt, 'words');
   if (findTerms(glossary, name).length === 0) {
     const group = findGroup(context, name);
@@ -94,7 +95,7 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
       ];
       return translate(suggestions.length > 0 ? ['{0}. Did you mean: {1}?', unknown, suggestions.join(', ')] : unknown);
     }
-    const word = found[0] && {
+    const term = found[0] && {
       ...termAnswer(found, cluster, language),
       lab: labOf(found[0], context.installedAt, language),
     };
@@ -102,7 +103,7 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
     const facts = config === undefined ? undefined : configFacts(id, config, readTable(context.installedAt, 'configs'));
     if (options.format === 'json') {
       printEnvelope(context.print, 'explain', {
-        word,
+        word: term,
         // `here` is the setting's value in the user's cluster.
         config: facts && {
           ...facts,
@@ -113,10 +114,10 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
       });
       return undefined;
     }
-    if (word) printTerm(printer, word, cluster);
-    if (word && facts) printer.printBlankLine();
+    if (term) printTerm(printer, term, cluster);
+    if (term && facts) printer.printBlankLine();
     if (facts) printConfig(printer, facts, cluster, language, kafkaClassThatReads(readers, facts.name));
-    if (client && (word || facts)) printer.printBlankLine();
+    if (client && (term || facts)) printer.printBlankLine();
     // `noEffectText` is printed only if the setting has no description. It says that the simulation ignores it.
     if (client) printClientSetting(printer, client, language, [noEffectText]);
     return undefined;

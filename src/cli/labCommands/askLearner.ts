@@ -32,7 +32,7 @@ export async function askQuestion(
   });
 }
 
-/** Lets the user choose a lab. Returns undefined if the user chooses none. */
+/** Lets the user choose a lab from a menu that shows each lab's `line`. Returns undefined if the user chooses none. */
 export async function askForLab(
   context: CliContext,
   message: string,

@@ -5,7 +5,7 @@ import type { Message, Phrase } from '../../text/phrase';
 /** A partition as `kafka-topics --describe` prints it. */
 export interface SavedPartition {
   readonly replicas: readonly number[];
-  /** Broker id, or noLeader. */
+  /** The leader's broker id; -1 if there is no leader. */
   readonly leader: number;
   readonly isr: readonly number[];
   readonly elr: readonly number[];
@@ -39,7 +39,7 @@ export interface SavedBroker {
   staticConfigs?: Map<string, string>;
 }
 
-/** The offset that a group has committed, and the end of the partition's log; undefined for "-". */
+/** A group's committed offset, and the end of the partition's log. Each is undefined if the tool printed "-". */
 export interface SavedOffset {
   readonly topic: string;
   readonly partition: number;

@@ -21,8 +21,8 @@ import {
 import { warnOfRetry, warnOfSplit, warnOfStaleMetadata } from './retryWarnings';
 
 /**
- * org.apache.kafka.clients.producer.internals.Sender: sends the batches of each partition one after the other. Each
- * batch ends when it is written, cannot be retried, or expires.
+ * org.apache.kafka.clients.producer.internals.Sender: sends the batches of each partition one after the other. A batch
+ * is finished when it is written, cannot be retried, or expires.
  */
 export class Sender {
   /** The next sequence number of each partition. The keys of both maps look like "orders-0". */
@@ -77,7 +77,7 @@ export class Sender {
   /** Does everything that is possible now, without waiting. */
   run(): void {
     if (this.unreadRequests.length > 0)
-      this.metadata.cluster.clientContext.environment.network.poll(this.unreadRequests, 0);
+      this.metadata.cluster.clientContext.environment.network.poll(this.unreadRequests, /* limitMs */ 0);
     this.unreadRequests = this.unreadRequests.filter(({ state }) => state === 'waiting');
     for (const [queueKey, queue] of this.queues) {
       while (queue[0] && this.tryComplete(queue[0])) queue.shift();
@@ -194,7 +194,7 @@ export class Sender {
     const { answer, leader, untilMs } = delivery.request!;
     const { network, clock } = this.metadata.cluster.clientContext.environment;
     const endedBeforePoll = answer.state !== 'waiting';
-    if (!endedBeforePoll) network.poll([answer], 0);
+    if (!endedBeforePoll) network.poll([answer], /* limitMs */ 0);
     if (answer.state === 'waiting' && this.settings.acks === 0) {
       this.unreadRequests.push(answer);
       delete delivery.request;

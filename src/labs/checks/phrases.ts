@@ -28,7 +28,7 @@ function valuePhrase(value: Value, kind: ValueKind): Phrase {
 }
 
 /**
- * What a pattern expects, as the words after "should". The operator 'some' accepts any value that is not empty or 0.
+ * What a pattern expects, as the words after "should". The operator 'some' accepts any value except 0 and empty ones.
  * The kinds 'ids' and 'list' are both lists of broker ids. The order matters only in a 'list'.
  */
 function expectation({ operator, values }: Pattern, kind: ValueKind): Phrase {

@@ -19,7 +19,7 @@ const [earliestTimestamp, latestTimestamp] = [-2n, -1n];
 const readUncommitted = 0;
 const maxPartitionsPerResponse = 2000;
 const deleteTimeoutMs = 30_000;
-// Options of requests that the checks do not need.
+// The checks do not need these request options.
 const includeSynonyms = false;
 const includeDocumentation = false;
 const includeAuthorizedOperations = false;

@@ -16,7 +16,8 @@ export const acls: Tool = (context) =>
   runCommand(context, parseAclsOptions(context.argv, context.profile), (options) => run(context, options), fail);
 
 function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): number {
-  // Only the old Scala tool has a local authorizer. That tool lets the JVM print an exception in the options.
+  // Only the old Scala tool has a local authorizer. It does not catch exceptions before the command starts, so the JVM
+  // prints them (`failInJvm`). The Java tool prints them in its main method (`failUncaught`).
   const { hasLocalAuthorizer: isScala } = versions[context.profile.toolVersion];
   if (thrownIn === 'options') return isScala ? failInJvm(context, thrown) : failUncaught(context, thrown);
   return failOnStdout(context, `Error while executing ACL command: ${thrown.message}`, thrown);

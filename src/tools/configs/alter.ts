@@ -37,7 +37,7 @@ export function alter(context: ToolContext, admin: AdminClient, options: Configs
   const [type] = options.entityTypes;
   const name = options.entityNames[0] ?? '';
   const change: Change = { type, name, added, deleted: options.deleteConfig };
-  // `alterUsers` handles all entities with quotas: users, clients and IP addresses.
+  // The entity types with quotas are users, clients and IP addresses.
   if (type in quotaTypes) alterUsers(admin, options, added);
   else alterResource(context, admin, change);
   context.out(

@@ -101,7 +101,7 @@ function offsetsAt(
   return found.map((offset, index) => (offset === noRecord ? ends[index] : offset));
 }
 
-/** ConsumerGroupService.checkOffsetsRange: moves an offset outside the log to its nearest end, with a warning. */
+/** If an offset is outside the log, warns and uses the log's start or end (ConsumerGroupService.checkOffsetsRange). */
 function clampToLog(session: Session, rules: OutputRules, requested: readonly NewOffset[]): readonly NewOffset[] {
   const ordered = inMapOrder(rules, requested);
   const starts = fetchOffsets(session, rules, ordered, 'earliest');

@@ -27,28 +27,28 @@ const commonOptions = [
   flag('hide-header', 'Do not print the column names.'),
 ] as const;
 
-const interval = [
+const intervalArgs = [
   'reporting-interval',
   'interval_ms',
   'Milliseconds between reports.',
   { defaultValue: 5000 },
 ] as const;
-const connection = ['bootstrap-server', 'server to connect to', 'REQUIRED: brokers to connect to.'] as const;
+const bootstrapArgs = ['bootstrap-server', 'server to connect to', 'REQUIRED: brokers to connect to.'] as const;
 const groupOption = (defaultValue: string) => text('group', 'gid', 'The consumer group.', { defaultValue });
 
 /** Options up to 3.9, with `--broker-list` and threads. */
 const earlyOptions = [
   ...commonOptions,
   text('broker-list', 'broker-list', 'DEPRECATED: use --bootstrap-server.'),
-  withConditions({ requiredUnless: 'broker-list' }, text(...connection)),
+  withConditions({ requiredUnless: 'broker-list' }, text(...bootstrapArgs)),
   integer('threads', 'count', 'DEPRECATED: does nothing.', { defaultValue: 10 }),
   integer('num-fetch-threads', 'count', 'DEPRECATED: does nothing.', { defaultValue: 1 }),
 ] as const;
 
 const optionsSince41 = (randomGroup: string) => [
   ...commonOptions,
-  text(...connection),
-  long(...interval),
+  text(...bootstrapArgs),
+  long(...intervalArgs),
   groupOption(randomGroup),
 ];
 
@@ -57,8 +57,8 @@ const optionsSince41 = (randomGroup: string) => [
  * @param randomGroup a random group name, which differs in each run
  */
 export const consumerPerfTestOptions = byRelease({
-  '2.8': (randomGroup: string) => [...earlyOptions, integer(...interval), groupOption(randomGroup)],
-  '3.9': (randomGroup: string) => [...earlyOptions, long(...interval), groupOption(randomGroup)],
+  '2.8': (randomGroup: string) => [...earlyOptions, integer(...intervalArgs), groupOption(randomGroup)],
+  '3.9': (randomGroup: string) => [...earlyOptions, long(...intervalArgs), groupOption(randomGroup)],
   '4.1': optionsSince41,
   '4.3': (randomGroup: string) => [
     ...optionsSince41(randomGroup),

@@ -110,7 +110,7 @@ export function parseReassignPartitionsOptions(
     options: reassignPartitionsOptions[profile.toolVersion],
     read: (line) => {
       const action = validate(line, profile.toolVersion);
-      line.endOptionChecks(); // The real tool's option checks end here.
+      line.endOptionChecks(); // Later exceptions are printed as errors of the command, not of the options.
       if (line.has('zookeeper')) {
         line.print(
           line.has('bootstrap-server')

@@ -22,8 +22,8 @@ import { statusLines } from './verify';
 const sessionTimeoutMs = 30_000;
 const noLogDirs: ReadonlyMap<string, string> = new Map();
 
-/** One run of the tool with `--zookeeper`. Despite its name, it is not a session of ZooKeeper's protocol. */
-class ZooKeeperSession extends Session {
+/** A `Session` is one run of the tool. This one uses `--zookeeper`. */
+class ToolRunOnZooKeeper extends Session {
   constructor(
     context: ToolContext,
     private readonly zooKeeper: ZooKeeper,
@@ -64,7 +64,7 @@ class ZooKeeperSession extends Session {
  */
 export function runOnZooKeeper(context: ToolContext, connectString: string, options: ReassignPartitionsOptions): void {
   const connection = orThrow(connectToZooKeeper(context, connectString));
-  const session = new ZooKeeperSession(context, context.zooKeeper);
+  const session = new ToolRunOnZooKeeper(context, context.zooKeeper);
   const zooKeeper = new ZooKeeperClient(context.zooKeeper, connection.chroot, sessionTimeoutMs);
   switch (options.action) {
     case 'verify':

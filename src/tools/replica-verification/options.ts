@@ -26,7 +26,7 @@ export function parseReplicaVerificationOptions(
       line.require('broker-list');
       const { topicsOption } = versions[line.version];
       // `topicsOption` is this release's name for the option that selects topics. --topics-include is the new name of
-      // --topic-white-list. The old name still works, but `reject` fails if the user gives both.
+      // --topic-white-list. 3.9 accepts either name, but `reject` fails if the user gives both.
       if (topicsOption === 'topics-include') line.reject('topics-include', ['topic-white-list']);
       const bootstrapServer = line.text('broker-list')!;
       requirePorts(line, bootstrapServer);
