@@ -29,6 +29,7 @@ export function parseOtherGroupsOptions(
     read: (line): OtherGroupsOptions => {
       line.helpOrVersion(toolDescription);
       line.require('bootstrap-server');
+      // `line.count` returns how many of the named options are given.
       const hasScope = line.count('group', 'all-groups') > 0;
       // `line.usage` prints its message and the usage text, and ends the tool.
       if (line.has('describe')) {
