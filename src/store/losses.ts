@@ -64,7 +64,8 @@ export class LossCauses {
       else loss ??= diskLoss && diskLoss.record > record ? diskLoss : event;
     }
     // If no election lost the batch, the cause is a disk that was lost after the write.
-    return loss ?? [...partitionHistory.diskLosses.values()].findLast((event) => event.record > record);
+    const diskLosses = [...partitionHistory.diskLosses.values()].sort((one, other) => one.record - other.record);
+    return loss ?? diskLosses.findLast((event) => event.record > record);
   }
 
   private apply(record: ClusterRecord, { offset, timeMs, cause }: HistoryEntry): void {

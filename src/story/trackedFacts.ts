@@ -92,8 +92,8 @@ const noBrokers: readonly number[] = [];
 
 const stateUpdaters: RecordReaders<[TrackedStoryFacts], void> = {
   RegisterNodeRecord: ({ id, role }, facts) => {
-    // We assume that the first node of a KRaft cluster has a controller role. So a plain broker means ZooKeeper mode.
-    if (facts.nodesById.size === 0) facts.beganWithZooKeeper = role === 'broker';
+    // A KRaft cluster has controller nodes before its first election. A migration adds them later.
+    if (role !== 'broker' && facts.controller.epoch === 0) facts.beganWithZooKeeper = false;
     facts.nodesById.set(id, { id, role, process: 'stopped', registered: false });
   },
   UnregisterNodeRecord: ({ id }, facts) => void facts.nodesById.delete(id),

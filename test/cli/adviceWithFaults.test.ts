@@ -18,14 +18,14 @@ function prepare(profile: string, ...commands: readonly string[]): void {
 
 test('metrics and rehearsals report a lost quorum', () => {
   prepare('3.9-kraft', 'fault cut 101', 'fault cut 102', 'clock advance 20s');
-  expect(lab('metrics').stdout).toMatch(/ActiveControllerCount +101: 0, 102: 0, 103: 0/);
+  expect(lab('metrics').stdout).toMatch(/ActiveControllerCount +0 on node 101, 0 on node 102, 0 on node 103/);
   expect(lab('rehearse restart').stderr).toContain('a restarted broker cannot return');
   expect(lab('rehearse reassign plan.json').stderr).toContain('The plan was not tested');
 });
 
 test('metrics, explain and migrate report a controller without ZooKeeper', () => {
   prepare('3.9-zk', 'fault cut 1 zookeeper', 'clock advance 40s', 'migrate next');
-  expect(lab('metrics').stdout).toMatch(/ActiveControllerCount +1: 1, [23]: 1/);
+  expect(lab('metrics').stdout).toMatch(/ActiveControllerCount +1 on node 1, 1 on node [23]/);
   expect(lab('explain orders-0').stdout).toContain("Broker 1 does not get the controller's decisions");
   expect(lab('migrate next').stderr).toContain('Repair the links');
   lab('fault clear');
@@ -40,7 +40,7 @@ test('a migration alone does not count as two active controllers', () => {
 test('no restart order is safe if a broker stays outside an ISR', () => {
   prepare('4.3-kraft', 'fault cut 1 2');
   const { stdout } = lab('rehearse restart --safe-order');
-  expect(stdout).toContain('No safe order was found');
+  expect(stdout).toContain('kafka-lab found no order without an interruption');
   expect(stdout).toContain('do not return to all their ISRs after the restart: 1');
 });
 

@@ -37,7 +37,7 @@ test('all commands report an acks=1 record that a clean election from the ELR lo
   const lostBy = expect.objectContaining({ what: 'clean election of broker 2 from the ELR' }) as unknown;
   expect(records).toEqual([expect.objectContaining({ value: 'only', promised: 'leader', fate: 'lost', lostBy })]);
   expect(await data('kafka-lab status')).toMatchObject({ lostRecords: 1, partitions: [{ lostRecords: 1 }] });
-  expect(await lastOutputOf('kafka-lab verify')).toMatch(/^lost .*1 record that had been acknowledged/m);
+  expect(await lastOutputOf('kafka-lab verify')).toMatch(/^lost .*1 record after an acknowledgement/m);
   expect(await lastOutputOf('kafka-lab events')).toContain('clean election from the ELR: leader none -> 2');
 });
 
@@ -83,7 +83,7 @@ test('status shows what clients wait for, and until when', async () => {
   expect(dead).not.toContain('no problems');
   expect(dead).toContain(
     'Broker 1 does not answer. Clients of 1 partition wait for a new leader. ' +
-      'The cluster will notice it at 2026-01-01 00:00:09,000 UTC (in 9).0 s.',
+      'The cluster will notice it at 2026-01-01 00:00:09,000 UTC (in 9.0 s).',
   );
   expect(dead).toContain('is in the ISR of 1 partition. Writes with acks=all wait there.');
   await lastOutputOf('kafka-lab clock advance 9s');
@@ -115,7 +115,7 @@ test('a subcommand without its parent, a number without a unit and an invalid id
   const refused = async (command: string) => (await console.run(command)).err;
   expect(await refused('kafka-lab kill 2')).toContain('Did you mean kafka-lab broker kill 2, or');
   expect(await refused('kafka-lab clock advance 20')).toContain('error: 20 what? Write 20s, 20m or 20h.');
-  expect(await refused('kafka-lab broker kill x')).toContain("'x' is not a valid id");
+  expect(await refused('kafka-lab broker kill x')).toContain("'x' is not a valid value of the argument <id>");
 });
 
 test.each([

@@ -55,7 +55,7 @@ describe.each(['2.8-zk', '4.3-kraft'])('on a copy in %s', (profile) => {
       partitions: [{ leaderBefore: 1, leader: 3, isComplete: true }],
     });
     expect(rehearse('reassign plan.json --throttle 10000000').stdout).toContain(
-      'At 10.0 MB/s it takes about 3 h 20 min',
+      'At 10.0 MB/s the reassignment takes about 3 h 20 min',
     );
     expect(readFileSync(sandbox.file).equals(before)).toBe(true);
   });
@@ -126,7 +126,9 @@ describe.each(['2.8-zk', '4.3-kraft'])('on a copy in %s', (profile) => {
 
   test('no order is safe while a needed broker is dead', () => {
     initCopy(profile, topicOutput('a', '1,2,3', '1,2', 'min.insync.replicas=2'));
-    expect(rehearse('restart --safe-order').stdout).toMatch(/^No safe order was found.*Start these first: 3\n/s);
+    expect(rehearse('restart --safe-order').stdout).toMatch(
+      /^kafka-lab found no order without an interruption.*before the rolling restart: 3\n/s,
+    );
   });
 
   test("a loss follows the settings in the brokers' files", () => {

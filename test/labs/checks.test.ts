@@ -144,7 +144,7 @@ describe('a failed check prints the actual value, the expected one, and the reas
     ],
     [
       'orders-* isr at least 2',
-      'ISR of orders-0 is 2, but should have at least 2 brokers (the check passes for 2 partitions)',
+      'ISR of orders-0 is 2, but should have at least 2 brokers (the check fails for 2 partitions)',
       expect.arrayContaining(['broker 3 was stopped by kafka-lab broker stop 3']),
     ],
     [
@@ -178,8 +178,8 @@ describe('kafka-lab assert', () => {
 
 describe('an invalid check is reported', () => {
   test.each([
-    ['', /a check begins with TOPIC-N/],
-    ['orders-0', /cannot be checked there/],
+    ['', /must begin with one of these: TOPIC-N/],
+    ['orders-0', /a check needs one of these words/],
     ['orders-0 leader', /an id is missing/],
     ['orders-0 leader two', /"two" is not an id/],
     ['orders-0 leader at least 2', /"at least" cannot be used with an id/],
@@ -187,8 +187,8 @@ describe('an invalid check is reported', () => {
     ['broker two stopped', /two is not the id of a broker/],
     ['topic orders config', /config of what\?/],
     ['happened miracle', /is not an event/],
-    ['no record found', /cannot be checked/],
-    ['constructor x', /a check begins with/],
+    ['no record found', /a check needs one of these words/],
+    ['constructor x', /a check must begin with/],
   ])('%j', (text, problem) => {
     const parsed = parseCheck(text);
     expect('problem' in parsed && english(parsed.problem)).toMatch(problem);

@@ -78,7 +78,7 @@ describe('a real cluster that cannot be used', () => {
     const options = `--real localhost:1 --kafka-home ${home} --with true --yes`;
     const answer = sandbox.shell(`node ${tool} lab run ${lab} ${options}`);
     expect(answer).toMatchObject({ stdout: '', exitCode: 1 });
-    expect(answer.stderr).toMatch(/^\S+\/node_modules may be written by other users and is not used.*\n$/);
+    expect(answer.stderr).toMatch(/^\S+\/node_modules other users can write to it and is not used.*\n$/);
   });
 });
 

@@ -122,7 +122,7 @@ describe('a lab', () => {
     expect(runAll(describeOrders)).toBe(atStepStart);
     runAll('kafka-lab lab goto 1');
     expect(sandbox.run(describeOrders).exitCode).toBe(1);
-    expect(sandbox.run('kafka-lab lab goto 4').stderr).toMatch(/Step 4 was not reached yet/);
+    expect(sandbox.run('kafka-lab lab goto 4').stderr).toMatch(/You have not reached step 4 yet/);
     // Going back does not lose any progress.
     runAll('kafka-lab lab next', 'kafka-lab lab next');
     expect(runAll(describeOrders)).toBe(atStepStart);
@@ -185,7 +185,7 @@ describe('a lab', () => {
 
   test('suggests the right command for a mistyped one', () => {
     expect(sandbox.run('kafka-lab lab chekc')).toMatchObject({
-      stderr: "error: unknown command 'chekc' (Did you mean check?) (--help shows how)\n",
+      stderr: "error: unknown command 'chekc' (Did you mean check?) (see --help)\n",
       exitCode: 2,
     });
     expect(sandbox.run('kafka-lab lab 7').stderr).toContain('(Did you mean start 7?)');

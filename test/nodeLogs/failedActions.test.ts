@@ -49,7 +49,7 @@ test.each([
 test('starting a broker that already runs adds no log line', () => {
   prepare('4.3-kraft');
   const before = kafkaLab('log 3').stdout;
-  expect(kafkaLab('broker start 3').stderr).toContain('running already');
+  expect(kafkaLab('broker start 3').stderr).toContain('already running');
   expect(kafkaLab('log 3').stdout).toBe(before);
 });
 

@@ -221,7 +221,7 @@ describe("the cluster's folder", () => {
     sandbox.run(`${create} small --partitions 1 --replication-factor 3`);
     const blocks = Math.ceil(statSync(sandbox.file).size / 1024) + 64;
     const answer = sandbox.shell(`ulimit -f ${blocks}; ${create} big --partitions 2000 --replication-factor 3`);
-    expectRefusal(answer, /No room.*nothing was changed/);
+    expectRefusal(answer, /The disk is full.*nothing was changed/);
     expect(sandbox.run(list).stdout).toBe('small\n');
     expect(sandbox.run('kafka-lab verify').exitCode).toBe(0);
     expect(sandbox.run(`${create} big --partitions 2000 --replication-factor 3`).exitCode).toBe(0);
@@ -232,9 +232,12 @@ describe("the cluster's folder", () => {
     sandbox.run('kafka-lab init --seed 1');
     sandbox.run(`${create} a --partitions 500 --replication-factor 3`);
     sandbox.shell('cat /dev/zero > home/ballast 2> /dev/null');
-    expectRefusal(sandbox.run(`${create} b --partitions 500 --replication-factor 3`), /No room.*nothing was changed/);
-    expectRefusal(sandbox.run('kafka-lab init --force'), /No room/);
-    expectRefusal(sandbox.run('kafka-lab lab start 1'), /No room.*nothing was changed/);
+    expectRefusal(
+      sandbox.run(`${create} b --partitions 500 --replication-factor 3`),
+      /The disk is full.*nothing was changed/,
+    );
+    expectRefusal(sandbox.run('kafka-lab init --force'), /The disk is full/);
+    expectRefusal(sandbox.run('kafka-lab lab start 1'), /The disk is full.*nothing was changed/);
     expect(existsSync(join(sandbox.home, 'labs'))).toBe(false);
     expect(readdirSync(sandbox.home).filter((name) => name.startsWith('.'))).toEqual([]);
     const start = performance.now();
@@ -246,7 +249,7 @@ describe("the cluster's folder", () => {
   });
 
   test('is on a disk that was full from the start: init leaves no files', () => {
-    expectRefusal(sandbox.shell('ulimit -f 4; kafka-lab init'), /No room/);
+    expectRefusal(sandbox.shell('ulimit -f 4; kafka-lab init'), /The disk is full/);
     expect(existsSync(sandbox.home)).toBe(false);
   });
 });
@@ -305,7 +308,7 @@ describe('wrong usage', () => {
 
   test('a name that does not exist is refused', () => {
     sandbox.run('kafka-lab init --profile 2.8-zk');
-    expectRefusal(sandbox.run('kafka-lab broker stop 9'), /no broker 9: there are 1, 2, 3/);
+    expectRefusal(sandbox.run('kafka-lab broker stop 9'), /no broker 9\. Valid ids: 1, 2, 3/);
     expectRefusal(sandbox.run('kafka-lab controller stop 101'), /with ZooKeeper, a broker is the controller/);
     expectRefusal(sandbox.run('kafka-lab explain nope-0'), /no partition nope-0/);
     expectRefusal(sandbox.run('kafka-lab status --topic nope'), /no topic nope/);

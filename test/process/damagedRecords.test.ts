@@ -55,7 +55,7 @@ describe.each(damages)('a batch with damage: %s', (_name, change) => {
 
   test('is reported by verify and ledger', () => {
     const verified = run('kafka-lab verify');
-    expect(verified.stdout).toMatch(/^broken {2}Every batch of records .*\n {10}a-0 at offset 1: /m);
+    expect(verified.stdout).toMatch(/^broken {2}No batch of records .*\n {10}a-0 at offset 1: /m);
     expect(verified.exitCode).toBe(1);
     const ledger = run('kafka-lab ledger');
     expect(ledger.stdout).toMatch(/^one +a-0 0 .*\n$/);
@@ -129,7 +129,7 @@ describe('a batch that compaction has rewritten', () => {
     damage(`UPDATE cleaned_batch SET ${change} WHERE record_count > 0`, compacted);
     const verified = run('kafka-lab verify');
     expect(verified.stdout).toMatch(
-      /^broken {2}Every batch of records .*\n {10}c-0 at offset \d: as compaction left it: /m,
+      /^broken {2}No batch of records .*\n {10}c-0 at offset \d: as compaction left it: /m,
     );
     expect(verified.exitCode).toBe(1);
     const ledger = run('kafka-lab ledger');

@@ -91,7 +91,7 @@ describe('kafka-lab snapshot', () => {
   test('an unknown name lists the existing snapshots, a path is refused, and other files are kept', () => {
     expectRefusal(sandbox.run('kafka-lab snapshot restore s'), /no snapshot s. The cluster has no snapshots/);
     expectDone('kafka-lab snapshot save s');
-    expectRefusal(sandbox.run('kafka-lab snapshot restore t'), /no snapshot t: there are s/);
+    expectRefusal(sandbox.run('kafka-lab snapshot restore t'), /no snapshot t\. Saved snapshots: s/);
     for (const name of ['../cluster', '.s', 'a/b', 'x'.repeat(101)])
       expect(sandbox.run(`kafka-lab snapshot delete ${name}`).exitCode).toBe(2);
     const folder = join(sandbox.home, 'snapshots');
@@ -109,7 +109,7 @@ describe('kafka-lab snapshot', () => {
     expectDone('kafka-lab snapshot save s');
     chmodSync(join(sandbox.home, 'snapshots'), 0o777);
     for (const verb of ['save --force', 'restore', 'delete'])
-      expectRefusal(sandbox.run(`kafka-lab snapshot ${verb} s`), /may be written by other users/);
+      expectRefusal(sandbox.run(`kafka-lab snapshot ${verb} s`), /other users can write to it/);
   });
 
   test('a snapshot is complete while other processes write, and does not block them', async () => {
@@ -223,7 +223,10 @@ describe('kafka-lab export and import', () => {
     const letter = join(sandbox.folder, 'letter.txt');
     writeFileSync(letter, 'Dear Kafka');
     for (const force of ['', ' --force'])
-      expectRefusal(sandbox.run(`kafka-lab export ${letter}${force}`), /letter\.txt is not a cluster/);
+      expectRefusal(
+        sandbox.run(`kafka-lab export ${letter}${force}`),
+        /letter\.txt exists and is not an exported cluster/,
+      );
     expect(readFileSync(letter, 'utf8')).toBe('Dear Kafka');
   });
 

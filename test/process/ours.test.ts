@@ -169,10 +169,10 @@ describe('a folder that other users can write to', () => {
     (command) => {
       sandbox.run('kafka-lab init');
       chmodSync(sandbox.home, 0o777);
-      expectRefusal(sandbox.run(command), /may be written by other users.*chmod go-w.*KAFKA_LAB_TRUST=/);
+      expectRefusal(sandbox.run(command), /other users can write to it.*chmod go-w.*KAFKA_LAB_TRUST=/);
       chmodSync(sandbox.home, 0o755);
       chmodSync(sandbox.file, 0o666);
-      expectRefusal(sandbox.run(command), /cluster\.db may be written by other users/);
+      expectRefusal(sandbox.run(command), /cluster\.db other users can write to it/);
       expect(sandbox.run(command, { KAFKA_LAB_TRUST: sandbox.home }).exitCode).toBe(0);
     },
   );

@@ -134,7 +134,7 @@ describe('a disk that is full during many changes', () => {
     const answer = sandbox.shell(
       `ulimit -f 4000; seq 200000 | kafka-console-producer --bootstrap-server localhost:9092 --topic a`,
     );
-    expectRefusal(answer, /No room.*: the \d+ records written earlier are kept/);
+    expectRefusal(answer, /The disk is full.*: the \d+ records written earlier are kept/);
     const stored = Number(/the (\d+) records/.exec(answer.stderr)![1]);
     expect(stored).toBeGreaterThan(1000);
     expect(sandbox.run('kafka-get-offsets --bootstrap-server localhost:9092 --topic a').stdout).toBe(`a:0:${stored}\n`);

@@ -24,7 +24,7 @@ test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('the tour runs to its 
 });
 
 test('with a Korean locale, the output of kafka-lab inside the tour is Korean too', () => {
-  const { stdout } = sandbox.run('kafka-lab tour', { TMPDIR: sandbox.folder, LC_ALL: 'ko_KR.UTF-8' });
+  const { stdout } = sandbox.shell('kafka-lab tour', { TMPDIR: sandbox.folder, LC_ALL: 'ko_KR.UTF-8' });
   expect(stdout).toContain('언클린 선출: 리더 없음 -> 2');
   expect(stdout).not.toMatch(/acknowledged|Made a cluster/);
 });

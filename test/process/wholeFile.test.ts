@@ -128,7 +128,7 @@ describe('kafka-lab compact', () => {
     sandbox.run('kafka-lab init --seed 1');
     sandbox.run(`${create} a --partitions 1500 --replication-factor 3`);
     spawnSync('bash', ['--norc', '-c', 'cat /dev/zero > ballast 2> /dev/null'], { cwd: sandbox.home });
-    expectRefusal(sandbox.run('kafka-lab compact'), /No room.*nothing was changed/);
+    expectRefusal(sandbox.run('kafka-lab compact'), /The disk is full.*nothing was changed/);
     sandbox.shell('rm home/ballast');
     expect(sandbox.run(list).stdout).toBe('a\n');
     expect(sandbox.run('kafka-lab verify').exitCode).toBe(0);

@@ -27,7 +27,7 @@ function changeClusterFile(sql: string): void {
 describe('kafka-lab clock advance', () => {
   test.each(['99999999999h', `${'9'.repeat(400)}ms`, '876601h', '876600.01h'])('refuses %s', async (duration) => {
     const answer = await console.run(`kafka-lab clock advance ${duration}`);
-    expect(answer.err).toMatch(/a hundred years at most: 876600h/);
+    expect(answer.err).toMatch(/100 years at most \(876600h\)/);
     expect(answer.err.trimEnd().split('\n')).toHaveLength(1);
     expect(answer.exitCode).toBe(2);
     expect(await nowMs()).toBe(startMs);
@@ -42,7 +42,7 @@ describe('kafka-lab clock advance', () => {
     expect(await nowMs()).toBe(startMs + 876_600 * 3_600_000);
     changeClusterFile(`UPDATE meta SET value = '${Date.UTC(9999, 0, 1)}' WHERE name = 'nowMs'`);
     const pastYear9999 = await console.run('kafka-lab clock advance 10000h');
-    expect(pastYear9999.err).toMatch(/time ends with 9999-12-31T23:59:59.999Z.*kafka-lab init --force/);
+    expect(pastYear9999.err).toMatch(/cannot move past 9999-12-31T23:59:59.999Z.*kafka-lab init --force/);
     expect(pastYear9999.exitCode).toBe(1);
     expect(await nowMs()).toBe(Date.UTC(9999, 0, 1));
     expect(await failedChecks()).toEqual([]);

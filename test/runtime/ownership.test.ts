@@ -44,7 +44,7 @@ describe('a folder', () => {
     expect(english(whyUntrusted(folder, me)!)).toContain('chmod go-w');
     chmodSync(folder, 0o775);
     const reason = english(whyUntrusted(folder, me)!);
-    if (isRoot) expect(reason).toContain('may be written by other users');
+    if (isRoot) expect(reason).toContain('other users can write to it');
   });
 
   test.runIf(isRoot)("that only its owner's private group can write to is accepted", () => {

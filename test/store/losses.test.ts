@@ -50,3 +50,19 @@ test('the ledger does not name a lost log directory that had only other partitio
   expect(ledger).toContain('unclean election of broker 2');
   expect(ledger).not.toContain('disk of broker 1 lost');
 });
+
+test('if no election lost a record, the ledger blames the disk that was lost last', async () => {
+  const ledger = await run(
+    'kafka-lab init --profile 2.8-zk --seed 7',
+    `kafka-topics ${servers} --create --topic t --replica-assignment 1:2`,
+    `kafka-console-producer ${servers} --topic t`,
+    'kafka-lab broker stop 1',
+    'kafka-lab fault lose-disk 1',
+    'kafka-lab broker start 1',
+    'kafka-lab broker stop 2 1',
+    'kafka-lab fault lose-disk 2',
+    'kafka-lab fault lose-disk 1',
+    'kafka-lab ledger t',
+  );
+  expect(ledger).toContain('1 lost: disk of broker 1 lost');
+});

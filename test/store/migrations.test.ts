@@ -35,7 +35,25 @@ const reworded = (text: string) =>
     .replaceAll(' alike, such as', ' similar events, such as')
     .replace(/(process stopped\n.*no longer registered): its session expired/g, '$1')
     .replace(/(the ISR|the leader) has it/g, '$1 got it')
-    .replace(/^ {4}by /gm, '    cause: ');
+    .replace(/^ {4}by /gm, '    cause: ')
+    .replace('cluster: made with', 'cluster: created with')
+    .replaceAll('its leaders move to other brokers', 'other brokers take over the partitions that it leads')
+    .replaceAll('it can lead where it is in sync', 'it can lead partitions again')
+    .replace(/(because |\()session of/g, '$1the session of')
+    .replaceAll(' caught up with its leaders', ' caught up')
+    .replace(/because (\S+) passed/g, 'because the periodic check ran ($1)')
+    .replace(/: (\d+ records?) from offset (\d+) on deleted/g, ': it deletes $1, starting at offset $2')
+    .replace(/LeaderAndIsr for all it hosts to (broker \d+)/g, 'LeaderAndIsr to $1 (all of its partitions)')
+    .replace(/as controller of epoch (\d+) sends/g, 'as the controller (epoch $1), sends')
+    .replaceAll('now fetch one at a time', 'now fetch step by step')
+    .replaceAll('none lost', 'none of these lost')
+    .replaceAll('leader knows ', 'leader knows LEO ')
+    .replace('Each character is a record', 'Each character is one record')
+    .replace(
+      /\| is the high watermark that the replica knows, \. is/,
+      '"|" marks the high watermark of the replica. "." marks',
+    )
+    .replace('Brought back:', 'Repeated:');
 
 const facts = join(import.meta.dirname, 'facts');
 const unpacked = (name: string) => gunzipSync(readFileSync(join(facts, `${name}.db.gz`)));
@@ -82,10 +100,14 @@ describe.each(oldFiles)('a file of version %i (%s)', (version, name) => {
       const [command, ...lines] = commandWithOutput.trimEnd().split('\n');
       const { stdout, stderr } = sandbox.run(command!, { TZ: 'UTC' });
       const outputLines = stdout.replaceAll(sandbox.home, 'HOME').trimEnd().split('\n');
-      // Today `verify` has more checks, so it may print more lines.
+      // Today `verify` has more checks, and other sentences for them. Its JSON keeps the old sentences.
       if (command === 'kafka-lab verify') {
-        expect(outputLines).toEqual(expect.arrayContaining(lines));
-        expect(stdout).not.toContain('broken');
+        const { holds, checks } = JSON.parse(sandbox.run(`${command} --format json`).stdout).data;
+        const oldSentences = lines
+          .filter((line) => line.startsWith('holds'))
+          .map((line) => line.replace(/^holds +/, ''));
+        expect(checks.map(({ says }: { says: string }) => says)).toEqual(expect.arrayContaining(oldSentences));
+        expect([holds, oldSentences.length > 0]).toEqual([true, true]);
       } else {
         // In the files of version 6, the slow broker also has a cut link. Today the output names the cut link instead.
         const text =

@@ -89,7 +89,7 @@ describe('kafka-lab timeline', () => {
     expect(page).toContain("connect-src 'none'");
     expect(page).not.toMatch(/(?:src|href)="(?!data:)/);
     expect(sandbox.run('kafka-lab timeline --svg /nowhere/a.svg')).toMatchObject({
-      stderr: "/nowhere/a.svg can't be written: ENOENT\n",
+      stderr: "/nowhere/a.svg can't be written: its folder does not exist\n",
       exitCode: 1,
     });
   });
@@ -101,7 +101,7 @@ describe('kafka-lab timeline', () => {
       return readFileSync(svg, 'utf8');
     };
     const english = draw('C');
-    expect(english).toMatch(/<title>Leaders and ISRs over time<.*\.lead\{fill:#2a74c9\}.*>leader<.*>Dark: leads\./);
+    expect(english).toMatch(/<title>Leaders and ISRs over time<.*\.lead\{fill:#2a74c9\}.*>leader<.*>Dark: leader\./);
     expect(draw('ko_KR.UTF-8')).toMatch(/<title>시간에 따른 리더와 ISR의 변화<.*>리더<.*>진한 파랑: 리더\./);
     expect(draw('C')).toBe(english);
   });

@@ -41,7 +41,7 @@ make() {
   for query in 'kafka-lab ledger orders' 'kafka-lab replication show orders-0' 'kafka-lab replication show orders-1' \
     'kafka-lab replication show prices-0' "kafka-topics $server --describe --topic orders" \
     "kafka-consumer-groups $server --describe --group team --members" \
-    "kafka-configs $server --describe --entity-type clients" 'kafka-lab verify'; do
+    "kafka-configs $server --describe --entity-type clients" 'kafka-lab verify' 'kafka-lab events'; do
     echo "\$ $query"; $query 2>&1 | sed "s|$KAFKA_LAB_HOME|HOME|"
   done >"version$version.$name.txt"
   gzip -9nc "$KAFKA_LAB_HOME/cluster.db" >"version$version.$name.db.gz"
