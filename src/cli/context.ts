@@ -40,7 +40,7 @@ export interface CliContext {
   readonly pause: (ms: number) => Promise<'slept' | 'interrupted'>;
   /** Prints a line to standard output. Control characters, including line breaks, become visible text. */
   out(line: string): void;
-  /** Prints lines to standard output as they are. They must not contain control characters that act on a terminal. */
+  /** Prints lines to standard output as they are. The caller must escape control characters in untrusted text. */
   print(lines: string): void;
   /** Prints a line to standard error. Control characters become visible text. */
   err(line: string): void;

@@ -208,7 +208,7 @@ function init(context: CliContext, path: string, options: InitOptions, toCopy?: 
     options.force === true,
     copy?.populate,
   );
-  if (copy) saveCopy(path, context.wallClock); // `kafka-lab reset` returns to this state.
+  if (copy) saveCopy(path, context.wallClock); // Saves a snapshot, to which `kafka-lab reset` returns.
   if (options.quiet) return;
   const mode: Phrase =
     defaultControllers > 0

@@ -25,7 +25,7 @@ interface RehearseOptions extends FormatOption {
 
 /**
  * `kafka-lab rehearse`: runs a failure, a restart or a reassignment on a temporary copy of the cluster, and reports the
- * effects. An outage describes one partition that had no leader or was below min.insync.replicas.
+ * effects. The report has an "outage" for each partition that had no leader or was below min.insync.replicas.
  */
 export function addRehearseCommand(program: Command, context: CliContext): void {
   const rehearse = program

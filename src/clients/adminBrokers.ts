@@ -28,11 +28,11 @@ export function candidateBrokers(
   if (!metadata) return undefined;
   const { brokers, controllerId } = metadata;
   const controller = controllerApis.has(apiKey) && brokers.find(({ nodeId }) => nodeId === controllerId);
-  // KRaft brokers forward such requests to the controller. Only KRaft clusters support DescribeQuorum. An
-  // unsupported request type has no `range` of versions.
-  const brokersForward = () => apiVersions(profile.id).some(({ name, range }) => name === 'DescribeQuorum' && range);
+  // Only KRaft clusters support DescribeQuorum. An unsupported request type has no `range` of versions.
+  const isKraft = () => apiVersions(profile.id).some(({ name, range }) => name === 'DescribeQuorum' && range);
   // If the controller advertises an address that no node has (`hasNoNode`), the request must fail at that address.
-  if (controller && network.lookUp(controller).hasNoNode && !brokersForward()) return [controller];
+  // This does not apply to KRaft, where every broker forwards such requests to the controller.
+  if (controller && network.lookUp(controller).hasNoNode && !isKraft()) return [controller];
   // Brokers on a port of the bootstrap list are tried first.
   const onBootstrapPorts = brokers.filter((broker) => addresses.some(({ port }) => port === broker.port));
   const isBootstrapListAdvertised = onBootstrapPorts.some((broker) =>

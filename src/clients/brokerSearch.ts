@@ -5,7 +5,7 @@ import type { RetryDeadline } from './retryDeadline';
 
 /**
  * Why a call to a specific broker was never sent: the client found no usable broker (`noNodeTimeout`), or the broker
- * does not answer (`noSendTimeout`). The values name the fields of `ClientVersion` that build the messages.
+ * does not answer (`noSendTimeout`). `ClientVersion` has functions with these names, which return the error message.
  */
 export type NotSentReason = 'noNodeTimeout' | 'noSendTimeout';
 

@@ -193,7 +193,7 @@ export class EpochChecker {
     partitions[record.partitionId] = after;
     if (!before) return noViolations;
     // With ZooKeeper the assignment is in the topic's znode. A change of only the assignment does not change the
-    // partition's znode and its version.
+    // partition's znode. So the partition epoch, which is the version of that znode, stays the same.
     const changesTopicOnly =
       record.replicas !== undefined &&
       record.leader === undefined &&

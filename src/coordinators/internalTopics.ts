@@ -41,7 +41,10 @@ export function createTopicOnDemand(turn: Turn, name: string, brokerId: number):
 
 const configPrefixOf = (name: string) => (name === offsetsTopic ? 'offsets.topic' : 'transaction.state.log');
 
-/** GroupCoordinator.offsetsTopicConfigs, TransactionStateManager.transactionTopicConfigs. */
+/**
+ * The configurations of a new internal topic; none for other topics (GroupCoordinator.offsetsTopicConfigs,
+ * TransactionStateManager.transactionTopicConfigs).
+ */
 function internalConfigs(config: (name: string) => string, name: string): Readonly<Record<string, string>> {
   if (name === offsetsTopic)
     return {
@@ -74,7 +77,7 @@ export function coordinatorPartitionOf(
   return partition && hasActiveLeader(view, partition) ? partition : undefined;
 }
 
-/** A configuration of the broker that coordinates a group. */
+/** A configuration of the broker that coordinates a group. Without a coordinator, it is the default for all brokers. */
 export function coordinatorConfig(view: ClusterView, group: string, name: string): string {
   const partition = coordinatorPartitionOf(view, 'group', group);
   return brokerConfig(view, partition && view.node(partition.leader), name);

@@ -26,7 +26,8 @@ export function fullDiskEvents(fullDir: BrokerDir, view: ClusterView): readonly 
   const checkpointMs = nextTickMs(broker.processSinceMs + firstCheckpointMs, checkpointIntervalMs, fullSinceMs);
   return [
     {
-      // A directory that has logs on an alive broker fails at once. Any other fails at the next checkpoint.
+      // The directory fails at once if it has logs and its broker is alive (registered and not fenced). Otherwise it
+      // fails at the next checkpoint.
       atMs: isAlive(broker) && hasLogs(view, broker, dir) ? view.nowMs : Math.max(checkpointMs, view.nowMs),
       cause: { kind: 'due', rule: 'disk-full', ...causeBroker(id), dir }, // `causeBroker` adds the field `node`.
       // 'offline-dir' is the kind of fault that a restart of the broker ends.

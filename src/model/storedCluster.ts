@@ -24,12 +24,13 @@ export interface StoredCluster extends ClusterView {
  * cluster whose history is replayed. It is passed with each call, because its file may be reopened between calls.
  */
 export interface PastCluster {
-  /** The cluster at the current moment of the replay. Do not call its method `partitionsOnBroker`. */
+  /** The cluster at the current moment of the replay. Its method `partitionsOnBroker` always finds nothing. */
   readonly view: StoredCluster;
   /** Whether the source still has the records that were replayed so far. After an undo it does not. */
   isPastOf(source: StoredCluster): boolean;
   /**
-   * Replays the next records, and yields after each cause. `view` shows that moment until the iteration continues.
+   * Replays the next records, and yields after the last record of each command or timer. `view` shows that moment
+   * until the iteration continues.
    * @param onRecord receives each record
    */
   moments(source: StoredCluster, onRecord: (entry: HistoryEntry) => void): Iterable<PastMoment>;

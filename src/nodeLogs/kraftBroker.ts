@@ -63,7 +63,7 @@ function applyToFollowers(cluster: LoggedCluster, node: LoggedNode, followers: r
   cluster.write(node, 'followers-applied', { started: started.length, stopped: stopped.length });
 }
 
-/** Returns whether the replica has a new leader epoch. */
+/** Makes the replica leader or follower, unless it is offline. Returns whether it has applied a new leader epoch. */
 function applyState(cluster: LoggedCluster, replica: Replica): boolean {
   const { state } = replica.topicPartition;
   if (replica.isOffline) {

@@ -1,7 +1,8 @@
 /**
  * The loggers of 2.8. The list of each release is copied from the saved output of a real broker (the recording
- * `loggers`), in the same order. That broker had just become a leader in the cluster's first topic. With ZooKeeper it
- * was also the controller. A real broker gets more loggers when it loads further classes.
+ * `loggers`). That broker had just become a leader in the cluster's first topic. With ZooKeeper it was also the
+ * controller. A real broker gets more loggers when it loads further classes.
+ * The list of 2.8 keeps the order of that output. Later releases sort the loggers by name when they answer.
  * "name=LEVEL" sets a level other than INFO. "-name" removes a logger of the previous release.
  */
 export const brokerLoggers28zk = `

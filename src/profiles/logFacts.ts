@@ -1,6 +1,6 @@
 import { factsByRelease } from './releases';
 
-/** Differences between releases that decide when a node logs a line. Differences in the text are in fixtures/logs. */
+/** Differences between releases in when a node logs a line, and with which values. The texts are in fixtures/logs. */
 interface LogFacts {
   /** After a failed request, a fetcher waits for this multiple of replica.fetch.backoff.ms. */
   readonly fetchBackoffFactor: number;

@@ -37,11 +37,11 @@ export interface Profile {
    */
   readonly skipsMarkersOfLeaderlessPartitions: boolean;
   /**
-   * KIP-534: compaction writes into a batch until when its tombstones are kept. It also keeps at least the header of
+   * KIP-534: compaction stores in a batch the time at which its tombstones expire. It also keeps at least the header of
    * the last batch that it cleans. If false, the age of the segments decides when tombstones are removed.
    */
   readonly hasDeleteHorizon: boolean;
-  /** The order of an ISR that a leader changes: Scala's Set (insertion order up to four) or java.util.HashSet. */
+  /** The order of an ISR that a leader changes: Scala's Set (insertion order up to four ids) or java.util.HashSet. */
   readonly isrOrder: 'scala-set' | 'java-hash-set';
   /**
    * KRaft: when a reassignment is complete. 'all-in-sync': all target replicas must be in sync. 'additions-in-sync':

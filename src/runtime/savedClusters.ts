@@ -55,7 +55,7 @@ export function restoreCluster(
         // other files, `isDamaged()` also checks that replaying the history gives the stored state.
         const isDamaged = isSealed ? view.audit.fileProblems().length > 0 : view.audit.isDamaged();
         if (isDamaged) throw damagedCopyError(copy);
-        // 'wallMs' is the real time that belongs to the stored cluster time. A live clock counts on from there.
+        // 'wallMs' is the real time that belongs to the stored cluster time. A live clock continues from there.
         store.setMeta('wallMs', String(wallClock()));
         // `reset` uses this hash of the imported file to recognize the snapshot with the first state.
         if (isImported) store.setMeta('origin', digest);

@@ -196,7 +196,7 @@ export class ControlRequests {
     const newBrokers = this.aliveIds(this.newBrokerIds);
     return newBrokers.length === 0
       ? undefined
-      : ['LeaderAndIsr to {0} (all of its partitions)', brokersPhrase(newBrokers)];
+      : ['LeaderAndIsr for all hosted partitions to {0}', brokersPhrase(newBrokers)];
   }
 
   private stopReplicaText(): Phrase | undefined {

@@ -5,8 +5,8 @@ import type { Profile } from '../profiles/profile';
 import type { ZooKeeper } from '../zookeeper/zooKeeper';
 
 /**
- * The environment of a Kafka tool. A tool has no access to Node's `process`. It reaches the cluster only through its
- * clients, `disks`, `zooKeeper` and `openJmx`.
+ * The environment of a Kafka tool. A tool has no access to Node's `process`. It reads and changes the cluster's state
+ * only through its clients, `disks`, `zooKeeper` and `openJmx`.
  */
 export interface ToolContext {
   readonly argv: readonly string[];
@@ -56,7 +56,7 @@ export interface ToolContext {
   readonly isTerminal: boolean;
   /** The width of the terminal at standard output, or undefined without one. */
   readonly columns: number | undefined;
-  /** Shows a prompt and reads a line; undefined at the end of the input. The user can recall this run's lines. */
+  /** Shows a prompt and reads a line; undefined at the end of the input. The up arrow shows earlier lines. */
   readLine(prompt: string): Promise<string | undefined>;
 }
 

@@ -80,7 +80,8 @@ const failedValues: MessageData = {
 
 /**
  * Builds the error response for one element of a request. If the response has an error field at this level, the error
- * goes there. Otherwise it goes into each nested element. Identifying fields are copied from the request.
+ * goes there. Otherwise it goes into each nested element. With a list of `alwaysFilledLists`, it goes to both places.
+ * Identifying fields are copied from the request.
  * @param response the fields of the response's schema at this level
  * @param request the fields of the request's schema at this level
  */

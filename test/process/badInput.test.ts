@@ -312,7 +312,7 @@ describe('wrong usage', () => {
     expectRefusal(sandbox.run('kafka-lab controller stop 101'), /with ZooKeeper, a broker is the controller/);
     expectRefusal(sandbox.run('kafka-lab explain nope-0'), /no partition nope-0/);
     expectRefusal(sandbox.run('kafka-lab status --topic nope'), /no topic nope/);
-    expectRefusal(sandbox.run('kafka-lab broker start 1'), /running already/);
+    expectRefusal(sandbox.run('kafka-lab broker start 1'), /already running/);
     expectRefusal(sandbox.run('kafka-lab destroy'), /--yes/);
     expect(sandbox.run('kafka-lab destroy --yes').exitCode).toBe(0);
     expectRefusal(sandbox.run('kafka-lab destroy --yes'), /no cluster here/);

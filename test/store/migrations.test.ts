@@ -39,11 +39,9 @@ const reworded = (text: string) =>
     .replace('cluster: made with', 'cluster: created with')
     .replaceAll('its leaders move to other brokers', 'other brokers take over the partitions that it leads')
     .replaceAll('it can lead where it is in sync', 'it can lead partitions again')
-    .replace(/(because |\()session of/g, '$1the session of')
-    .replaceAll(' caught up with its leaders', ' caught up')
     .replace(/because (\S+) passed/g, 'because the periodic check ran ($1)')
     .replace(/: (\d+ records?) from offset (\d+) on deleted/g, ': it deletes $1, starting at offset $2')
-    .replace(/LeaderAndIsr for all it hosts to (broker \d+)/g, 'LeaderAndIsr to $1 (all of its partitions)')
+    .replaceAll('for all it hosts', 'for all hosted partitions')
     .replace(/as controller of epoch (\d+) sends/g, 'as the controller (epoch $1), sends')
     .replaceAll('now fetch one at a time', 'now fetch step by step')
     .replaceAll('none lost', 'none of these lost')
@@ -53,7 +51,11 @@ const reworded = (text: string) =>
       /\| is the high watermark that the replica knows, \. is/,
       '"|" marks the high watermark of the replica. "." marks',
     )
+    .replace(/^(Took back: .*), (just now)$/gm, '$1 (it ran $2, cluster time)')
     .replace('Brought back:', 'Repeated:');
+/** Version 1 stored the sentences about timers, so they keep their words. Later versions store the data. */
+const rewordedTimers = (text: string) =>
+  text.replace(/(because |\()session of/g, '$1the session of').replaceAll(' caught up with its leaders', ' caught up');
 
 const facts = join(import.meta.dirname, 'facts');
 const unpacked = (name: string) => gunzipSync(readFileSync(join(facts, `${name}.db.gz`)));
@@ -99,7 +101,8 @@ describe.each(oldFiles)('a file of version %i (%s)', (version, name) => {
     for (const commandWithOutput of recorded) {
       const [command, ...lines] = commandWithOutput.trimEnd().split('\n');
       const { stdout, stderr } = sandbox.run(command!, { TZ: 'UTC' });
-      const outputLines = stdout.replaceAll(sandbox.home, 'HOME').trimEnd().split('\n');
+      // A stored command line names the temporary folder in which the file was created.
+      const outputLines = stdout.replaceAll(sandbox.home, 'HOME').replace(/\/tmp\/tmp\.\w+/g, 'HOME').trimEnd().split('\n');
       // Today `verify` has more checks, and other sentences for them. Its JSON keeps the old sentences.
       if (command === 'kafka-lab verify') {
         const { holds, checks } = JSON.parse(sandbox.run(`${command} --format json`).stdout).data;
@@ -114,7 +117,8 @@ describe.each(oldFiles)('a file of version %i (%s)', (version, name) => {
           version === 6
             ? outputLines.join('\n').replace('in sync, link cut', 'in sync, slow    ')
             : outputLines.join('\n');
-        expect([command, text]).toEqual([command, reworded(lines.join('\n'))]);
+        const expected = reworded(lines.join('\n'));
+        expect([command, text]).toEqual([command, version === 1 ? expected : rewordedTimers(expected)]);
       }
       expect(stderr).toBe('');
     }

@@ -7,7 +7,7 @@ import type { Handler } from '../handler';
 
 /** DescribeClientQuotas: the quotas of matching entities. With `strict`, an entity must have only the listed types. */
 export const describeClientQuotasHandler: Handler<'DescribeClientQuotas'> = {
-  by: 'receiving-node-read-only',
+  by: 'receiving-node-read-only', // The node that receives the request answers it, and changes nothing.
   answer: (view, { components, strict }) => ({
     errorCode: 'NONE',
     errorMessage: null,

@@ -13,7 +13,7 @@ import type { Phrase, Translator } from '../../text/phrase';
 export interface Explanation {
   /** The fact, such as "Broker 2 is not in its ISR". */
   readonly about: Phrase;
-  /** The event that made the fact true, then the events that caused that event, newest first. */
+  /** The event that made the fact true, then the earlier events that led to it, such as a broker's crash. */
   readonly chain: readonly ClusterEvent[];
 }
 
@@ -91,6 +91,7 @@ export function causesOf(view: StoredCluster, partition: Partition, translate: T
       ...outOfSyncIds.map(
         (id): Explanation => ({
           about: ['Broker {0} is not in the ISR', id],
+          // A replica that was never in the ISR has no removal. The leader's event is shown instead.
           chain: chain(isrRemovals.get(id) ?? leaderEvent),
         }),
       ),

@@ -55,7 +55,7 @@ export function status(context: CliContext, { format }: FormatOption): Promise<v
   });
 }
 
-/** `kafka-lab lab check`: checks whether the step is done. @throws CheckFailed if it is not */
+/** `kafka-lab lab check`: checks the step. @throws CheckFailed if a check fails or the learner is stuck */
 export function check(context: CliContext, { format }: FormatOption): Promise<void> {
   return withActiveLab(context, async ({ attempt, printer }) => {
     const result = await attempt.check();
@@ -68,7 +68,7 @@ export function check(context: CliContext, { format }: FormatOption): Promise<vo
   });
 }
 
-/** `kafka-lab lab next`: goes on to the next step if this one is done. @throws CheckFailed if it is not */
+/** `kafka-lab lab next`: goes on to the next step if this one is done. @throws CheckFailed like `check` */
 export function next(context: CliContext, { format, shell }: FormatOption & ConsentOptions): Promise<void> {
   return withActiveLab(context, async ({ attempt, printer }) => {
     const oldStep = attempt.step;
@@ -141,6 +141,7 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
     if (nextHint) printer.printHint(nextHint);
     if (stuck) return printer.printRecovery(stuck);
     if (nextHint) return printer.print(['Still stuck? kafka-lab lab hint']);
+    // Show the remaining commands of the solution only to a learner who has already seen them.
     const remaining = printer.hasSeenSolution
       ? await attempt.advisor.remainingCommands(attempt.folder, attempt.step)
       : undefined;

@@ -6,7 +6,7 @@ import { localized } from '../language';
 
 /**
  * `kafka-lab lab new`: writes a template for a lab into the working directory.
- * @throws CliRefusal if the file exists already, or if it cannot be written
+ * @throws CliRefusal if the name is invalid, or if the file exists already or cannot be written
  */
 export function createLab(context: CliContext, name: string): void {
   if (!isLabId(name))

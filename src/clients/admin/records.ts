@@ -66,14 +66,14 @@ export function listOffsets(
   isolationLevel: IsolationLevel = 'read_uncommitted',
 ): readonly ListedOffset[] {
   const { clock, profile } = admin.environment;
-  const { retriesLeaderLookup, noNodeTimeout, callName } = clientVersions[profile.toolVersion];
+  const { retriesLeaderLookup, noNodeTimeout: timeoutMessageOf, callName } = clientVersions[profile.toolVersion];
   const deadline = new RetryDeadline(clock, admin.timeoutMs);
   const isLeaderCatchingUp = ({ errorCode }: Failure) => errorCode === 'OFFSET_NOT_AVAILABLE';
   let listed = listOnce(admin, partitions, isolationLevel);
   while (retriesLeaderLookup && listed.some(isLeaderCatchingUp)) {
     const hasTimeLeft = deadline.pauseUntilChange();
     if (!hasTimeLeft) {
-      const timeoutMessage = noNodeTimeout(callName('listOffsets', 'ListOffsets'), clock.nowMs);
+      const timeoutMessage = timeoutMessageOf(callName('listOffsets', 'ListOffsets'), clock.nowMs);
       const failed = failure('REQUEST_TIMED_OUT', timeoutMessage);
       return listed.map((each) => (isLeaderCatchingUp(each) ? { ...each, ...failed } : each));
     }

@@ -147,7 +147,7 @@ export class ConsumerClient {
 
   /**
    * Joins the group, unless the consumer reads one fixed partition. Then finds the start offsets. Returns false if the
-   * consumer has no assignment yet.
+   * consumer has no coordinator or no assignment yet.
    */
   private prepare(connection: NodeConnection, limitMs: number): boolean {
     if (this.subscription.kind !== 'partition') {
@@ -190,7 +190,7 @@ export class ConsumerClient {
 
   /**
    * The broker from which to read a partition, if it answers. It is the replica that the leader recommended, if that is
-   * online, otherwise the leader (AbstractFetch.selectReadReplica).
+   * online and the recommendation has not expired. Otherwise it is the leader (AbstractFetch.selectReadReplica).
    */
   private replicaToRead(connection: NodeConnection, position: Position): number | undefined {
     const { topic, partition, preferredReplica } = position;

@@ -58,7 +58,8 @@ export class OffsetFetcher {
   }
 
   /**
-   * Gets the offset for a reset policy from the partition's leader.
+   * Moves a position to the offset that the partition's leader returns for a reset policy. If the leader returns none,
+   * the position has no offset afterwards.
    * @throws ConsumerFailure if the reset policy is 'none'
    */
   reset(connection: NodeConnection, position: Position, policy: OffsetReset): void {

@@ -11,7 +11,7 @@ import { toMetadataRecord } from './toMetadataRecord';
 /** An idle quorum writes two NoOpRecords a second. At most this many consecutive ones are returned. */
 const maxNoOps = 1000;
 
-type Fields = MetadataEntry['fields'];
+type FieldValue = MetadataEntry['fields'][string];
 
 /** A batch of the metadata log. */
 export interface MetadataBatch extends RecordBatch {
@@ -34,7 +34,7 @@ const operationStartTypes: ReadonlySet<string> = new Set([
 /** The batches of the metadata log up to a time (ms). One operation of the controller is one batch. */
 export function* metadataBatches(view: ClusterView, untilMs = view.nowMs): Iterable<MetadataBatch> {
   const entries = readMetadataLog(view);
-  const brokerEpochs = new Map<Fields[string], Fields[string]>();
+  const epochByBrokerId = new Map<FieldValue, FieldValue>();
   let nextOffset = 0;
   let epoch = 0;
   let lastMs = 0;
@@ -61,8 +61,8 @@ export function* metadataBatches(view: ClusterView, untilMs = view.nowMs): Itera
     lastMs = entry.timeMs;
     // In Kafka every record about a broker has the broker's epoch. The history stores it only with the registration.
     const { brokerId = null } = entry.fields;
-    const { brokerEpoch = brokerEpochs.get(brokerId) } = entry.fields;
-    if (brokerId !== null) brokerEpochs.set(brokerId, brokerEpoch ?? -1);
+    const { brokerEpoch = epochByBrokerId.get(brokerId) } = entry.fields;
+    if (brokerId !== null) epochByBrokerId.set(brokerId, brokerEpoch ?? -1);
     operation.push(brokerEpoch === undefined ? entry : { ...entry, fields: { ...entry.fields, brokerEpoch } });
   }
   yield* flush();
@@ -71,7 +71,7 @@ export function* metadataBatches(view: ClusterView, untilMs = view.nowMs): Itera
   yield* noOps(view, { offset, timeMs: untilMs, epoch }, nextOffset);
 }
 
-/** Creates the NoOpRecords from `fromOffset` up to the given entry. The cluster's history does not store them. */
+/** Creates the NoOpRecords from `fromOffset` to `offset` (exclusive). The cluster's history does not store them. */
 function* noOps(
   view: ClusterView,
   { offset, timeMs, epoch }: Pick<MetadataEntry, 'offset' | 'timeMs' | 'epoch'>,

@@ -31,6 +31,7 @@ export function partitionChanger(turn: Turn, brokerToRemove?: number): Partition
     shrinkStartsEpoch: kraftHasTakenOver(turn),
     controllerEpoch: epoch,
   };
+  // Only the calculation of the ELR uses `minIsr`.
   const rulesFor = (topic: string): PartitionChangeRules => {
     let topicRules = rulesByTopic.get(topic);
     if (!topicRules)
@@ -99,6 +100,7 @@ interface RemovalOptions {
  */
 export function removeFromIsrs(turn: Turn, brokerId: number, { uncleanShutdown, isLost }: RemovalOptions = {}): void {
   const change = partitionChanger(turn, isLost ? undefined : brokerId);
+  // After an unclean shutdown the broker leaves the ELRs too, so partitions where it is not in sync are read as well.
   forEachPartition(turn.partitionsOnBroker(brokerId, uncleanShutdown ? undefined : 'in-sync'), (partition) => {
     if (isLost && !isLost(partition)) return;
     if (!partition.isr.includes(brokerId) && !partition.elr.includes(brokerId)) return;

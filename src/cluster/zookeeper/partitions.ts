@@ -105,7 +105,7 @@ export const zooKeeperPartitions: PartitionControl = {
           partitionEpoch: partition.partitionEpoch + 1,
           controllerEpoch: epoch,
         },
-        partition,
+        /* before */ partition,
       );
       const changed = { ...partition, isr };
       if (!isBeingReassigned(changed) || !areTargetReplicasInSync(changed)) return;

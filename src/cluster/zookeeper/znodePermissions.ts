@@ -31,7 +31,7 @@ export function isAllowed(
   permissions: readonly Permission[],
   identities: readonly Identity[],
 ): boolean {
-  // Most znodes have no ACL of their own, so they allow everything.
+  // A shortcut for most znodes: they have no stored ACL, and their default ACL allows everything.
   if (view.znodeAcl(path) === undefined && path !== '/zookeeper/config') return true;
   return znodeAcl(view, path).acl.some(
     (entry) =>

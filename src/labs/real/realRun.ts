@@ -42,7 +42,7 @@ export interface RealHost {
   readonly cluster: ClusterClient;
   /** The installation of Apache Kafka whose tools are used. */
   readonly home: KafkaHome;
-  readonly injectFault: (fault: Fault, id: number) => Promise<void>;
+  readonly injectFault: (fault: Fault, brokerId: number) => Promise<void>;
   readonly now: () => number;
   readonly onStepBegin: (step: Step) => void;
   /** Translates the texts of the result. */
@@ -121,12 +121,13 @@ class RealLabRun {
     return { answers: this.answers, checks: this.checks, differences: this.differences, skipped };
   }
 
+  /** Runs a set-up command. The lab's file has no output for it, so only its exit code is checked. */
   private async runSetup(command: string, line: number): Promise<void> {
     const { output, exitCode } = await this.shell.run(command);
     if (exitCode !== 0) this.differences.push({ line, command, lines: output.trimEnd().split('\n') });
   }
 
-  /** Compares the output of Kafka's tools. The output of kafka-lab is ignored, because only the simulation has it. */
+  /** Compares outputs with the lab's file. The output of kafka-lab is ignored, because only the simulation has it. */
   private compare(output: BlockOutput): void {
     this.answers += output.block.entries.filter(({ command }) => !callsKafkaLab(command)).length;
     const normalize = (command: string, expected: string, actual: string) =>

@@ -78,7 +78,7 @@ export const storySentences = {
     '브로커들이 {0} 요청을 거부함({1}, 현재 에포크는 {2}). 컨트롤러에서 물러남',
   'as the controller (epoch {0}), sends {1}': '컨트롤러(에포크 {0})가 보냄: {1}',
   'LeaderAndIsr for {0} to {1}': '{1}에 {0}의 LeaderAndIsr',
-  'LeaderAndIsr to {0} (all of its partitions)': '{0}에 LeaderAndIsr(담당 파티션 전체)',
+  'LeaderAndIsr for all hosted partitions to {0}': '{0}에 LeaderAndIsr(담당 파티션 전체)',
   'StopReplica for {0} to {1}': '{1}에 {0}의 StopReplica',
   'StopReplica with deletion for {0} to {1}': '{1}에 {0}의 StopReplica(삭제 포함)',
   'UpdateMetadata to {0}': '{0}에 UpdateMetadata',

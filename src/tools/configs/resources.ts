@@ -15,7 +15,7 @@ export const describeTimeoutMs = 30_000;
 
 interface KnownType {
   readonly resourceType: ConfigResourceType;
-  /** The source of the entries that are shown without --all. Null shows all entries. */
+  /** Without --all, a named resource shows only the entries from this source. Null shows all entries. */
   readonly dynamicSource: ConfigSource | null;
 }
 

@@ -17,7 +17,7 @@ export interface ReplicaDirs {
   readonly future: string | undefined;
 }
 
-/** The directories of these replicas, by `replicaText` (Admin.describeReplicaLogDirs). */
+/** The directories of these replicas (Admin.describeReplicaLogDirs). The map's keys are `replicaText(replica)`. */
 export function describeReplicaDirs(
   session: AdminSession,
   replicas: readonly Replica[],

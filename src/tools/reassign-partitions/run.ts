@@ -58,8 +58,8 @@ function run(session: AdminSession, options: ReassignPartitionsOptions): void {
 }
 
 /**
- * Prints an exception to standard output, and returns the exit code. The real tool does not catch an exception in the
- * options, so the JVM prints that one to standard error.
+ * Prints an exception to standard output, and returns the exit code. The real tool does not catch exceptions while it
+ * parses the options, so the JVM prints those to standard error.
  */
 function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): number {
   if (thrownIn === 'options') return failInJvm(context, thrown);

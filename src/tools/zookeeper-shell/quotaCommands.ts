@@ -103,24 +103,26 @@ function writeLimit(
   const parts = path.split('/').slice(1);
   for (let depth = 1; depth <= parts.length; depth++)
     createZnode(`${quotaRoot}/${parts.slice(0, depth).join('/')}`, null);
-  const [limits, stats] = [`${quotaRoot}${path}/zookeeper_limits`, `${quotaRoot}${path}/zookeeper_stats`];
+  const [limitsPath, statsPath] = [`${quotaRoot}${path}/zookeeper_limits`, `${quotaRoot}${path}/zookeeper_stats`];
   const names = hasHardLimits ? Object.values(limitNames) : ['count', 'bytes'];
-  const before = client.read(limits);
-  const all = before ? parseStatsTrack(before.data ?? '') : new Map(names.map((each) => [each, -1]));
-  const track = new Map([...all, [name, value]]);
-  if (before) client.set(limits, statsTrackText(track), anyVersion);
+  const before = client.read(limitsPath);
+  const oldLimits = before ? parseStatsTrack(before.data ?? '') : new Map(names.map((each) => [each, -1]));
+  const newLimits = new Map([...oldLimits, [name, value]]);
+  if (before) client.set(limitsPath, statsTrackText(newLimits), anyVersion);
   else {
-    createZnode(limits, statsTrackText(track));
-    createZnode(stats, 'count=0,bytes=0');
+    createZnode(limitsPath, statsTrackText(newLimits));
+    createZnode(statsPath, 'count=0,bytes=0');
   }
   if (!hasHardLimits) return;
-  const used = parseStatsTrack(client.read(stats)?.data ?? '');
+  const used = parseStatsTrack(client.read(statsPath)?.data ?? '');
   for (const [softLimit, hardLimit] of [
     ['count', 'countHardLimit'],
     ['bytes', 'byteHardLimit'],
   ] as const) {
-    const usage = used.get(softLimit) ?? -1;
-    const isExceeded = [softLimit, hardLimit].some((each) => (track.get(each) ?? -1) > -1 && track.get(each)! < usage);
+    const usage = used.get(softLimit) ?? -1; // The usage is stored under the same name as the soft limit.
+    const isExceeded = [softLimit, hardLimit].some(
+      (each) => (newLimits.get(each) ?? -1) > -1 && newLimits.get(each)! < usage,
+    );
     if (isExceeded)
       shell.out(`[Warning]: the ${softLimit} quota you create is less than the existing ${softLimit}:${usage}`);
   }
