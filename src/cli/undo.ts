@@ -63,7 +63,7 @@ const units = [
   ['{0} s ago', 1000],
 ] as const;
 
-/** An age in cluster time, in the largest unit that fits, such as "5 m ago". */
+/** An age in cluster time, in the largest unit that fits, such as "5 min ago". */
 function agePhrase(ms: number): Phrase {
   const unit = units.find(([, unitMs]) => ms >= unitMs);
   return unit ? [unit[0], Math.floor(ms / unit[1])] : ['just now'];

@@ -126,6 +126,7 @@ export class AdminClient {
       if (!bootstrapNode) throw timeoutError('noNodeTimeout');
       this.isConnected = true;
       if (!this.firstMetadata && !this.usesControllers) this.checkBroker(bootstrapNode, leftMs);
+      // `candidates` are the brokers that may get the request. If it is false or undefined, the bootstrap node is used.
       const candidates = options.nodeId === undefined && candidateBrokers(this.identity, this.firstMetadata, apiKey);
       const chosenNode = candidates ? connectToAny(this.identity, deadline.leftMs, candidates) : bootstrapNode;
       if (!chosenNode) throw timeoutError(whyNotSent(this.identity, candidates || []));
@@ -160,16 +161,17 @@ export class AdminClient {
 
   /** Connects to the active controller or to broker `nodeId`, if the call needs one. Undefined after a disconnect. */
   private connectForCall(
-    bootstrapNode: NodeConnection,
+    connectedNode: NodeConnection,
     { nodeId, canUseOtherBroker = false }: CallOptions,
     deadline: RetryDeadline,
   ): { readonly connection: NodeConnection } | { readonly failed: NotSentReason } | undefined {
-    if (this.usesControllers) return this.connectToActiveController(bootstrapNode, deadline.leftMs);
-    if (nodeId === undefined) return { connection: bootstrapNode };
-    const brokers = () => this.requestMetadata(bootstrapNode, 'Metadata', { topics: [] }, deadline.leftMs)?.brokers;
+    if (this.usesControllers) return this.connectToActiveController(connectedNode, deadline.leftMs);
+    if (nodeId === undefined) return { connection: connectedNode };
+    const brokers = () => this.requestMetadata(connectedNode, 'Metadata', { topics: [] }, deadline.leftMs)?.brokers;
+    // If the broker is not in the metadata, the client normally waits until it returns.
     const waitsForReturn = !(canUseOtherBroker && this.versions.retriesIfBrokerLeft);
     const found = findBroker(this.identity, nodeId, brokers, deadline, this.settings.requestTimeoutMs, waitsForReturn);
-    if (found === 'left') throw new BrokerLeft(); // The broker is no longer in the metadata.
+    if (found === 'left') throw new BrokerLeft();
     if (typeof found === 'string') return { failed: found };
     return found && { connection: found };
   }

@@ -5,7 +5,7 @@ import type { AclFilter } from '../protocol/messages/security';
 import type { AclBinding, AclEntry, AclResource } from '../protocol/security';
 import { firstLiveBroker } from './nodeConfigs';
 
-/** Whether the brokers have an authorizer for access control lists (authorizer.class.name). */
+/** Whether the cluster has an authorizer for access control lists (authorizer.class.name of the first live broker). */
 export function hasAuthorizer(view: ClusterView): boolean {
   return (firstLiveBroker(view)?.properties['authorizer.class.name'] ?? '') !== '';
 }

@@ -166,7 +166,7 @@ export function leaveConsumerGroup(turn: Turn, groupId: string, request: Consume
   return change.write();
 }
 
-/** Whether a classic member offers an assignor that all other classic members support (supportsClassicProtocols). */
+/** Whether a joining classic member offers an assignor that all classic members of the group support. */
 export function supportsClassicProtocols(
   view: ClusterView,
   groupId: string,
@@ -174,9 +174,9 @@ export function supportsClassicProtocols(
   { protocols }: JoinRequestMember,
 ): boolean {
   const members = [...(findGroup(view, groupId)?.consumer?.members.values() ?? [])];
-  const others = members.flatMap(({ metadata }) => metadata.classicMemberMetadata ?? []);
+  const classicMembers = members.flatMap(({ metadata }) => metadata.classicMemberMetadata ?? []);
   const isCommon = (name: string) =>
-    others.every((each) => each.supportedProtocols.some((other) => other.name === name));
+    classicMembers.every((each) => each.supportedProtocols.some((other) => other.name === name));
   return protocolType === 'consumer' && protocols.some(({ name }) => isCommon(name));
 }
 

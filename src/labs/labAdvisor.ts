@@ -18,7 +18,7 @@ const maxReportedTypos = 3;
 
 /** The learner can no longer finish the lab from the present state. `Correction` has a repair, if one was found. */
 export interface Stuck extends Partial<Correction> {
-  /** The number of the first step whose solution does not work. */
+  /** The number of the current step. If its checks pass, the number of the first later step whose solution fails. */
   readonly step: number;
   /** The command that restores a state from which the solutions work. */
   readonly wayBack: string;
@@ -29,6 +29,7 @@ export class LabAdvisor {
   constructor(
     private readonly host: SandboxHost,
     private readonly lab: Lab,
+    /** The profile and the variant in which the lab runs. */
     private readonly scenario: Scenario,
   ) {}
 
@@ -163,7 +164,10 @@ export class LabAdvisor {
       .every((command) => whyUnsafe(command) === undefined && !endlessCommand.test(command));
   }
 
-  /** The commands of a step's solution that write files. A sandbox repeats them, as later steps may read the files. */
+  /**
+   * The safe commands of a step's solution that write files without calling a tool. A sandbox repeats them, because
+   * later steps may read the files.
+   */
   private fileCommandsOf(step: Step): readonly string[] {
     const callsTool = (command: string) => toolsIn(command).length > 0 || command.includes('kafka-lab');
     return solutionOf(step, this.scenario).filter(

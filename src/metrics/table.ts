@@ -13,8 +13,8 @@ const controller = { domain: 'kafka.controller', type: 'KafkaController', owner:
  *
  * - `owner` says which nodes have the metric. With ZooKeeper, every broker also has the metrics of a 'controller'.
  * - A value above `healthyUpTo` is a problem. Without this field, every value is healthy.
- * - `totalsOf` returns the counts for the whole cluster. It returns undefined for a ZooKeeper-mode broker that is not
- *   the controller.
+ * - `reportsClusterTotals` is true for every KRaft controller, and for the active controller in ZooKeeper mode. For
+ *   these nodes, `totalsOf` returns the counts of the whole cluster. For other nodes it returns undefined.
  * - The second argument of `meter` is the value of the JMX attribute EventType.
  */
 export const metrics: readonly Metric[] = [

@@ -20,7 +20,7 @@ import type { ZnodeRecord } from './znodeRecord';
  */
 export type ClusterRecord =
   | {
-      readonly type: 'RegisterNodeRecord';
+      readonly type: 'RegisterNodeRecord'; // Adds a node to the simulation. `properties` is its server.properties.
       readonly id: number;
       readonly role: 'broker' | 'controller' | 'combined';
       readonly host: string;
@@ -37,7 +37,7 @@ export type ClusterRecord =
       readonly sinceMs: number;
     }
   | {
-      readonly type: 'RegisterBrokerRecord';
+      readonly type: 'RegisterBrokerRecord'; // A running broker registers with ZooKeeper or the KRaft controller.
       readonly brokerId: number;
       readonly brokerEpoch: number;
       readonly fenced: boolean;
@@ -98,6 +98,7 @@ export type ClusterRecord =
   | ConsumerRedirectRecord
   | ReplicaLogsRecord
   | ({ readonly type: 'TransactionStateRecord' } & TransactionMetadata)
+  /** The state of a group in its coordinator's memory. Null removes that state. */
   | { readonly type: 'GroupMetadataRecord'; readonly group: string; readonly metadata: GroupMetadata | null }
   | {
       readonly type: 'GroupHeartbeatRecord';
@@ -115,7 +116,7 @@ export type ClusterRecord =
   | { readonly type: 'ProducerIdRecord'; readonly brokerId: number; readonly producerId: number }
   | ZnodeRecord
   | {
-      readonly type: 'NodeConfigRecord';
+      readonly type: 'NodeConfigRecord'; // Replaces a node's server.properties. A missing field keeps its value.
       readonly id: number;
       readonly port?: number;
       readonly properties: Readonly<Record<string, string>>;
@@ -194,6 +195,7 @@ export interface PartitionChangeRecord {
   readonly removingReplicas?: readonly number[];
   readonly elr?: readonly number[];
   readonly lastKnownElr?: readonly number[];
+  /** KRaft: true between an unclean election and the new leader's first ISR change. */
   readonly recovering?: boolean;
   /** The new leader was not in sync. */
   readonly unclean?: boolean;

@@ -127,7 +127,8 @@ export function logFailedShrink(cluster: LoggedCluster, partition: LoggedPartiti
   const appliedState = (replica.failedShrinkState = replica.appliedState);
   const position = { endOffset: replica.log.highWatermark, caughtUpMs: cluster.nowMs };
   const outOfSync = appliedState.isr.filter((id) => id !== leaderId).map((id) => ({ id, ...position }));
-  cluster.schedule(replica.node, cluster.numberSetting(replica.node, 'replica.lag.time.max.ms') / 2, () => {
+  const isrCheckIntervalMs = cluster.numberSetting(replica.node, 'replica.lag.time.max.ms') / 2;
+  cluster.schedule(replica.node, isrCheckIntervalMs, () => {
     if (replica.appliedState === appliedState && outOfSync.length > 0)
       cluster.writeForReplica(replica, 'isr-shrinks', { oldIsr: appliedState.isr, isr: [leaderId], outOfSync });
   });
@@ -177,7 +178,7 @@ function checkLastEpoch(cluster: LoggedCluster, replica: Replica, peer: LoggedNo
   const { lineage, startOffset, endOffset } = replica.log;
   const commonEpoch = lineage.at(-1)?.epoch ?? replica.lastEpochAsLeader;
   const values = { peer, commonEpoch, offset: endOffset, lastOffset: endOffset - 1 };
-  // Retention also deletes the epochs of the deleted records.
+  // The log has no epoch if `lastEpoch` is -1, or if retention has deleted all records together with their epochs.
   if (replica.lastEpoch < 0 || (startOffset === endOffset && replica.lastEpochAsLeader < 0))
     cluster.writeForReplica(replica, 'truncates-to-watermark', values);
   else if (replica.lastEpochAsLeader > commonEpoch) cluster.writeForReplica(replica, 'truncates-nothing', values);
@@ -203,7 +204,7 @@ export function shutDownFetchers(cluster: LoggedCluster, node: LoggedNode, which
 
 /**
  * The values for lines about a fetch session. Kafka uses a random session id, but we compute it from the broker ids. An
- * idle follower fetches twice per second.
+ * idle follower fetches twice per second. `timeoutMs` is the elapsed time in the line about a cancelled fetch.
  */
 export function fetchSessionValues(cluster: LoggedCluster, node: LoggedNode, leaderId: number): object {
   // The large factor makes the id look random.

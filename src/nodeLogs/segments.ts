@@ -33,7 +33,8 @@ export function logAppend(record: AppendRecord, cluster: LoggedCluster): void {
     if (replicaLogOf(partition, id).endOffset === startOffset)
       (partition.caughtUpMs ??= new Map()).set(id, cluster.nowMs);
   const range = { topicKey: partition.topicKey, partition: partition.partition, epoch, startOffset, endOffset };
-  // If the batch is the first one of a new segment, remember its offset. `updateLog` logs the roll for each replica.
+  // The 'first' batch in `range` is the appended one. If it begins a new segment, remember its offset. `updateLog` logs
+  // the roll for each replica.
   if (startOffset > before.firstSegment && cluster.view.batchPositionAt('first', range)?.segment === startOffset)
     (partition.rollOffsets ??= []).push(startOffset);
   const lineage = extendLineage(before.lineage, epoch, startOffset);

@@ -24,11 +24,11 @@ const commonProperties = {
 export const kafka28zk: Profile = {
   id: '2.8-zk',
   kafkaVersion: '2.8.2',
-  commit: '3146c6ff4a24cc24',
+  commit: '3146c6ff4a24cc24', // The Git commit of Kafka from which the release was built.
   toolVersion: '2.8',
   mode: 'zookeeper',
   emptyGroupDeletion: 'with-last-offsets', // An empty group is deleted together with its last offsets.
-  hasAssignmentTimestamps: false, // KIP-1263: timestamps in the assignments of consumer groups.
+  hasAssignmentTimestamps: false, // The assignments of consumer groups have no timestamps (before KIP-1263).
   acceptsCommitsWithOldEpoch: false, // An offset commit needs the group member's current epoch.
   groupRecordFormat: 'classic', // The format of the group coordinator's records before KIP-848.
   requestRules: 'zk-2', // Brokers validate requests as Kafka 2.x with ZooKeeper does.
@@ -45,8 +45,8 @@ export const kafka28zk: Profile = {
   hasElr: false, // KIP-966: eligible leader replicas.
   strictMinIsr: false, // The high watermark moves even while the ISR is below min.insync.replicas.
   raisesHighWatermarkOnShrink: false, // After the ISR shrinks, the high watermark moves only with the next write.
-  skipsMarkersOfLeaderlessPartitions: false, // The markers are those that end a transaction.
-  hasDeleteHorizon: false, // KIP-534: a batch stores how long its tombstones are kept.
+  skipsMarkersOfLeaderlessPartitions: false, // A partition without a leader gets a transaction's end marker later.
+  hasDeleteHorizon: false, // The age of the segments decides when tombstones are removed (before KIP-534).
   isrOrder: 'scala-set', // An ISR that a leader changes has the iteration order of a Scala Set.
   metaPropertiesVersion: 0,
   metadataRecordVersions: {},

@@ -130,7 +130,7 @@ function hasReader(folder: string): boolean {
 
 /** Deletes the folder. The file `answer` is deleted first, because shells only send requests if it exists. */
 function removeFolder(folder: string): void {
-  if (folder === '') return;
+  if (folder === '') return; // With an empty path, files of the working directory would be deleted.
   try {
     for (const name of ['answer', 'asked', 'answered']) rmSync(join(folder, name), { force: true });
     rmdirSync(folder);

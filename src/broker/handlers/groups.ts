@@ -31,7 +31,7 @@ const firstVersionWithSkippedAssignment = 9;
 /** From this version of SyncGroup on, a request must contain `protocolType` and `protocolName`. */
 const firstVersionWithProtocols = 5;
 
-/** JoinGroup: the answer waits for other 'clients', until all members have joined or the rebalance times out. */
+/** JoinGroup: the answer waits until all members have joined or the rebalance times out. */
 export const joinGroupHandler: Handler<'JoinGroup'> = {
   by: 'receiving-node',
   answer: (turn, request, call) => {
@@ -122,7 +122,7 @@ function answerJoin(
     return state.generation >= generation || !state.members.some((each) => each.memberId === memberId);
   };
   const answer = (view: ClusterView): Outcome<'JoinGroup'> =>
-    isReady(view)
+    isReady(view) // If it is not ready, the answer waits for other 'clients': the members that must still join.
       ? currentResponse(view)
       : new DelayedAnswer(isReady, classicGroupState(view, groupId)?.untilMs ?? view.nowMs, answer, 'clients');
   return answer(turn);
@@ -203,10 +203,7 @@ function refuseSync(errorCode: ErrorCode): SyncGroupResponse {
   return { errorCode, assignment: new Uint8Array() };
 }
 
-/**
- * Heartbeat. The handler is read-only, because an expired session can be detected without storing every heartbeat. To
- * store a heartbeat, the handler returns a delayed answer that is ready at once and runs in a write transaction.
- */
+/** Heartbeat. The handler is read-only, because an expired session can be detected without storing every heartbeat. */
 export const heartbeatHandler: Handler<'Heartbeat'> = {
   by: 'receiving-node-read-only',
   answer: (view, request, { connection }) => {
@@ -225,6 +222,7 @@ export const heartbeatHandler: Handler<'Heartbeat'> = {
       else renewSession(turn, groupId, memberId);
       return { errorCode };
     };
+    // This delayed answer is ready at once. It runs in a write transaction, so it can store the heartbeat.
     return new DelayedAnswer(() => true, view.nowMs, storeHeartbeat);
   },
 };

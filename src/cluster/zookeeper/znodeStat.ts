@@ -12,9 +12,12 @@ const builtInCversion: Readonly<Record<string, number>> = {
   '/zookeeper/quota': 0,
 };
 
+/** The `ephemeralOwner` of a znode that is not ephemeral. */
+const noSession = '0';
+
 /** Computes a znode's Stat from the history of writes. */
 export function znodeStat(view: ClusterView, path: string, znode: Znode): ZnodeStat {
-  let created = { zxid: 0, timeMs: 0, session: '0' };
+  let created = { zxid: 0, timeMs: 0, session: noSession };
   let modified = { zxid: 0, timeMs: 0 };
   // The zxid of the last creation or deletion of a child.
   let pzxid = 0;
@@ -27,7 +30,7 @@ export function znodeStat(view: ClusterView, path: string, znode: Znode): ZnodeS
   for (const write of znodeWrites(view, withPartitions)) {
     if (write.path === path) {
       if (write.kind === 'create') {
-        created = { zxid: write.zxid, timeMs: write.timeMs, session: write.session ?? '0' };
+        created = { zxid: write.zxid, timeMs: write.timeMs, session: write.session ?? noSession };
         modified = created;
         pzxid = write.zxid;
         version = 0;
@@ -57,7 +60,10 @@ export function znodeStat(view: ClusterView, path: string, znode: Znode): ZnodeS
   };
 }
 
-/** How many children a znode has ever had. The next sequential znode gets this number. */
+/**
+ * How many children were created under a znode since its own creation. The next sequential znode gets this number. The
+ * znodes that Kafka creates for partitions are not counted.
+ */
 export function createdChildCount(view: ClusterView, parent: string): number {
   let count = 0;
   for (const write of znodeWrites(view)) {

@@ -1,7 +1,7 @@
 import { factsByRelease } from '../../profiles/releases';
 
 interface BrokerApiVersionsVersion {
-  /** The tool is written in Scala. The JVM prints its exceptions, and lists are printed as List(...). */
+  /** The tool is written in Scala. It prints lists as List(...), and the JVM prints its uncaught exceptions. */
   readonly isScala: boolean;
 }
 

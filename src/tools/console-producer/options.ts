@@ -108,7 +108,7 @@ export function parseConsoleProducerOptions(
       if (versions[line.version].hasNewOptionNames) checkRenamedOptions(line);
       if (versions[line.version].hasBrokerList) checkBrokerList(line);
       else requireServers(line, line.text('bootstrap-server') ?? '');
-      line.endOptionChecks(); // The real tool's option checks end here.
+      line.endOptionChecks(); // Later errors are printed as errors of the command, not of its options.
       // Refuses a value that is not a number, even if the release ignores the option.
       line.number('batch-size');
       const topic = line.text('topic')!;

@@ -92,6 +92,7 @@ export function readExecutablePlan(context: ToolContext, text: string): Plan {
   const hash = (name: string) => topicPartitionHash(byName.get(name)!.topic, byName.get(name)!.partition);
   const javaOrder = (names: readonly string[]) =>
     javaTopicPartitionOrder(names.map((name) => byName.get(name)!)).map(partitionText);
+  // The message lists the duplicates in the order of the tool's set: by `hash` in Scala, by `javaOrder` in Java.
   const repeatedNames = duplicates(version, targets.map(partitionText), hash, javaOrder);
   if (repeatedNames.length > 0)
     throw commandFailed(profile, `Partition reassignment contains duplicate topic partitions: ${repeatedNames.join()}`);
@@ -146,5 +147,5 @@ function readTopics(profile: ToolContext['profile'], text: string): readonly str
 }
 
 function duplicateBrokers(version: ReassignVersion, ids: readonly number[]): readonly number[] {
-  return duplicates(version, ids, (id) => id, javaIntHashSetOrder);
+  return duplicates(version, ids, /* hash */ (id) => id, javaIntHashSetOrder);
 }
