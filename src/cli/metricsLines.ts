@@ -12,7 +12,7 @@ export function* metricsLines(
   groups: readonly GroupOverview[],
   canvas: Canvas,
 ): Iterable<string> {
-  const { paint, translate } = canvas;
+  const { paint, translate, columns: maxWidth } = canvas;
   // Only running nodes have metrics. `process` is the state of a node's process, such as "killed".
   // `translate` takes an array: an English text, then the values for {0} and {1}. A nested array is translated too.
   const downNodes = nodes.filter(({ metrics }) => metrics.length === 0);
@@ -22,7 +22,7 @@ export function* metricsLines(
   const problems = problemRows(nodes, canvas);
   if (problems.length > 0) {
     const head: readonly Phrase[] = [['Not healthy'], ['Values'], ['What it counts']];
-    yield* tableLines(paint, head.map(translate), () => problems, canvas.columns);
+    yield* tableLines(paint, head.map(translate), () => problems, maxWidth);
     yield '';
   } else if (downNodes.length === 0) {
     yield paint.good(translate(['All metrics are healthy']));
@@ -62,12 +62,12 @@ function nodesWithSameMetrics(nodes: readonly NodeReadings[]): Iterable<readonly
   return nodesByMetricNames.values();
 }
 
-function valueTable(nodes: readonly NodeReadings[], { paint, translate, columns }: Canvas): Iterable<string> {
+function valueTable(nodes: readonly NodeReadings[], { paint, translate, columns: maxWidth }: Canvas): Iterable<string> {
   const text = ({ value, healthy }: MetricReading) => (healthy ? String(value) : paint.bad(String(value)));
   const rows = nodes[0]!.metrics.map(({ shortName }, at) => [
     shortName,
     ...nodes.map(({ metrics }) => text(metrics[at]!)),
   ]);
   const title = nodes[0]!.role === 'controller' ? 'Controller' : 'Broker';
-  return tableLines(paint, [translate([title]), ...nodes.map(({ id }) => String(id))], () => rows, columns);
+  return tableLines(paint, [translate([title]), ...nodes.map(({ id }) => String(id))], () => rows, maxWidth);
 }

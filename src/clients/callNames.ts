@@ -35,7 +35,7 @@ export const legacyCallName: CallName = (method, apiKey, nodeId) => {
   return specialCallNames[`${method} ${apiKey}`] ?? method;
 };
 
-/** Since 3.0 the name comes from AdminApiDriver: "offsetFetch(api=FIND_COORDINATOR)". */
+/** Since 3.0, AdminApiDriver names the calls of the methods in `handlerNames`: "offsetFetch(api=FIND_COORDINATOR)". */
 export const driverCallName: CallName = (method, apiKey) => {
   const handler = handlerNames.get(method);
   // describeTopics first asks for the list of brokers, so its timeout message names that call, listNodes.

@@ -88,7 +88,7 @@ export function storageProblem(view: ClusterView, node: ClusterNode): StoragePro
 }
 
 /**
- * The command that formats a node's missing directories.
+ * The command that formats a node's unformatted directories.
  * @param file the node's properties file
  */
 export function formatCommand(

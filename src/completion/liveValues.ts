@@ -99,12 +99,12 @@ export function configurations(view: ClusterView, type: string, current: string)
       [...table.keys()].map((each) => ({ text: `${each}=`, description: '', isPartial: true as const })),
     );
   const definition = table.get(name!);
-  const values = definition ? allowedValues(definition) : [];
+  const values = definition ? valuesToOffer(definition) : [];
   return candidatesOf(values.map((each) => `${current.slice(0, start)}${name}=${each}`));
 }
 
 /** The values of a configuration if they are limited, else its default. */
-function allowedValues({ type, validator, defaultValue }: ConfigDefinition): readonly string[] {
+function valuesToOffer({ type, validator, defaultValue }: ConfigDefinition): readonly string[] {
   if (type === 'BOOLEAN') return ['true', 'false'];
   if (validator && 'values' in validator) return validator.values;
   return defaultValue ? [defaultValue] : [];

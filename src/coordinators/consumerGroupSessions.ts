@@ -24,7 +24,7 @@ const mustReleasePartitions = ({ state, metadata }: ConsumerMember) =>
 
 /**
  * Creates the object that stores a member's timeouts. It reuses `JoiningMember`, the type for classic members.
- * `heardMs` is the time of the last heartbeat.
+ * `protocols` and `hasJoined` are unused here. `heardMs` is the time of the last heartbeat.
  */
 function memberSession(
   view: ClusterView,
@@ -97,7 +97,10 @@ export function loadConsumerGroup(turn: Turn, groupId: string, group: ConsumerGr
   );
 }
 
-/** A member that does not release its partitions in time is fenced (scheduleConsumerGroupRebalanceTimeout). */
+/**
+ * The next timer that fences a member because it did not release its partitions in time
+ * (scheduleConsumerGroupRebalanceTimeout). The same timer fences a classic member that did not join again.
+ */
 export function nextReleaseTimeout(view: ClusterView, group: string, { members }: GroupMetadata): DueEvent | undefined {
   const waiting = members.flatMap(({ memberId, releaseUntilMs }) =>
     releaseUntilMs === undefined ? [] : [{ memberId, releaseUntilMs }],

@@ -52,7 +52,7 @@ export function storeGroupState(turn: Turn, group: string, metadata: GroupMetada
 
 /** Stores the sessions of consumer protocol members. An empty list removes the group's in-memory state. */
 export function storeSessions(turn: Turn, group: string, members: readonly JoiningMember[]): void {
-  // The phase `Heard` ("heartbeats were heard") marks a consumer protocol group. The other values are unused.
+  // The phase `Heard` ("heartbeats were heard") marks a consumer protocol group. The rest of `fields` is unused.
   const fields = { phase: 'Heard', generation: 0, isInitial: false, leader: null, protocol: null, untilMs: 0 } as const;
   storeGroupState(turn, group, members.length === 0 ? null : { ...fields, members });
 }

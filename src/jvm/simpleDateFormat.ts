@@ -26,7 +26,8 @@ export type DateFormat =
 
 /**
  * `new java.text.SimpleDateFormat(pattern)` with English names of months and days. An example of a pattern is
- * "yyyy-MM-dd HH:mm:ss:SSS". The letters for time zones, eras and weeks are refused as unknown.
+ * "yyyy-MM-dd HH:mm:ss:SSS". Java has more letters than `fields`, such as those for time zones, eras and weeks. This
+ * function refuses them as unknown.
  */
 export function simpleDateFormat(pattern: string): DateFormat {
   const refuse = (message: string) => ({ thrown: { exception: 'java.lang.IllegalArgumentException', message } });

@@ -91,8 +91,7 @@ export class StepTrial {
 
   /**
    * Finds a command that repairs the learner's mistake. It prefers a command that would also work on a real cluster.
-   * That command must restore the leaders, ISRs and records from before the mistake, or the learner would not see what
-   * the lab describes. If there is no such command, the repair is `kafka-lab undo`.
+   * If there is no such command, the repair is `kafka-lab undo`.
    */
   async findCorrection(): Promise<Correction | undefined> {
     const { sandbox } = this;
@@ -106,6 +105,7 @@ export class StepTrial {
     for (const repair of [waitCommand, ...repairs.slice(0, maxTries)]) {
       restoreMistake();
       await runAll(sandbox, [repair]);
+      // A repair must restore the leaders, ISRs and log ends, or the learner would not see what the lab describes.
       if (undoCorrection && repair !== waitCommand && sandbox.read(partitionStates).join() !== before.join()) continue;
       const remaining = await this.remainingCommands();
       // If waiting is enough, the learner made no mistake, so the result does not include `mistake`.

@@ -15,14 +15,15 @@ interface RunResult {
 }
 
 /**
- * Runs the commands of a lab twice on a new cluster, in each of its profiles and variants. Both are listed in
- * the front matter of the lab's file. A variant is a list of commands that prepare the cluster.
+ * Runs the commands of a lab on a new cluster, in each profile and variant that the lab's front matter lists. A variant
+ * is a list of commands that prepare the cluster.
  *
  * The output must match the output that the lab's file shows. Before a step, at least one of its checks must fail.
  * After the step, all must pass. The condition of each hint must become true at some point.
  *
- * A third run makes typical mistakes of learners, to find dead ends. A dead end is a mistake that passes the checks of
- * its own step, but makes a later step impossible.
+ * If the first run finds no problem, two more follow. The second run must give the same output and records. The third
+ * run makes typical mistakes of learners, to find dead ends. A dead end is a mistake that passes the checks of its own
+ * step, but makes a later step impossible.
  */
 export async function verifyLab(host: SandboxHost, lab: Lab): Promise<readonly Finding[]> {
   const findings: Finding[] = [];

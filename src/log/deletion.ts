@@ -10,13 +10,13 @@ import { replicateFrom } from './replication';
  * @returns the offset below which the records are deleted; undefined if it is out of range
  */
 export function raiseLogStart(turn: Turn, partition: Partition, beforeOffset: number): number | undefined {
-  const before = turn.replicaLogs(partition);
-  const leaderLog = before.get(partition.leader) ?? emptyLog(partition.leader);
+  const oldLogs = turn.replicaLogs(partition);
+  const leaderLog = oldLogs.get(partition.leader) ?? emptyLog(partition.leader);
   const target = beforeOffset === -1 ? leaderLog.highWatermark : beforeOffset;
   if (target < 0 || target > leaderLog.highWatermark) return undefined;
   if (target > leaderLog.startOffset) {
-    const deletion = { fromOffset: leaderLog.startOffset, endOffset: target }; // The history stores it as the reason.
-    replicateFrom(turn, partition, before, { ...leaderLog, startOffset: target }, { deletion });
+    const reasonForChange = { deletion: { fromOffset: leaderLog.startOffset, endOffset: target } };
+    replicateFrom(turn, partition, oldLogs, { ...leaderLog, startOffset: target }, reasonForChange);
   }
   return target;
 }

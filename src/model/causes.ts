@@ -68,7 +68,7 @@ export type DueCause = { readonly kind: 'due' } & (
   | ({ readonly rule: 'assignments-unreplicated' } & WithGroup)
   /** A broker loads a group, because it has become the group's coordinator or has restarted. */
   | ({ readonly rule: 'group-loaded' } & WithGroup)
-  /** A member did not release its revoked partitions in time. */
+  /** In a consumer protocol group, a member did not release revoked partitions, or a classic member did not rejoin. */
   | ({ readonly rule: 'partitions-unreleased' } & WithGroup)
   /** A member sent no heartbeat within its session timeout. */
   | ({ readonly rule: 'members-silent'; readonly sessionTimeoutMs: number } & WithGroup)

@@ -57,7 +57,10 @@ export class LoggedCluster {
   producerIdBlockCount = 0;
   /** The network links that are cut now. The key is the `target` text of the fault. */
   readonly cuts = new Map<string, Cut>();
-  /** At first there is no controller. `unlisted` counts records of the metadata log that the history does not store. */
+  /**
+   * At first there is no controller. `lostSinceMs` is the time since which a KRaft quorum has had no working leader.
+   * `unlisted` counts records of the metadata log that the history does not store.
+   */
   lastElection: ActiveController = { id: noLeader, epoch: 0, sinceMs: 0, lostSinceMs: 0, unlisted: 0 };
   /** True if the controller is a KRaft quorum. False if it is a broker in ZooKeeper mode. */
   isControllerKraft = false;
@@ -112,6 +115,7 @@ export class LoggedCluster {
   /** Writes a passage (a named group of lines in fixtures/logs) to a node's log, if the node is running. */
   write(node: LoggedNode | undefined, passage: string, ...extraValues: TemplateValues): void {
     if (!node || !this.wouldLog(node, passage)) return;
+    // A placeholder in a template gets its value from the first of these objects that has a property of that name.
     const values = [...extraValues, node, node.memory, this, this.view.profile];
     for (const template of this.linesOf(node, passage)) {
       if (!template.appliesTo(values)) continue;
@@ -123,8 +127,8 @@ export class LoggedCluster {
 
   /** Like `write`, for the replica's broker. The templates can also read the replica, its partition and its log. */
   writeForReplica(replica: Replica, passage: string, ...extraValues: TemplateValues): void {
-    const { node, topicPartition, appliedState, log } = replica;
-    this.write(node, passage, ...extraValues, topicPartition, appliedState ?? topicPartition.state, log, replica);
+    const { node, topicPartition, appliedState: stateKnownToBroker, log } = replica;
+    this.write(node, passage, ...extraValues, topicPartition, stateKnownToBroker ?? topicPartition.state, log, replica);
   }
 
   /** Runs an action after a delay, unless the node's process has ended by then. */
@@ -157,6 +161,7 @@ export class LoggedCluster {
    */
   hasControllerLink(node: LoggedNode): boolean {
     const { controller } = this;
+    // `wrongAddressFor` lists who cannot reach the node. A 'new-controller' was elected after the node had started.
     if (node.wrongAddressFor.has('controller') || node.wrongAddressFor.has('new-controller')) return false;
     return (
       node.isRunning && !(controller && (node.isKraft ? this.isCut(node, controller) : this.isCut(controller, node)))

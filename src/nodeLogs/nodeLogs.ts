@@ -113,7 +113,7 @@ export class NodeLogs {
     if (action.kind === 'start') return logFailedStart(cluster, action);
     cluster.failedElections = action.partitions.flatMap((ids) => cluster.partitionOf(ids) ?? []);
     // After a partial success, the failures are logged together with the records that follow.
-    if (!action.isPartial) logRequestedElections(cluster, [], action.electionType);
+    if (!action.isPartial) logRequestedElections(cluster, /* successful */ [], action.electionType);
   }
 
   /** Logs a turn: the records that one command or timer wrote at the same time. */
@@ -127,7 +127,7 @@ export class NodeLogs {
     // A tool sends its request to a random broker, which forwards it to the quorum. We choose the first broker.
     const isFromTool = cluster.cause.kind === 'command' && cluster.cause.words[0] !== 'kafka-lab';
     if (cluster.isControllerKraft && isFromTool && forwardedTypes.has(entries[0]!.record.type))
-      sendToController(cluster, cluster.aliveBrokers[0], 'forwarding');
+      sendToController(cluster, cluster.aliveBrokers[0], /* channel */ 'forwarding');
     for (const { record } of entries) {
       if (triggerTypes.has(record.type)) this.logDecisions(record);
       const hasPendingDecisions =

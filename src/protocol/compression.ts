@@ -96,7 +96,8 @@ function lz4(): Codec {
       for (const block of blocksOf(bytes, lz4BlockBytes)) {
         const output = new Uint8Array(block.length * 2 + 64);
         const length = library.compressBlock(block, output, 0, block.length, new Uint32Array(1 << 16));
-        const compressed = length > 0 ? withValidEnd(output, block) : block;
+        const hasFoundMatch = length > 0;
+        const compressed = hasFoundMatch ? withValidEnd(output, block) : block;
         const isSmaller = compressed.length < block.length;
         const head = Buffer.alloc(4);
         head.writeUInt32LE(isSmaller ? compressed.length : lz4Uncompressed + block.length);

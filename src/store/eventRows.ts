@@ -159,7 +159,7 @@ export function topicEventAt(
   return row && eventsOf(row, translate)[0];
 }
 
-/** Every topic with events, including deleted ones. */
+/** Every topic with events, including deleted ones. An event that is not about a topic has the topic ''. */
 export function topicsWithEvents(statements: Statements): readonly string[] {
   return statements.sql("SELECT DISTINCT topic FROM event WHERE topic <> ''").pluck().all() as string[];
 }

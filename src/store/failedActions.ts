@@ -1,7 +1,7 @@
 import type { FailedAction, FailedActionEntry } from '../model/failedActions';
 import type { StateView } from './stateView';
 
-/** Stores an action that happens now, before the record at `nextOffset`. */
+/** Stores a node's start or an election that has just failed. It happened before the record at `nextOffset`. */
 export function insertFailedAction(view: StateView, action: FailedAction, nextOffset: number): void {
   view
     .sql('INSERT INTO failed_action (next_offset, time_ms, data) VALUES (?, ?, ?)')
@@ -20,7 +20,8 @@ export function failedActions(view: StateView, firstId: number): FailedActionEnt
 /**
  * Deletes the actions that failed after the last undo or redo. A failed action does not prevent a later redo, but it
  * must not appear between the commands that the redo restores. In the JSON column `start`, `$.next.failed_action` is
- * the next free id of the table `failed_action` at the time when the undone command began.
+ * the next free id of the table `failed_action` at the time when the undone command began. The undo has removed all
+ * rows from that id on, so any such row is newer.
  */
 export function dropFailuresSinceUndo(view: StateView): void {
   view

@@ -116,6 +116,7 @@ export class Replay {
     ControllerChangeRecord: (record) => {
       this.view.invalidateController();
       // `unlisted` counts the records that a real KRaft log has but the simulation does not store, such as NoOpRecords.
+      // `lostSinceMs` is the time when the KRaft leader stopped or lost its majority.
       this.view
         .sql('UPDATE controller SET id = ?, epoch = ?, since_ms = ?, lost_since_ms = ?, unlisted = ?')
         .run(record.controllerId, record.epoch, record.sinceMs, record.lostSinceMs ?? null, record.unlisted ?? 0);
@@ -171,6 +172,7 @@ export class Replay {
       this.logs.acknowledge(this.partitions.topicKey(record.topicId), record);
     },
     RefusedWriteRecord: ({ topicId, partitionId, checksum }) => {
+      // The checksum of the refused batch lets a leader recognize a retry.
       const insert = this.view.sql('INSERT OR IGNORE INTO refused (topic, partition, checksum) VALUES (?, ?, ?)');
       insert.run(this.partitions.topicKey(topicId), partitionId, checksum);
     },

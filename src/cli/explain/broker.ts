@@ -13,6 +13,8 @@ import { unknownNode } from '../nodeChanges';
 import type { ExplainOptions } from './options';
 import { ExplainPrinter } from './printer';
 
+const indent = 2;
+
 /**
  * Explains which clients and brokers can reach a broker, and why the others cannot.
  * @throws CliRefusal if the broker does not exist
@@ -46,8 +48,8 @@ export async function explainBroker(context: CliContext, id: number, { format, l
         ? ['Broker {0} is in the container {1}, behind port {2} of this computer', id, container, port]
         : ['Broker {0} is on this computer', id],
     );
-    printer.printText(`listeners=${bound.map(endpointText).join()}`, 2);
-    printer.printText(`advertised.listeners=${advertised.map(endpointText).join()}`, 2);
+    printer.printText(`listeners=${bound.map(endpointText).join()}`, indent);
+    printer.printText(`advertised.listeners=${advertised.map(endpointText).join()}`, indent);
     printer.printHeading(['Who can reach it:']);
     const brokersByAnswer = new Map<string, number[]>();
     for (const { from, address, problem } of routes) {
@@ -56,16 +58,17 @@ export async function explainBroker(context: CliContext, id: number, { format, l
         tripMs > 0 ? ['yes, at {0}, but a round trip takes {1} ms', address!, tripMs] : ['yes, at {0}', address!];
       const answer = printer.translate(problem ? ['no, {0}', problem] : yes);
       if (typeof from === 'number') brokersByAnswer.set(answer, [...(brokersByAnswer.get(answer) ?? []), from]);
-      else printer.printText(`${printer.translate(clientPhrases[from])} (KAFKA_LAB_FROM=${from}): ${answer}`, 2);
+      else printer.printText(`${printer.translate(clientPhrases[from])} (KAFKA_LAB_FROM=${from}): ${answer}`, indent);
     }
     for (const [answer, ids] of brokersByAnswer)
       printer.printText(
         `${printer.translate([ids.length > 1 ? 'Brokers' : 'Broker'])} ${ids.join(', ')}: ${answer}`,
-        2,
+        indent,
       );
     for (const line of linkAdvice(view, broker)) printer.printText(line);
     for (const dir of dirsWithFault(view, 'full-disk', broker))
       printer.printText(['The disk of {0} is full. Free some space: kafka-lab fault clear {1}', dir, id]);
+    // `clientPlace()` is the place of the user's own clients (KAFKA_LAB_FROM).
     if ([clientPlace(), ...brokers].some((origin) => reachability.wrongAddress(origin, broker)))
       printRepair(printer, view, broker);
     return undefined;

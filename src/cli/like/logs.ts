@@ -41,7 +41,7 @@ export function setLogs(turn: Turn, cluster: SavedCluster, isSelected: (topic: s
           highWatermark: endOffset,
           // The replica's end offset as the leader knows it from the last fetch.
           fetchedOffset: endOffset,
-          // The base offset of the oldest segment.
+          // The base offset of the oldest segment. It must be below the end offset, or the log would count as empty.
           firstSegment: Math.min(startOffset, endOffset - 1),
           // The records are not copied. `original` keeps only the end offset and the size of the real log.
           ...(bytes > 0 && { original: { endOffset, bytes } }),

@@ -13,7 +13,7 @@ export function loadSqliteAddon(launcher: Launcher): unknown {
   const addon = { exports: {} };
   const path = join(realpathSync.native(folder), 'build/Release/better_sqlite3.node');
   try {
-    launcher.requireTrusted(path);
+    launcher.requireTrusted(path); // Ends the process if another user can change the file.
     process.dlopen(addon, path);
   } catch (error) {
     const reason = String(error).replace(/\s+/g, ' ');

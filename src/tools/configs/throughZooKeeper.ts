@@ -155,9 +155,9 @@ function writeConfigs(
   }
   // Only a named user can have passwords. The default user and a user's clients have only quotas (DynamicConfig.User,
   // Client).
-  const hasPasswords = type === 'users' && entity.length === 1 && !!name;
+  const canHavePasswords = type === 'users' && entity.length === 1 && !!name;
   const validKeys = new Set<string>((type === 'ips' ? ipQuotaRows : userAndClientQuotaRows).map(([key]) => key));
-  if (hasPasswords) for (const key of configs.keys()) if (isScram(key)) validKeys.add(key);
+  if (canHavePasswords) for (const key of configs.keys()) if (isScram(key)) validKeys.add(key);
   const unknown = [...configs.keys()].filter((key) => !validKeys.has(key));
   if (unknown.length > 0)
     throw new Thrown(
@@ -177,7 +177,7 @@ function writeConfigs(
       });
     changes.set(key, value.value);
   }
-  if (hasPasswords) admin.setCredentials(name, deleted.filter(isScram), passwords);
+  if (canHavePasswords) admin.setCredentials(name, deleted.filter(isScram), passwords);
   admin.setQuotas(quotaEntity(entity), changes);
 }
 

@@ -24,8 +24,8 @@ export function dumpIndex(
   { offsets, batches, isActive }: FileIndexes,
   findings: Findings,
 ): void {
-  // The index file of a new, empty segment does not exist yet, because a broker creates it at the first lookup. The
-  // real tool then fails with this message.
+  // After a log has rolled (base offset above 0), its new, empty segment has no index file yet, because a broker
+  // creates that file at the first lookup. The real tool then fails with this message.
   if (isActive && batches.length === 0 && baseOffset > 0)
     throw new Thrown(illegalArgument('Invalid max index size: -1'));
   const entries = offsets.length === 0 && isActive ? [{ offset: baseOffset, position: 0 }] : offsets;

@@ -16,7 +16,7 @@ export type StorageOptions =
       readonly features: readonly string[];
       /** How a dynamic quorum starts. 'none' means --no-initial-controllers. Undefined if no option specifies it. */
       readonly quorum: 'standalone' | 'initial-controllers' | 'none' | undefined;
-      /** The initial voters, as id@host:port:directory. */
+      /** The initial voters, as id@host:port:directoryId. */
       readonly initialControllers: string | undefined;
       /** SCRAM credentials for the new cluster. */
       readonly scram: readonly string[];

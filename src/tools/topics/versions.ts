@@ -70,7 +70,10 @@ export const topicsOptions = byRelease({
 export interface TopicsVersion {
   /** The old Scala tool, which can use ZooKeeper directly. Its argument checks differ from the Java tool's. */
   readonly supportsZooKeeper: boolean;
-  /** The tool checks --delete-config, which works only with --zookeeper. If false, it only prints a warning. */
+  /**
+   * The tool refuses --delete-config together with --bootstrap-server, even in a release without --zookeeper. If false,
+   * it only prints a warning.
+   */
   readonly deletesConfigs: boolean;
   /** The hint to use kafka-configs, in the error about --alter with --config. */
   readonly configHint: string;

@@ -38,7 +38,7 @@ async function readConfigs(connection: ReadOnlyConnection, cluster: SavedCluster
   });
   for (const { errorCode, configs } of results) {
     if (!isOkElseRecordGap(cluster, errorCode, 'settings of brokers', entity.name)) continue;
-    cluster.brokers.get(id)!.staticConfigs = new Map();
+    cluster.brokers.get(id)!.staticConfigs = new Map(); // Undefined would mean that they are unknown.
     for (const { isSensitive, synonyms = [] } of configs) {
       for (const { source, name, value } of synonyms)
         if (!isSensitive && value !== null) addSetting(cluster, entity, source, name, value);
