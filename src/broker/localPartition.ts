@@ -43,5 +43,6 @@ export function partitionIfReplica(
   const partition = findPartition(view, name)!;
   const isFollower = partition.leader !== nodeId && partition.replicas.includes(nodeId);
   // `isFetching`: the broker's process runs, and has not restarted since it registered.
+  // `isOffline`: the replica is in a failed log directory.
   return isFollower && isFetching(view, nodeId) && !view.isOffline(partition, nodeId) ? partition : found;
 }

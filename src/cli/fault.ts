@@ -125,7 +125,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
  * A fault record with the time `null` ends a fault. 'nothing' means that `fault clear` does not end this kind.
  */
 const clearHandlers: FaultReaders<[Turn, readonly number[]], void> = {
-  'wrong-address': 'nothing', // It ends when the broker's settings are corrected.
+  'wrong-address': 'nothing', // A wrong advertised address. It ends when the broker's settings are corrected.
   'slow-follower': (fault, turn, ids) => {
     if (isSelected(ids, fault.broker)) turn.emit(faultRecord(fault, null));
   },
@@ -160,7 +160,7 @@ function isSelected(ids: readonly number[], ...faultNodes: readonly (number | st
   return ids.length === 0 || ids.some((id) => faultNodes.includes(id));
 }
 
-/** Empties a broker's disks, or one of its log directories. If the broker is running, the directory fails instead. */
+/** Empties all disks of a stopped broker, or only `dir`. A running broker needs `dir`; that directory fails. */
 function loseDisk(turn: Turn, broker: ClusterNode, { dir, unformatted }: DiskOptions): void {
   const { id } = broker;
   const dirs = logDirsOf(broker);

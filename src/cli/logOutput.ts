@@ -45,7 +45,7 @@ function limitHeapGrowth(view: StoredCluster): void {
 
 /** Prints a node's log, and follows it if the user asks for that. */
 export async function printLog(context: CliContext, id: number, options: LogOptions): Promise<void> {
-  const { path } = context;
+  const { path, installedAt: packageFolder } = context;
   const isJson = options.format === 'json';
   /**
    * If this list is defined, lines are collected here instead of being printed. With `--last N`, old lines are dropped
@@ -66,7 +66,7 @@ export async function printLog(context: CliContext, id: number, options: LogOpti
     // By default, print server.log, the first of `logFiles`. A KRaft controller adds controller.log, the second.
     const files = options.file ? [options.file] : logFiles.slice(0, isController(nodes[0]!) ? 2 : 1);
     pendingLines = isJson || options.last !== undefined ? [] : undefined;
-    logs = new NodeLogs(view, readLogTexts(context.installedAt), readerOf(nodes, files, options, onLine));
+    logs = new NodeLogs(view, readLogTexts(packageFolder), readerOf(nodes, files, options, onLine));
     logs.read(view);
     const lines = pendingLines?.slice(Math.max(0, pendingLines.length - last)) ?? [];
     pendingLines = undefined;

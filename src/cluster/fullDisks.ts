@@ -11,7 +11,7 @@ import type { Message } from '../text/phrase';
  */
 type DirFault = 'failed-dir' | 'full-disk' | 'offline-dir';
 
-/** The directories of a broker that have this fault. */
+/** The directories of a broker that have this fault. The directory of the metadata log can be one of them. */
 export function dirsWithFault(view: ClusterView, kind: DirFault, broker: ClusterNode): readonly string[] {
   return allDirsOf(broker).filter(
     (dir) => view.faultSinceMs(kind, dirTargetFormat.write({ broker: broker.id, dir })) !== undefined,

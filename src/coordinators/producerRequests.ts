@@ -20,6 +20,10 @@ import {
   storeTransaction,
 } from './transactionStates';
 
+// An `Answer` is a result, an error, or a delayed answer that waits for the replicas. `changeState` writes a new state
+// and calls its last argument once that state is replicated. An epoch, an id or a `startMs` of -1 means "none".
+// `extraStateOf` returns the rest of the coordinator's state (`transaction.memory`), or defaults if it is missing.
+
 /** The highest epoch that a client gets. The coordinator needs a higher one to fence the client. */
 export const maxClientEpoch = 32766;
 /** The timeout that means "none" (Integer.MAX_VALUE). Transactions with two-phase commit (KIP-939) have it. */
@@ -44,8 +48,7 @@ export function initProducer(turn: Turn, nodeId: number, input: InitProducerInpu
   const { transactionalId, expected } = input;
   const timeoutMs = allowedTimeout(turn, nodeId, input);
   if (typeof timeoutMs !== 'number') return timeoutMs;
-  // In this file, `coordinator` is the partition of __transaction_state that stores the transactional id.
-  const coordinator = localCoordinator(turn, nodeId, transactionalId);
+  const coordinator = localCoordinator(turn, nodeId, transactionalId); // The id's partition of __transaction_state.
   if ('errorCode' in coordinator) return coordinator;
   const transaction =
     knownTransaction(turn, coordinator, transactionalId) ?? newTransactionState(turn, coordinator, input);
@@ -78,7 +81,7 @@ function allowedTimeout(
   return isAllowed ? timeoutMs : failure('INVALID_TRANSACTION_TIMEOUT');
 }
 
-/** The state of a new transactional id, with the epoch -1 (none yet). Undefined if no producer id is available. */
+/** The state of a new transactional id. Undefined if no producer id is available. */
 function newTransactionState(
   turn: Turn,
   { leader }: Partition,
@@ -112,7 +115,7 @@ function nextIdentity(
   expected: ProducerIdentity | undefined,
 ): (ProducerIdentity & { readonly lastProducerEpoch: number }) | Failure {
   const { producerId, producerEpoch } = transaction;
-  const { lastProducerEpoch } = extraStateOf(transaction); // Reads `transaction.memory`, or defaults if it is missing.
+  const { lastProducerEpoch } = extraStateOf(transaction);
   const hasCurrentEpoch = expected !== undefined && (producerEpoch === -1 || expected.producerEpoch === producerEpoch);
   if (producerEpoch >= maxClientEpoch) {
     if (expected && !hasCurrentEpoch) return failure('UNKNOWN_SERVER_ERROR');
@@ -138,7 +141,7 @@ export function addPartitions(
 ): Answer<'added'> {
   const partition = localCoordinator(turn, nodeId, transactionalId);
   const stored = 'errorCode' in partition ? undefined : knownTransaction(turn, partition, transactionalId);
-  // Since KIP-890 this check comes before the check of the id, because the producer may use an id not stored yet.
+  // Since KIP-890 this comes before the check of the id: the producer may already use the id that is being written.
   if (stored && isInTransition(stored) && turn.profile.features['transaction.version'])
     return failure('CONCURRENT_TRANSACTIONS');
   const found = findForProducer(turn, nodeId, transactionalId, producer);
@@ -154,10 +157,7 @@ export function addPartitions(
   return changeState(turn, coordinator, transaction, change, () => 'added');
 }
 
-/**
- * Checks that partitions belong to the producer's transaction (handleVerifyPartitionsInTransaction).
- * @returns for each partition, in the given order: its error, or undefined if it belongs to the transaction
- */
+/** For each partition: undefined if it is in the transaction, else an error (handleVerifyPartitionsInTransaction). */
 export function verifyPartitions(
   view: ClusterView,
   nodeId: number,

@@ -75,7 +75,7 @@ function logTaskEvent(view: ClusterView, { leader, task, byCleaner, atMs }: Next
     // The first check that is at or after `atMs`, and later than now.
     atMs: nextTickMs(broker.processSinceMs + delayMs, intervalMs, Math.max(atMs - 1, view.nowMs)),
     cause: { kind: 'due', rule: task, ...causeBroker(leader), ...causeConfig(view, intervalConfig, broker) },
-    periodic: true,
+    periodic: true, // So `kafka-lab settle` does not wait for this event.
     run: (turn) => {
       const duePartitions: Partition[] = [];
       for (const [partition, taskTimes] of turn.cachedPerLog((each) => taskTimesOf(turn, each)))

@@ -73,7 +73,7 @@ function whyCallIsUnsafe([name = '', ...args]: readonly string[]): UnsafeReason 
   return path === undefined ? undefined : ['gives kafka-lab the path {0}', path];
 }
 
-/** Names of the package's tools that occur anywhere in a command. */
+/** Names of the simulated tools, such as kafka-topics, that occur anywhere in a command. */
 export function toolsIn(command: string): readonly string[] {
   const names = [...command.matchAll(/(?<![\w./-])(?:kafka|zookeeper)-[a-z-]+/g)].map(([name]) => name);
   return [...new Set(names.filter((name) => Object.hasOwn(tools, name)))];

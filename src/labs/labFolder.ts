@@ -15,12 +15,12 @@ import { languageOf, translationOf, translationsOf } from './translation';
 
 const markdownName = 'lab.md';
 
-/** A copy of the present cluster, which exists only during an export or an import. No step's file has this name. */
+/** A copy of the lab's cluster as it is now. It exists only during an export or an import. No step has this file. */
 const presentName = 'step-00.db';
 
 /**
- * Converts between a file's name in the folder and its name in an export. The format of exports uses step-0.db for
- * the present cluster. In the folder, step-0.db is the start of step 0. So step-0.db and step-00.db are swapped.
+ * Converts between a file's name in the folder and its name in an export. In an export, step-0.db is the cluster as it
+ * is now, and step-00.db is the start of step 0. In the folder, the two names are swapped.
  */
 const swapName = (name: string) =>
   name === presentName ? stepStartName(0) : name === stepStartName(0) ? presentName : name;

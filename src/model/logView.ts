@@ -69,11 +69,11 @@ export interface LogView {
   /** The first or last batch written in the range. */
   batchPositionAt(edge: 'first' | 'last', range: EntryRange): BatchPosition | undefined;
   /**
-   * The oldest segment of a log. It comes from an index, not from reading the log. If replicas have diverged, the
-   * segment may seem younger or shorter than it is.
+   * The oldest segment of a log. It comes from an index of the batches of all replicas, not from reading the log. If
+   * replicas have diverged, its timestamp may be too late, or the next segment may seem to start too early.
    */
   oldestSegment(partition: PartitionKey, log: ReplicaLog): OldestSegment;
-  /** Number of the last cleaning that changed a batch of the partition, on any replica; -1 without one. */
+  /** The history offset of the last cleaning that changed a batch of the partition, on any replica; -1 without one. */
   lastCleaning(partition: PartitionKey): number;
   /**
    * The cached result of `derive` for each partition with records. A change of its logs, its leader or a configuration

@@ -15,6 +15,8 @@ import {
   stateAfterChange,
 } from './state';
 
+// In the templates of log lines, `peer` is the node that a line is about.
+
 /** The value of `leader` in Kafka's PartitionChangeRecord if the leader stays the same. */
 const noLeaderChange = -2;
 
@@ -166,8 +168,8 @@ function textOf(value: Registration[keyof Registration]): string {
 }
 
 /**
- * Logs a passage (a named group of lines in fixtures/logs) after the controller's next decisions have been read. The
- * lines contain the number of changed partitions, so they must wait. NodeLogs then calls `cluster.reaction`.
+ * Logs a passage (a named group of lines in fixtures/logs) later, because it has the number of changed partitions.
+ * NodeLogs calls the callback `cluster.reaction` after it has read the controller's next decisions.
  */
 export function logAfterChanges(cluster: LoggedCluster, passage: string, values: object): void {
   cluster.reaction = () => cluster.write(cluster.controller, passage, values, { count: cluster.pendingChanges.size });
@@ -200,7 +202,7 @@ export function logControllerRegistration(
     peer,
     incarnation,
     supported: supportedFeatures(cluster),
-    wasRegistered: !peer.hasNewDisk,
+    wasRegistered: !peer.hasNewDisk, // A disk counts as new until the first process that uses it ends.
   });
 }
 

@@ -27,7 +27,7 @@ const processTexts: Readonly<Record<ProcessState, Phrase>> = {
 
 /**
  * Creates the events for each record type. The class Story handles TopicRecord, PartitionRecord and
- * PartitionChangeRecord itself.
+ * PartitionChangeRecord itself. `facts` is the cluster's state before the record. 'nothing' means no event.
  * The first argument of `nodeEvent` and `basicEvent` is the event's kind. The last is a key for grouping, not printed.
  */
 export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = {

@@ -7,7 +7,7 @@ const horizontalRuleColumns = 20;
 
 /**
  * Formats Markdown for a terminal, with a blank line between blocks.
- * @param columns the longest line of prose. Code is not wrapped.
+ * @param columns the maximum width of prose. Code blocks and tables are not wrapped.
  */
 export function markdownLines(markdown: string, columns: number, paint: Paint): readonly string[] {
   const lines: string[] = [];
@@ -46,7 +46,7 @@ function blockLines(token: Token, columns: number, paint: Paint): readonly strin
 /** A placeholder for a space at which a line must not end. */
 const noBreakMark = '\ue000';
 
-/** Code stays in one line if it fits, because a learner cannot paste a command with a line break in it. */
+/** Inline code stays in one line if it fits, because a learner cannot paste a command with a line break in it. */
 function paragraphLines(tokens: readonly Token[], columns: number, paint: Paint): readonly string[] {
   // Code fits if it leaves 4 columns of the line free, so that adjacent punctuation fits too.
   const markedTokens = tokens.map((token) =>

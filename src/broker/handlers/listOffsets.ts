@@ -100,8 +100,8 @@ function findOffset(
 }
 
 /**
- * The first record at or after a timestamp, or the record with the largest timestamp. Markers and aborted records are
- * included (searchForTimestamp).
+ * The first record at or after a timestamp. For the special value 'max-timestamp', it is the record with the largest
+ * timestamp. Transaction markers and aborted records are included (searchForTimestamp).
  */
 function recordAt(
   view: ClusterView,

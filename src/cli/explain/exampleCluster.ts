@@ -7,9 +7,8 @@ import type { Profile } from '../../profiles/profile';
 import { defaultProfileId, profiles } from '../../profiles/profiles';
 import type { CliContext } from '../context';
 
-/** The topic in the example commands of the texts. */
+// The example commands of `kafka-lab explain` are written with this topic and this broker address.
 const exampleTopic = 'orders';
-/** The broker's address in the example commands of the texts. */
 const exampleAddress = 'localhost:9092';
 
 /** The cluster whose values appear in explanations. If this folder has no cluster, the defaults of `init` are used. */

@@ -77,7 +77,7 @@ function mergeByEvent(explanations: readonly Explanation[]): Iterable<Explanatio
 function* offlineLines({ partition, next }: PartitionAnswer, offline: OfflineStatus): Iterable<Phrase> {
   const { lastInIsr, mayLead, outside: aliveOutOfSync, uncleanElection, hasController } = offline;
   if (partition.leader !== noLeader) {
-    yield offline.isUninformed
+    yield offline.isUninformed // A cut link keeps the leader from learning that it was elected.
       ? ["It does not get the controller's decisions, so its metadata is old or empty."]
       : ['The cluster has not noticed yet, because the session of the broker has not expired.'];
     if (next) yield nextLeaderText(next);
@@ -111,10 +111,10 @@ function* offlineLines({ partition, next }: PartitionAnswer, offline: OfflineSta
 }
 
 function* preferredLines(
-  { could: canLead, because }: PreferredReplica,
+  { could: canLead, because: reasonsOutsideIsr }: PreferredReplica,
   next: NextLeader | null | undefined,
 ): Iterable<Phrase> {
-  if (!canLead) for (const why of because) yield ['{0}.', ['{0}, so a clean election cannot choose it', why]];
+  if (!canLead) for (const why of reasonsOutsideIsr) yield ['{0}.', ['{0}, so a clean election cannot choose it', why]];
   if (next) yield ['It automatically becomes the leader at {0}, {1}.', timeText(next.atMs), electionCause(next)];
   else if (next === null) yield ['If nothing changes, it will not become the leader.'];
   if (canLead) yield ['It is in sync. This command makes it the leader now:'];
@@ -149,14 +149,15 @@ function valueText(value: string | null): string {
 }
 
 function* writesLines({ partition: { isr, replicas }, writes, offline }: PartitionAnswer): Iterable<Phrase> {
-  const { areRefusedWithAll, minIsr, isTopics: isSetForTopic, missing, waitFor } = writes;
+  const { areRefusedWithAll: refusesAcksAll, minIsr, isTopics: isSetForTopic } = writes;
+  const { missing: outsideIsr, waitFor: notFetching } = writes;
   if (offline) {
     yield ['Producers wait for a leader. They fail if none answers in time.'];
     return;
   }
-  if (!areRefusedWithAll && waitFor.length > 0) {
-    yield ['Writes with acks=all wait. Still in the ISR, but not fetching: {0}.', brokersPhrase(waitFor)];
-    const rest = isr.length - waitFor.length;
+  if (!refusesAcksAll && notFetching.length > 0) {
+    yield ['Writes with acks=all wait. Still in the ISR, but not fetching: {0}.', brokersPhrase(notFetching)];
+    const rest = isr.length - notFetching.length;
     yield rest < Math.min(minIsr, replicas.length)
       ? [
           'They fail when the ISR shrinks to {0}, because min.insync.replicas is {1}.',
@@ -167,22 +168,24 @@ function* writesLines({ partition: { isr, replicas }, writes, offline }: Partiti
     return;
   }
   yield [
-    areRefusedWithAll
+    refusesAcksAll
       ? 'The leader refuses acks=all (NOT_ENOUGH_REPLICAS): the ISR size is {0}, but min.insync.replicas is {1} ({2}).'
       : 'They succeed, even with acks=all: the ISR size is {0}, and min.insync.replicas is {1} ({2}).',
     isr.length,
     minIsr,
     configSourceText(isSetForTopic),
   ];
-  for (const { broker, repair } of missing) {
-    if (!repair) continue;
-    const commands = [...repair.map((words) => words.join(' ')), `kafka-lab broker start ${broker}`].join('; ');
+  for (const { broker, repair: diskRepairs } of outsideIsr) {
+    if (!diskRepairs) continue;
+    const commands = [...diskRepairs.map((words) => words.join(' ')), `kafka-lab broker start ${broker}`].join('; ');
     yield ['Broker {0} could not write to its disk. Bring its replica back: {1}', broker, commands];
   }
-  if (areRefusedWithAll) {
-    // `missing` lists the brokers outside the ISR. A broker's `remedy` names the kafka-lab command that brings it back.
+  if (refusesAcksAll) {
+    // A broker's `remedy` names the kafka-lab command that brings it back.
     const brokersNeeding = (action: string) =>
-      missing.flatMap(({ broker, remedy, repair }) => (remedy === action && !repair ? broker : []));
+      outsideIsr.flatMap(({ broker, remedy, repair: diskRepairs }) =>
+        remedy === action && !diskRepairs ? broker : [],
+      );
     const [stopped, frozen, blocked] = ['start', 'resume', 'clear'].map(brokersNeeding);
     if (stopped!.length > 0)
       yield ['Start {0}: kafka-lab broker start {1}', brokersPhrase(stopped!), stopped!.join(' ')];

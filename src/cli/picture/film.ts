@@ -55,7 +55,7 @@ export class Film {
   private past: PastCluster | undefined;
   /** The index of each state of a partition that was already sent (see `Frame.partitions`), by its JSON text. */
   private indices = new Map<string, number>();
-  /** The previous scene as JSON. If nothing has changed since then, no frame is added. */
+  /** The previous scene as JSON. The same scene gets another frame only if there are new events or log lines. */
   private lastSceneJson = '';
   /** Events that no frame shows yet, by the ids of their causes. */
   private readonly events = new Map<number, readonly EventGroup[]>();

@@ -66,7 +66,8 @@ export function alterConfigs(
 }
 
 /**
- * Admin.listConfigResources: the names of all resources of a type that have their own configurations.
+ * Admin.listConfigResources: the names of all topics, or of all live brokers. For other types, such as groups, it lists
+ * only the resources that have their own configurations.
  * @throws CallFailed
  */
 export function listConfigResources(admin: AdminClient, resourceType: ConfigResourceType): readonly string[] {

@@ -34,8 +34,8 @@ export class ClassicMembership extends GroupCoordinatorClient {
   private countsAtAssignment: string | undefined;
 
   /**
-   * The member's partitions of these topics. Undefined during a rebalance, except for cooperative members, which keep
-   * their partitions.
+   * The member's partitions of these topics. Undefined during a rebalance, unless the member is cooperative and has
+   * kept some partitions.
    * @param limitMs how long to wait for other members, ms
    * @param beforeRejoin called before the member may lose partitions
    */

@@ -35,7 +35,7 @@ const observerSessionMs = 300_000;
 /** How long a follower's fetch waits for new records, ms (KafkaRaftClient.MAX_FETCH_WAIT_MS). */
 const fetchWaitMs = 500;
 
-/** Answers DescribeQuorum (LeaderState.describeQuorum). We assume that every live replica has the whole log. */
+/** Answers DescribeQuorum (LeaderState.describeQuorum). We assume that a replica that can fetch has the whole log. */
 export function describeQuorum(view: ClusterView): QuorumDescription {
   const { id: leaderId, epoch: leaderEpoch, sinceMs } = view.controller.quorum.leader(view);
   const endOffset = metadataEndOffset(view);
@@ -70,7 +70,7 @@ export function describeQuorum(view: ClusterView): QuorumDescription {
     leaderEpoch,
     highWatermark: endOffset,
     voters: allVoters.map((node) => replicaState(node, isDynamic ? node.directoryId : zeroUuid)),
-    // Brokers with ZooKeeper do not fetch the metadata log, even during a migration.
+    // `holdsMetadata` is false with ZooKeeper: its brokers do not fetch the metadata log, even during a migration.
     observers: view
       .nodes()
       .filter(

@@ -78,6 +78,7 @@ export class MetadataLogReader {
     this.copied?.add(record);
     const index = this.recordCount++;
     if (this.isInZooKeeper) return [];
+    // Controllers register only after the bootstrap records.
     this.isBootstrapped ||= record.type === 'RegisterControllerRecord';
     // A new quorum's leader writes the bootstrap records (features, default configurations) right after its election.
     const writtenMs = this.isBootstrapped ? timeMs : Math.min(timeMs, this.term.sinceMs);

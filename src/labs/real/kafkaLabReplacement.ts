@@ -38,7 +38,7 @@ const recoveries = { stopped: 'start', killed: 'start', paused: 'resume' } as co
 
 /** How long to wait until the cluster notices a stop or a start. */
 const noticeTimeoutMs = 60_000;
-/** The default interval of the controller's periodic checks. `kafka-lab settle` waits at most this plus `marginMs`. */
+/** The default interval of the leader imbalance check. `kafka-lab settle` waits at most this plus `marginMs`. */
 const settleTimeoutMs = 300_000;
 /** Extra time, ms: ZooKeeper ends sessions only at its next tick, and the machine may be busy. */
 const marginMs = 10_000;
@@ -128,13 +128,13 @@ export class KafkaLabReplacement {
   private async applyFault(fault: Fault, nodeIds: readonly number[]): Promise<void> {
     const ids = fault === 'clear' && nodeIds.length === 0 ? [...this.slowFollowers] : nodeIds;
     this.isIsrOrderRandom ||= fault === 'start' && ids.length > 1;
-    const { downNodes: ended } = this.cluster;
+    const { downNodes } = this.cluster;
     for (const id of ids) {
       await this.actions.injectFault(fault, id);
-      if (fault === 'stop') ended.set(id, 'stopped');
-      else if (fault === 'kill') ended.set(id, 'killed');
-      else if (fault === 'pause') ended.set(id, 'paused');
-      else if (fault === 'start' || fault === 'resume') ended.delete(id);
+      if (fault === 'stop') downNodes.set(id, 'stopped');
+      else if (fault === 'kill') downNodes.set(id, 'killed');
+      else if (fault === 'pause') downNodes.set(id, 'paused');
+      else if (fault === 'start' || fault === 'resume') downNodes.delete(id);
       else if (fault === 'slow-follower') this.slowFollowers.add(id);
       else if (fault === 'clear') this.slowFollowers.delete(id);
     }

@@ -1,6 +1,7 @@
 import { type Definitions, list, type ValuesOf } from '../definition';
 
-// For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
+// Marks after a field's type (see ../definition.ts): `!` required in the TypeScript type, `@3+` the versions that have
+// the field, `?` may be null, `=-1` the default value.
 const addPartitionsToTxnTransaction = {
   transactionalId: 'string',
   producerId: 'int64',

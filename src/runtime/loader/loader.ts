@@ -15,6 +15,8 @@ type ModuleFunction = (module: { exports: unknown }, load: Load, fileName: strin
 /** The index of main.ts in the module table. Index 0 is this loader. */
 const mainIndex = 1;
 const usageExitCode = 2;
+/** A file mode that gives other users no write permission. */
+const noOtherWriters = 0;
 
 /** Runs main.ts. The modules come from the command's cache if possible. The cache is updated when the command ends. */
 export function runProgram(launcher: Launcher): void {
@@ -26,9 +28,10 @@ export function runProgram(launcher: Launcher): void {
 
   const cachePath = join(dist, 'cache', commandName());
   // `cache.source` is the text of an object with a function for each module. `cache.code` is V8's compiled code for it.
-  // The argument 0 of `trustProblem` means that no other user may have write permission.
   const cache: CommandCache = unlessFailed(() =>
-    trustProblem(dirname(cachePath), 0) || trustProblem(cachePath, 0) ? undefined : readCacheFile(cachePath, buildId),
+    trustProblem(dirname(cachePath), noOtherWriters) || trustProblem(cachePath, noOtherWriters)
+      ? undefined
+      : readCacheFile(cachePath, buildId),
   ) ?? { source: '({})', code: Buffer.of(), uses: [] };
   const script = new Script(cache.source, { filename: moduleBundlePath, cachedData: cache.code });
   const functions = script.runInThisContext() as Record<number, ModuleFunction>;

@@ -19,7 +19,7 @@ export interface ResourceAcls extends AclResource {
 
 /**
  * A resource with its ACL entries from the command line. `sets` has one list of entries for --operation, or one each
- * for --producer and --consumer.
+ * for --producer and --consumer. It has none if no principal is allowed or denied.
  */
 export interface RequestedAcls extends AclResource {
   readonly sets: readonly (readonly AclEntry[])[];
@@ -29,7 +29,7 @@ export interface AclsOptions extends BootstrapOptions {
   readonly action: 'add' | 'remove' | 'list';
   /** The authorizer class that runs within the tool, instead of a server. */
   readonly authorizer: { readonly className: string; readonly properties: ReadonlyMap<string, string> } | undefined;
-  /** The resources with the entries to add or remove. For --list they have no entries, and an empty list means all. */
+  /** The resources with the entries to add or remove. --list has no entries. Without resources, it lists all ACLs. */
   readonly resources: readonly RequestedAcls[];
   /** The principals for --list. An empty list means all. */
   readonly principals: readonly string[];

@@ -14,7 +14,7 @@ import { versions } from './versions';
 
 /** While records are unsent, the tool tries again after this real time, or as soon as the cluster changes. */
 const pollMs = 100;
-/** The real time between two checks if all records are sent. */
+/** If all records are sent, the tool polls the producer again after this real time. New input ends the wait. */
 const idleMs = 1000;
 /**
  * With a manual clock, the tool sends records from a pipe only after the pipe was quiet for this real time. So a script
@@ -32,8 +32,8 @@ export const consoleProducer: Tool = (context) =>
   );
 
 /**
- * Prints an exception. For an exception of joptsimple, it prints only the message. The real tool does not catch a
- * java.lang.Error, so the JVM prints that.
+ * Prints an exception and returns the exit code. For an exception of joptsimple, it prints only the message. The real
+ * tool does not catch a java.lang.Error, so the JVM prints that.
  */
 function fail(context: ToolContext, thrown: JavaException): number {
   if (thrown.exception.endsWith('Error')) return failInJvm(context, thrown);
@@ -141,7 +141,10 @@ function sendAsync(context: ToolContext, producer: ProducerClient, record: Produ
   if (thrown) throw new Thrown(thrown);
 }
 
-/** --sync: waits until the record is written. @throws Thrown if that fails */
+/**
+ * --sync: waits until the record is written. Returns an exit code if the user stopped the tool.
+ * @throws Thrown if the write fails
+ */
 async function sendAndWait(
   context: ToolContext,
   producer: ProducerClient,

@@ -21,7 +21,7 @@ const description = 'The Apache Kafka metadata shell';
 const snapshot = { flags: ['--snapshot', '-s'], metavar: 'SNAPSHOT' } as const;
 
 const earlyParser: ArgparseParser = {
-  defaultHelp: true,
+  defaultHelp: true, // The help text of each argument ends in "(default: x)".
   description,
   arguments: [{ ...snapshot, help: 'The snapshot file to read.' }],
   positional: command,
@@ -61,7 +61,7 @@ const shellCommand = (name: string, help: string, positional?: ArgparsePositiona
   name,
   help,
   arguments: [],
-  withoutHelp: true,
+  withoutHelp: true, // The command has no option --help.
   ...(positional && { positional }),
 });
 

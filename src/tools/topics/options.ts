@@ -82,8 +82,8 @@ function checkArgumentsIn28(line: Line): void {
 }
 
 /** The checks of TopicCommandOptions.checkArgs since 3.x. The caller has already checked that there is one action. */
-function checkArgumentsSince3(line: Line, { deletesConfigs, configHint }: TopicsVersion): void {
-  if (!deletesConfigs && line.has('delete-config')) {
+function checkArgumentsSince3(line: Line, { deletesConfigs: checksDeleteConfig, configHint }: TopicsVersion): void {
+  if (!checksDeleteConfig && line.has('delete-config')) {
     line.print(
       'delete-config option is no longer supported and deprecated since version 4.0. The config will be fully ' +
         'removed in future releases.',
@@ -92,7 +92,7 @@ function checkArgumentsSince3(line: Line, { deletesConfigs, configHint }: Topics
   }
   checkRequired(line, configHint);
   line.reject('config', actionsExcept('alter', 'create'));
-  if (deletesConfigs) line.reject('delete-config', [...actionsExcept('alter'), 'bootstrap-server']);
+  if (checksDeleteConfig) line.reject('delete-config', [...actionsExcept('alter'), 'bootstrap-server']);
   checkInvalidCombinations(line);
 }
 
