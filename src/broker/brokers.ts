@@ -109,7 +109,10 @@ export class Brokers {
     return { kind: 'waiting', isReady, untilMs, waitsFor, resume };
   }
 
-  /** Makes a request wait until a controller is available. The request fails at the client's timeout. */
+  /**
+   * Makes a request wait until a controller is available. The request fails at the client's timeout. Returns undefined
+   * if the request does not have to wait.
+   */
   private waitIfNoController<A extends ApiName, T>(
     view: ClusterView,
     { nodeId }: BrokerConnection,

@@ -5,7 +5,10 @@ import { translatorFor } from '../text/language';
 import type { Phrase, Translator } from '../text/phrase';
 import type { CliContext } from './context';
 
-/** The text of a phrase in the user's language. To translate many phrases, use `userTranslator`. */
+/**
+ * The text of a phrase in the user's language. A phrase that is a plain string is the same in all languages. To
+ * translate many phrases, use `userTranslator`.
+ */
 export function localized(context: CliContext, phrase: Phrase): string {
   return typeof phrase === 'string' ? phrase : userTranslator(context)(phrase);
 }

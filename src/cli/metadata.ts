@@ -60,7 +60,7 @@ export function addMetadataCommand(program: Command, context: CliContext): void 
     });
 }
 
-/** Refuses the command in ZooKeeper mode, which includes an unfinished migration to KRaft. */
+/** Refuses the command in ZooKeeper mode. A migration leaves that mode when the brokers have moved to KRaft. */
 function requireQuorum(view: ClusterView): void {
   if (view.controller.quorum.holdsMetadata) return;
   // In this phase of a migration, a KRaft controller is already active and also writes each change to ZooKeeper.

@@ -55,7 +55,7 @@ export function addTimelineCommand(program: Command, context: CliContext): void 
       if (html !== undefined) {
         const { filmPage } = await import('./picture/pageText');
         const page = filmPage(context.installedAt, [wholeFilm], userLanguage(context));
-        write(canvas.translate, context, html, page, /<title>.*?<\/title>/.exec(page)![0]);
+        write(canvas.translate, context, html, page, /* marker */ /<title>.*?<\/title>/.exec(page)![0]);
       }
       if (svg === undefined && html === undefined)
         for (const line of timelineLines(timeline, canvas)) context.out(line);

@@ -78,7 +78,7 @@ function slowFetchEvent(view: ClusterView, id: number): readonly DueEvent[] {
   return [{ atMs, cause: { kind: 'due', rule: 'fetched-slowly', ...causeBroker(id) }, run }];
 }
 
-/** If a follower does not fetch, its leaders remove it from the ISR. */
+/** If a follower lags for too long, its leaders remove it from the ISR. */
 function lagEvent(view: ClusterView, broker: number): readonly DueEvent[] {
   const atMs = view.controller.isAvailable(view) ? nextLagShrinkMs(view, broker) : null;
   if (atMs === null) return [];

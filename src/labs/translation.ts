@@ -63,7 +63,7 @@ function translatedStep(step: Step, translation: Step): Step {
 
 /**
  * Combines the prose of a translation with the original's console blocks and right answers. They are matched by their
- * order.
+ * order. A `console` part is a group: adjacent console blocks that are alternatives to each other.
  */
 function mergeParts(prose: readonly Part[], original: readonly Part[]): readonly Part[] {
   const [consoles, questions] = [consoleGroupsOf(original), questionsOf({ parts: original })];

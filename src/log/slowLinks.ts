@@ -9,7 +9,7 @@ import { commonEndOffset, epochAt } from './lineage';
 export interface SlowFetch {
   /** When the fetch reaches the leader. */
   readonly atMs: number;
-  /** When the leader wrote the first record that the follower has not confirmed. */
+  /** When the leader wrote the first record that the follower has not confirmed, or when the delay began, if later. */
   readonly writtenMs: number;
   /** When the leader last saw that the follower had caught up (Replica.lastCaughtUpTimeMs). */
   readonly caughtUpMs: number;

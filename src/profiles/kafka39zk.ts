@@ -29,7 +29,7 @@ export const kafka39zk: Profile = {
   rejoiningUpdatesTimeouts: true, // A group member that rejoins may change its timeouts.
   hasDeleteHorizon: true, // KIP-534: a compacted batch stores how long its tombstones are kept.
   idsMayStartWithDash: false, // Tools would read a random id that starts with a dash as an option.
-  migration: { from: '3.9-zk', to: '3.9-kraft' },
+  migration: { from: '3.9-zk', to: '3.9-kraft' }, // The profiles before and after a migration to KRaft.
   znodes: {
     producerIdBlocks: 'when-needed', // A broker claims a block of ids for the first request, not at its start.
     // The next two fields are the "version" in the JSON of the znodes /controller and /feature.

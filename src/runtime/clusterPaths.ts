@@ -6,8 +6,8 @@ import { requireTrusted } from './ownership';
 import { replaceText } from './wholeText';
 
 /**
- * The name of the folder with the cluster's file. Without KAFKA_LAB_HOME it is in the working directory or the nearest
- * folder above it.
+ * The name of the folder with the cluster's file. Without KAFKA_LAB_HOME, commands search for this folder in the
+ * working directory and then in its parents.
  */
 export const homeFolderName = '.kafka-lab';
 const fileName = 'cluster.db';
@@ -17,7 +17,7 @@ export function clusterFileIn(home: string): string {
   return join(home, fileName);
 }
 
-/** The paths of the cluster's file. */
+/** The paths of the cluster's file. If the folder has an active lab, a path names the file of that lab's cluster. */
 export interface ClusterPaths {
   /** The file that commands use. Like git, they also search the parent folders. The fallback is `ownPath`. */
   readonly path: string;

@@ -82,7 +82,10 @@ export const txnOffsetCommitHandler: Handler<'TxnOffsetCommit'> = {
 
 type PartitionOffset = TopicPartition & Pick<OffsetCommitRequestPartition, 'committedOffset' | 'committedLeaderEpoch'>;
 
-/** The offsets of one request. Kafka does not store offsets of partitions that brokers do not know (KafkaApis). */
+/**
+ * The offsets of one OffsetCommit or TxnOffsetCommit request. Both use the response type of TxnOffsetCommit. Kafka does
+ * not store offsets of partitions that brokers do not know (KafkaApis).
+ */
 class Commit {
   private readonly entries: readonly (PartitionOffset & {
     readonly metadata: string | null;
@@ -117,7 +120,7 @@ class Commit {
   }
 
   /**
-   * Writes the offsets of known partitions, and answers once they are replicated.
+   * Writes the offsets that are not refused, and answers once they are replicated.
    * @param producer the transaction's producer; undefined for a commit outside a transaction
    */
   answer(turn: Turn, producer?: ProducerIdentity): Outcome<'TxnOffsetCommit'> {
@@ -144,7 +147,7 @@ class Commit {
       turn,
       [group],
       (errorOf, view) => this.response(commitError(view, errorOf(group))),
-      markCommitFailed,
+      /* onFailure */ markCommitFailed,
     );
   }
 

@@ -19,7 +19,7 @@ export interface GroupListing {
   readonly state: string;
   /** "classic" or "consumer". */
   readonly type: string;
-  /** "consumer" for groups of consumers, "" for groups that only have committed offsets. */
+  /** The protocol type, such as "consumer" or "connect". Empty for a group that only has committed offsets. */
   readonly protocol: string;
 }
 

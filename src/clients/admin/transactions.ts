@@ -113,7 +113,10 @@ function logNoReplica({ environment, identity }: AdminClient, partitionName: str
   environment.log(throwableText(exceptionOf(failure('NOT_LEADER_OR_FOLLOWER'))));
 }
 
-/** Admin.abortTransaction: the partition's leader writes an abort marker. @throws CallFailed */
+/**
+ * Admin.abortTransaction: the partition's leader writes an abort marker. On success the result has the error code NONE.
+ * @throws CallFailed
+ */
 export function abortTransaction(admin: AdminClient, spec: AbortTransactionSpec): Failure {
   const [answer] = askLeadersWithRetries(admin, 'abortTransaction', [spec], (options) => {
     const { topic, partition, producerId, producerEpoch, coordinatorEpoch } = spec;
@@ -128,7 +131,7 @@ export function abortTransaction(admin: AdminClient, spec: AbortTransactionSpec)
 
 /**
  * Admin.fenceProducers of one id. The client sends InitProducerId like a new producer. That fences the old producer and
- * aborts its open transaction.
+ * aborts its open transaction. On success the result has the error code NONE.
  * @throws CallFailed
  */
 export function fenceProducer(admin: AdminClient, transactionalId: string, transactionTimeoutMs: number): Failure {

@@ -128,10 +128,10 @@ export class Fetcher {
       for (const data of partitions) {
         const position = positionsByName.get(`${topic}-${data.partitionIndex}`);
         if (!position) continue;
-        const isFollower = position.preferredReplica !== undefined;
+        const isFromFollower = position.preferredReplica !== undefined;
         if (data.errorCode !== 'NONE') position.preferredReplica = undefined;
         if (data.errorCode === 'OFFSET_OUT_OF_RANGE') {
-          if (!isFollower) outOfRange.push(position);
+          if (!isFromFollower) outOfRange.push(position);
         } else if (data.errorCode !== 'NONE')
           this.cluster.staleCount++; // Marks the metadata as stale.
         else if ((data.preferredReadReplica ?? -1) >= 0) this.setPreferredReplica(position, data.preferredReadReplica!);

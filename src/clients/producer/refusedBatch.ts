@@ -4,7 +4,7 @@ import type { PartitionProduceResponse } from '../../protocol/messages/records';
 import { exceptionOf, type JavaException } from '../exceptions';
 import { type ClientVersion, clientVersions } from '../versions';
 
-/** Errors after which a producer looks up the partition's leader (InvalidMetadataException) and retries. */
+/** After these errors (InvalidMetadataException, or a timeout), a producer looks up the leader and retries. */
 export const staleLeaderErrors: ReadonlySet<string> = new Set([
   'NOT_LEADER_OR_FOLLOWER',
   'UNKNOWN_TOPIC_OR_PARTITION',
@@ -50,6 +50,7 @@ export function recordErrorLookup(
     if (!recordError)
       return {
         exception: 'org.apache.kafka.common.KafkaException',
+        // The typo "one more more" is Kafka's.
         message: 'Failed to append record because it was part of a batch which had one more more invalid records',
       };
     // The response has only one error code. If several records failed, it may not fit all, so Kafka uses

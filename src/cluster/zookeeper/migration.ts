@@ -80,7 +80,7 @@ export function registerInZooKeeper(turn: Turn): void {
       turn.emit({
         type: 'RegisterBrokerRecord',
         brokerId: broker.id,
-        brokerEpoch: zxidOf(turn.nextOffset()),
+        brokerEpoch: zxidOf(turn.nextOffset()), // The id of the ZooKeeper transaction that registers the broker.
         fenced: false,
       });
   }

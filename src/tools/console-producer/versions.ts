@@ -48,8 +48,8 @@ const brokerListOptions = [
   text('line-reader', ...reader, { defaultValue: scalaReader }),
 ] as const;
 
-/** Options since 3.x. */
-const laterOptions = [
+/** Options in the form that they have since 3.x. In 2.8 they are missing, or have another type or default. */
+const optionsSince3 = [
   integer('batch-size', ...batch, { defaultValue: 16384 }),
   integer('max-partition-memory-bytes', ...memory, { defaultValue: 16384 }),
   text('reader-config', 'config file', 'Properties file for the reader.'),
@@ -58,9 +58,9 @@ const laterOptions = [
   long('timeout', ...linger, { defaultValue: 1000 }),
 ] as const;
 
-const javaOptions = [
+const optionsSince4 = [
   ...commonOptions,
-  ...laterOptions,
+  ...optionsSince3,
   text('bootstrap-server', serverPlaceholder, brokersHelp),
   text('line-reader', ...reader, { defaultValue: javaReader }),
 ] as const;
@@ -76,10 +76,10 @@ export const consoleProducerOptions = byRelease({
     integer('retry-backoff-ms', '', backoffHelp, { defaultValue: 100 }),
     integer('timeout', ...linger, { defaultValue: 1000 }),
   ],
-  '3.9': [...commonOptions, ...brokerListOptions, ...laterOptions],
-  '4.1': javaOptions,
+  '3.9': [...commonOptions, ...brokerListOptions, ...optionsSince3],
+  '4.1': optionsSince4,
   '4.3': [
-    ...javaOptions,
+    ...optionsSince4,
     text('command-config', 'config file', 'Properties file for the producer.'),
     text('command-property', 'producer_prop', 'A configuration of the producer, as key=value.'),
     text('reader-property', 'prop', 'A property of the reader, such as parse.key=true or key.separator=:.'),

@@ -51,7 +51,7 @@ function readValue(reader: BinaryReader, version: number) {
 
 /**
  * A record of __transaction_state before 4.0 (TransactionLog.formatRecordKeyAndValue).
- * @throws Thrown for a record of another kind
+ * @throws Thrown if the key is missing, the data is too short, or the release rejects the version of the key or value
  */
 export function scalaTransactionContent(record: LogRecord, rules: DumpRules): Content {
   try {
