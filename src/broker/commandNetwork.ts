@@ -165,6 +165,7 @@ export class CommandNetwork implements Network, ClientClock {
         this.host.runningMembers.trackMember(memberId, /* isInThisProcess */ false);
   }
 
+  /** @param extract copies the needed parts of the response while the SQLite transaction is still open */
   private send<A extends ApiName, T>(
     connection: BrokerConnection,
     apiKey: A,

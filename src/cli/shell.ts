@@ -46,14 +46,15 @@ async function promptLoop(
   for (;;) {
     context.flush();
     const answer = await prompt.ask(promptText(context));
-    if (answer === undefined) return;
-    if (answer === 'interrupted') continue;
+    if (answer === undefined) return; // End of input (Ctrl-D).
+    if (answer === 'interrupted') continue; // Ctrl-C.
     // A line that is copied from the page of a lab may begin with its "$".
     const typed = answer.line.trim().replace(/^\$ +/, '');
     const line = await readFullCommand(typed, prompt, bash.isOpenInBash);
     if (/^(?:exit|quit|logout)\b/.test(line)) return;
     if (line === '') continue;
     // `call` is undefined if the line runs another program or needs bash, for example for a pipe.
+    // `runAttached` runs a tool in this process, and the tool prints to this terminal.
     const call = toolCall(line);
     await (call ? context.runAttached(call.name, call.argv) : bash.runInBash(line, toolsFolder));
     if (isStepJustDone(context)) await context.runAttached('kafka-lab', ['lab', 'check']);
@@ -109,7 +110,7 @@ function activeAttempt(context: CliContext): LabAttempt | undefined {
   return id === undefined ? undefined : LabAttempt.find(context, context.home, id);
 }
 
-/** Whether the checks of the lab's current step pass, although the step is not marked as done yet. */
+/** Whether the lab's current step has checks that all pass and no open question, but is not marked as done yet. */
 function isStepJustDone(context: CliContext): boolean {
   const attempt = activeAttempt(context);
   if (!attempt || attempt.openQuestion || attempt.stepProgress.doneMs !== null) return false;

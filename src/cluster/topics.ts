@@ -41,7 +41,8 @@ export function createTopic(
       assignments = outcome.ok;
       return undefined;
     },
-    // This check tests the chosen replicas of all partitions together.
+    // This check tests the chosen replicas of all partitions together. KRaft limits the metadata records of a request,
+    // and each partition and each configuration needs one.
     assignment: () => topics.assignmentProblem(assignments, Object.keys(topic.configs).length),
   };
   for (const check of topics.creationChecks) {

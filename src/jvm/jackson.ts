@@ -5,7 +5,7 @@ import type { JacksonRelease } from './jacksonRelease';
 import { readString } from './jacksonString';
 import type { JsonNode } from './jsonNode';
 
-/** A value, or Jackson's exception. `text` is its message with the position of the error on a second line. */
+/** A value, or Jackson's exception. `text` is `message` plus a line with the error's position, if it has one. */
 export type ParsedJson =
   | { readonly kind: 'value'; readonly value: JsonNode }
   | { readonly kind: 'error'; readonly exception: JacksonException; readonly message: string; readonly text: string };
@@ -22,8 +22,8 @@ const isInIdentifier = (character: string) =>
 
 /**
  * Kafka's Json.tryParseFull: Jackson's `new ObjectMapper().readTree(String)`. It reads the first value and ignores the
- * text after it. A repeated key keeps its first position and gets the last value. Comments, single quotes, NaN and
- * leading zeros are errors.
+ * text after it, but only white space may directly follow a top-level number. A repeated key keeps its first position
+ * and gets the last value. Comments, single quotes, NaN and leading zeros are errors.
  */
 export function parseJson(text: string, release: JacksonRelease): ParsedJson {
   const reader = new JacksonReader(text, release);

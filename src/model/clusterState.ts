@@ -12,7 +12,7 @@ import type { ZnodeAcl } from './znodeRecord';
 /** Partitions in pages, so that a big cluster is never in memory as a whole. The caller may write between pages. */
 export type PartitionPages = Iterable<readonly Partition[]>;
 
-/** Selects a broker's replicas by role, so that the others are not read. */
+/** Selects a broker's replicas by role, so that the others are not read. 'in-sync' is any ISR member, also a leader. */
 export type ReplicaRole = 'leader' | 'in-sync' | 'out-of-sync';
 
 /** A partition with its lists as text, "1,2,3", as they are printed. */

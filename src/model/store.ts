@@ -41,7 +41,7 @@ export interface Appender extends BatchStorage, FailureStorage {
   readonly nextOffset: number;
   /** @param before the partition that a PartitionChangeRecord changes */
   append(cause: Cause, record: ClusterRecord, before?: Partition): void;
-  /** Call this after the last record of each cause. */
+  /** Writes the buffered records and the entries for `kafka-lab events`. Call it after each cause's last record. */
   finishCause(): void;
   /** Runs an action and rolls back the records that it appended. */
   dryRun<T>(action: () => T): T;

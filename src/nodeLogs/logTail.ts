@@ -40,7 +40,8 @@ export class LogTail {
   private addLine({ timeMs, node, level, message }: NodeLogLine): void {
     const { lines } = this;
     const { offset } = this.logs!;
-    // Skip a warning that is already visible in full, because its repetitions would hide all other lines.
+    // Skip a warning that is already visible, because its repetitions would hide all other lines. A warning longer than
+    // `maxMessageLength` is never skipped, because the stored copy is shortened.
     if (level === 'WARN' && lines.slice(-maxLines).some((line) => line.message === message)) return;
     // At most `maxLines` lines are shown for one record and time, so older lines of that moment can be dropped.
     const oldestVisible = lines.at(-maxLines);

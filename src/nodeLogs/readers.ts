@@ -147,7 +147,7 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
   ProducerIdsRecord(record, cluster) {
     // Files of older kafka-lab versions have records without `brokerId`.
     if (record.brokerId === undefined) return;
-    sendToController(cluster, cluster.nodes.get(record.brokerId), 'forwarding');
+    sendToController(cluster, cluster.nodes.get(record.brokerId), /* channel */ 'forwarding');
     logReplay(cluster, 'producer-ids-replayed', record);
     const block = { firstId: record.nextProducerId - producerIdBlockSize, version: ++cluster.producerIdBlockCount };
     cluster.write(cluster.controller, 'producer-ids-written', record, block);
@@ -187,7 +187,7 @@ function assignDirectory(record: RecordOf<'AssignReplicasToDirsRecord'>, cluster
   if (!node.isKraft) return;
   // The broker reports the directory to the controller, so each replica sees a change of the partition.
   cluster.reportedDirs.push({ node, partitions });
-  cluster.schedule(node, 0, () => applyReportedDirs(cluster));
+  cluster.schedule(node, /* delayMs */ 0, () => applyReportedDirs(cluster));
 }
 
 /**

@@ -30,8 +30,8 @@ export function applyChangeIf(
 export const isElection = ({ leader }: PartitionChangeRecord): boolean => leader !== undefined && leader !== noLeader;
 
 /**
- * Sends UpdateMetadata. If no partition has changed, the controller still logs the request, with an empty list of
- * brokers.
+ * Sends UpdateMetadata. Without partitions, the default list of receivers is empty. The controller logs the request
+ * even then.
  */
 export function sendUpdateMetadata(
   cluster: LoggedCluster,
@@ -46,7 +46,8 @@ export function sendUpdateMetadata(
   for (const node of receivers) {
     // `memory` is what the broker's process has in memory.
     node.memory.hasPartitionMetadata ||= count > 0;
-    sendRequest(cluster, node, request, () => cluster.write(node, 'metadata-received', counts));
+    const onReceived = () => cluster.write(node, 'metadata-received', counts);
+    sendRequest(cluster, node, request, onReceived);
   }
 }
 

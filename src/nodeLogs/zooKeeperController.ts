@@ -67,7 +67,8 @@ export function logRequestedElections(
 ): void {
   const partitions = [...successful, ...cluster.failedElections.splice(0)];
   // Kafka filters the set of all partitions, so even a few of them have the order of a large set.
-  const toElect = (cluster.partitionsOn().length > maxSmallSetSize ? trieOrder : immutableMapOrder)(partitions);
+  const allPartitions = cluster.partitionsOn(/* any broker */);
+  const toElect = (allPartitions.length > maxSmallSetSize ? trieOrder : immutableMapOrder)(partitions);
   cluster.write(cluster.controller, 'election-asked', { toElect, isUnclean: type === 'unclean' });
   electLeaders(cluster, toElect, type);
 }
@@ -127,14 +128,10 @@ export function logNewSession(cluster: LoggedCluster, peer: LoggedNode): void {
   cluster.write(peer, 'znode-created', { dataLength, owner: BigInt(peer.zooKeeperSessionId) });
   finishStart(cluster, peer);
   setReaction(cluster, () => {
-    cluster.write(
-      cluster.controller,
-      'broker-added',
-      { peer, isStarting },
-      isStarting ? routeTo(cluster, cluster.controller!, peer) : {},
-    );
+    const routeToAdvertisedAddress = isStarting ? routeTo(cluster, cluster.controller!, peer) : {};
+    cluster.write(cluster.controller, 'broker-added', { peer, isStarting }, routeToAdvertisedAddress);
     sendUpdateMetadata(cluster, [], otherBrokers);
-    sendUpdateMetadata(cluster, cluster.partitionsOn(), [peer]);
+    sendUpdateMetadata(cluster, cluster.partitionsOn(/* any broker */), [peer]);
     const assigned = cluster.partitionsOn(peer);
     if (assigned.length > 0) sendLeaderAndIsr(cluster, assigned, (node) => node === peer);
     electOfflinePartitions(cluster);
@@ -178,7 +175,7 @@ function handleFailedDirs(cluster: LoggedCluster, peer: LoggedNode, dirs: Readon
 
 /** The controller replaces the leaders and shrinks the ISRs of lost replicas (onReplicasBecomeOffline). */
 function handleLostReplicas(cluster: LoggedCluster, peer: LoggedNode, lost: readonly LoggedPartition[]): void {
-  const hasOffline = cluster.partitionsOn().some((each) => isOffline(cluster, each));
+  const hasOffline = cluster.partitionsOn(/* any broker */).some((each) => isOffline(cluster, each));
   if (hasOffline) sendUpdateMetadata(cluster);
   electOfflinePartitions(cluster);
   setReplicasOffline(cluster, peer, lost);
@@ -210,7 +207,7 @@ export function logFailover(cluster: LoggedCluster): void {
     }
     sendUpdateMetadata(cluster, [], aliveBrokers);
     const withLiveReplica = cluster
-      .partitionsOn()
+      .partitionsOn(/* any broker */)
       .filter(({ state }) => aliveBrokers.some(({ id }) => state.replicas.includes(id)));
     if (withLiveReplica.length > 0) sendLeaderAndIsr(cluster, withLiveReplica);
     for (const peer of deadBrokers) setReplicasOffline(cluster, peer, cluster.partitionsOn(peer));

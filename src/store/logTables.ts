@@ -8,7 +8,10 @@ import type { StateView } from './stateView';
 export class LogTables {
   constructor(private readonly view: StateView) {}
 
-  /** Appends a batch to the leader's log. The log's `lineage` lists its leader epochs with their start offsets. */
+  /**
+   * Updates the leader's log for a new batch: its end offset, and its `lineage` (the leader epochs with their start
+   * offsets). The batch itself is stored separately.
+   */
   append(topicKey: number, record: AppendRecord): void {
     this.view.markLogChanged(topicKey, record.partitionId);
     const row = this.view

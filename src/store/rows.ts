@@ -66,7 +66,7 @@ function listsFromText(text: string): PartitionLists {
   return lists;
 }
 
-/** Converts a row to a partition. Equal lists of ids are parsed only once. */
+/** Converts a row to a partition. The parsed lists of ids are cached. */
 export function partitionFromRow(row: PartitionRow, topic: Topic): Partition {
   const [topicKey, partition, leader, leaderEpoch, partitionEpoch, controllerEpoch, recovering, listsText] = row;
   const lists = listsFromText(listsText);
@@ -162,7 +162,7 @@ export function lineageFromText(text: string): EpochStart[] {
 }
 
 /**
- * The text of the column `log.cleaned`. It describes the log's last compaction, and is empty before the first one.
+ * The text of the column `log.cleaned`. Its first part describes the log's last compaction, or is empty without one.
  * "17:4:0,3" means: the compaction ran at offset 17 of the history (`cleaning`), the first dirty offset is 4
  * (`endOffset`), and the segments below 4 start at 0 and 3. In a copy of a real cluster, the end offset and the bytes
  * of the real log (`original`) follow: "/9/700".

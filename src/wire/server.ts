@@ -201,15 +201,16 @@ export class WireServer implements ConnectionEvents {
       this.requests.dropSessions(nodeId);
       for (const connection of [...this.connections.keys()])
         if (connection.node.nodeId === nodeId) connection.end(['node {0} is down', nodeId]);
-      this.events.portClosed(nodeId, port + this.options.portOffset);
+      const realPort = port + this.options.portOffset;
+      this.events.portClosed(nodeId, realPort);
     }
     for (const [port, nodeId] of runningNodes) if (!this.ports.has(port)) this.open(port, nodeId);
   }
 
-  private open(port: number, nodeId: number): void {
-    const realPort = port + this.options.portOffset;
-    const server = createServer((socket) => this.accept(socket, port, nodeId));
-    this.ports.set(port, { server, nodeId });
+  private open(simulatedPort: number, nodeId: number): void {
+    const realPort = simulatedPort + this.options.portOffset;
+    const server = createServer((socket) => this.accept(socket, simulatedPort, nodeId));
+    this.ports.set(simulatedPort, { server, nodeId });
     if (realPort > maxPort) {
       this.events.portFailed(nodeId, realPort, ['the highest port is {0}', maxPort]);
       return;

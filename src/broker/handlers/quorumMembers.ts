@@ -10,7 +10,7 @@ import { zeroUuid } from '../../protocol/fields';
 import type { Handler } from '../handler';
 
 // `by` says which node answers the request. `failure('NONE')` means success.
-// A quorum leader without a majority refuses requests with `changesMetadata: true`. That rule does not apply here.
+// `changesMetadata` is false, so that a quorum leader without a majority still handles these requests.
 // `messages.voter` formats a voter's id and directory id as the simulated release does.
 
 /** AddRaftVoter (AddVoterHandler). The new voter must be a running controller with the request's directory id. */

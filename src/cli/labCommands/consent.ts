@@ -32,8 +32,8 @@ export function readLabText(path: string): string {
 }
 
 /**
- * Checks that the commands of a file may run. Without --shell, every file may run only Kafka Lab's own tools. If the
- * file is not a lab of the package, the user must also agree: with --yes, or at a prompt that shows the commands.
+ * Checks that the commands of a file may run. Any program other than Kafka Lab's own tools needs --shell. If the file
+ * is not a lab of the package, the user must also agree: with --yes, or at a prompt that shows the commands.
  * @throws CliRefusal if the file may not run
  */
 export async function requireConsent(

@@ -137,6 +137,7 @@ export class LabPrinter {
   /** Whether the learner has already seen the commands that solve the step. If so, advice may repeat them. */
   get hasSeenSolution(): boolean {
     const { step, openQuestion, stepProgress } = this.attempt;
+    // Without a section "Solution", the step's own text has the commands. An open question may hide a part of it.
     return stepProgress.hasSolution || (!step.solution && !openQuestion); // `hasSolution`: it was shown.
   }
 
@@ -147,8 +148,8 @@ export class LabPrinter {
   printRecovery({ mistake, repair, remaining = [], wayBack }: Stuck): void {
     if (repair === undefined)
       return this.print(['The solution of this step no longer works from here. Go back with: {0}', wayBack]);
-    if (mistake && remaining.findIndex((command) => command.endsWith(mistake)) > 0)
-      this.print(['You ran this command too early or too often: {0}', mistake]);
+    const isNeededLater = mistake && remaining.findIndex((command) => command.endsWith(mistake)) > 0;
+    if (isNeededLater) this.print(['You ran this command too early or too often: {0}', mistake]);
     else if (mistake) this.print(['The step went wrong at this command: {0}', mistake]);
     this.printCommands(
       [repair.includes(' undo ') ? 'Take back that command and the changes after it:' : 'To go on, run:'],

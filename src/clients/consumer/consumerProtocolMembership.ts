@@ -26,7 +26,7 @@ const staticLeaveGroupEpoch = -2;
  * holds the consumer's current partitions.
  */
 export class ConsumerProtocolMembership extends GroupCoordinatorClient {
-  /** The last subscription and partitions that the coordinator got, so that heartbeats only report changes. */
+  /** The subscription and the partitions at the last heartbeat. The next one sends null for a list that is the same. */
   private sentTopics: string | undefined;
   private sentOwned: string | undefined;
 

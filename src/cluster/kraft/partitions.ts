@@ -15,8 +15,9 @@ const initialEpoch = 0;
 /** The active KRaft controller's decisions about partitions (org.apache.kafka.controller.ReplicationControlManager). */
 export const kraftPartitions: PartitionControl = {
   allowsEmptyReplicaList: false,
+  // A replica moves to another log directory only after the controller knows about the move (KIP-858).
   tracksReplicaDirs: true,
-  // Creates new partitions with the assigned replicas.
+
   createPartitions(turn, topic, assignments) {
     for (const record of newPartitions(turn, topic, assignments, () => initialEpoch)) turn.emit(record);
   },

@@ -43,7 +43,7 @@ const extraFieldsByType: Readonly<Record<string, (view: ClusterView, fields: Fie
   RegisterControllerRecord: (view, { controllerId }) => {
     const node = view.node(Number(controllerId));
     return {
-      incarnationId: incarnationOf(Number(controllerId), 0),
+      incarnationId: incarnationOf(Number(controllerId), /* epoch */ 0),
       zkMigrationReady: false,
       endPoints: singleEndPointList(node, 'CONTROLLER', node && controllerPort(node)),
       features: featuresOf(view),

@@ -160,6 +160,7 @@ function configEntityFinder(type: 'brokers' | 'clients' | 'ips' | 'topics' | 'us
       .map((other) => other.slice(path.length + 1).split('/')[0]!);
     const isSubtreeRoot = segments.length === 0;
     if (!isSubtreeRoot && !knownPaths.has(path)) return undefined;
+    // /config/users/U/clients is only the parent of the user's clients, and has no settings.
     const hasData = !isSubtreeRoot && !path.endsWith('/clients');
     const data = hasData ? configJson(entitySettings(view, path.slice('/config/'.length))) : null;
     return folder(() => [...new Set(childNames)], data);
@@ -197,6 +198,7 @@ function lastBlockJson(view: ClusterView): string | null {
   const blocks = Math.ceil(view.nextProducerId() / producerIdBlockSize);
   const lastClaim = [...view.history(['ProducerIdsRecord'])].at(-1)?.record;
   const brokerId = lastClaim?.type === 'ProducerIdsRecord' ? lastClaim.brokerId : undefined;
+  // If no record names the block's owner, the first broker is used. Without any broker, the id is -1 (`noLeader`).
   return blocks === 0 ? null : producerIdBlockJson(blocks - 1, brokerId ?? view.nodes().find(isBroker)?.id ?? noLeader);
 }
 

@@ -28,6 +28,7 @@ function run(context: ToolContext, options: FeaturesOptions): void {
   if (options.command === 'feature-dependencies')
     return printLines(context, featureDependencies(profile, options.features));
   const admin = openAdminFor(context, options);
+  // `futureGet` wraps the error of a call in an ExecutionException, like Java's Future.get.
   switch (options.command) {
     case 'upgrade-all':
     case 'downgrade-all':

@@ -21,7 +21,7 @@ interface PartitionReplicas extends TopicPartition {
 }
 
 /**
- * kafka-replica-verification (ReplicaVerificationTool, in kafka.tools in 2.8 and later in org.apache.kafka.tools). It
+ * kafka-replica-verification (org.apache.kafka.tools.ReplicaVerificationTool; in 2.8 its package is kafka.tools). It
  * reports the largest lag of the replicas at regular intervals, until the user stops it.
  */
 export const replicaVerification: Tool = (context) => {

@@ -30,7 +30,8 @@ export function describe(session: Session, options: TopicsOptions): void {
     liveBrokers: new Set(describeNodes(admin).map(({ nodeId }) => nodeId)),
   };
   const resources = ordered.map((name) => ({ resourceType: 'topic' as const, resourceName: name }));
-  // A request must not be sent while another response is read: it could not wait for a slow or frozen broker.
+  // Read the settings first. The callback of `describeTopics` runs inside an SQLite transaction, so a request from
+  // there could not wait for a slow or frozen broker.
   const configs = describeConfigs(admin, resources, (results) => Array.from(results, shownConfigs));
   describeTopics(admin, ordered, (descriptions) =>
     printTopics(session.context, options, descriptions, configs, clusterState),
