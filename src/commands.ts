@@ -22,6 +22,8 @@ import { ColourCodes } from './text/visible';
 import { missingToolMessage, runClassHint, toolNames, tools } from './tools/registry';
 import type { ToolContext } from './tools/tool';
 
+// The numbers in `isTerminal` and `output.write` are file descriptors: 0 is stdin, 1 is stdout and 2 is stderr.
+
 /** Runs one of Kafka's tools, such as kafka-topics. */
 async function runTool(
   name: string,
@@ -151,7 +153,7 @@ async function runCli(argv: readonly string[], paths: ClusterPaths, streams: Str
       return clusterHome();
     },
     language: streams.language,
-    installedAt: dirname(__dirname),
+    installedAt: dirname(__dirname), // The folder of the kafka-lab package.
   };
   try {
     const exitCode = await cli(context);

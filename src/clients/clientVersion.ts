@@ -12,7 +12,7 @@ export interface ClientVersion {
   readonly retriesLeaderLookup: boolean;
   /** The name of the method that lists groups, also in timeout messages. */
   readonly listGroupsMethod: 'listConsumerGroups' | 'listGroups';
-  /** If a broker leaves the metadata while a call waits for it, the client looks up another broker (4.3). */
+  /** If a broker leaves the metadata while a call waits for it, the client looks up another broker (since 4.3). */
   readonly retriesIfBrokerLeft: boolean;
   /** Each record of a refused batch gets its own error (since 3.x). In 2.8 all get the batch's error. */
   readonly reportsRecordErrors: boolean;
@@ -25,7 +25,7 @@ export interface ClientVersion {
   readonly maxInFlightCheck: 'constructor' | 'asked' | 'always';
   /** If true, KafkaProducer's constructor reports an unknown compression.type. Otherwise ProducerConfig does. */
   readonly checksCompressionInConstructor: boolean;
-  /** Sticky assignors: members keep partitions only from the latest generation, or from any (KAFKA-12984). */
+  /** The generations from which members may keep their partitions with a sticky assignor (KAFKA-12984). */
   readonly stickyRules: 'latest-generation' | 'each-generation';
   /** Default of partition.assignment.strategy, by the assignors' names. */
   readonly defaultAssignors: readonly string[];

@@ -41,7 +41,7 @@ export class ClusterMetadata {
   /** @param clientContext the client's id, bootstrap list and environment */
   constructor(readonly clientContext: ClientContext) {}
 
-  /** Ids of connected nodes, in the order of their first connection. */
+  /** Ids of connected nodes, in the order in which their connections were opened. */
   get nodeIds(): readonly number[] {
     return [...this.connections.keys()];
   }
@@ -136,7 +136,7 @@ export class ClusterMetadata {
     return this.nodes.find((each) => each.nodeId === nodeId);
   }
 
-  /** A connection to a node, if metadata has the node and it answers now. Reuses an open connection. */
+  /** Returns the open connection to a node. Without one, it connects if the metadata has the node and it answers. */
   connectTo(nodeId: number): ConnectedNode | undefined {
     const openConnection = this.connections.get(nodeId);
     if (openConnection) return { nodeId, connection: openConnection };

@@ -65,7 +65,7 @@ export function knownTransaction(
 /**
  * Whether the current coordinator has written or loaded this state. For a state with a pending write, it is enough that
  * the broker that wrote it (`place.leader`) is still the leader. The leader epoch may differ, because with ZooKeeper it
- * also changes when a follower dies.
+ * also changes when a follower dies. Always true for a state without `memory`, which an older kafka-lab wrote.
  */
 export function isFromCurrentCoordinator({ memory }: TransactionMetadata, { leader, leaderEpoch }: Partition): boolean {
   return !memory || memory.coordinatorEpoch === leaderEpoch || memory.pending?.place.leader === leader;

@@ -43,8 +43,8 @@ export class PendingBrokerWork {
   /** Changes that make brokers open new connections. A wrong advertised address affects only new connections. */
   private readonly connections = new NewConnections();
   /**
-   * After a link is repaired, all followers are checked. Any of them may have waited for its leader, or for an ISR
-   * change that its leader could not make.
+   * A cut, a delay or a wrong address has ended, so all followers are checked. Any of them may have waited for its
+   * leader, or for an ISR change that its leader could not make.
    */
   private isLinkRepaired = false;
 

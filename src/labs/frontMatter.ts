@@ -48,7 +48,6 @@ const textList = (value: unknown) =>
 const labId = (value: unknown) => (typeof value === 'string' && isLabId(value) ? value : undefined);
 const labIds = (value: unknown) => (Array.isArray(value) && value.every(labId) ? (value as string[]) : undefined);
 
-/** The last argument of `field` is the default value, or 'required'. */
 const fields: { readonly [Name in keyof FrontMatter]: Field<FrontMatter[Name]> } = {
   id: field(['lower-case letters, digits and -'], labId, 'required'),
   title: field(['a line of text'], nonEmptyText, 'required'),
@@ -86,6 +85,7 @@ const aliases: Readonly<Record<string, keyof FrontMatter>> = { setup: 'variants'
 /**
  * Parses and validates front matter.
  * @param yaml the text between the dashes. It starts at line 2 of the file
+ * @returns `front` is undefined if there are problems
  */
 export function readFrontMatter(yaml: string): {
   readonly front: FrontMatter | undefined;

@@ -45,7 +45,7 @@ export interface ConsoleBlock {
    */
   readonly labels: readonly string[];
   readonly entries: readonly ConsoleEntry[];
-  /** Position of the block's content in the file's text, without the fences. */
+  /** `start` and `end` are the indexes of the block's content in the file's text, without the fences. */
   readonly start: number;
   readonly end: number;
   /** Line of its opening fence, from 1. */

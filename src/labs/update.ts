@@ -27,14 +27,14 @@ function withGroup(text: string, group: ConsoleGroup, results: readonly Scenario
   const outputsByBlock = new Map<ConsoleBlock, { readonly content: string; readonly profiles: string[] }[]>();
   for (const { profile, variant, blocks } of results) {
     const block = blockFor(group, { profile, variant });
-    const found = block && blocks.find((each) => each.block.start === block.start);
+    const actual = block && blocks.find((each) => each.block.start === block.start);
     // A block without a variant label shows the first variant's output, so other variants must not change it.
-    if (!found || !isComparedIn({ profile, variant }, block)) continue;
+    if (!actual || !isComparedIn({ profile, variant }, block)) continue;
     const content = consoleText(
       block.entries.map(
         ({ command, expectedOutput }, index): ConsoleEntry => ({
           command,
-          expectedOutput: updatedOutput(expectedOutput, found.outputs[index]!),
+          expectedOutput: updatedOutput(expectedOutput, actual.outputs[index]!),
         }),
       ),
     );

@@ -32,7 +32,7 @@ function cleanableRange(view: ClusterView, partition: Partition, log: ReplicaLog
   return { firstDirtyOffset, cleanBytes, dirty };
 }
 
-/** The offset at which the last compaction ended, or the log start offset if the log no longer has that offset. */
+/** The end offset of the last compaction. The log start offset if there was none, or if its end is outside the log. */
 function firstDirtyOffsetOf({ cleaned, startOffset, endOffset }: ReplicaLog): number {
   return cleaned && cleaned.endOffset >= startOffset && cleaned.endOffset <= endOffset
     ? cleaned.endOffset
@@ -88,7 +88,7 @@ export function compactLog(turn: Turn, partition: Partition): void {
     tombstonesUntilMs: tombstoneCutoffMs(turn, partition, log, firstDirtyOffset, config),
     isAborted: (batch) => markers.isAborted(batch),
   });
-  // A cleaning is one run of the log cleaner. Its number is its offset in the cluster's history.
+  // A cleaning is one run of the log cleaner. Its number is its position in the cluster's history (`turn.nextOffset`).
   // Replicas share the stored batches. If another replica was compacted later than this log, the newest stored form of
   // a batch may lack records that this log still has. Then unchanged batches must be stored again too.
   const hasDiverged = turn.lastCleaning(partition) > (log.cleaned?.cleaning ?? -1);

@@ -3,7 +3,7 @@ import { javaHashOrder } from '../jvm/hashOrder';
 import { scalaMutableOrder, scalaSetOrder, scalaTrieOrder } from '../jvm/scalaOrder';
 import type { LoggedPartition, Replica } from './state';
 
-// Kafka logs collections in their iteration order. These functions give the same order.
+// Kafka logs collections in their iteration order. The functions whose names end in `Order` give the same order.
 
 type Item = LoggedPartition | Replica;
 /** The hashCode of the item's TopicPartition. */

@@ -4,7 +4,8 @@ import type { LoggedCluster } from './loggedCluster';
 import { loadLogs, logListeners, logProcessStart, openSession } from './processes';
 import { type LoggedNode, NodeMemory } from './state';
 
-// A name such as 'exits-at-once' selects a group of log lines in fixtures/logs/failedStarts.txt.
+// A name such as 'exits-at-once' selects a group of log lines in fixtures/logs/failedStarts.txt. The objects after
+// that name in `cluster.write` fill the placeholders. Their flags, such as `hasSockets`, select optional lines.
 
 /** Logs a process that exits during its start. Then restores the node, which may have another running process. */
 export function logFailedStart(cluster: LoggedCluster, failure: FailedStart): void {
@@ -36,7 +37,7 @@ function logAbortedStart(cluster: LoggedCluster, node: LoggedNode, values: objec
 }
 
 function logExit(cluster: LoggedCluster, node: LoggedNode, values: object = {}): void {
-  // The shutdown closes the logs that the process has loaded. `unclosedDirs` are the directories with unclosed logs.
+  // If the process has loaded its logs (`isReady`), the shutdown closes them in all directories.
   if (node.memory.isReady) node.unclosedDirs = new Set();
   cluster.write(node, 'process-exits', values);
 }

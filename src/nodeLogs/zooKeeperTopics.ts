@@ -116,7 +116,7 @@ export function logDeletionStart(cluster: LoggedCluster, topic: LoggedTopic): vo
   sendUpdateMetadata(cluster, topic.partitions, cluster.aliveBrokers, { isDeletion: true });
   for (const node of cluster.aliveBrokers)
     cluster.runWhenReachable(node, () => logDeletedOffsets(cluster, node, topic));
-  logEmptiedIsrs(cluster, topic);
+  logIsrRemovals(cluster, topic);
   for (const deletePartitions of [false, true]) {
     logEmptySteps(cluster, 1);
     for (const peer of cluster.aliveBrokers)
@@ -124,8 +124,11 @@ export function logDeletionStart(cluster: LoggedCluster, topic: LoggedTopic): vo
   }
 }
 
-/** The controller takes each replica of a deleted topic out of the ISR. The history has no records of these steps. */
-function logEmptiedIsrs(cluster: LoggedCluster, topic: LoggedTopic): void {
+/**
+ * The controller removes each live replica of a deleted topic from the ISR, but keeps the ISR's last member. The
+ * history has no records of these steps.
+ */
+function logIsrRemovals(cluster: LoggedCluster, topic: LoggedTopic): void {
   if (!cluster.controller || !cluster.wouldLog(cluster.controller, 'replica-removed')) return;
   const states = topic.partitions.map(({ state }) => state);
   for (const peer of cluster.aliveBrokers)

@@ -2,7 +2,7 @@ import type { Scene, ScenePartition } from '../cli/picture/scene';
 import { describeRecord } from './descriptions';
 import { translate } from './start';
 
-/** A slot is the space for one offset. If a log needs more slots than this, it is drawn as a bar. */
+/** A slot is the space for one offset. If a partition's offsets need more slots, its logs are drawn as bars. */
 const maxSlots = 14;
 /** A log with few records is still divided into this many slots. */
 const minSlots = 6;

@@ -4,7 +4,7 @@ const frameDurationMs = 900;
 
 /** The frame of the cluster's history that is shown, and functions to change it. */
 export interface Playback {
-  /** Index of the frame, or undefined for the present. */
+  /** Index of the shown frame. Undefined means the present: the newest frame, also when new frames arrive. */
   readonly pastIndex: number | undefined;
   readonly seek: (pastIndex: number | undefined) => void;
   readonly isPlaying: boolean;

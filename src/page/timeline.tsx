@@ -4,6 +4,7 @@ import { translate } from './start';
 import { clockText, type Story } from './story';
 
 const maxAnswerLength = 300;
+const maxShownEvents = 2;
 
 interface TimelineProps extends Playback {
   /** The cluster's history, as far as the page has received it. */
@@ -26,7 +27,7 @@ export function Timeline({ story, pastIndex, seek, isPlaying, togglePlay, isLive
   // An event's `subject` is what changed, such as a partition. Its `what` describes the change.
   const eventText = frame?.events
     .map(({ subject, what }) => `${subject}: ${what}`)
-    .slice(0, 2)
+    .slice(0, maxShownEvents)
     .join('; ');
   return (
     <footer>

@@ -120,7 +120,7 @@ function acceptsWord(argument: JoptArgument, word: string): boolean {
  * option are ignored.
  *
  * For a wrong command line it returns a JoptError: UnrecognizedOptionException, OptionMissingRequiredArgumentException,
- * MissingRequiredOptionsException or UnavailableOptionException.
+ * MissingRequiredOptionsException or UnavailableOptionException. With --help or --version it skips the last two checks.
  */
 export function parseJopt(options: readonly JoptOption[], args: readonly string[]): OptionSet | JoptError {
   const optionsByName = new Map(options.map((option) => [option.name, option]));

@@ -10,7 +10,7 @@ export const kafka41kraft: Profile = {
   ...kafka39kraft,
   emptyGroupDeletion: 'at-periodic-check', // An empty group is not deleted together with its last offsets, but later.
   groupRecordFormat: 'later', // The format of the new group coordinator (KIP-848).
-  offersConsumerProtocol: 'always',
+  offersConsumerProtocol: 'always', // No setting is needed to enable group.protocol=consumer.
   // The values in a Fetch response for a partition that does not exist.
   fetchOfUnknownPartition: { abortedTransactions: [], records: new Uint8Array() },
   id: '4.1-kraft',

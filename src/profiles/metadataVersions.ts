@@ -16,8 +16,8 @@ const firstLevels =
   '3.6-IV2* 3.7-IV0* 3.7-IV1 3.7-IV2* 3.7-IV3 3.7-IV4 3.8-IV0 3.9-IV0';
 const laterLevelsIn41 = '4.0-IV0 4.0-IV1* 4.0-IV2 4.0-IV3 4.1-IV0 4.1-IV1 4.2-IV0 4.2-IV1';
 /**
- * The levels after 3.9. A release also has unfinished levels of the next release. The entry '2.8' applies to all
- * releases before 4.1, and has the levels that 3.9 knows.
+ * The levels after 3.9-IV0, by release. A release also has unfinished levels of the next release. The entry '2.8'
+ * applies to all releases before 4.1. It has the unfinished levels of release 3.9.
  */
 const laterLevels = byRelease<string>({
   '2.8': '4.0-IV0* 4.0-IV1',

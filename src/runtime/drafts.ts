@@ -16,8 +16,8 @@ export function draftName(): string {
 }
 
 /**
- * Deletes the drafts that killed commands have left. To protect the user's files, it deletes only files that are empty
- * or start like a cluster's file or a journal.
+ * Deletes the drafts that killed commands have left: their process has ended, or they are too old. To protect the
+ * user's files, it deletes only files that are empty or start like a cluster's file or a journal.
  */
 export function removeDrafts(folder: string): void {
   for (const name of readdirSync(folder)) {

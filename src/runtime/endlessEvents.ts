@@ -2,9 +2,9 @@ import type { DueCause } from '../model/causes';
 import type { DueEvent } from '../model/turn';
 import { reasonOf } from '../story/causeText';
 
-/** How often events with the same cause may run in the same millisecond of cluster time. */
-const maxRepeats = 100;
-/** The limit is higher in a larger cluster, because each node may cause further events. */
+/** The basic limit for events with the same cause in the same millisecond of cluster time. */
+const baseMaxRepeats = 100;
+/** Each node raises that limit, because it may cause further events. */
 const extraRepeatsPerNode = 4;
 /** How many events may run in total until a command changes the cluster again. */
 const maxEvents = 250_000;
@@ -37,7 +37,7 @@ export class EndlessEventsGuard {
     this.count = 0;
   }
 
-  /** Counts an event that is about to happen at `nowMs`. @throws EndlessEventsError when it has happened too often */
+  /** Counts an event that is about to happen at `nowMs`. @throws EndlessEventsError if a limit is exceeded */
   countEvent({ cause }: DueEvent, nowMs: number, nodeCount: number): void {
     if (nowMs !== this.atMs) {
       this.atMs = nowMs;
@@ -46,9 +46,9 @@ export class EndlessEventsGuard {
     const key = JSON.stringify(cause);
     const repeats = (this.countByCause.get(key) ?? 0) + 1;
     this.countByCause.set(key, repeats);
-    if (repeats > maxRepeats + extraRepeatsPerNode * nodeCount) {
+    if (repeats > baseMaxRepeats + extraRepeatsPerNode * nodeCount) {
       const repeatedCauses = [...this.countByCause]
-        .filter(([, each]) => each > maxRepeats)
+        .filter(([, each]) => each > baseMaxRepeats)
         .map(([each]) => `"${reasonOf(JSON.parse(each) as DueCause)}"`);
       throw new EndlessEventsError(nowMs, `because these events repeat without end: ${repeatedCauses.join(', ')}`);
     }

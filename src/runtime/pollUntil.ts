@@ -1,9 +1,9 @@
 const pollIntervalMs = 10;
-const waitBuffer = new Int32Array(new SharedArrayBuffer(4));
+const neverNotifiedBuffer = new Int32Array(new SharedArrayBuffer(4));
 
 /** Blocks the whole process for this real time (ms). */
 export function sleepSync(ms: number): void {
-  Atomics.wait(waitBuffer, 0, 0, ms);
+  Atomics.wait(neverNotifiedBuffer, 0, 0, ms);
 }
 
 /** Polls `condition` for at most `timeoutMs` of real time. Returns whether it became true. */

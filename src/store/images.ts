@@ -7,7 +7,7 @@ export type ColumnValue = string | number | null;
 /** 'row': the values of an old row. 'none': the primary key of a row that did not exist. */
 export type RowImage = readonly ['row' | 'none', table: string, ...values: ColumnValue[]];
 /**
- * The old values of a changed partition. `letters` has one letter for each changed column, such as "i" for `isr`.
+ * 'p': the old values of a changed partition. `letters` has one letter for each changed column, such as "i" for `isr`.
  * `values` has the leader epoch, the partition epoch and the controller epoch, then one value for each letter. The
  * format is short, because one command may change 100,000 partitions.
  */
@@ -20,7 +20,7 @@ export type PartitionImage = readonly [
 ];
 /** A new partition, with its replicas ("1,2,3"). Undo deletes it. */
 export type AddedImage = readonly ['added', topic: number, partition: number, replicas: string];
-/** A topic whose rows in table `replica` must be rebuilt from its partitions. */
+/** 'placed': a deleted topic. Undo rebuilds its rows in the table `replica` from its partitions. */
 type TopicReplicasImage = readonly ['placed', topic: number];
 export type Image = RowImage | PartitionImage | AddedImage | TopicReplicasImage;
 

@@ -1,7 +1,7 @@
 import type { ZnodeRecord } from '../model/znodeRecord';
 import type { Statements } from './connection';
 
-/** Writes a change that a user made to a znode into the tables `znode` and `znode_acl`. */
+/** Applies a change to the table `znode` (znodes that users created) or `znode_acl` (ACLs of any znode). */
 export function writeZnode(file: Pick<Statements, 'sql'>, record: ZnodeRecord): void {
   const { path } = record;
   switch (record.change) {

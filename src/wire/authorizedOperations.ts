@@ -46,7 +46,7 @@ const fieldsByApi: Readonly<Partial<Record<ApiName, readonly OperationsField[]>>
   ConsumerGroupDescribe: [groupField],
 };
 
-/** Adds the operations that the client may do, as a bit field, if the request asks for them. */
+/** Adds the operations that the client may do, as a bit field. If the request has a flag for them, it must be set. */
 export function withAuthorizedOperations(
   view: ClusterView,
   name: ApiName,

@@ -6,6 +6,7 @@ interface CachedPartition {
   readonly topic: MessageData;
   /** The partition's fields in the last request. */
   requested: MessageData;
+  /** The value in the last response. It is -1 before the first response and after an error. */
   highWatermark: number;
   logStartOffset: number;
 }
@@ -15,6 +16,7 @@ interface FetchSession {
   readonly usesTopicIds: boolean;
   readonly createdMs: number;
   lastUsedMs: number;
+  /** The `sessionEpoch` that the next request must have. */
   epoch: number;
   /** In the order in which the broker reads them for a fetch. A partition that had records moves to the end. */
   readonly partitions: Map<string, CachedPartition>;

@@ -54,7 +54,7 @@ function describe(view: ClusterView, groupId: string, nodeId: number, apiVersion
   const emptyGroup = { groupId, protocolType: '', protocolData: '', members: [] };
   if (problem !== 'NONE') return { ...emptyGroup, groupState: '', ...failure(problem) };
   const deadGroup = { ...emptyGroup, groupState: 'Dead' };
-  // `group` comes from the visible records of __consumer_offsets. `state` below comes from the coordinator's memory.
+  // `group` comes from the replicated records of __consumer_offsets. `state` comes from the coordinator's memory.
   const group = readableGroup(view, groupId);
   if (group?.consumer) {
     const message = `Group ${groupId} is not a classic group.`;

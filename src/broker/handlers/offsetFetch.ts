@@ -80,7 +80,8 @@ function fetchProblem(group: ConsumerGroup | undefined, memberId: string | null,
   const member = group.members.get(memberId ?? '');
   if (!member) return 'UNKNOWN_MEMBER_ID';
   if (epoch === member.epoch) return 'NONE';
-  return member.metadata.classicMemberMetadata ? 'ILLEGAL_GENERATION' : 'STALE_MEMBER_EPOCH';
+  const usesClassicProtocol = Boolean(member.metadata.classicMemberMetadata);
+  return usesClassicProtocol ? 'ILLEGAL_GENERATION' : 'STALE_MEMBER_EPOCH';
 }
 
 /** The answer if no offset was committed. */

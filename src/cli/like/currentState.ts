@@ -57,6 +57,7 @@ export function setPartitions(turn: Turn, { topics, reassignments }: SavedCluste
           topicId: before.topicId,
           partitionId: before.partition,
           ...change,
+          // `killNodes` may have caused an unclean election. The changed partition does not keep its recovery state.
           ...(before.recovering && { recovering: false }),
           leaderEpoch: before.leaderEpoch + (change.leader === undefined ? 0 : 1),
           partitionEpoch: before.partitionEpoch + 1,

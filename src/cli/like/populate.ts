@@ -18,6 +18,7 @@ export interface Omissions {
 }
 
 const maxOffsetsPerCommit = 1000;
+const unknownLeaderEpoch = -1;
 
 /** Adds the settings and topics of the original (`cluster`) to the copy. All brokers of the copy must be running. */
 export function populateCluster(turn: Turn, cluster: SavedCluster, omissions: Omissions): void {
@@ -30,13 +31,13 @@ export function populateCluster(turn: Turn, cluster: SavedCluster, omissions: Om
   const inherited = new Map(notDefault.map(({ name, value }) => [name, value]));
   // `sharedProperties` is undefined if no server.properties of the original is known.
   const areBrokerConfigsKnown = sharedProperties(cluster) !== undefined;
-  const ids = new Set<string>();
+  const usedTopicIds = new Set<string>();
   for (const [name, topic] of cluster.topics) {
-    const hasUnusedId = topic.topicId !== undefined && !ids.has(topic.topicId);
+    const hasUnusedId = topic.topicId !== undefined && !usedTopicIds.has(topic.topicId);
     const topicId = hasUnusedId
       ? topic.topicId
       : randomUuid(() => turn.random.bytes(16), turn.profile.idsMayStartWithDash);
-    ids.add(topicId);
+    usedTopicIds.add(topicId);
     turn.emit({ type: 'TopicRecord', topicId, name });
     const overrides = cluster.topicConfigs.get(name);
     // If the brokers' settings are unknown, inherited settings are set on the topic itself.
@@ -94,7 +95,7 @@ export function commitGroups(turn: Turn, { groups }: SavedCluster, omissions: Om
           turn,
           group,
           committed.slice(from, from + maxOffsetsPerCommit).map(({ topic, partition, offset }) => {
-            return { topic, partition, offset, leaderEpoch: -1, metadata: '' };
+            return { topic, partition, offset, leaderEpoch: unknownLeaderEpoch, metadata: '' };
           }),
         ),
       );

@@ -31,7 +31,7 @@ export interface Assignor {
   readonly name: string;
   /** Whether members may keep their partitions during a rebalance (RebalanceProtocol.COOPERATIVE). */
   readonly isCooperative: boolean;
-  /** Data about the member's last assignment, which it sends with its subscription. */
+  /** The data that a member sends with its subscription, or null. `last` is undefined before its first assignment. */
   userData(last: LastAssignment | undefined): Uint8Array | null;
   assign(subscriptions: Subscriptions, partitionCounts: PartitionCounts): Assignment;
 }

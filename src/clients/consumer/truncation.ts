@@ -3,7 +3,7 @@ import type { JavaException } from '../exceptions';
 import type { ClientVersion } from '../versions';
 import { optionalText, type Position } from './position';
 
-/** A position beyond the end of the leader's log, after a truncation (SubscriptionState.LogTruncation). */
+/** The consumer has read records that the leader's log does not have (SubscriptionState.LogTruncation). */
 export interface Truncation {
   /** The consumer's position. */
   readonly at: Position;

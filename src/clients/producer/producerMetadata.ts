@@ -59,7 +59,7 @@ export class ProducerMetadata {
     }
   }
 
-  /** The connection to a partition's leader, if it answers now. */
+  /** The cached connection to a partition's leader, or a new one. Undefined if no leader is cached or reachable. */
   leaderOf(topic: string, partition: number): ConnectedNode | undefined {
     const partitionName = `${topic}-${partition}`;
     const known = this.leaders.get(partitionName) ?? this.findLeader(topic, partition);

@@ -6,8 +6,9 @@ import { type ConfigFailure, illegalArgument, requirementFailed } from './config
 import type { ConfigTexts } from './configValue';
 
 /**
- * The first error that prevents the start of a broker. It is an error of `checkBrokerConfigs`, or a contradiction
- * between values that cannot change while the broker runs (KafkaConfig.validateValues, GroupCoordinatorConfig).
+ * The first error that prevents the start of a broker. It is an error of `checkBrokerConfigs`, a contradiction between
+ * values that cannot change while the broker runs (KafkaConfig.validateValues, GroupCoordinatorConfig), or a duplicate
+ * log directory.
  * @param texts the settings in server.properties
  */
 export function checkServerProperties(catalog: ConfigCatalog, texts: ConfigTexts): ConfigFailure | undefined {

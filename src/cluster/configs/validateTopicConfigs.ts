@@ -62,7 +62,7 @@ export function validateTopicConfigs(catalog: ConfigCatalog, change: TopicConfig
   const problem = checkTopicConfigsAtController(catalog, overrides, current, controllerTexts);
   if (problem === undefined) return undefined;
   // `isClientError` is false for an exception that Kafka does not expect. Then the message does not name the topic.
-  // `storingNodeError` is this release's error code and message format for the node that stores the change.
+  // `storingNodeError` is this release's error code and message format for an invalid change.
   return isClientError(problem)
     ? toResponseError(catalog.rules.storingNodeError, problem, 'TOPIC', topic)
     : failure('INVALID_CONFIG', problem.message);

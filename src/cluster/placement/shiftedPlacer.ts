@@ -7,8 +7,8 @@ export interface BrokerWithRack {
 }
 
 /**
- * Where the placement starts when partitions are added to a topic. With it, the new partitions continue the pattern of
- * the existing ones. Without it, the placement starts at a random broker.
+ * Where the placement starts when partitions are added to a topic, so that they continue the pattern of the existing
+ * ones. A placement without a ShiftStart starts at a random broker.
  */
 export interface ShiftStart {
   /** The index of partition 0's first replica among the brokers. */

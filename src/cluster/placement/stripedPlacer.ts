@@ -44,8 +44,8 @@ class BrokerList {
 /**
  * KRaft's replica placement (org.apache.kafka.metadata.placement.StripedReplicaPlacer). Leaders and followers are
  * assigned round-robin over the racks and their brokers. The leader is never a fenced broker. After as many partitions
- * as there are unfenced brokers, all lists are shuffled. Requires 1 <= replicationFactor <= brokers.length and at
- * least one unfenced broker. The caller must check this.
+ * as there are unfenced brokers, the racks and brokers are shuffled, unless only one broker is unfenced. The caller
+ * must check that 1 <= replicationFactor <= brokers.length, and that at least one broker is unfenced.
  */
 export function placeStriped(
   brokers: readonly PlacementBroker[],
@@ -107,10 +107,10 @@ export function placeStriped(
 
 /** Fisher-Yates from the end, as java.util.Collections.shuffle. */
 function shuffle<T>(items: T[], random: RandomGenerator): void {
-  for (let last = items.length; last > 1; last--) {
-    const other = random.nextInt(last);
-    const swapped = items[last - 1] as T;
-    items[last - 1] = items[other] as T;
+  for (let remaining = items.length; remaining > 1; remaining--) {
+    const other = random.nextInt(remaining);
+    const swapped = items[remaining - 1] as T;
+    items[remaining - 1] = items[other] as T;
     items[other] = swapped;
   }
 }

@@ -1,4 +1,4 @@
-import { noLeader } from '../../model/cluster';
+import { noLeader as noController } from '../../model/cluster';
 import { isAlive, isBroker, isHeartbeating } from '../../model/liveness';
 import type { Turn } from '../../model/turn';
 import { processAdminZnodes } from './adminZnodes';
@@ -13,6 +13,7 @@ import { resumeReassignments } from './reassignment';
  * @param resigningId the old controller. It must resign first, so it wins only if there is no other broker.
  */
 export function electController(turn: Turn, resigningId?: number): void {
+  // `isAlive`: the broker is registered. `isHeartbeating`: its process runs and reaches ZooKeeper.
   const candidates = turn.nodes().filter((node) => isBroker(node) && isAlive(node) && isHeartbeating(node));
   candidates.sort(
     (a, b) => Number(a.id === resigningId) - Number(b.id === resigningId) || b.brokerEpoch - a.brokerEpoch,
@@ -21,7 +22,7 @@ export function electController(turn: Turn, resigningId?: number): void {
   else
     turn.emit({
       type: 'ControllerChangeRecord',
-      controllerId: noLeader,
+      controllerId: noController,
       epoch: turn.activeController().epoch,
       sinceMs: turn.nowMs,
     });

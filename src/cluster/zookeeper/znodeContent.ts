@@ -4,7 +4,7 @@ export interface Znode {
   readonly children: () => readonly string[];
 }
 
-/** A znode with data and no children. */
+/** A znode without children. */
 export const leaf = (data: string | null): Znode => ({ data, children: () => [] });
 
 /** A znode with children. */

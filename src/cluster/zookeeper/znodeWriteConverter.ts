@@ -50,7 +50,7 @@ interface TopicState {
   hasPartitions: boolean;
   /** The cause of the last change of its assignment. One request writes all its partitions together. */
   assignmentCause: number;
-  /** Whether the controller is deleting the topic. It continues if a user deletes the znode of the request. */
+  /** Whether the controller is deleting the topic. The deletion continues if a user deletes the request's znode. */
   isDeleting: boolean;
 }
 
@@ -165,7 +165,7 @@ export class ZnodeWriteConverter {
     if (!topic) return;
     if (topic.assignmentCause !== cause) yield write('set', `/brokers/topics/${topic.name}`, zxid - 1);
     topic.assignmentCause = cause;
-    // The epoch is -1 if no replica is alive. The partition's first leader then gets the epoch 0.
+    // The partition epoch is -1 if no replica is alive. It becomes 0 when the partition gets its first leader.
     if (record.partitionEpoch >= 0) yield* this.createPartitionZnodes(topic, record.partitionId, write, zxid);
   }
 
@@ -182,7 +182,8 @@ export class ZnodeWriteConverter {
   private *markDeleted(record: RecordOf<'TopicDeletionRecord'>, write: Write): Writes {
     const topic = this.topicsById.get(record.topicId);
     if (!topic) return;
-    // No `mark`: a deletion is requested. `removed`: a user deleted its znode. `missed`: a new controller found none.
+    // Without `mark`, the record requests a deletion. 'removed' means that a user deleted the request's znode.
+    // 'missed' means that a new controller did not find that znode, which cancels the deletion.
     topic.isDeleting = record.mark !== 'missed';
     if (record.mark !== 'missed') yield write(record.mark ? 'delete' : 'create', `/admin/delete_topics/${topic.name}`);
   }

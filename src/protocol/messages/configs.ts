@@ -1,7 +1,8 @@
 import { type Definitions, lazyList, list, type ValuesOf } from '../definition';
 
-// Marks after a field's type (see ../definition.ts): `!` required in TypeScript, `@3+` the versions that have the
-// field, `?` may be null, `=-1` the default value. The items of a `lazyList` are computed during the iteration.
+// Marks after a field's type (see ../definition.ts): `@3+` gives the versions that have the field, and `=-1` its
+// default value. `?` means that the field may be null. `!` means that it is not optional in the TypeScript type.
+// The items of a `lazyList` are computed during the iteration.
 const describeConfigsResource = {
   resourceType: 'resourceType',
   resourceName: 'string',
@@ -37,6 +38,7 @@ export type ComponentData = ValuesOf<typeof componentData>;
 const entityData = { entityType: 'string', entityName: 'string?' } as const;
 export type EntityData = ValuesOf<typeof entityData>;
 
+// Version 0 lists only client metrics, which have the resource type 16.
 const configResource = { resourceName: 'string', resourceType: 'resourceType!@1+=16' } as const;
 export type ConfigResource = ValuesOf<typeof configResource>;
 

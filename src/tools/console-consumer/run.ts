@@ -106,7 +106,7 @@ async function consume(
       logError(context, 'Error processing message, terminating consumer process: ', error.thrown);
       return { count, exitCode: 0 };
     }
-    let exitCode: number | undefined; // `context.pause` returns an exit code only after Ctrl-C.
+    let exitCode: number | undefined; // `context.pause` returns an exit code only after a signal such as Ctrl-C.
     if (record) {
       count++;
       const thrown = print(context, record, format);

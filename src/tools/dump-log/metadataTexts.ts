@@ -32,7 +32,7 @@ export function controlText(record: LogRecord, { printsLeaderChanges }: DumpRule
   return printsLeaderChanges ? `LeaderChange: ${controlJson(leaderChange, value)}` : `controlType: ${name}(${type})`;
 }
 
-/** Formats a control record's value as JSON. The first 2 bytes are its version, and the fields follow. */
+/** Formats a control record's value as JSON. It skips the version (the first 2 bytes) and always prints version 0. */
 function controlJson(definition: MessageDefinition, value: Uint8Array | null): string {
   const fields = decodeMessage(definition, (value ?? new Uint8Array(2)).subarray(2));
   return jsonText({ version: 'int16', ...definition }, { version: 0, ...fields });

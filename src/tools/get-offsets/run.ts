@@ -36,8 +36,8 @@ export const getOffsets: Tool = (context) =>
       const admin = openAdmin(context, options.bootstrapServer, options.commandConfig, clientId);
       const session = { context, admin };
       return options.filter.kind === 'topic'
-        ? printTopic(session, options, options.filter)
-        : printMatching(session, options, options.filter.rules);
+        ? printOneTopic(session, options, options.filter)
+        : printMatchingPartitions(session, options, options.filter.rules);
     },
     toolsVersions[context.profile.toolVersion].uncaughtPrintedBy === 'jvm' ? printAsUncaughtInJvm : printAsCaughtInMain,
   );
@@ -61,7 +61,7 @@ function partitionsOf({ admin }: Session, topics: readonly string[]): PartitionI
  * Prints one topic's offsets as the tool of 2.8 does. That tool uses a consumer. This code uses the admin client, with
  * the consumer's timeouts and error message.
  */
-function printTopic(
+function printOneTopic(
   session: Session,
   { time }: GetOffsetsOptions,
   filter: { readonly topic: string; readonly partitions: readonly number[] },
@@ -103,7 +103,8 @@ function awaitLeaders(session: Session, topic: string, requested: readonly Parti
       throw new Thrown(timeoutException(`Failed to get offsets by times in ${timeoutMs}ms`));
 }
 
-function printMatching(
+/** Prints the offsets of the partitions that match one of the rules, as the releases after 2.8 do. */
+function printMatchingPartitions(
   session: Session,
   { time, excludeInternalTopics }: GetOffsetsOptions,
   rules: readonly OffsetsRule[],

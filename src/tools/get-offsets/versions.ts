@@ -32,7 +32,7 @@ const fiveSpecialOffsets =
   '-1 or latest / -2 or earliest / -3 or max-timestamp / -4 or earliest-local / -5 or latest-tiered';
 const timeSyntax39 = `<timestamp> / ${fiveSpecialOffsets}` as const;
 const timeSyntax43 = `${timeSyntax39} / -6 or earliest-pending-upload`;
-const timeOption = [
+const timeHelpAndDefault = [
   'Which offset: a named one, or the first one at or after a timestamp.',
   { defaultValue: 'latest' },
 ] as const;
@@ -44,10 +44,10 @@ export const getOffsetsOptions = byRelease({
     ...javaToolOptions,
     withConditions({ requiredUnless: 'broker-list' }, servers),
     text('broker-list', addresses, 'DEPRECATED: use --bootstrap-server.'),
-    text('time', timeSyntax39, ...timeOption),
+    text('time', timeSyntax39, ...timeHelpAndDefault),
   ],
-  '4.1': [...javaToolOptions, servers, text('time', timeSyntax39, ...timeOption)],
-  '4.3': [...javaToolOptions, servers, text('time', timeSyntax43, ...timeOption)],
+  '4.1': [...javaToolOptions, servers, text('time', timeSyntax39, ...timeHelpAndDefault)],
+  '4.3': [...javaToolOptions, servers, text('time', timeSyntax43, ...timeHelpAndDefault)],
 });
 
 /** Differences between the releases of kafka-get-offsets. */
@@ -56,7 +56,7 @@ interface GetOffsetsVersion {
   readonly isScala: boolean;
   /** The number of negative values of --time that the tool knows: -1 is "latest", -2 is "earliest", and so on. */
   readonly specialOffsetCount: number;
-  /** The list of these values in the error about a malformed --time. */
+  /** The list of these values in the error about a malformed --time. Only the Java tool prints that error. */
   readonly specialOffsetsText: string;
 }
 

@@ -104,7 +104,10 @@ function allocationError({ payload }: ProducerPerfTestOptions): JavaException | 
   return { exception: 'java.lang.OutOfMemoryError', message };
 }
 
-/** The exception that the statistics code of the real tool (up to 3.9) throws if --num-records is 0 or negative. */
+/**
+ * The exception that the real tool's statistics code throws if --num-records is 0 or negative. Releases after 3.9
+ * refuse such a value when they parse the options.
+ */
 function statisticsError(numRecords: number): JavaException | undefined {
   if (numRecords > 0) return undefined;
   if (numRecords === 0) return { exception: 'java.lang.ArithmeticException', message: '/ by zero' };

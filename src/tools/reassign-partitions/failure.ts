@@ -2,7 +2,7 @@ import type { JavaException } from '../../clients/exceptions';
 import { executionException } from '../futureCalls';
 import { Thrown, ToolExit } from '../thrown';
 
-/** Stops the tool with a message on standard output and no stack trace, like Kafka's TerseException. */
+/** An error that stops the tool with a message on standard output and no stack trace, like Kafka's TerseException. */
 export function terseError(message: string): ToolExit {
   return new ToolExit([{ stream: 'stdout', text: message }]);
 }

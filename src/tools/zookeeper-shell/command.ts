@@ -44,6 +44,7 @@ export interface ShellRelease {
   readonly reconnectMessage: string;
 }
 
+/** 'data' and 'children' fire once. 'recursive' is a persistent watch that includes all znodes below the path. */
 export type WatchKind = 'data' | 'children' | 'persistent' | 'recursive';
 
 /** The functions of a running shell that its commands can use. */

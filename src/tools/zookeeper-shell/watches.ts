@@ -51,7 +51,7 @@ export class Watches {
     return this.watches.length === 0;
   }
 
-  /** Returns the changes since the last check. A watch that is not persistent reports only once. */
+  /** Returns the changes since the last check. A watch of the kind 'data' or 'children' reports only once. */
   changes(client: ZooKeeperClient): readonly WatchEvent[] {
     const unique = new Map<string, WatchEvent>();
     this.watches = this.watches.filter((watch) => {

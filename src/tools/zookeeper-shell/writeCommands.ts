@@ -72,10 +72,10 @@ export const deleteOne: ShellCommand = {
 };
 
 /** "deleteall" or "rmr": deletes a znode and all znodes below it. */
-export function deleteAll({ hasBatchSizeOption: hasBatches }: { readonly hasBatchSizeOption: boolean }): ShellCommand {
+export function deleteAll({ hasBatchSizeOption }: { readonly hasBatchSizeOption: boolean }): ShellCommand {
   return {
-    usage: hasBatches ? 'path [-b batch size]' : 'path',
-    options: hasBatches ? { b: true } : {},
+    usage: hasBatchSizeOption ? 'path [-b batch size]' : 'path',
+    options: hasBatchSizeOption ? { b: true } : {},
     minArgs: 2,
     run(shell, { options, args }) {
       const batch = options.get('b');
@@ -90,7 +90,7 @@ export function deleteAll({ hasBatchSizeOption: hasBatches }: { readonly hasBatc
         const outcome = client.delete(each, anyVersion);
         if (!('failed' in outcome)) continue;
         // 'NotSimulated' means that a real ZooKeeper would delete this znode, but kafka-lab cannot.
-        if (outcome.failed === 'NotSimulated' || !hasBatches) throw znodeFailure(shell, outcome.failed, each);
+        if (outcome.failed === 'NotSimulated' || !hasBatchSizeOption) throw znodeFailure(shell, outcome.failed, each);
         shell.err('Failed to delete some node(s) in the subtree!');
         return;
       }

@@ -38,6 +38,7 @@ export async function readStore(
       .map((bag) => {
         if (bag.cert) return pki.certificateToPem(bag.cert);
         if (bag.key) return pki.privateKeyToPem(bag.key);
+        // node-forge parses only RSA. For other algorithms, the bag has only the ASN.1 data.
         const type = bag.type === pki.oids.certBag ? 'CERTIFICATE' : 'PRIVATE KEY';
         return pem.encode({ type, body: asn1.toDer(bag.asn1).getBytes() });
       });
