@@ -23,7 +23,7 @@ export const addressSentences = {
   'Broker {0} is in the container {1}, behind port {2} of this computer':
     '브로커 {0}: 컨테이너 {1}, 이 컴퓨터의 포트 {2}에 연결됨',
   'Broker {0} is on this computer': '브로커 {0}: 이 컴퓨터에 있음',
-  'Who can reach it:': '접속할 수 있는 곳:',
+  'Who can reach it:': '이 브로커에 접속할 수 있는지:',
   'no, {0}': '불가. {0}',
   'yes, at {0}': '가능({0})',
   'It cannot connect to these nodes, because links are cut: {0}.': '연결이 끊겨 이 브로커가 접속할 수 없는 노드: {0}',
@@ -31,12 +31,12 @@ export const addressSentences = {
     '하트비트가 전달되지 않으므로, 세션이 만료되면 클러스터는 이 브로커가 죽었다고 판단합니다.',
   "It does not get the controller's decisions, so its metadata is old or empty.":
     '컨트롤러의 결정을 받지 못하므로 메타데이터가 오래되었거나 비어 있습니다.',
-  'Repair the links: kafka-lab fault clear': '연결 복구: kafka-lab fault clear',
+  'Repair the links: kafka-lab fault clear': '연결 장애 해제: kafka-lab fault clear',
   'The address is a dynamic setting. Change or delete it with kafka-configs --alter --broker {0}':
     '이 주소는 동적 설정입니다. 다음 명령으로 바꾸거나 삭제하세요: kafka-configs --alter --broker {0}',
   'To change an address, start the broker with another setting:':
     '주소를 바꾸려면 설정을 바꿔 브로커를 다시 시작하세요.',
-  'The follower on broker {0}': '브로커 {0}의 팔로워',
+  'The follower on broker {0}': '팔로워인 브로커 {0}',
   '{0} cannot reach the leader: {2} (kafka-lab explain broker {1})':
     '{0}{이/가} 리더에 접속할 수 없습니다: {2} (kafka-lab explain broker {1})',
   'Writes that arrive at the leader:': '쓰기가 리더에 도착하면:',

@@ -5,8 +5,8 @@ export const changeSentences = {
   'How many brokers?': '브로커를 몇 개 만들까요?',
   'Write a whole number from {0} to {1}.': '{0}부터 {1}까지의 정수를 입력하세요.',
   'Which clock?': '어떤 시계를 사용할까요?',
-  'live: follows the wall clock': 'live: 실제 시계를 따름',
-  'manual: moves only when a command moves it': 'manual: 명령으로만 진행',
+  'live: follows the wall clock': '실시간(live): 실제 시계를 따름',
+  'manual: moves only when a command moves it': '수동(manual): 명령으로만 진행',
   'Nothing was done.': '아무것도 하지 않았습니다.',
   "option '{0}' needs '{1}'": "'{0}' 옵션에는 '{1}' 옵션이 필요합니다",
   "option '{0}': {1}": "'{0}' 옵션: {1}",
@@ -76,8 +76,8 @@ export const changeSentences = {
   // undo and redo.
   '1 command': '명령 1개',
   '{0} commands': '명령 {0}개',
-  'You can take back only {0}: kafka-lab {1} {2}': '되돌릴 수 있는 것은 {0}뿐입니다: kafka-lab {1} {2}',
-  'You can repeat only {0}: kafka-lab {1} {2}': '다시 실행할 수 있는 것은 {0}뿐입니다: kafka-lab {1} {2}',
+  'You can take back only {0}: kafka-lab {1} {2}': '{0}까지만 되돌릴 수 있습니다: kafka-lab {1} {2}',
+  'You can repeat only {0}: kafka-lab {1} {2}': '{0}까지만 다시 실행할 수 있습니다: kafka-lab {1} {2}',
 
   // serve and web.
   "Port {0} for metrics can't be opened: {1}. Choose another one":

@@ -20,7 +20,7 @@ export const clusterHelpSentences = {
     '다음 ID로 빈 브로커를 추가하고, 클러스터에 참여할 때까지 기다립니다',
   'value of broker.rack': 'broker.rack 값',
   'take id, port, rack and log.dirs from this server.properties; with KRaft, run kafka-storage format first':
-    'ID, 포트, 랙, log.dirs를 이 server.properties에서 읽습니다. KRaft에서는 kafka-storage format을 먼저 실행하세요',
+    'ID, 포트, 랙(rack), log.dirs를 이 server.properties에서 읽습니다. KRaft는 kafka-storage format을 먼저 실행하세요',
   'do not wait until the broker has joined': '브로커가 클러스터에 참여할 때까지 기다리지 않습니다',
   'remove these brokers; they must have no replicas': '브로커를 제거합니다. 남은 레플리카가 없어야 합니다',
   "print a broker's server.properties; kafka-storage needs this file":
@@ -74,16 +74,16 @@ export const clusterHelpSentences = {
   'KRaft: leave the new disk unformatted; run kafka-storage format before the start':
     'KRaft: 새 디스크를 포맷하지 않습니다. 시작하기 전에 kafka-storage format을 실행하세요',
   "fill a broker's disks; a full log directory goes offline, and the broker stops if all are offline":
-    '브로커의 디스크를 가득 채웁니다. 가득 찬 디렉터리는 오프라인이 되고, 남은 디렉터리가 없으면 브로커가 종료됩니다',
+    '브로커의 디스크를 가득 채웁니다. 가득 찬 디렉터리는 오프라인이 되고, 모두 오프라인이면 브로커가 비정상 종료됩니다',
   'fill only the disk of this log directory': '이 로그 디렉터리의 디스크만 채웁니다',
   'break the link between a node and others; kafka-lab fault clear repairs it':
-    '노드와 상대 사이의 연결을 끊습니다. kafka-lab fault clear로 복구합니다',
+    '노드와 상대 사이의 연결을 끊습니다. kafka-lab fault clear로 해제합니다',
   'id of a node': '노드 ID',
   'id of another node, or controllers, zookeeper or clients; default: all':
     '다른 노드의 ID 또는 controllers, zookeeper, clients. 생략하면 전부',
   'block only the connections that the first node opens': '첫 번째 노드에서 나가는 연결만 막습니다',
   'slow down the link between a broker and others; kafka-lab fault clear repairs it':
-    '브로커와 상대 사이의 연결을 지연시킵니다. kafka-lab fault clear로 복구합니다',
+    '브로커와 상대 사이의 연결을 지연시킵니다. kafka-lab fault clear로 해제합니다',
   'id of another broker, or clients; default: all': '다른 브로커의 ID 또는 clients. 생략하면 전부',
   'the delay in each direction, such as 200ms; 0ms ends it': '단방향 지연 시간(예: 200ms). 0ms는 지연을 없앱니다',
   'end these faults: slow-follower, cut, delay, lose-ack, fill-disk and lose-disk --dir':
@@ -92,7 +92,8 @@ export const clusterHelpSentences = {
 
   // clock, settle, migrate and serve.
   "show the cluster's clock, move it, or stop it": '클러스터의 시계를 보거나, 진행하거나, 멈춥니다',
-  'show the time, and whether the clock is live or manual': '현재 시각과 시계 모드(live 또는 manual)를 보여 줍니다',
+  'show the time, and whether the clock is live or manual':
+    '현재 시각과 시계 모드를 보여 줍니다. 모드는 실시간(live) 또는 수동(manual)입니다',
   'move the clock forward; everything that is due in that time happens':
     '시계를 진행합니다. 그동안 예정된 일이 모두 일어납니다',
   '500ms, 22s, 5m or 2h': '진행할 시간(예: 500ms, 22s, 5m, 2h)',
@@ -106,7 +107,7 @@ export const clusterHelpSentences = {
     'ZooKeeper 클러스터를 한 단계씩 KRaft로 마이그레이션합니다(3.9-zk 프로필)',
   'show the phases and which one the cluster is in': '전체 단계와 클러스터의 현재 단계를 보여 줍니다',
   'start the next phase': '다음 단계를 시작합니다',
-  'go back to ZooKeeper; impossible after the last phase': 'ZooKeeper로 되돌립니다. 마지막 단계 뒤에는 불가능합니다',
+  'go back to ZooKeeper; impossible after the last phase': 'ZooKeeper로 롤백합니다. 마지막 단계 뒤에는 불가능합니다',
   'open the ports of the brokers, so that any Kafka client can connect':
     '어떤 Kafka 클라이언트든 접속할 수 있도록 브로커의 포트를 엽니다',
   'clients can read, but not change anything': '클라이언트가 읽기만 할 수 있습니다',
@@ -115,7 +116,7 @@ export const clusterHelpSentences = {
     'advertised.listeners의 호스트 대신 클라이언트에 알릴 호스트 이름',
   'add this number to every port': '모든 포트 번호에 더할 값',
   "the clock's mode; with manual, timeouts expire only when you run kafka-lab clock advance":
-    '시계 모드. manual이면 kafka-lab clock advance를 실행해야만 타임아웃이 만료됩니다',
+    '시계 모드. 수동(manual)이면 kafka-lab clock advance를 실행해야만 타임아웃이 만료됩니다',
   'print a line for every request': '요청마다 한 줄씩 출력합니다',
   'also offer the metrics of all nodes to Prometheus, at this port':
     '이 포트에서 모든 노드의 메트릭을 Prometheus 형식으로 제공합니다',
@@ -133,7 +134,7 @@ export const clusterHelpSentences = {
   'port on this computer; 0 selects a free one': '이 컴퓨터에서 열 포트. 0이면 빈 포트를 고릅니다',
   'show no buttons that change the cluster': '클러스터를 바꾸는 버튼을 숨깁니다',
   'show the JMX metrics of the nodes and the lag of groups; problems come first':
-    '노드의 JMX 메트릭(문제 있는 것부터)과 그룹의 랙(lag)을 보여 줍니다',
+    '노드의 JMX 메트릭(문제 있는 것부터)과 그룹의 컨슈머 랙(lag)을 보여 줍니다',
   'ids of brokers and controllers; default: all': '브로커와 컨트롤러의 ID. 생략하면 전부',
   "print a node's server.log; for a KRaft controller also its controller.log":
     '노드의 server.log를 출력합니다. KRaft 컨트롤러는 controller.log도 출력합니다',

@@ -27,13 +27,13 @@ export const commandSentences = {
   'a KRaft controller is active. It has copied the metadata, and writes every change to KRaft and to ZooKeeper':
     'KRaft 컨트롤러가 활성 상태입니다. 메타데이터를 복사했고, 모든 변경을 KRaft와 ZooKeeper 양쪽에 씁니다',
   'the brokers restarted in KRaft mode. ZooKeeper still gets every change, so you can go back':
-    '브로커가 KRaft 모드로 재시작되었습니다. ZooKeeper에도 계속 쓰므로 되돌릴 수 있습니다',
+    '브로커가 KRaft 모드로 재시작되었습니다. ZooKeeper에도 계속 쓰므로 롤백할 수 있습니다',
   'the controllers no longer use ZooKeeper. You cannot go back':
-    '컨트롤러가 ZooKeeper를 더는 사용하지 않습니다. 되돌릴 수 없습니다',
+    '컨트롤러가 ZooKeeper를 더는 사용하지 않습니다. 롤백할 수 없습니다',
   'The migration is finished: this is a KRaft cluster': '마이그레이션이 끝났습니다. 이제 KRaft 클러스터입니다',
   'The migration is finished: you cannot go back to ZooKeeper':
-    '마이그레이션이 끝났습니다. ZooKeeper로 되돌릴 수 없습니다',
-  'Nothing to roll back: the migration has not started': '되돌릴 것이 없습니다. 마이그레이션을 시작하지 않았습니다',
+    '마이그레이션이 끝났습니다. ZooKeeper로 롤백할 수 없습니다',
+  'Nothing to roll back: the migration has not started': '롤백할 것이 없습니다. 마이그레이션을 시작하지 않았습니다',
   'No KRaft controller is running. Start one: kafka-lab controller start {0}':
     '실행 중인 KRaft 컨트롤러가 없습니다. 시작하세요: kafka-lab controller start {0}',
   'Kafka {0} ({1}) has no migration. To try one, run this in an empty folder: kafka-lab init --profile {2}':

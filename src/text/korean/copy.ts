@@ -10,7 +10,7 @@ export const copySentences = {
   'These brokers are dead, as in the original: {0}': '원본에서도 죽어 있는 노드: {0}',
   'The original runs another release. The copy follows the rules of {0} (--profile selects others)':
     '원본은 다른 버전입니다. 사본은 {0}의 규칙을 따릅니다(--profile로 변경 가능)',
-  'The rack of these dead brokers is not known: {0}': '죽어 있어 랙을 알 수 없는 브로커: {0}',
+  'The rack of these dead brokers is not known: {0}': '죽어 있어 랙(rack)을 알 수 없는 브로커: {0}',
   'The first broker is dead, so use --bootstrap-server {0}':
     '첫 번째 브로커가 죽어 있으니 이 주소를 쓰세요: --bootstrap-server {0}',
   'Kafka hides topics and groups that the user may not describe. Compare the numbers above with yours':
@@ -57,7 +57,7 @@ export const copySentences = {
   'an offset of kafka-consumer-groups --describe, such as: {0}':
     'kafka-consumer-groups --describe의 오프셋 줄. 예: {0}',
   '{0} (group, topic, partition, current offset, log end offset, lag)':
-    '{0} (그룹, 토픽, 파티션, 현재 오프셋, 로그 끝 오프셋, 랙)',
+    '{0} (그룹, 토픽, 파티션, 현재 오프셋, 로그 끝 오프셋, 컨슈머 랙)',
   'a topic or a partition of kafka-topics --describe, such as: {0}':
     'kafka-topics --describe의 토픽 줄이나 파티션 줄(예: {0})',
   'the heading of kafka-consumer-groups --describe: {0} CONSUMER-ID HOST CLIENT-ID':

@@ -10,7 +10,7 @@ export const explainSentences = {
   Here: '현재 값',
   Scope: '범위',
   Decides: '역할',
-  'Read by': '사용 주체',
+  'Read by': '사용하는 곳',
   '{0} ({1})': '{0} ({1})',
   'the leader of the partition': '파티션의 리더',
   'the follower': '팔로워',
@@ -42,7 +42,7 @@ export const explainSentences = {
     '설명할 수 없는 내용입니다. --describe 출력의 한 줄이나 도구의 오류 메시지를 붙여 넣으세요',
   '{0} is a topic: ask for a partition of it, such as {0}-0': '{0}{은/는} 토픽입니다. {0}-0처럼 파티션을 지정하세요',
   '{0} is not a partition such as orders-0, a group, a setting, an error or a term that kafka-lab knows':
-    '{0}: 모르는 용어입니다. orders-0 같은 파티션이나 그룹, 설정, 오류, 용어를 입력하세요',
+    '"{0}"에 대한 설명이 없습니다. orders-0 같은 파티션이나 그룹, 설정, 오류, 용어를 입력하세요',
   '{0}. Did you mean: {1}?': '{0}. 비슷한 이름: {1}',
 
   "Kafka's message: {0}": 'Kafka의 메시지: {0}',
@@ -57,7 +57,7 @@ export const explainSentences = {
     '코디네이터가 없습니다. 이 그룹의 오프셋을 보관하는 {0}에 응답하는 리더가 없습니다.',
   'Its members wait. They cannot join, commit or read their offsets. They go on when {0} has a leader.':
     '멤버는 그룹 참여도, 오프셋 커밋과 조회도 하지 못하고 기다립니다. {0}에 리더가 생기면 다시 동작합니다.',
-  'State {0}, {1}, lag {2}.': '상태 {0}, {1}, 랙(lag) {2}.',
+  'State {0}, {1}, lag {2}.': '상태 {0}, {1}, 컨슈머 랙(lag) {2}.',
 
   // The last command.
   'No command has changed anything yet. Explain a word: kafka-lab explain isr':
@@ -78,7 +78,7 @@ export const explainSentences = {
   'Broker {0} leads it': '리더는 브로커 {0}입니다',
   'Broker {0} is not in the ISR': '브로커 {0}{은/는} ISR에 없습니다',
   '{0}. {1}': '{0}. {1}',
-  '{0}:': '{0}:',
+  '{0}:': '{0}. 그 경위:',
 
   // Why a partition has no leader.
   'Why it has no leader:': '리더가 없는 이유:',
@@ -114,7 +114,7 @@ export const explainSentences = {
   'Fixes, tested on a copy of this cluster:': '해결 방법(클러스터 사본에서 실행해 본 결과):',
   'Broker {0} becomes the leader. No record is lost.': '브로커 {0}{이/가} 리더가 됩니다. 유실되는 레코드는 없습니다.',
   'Broker {0} becomes the leader. You lose {1} ({2} acknowledged): {3}.':
-    '브로커 {0}{이/가} 리더가 됩니다. {1}{이/가} 유실됩니다. 유실 대상: {3}. 성공 응답을 받은 레코드는 {2}개입니다.',
+    '브로커 {0}{이/가} 리더가 됩니다. {1}{이/가} 유실됩니다(그중 성공 응답을 받은 레코드 {2}개). 유실 대상: {3}.',
   '{0}, and {1} more': '{0} 외 {1}개',
 
   // Writes.
@@ -122,9 +122,9 @@ export const explainSentences = {
   'Producers wait for a leader. They fail if none answers in time.':
     '프로듀서는 리더를 기다립니다. 제때 응답하는 리더가 없으면 쓰기가 실패합니다.',
   'They succeed, even with acks=all: the ISR size is {0}, and min.insync.replicas is {1} ({2}).':
-    'acks=all 쓰기도 성공합니다. ISR에 {0}개가 있고 min.insync.replicas는 {1}입니다({2}).',
+    'acks=all을 포함해 모든 쓰기가 성공합니다. ISR의 레플리카는 {0}개이고 min.insync.replicas는 {1}입니다({2}).',
   'The leader refuses acks=all (NOT_ENOUGH_REPLICAS): the ISR size is {0}, but min.insync.replicas is {1} ({2}).':
-    '리더가 acks=all 쓰기를 거부합니다(NOT_ENOUGH_REPLICAS). ISR에는 {0}개뿐인데 min.insync.replicas는 {1}입니다({2}).',
+    '리더가 acks=all 쓰기를 거부합니다(NOT_ENOUGH_REPLICAS). ISR 크기가 {0}인데 min.insync.replicas는 {1}입니다({2}).',
   'Writes with acks=all wait. Still in the ISR, but not fetching: {0}.':
     'acks=all 쓰기는 대기합니다. {0}{이/가} 복제하지 않는데 아직 ISR에 있기 때문입니다.',
   'They fail when the ISR shrinks to {0}, because min.insync.replicas is {1}.':

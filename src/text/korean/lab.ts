@@ -42,8 +42,8 @@ export const labSentences = {
   'Your answer: {0}. The result of the step shows whether it is right.':
     '{0}{으로/로} 답했습니다. 정답은 이 단계를 마칠 때 나옵니다.',
   'Your answer: {0}': '{0}{으로/로} 답했습니다.',
-  'Right. {0}': '맞습니다. {0}',
-  'Not right. You said: {0}': '틀렸습니다. 내 답: {0}',
+  'Right. {0}': '맞습니다. 내 답: "{0}"',
+  'Not right. You said: {0}': '틀렸습니다. 내 답: "{0}"',
   NUMBER: '번호',
   'The step went wrong at this command: {0}': '이 명령부터 실습 내용과 달라졌습니다: {0}',
   'You ran this command too early or too often: {0}': '이 명령을 너무 일찍 또는 여러 번 실행했습니다: {0}',

@@ -27,5 +27,5 @@ export const linkSentences = {
   'The disk of {0} is full. Free some space: kafka-lab fault clear {1}':
     '{0}의 디스크가 가득 찼습니다. 공간 확보: kafka-lab fault clear {1}',
   'The migration needs links between all nodes and to ZooKeeper. Repair the links: kafka-lab fault clear':
-    '마이그레이션하려면 모든 노드와 ZooKeeper가 서로 연결되어 있어야 합니다. 연결 복구: kafka-lab fault clear',
+    '마이그레이션하려면 모든 노드와 ZooKeeper가 서로 연결되어 있어야 합니다. 연결 장애 해제: kafka-lab fault clear',
 } as const;

@@ -2,20 +2,20 @@
 export const recordSentences = {
   // The ledger.
   'epoch {0}': '에포크 {0}',
-  'acks={0}: the ISR got it': 'acks={0}: ISR이 받음',
-  'acks={0}: the leader got it': 'acks={0}: 리더가 받음',
+  'acks={0}: the ISR got it': 'acks={0}: 성공 응답',
+  'acks={0}: the leader got it': 'acks={0}: 성공 응답',
   'acks={0}: no answer': 'acks={0}: 응답 없음',
   'acks={0}: an error': 'acks={0}: 오류 응답',
   'on {0}': '브로커 {0}',
   'cause: {0}': '원인: {0}',
   committed: '커밋됨',
-  waiting: '대기 중',
+  waiting: '커밋 대기',
   lost: '유실됨',
   refused: '거부됨',
   compacted: '컴팩션됨',
   aborted: '중단됨',
   'the frozen leader never read it': '일시 정지된 리더가 읽지 못함',
-  '{0} at {1} ({2})': '{1} {0}({2})',
+  '{0} at {1} ({2})': '{0}({1}, {2})',
   '{0}: {1} written, {2} acknowledged, none of these lost': '{0}: {1} 기록, 성공 응답 {2}개, 그중 유실 없음',
   '{0}: {1} written, {2} acknowledged, {3} lost': '{0}: {1} 기록, 성공 응답 {2}개, 유실 {3}개',
   '{0}; {1} refused': '{0}, 거부 {1}개',
@@ -52,11 +52,11 @@ export const recordSentences = {
   'in sync': '동기화됨',
   'eligible (ELR)': '리더 자격 있음(ELR)',
   'out of sync': '동기화 안 됨',
-  '{0}, down': '{0}, 꺼짐',
+  '{0}, down': '{0}, 종료됨',
   '{0}, slow': '{0}, 느림',
-  'Each character is one record and shows its leader epoch.': '글자 하나가 레코드 하나이며 리더 에포크를 나타냅니다.',
+  'Each character is one record and shows its leader epoch.': '숫자 하나가 레코드 하나이고, 그 값은 리더 에포크입니다.',
   '"|" marks the high watermark of the replica. "." marks a deleted record.':
-    '|는 그 레플리카가 아는 하이 워터마크, .은 삭제된 레코드입니다.',
+    '"|"는 그 레플리카가 아는 하이 워터마크, "."은 삭제된 레코드입니다.',
   'Only the last {0} records are shown.': '마지막 레코드 {0}개만 보여 줍니다.',
   'Broker {0} fetched {1} from offset {2}: {3}': '브로커 {0}{이/가} {1}{을/를} 오프셋 {2}부터 가져감: {3}',
   'nothing new': '새 레코드 없음',
@@ -64,8 +64,8 @@ export const recordSentences = {
   '{0}. It learned the high watermark {1}': '{0}. 하이 워터마크 {1}{을/를} 전달받음',
 
   // The clock.
-  '{0} (manual: it stands still between commands)': '{0}(수동: 명령 사이에는 멈춰 있음)',
-  '{0} (live: it follows the wall clock)': '{0}(실시간: 실제 시계를 따름)',
+  '{0} (manual: it stands still between commands)': '{0}, 수동(manual): 명령으로 진행할 때까지 멈춰 있음',
+  '{0} (live: it follows the wall clock)': '{0}, 실시간(live): 실제 시계를 따름',
   'No step is pending: followers fetch immediately. To change that: kafka-lab replication stepwise':
     '팔로워가 즉시 복제하고 있어 진행할 단계가 없습니다. 한 단계씩 복제하려면: kafka-lab replication stepwise',
   'Nothing to fetch: every follower has all records and knows the high watermark':

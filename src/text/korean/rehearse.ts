@@ -6,7 +6,7 @@ export const rehearsalSentences = {
     '리더를 선출하거나 ISR을 바꿀 수 있는 컨트롤러가 남지 않습니다',
   '{0} offline until a broker returns': '브로커가 돌아올 때까지 오프라인: {0}',
   '{0} below min.insync.replicas: writes with acks=all fail until a broker returns':
-    'min.insync.replicas 미달: {0}(브로커가 돌아올 때까지 acks=all 쓰기 실패)',
+    'min ISR 미달: {0}(브로커가 돌아올 때까지 acks=all 쓰기 실패)',
   '{0} with a dead broker in the ISR: writes with acks=all time out':
     'ISR에 죽은 브로커가 남음: {0}(acks=all 쓰기 타임아웃)',
   'a dead broker stays in the ISR': 'ISR에 죽은 브로커가 남음',
@@ -21,7 +21,7 @@ export const rehearsalSentences = {
   'Partition ids': '파티션 번호',
   'Without a leader': '리더 없는 시간',
   'Next leader': '다음 리더',
-  'Below min.insync.replicas': 'min.insync.replicas 미달',
+  'Below min.insync.replicas': 'min ISR 미달',
   'until a broker returns': '브로커가 돌아올 때까지',
   '1 line': '1줄',
   '{0} lines': '{0}줄',
@@ -49,7 +49,7 @@ export const rehearsalSentences = {
   stuck: '멈춤',
   'stuck until broker {0} is in sync': '브로커 {0}{이/가} 동기화될 때까지 멈춤',
   'fewer replicas than min.insync.replicas': '레플리카 수가 min.insync.replicas보다 적음',
-  'in fewer racks than before': '전보다 적은 랙에 배치됨',
+  'in fewer racks than before': '전보다 적은 랙(rack)에 배치됨',
   Sends: '송신',
   Receives: '수신',
   'To copy': '복사량',

@@ -7,9 +7,9 @@ export const statusSentences = {
   ...linkSentences,
   // The cluster as a whole.
   '{0} ({1}), cluster {2}': '{0}({1}), 클러스터 {2}',
-  'Clock: {0}, live': '시계: {0}, 실시간',
+  'Clock: {0}, live': '시계: {0}, 실시간(live)',
   'Clock: {0}. It stands still until a command moves it (kafka-lab clock advance 10s)':
-    '시계: {0}. 명령으로 진행할 때까지 멈춰 있음(kafka-lab clock advance 10s)',
+    '시계: {0}, 수동(manual). 명령으로 진행할 때까지 멈춰 있음(kafka-lab clock advance 10s)',
   'Clock: {0}, as it was then': '시계: {0}(당시 시각)',
   'Controller: none': '컨트롤러: 없음',
   'Controller: {0} (epoch {1})': '컨트롤러: {0}(에포크 {1})',
@@ -52,7 +52,7 @@ export const statusSentences = {
   // Tables.
   Broker: '브로커',
   Address: '주소',
-  Rack: '랙',
+  Rack: '랙(rack)',
   Process: '프로세스',
   'The cluster sees it': '클러스터가 보는 상태',
   Leads: '리더',
@@ -65,9 +65,9 @@ export const statusSentences = {
   Leader: '리더',
   ISR: 'ISR',
   ELR: 'ELR',
-  End: '끝',
+  End: 'LEO',
   HW: 'HW',
-  'Log end': '로그 끝',
+  'Log end': 'LEO',
   'High watermark': '하이 워터마크',
   Problem: '문제',
   Group: '그룹',

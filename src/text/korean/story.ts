@@ -41,9 +41,9 @@ export const storySentences = {
 
   // Nodes and their sessions.
   'created with {0}': '{0}{으로/로} 생성됨',
-  '{0} and {1}': '{0}{과/와} {1}',
+  '{0} and {1}': '{0}, {1}',
   added: '추가됨',
-  'added in rack {0}': '랙 {0}에 추가됨',
+  'added in rack {0}': '랙(rack) {0}에 추가됨',
   removed: '제거됨',
   'process started': '프로세스 시작됨',
   'process stopped': '프로세스 정상 종료됨',
@@ -76,13 +76,13 @@ export const storySentences = {
   'sent requests as the old controller (epoch {0}): {1}': '이전 컨트롤러(에포크 {0})로서 요청을 보냄: {1}',
   'the brokers know epoch {2} and refused its {0} requests ({1}). It then stopped acting as the controller':
     '브로커들이 {0} 요청을 거부함({1}, 현재 에포크는 {2}). 컨트롤러에서 물러남',
-  'as the controller (epoch {0}), sends {1}': '컨트롤러(에포크 {0})가 보냄: {1}',
-  'LeaderAndIsr for {0} to {1}': '{1}에 {0}의 LeaderAndIsr',
+  'as the controller (epoch {0}), sends {1}': '컨트롤러(에포크 {0})로서 요청을 보냄: {1}',
+  'LeaderAndIsr for {0} to {1}': '{1}에 LeaderAndIsr({0})',
   'LeaderAndIsr for all hosted partitions to {0}': '{0}에 LeaderAndIsr(담당 파티션 전체)',
-  'StopReplica for {0} to {1}': '{1}에 {0}의 StopReplica',
-  'StopReplica with deletion for {0} to {1}': '{1}에 {0}의 StopReplica(삭제 포함)',
+  'StopReplica for {0} to {1}': '{1}에 StopReplica({0})',
+  'StopReplica with deletion for {0} to {1}': '{1}에 StopReplica({0}, 삭제 포함)',
   'UpdateMetadata to {0}': '{0}에 UpdateMetadata',
-  '{0} (leader epoch {1})': '{0}(리더 에포크 {1})',
+  '{0} (leader epoch {1})': '{0} 리더 에포크 {1}',
 
   // Partitions.
   'offline: no leader, the last one was {0}': '오프라인: 리더 없음(마지막 리더 {0})',
