@@ -141,7 +141,7 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
       if (role === 'controller' && rows.length === 0)
         context.out(
           translate([
-            'This cluster has no KRaft controllers. With ZooKeeper, a broker is the controller. Current controller: {0}.',
+            'There are no KRaft controllers. With ZooKeeper, a broker is the controller (now: {0}).',
             status.controller.id ?? ['none'],
           ]),
         );

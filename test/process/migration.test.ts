@@ -73,3 +73,15 @@ test("in dual-write, a refused topic gets KRaft's message, and unclean elections
   sandbox.run('kafka-lab clock advance 5m');
   expect(describeTopic()).toContain('Leader: 2');
 });
+
+test("a rollback keeps the protocols of a broker's own listeners", () => {
+  const own = new Sandbox();
+  try {
+    const protocols = 'listener.security.protocol.map=PLAINTEXT:PLAINTEXT,OUTSIDE:PLAINTEXT';
+    own.run(`kafka-lab init --seed 7 --profile 3.9-zk --broker-config ${protocols}`);
+    for (const action of ['next', 'next', 'rollback']) expect(own.run(`kafka-lab migrate ${action}`).stderr).toBe('');
+    expect(own.run('kafka-lab broker config 1').stdout.split('\n')).toContain(protocols);
+  } finally {
+    own.remove();
+  }
+});

@@ -102,7 +102,11 @@ describe.each(oldFiles)('a file of version %i (%s)', (version, name) => {
       const [command, ...lines] = commandWithOutput.trimEnd().split('\n');
       const { stdout, stderr } = sandbox.run(command!, { TZ: 'UTC' });
       // A stored command line names the temporary folder in which the file was created.
-      const outputLines = stdout.replaceAll(sandbox.home, 'HOME').replace(/\/tmp\/tmp\.\w+/g, 'HOME').trimEnd().split('\n');
+      const outputLines = stdout
+        .replaceAll(sandbox.home, 'HOME')
+        .replace(/\/tmp\/tmp\.\w+/g, 'HOME')
+        .trimEnd()
+        .split('\n');
       // Today `verify` has more checks, and other sentences for them. Its JSON keeps the old sentences.
       if (command === 'kafka-lab verify') {
         const { holds, checks } = JSON.parse(sandbox.run(`${command} --format json`).stdout).data;

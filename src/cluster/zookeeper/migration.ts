@@ -86,16 +86,18 @@ export function registerInZooKeeper(turn: Turn): void {
   }
 }
 
+const defaultProtocols = 'PLAINTEXT:PLAINTEXT';
+/** The start that a migration adds to listener.security.protocol.map. */
+const controllerProtocol = 'CONTROLLER:PLAINTEXT,';
+
 /** Phase 2: changes a broker's server.properties so that it uses both the quorum and ZooKeeper. */
 export function enterMigrationMode(turn: Turn, broker: ClusterNode): void {
-  const protocols = broker.properties['listener.security.protocol.map'] ?? 'PLAINTEXT:PLAINTEXT';
+  const protocols = broker.properties['listener.security.protocol.map'] ?? defaultProtocols;
   const added = {
     ...migrationProperties,
     'controller.quorum.voters': votersText(turn.nodes().filter(isController)),
     'controller.listener.names': 'CONTROLLER',
-    'listener.security.protocol.map': protocols.includes('CONTROLLER:')
-      ? protocols
-      : `CONTROLLER:PLAINTEXT,${protocols}`,
+    'listener.security.protocol.map': protocols.includes('CONTROLLER:') ? protocols : controllerProtocol + protocols,
   };
   turn.emit({ type: 'NodeConfigRecord', id: broker.id, properties: { ...broker.properties, ...added } });
 }
@@ -124,17 +126,20 @@ export function leaveMigration(turn: Turn, broker: ClusterNode, zooKeeperProfile
     'process.roles': _roles,
     'controller.quorum.voters': _voters,
     'controller.listener.names': _names,
-    'listener.security.protocol.map': _map,
+    'listener.security.protocol.map': protocolMap = defaultProtocols,
     'zookeeper.metadata.migration.enable': _enable,
     ...rest
   } = broker.properties;
   const { 'zookeeper.connect': connect, 'zookeeper.connection.timeout.ms': timeout } =
     zooKeeperProfile.serverProperties;
+  // The broker's own listeners still need their protocols.
+  const ownProtocols = protocolMap.replace(controllerProtocol, '');
   turn.emit({
     type: 'NodeConfigRecord',
     id: broker.id,
     properties: {
       ...rest,
+      ...(ownProtocols !== defaultProtocols && { 'listener.security.protocol.map': ownProtocols }),
       'broker.id': rest['broker.id'] ?? id ?? String(broker.id),
       'zookeeper.connect': connect!,
       'zookeeper.connection.timeout.ms': timeout!,

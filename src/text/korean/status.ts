@@ -80,7 +80,7 @@ export const statusSentences = {
   Active: '활성',
   yes: '예',
   'yes, epoch {0}': '예, 에포크 {0}',
-  'This cluster has no KRaft controllers. With ZooKeeper, a broker is the controller. Current controller: {0}.':
+  'There are no KRaft controllers. With ZooKeeper, a broker is the controller (now: {0}).':
     '이 클러스터에는 KRaft 컨트롤러가 없습니다. ZooKeeper 모드에서는 브로커가 컨트롤러를 맡습니다. 현재 컨트롤러: {0}.',
 
   // Lists.

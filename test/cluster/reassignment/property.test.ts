@@ -43,7 +43,8 @@ describe.each<ProfileId>(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('%s', (
             for (const id of brokers)
               for (const fault of ['resume', 'start'] as const) lab.applyToNode(id, faults[fault]);
             lab.session.settle();
-            for (const id of brokers) lab.applyToNode(id, startNode); // some had to wait until their old session expired
+            // Some brokers had to wait until their old session expired.
+            for (const id of brokers) lab.applyToNode(id, startNode);
             lab.session.settle();
             const { addingReplicas, removingReplicas, replicas, isr } = lab.partition('t');
             expect({ addingReplicas, removingReplicas, replicas }).toEqual({
