@@ -130,7 +130,10 @@ function addCommands(program: Command, context: CliContext, wanted = ''): Comman
 
 const usageExitCode = 2;
 
-/** Runs kafka-lab. Returns the exit code: 0 on success, 1 after a refusal or a failed check, 2 for wrong usage. */
+/**
+ * Runs kafka-lab. Returns the exit code: 0 on success, 1 after a refusal or a failed check, 2 for wrong usage.
+ * A command can choose another code with CliExit.
+ */
 export async function cli(context: CliContext): Promise<number> {
   const fail = (message: Phrase, exitCode = 1): number => {
     context.err(localized(context, message));
@@ -143,6 +146,7 @@ export async function cli(context: CliContext): Promise<number> {
     .configureOutput({
       writeOut: (text) => linesOf(text).forEach(context.out),
       writeErr: (text) => linesOf(text).forEach(context.err),
+      // The error message can suggest any command, so `usageError` gets a second program with all commands.
       outputError: (text) => failUsage(usageError(text, addCommands(new Command('kafka-lab'), context), context.argv)),
     })
     .configureHelp(translatedHelp(context))

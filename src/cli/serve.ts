@@ -131,7 +131,7 @@ function createAddressWarner(context: CliContext, session: ClusterSession, { adv
 /** @param givenHost the value of --advertise, which replaces the advertised host names */
 function* addressWarnings(view: ClusterView, givenHost: string | undefined): Iterable<Phrase> {
   const addresses = new Addresses(view);
-  // With the default settings, no address can be wrong.
+  // With the default listeners, no advertised address can be wrong.
   if (addresses.areDefault) return;
   for (const broker of view.nodes().filter(isBroker))
     for (const port of addresses.portsOf(broker)) {

@@ -26,7 +26,7 @@ export class LegacyAdminClient {
 
   private constructor(private readonly clientContext: ClientContext) {}
 
-  /** Creates a client. Returns its constructor's exception for invalid settings or a list without a usable address. */
+  /** Creates a client. Returns Java's exception if a setting is invalid, or if no bootstrap address is usable. */
   static create(
     environment: ClientEnvironment,
     { bootstrapServers, properties }: AdminClientSettings,
@@ -56,6 +56,7 @@ export class LegacyAdminClient {
     // The timeout is so short that the client tries each address only once.
     const connection = connectToAny(this.clientContext, /* timeoutMs */ 1);
     if (!connection) return undefined;
+    // `topics: []` asks only for the brokers.
     const request = connection.send('Metadata', { topics: [] }, this.sendOptions(), ({ brokers }) => brokers);
     const { state, value } = awaitAnswer(this.clientContext, request, requestTimeoutMs);
     if (state === 'unsupported') this.logExit(unsupportedApiError('Metadata'));

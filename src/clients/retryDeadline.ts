@@ -2,8 +2,8 @@ import { maxDurationMs } from '../model/time';
 import type { ClientClock } from '../protocol/network';
 
 /**
- * After this many attempts with the normal backoff, the pause doubles each time. Kafka does not do this. kafka-lab does
- * it to need fewer attempts, so that the simulation of a long timeout is fast.
+ * After this many attempts with the normal backoff, the pause doubles each time. Kafka does not do this. The longer
+ * pauses save attempts, so that the simulation of a long timeout is fast.
  */
 const maxNormalAttempts = 2000;
 /** After this many attempts, `pauseUntilChange` waits at least 2 ms, then 4, 8, and so on. */

@@ -18,7 +18,7 @@ export function* groupEvents(view: ClusterView, group: string, stored: GroupMeta
     return;
   }
   const state = withCurrentPhase(view, stored);
-  // The phase `Heard` marks a consumer protocol group (KIP-848).
+  // The phase `Heard` marks a consumer protocol group (KIP-848). Its members must release revoked partitions in time.
   const deadline = state.phase === 'Heard' ? nextReleaseTimeout(view, group, state) : nextDeadline(view, group, state);
   if (deadline) yield deadline;
   const expiry = nextExpiry(view, group, state);
@@ -31,6 +31,7 @@ export function* groupEvents(view: ClusterView, group: string, stored: GroupMeta
  */
 function load(turn: Turn, group: string): void {
   const found = findGroup(turn, group);
+  // `consumer` is set for a consumer protocol group, and `metadata` for a classic group.
   if (found?.consumer) return loadConsumerGroup(turn, group, found.consumer);
   if (!found?.metadata) return storeGroupState(turn, group, null); // Removes the group from memory.
   const loaded = loadedGroup(found.metadata, turn.nowMs);

@@ -80,7 +80,7 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
         },
         run: (turn) => controller.sessions.end(turn, turn.node(node.id)!),
       };
-      const shrinkMs = nextShrinkMs(view, node);
+      const shrinkMs = nextShrinkMs(view, node); // When leaders next try to remove this broker from their ISRs.
       // If only the link to the controller or ZooKeeper is cut, the broker still fetches.
       if (shrinkMs < expiryMs && canChangeIsrs && node.sessionCutSinceMs === undefined)
         yield {
@@ -167,9 +167,9 @@ function* leaderBalance(view: ClusterView): Iterable<DueEvent> {
   const { controller } = view;
   if (!controller.isAvailable(view)) return;
   const intervalMs = Number(controllerConfig(view, 'leader.imbalance.check.interval.seconds')) * 1000;
-  const startMs = controller.partitions.firstBalanceMs(view, intervalMs);
+  const firstCheckMs = controller.partitions.firstBalanceMs(view, intervalMs);
   yield {
-    atMs: nextTickMs(startMs, intervalMs, view.nowMs),
+    atMs: nextTickMs(firstCheckMs, intervalMs, view.nowMs),
     cause: {
       kind: 'due',
       rule: 'leader-imbalance-check',

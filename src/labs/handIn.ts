@@ -56,11 +56,11 @@ export interface HandInResult {
   readonly failedChecks: number;
   readonly rightAnswers: number;
   readonly answers: number;
-  /** Real time from the beginning to the last step that was done. */
+  /** Real time from the start of the lab until the learner last completed a step. */
   readonly minutes: number;
 }
 
-/** The result of a hand-in. */
+/** Sums up the steps of a hand-in for the trainer's table. */
 export function resultOf({ name, progress }: HandIn): HandInResult {
   const steps = Object.values(progress.steps);
   const sum = (count: (step: (typeof steps)[number]) => number) =>

@@ -22,7 +22,7 @@ export class LabAttempt {
     public progress: Progress,
   ) {}
 
-  /** The lab that was started under an id; undefined if there is none. */
+  /** The started lab with this id, if there is one. `home` is the folder of the learner's own cluster. */
   static find(host: SandboxHost, home: string, id: string): LabAttempt | undefined {
     const folder = new LabFolder(home, id);
     const { progress } = folder;
@@ -49,7 +49,7 @@ export class LabAttempt {
     folder.requireNoUserFilesToOverwrite();
     // Make the cluster first. If the disk is full, the files of an earlier start stay as they are.
     createLabCluster(folder.cluster, frontMatter, options.profile, host.wallClock);
-    folder.begin(path);
+    folder.begin(path); // Copies the lab's file into the folder, and removes the files of an earlier start.
     const number = steps[0]!.number;
     const startedMs = host.wallClock();
     const hasFinished = wasFinished(folder.progress); // True if the learner finished the lab in an earlier attempt.
@@ -100,8 +100,8 @@ export class LabAttempt {
   }
 
   /**
-   * Checks the step. It is done if all checks pass, all questions are answered, and the solutions of the later steps
-   * work from here. If the learner can no longer finish the lab, the result has the reason and advice in `stuck`.
+   * Checks the step. It is done if all checks pass and the solutions of the later steps still work. If the learner can
+   * no longer finish the lab, `stuck` in the result has the reason and advice. @throws LabError if a question is open
    */
   async check(): Promise<StepResult> {
     if (this.openQuestion) throw new LabError(['There is a question to answer first: kafka-lab lab answer']);

@@ -66,7 +66,7 @@ function sortByFollows<T>(labs: readonly T[], frontOfLab: (lab: T) => FrontMatte
   return ordered.length === labs.length ? ordered : labs;
 }
 
-/** Does not read the lab's steps. Undefined if the file has no valid front matter. */
+/** Parses only the front matter of a lab's file. Undefined if the file is missing or has no valid front matter. */
 function frontMatterOf(path: string): FrontMatter | undefined {
   if (!existsSync(path)) return undefined;
   const { yaml } = splitFrontMatter(normalizedText(readFileSync(path)));

@@ -36,7 +36,7 @@ export function fetchOnce(leader: ReplicaLog, follower: ReplicaLog, deletedUpTo 
     lineage: truncateLineage(leader.lineage, endOffset),
     // The follower deletes the same segments as the leader.
     firstSegment: Math.max(startsNewLog ? fetchOffset : follower.firstSegment, deletedUpTo),
-    cleaned: leader.cleaned,
+    cleaned: leader.cleaned, // The result of the last log compaction.
     ...(original && { original }),
   };
 }
@@ -84,7 +84,8 @@ export function isFetching(view: ClusterView, brokerId: number): boolean {
 
 /**
  * A new leader does not know the end of its followers' logs until they fetch from it (Replica.resetReplicaState). This
- * matters only if the leader has records above its high watermark. Then their `fetchedOffset` becomes -1 (unknown).
+ * matters only if the leader has records above its high watermark. In that case, the `fetchedOffset` of each follower
+ * becomes -1 (unknown).
  */
 export function resetFollowerOffsets(turn: Turn, partition: Partition): void {
   const logs = turn.replicaLogs(partition);
@@ -163,14 +164,16 @@ export function isCaughtUp(view: ClusterView, partition: Partition, brokerId: nu
 
 /**
  * Lets the followers of a partition fetch until they have the whole log, and raises the high watermark. Emits one
- * record with the changed logs. Throttled, delayed and stepwise followers fetch later.
+ * record with the changed logs. A follower fetches later if a throttle or a slow link delays it, if its first fetch
+ * from a new leader is not due yet, or if replication is stepwise.
  * @param dueFollowerId a follower whose delay (a throttle, or the first fetch from a new leader) is over now
  */
 export function replicate(turn: Turn, partition: Partition, dueFollowerId?: number): void {
   if (!hasActiveLeader(turn, partition)) return;
   const before = turn.replicaLogs(partition);
   if (before.size === 0) return;
-  replicateFrom(turn, partition, before, before.get(partition.leader) ?? emptyLog(partition.leader), {}, dueFollowerId);
+  const leaderLog = before.get(partition.leader) ?? emptyLog(partition.leader);
+  replicateFrom(turn, partition, before, leaderLog, /* reason */ {}, dueFollowerId);
 }
 
 /**

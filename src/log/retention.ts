@@ -36,11 +36,15 @@ export function deleteOldSegments(turn: Turn, partition: Partition): void {
   const log = logsBefore.get(partition.leader) ?? emptyLog(partition.leader);
   const found = oldSegments(turn, partition, log);
   if (!found) return;
-  const { endOffset, config } = found;
+  const { endOffset, config: exceededConfig } = found;
   const startOffset = Math.max(log.startOffset, endOffset);
   // `firstSegment` is the base offset of the oldest segment that remains.
   const newLeaderLog = { ...log, startOffset, firstSegment: endOffset };
-  const deletion: Deletion = { fromOffset: log.startOffset, endOffset: startOffset, ...(config && { config }) };
+  const deletion: Deletion = {
+    fromOffset: log.startOffset,
+    endOffset: startOffset,
+    ...(exceededConfig && { config: exceededConfig }),
+  };
   replicateFrom(turn, partition, logsBefore, newLeaderLog, startOffset > log.startOffset ? { deletion } : {});
 }
 

@@ -85,7 +85,7 @@ export interface Acknowledgement {
 
 /** What happened to the records that producers sent. Do not change the cluster while you iterate over a result. */
 export interface Ledger {
-  /** Every record that was ever written, by partition and in the order of writing. @throws DamagedRecords */
+  /** Every record that was ever written, sorted by partition, then in the order of writing. @throws DamagedRecords */
   fates(topic: Topic): Iterable<RecordWithFate>;
   refusedWrites(topic: Topic): Iterable<RefusedWrite>;
   /**

@@ -1,7 +1,10 @@
 /** argparse4j suggests only words up to this edit distance. */
 const maxDistance = 6;
 
-/** The edit distance with the weights of ArgumentParserImpl: swap 0, replace 2, add 1, remove 4. */
+/**
+ * The edit distance with the weights of ArgumentParserImpl: swap 0, replace 2, add 1, remove 4. Removing a character
+ * at the start of `from` costs only 1.
+ */
 function editDistance(from: string, to: string): number {
   let secondLastRow: number[] = [];
   let lastRow = Array.from({ length: to.length + 1 }, (_, j) => j);

@@ -81,7 +81,10 @@ export function argparseToolHelp<O>({ prog, parser }: ArgparseTool<O>): readonly
   return toLines(argparseHelp({ prog, parents: [], parser }), 'stdout');
 }
 
-/** Parses, checks and reads the arguments of a tool that uses argparse4j. */
+/**
+ * Parses, checks and reads the arguments of a tool that uses argparse4j. The outcome 'usage' means that the tool only
+ * prints `lines` and exits.
+ */
 export function parseArgparseTool<O>(argv: readonly string[], tool: ArgparseTool<O>): ParseOutcome<O> {
   const result = parseArgparse(tool.prog, tool.parser, argv);
   switch (result.kind) {

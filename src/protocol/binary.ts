@@ -166,6 +166,7 @@ export class BinaryReader {
     throw this.malformed('a varint has more than five bytes');
   }
 
+  /** Reads a string with its length before it. A negative length means null. */
   text(): string | null {
     const length = this.int16();
     return length < 0 ? null : this.rawText(length);

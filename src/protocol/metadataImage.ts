@@ -4,7 +4,7 @@ import { decodeMetadataRecord, type MetadataRecord } from './metadataRecords';
 import type { RecordBatch } from './recordBatch';
 import { decodeRecords } from './records';
 
-/** A topic with the fields of its partition records after all changes. */
+/** A topic. Each partition has the fields of its PartitionRecord, updated by all its PartitionChangeRecords. */
 export interface TopicImage {
   readonly name: string;
   readonly id: string;

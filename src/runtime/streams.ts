@@ -20,8 +20,8 @@ export class BrokenPipeError extends Error {}
 
 /**
  * Buffers standard output (stream 1) and standard error (stream 2), and keeps the order of the texts. It writes them
- * when the command ends or the buffer is full. If standard output cannot be written, the command continues without it,
- * as on a JVM, so that its work is not left half done.
+ * when the buffer is full, when the stream changes, and at `flush` or `finish`. If standard output cannot be written,
+ * the command continues without it, as on a JVM, so that its work is not left half done.
  */
 export class Output {
   /** Texts are joined in this buffer, so that memory stays small even for long output. */
@@ -63,7 +63,7 @@ export class Output {
     try {
       this.sink(this.stream, bytes);
     } catch (error) {
-      // If standard error fails too, the error cannot be reported.
+      // A failure of standard error is ignored, because there is no place to report it.
       if (this.stream === 1) this.failure = error as NodeJS.ErrnoException;
     }
   }
@@ -200,7 +200,7 @@ export function capturingStreams(input: Uint8Array, onText: (stream: 1 | 2, text
   };
 }
 
-/** Whether a program may read standard output while it is written. False for devices such as /dev/null. */
+/** Whether a program may read standard output while it is written. False for a device that is not a terminal. */
 function mayHaveReader(): boolean {
   return !fstatSync(1).isCharacterDevice() || isTerminal(1);
 }

@@ -73,8 +73,8 @@ const journalHeaders: Readonly<Record<string, RegExp>> = {
 export const journalSuffixes = Object.keys(journalHeaders);
 
 /**
- * The paths of SQLite's journals for a cluster's file. SQLite would apply them to any file at that path. Remove them
- * only while no process has the file open.
+ * The paths of the SQLite journals that exist for a cluster's file. If the file is replaced and they stay, SQLite
+ * applies them to the new file. Remove them only while no process has the file open.
  * @throws ClusterFileError when a file with such a name is not a journal
  */
 export function journalsOf(path: string): readonly string[] {

@@ -13,7 +13,10 @@ import { authoritativeLogs } from './lostRecords';
 import { type RemainingRecords, RemovalCauses, remainingRecordsOf } from './removals';
 import type { StateView } from './stateView';
 
-/** Whether a log still has the record at this offset after its cleanings (runs of log compaction). */
+/**
+ * Whether a log still has the record at this offset after its cleanings (runs of log compaction).
+ * @param remaining for each cleaning of the record's batch, the offsets that it kept
+ */
 function survivesCleaning({ cleaned }: ReplicaLog, remaining: readonly RemainingRecords[], offset: number): boolean {
   // A cleaning is identified by its offset in the history. `cleaned.cleaning` is this log's last cleaning.
   const afterLastCleaning = cleaned && remaining.findLast(({ cleaning }) => cleaning <= cleaned.cleaning);

@@ -55,6 +55,7 @@ export class SqliteAppender implements Appender {
     );
     // A dry run is rolled back, so it has no events.
     if (!this.isDryRun) this.story.addRecord(record, this.nextOffset, before);
+    // `newRecords` is a buffer. Its `flush` writes the records to the history, and `drop` discards them.
     view.newRecords.add(this.nextOffset++, view.nowMs, record, this.causeId);
     this.images.saveRowsOf(record, before);
     this.replay.apply(record);

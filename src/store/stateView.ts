@@ -133,8 +133,9 @@ export class StateView extends LogsView implements ClusterView {
   }
 
   /**
-   * Two fields are only for KRaft. `lostSinceMs`: when the leader lost its majority or stopped. `unlisted`: how many
-   * records of the metadata log, such as NoOpRecords, were missing from the history at `sinceMs`.
+   * Two fields are only for KRaft. `lostSinceMs` is the time at which the leader lost its majority or stopped.
+   * `unlisted` counts the records up to `sinceMs` that a real metadata log has, but the history does not store, such
+   * as NoOpRecords.
    */
   activeController(): ActiveController {
     return (this.cache.controller ??= this.sql(
@@ -152,7 +153,7 @@ export class StateView extends LogsView implements ClusterView {
     return this.recordCount.upTo(types, untilMs);
   }
 
-  /** Since when some partition has not been led by its preferred replica; null if all are. */
+  /** Since when (ms) some partition does not have its preferred leader; null if all partitions have it. */
   imbalancedSinceMs(): number | null {
     return (this.sql('SELECT imbalanced_since_ms AS ms FROM controller').get() as { ms: number | null }).ms;
   }

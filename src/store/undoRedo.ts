@@ -34,7 +34,7 @@ export function undoCommands(view: StateView, count: number): UndoRedoResult {
   const rows = view.sql('SELECT id, words, changes, start FROM command ORDER BY id DESC').all() as CommandRow[];
   const selected = firstChanges(rows, count);
   if (!selected) return tooFew(rows);
-  // Actions that failed after the last undo or redo do not belong between the commands that a redo restores.
+  // Delete the actions that failed since the last undo or redo. They must not appear between commands after a redo.
   dropFailuresSinceUndo(view);
   let metaAfter: CommandStart['meta'] = metaRows(view);
   for (const row of selected) {
@@ -63,7 +63,10 @@ export function undoCommands(view: StateView, count: number): UndoRedoResult {
   return { kind: 'taken', commands: changesOf(selected) };
 }
 
-/** Redoes the latest undone commands. Only possible while nothing else has changed. */
+/**
+ * Redoes `count` undone commands, oldest first. It returns the same kinds as `undoCommands`. A new change of the
+ * cluster empties the `undone_` tables, so after it there is nothing to redo.
+ */
 export function redoCommands(view: StateView, replay: Replay, count: number): UndoRedoResult {
   const rows = view
     .sql('SELECT id, words, changes, start, finish FROM undone_command ORDER BY id')

@@ -9,7 +9,10 @@ export interface Codec {
   readonly read: (from: MessageReader) => unknown;
 }
 
-/** The size of a length field, in bits. A flexible version uses a varint instead. */
+/**
+ * The size of a length field, in bits. A flexible version uses a varint instead. The method `size` of a writer or
+ * reader writes or reads this field. For a null value, the reader returns -1.
+ */
 const stringLengthBits = 16;
 const bytesLengthBits = 32;
 

@@ -46,6 +46,7 @@ export const writeTxnMarkersHandler: Handler<'WriteTxnMarkers'> = {
     const attempts = markers.flatMap((marker) => writeMarkers(turn, nodeId, marker));
     const positions = attempts.flatMap(({ outcome }) => ('errorCode' in outcome ? [] : [outcome]));
     const timeoutMs = brokerConfigMs(turn, turn.node(nodeId), 'request.timeout.ms');
+    // `confirmations` has the result of each write, in the order of `positions`.
     return answerWhenConfirmedByIsr(turn, positions, timeoutMs, (_, confirmations) => ({
       markers: markers.map((marker) => ({
         producerId: marker.producerId,
@@ -82,7 +83,7 @@ function writeMarkers(turn: Turn, nodeId: number, marker: WritableTxnMarker) {
               /* producer */ marker,
               markerType,
               marker.coordinatorEpoch,
-              marker.transactionVersion ?? 0,
+              marker.transactionVersion ?? 0, // Older versions of the request do not have this field.
             );
       return { marker, topic, partition, outcome };
     }),

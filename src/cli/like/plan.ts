@@ -7,8 +7,8 @@ import { configCatalog } from '../../profiles/configs/configCatalog';
 import type { Profile } from '../../profiles/profile';
 import type { SavedCluster } from './savedCluster';
 
-// `kafka-lab init --like` creates a simulated cluster (the copy) from the saved output of tools (SavedCluster) that ran
-// on a real cluster (the original). This file plans the nodes of the copy.
+// `kafka-lab init --like` creates a simulated cluster (the copy) from a real cluster (the original). This file plans
+// the nodes of the copy. A SavedCluster describes the original. It comes from saved tool output or a running cluster.
 
 type Properties = Readonly<Record<string, string>>;
 
@@ -48,7 +48,7 @@ export function plannedBrokers(profile: Profile, cluster: SavedCluster): readonl
     for (const { replicas } of partitions.values()) for (const id of replicas) ids.add(id);
   const shared = sharedProperties(cluster);
   const canCopy = createCopyCheck(profile);
-  const fallback = shared ? withProperties(profile, shared, canCopy) : likelyProperties(profile, cluster);
+  const fallback = shared ? brokerProperties(profile, shared, canCopy) : likelyProperties(profile, cluster);
   return [...ids]
     .sort((one, other) => one - other)
     .map((id) => {
@@ -57,7 +57,7 @@ export function plannedBrokers(profile: Profile, cluster: SavedCluster): readonl
       // Failed directories come last. The first directory has the metadata log, and a broker cannot run without it.
       const dirs = cluster.logDirs.get(id)?.toSorted((one, other) => Number(one.hasFailed) - Number(other.hasFailed));
       const properties = {
-        ...(staticConfigs ? withProperties(profile, staticConfigs, canCopy) : fallback),
+        ...(staticConfigs ? brokerProperties(profile, staticConfigs, canCopy) : fallback),
         ...(rack && { 'broker.rack': rack }),
         ...(dirs && { 'log.dirs': dirs.map(({ path }) => path).join() }),
       };
@@ -92,7 +92,7 @@ export function plannedControllers(profile: Profile, cluster: SavedCluster, keep
 }
 
 /** A broker's server.properties: the profile's lines for settings that are never copied, and the copied settings. */
-function withProperties(
+function brokerProperties(
   { serverProperties }: Profile,
   staticConfigs: ReadonlyMap<string, string>,
   canCopy: (name: string, value: string) => boolean,

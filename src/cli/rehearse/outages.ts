@@ -62,10 +62,10 @@ interface TrackedPartition {
   replicas: readonly number[];
   isr: readonly number[];
   /**
-   * Replicas that stay outside the ISR although their brokers run. This happens in a copy of a real cluster (`kafka-lab
-   * like`). The simulation does not know why they lag, and adds them to the ISR at the next election. In the real
-   * cluster they might stay outside. So OutageTracker counts them as in sync only after their broker's restart or after
-   * an unclean election.
+   * Replicas that stay outside the ISR although their brokers run. This happens in a copy of a real cluster
+   * (`kafka-lab init --like`). The simulation does not know why they lag, and adds them to the ISR at the next
+   * election. In the real cluster they might stay outside. So OutageTracker counts them as in sync only after their
+   * broker's restart or after an unclean election.
    */
   lagging: readonly number[];
   nextLeader: number | null;
@@ -79,7 +79,7 @@ interface TrackedPartition {
  * created. It reads the cluster's history, so all times are cluster time.
  */
 export class OutageTracker {
-  /** The partitions of each topic id, by their numbers. */
+  /** The key is the topic id. The index in the array is the partition's number. */
   private readonly partitions = new Map<string, TrackedPartition[]>();
   private readonly byBroker = new Map<number, TrackedPartition[]>();
   private readonly runningIds: Set<number>;

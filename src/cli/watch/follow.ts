@@ -52,6 +52,7 @@ export async function follow(context: CliContext, screen: Screen, wakeUp: WakeUp
       }
       drawnState = state;
       screen.draw(lines);
+      // The sleep returns false if the user ends the command. It watches the file only if the cluster could be read.
     } while (await sleepUntilChange(context, wakeUp, typeof watched.data === 'string' ? undefined : watched.path));
   } finally {
     past.close();
@@ -99,7 +100,7 @@ class WatchedCluster {
     const nowMs = context.wallClock();
     if (nowMs - this.pathCheckedMs >= secondMs) {
       this.pathCheckedMs = nowMs;
-      this.path = context.path;
+      this.path = context.path; // This getter finds the active cluster's file, which changes with the lab.
     }
     const fingerprint = fileFingerprint(this.path);
     const dueInMs = typeof data === 'string' ? undefined : data.dueInMs;

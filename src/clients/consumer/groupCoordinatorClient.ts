@@ -58,7 +58,7 @@ export abstract class GroupCoordinatorClient {
 
   /**
    * Finds the group's coordinator. After an error it asks once more, because the first request may create
-   * __consumer_offsets. Returns whether there is one.
+   * __consumer_offsets. Returns whether the client now has a connection to the coordinator.
    */
   findCoordinator(connection: NodeConnection): boolean {
     const request = { keyType: 'group', coordinatorKeys: [this.group] } as const;
@@ -110,8 +110,8 @@ export abstract class GroupCoordinatorClient {
   }
 
   /**
-   * The group's committed offsets. Undefined if the request fails, or if a transaction that is still open has committed
-   * an offset of these partitions.
+   * The group's committed offsets. Partitions without one are left out. Undefined if the request fails, or if a
+   * transaction that is still open has committed an offset of these partitions.
    */
   fetchCommittedOffsets(requested: readonly TopicPartition[]): readonly CommittedOffset[] | undefined {
     const topics = groupByTopic(requested, ({ partition }) => partition).map(([name, partitionIndexes]) => ({

@@ -41,16 +41,17 @@ export function describeBrokerConfigs(
   state: BrokerConfigState,
   wasReconfigured = false,
 ): readonly DescribedConfig[] {
-  const texts = effectiveConfigs(state);
+  const setValues = effectiveConfigs(state);
   const { rules } = catalog;
   const isReconfigured = wasReconfigured || state.clusterDefaultConfigs.size > 0 || state.brokerConfigs.size > 0;
   // Old releases also list the internal configurations, but only after a dynamic change.
   const showsInternals = rules.showsInternalsOnceReconfigured && isReconfigured;
-  const defined = [...catalog.broker.values()]
+  const definedNames = [...catalog.broker.values()]
     .filter(({ isInternal }) => !isInternal || showsInternals)
     .map(({ name }) => name);
-  const others = [...texts.keys()].filter((name) => !defined.includes(name));
-  return responseOrder(rules, defined, others).map((name) => describe(catalog, state, name, texts.get(name)));
+  const otherNames = [...setValues.keys()].filter((name) => !definedNames.includes(name));
+  const orderedNames = responseOrder(rules, definedNames, otherNames);
+  return orderedNames.map((name) => describe(catalog, state, name, setValues.get(name)));
 }
 
 /** Like `describeBrokerConfigs`, for the cluster-wide default. It only has the configurations that are set there. */

@@ -23,11 +23,11 @@ function allFields({ type: _, ...fields }: ClusterRecord): MetadataFields {
 }
 
 /**
- * Converts a record of the cluster's history to the fields of Kafka's record in __cluster_metadata. The entry 'nothing'
- * means that Kafka has no such record. `ignoredRecords` creates this entry for several types. ControllerChangeRecord is
- * an exception: it is ignored here because `MetadataLogReader` converts it.
+ * For each type of record in the history, a function that returns the fields of Kafka's record in __cluster_metadata.
+ * The entry 'nothing' means that Kafka has no such record. `ignoredRecords` creates this entry for several types.
+ * ControllerChangeRecord has this entry for another reason: `MetadataLogReader` converts it.
  */
-export const metadataFields: RecordReaders<[], MetadataFields> = {
+export const metadataFields: RecordReaders</* no further arguments */ [], MetadataFields> = {
   ...ignoredRecords('RegisterNodeRecord', 'UnregisterNodeRecord', 'NodeProcessRecord'),
   RegisterBrokerRecord: allFields,
   UnregisterBrokerRecord: allFields,

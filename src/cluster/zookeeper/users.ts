@@ -10,6 +10,7 @@ export const zooKeeperUsers: UserControl = {
   rejectsDuplicateUsers: false,
   mechanisms: ['SCRAM-SHA-256', 'SCRAM-SHA-512'],
   userOrder: (names, isAllUsers) => (isAllUsers ? [...names].sort() : names),
+  // The broker keeps the quotas and their values in Scala and Java hash collections, which decide the response's order.
   quotas: (state, matches) =>
     scalaSetOrder(inReadOrder(state.clientQuotas().filter(({ entity }) => matches(entity))), ({ entity }) =>
       quotaEntityHash(entity),

@@ -4,7 +4,10 @@ import { authorizerPaths } from './aclZnodes';
 import type { ZnodeWrite } from './znodeWrite';
 import { ZnodeWriteConverter } from './znodeWriteConverter';
 
-/** All writes to ZooKeeper so far. The many writes for partitions are included only if `withPartitions` is true. */
+/**
+ * The writes to ZooKeeper so far, computed from the records of the history.
+ * @param withPartitions whether to include the records that create or change a partition. There can be very many
+ */
 export function* znodeWrites(view: ClusterView, withPartitions = false): Iterable<ZnodeWrite> {
   const converter = new ZnodeWriteConverter(authorizerPaths(view));
   const types = handledTypes(converter.readers);

@@ -25,17 +25,17 @@ interface Transition {
 const isElection = ({ before, after }: Transition) =>
   before !== undefined && after !== undefined && before.leader !== after.leader && after.leader !== noLeader;
 const isUnclean = ({ record }: Transition) => record.type === 'PartitionChangeRecord' && record.unclean === true;
-/** Whether the ISR of `other` has a broker that the ISR of `one` does not have. */
-const lacksIsrMember = (one: PartitionState | undefined, other: PartitionState | undefined) =>
-  one !== undefined && other?.isr.some((id) => !one.isr.includes(id)) === true;
+/** Whether the ISR of `state` has a broker that the ISR of `other` does not have. */
+const hasExtraIsrMember = (state: PartitionState | undefined, other: PartitionState | undefined) =>
+  other !== undefined && state?.isr.some((id) => !other.isr.includes(id)) === true;
 
 /** The events that a check can name. */
 export const eventMatchers = {
   'unclean election': isUnclean,
   'clean election': (change) => isElection(change) && !isUnclean(change),
   election: isElection,
-  'isr shrink': ({ before, after }) => lacksIsrMember(after, before),
-  'isr growth': ({ before, after }) => lacksIsrMember(before, after),
+  'isr shrink': ({ before, after }) => hasExtraIsrMember(before, after),
+  'isr growth': ({ before, after }) => hasExtraIsrMember(after, before),
   outage: ({ before, after }) => after?.leader === noLeader && before !== undefined && before.leader !== noLeader,
   'controller change': ({ record }) => record.type === 'ControllerChangeRecord' && record.controllerId !== noLeader,
   'fenced controller': ({ record }) => record.type === 'ControllerFencedRecord',
@@ -69,7 +69,7 @@ export const eventAspect: Aspect<EventFilter> = {
   },
 };
 
-/** The history. Each record comes with the names of its subjects: "orders" and "orders-0", or "2" for broker 2. */
+/** Each record of the history, with the names of its subjects: ["orders", "orders-0"], ["2"] for broker 2, or []. */
 function* transitionsOf(view: StoredCluster): Iterable<readonly [Transition, readonly string[]]> {
   const names = new Map<string, string>();
   const states = new Map<string, PartitionState>();

@@ -35,6 +35,7 @@ function readEntityTypes(line: Line, version: ConfigsVersion): readonly string[]
 
 function readEntityNames(line: Line, version: ConfigsVersion): readonly string[] {
   const names = [...line.texts('entity-name')];
+  // `detectedNames` lists the given options in their order on the command line, with repetitions.
   const nameOptions = line.detectedNames().filter((name) => name === 'entity-name' || name === 'entity-default');
   return [
     ...nameOptions.map((name) => (name === 'entity-name' ? names.shift()! : '')),
@@ -43,7 +44,7 @@ function readEntityNames(line: Line, version: ConfigsVersion): readonly string[]
   ];
 }
 
-/** Whether a name is localhost, '' or looks like an IP address. Kafka resolves the name instead. */
+/** Whether a name is localhost, is empty, or looks like an IP address. The real tool uses a DNS lookup for this. */
 function isHost(name: string): boolean {
   return /^\d{1,10}(\.\d{1,3}){0,3}$|^[\da-f.]*:[\da-f:.]*$|^localhost$|^$/i.test(name);
 }

@@ -39,7 +39,7 @@ interface JmxRules {
   readonly malformedNameException: (message: string) => JavaException;
   /** The message of the NullPointerException that 2.8 throws for a name with wildcards. Undefined if wildcards work. */
   readonly wildcardErrorMessage: ((hasAttributes: boolean) => string) | undefined;
-  /** The number of expected values counts every requested attribute for each object, even if the object lacks it. */
+  /** The tool prints no report if an object lacks a requested attribute. This does not apply to wildcard names. */
   readonly expectsAllAttributes: boolean;
   /** The tool prints the usage text if nothing was found. */
   readonly nothingFoundShowsUsage: boolean;

@@ -47,7 +47,7 @@ export class MetadataShell {
     if (last < 0) return;
     const args = words.slice(0, last + 1);
     const parser = { arguments: [], withoutHelp: true, commands: { parsers: this.enabledCommands } } as const;
-    const parsed = parseArgparse('', parser, args);
+    const parsed = parseArgparse(/* program name */ '', parser, args);
     if (parsed.kind === 'error') return this.context.out(parsed.message);
     if (parsed.kind !== 'parsed' || parsed.command === undefined) return;
     // The parser accepts an abbreviation of a command, but the shell does not.

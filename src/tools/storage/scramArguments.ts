@@ -10,7 +10,7 @@ const minIterations = 4096;
 const maxIterations = 16384;
 
 /**
- * Reads a credential from `--add-scram`, and returns the text of its UserScramCredentialRecord (ScramParser).
+ * Reads a credential from `--add-scram` (ScramParser). Returns its UserScramCredentialRecord as Java prints it.
  * @param text such as SCRAM-SHA-256=[name=alice,password=alice-secret]
  * @throws ToolExit
  */

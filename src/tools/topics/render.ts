@@ -70,7 +70,7 @@ interface PartitionContext {
   readonly reassignment: OngoingReassignment | undefined;
 }
 
-/** Whether a filter such as --under-replicated-partitions includes this partition. */
+/** Whether the partition matches a given filter, such as --under-replicated-partitions. False without a filter. */
 export function isPartitionShown(
   options: TopicsOptions,
   partition: Partition,

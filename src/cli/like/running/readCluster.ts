@@ -7,15 +7,15 @@ import { recordGap, type SavedCluster, type SavedPartition } from '../savedClust
 import { isOkElseRecordGap } from './gaps';
 import type { ReadOnlyConnection } from './readingConnection';
 
+// The functions of this file read parts of a running cluster into `cluster`. If a response has an error code, they
+// record a "gap" in `cluster`: the missing part, the reason, and the affected topic, if there is one.
+
 const topicsPerRequest = 500;
 /** A voter that has not fetched for this time (ms) is dead. A running voter fetches twice a second. */
 const voterTimeoutMs = 10_000;
 const listReassignmentsTimeoutMs = 15_000;
 
-/**
- * Reads the brokers and all topics with their partitions into `cluster`. If a part cannot be read, the functions of
- * this file record a "gap" in `cluster`: the name of the missing part, and the reason.
- */
+/** Reads the brokers and all topics with their partitions. */
 export async function readMetadata(
   connection: ReadOnlyConnection,
   cluster: SavedCluster,
