@@ -110,13 +110,8 @@ export class LabAttempt {
     const stuck = await this.advisor.findDeadEnd(this.folder, this.step, isPassed);
     const isDone = isPassed && !stuck;
     // In the progress file, `holds` is whether a check passed, and `says` is its message.
-    this.updateStep({
-      checks: checkResults.map((result) => ({
-        check: result.check,
-        holds: result.passed,
-        says: checkResultText(result),
-      })),
-    });
+    const checks = checkResults.map((each) => ({ check: each.check, holds: each.passed, says: checkResultText(each) }));
+    this.updateStep({ checks });
     if (!isDone) {
       this.updateStep({ failedChecks: this.stepProgress.failedChecks + 1 });
       return { checkResults, isDone, stuck, answerResults: [], isLastStep: false };
