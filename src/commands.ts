@@ -153,7 +153,7 @@ async function runCli(argv: readonly string[], paths: ClusterPaths, streams: Str
       return clusterHome();
     },
     language: streams.language,
-    installedAt: dirname(__dirname), // The folder of the kafka-lab package.
+    packageFolder: dirname(__dirname), // The folder of the kafka-lab package.
   };
   try {
     const exitCode = await cli(context);

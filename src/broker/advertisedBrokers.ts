@@ -16,8 +16,7 @@ export function advertisedBrokers(
   brokers: readonly ClusterNode[],
 ): readonly ClusterNode[] {
   const addresses = new Addresses(view);
-  // `areDefault` means that all brokers run on this computer and advertise their only listener.
-  if (addresses.areDefault) return brokers;
+  if (addresses.areAllDefaultLocalhost) return brokers;
   return brokers.flatMap((broker) => {
     const address = addresses.advertisedListener(broker, listenerName);
     return address ? [{ ...broker, host: address.host, port: address.port }] : [];
@@ -27,7 +26,7 @@ export function advertisedBrokers(
 /** Ids of the brokers that advertise no address for the listener of a connection. */
 export function brokersWithoutListener(view: ClusterView, { listenerName }: BrokerConnection): readonly number[] {
   const addresses = new Addresses(view);
-  if (addresses.areDefault) return [];
+  if (addresses.areAllDefaultLocalhost) return [];
   return view
     .nodes()
     .flatMap((node) => (isBroker(node) && !addresses.advertisedListener(node, listenerName) ? node.id : []));
@@ -44,7 +43,7 @@ export function metadataForListener(
   respond: () => MetadataResponse,
 ): MetadataResponse {
   const addresses = new Addresses(view);
-  if (addresses.areDefault) return respond();
+  if (addresses.areAllDefaultLocalhost) return respond();
   const hasReceivedNoMetadata = view.node(connection.nodeId)?.metadataCutSinceMs === neverInformedMs;
   if (hasReceivedNoMetadata) return emptyMetadata(view, request);
   const response = respond();

@@ -59,7 +59,7 @@ export class Disks {
   }
 
   /** Whether the directory is a new disk that is not formatted yet. False for an unknown path. */
-  isEmpty(directory: string): boolean {
+  isUnformattedDisk(directory: string): boolean {
     // `formattedDir` returns null for such a disk, and undefined for an unknown path.
     return this.host.read((view) => view.formattedDir(directory) === null);
   }

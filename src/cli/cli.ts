@@ -108,8 +108,8 @@ const nextSteps: readonly Phrase[] = [
 ];
 
 /** The package's version, and the Kafka releases that it simulates. It is not translated, because scripts read it. */
-function versionText({ installedAt }: CliContext): string {
-  const { version } = JSON.parse(readFileSync(join(installedAt, 'package.json'), 'utf8')) as { version: string };
+function versionText({ packageFolder }: CliContext): string {
+  const { version } = JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8')) as { version: string };
   const releases = [...new Set(Object.values(profiles).map(({ kafkaVersion }) => kafkaVersion))].sort();
   return `kafka-lab ${version}, which simulates Kafka ${releases.join(', ')}`;
 }

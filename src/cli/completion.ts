@@ -47,7 +47,7 @@ export function addCompletionCommand(program: Command, context: CliContext): voi
     .action((shell: string, folder: string) =>
       // The companion ends if an update of kafka-lab changes the file `program`.
       runCompanion(
-        { shell: Number(shell), folder, program: join(context.installedAt, 'dist', 'modules.js') },
+        { shell: Number(shell), folder, program: join(context.packageFolder, 'dist', 'modules.js') },
         context.pause,
         async (completionRequest) => {
           const { texts } = await context.runCall({
@@ -112,7 +112,7 @@ function completionSources(program: Command, context: CliContext): CompletionSou
     commands: commandNames,
     snapshots: () => snapshotsOf(context.path).map(({ name }) => name),
     labs: () =>
-      Array.from(labTitles(bundledLabsFolder(context.installedAt), userLanguage(context)), ([number, title]) => ({
+      Array.from(labTitles(bundledLabsFolder(context.packageFolder), userLanguage(context)), ([number, title]) => ({
         text: String(number),
         description: title,
       })),

@@ -55,7 +55,7 @@ export interface CliContext {
   /** The language of the locale, such as "ko"; undefined for none. */
   readonly language: string | undefined;
   /** The folder in which the kafka-lab package is installed. */
-  readonly installedAt: string;
+  readonly packageFolder: string;
 }
 
 /** The cause that the history stores with this command's changes: the command line as the user typed it. */

@@ -60,7 +60,7 @@ export function linkFolder(context: CliContext): string {
   // If `programFile` is set, `whyCommandsUntrusted` trusts the users who can change that file.
   const packageUser = () => user && { ...user, programFile: statSync(launcher) };
   const candidates = [
-    { folder: join(context.installedAt, 'dist', 'path'), trustedUser: packageUser },
+    { folder: join(context.packageFolder, 'dist', 'path'), trustedUser: packageUser },
     ...(context.userFolder === undefined
       ? []
       : [{ folder: join(context.userFolder, linkFolderName), trustedUser: () => user }]),
@@ -86,7 +86,7 @@ const launcherPath = join('bin', 'kafka-lab.cjs');
 
 /** The file that starts kafka-lab, and every tool. */
 export function launcherOf(context: CliContext): string {
-  return join(context.installedAt, launcherPath);
+  return join(context.packageFolder, launcherPath);
 }
 
 /** Removes the links to this installation from a folder, and the folder if it is then empty. */

@@ -144,7 +144,7 @@ export function addInitCommand(program: Command, context: CliContext): void {
 
 /** @throws CliUsageError if the options for KRaft's controllers do not fit the profile, or each other */
 function checkQuorumOptions({ profile, controllers, combined, dynamicQuorum }: InitOptions): void {
-  const hasQuorum = controllerOf(profiles[profile]).quorum.defaultControllers > 0;
+  const hasQuorum = controllerOf(profiles[profile]).quorum.defaultControllerCount > 0;
   const option =
     (controllers && '--controllers') || (combined && '--combined') || (dynamicQuorum && '--dynamic-quorum');
   if (option && !hasQuorum)
@@ -185,8 +185,10 @@ function init(context: CliContext, path: string, options: InitOptions, toCopy?: 
   const isSeeded = options.seed !== undefined;
   const clock = options.clock ?? (isSeeded ? 'manual' : 'live');
   const combined = options.combined === true;
-  const { defaultControllers } = controllerOf(profile).quorum; // 0 with ZooKeeper.
-  const controllers = combined ? 0 : (options.controllers ?? copy?.controllerPlan.voters?.length ?? defaultControllers);
+  const { defaultControllerCount } = controllerOf(profile).quorum; // 0 with ZooKeeper.
+  const controllers = combined
+    ? 0
+    : (options.controllers ?? copy?.controllerPlan.voters?.length ?? defaultControllerCount);
   createCluster(
     path,
     {
@@ -211,7 +213,7 @@ function init(context: CliContext, path: string, options: InitOptions, toCopy?: 
   if (copy) saveCopy(path, context.wallClock); // Saves a snapshot, to which `kafka-lab reset` returns.
   if (options.quiet) return;
   const mode: Phrase =
-    defaultControllers > 0
+    defaultControllerCount > 0
       ? ['KRaft, {0}', combined ? ['brokers are controllers too'] : countPhrase(controllers, 'controller')]
       : ['ZooKeeper'];
   const brokers = countPhrase(brokerCount, 'broker');

@@ -45,7 +45,7 @@ function limitHeapGrowth(view: StoredCluster): void {
 
 /** Prints a node's log, and follows it if the user asks for that. */
 export async function printLog(context: CliContext, id: number, options: LogOptions): Promise<void> {
-  const { path, installedAt: packageFolder } = context;
+  const { path, packageFolder } = context;
   const isJson = options.format === 'json';
   /**
    * If this list is defined, lines are collected here instead of being printed. With `--last N`, old lines are dropped
@@ -104,7 +104,7 @@ export function writeLogs(context: CliContext, id: number | undefined, folder: s
     limitHeapGrowth(view);
     const nodes = chosenNodes(view, id === undefined ? [] : [id]);
     withWriteErrors(folder, () => createFiles(folder, nodes, files));
-    new NodeLogs(view, readLogTexts(context.installedAt), readerOf(nodes, files, options, onLine)).read(view);
+    new NodeLogs(view, readLogTexts(context.packageFolder), readerOf(nodes, files, options, onLine)).read(view);
     for (const [name, buffer] of buffers) withWriteErrors(folder, () => appendFileSync(join(folder, name), buffer));
     for (const node of nodes) context.out(`${join(folder, String(node.id))}: ${files.join(', ')}`);
   });

@@ -132,7 +132,7 @@ function createAddressWarner(context: CliContext, session: ClusterSession, { adv
 function* addressWarnings(view: ClusterView, givenHost: string | undefined): Iterable<Phrase> {
   const addresses = new Addresses(view);
   // With the default listeners, no advertised address can be wrong.
-  if (addresses.areDefault) return;
+  if (addresses.areAllDefaultLocalhost) return;
   for (const broker of view.nodes().filter(isBroker))
     for (const port of addresses.portsOf(broker)) {
       // The listener's name is undefined for a controller listener.
@@ -152,9 +152,9 @@ function* addressWarnings(view: ClusterView, givenHost: string | undefined): Ite
 }
 
 /** The texts of `kafka-lab explain` about configurations. They are read only when a client asks for documentation. */
-function documentationOf({ installedAt }: CliContext, profile: ProfileId): (name: string) => string | undefined {
+function documentationOf({ packageFolder }: CliContext, profile: ProfileId): (name: string) => string | undefined {
   return (name) => {
-    const entries = readTable(installedAt, 'configs').filter(({ configs }) => configs.includes(name));
+    const entries = readTable(packageFolder, 'configs').filter(({ configs }) => configs.includes(name));
     return entryForProfile(entries, profile)?.text;
   };
 }

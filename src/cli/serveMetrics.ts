@@ -17,7 +17,7 @@ const loopbackHost = /^(?:127\.[\d.]+|localhost|\[::1\])(?::\d+)?$/;
 /** Offers the metrics of all nodes at one address, `/metrics`. */
 export class MetricsServer {
   private readonly server: Server;
-  private isLocal = true;
+  private listensOnLoopback = true;
 
   constructor(private readonly session: ClusterSession) {
     this.server = createServer((request, response) => this.answer(request, response));
@@ -39,7 +39,7 @@ export class MetricsServer {
     });
     const { address, port: boundPort } = this.server.address() as AddressInfo;
     const host = address.includes(':') ? `[${address}]` : address;
-    this.isLocal = loopbackHost.test(host);
+    this.listensOnLoopback = loopbackHost.test(host);
     return `http://${host}:${boundPort}/metrics`;
   }
 
@@ -51,7 +51,7 @@ export class MetricsServer {
   private answer({ method, url, headers }: IncomingMessage, response: ServerResponse): void {
     const end = (status: number, text: string) =>
       response.writeHead(status, { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' }).end(text);
-    if (this.isLocal && !loopbackHost.test(headers.host ?? ''))
+    if (this.listensOnLoopback && !loopbackHost.test(headers.host ?? ''))
       return void end(403, 'This server answers only for localhost.\n');
     if (method !== 'GET' || url?.split('?')[0] !== '/metrics') return void end(404, 'The metrics are at /metrics.\n');
     try {

@@ -38,7 +38,7 @@ export function addTimelineCommand(program: Command, context: CliContext): void 
       const film = new Film(
         topic?.matches,
         canvas.translate,
-        html === undefined ? undefined : new LogTail(context.installedAt),
+        html === undefined ? undefined : new LogTail(context.packageFolder),
       );
       // `next` returns the frames since its last call, so this first call returns all of them.
       const wholeFilm = context.open().read((view) => {
@@ -54,7 +54,7 @@ export function addTimelineCommand(program: Command, context: CliContext): void 
       }
       if (html !== undefined) {
         const { filmPage } = await import('./picture/pageText');
-        const page = filmPage(context.installedAt, [wholeFilm], userLanguage(context));
+        const page = filmPage(context.packageFolder, [wholeFilm], userLanguage(context));
         write(canvas.translate, context, html, page, /* marker */ /<title>.*?<\/title>/.exec(page)![0]);
       }
       if (svg === undefined && html === undefined)

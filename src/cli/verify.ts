@@ -21,9 +21,9 @@ const sentencesInJson: Readonly<Partial<Record<Sentence, string>>> = {
   'No batch of records changed after it was written, and no log has a gap':
     'Every batch of records is what was written, and no log has a hole',
   "A replay of the cluster's history gives the current state": 'Replaying all records gives the same state',
-  [invariants.isrOfReplicas]: 'The ISR is a part of the replicas',
+  [invariants.isrSubsetOfReplicas]: 'The ISR is a part of the replicas',
   [invariants.isrNotEmpty]: 'Without ELR the ISR is never empty once the partition had a leader',
-  [invariants.elrApart]: 'The ELR is apart from the ISR',
+  [invariants.elrDisjointFromIsr]: 'The ELR is apart from the ISR',
   [invariants.leaderEpochGrows]: 'Leader epochs never fall, and grow with every new leader',
   [invariants.controllerEpochGrows]: 'Controller epochs never fall, and grow with every new controller',
 };

@@ -136,7 +136,7 @@ export class AdminClient {
       if (sent?.state === 'answered') return sent.value as T;
       if (sent?.state === 'unsupported') throw new CallFailed(unsupportedApiError(apiKey));
       // 'waiting' means that the time limit passed without an answer.
-      if (sent?.state === 'waiting' || !deadline.pause(this.backoffMs(retries)))
+      if (sent?.state === 'waiting' || !deadline.waitForNextAttempt(this.backoffMs(retries)))
         throw timeoutError('unansweredTimeout');
     }
   }

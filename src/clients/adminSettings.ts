@@ -129,7 +129,7 @@ function validateSettings(properties: Properties, definitions: AdminClientDefini
   if (definitions.hasJmxReporterSetting) readFlag(properties, 'auto.include.jmx.reporter', /* default */ true);
   checkOneOf(properties, 'metrics.recording.level', ['INFO', 'DEBUG', 'TRACE']);
   checkOneOf(properties, 'client.dns.lookup', definitions.dnsLookupValues);
-  if (!definitions.checksProtocols) return;
+  if (!definitions.checksProtocolAndRecoveryStrategy) return;
   checkOneOf(properties, 'security.protocol', securityProtocols, /* ignoringCase */ true);
   checkOneOf(properties, 'metadata.recovery.strategy', ['REBOOTSTRAP', 'NONE'], /* ignoringCase */ true);
 }

@@ -127,7 +127,7 @@ export function connectToAny(
         [lastWarningMs, warnAfterMs] = [clock.nowMs, Math.min(2 * warnAfterMs, setupTimeoutMaxMs)];
       }
     }
-    if (!deadline.pause(backoffMs)) return undefined;
+    if (!deadline.waitForNextAttempt(backoffMs)) return undefined;
   }
 }
 

@@ -41,7 +41,7 @@ export function findBroker(
     const broker = knownBrokers.find((each) => each.nodeId === nodeId);
     if (!broker) {
       if (!waitsForReturn) return 'left';
-      // Waits until the cluster changes. Like `pause` below, it returns false if no time is left.
+      // Waits until the cluster changes. It returns false if no time is left.
       if (!deadline.pauseUntilChange()) return 'noNodeTimeout';
       continue;
     }
@@ -49,6 +49,6 @@ export function findBroker(
     if (!connection) warnUnreachable(client, nodeId, broker);
     else if (isAnswering(client, connection)) return connection;
     const pauseMs = connection ? requestTimeoutMs : reconnectPauseMs(failures);
-    if (!deadline.pause(pauseMs)) return connection ? 'noSendTimeout' : whyNotSent(client, [broker]);
+    if (!deadline.waitForNextAttempt(pauseMs)) return connection ? 'noSendTimeout' : whyNotSent(client, [broker]);
   }
 }

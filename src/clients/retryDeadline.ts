@@ -30,14 +30,14 @@ export class RetryDeadline {
    * Waits before the next attempt. If there is no time for another attempt, it waits until the deadline and returns
    * false.
    */
-  pause(backoffMs: number): boolean {
+  waitForNextAttempt(backoffMs: number): boolean {
     const pauseMs = retryPauseMs(backoffMs, ++this.attempts);
     const { leftMs } = this;
     this.clock.sleep(Math.min(pauseMs, leftMs));
     return pauseMs < leftMs;
   }
 
-  /** Waits before the next attempt. Unlike `pause`, it waits at least `backoffMs`, even if the deadline passes. */
+  /** Unlike `waitForNextAttempt`, it waits at least `backoffMs`, even if the deadline passes. */
   pauseFullBackoff(backoffMs: number): void {
     this.clock.sleep(boundedPauseMs(backoffMs, ++this.attempts, this.leftMs));
   }

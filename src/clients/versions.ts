@@ -12,7 +12,7 @@ const timedOutCall: ClientVersion['noNodeTimeout'] = (callName, nowMs) =>
 
 const adminClient39: AdminClientDefinitions = {
   warnsOfUnknownConfigs: false,
-  checksProtocols: true,
+  checksProtocolAndRecoveryStrategy: true,
   hasBootstrapControllers: true,
   hasJmxReporterSetting: true,
   dnsLookupValues: ['use_all_dns_ips', 'resolve_canonical_bootstrap_servers_only'],
@@ -29,7 +29,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
   '2.8': {
     adminClient: {
       warnsOfUnknownConfigs: true,
-      checksProtocols: false,
+      checksProtocolAndRecoveryStrategy: false,
       hasBootstrapControllers: false,
       hasJmxReporterSetting: false,
       dnsLookupValues: ['default', 'use_all_dns_ips', 'resolve_canonical_bootstrap_servers_only'],

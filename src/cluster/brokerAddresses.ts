@@ -33,8 +33,8 @@ export class NewConnections {
     // who cannot reach the broker: the other 'brokers', the 'controller' after the broker's start, or a
     // 'new-controller' after its election.
     const activeFaults = turn.cuts().filter(({ affectedPeer }) => affectedPeer);
-    // `areDefault`: all brokers run on this computer and advertise their only listener, so no address can be wrong.
-    if (activeFaults.length === 0 && addresses.areDefault) return;
+    // With the default addresses, none can be wrong.
+    if (activeFaults.length === 0 && addresses.areAllDefaultLocalhost) return;
     const brokers = turn.nodes().filter(isBroker);
     // In KRaft mode (`holdsMetadata`), the controller opens no connections to brokers.
     const controller = turn.controller.quorum.holdsMetadata ? undefined : turn.node(turn.activeController().id);
@@ -87,7 +87,8 @@ export function addressProblem(
   const addresses = new Addresses(view);
   if (!isBroker(broker)) return undefined;
   const { bound } = addresses.listenersOf(broker); // The listeners on which the broker accepts connections.
-  const mayConflict = (node: ClusterNode) => isBroker(node) && (node.port === broker.port || !addresses.areDefault);
+  const mayConflict = (node: ClusterNode) =>
+    isBroker(node) && (node.port === broker.port || !addresses.areAllDefaultLocalhost);
   const others = view.nodes().filter((node) => node.id !== broker.id && mayConflict(node));
   // The ports that a node uses on this computer. A container uses only the port that it publishes.
   const portsOf = (node: ClusterNode) =>

@@ -30,7 +30,7 @@ export function endDirFaults(turn: Turn, kinds: readonly DirFault[], broker: Clu
 export function hasLogs(view: ClusterView, broker: ClusterNode, dir: string): boolean {
   if (dir === metadataDirOf(broker)) return true;
   if (view.futureReplicas().some((copy) => copy.brokerId === broker.id && copy.dir === dir)) return true;
-  if (logDirsOf(broker).length > 1) return (view.replicasByDir(broker.id).get(dir) ?? 0) > 0;
+  if (logDirsOf(broker).length > 1) return (view.replicaCountByDir(broker.id).get(dir) ?? 0) > 0;
   // The broker has only one log directory, so all its replicas are there.
   for (const partitions of view.partitionsOnBroker(broker.id)) if (partitions.length > 0) return true;
   return false;

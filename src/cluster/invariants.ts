@@ -12,11 +12,11 @@ import type { ClusterView } from '../model/turn';
 
 /** Conditions that must be true in every cluster after every turn. */
 export const invariants = {
-  isrOfReplicas: 'Every broker in the ISR is in the list of replicas',
+  isrSubsetOfReplicas: 'Every broker in the ISR is in the list of replicas',
   isrNotEmpty: 'If ELR is turned off, a partition that has had a leader never has an empty ISR',
   leaderInIsr: 'A leader is in the ISR',
   leaderAlive: 'A leader is alive as far as the cluster knows',
-  elrApart: 'No replica is in both the ELR and the ISR',
+  elrDisjointFromIsr: 'No replica is in both the ELR and the ISR',
   replicasDiffer: 'Replicas of a partition are on different brokers',
   leaderEpochGrows: 'A leader epoch never decreases. It increases with every new leader',
   partitionEpochGrows: 'Partition epochs grow by one with every change',
@@ -59,7 +59,7 @@ export function partitionViolations(partition: Partition, facts: InvariantFacts)
     () => `replicas ${replicas}`,
   );
   verify(
-    'isrOfReplicas',
+    'isrSubsetOfReplicas',
     isr.every((id) => replicas.includes(id)) && areDistinct(isr),
     () => `ISR ${isr}, replicas ${replicas}`,
   );
@@ -76,7 +76,7 @@ export function partitionViolations(partition: Partition, facts: InvariantFacts)
   );
   // We do not check that the ELR is a subset of the replicas. In Kafka a replica can stay in the ELR after a
   // reassignment has removed it (PartitionChangeBuilder).
-  verify('elrApart', !elr.some((id) => isr.includes(id)), () => `ELR ${elr}, ISR ${isr}`);
+  verify('elrDisjointFromIsr', !elr.some((id) => isr.includes(id)), () => `ELR ${elr}, ISR ${isr}`);
   return violations;
 }
 
@@ -91,7 +91,7 @@ function areDistinct(ids: readonly number[]): boolean {
 export function* clusterViolations(view: ClusterView): Iterable<Violation> {
   const facts: InvariantFacts = {
     hasElr: view.profile.hasElr,
-    mayLackReplicas: view.controller.partitions.allowsEmptyReplicaList,
+    mayLackReplicas: view.controller.partitions.allowsPartitionWithoutReplicas,
     alive: aliveBrokerIds(view),
     hasController: view.controller.isAvailable(view),
   };

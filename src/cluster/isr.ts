@@ -20,7 +20,7 @@ export function joinIsrs(turn: Turn, brokerId: number): void {
       const isInFailedDir = turn.isOffline(partition, brokerId);
       if (isInFailedDir) continue;
       if (!isCaughtUp(turn, partition, brokerId)) continue;
-      writeIsr(partition, orderedIsr(turn, [...partition.isr, brokerId]));
+      writeIsr(partition, isrInLeaderSetOrder(turn, [...partition.isr, brokerId]));
     }
   }
 }
@@ -38,7 +38,7 @@ export function leaveIsrs(turn: Turn, brokerId: number): void {
     const logs = turn.replicaLogs(partition);
     if ((logs.get(partition.leader)?.endOffset ?? 0) === (logs.get(brokerId)?.fetchedOffset ?? 0)) continue;
     const isr = partition.isr.filter((id) => id !== brokerId);
-    writeIsr(partition, orderedIsr(turn, isr));
+    writeIsr(partition, isrInLeaderSetOrder(turn, isr));
   }
 }
 
@@ -54,6 +54,6 @@ export function nextShrinkMs(view: ClusterView, follower: ClusterNode): number {
 }
 
 /** Sorts an ISR as a leader writes it. The leader uses a Set, whose order differs between Scala and Java. */
-export function orderedIsr(view: ClusterView, isr: readonly number[]): readonly number[] {
+export function isrInLeaderSetOrder(view: ClusterView, isr: readonly number[]): readonly number[] {
   return view.profile.isrOrder === 'java-hash-set' ? javaIntHashSetOrder(isr) : scalaSetOrder(isr, (id) => id);
 }

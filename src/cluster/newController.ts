@@ -49,8 +49,8 @@ function staticQuorumMessage(turn: Turn): Message {
       ["the quorum's voters are fixed while kraft.version is 0"],
       ['Raise it: kafka-features --bootstrap-server {0} upgrade --feature kraft.version=1', bootstrapServer(turn)],
     ];
-  // `defaultControllers` is the number of separate controllers in a new cluster. It is 0 while ZooKeeper is used.
-  const usesKRaft = turn.controller.quorum.defaultControllers > 0;
+  // While ZooKeeper is used, the default number of separate controllers is 0.
+  const usesKRaft = turn.controller.quorum.defaultControllerCount > 0;
   const problem: Message = [
     'Kafka {0} with {1} cannot add controllers to an existing cluster',
     kafkaVersion,

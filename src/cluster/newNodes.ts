@@ -68,7 +68,7 @@ export function controllerIdsAndPorts(count: number, firstId = firstControllerId
  * The id of a new cluster's first controller. It differs from `firstControllerId` only if planned brokers use ids that
  * are reserved for controllers.
  */
-export function plannedControllerId({ plannedBrokers = [] }: ClusterPlan): number {
+export function firstPlannedControllerId({ plannedBrokers = [] }: ClusterPlan): number {
   const last = firstControllerId + maxControllers - 1;
   const isTaken = plannedBrokers.some(({ id }) => id >= firstControllerId && id <= last);
   return isTaken ? Math.max(last, ...plannedBrokers.map(({ id }) => id)) + 1 : firstControllerId;

@@ -72,7 +72,7 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
 export function startDuplicate(turn: Turn, node: ClusterNode): Refusal {
   if (!isAlive(node))
     return refused(['broker {0} has no session to conflict with. Start it: kafka-lab broker start {0}', node.id]);
-  if (!turn.controller.sessions.canOpenAndEnd(turn))
+  if (!turn.controller.sessions.canOpenAndEndSessions(turn))
     return refused(['the second broker {0} waits: no controller is available for its registration', node.id]);
   return refused(verbatim(controllerProfile(turn).messages.duplicateBroker(node.id)), { reason: 'id-taken' });
 }
@@ -117,8 +117,7 @@ export function resumeNode(turn: Turn, node: ClusterNode): Refusal | undefined {
 export function nextExpiryMs(view: ClusterView, node: ClusterNode): number | null {
   if (!isBroker(node) || !isAlive(node) || isHeartbeating(node)) return null;
   const { sessions } = view.controller;
-  // `canOpenAndEnd`: a controller or ZooKeeper is available to open and end sessions.
-  return sessions.canOpenAndEnd(view) ? sessions.endMs(view, node) : null;
+  return sessions.canOpenAndEndSessions(view) ? sessions.endMs(view, node) : null;
 }
 
 /**
@@ -129,7 +128,7 @@ export function nextRegistrationMs(view: ClusterView, node: ClusterNode): number
   if (!isBroker(node) || node.process !== 'running' || isAlive(node) || node.sessionCutSinceMs !== undefined)
     return null;
   const { sessions } = view.controller;
-  const openMs = sessions.canOpenAndEnd(view) ? sessions.openMs(view, node) : null;
+  const openMs = sessions.canOpenAndEndSessions(view) ? sessions.openMs(view, node) : null;
   return openMs === null ? null : Math.max(openMs, view.nowMs);
 }
 

@@ -27,7 +27,7 @@ export function createReplicas(turn: Turn, broker: ClusterNode, topicIds?: Itera
   const missing = replicas.filter(({ dir }) => dir === null);
   if (missing.length === 0) return;
   const failed = turn.failedDirs(broker.id);
-  const countByDir = turn.replicasByDir(broker.id);
+  const countByDir = turn.replicaCountByDir(broker.id);
   const copies = futureReplicasOn(turn, broker.id);
   const counts = logDirsOf(broker)
     .filter((dir) => !failed.has(dir))

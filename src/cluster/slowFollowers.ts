@@ -8,7 +8,7 @@ import { knowsEpoch, unlinkedSinceMs } from '../model/linkedNodes';
 import { emptyLog } from '../model/log';
 import type { ClusterView, Turn } from '../model/turn';
 import { stalledSinceMs } from '../model/wrongAddresses';
-import { orderedIsr } from './isr';
+import { isrInLeaderSetOrder } from './isr';
 
 /**
  * The next time (ms) at which a leader removes this follower from an ISR, because it has lagged for
@@ -24,7 +24,7 @@ export function dropSlowFollower(turn: Turn, brokerId: number): void {
   const write = turn.controller.partitions.isrWriter(turn);
   for (const { partition, atMs } of shrinkTimes(turn, brokerId)) {
     const others = partition.isr.filter((id) => id !== brokerId);
-    if (atMs <= turn.nowMs) write(partition, orderedIsr(turn, others));
+    if (atMs <= turn.nowMs) write(partition, isrInLeaderSetOrder(turn, others));
   }
 }
 

@@ -45,7 +45,7 @@ export function createTopic(
     // and each partition and each configuration needs one.
     assignment: () => topics.assignmentProblem(assignments, Object.keys(topic.configs).length),
   };
-  for (const check of topics.creationChecks) {
+  for (const check of topics.creationCheckOrder) {
     const problem = checks[check]();
     if (problem) return problem;
   }

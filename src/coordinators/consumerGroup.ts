@@ -62,7 +62,7 @@ function byTopicId<P extends Pick<OwnedPartition, 'topicId' | 'partition'>>(
 }
 
 /** Like `byTopicId`, with only the partition numbers. */
-export function numbersByTopicId(
+export function partitionNumbersByTopicId(
   partitions: readonly OwnedPartition[],
 ): readonly { readonly topicId: string; readonly partitions: readonly number[] }[] {
   return byTopicId(partitions).map(({ topicId, partitions: topicPartitions }) => ({

@@ -8,8 +8,8 @@ import {
   hashOfTopics,
   memberTombstones,
   newMember,
-  numbersByTopicId,
   type OwnedPartition,
+  partitionNumbersByTopicId,
 } from './consumerGroup';
 import type { ConsumerRecordValues } from './consumerGroupRecords';
 import type { GroupRecord } from './groupRecords';
@@ -173,8 +173,8 @@ export class ConsumerGroupChange {
     const partitionCounts = new Map(this.topics().map(({ topicId, numPartitions }) => [topicId, numPartitions]));
     for (const [member, partitions] of assign(members, partitionCounts)) {
       const before = group.targets.get(member);
-      const topicPartitions = numbersByTopicId(partitions);
-      if (before && JSON.stringify(numbersByTopicId(before)) === JSON.stringify(topicPartitions)) continue;
+      const topicPartitions = partitionNumbersByTopicId(partitions);
+      if (before && JSON.stringify(partitionNumbersByTopicId(before)) === JSON.stringify(topicPartitions)) continue;
       this.add({ kind: 'target', group: groupId, member, value: { topicPartitions } });
     }
     const assignmentTimestamp = turn.profile.hasAssignmentTimestamps ? { assignmentTimestamp: turn.nowMs } : {};

@@ -11,7 +11,7 @@ import {
   isSamePartition,
   memberStates,
   memberTombstones,
-  numbersByTopicId,
+  partitionNumbersByTopicId,
 } from './consumerGroup';
 import { ConsumerGroupChange, type MemberHeartbeat } from './consumerGroupChange';
 import { removeConsumerMember, renewMemberSession } from './consumerGroupSessions';
@@ -113,7 +113,7 @@ function replaceStaticMember(
       `Static member ${memberId} with instance id ${metadata.instanceId} cannot join the group because the ` +
         `instance id is owned by ${oldMember.memberId} member.`,
     );
-  const topicPartitions = numbersByTopicId(change.group.targets.get(oldMember.memberId) ?? []);
+  const topicPartitions = partitionNumbersByTopicId(change.group.targets.get(oldMember.memberId) ?? []);
   const recordKey = { group: groupId, member: memberId };
   change.add(
     ...memberTombstones(groupId, oldMember.memberId),

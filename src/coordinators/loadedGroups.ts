@@ -1,7 +1,7 @@
 import { batchesOf, leaderLog } from '../log/read';
 import type { Partition } from '../model/cluster';
 import type { ClusterView } from '../model/turn';
-import { intactRecords } from '../protocol/intactRecords';
+import { recordsBeforeDamage } from '../protocol/recordsBeforeDamage';
 import { partitionText, type TopicPartition } from '../protocol/topicPartition';
 import { ConsumerGroup } from './consumerGroup';
 import { hasCoordinatorRuntime, visibleEndOffset } from './coordinatorWrites';
@@ -67,7 +67,7 @@ export function groupsIn(
     }
     const isUncompressed = batch.compression === 0;
     if (onlyGroup !== undefined && isUncompressed && !Buffer.from(batch.records).includes(onlyGroup)) continue;
-    for (const { key, value } of intactRecords(batch)) {
+    for (const { key, value } of recordsBeforeDamage(batch)) {
       const record = key && decodeGroupRecord(key, value);
       if (!record) continue;
       if (!isTransactional) apply(record, baseOffset);
@@ -106,7 +106,7 @@ export function readableGroupsIn(
   if (endOffset >= log.endOffset || hasCoordinatorRuntime(view)) return groups;
   for (const batch of batchesOf(view, partition, log, endOffset)) {
     if (batch.control !== 'none' || failedOffsets.has(batch.baseOffset)) continue;
-    for (const { key, value } of intactRecords(batch)) {
+    for (const { key, value } of recordsBeforeDamage(batch)) {
       const record = key && decodeGroupRecord(key, value);
       if (record?.kind !== 'offset' || !record.value) continue;
       const group = groups.get(record.group) ?? newGroup(record.group);

@@ -112,7 +112,7 @@ export function isMetadataTooLarge(view: ClusterView, group: string, metadata: s
 }
 
 /** The error for a client whose offsets could not be written (GroupMetadataManager.maybeConvertOffsetCommitError). */
-export function commitError(view: ClusterView, errorCode: ErrorCode): ErrorCode {
+export function commitErrorForClient(view: ClusterView, errorCode: ErrorCode): ErrorCode {
   if (hasCoordinatorRuntime(view)) return errorForFailedWrite(view, errorCode);
   if (errorCode === 'REQUEST_TIMED_OUT') return errorCode;
   const isTooLarge = errorCode === 'MESSAGE_TOO_LARGE' || errorCode === 'RECORD_LIST_TOO_LARGE';

@@ -8,7 +8,7 @@ import {
   consumerTombstones,
   currentAssignmentValue,
   memberStates,
-  numbersByTopicId,
+  partitionNumbersByTopicId,
 } from './consumerGroup';
 import { ConsumerGroupChange } from './consumerGroupChange';
 import { storeSessions } from './groupMemory';
@@ -97,7 +97,7 @@ function convertMembers(turn: Turn, groupId: string, found: Group | undefined, c
   for (const member of members) change.add({ kind: 'member', ...keyOf(member), value: member.metadata });
   change.add({ kind: 'epoch', group: groupId, member: null, value: { epoch } });
   for (const member of members) {
-    const topicPartitions = numbersByTopicId(member.assigned);
+    const topicPartitions = partitionNumbersByTopicId(member.assigned);
     change.add({ kind: 'target', ...keyOf(member), value: { topicPartitions } });
   }
   change.add({ kind: 'targetEpoch', group: groupId, member: null, value: { assignmentEpoch: epoch } });

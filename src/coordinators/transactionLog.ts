@@ -3,8 +3,8 @@ import type { Partition } from '../model/cluster';
 import type { TransactionMetadata, TransactionState } from '../model/transactions';
 import type { ClusterView } from '../model/turn';
 import { BinaryReader, BinaryWriter, BufferUnderflow } from '../protocol/binary';
-import { intactRecords } from '../protocol/intactRecords';
 import { groupByTopic } from '../protocol/perTopic';
+import { recordsBeforeDamage } from '../protocol/recordsBeforeDamage';
 import type { TopicPartition } from '../protocol/topicPartition';
 
 /** The index of a state in this list is its number in __transaction_state. */
@@ -64,10 +64,10 @@ export function transactionValue(transaction: TransactionMetadata, isFlexible: b
 function writeTags(writer: BinaryWriter, { memory }: TransactionMetadata): BinaryWriter {
   const { previousProducerId = -1, nextProducerId = -1, version = 0 } = memory ?? {};
   const tags = [
-    { tag: 0, value: previousProducerId, unset: -1, bytes: tagBytes.previousProducerId },
-    { tag: 1, value: nextProducerId, unset: -1, bytes: tagBytes.nextProducerId },
-    { tag: 2, value: version, unset: 0, bytes: tagBytes.version },
-  ].filter(({ value, unset }) => value !== unset);
+    { tag: 0, value: previousProducerId, defaultValue: -1, bytes: tagBytes.previousProducerId },
+    { tag: 1, value: nextProducerId, defaultValue: -1, bytes: tagBytes.nextProducerId },
+    { tag: 2, value: version, defaultValue: 0, bytes: tagBytes.version },
+  ].filter(({ value, defaultValue: unset }) => value !== unset);
   writer.unsignedVarint(tags.length);
   for (const { tag, value, bytes } of tags) {
     writer.unsignedVarint(tag).unsignedVarint(bytes);
@@ -90,7 +90,7 @@ export function loadTransactions(
 ): ReadonlyMap<string, TransactionMetadata> {
   const loaded = new Map<string, TransactionMetadata>();
   for (const batch of batchesOf(view, statePartition, leaderLog(view, statePartition)))
-    for (const { key, value } of intactRecords(batch)) {
+    for (const { key, value } of recordsBeforeDamage(batch)) {
       const transactionalId = key && readKey(key);
       if (!transactionalId || (onlyId !== undefined && transactionalId !== onlyId)) continue;
       const transaction = value && readValue(transactionalId, value, statePartition.leaderEpoch);

@@ -1,6 +1,6 @@
 import { joinIsrs, leaveIsrs, nextShrinkMs } from '../cluster/isr';
 import { nextExpiryMs, nextRegistrationMs, registerBroker } from '../cluster/nodes';
-import { endShellSessions } from '../cluster/zookeeper/znodeChanges';
+import { deleteZnodesOfEndedSessions } from '../cluster/zookeeper/znodeChanges';
 import { groupEvents } from '../coordinators/groupDeadlines';
 import { transactionEvents } from '../coordinators/transactionEvents';
 import { copyReplicas, nextCopyMs } from '../log/dirMoves';
@@ -48,13 +48,13 @@ function quorumElections(view: ClusterView): readonly DueEvent[] {
 /** Ephemeral znodes of a zookeeper-shell are deleted when the shell's session times out. */
 function* shellSessions(view: ClusterView): Iterable<DueEvent> {
   if (!view.controller.znodes.isUp(view)) return;
-  const expiryTimes = view.userZnodes().flatMap(({ expiresMs }) => (expiresMs === null ? [] : [expiresMs]));
+  const expiryTimes = view.userCreatedZnodes().flatMap(({ expiresMs }) => (expiresMs === null ? [] : [expiresMs]));
   if (expiryTimes.length === 0) return;
   const atMs = Math.max(Math.min(...expiryTimes), view.nowMs);
   yield {
     atMs,
     cause: { kind: 'due', rule: 'shell-session-expired' },
-    run: (turn) => endShellSessions(turn, ({ expiresMs }) => expiresMs <= turn.nowMs),
+    run: (turn) => deleteZnodesOfEndedSessions(turn, ({ expiresMs }) => expiresMs <= turn.nowMs),
   };
 }
 

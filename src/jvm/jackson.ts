@@ -113,7 +113,7 @@ function unmatchedCloseError(reader: JacksonReader, character: string): JacksonE
   const expectation = reader.release.reportsNoOpenContainer
     ? `no open ${container} to close`
     : `expected '${character === ']' ? '}' : ']'}' (for root starting at [Source: ${reader.source()}; ${location}])`;
-  return reader.characterError(`Unexpected close marker '${character}': ${expectation}`);
+  return reader.errorAtLastCharacter(`Unexpected close marker '${character}': ${expectation}`);
 }
 
 /** Reads the comma before a member, or the end of an object or array. There is no comma before the first member. */
@@ -135,7 +135,7 @@ function readSeparator(
   }
   if (character === ']' || character === '}') {
     reader.position++;
-    throw reader.characterError(
+    throw reader.errorAtLastCharacter(
       `Unexpected close marker '${character}': expected '${close}' (for ${container} starting at ` +
         `${reader.location(start)})`,
     );

@@ -53,7 +53,7 @@ export class JacksonReader {
       }
       if (!' \t\r\n'.includes(character)) {
         this.position++;
-        throw this.characterError(
+        throw this.errorAtLastCharacter(
           `Illegal character (${describeChar(character)}): only regular white space (\\r, \\n, \\t) is ` +
             `allowed between tokens`,
           'after',
@@ -82,11 +82,13 @@ export class JacksonReader {
   /** Creates an error about the current character, and skips that character. */
   unexpectedCharacterError(expectation: string, character = this.peek()): JacksonError {
     this.position++;
-    return this.characterError(`Unexpected character (${describeChar(character)}): ${expectation}`);
+    return this.errorAtLastCharacter(`Unexpected character (${describeChar(character)}): ${expectation}`);
   }
 
   unexpectedInNumberError(expectation: string, character = this.peek()): JacksonError {
-    return this.characterError(`Unexpected character (${describeChar(character)}) in numeric value: ${expectation}`);
+    return this.errorAtLastCharacter(
+      `Unexpected character (${describeChar(character)}) in numeric value: ${expectation}`,
+    );
   }
 
   /**
@@ -94,7 +96,7 @@ export class JacksonReader {
    * character is a line end.
    * @param column whether the message has the column of that character, or the column after it
    */
-  characterError(
+  errorAtLastCharacter(
     message: string,
     column: 'at' | 'after' = this.release.pointsAtCharacter ? 'at' : 'after',
   ): JacksonError {

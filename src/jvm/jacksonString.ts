@@ -29,7 +29,7 @@ export function readString(reader: JacksonReader, kind: 'string value' | 'name')
     reader.position++;
     if (character === '"') return value;
     if (character !== '\\') {
-      throw reader.characterError(
+      throw reader.errorAtLastCharacter(
         `Illegal unquoted character (${describeChar(character)}): has to be escaped using backslash to be ` +
           `included in ${kind}`,
       );
@@ -44,7 +44,8 @@ function readEscape(reader: JacksonReader): string {
   reader.position++;
   if (character === 'u') return readUnicode(reader);
   const escaped = escapes[character];
-  if (escaped === undefined) throw reader.characterError(`Unrecognized character escape ${describeChar(character)}`);
+  if (escaped === undefined)
+    throw reader.errorAtLastCharacter(`Unrecognized character escape ${describeChar(character)}`);
   return escaped;
 }
 

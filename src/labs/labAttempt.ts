@@ -7,7 +7,7 @@ import { LabAdvisor, type Stuck } from './labAdvisor';
 import { createLabCluster } from './labCluster';
 import { LabFolder } from './labFolder';
 import { LabError, runSetup } from './preparation';
-import { newStep, type Progress, type StepProgress, wasFinished } from './progress';
+import { newStep, type Progress, type StepProgress, wasEverFinished } from './progress';
 import type { SandboxHost } from './sandbox';
 import type { StepResult } from './stepResult';
 
@@ -52,7 +52,7 @@ export class LabAttempt {
     folder.begin(path); // Copies the lab's file into the folder, and removes the files of an earlier start.
     const number = steps[0]!.number;
     const startedMs = host.wallClock();
-    const hasFinished = wasFinished(folder.progress); // True if the learner finished the lab in an earlier attempt.
+    const hasFinished = wasEverFinished(folder.progress); // True if the learner finished the lab in an earlier attempt.
     const initialState = { startedMs, finishedMs: null, step: number, steps: {}, hasFinished };
     const progress: Progress = {
       version: 1,

@@ -13,14 +13,14 @@ export interface LabFile {
   readonly lab: Lab;
 }
 
-/** The folder of the labs that come with the package. `installedAt` is the package's folder. */
-export function bundledLabsFolder(installedAt: string): string {
-  return join(installedAt, 'fixtures', 'labs');
+/** The folder of the labs that come with the package. `packageFolder` is the package's folder. */
+export function bundledLabsFolder(packageFolder: string): string {
+  return join(packageFolder, 'fixtures', 'labs');
 }
 
 /** Whether a file is one of the package's labs. Their commands run without asking the user. */
-export function isBundledLab(path: string, installedAt: string): boolean {
-  return resolve(path).startsWith(`${bundledLabsFolder(installedAt)}/`);
+export function isBundledLab(path: string, packageFolder: string): boolean {
+  return resolve(path).startsWith(`${bundledLabsFolder(packageFolder)}/`);
 }
 
 /**

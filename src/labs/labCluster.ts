@@ -17,7 +17,7 @@ export function createLabCluster(
   wallClock: () => number,
 ): void {
   const profile = profiles[profileId];
-  const { defaultControllers } = controllerOf(profile).quorum; // 0 in ZooKeeper mode.
+  const { defaultControllerCount: defaultControllers } = controllerOf(profile).quorum; // 0 in ZooKeeper mode.
   const isCombined = combined && defaultControllers > 0;
   const plan = {
     profile,

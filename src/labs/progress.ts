@@ -53,7 +53,7 @@ export interface Progress {
 }
 
 /** Whether the learner has finished the lab, in this attempt or an earlier one. */
-export function wasFinished(progress: Progress | undefined): boolean {
+export function wasEverFinished(progress: Progress | undefined): boolean {
   return progress !== undefined && (progress.finishedMs !== null || progress.hasFinished === true);
 }
 

@@ -78,7 +78,7 @@ export async function runBlock(
  * Whether a block's output is compared. A block without a label such as `variant-2` shows the output of the first
  * variant (index 0), so it is not compared in other variants.
  */
-export function isComparedIn({ variant }: Scenario, { labels }: ConsoleBlock): boolean {
+export function showsOutputOfVariant({ variant }: Scenario, { labels }: ConsoleBlock): boolean {
   return variant === 0 || labels.some((label) => variantOf(label) !== undefined);
 }
 

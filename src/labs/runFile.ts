@@ -6,9 +6,9 @@ import {
   type BlockOutput,
   type Difference,
   differencesOf,
-  isComparedIn,
   type LabAction,
   runBlock,
+  showsOutputOfVariant,
 } from './runBlocks';
 import { Sandbox, type SandboxHost } from './sandbox';
 import type { ScenarioOutput } from './update';
@@ -29,11 +29,11 @@ export async function runFile(
   { text, lab }: RunnableFile,
   language = 'en',
 ): Promise<readonly ScenarioOutput[]> {
-  const { withCluster, wallClock, installedAt } = host;
+  const { withCluster, wallClock, packageFolder } = host;
   const localizedHost: SandboxHost = {
     withCluster,
     wallClock,
-    installedAt,
+    packageFolder,
     runCall: (call) => host.runCall({ ...call, language }),
   };
   const scenarios: readonly Scenario[] = lab
@@ -66,7 +66,7 @@ export function differencesIn(
 ): readonly (Difference & { readonly profile: string })[] {
   return results.flatMap(({ profile, variant, blocks }) =>
     blocks
-      .filter(({ block }) => isComparedIn({ profile, variant }, block))
+      .filter(({ block }) => showsOutputOfVariant({ profile, variant }, block))
       .flatMap((block) => differencesOf(block).map((difference) => ({ profile, ...difference }))),
   );
 }

@@ -21,7 +21,7 @@ export interface SandboxHost {
   readonly withCluster: <T>(path: string, action: (session: ClusterSession) => T) => T;
   readonly wallClock: () => number;
   /** Folder of the package. */
-  readonly installedAt: string;
+  readonly packageFolder: string;
 }
 
 /**
@@ -65,7 +65,7 @@ export class Sandbox {
     const path = join(this.folder, 'path');
     mkdirSync(path, { recursive: true, mode: 0o700 });
     for (const name of [...commands.keys()].flatMap((each) => [each, `${each}.sh`]))
-      symlinkSync(join(this.host.installedAt, 'bin', 'kafka-lab.cjs'), join(path, name));
+      symlinkSync(join(this.host.packageFolder, 'bin', 'kafka-lab.cjs'), join(path, name));
     return path;
   }
 

@@ -1,7 +1,7 @@
 import { consoleText } from './consoleText';
 import { blockFor, type ConsoleBlock, type ConsoleEntry, type ConsoleGroup, type Scenario } from './lab';
 import { readConsoleGroups } from './readLab';
-import { type BlockOutput, isComparedIn, trimLineEnds } from './runBlocks';
+import { type BlockOutput, showsOutputOfVariant, trimLineEnds } from './runBlocks';
 
 /** The output of a run in one scenario, block by block. */
 export interface ScenarioOutput extends Scenario {
@@ -29,7 +29,7 @@ function withGroup(text: string, group: ConsoleGroup, results: readonly Scenario
     const block = blockFor(group, { profile, variant });
     const actual = block && blocks.find((each) => each.block.start === block.start);
     // A block without a variant label shows the first variant's output, so other variants must not change it.
-    if (!actual || !isComparedIn({ profile, variant }, block)) continue;
+    if (!actual || !showsOutputOfVariant({ profile, variant }, block)) continue;
     const content = consoleText(
       block.entries.map(
         ({ command, expectedOutput }, index): ConsoleEntry => ({

@@ -4,7 +4,7 @@ import { checkResultPhrase, evaluateCheck, queryValue } from './checks/check';
 import type { Finding } from './finding';
 import { blocksIn, type ConsoleBlock, type Hint, type Lab, questionsOf, type Scenario, type Step } from './lab';
 import { findDeadEnds } from './mistakes';
-import { differencesOf, isComparedIn, runBlock } from './runBlocks';
+import { differencesOf, runBlock, showsOutputOfVariant } from './runBlocks';
 import { Sandbox, type SandboxHost } from './sandbox';
 import { commandsIn, runAll } from './solutions';
 
@@ -118,7 +118,7 @@ class LabRun {
   private async checkBlock(block: ConsoleBlock, hints: readonly Hint[]): Promise<void> {
     const output = await runBlock(this.sandbox, block, () => this.trackHints(hints));
     this.printed.push(...output.outputs);
-    if (!isComparedIn(this.scenario, block)) return;
+    if (!showsOutputOfVariant(this.scenario, block)) return;
     for (const { line, command, lines } of differencesOf(output)) this.report(line, verbatim(`$ ${command}`), lines);
   }
 

@@ -2,7 +2,7 @@ import type { Partition } from '../model/cluster';
 import { type CleanedBatch, emptyLog, type ReplicaLog } from '../model/log';
 import { LogConfig } from '../model/logConfig';
 import type { ClusterView, Turn } from '../model/turn';
-import { intactRecords } from '../protocol/intactRecords';
+import { recordsBeforeDamage } from '../protocol/recordsBeforeDamage';
 import { batchesOf, EndMarkers, readableEndOffset, transactionalBatches } from './read';
 import { RecordFilter } from './recordFilter';
 import { replicateFrom } from './replication';
@@ -121,7 +121,7 @@ function lastOffsets(
   const offsetsByKey = new Map<string, number>();
   for (const batch of batchesOf(view, partition, log, fromOffset, endOffset)) {
     if (batch.control !== 'none' || markers.isAborted(batch)) continue;
-    for (const { key, offset } of intactRecords(batch))
+    for (const { key, offset } of recordsBeforeDamage(batch))
       if (key && offset >= fromOffset) offsetsByKey.set(Buffer.from(key).toString('latin1'), offset);
   }
   return offsetsByKey;

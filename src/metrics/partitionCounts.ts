@@ -43,8 +43,7 @@ export class PartitionCounts {
         cache.set(key, minIsr);
         return minIsr;
       };
-      const partitions =
-        observer === undefined ? view.partitionsForPrinting(topic) : partitionsKnownTo(view, observer, topic);
+      const partitions = observer === undefined ? view.partitionTexts(topic) : partitionsKnownTo(view, observer, topic);
       for (const partition of partitions) this.add(topic, partition, minIsrOf);
     }
   }

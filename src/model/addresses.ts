@@ -35,7 +35,7 @@ export interface Route {
 }
 
 const listenersCache = new WeakMap<ClusterNode['properties'], Listeners>();
-/** Caches `areDefault`. The key is the node list, or the `Addresses` object if a broker has dynamic settings. */
+/** Caches `areAllDefaultLocalhost`. The key is the node list, or the `Addresses` object if a broker has dynamic settings. */
 const areDefaultCache = new WeakMap<object, boolean>();
 
 /**
@@ -65,7 +65,7 @@ export class Addresses {
   }
 
   /** Whether all brokers run on this computer and advertise their only listener, so that no address can be wrong. */
-  get areDefault(): boolean {
+  get areAllDefaultLocalhost(): boolean {
     const cacheKey = this.reconfiguredIds.length === 0 ? this.nodes : this;
     if (!areDefaultCache.has(cacheKey))
       areDefaultCache.set(
@@ -107,7 +107,7 @@ export class Addresses {
 
   /** The best address of a broker for the bootstrap list of a client in this place. */
   bootstrapAddress(place: ClientPlace, broker: ClusterNode): Address {
-    if (place === 'here' && this.areDefault) return broker;
+    if (place === 'here' && this.areAllDefaultLocalhost) return broker;
     const working = this.listenersOf(broker).advertised.filter(({ name }) => this.reaches(place, broker, name));
     const host = place === 'here' ? 'localhost' : computerName;
     return (
@@ -145,7 +145,7 @@ export class Addresses {
   listenerOnThisComputer(port: number, via?: NetworkInterface): Destination | undefined {
     const controller = this.nodes.find((node) => isController(node) && controllerPort(node) === port);
     if (controller) return { node: controller };
-    if (via !== 'network' && this.areDefault) {
+    if (via !== 'network' && this.areAllDefaultLocalhost) {
       const node = this.nodes.find((each) => each.port === port && hasProcess(each));
       if (node) return { node, name: 'PLAINTEXT' };
     }
@@ -164,7 +164,7 @@ export class Addresses {
 
   /** The ports of this computer at which a node listens. */
   portsOf(node: ClusterNode): readonly number[] {
-    if (this.areDefault) return [...new Set([node.port, controllerPort(node)])];
+    if (this.areAllDefaultLocalhost) return [...new Set([node.port, controllerPort(node)])];
     const bound = isBroker(node) ? this.listenersOf(node).bound.map(({ port }) => port) : [];
     const ports = new Set([node.port, ...bound, controllerPort(node)]);
     return [...ports].filter((port) => this.listenerOnThisComputer(port)?.node.id === node.id);

@@ -83,7 +83,7 @@ export interface ClusterState extends LogView {
   partitions(topic: Topic): readonly Partition[];
   partitionCount(topic: Topic): number;
   /** For commands that only print the partitions. */
-  partitionsForPrinting(topic: Topic): readonly PartitionTexts[];
+  partitionTexts(topic: Topic): readonly PartitionTexts[];
   /** Partitions with a replica on this broker, sorted by `topicKey` (the topic's number in the file) and partition. */
   partitionsOnBroker(brokerId: number, role?: ReplicaRole): PartitionPages;
   partitionsWithoutLeader(): PartitionPages;
@@ -100,7 +100,7 @@ export interface ClusterState extends LogView {
   /** The directory of a replica on a broker with several directories. Undefined if the broker has not reported it. */
   replicaDir(partition: PartitionKey, brokerId: number): string | undefined;
   /** The number of replicas in each directory of a broker with several directories. */
-  replicasByDir(brokerId: number): ReadonlyMap<string, number>;
+  replicaCountByDir(brokerId: number): ReadonlyMap<string, number>;
   /** All replicas of a broker with several directories, sorted by topic and partition. `topicId` selects one topic. */
   replicaLocations(brokerId: number, topicId?: string): readonly ReplicaLocation[];
   /** Replicas that brokers copy into another of their directories, sorted by broker, topic and partition. */
@@ -120,7 +120,7 @@ export interface ClusterState extends LogView {
   /** The migration from ZooKeeper to KRaft: its phase, and the end of the metadata log when that phase began. */
   migration(): { readonly phase: MigrationPhase; readonly metadataOffset: number };
   /** Znodes that users made, sorted by path. */
-  userZnodes(): readonly UserZnode[];
+  userCreatedZnodes(): readonly UserZnode[];
   /**
    * The access control list that a user set on this path. If its `czxid` differs from the znode's, it belongs to a
    * deleted znode with the same path.

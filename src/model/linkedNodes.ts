@@ -55,7 +55,7 @@ export function hasStaleMetadata(view: ClusterView, nodeId: number): boolean {
  * of brokers are texts such as "1,2,3".
  */
 export function partitionsKnownTo(view: ClusterView, nodeId: number, topic: Topic): readonly PartitionTexts[] {
-  const texts = view.partitionsForPrinting(topic);
+  const texts = view.partitionTexts(topic);
   if (!hasStaleMetadata(view, nodeId)) return texts;
   return view.partitions(topic).flatMap((current, index) => {
     const known = view.partitionKnownTo(nodeId, current);

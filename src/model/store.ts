@@ -13,7 +13,7 @@ export interface ClusterStore {
   /** This number changes when another process commits. */
   readonly dataVersion: number;
   /** Runs an action, and turns the errors of the storage into messages for the user. */
-  withUserErrors<T>(action: () => T): T;
+  withReadableErrors<T>(action: () => T): T;
   /** The error that tells the user that the stored data is invalid. */
   damagedError(): Error;
   /** Begins a transaction. Returns whether another process has committed since the last one began. */

@@ -16,7 +16,7 @@ export interface StoredCluster extends ClusterView {
   /** A value of the whole cluster that no record contains, such as its clock. */
   meta(name: string): string | undefined;
   /** Returns an empty copy, which can then replay the history. */
-  replayFromStart(): PastCluster;
+  emptyCopyForReplay(): PastCluster;
 }
 
 /**

@@ -85,7 +85,7 @@ export interface Controller {
 /** Leaders, ISRs and replicas of partitions. */
 export interface PartitionControl {
   /** Whether a partition without any replica is accepted (`--replica-assignment :`). */
-  readonly allowsEmptyReplicaList: boolean;
+  readonly allowsPartitionWithoutReplicas: boolean;
   /** Whether a replica moves to another directory only after the controller knows about it (KIP-858). */
   readonly tracksReplicaDirs: boolean;
   /** Creates partitions from their replicas, by partition number. A partition without a live replica has no leader. */
@@ -129,7 +129,7 @@ export type CreationCheck = 'count' | 'name' | 'existing' | 'configs' | 'replica
 /** Creation, replica placement and deletion of topics. */
 export interface TopicControl {
   /** The order of the checks of a new topic. The first failure is reported. */
-  readonly creationChecks: readonly CreationCheck[];
+  readonly creationCheckOrder: readonly CreationCheck[];
   /** The error if a topic cannot have this number of partitions. It applies to every way of creating a topic. */
   partitionCountProblem(partitions: number): Failure | undefined;
   /** What is wrong with the replicas of a new topic. Its configurations count towards `maxRecordsPerRequest`. */
@@ -186,7 +186,7 @@ export interface SessionControl {
   /** The name of the configuration that sets the session timeout. */
   readonly timeoutConfig: string;
   /** Whether a controller or ZooKeeper is available to open and end broker sessions. */
-  canOpenAndEnd(view: ClusterView): boolean;
+  canOpenAndEndSessions(view: ClusterView): boolean;
   /** Cluster time (ms) at which a broker's session ends if the broker is silent from now on. */
   endMs(view: ClusterView, broker: ClusterNode): number;
   /** Time (ms) at which a running broker without a session gets one. Null if it must restart first. */
@@ -217,7 +217,7 @@ export interface QuorumControl {
   /** Whether brokers get the metadata from the quorum's log. False with ZooKeeper, even during a migration. */
   readonly holdsMetadata: boolean;
   /** The default number of separate controllers in a new cluster. */
-  readonly defaultControllers: number;
+  readonly defaultControllerCount: number;
   /** The quorum's leader. During a migration it exists before it becomes the active controller. */
   leader(view: ClusterView): ActiveController;
   /** Whether enough controllers run to elect one. Always true in ZooKeeper mode. */

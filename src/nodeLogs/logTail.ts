@@ -16,14 +16,14 @@ export class LogTail {
   private logs: NodeLogs | undefined;
   private lines: TailLine[] = [];
 
-  /** @param installedAt the folder of the installed kafka-lab package, which has the templates of the lines */
-  constructor(private readonly installedAt: string) {}
+  /** @param packageFolder the folder of the installed kafka-lab package, which has the templates of the lines */
+  constructor(private readonly packageFolder: string) {}
 
   /** @param offset the last history record to include. If it is undefined, the result is for the current time. */
   linesAt(view: StoredCluster, offset?: number): readonly TailLine[] {
     if (!this.logs?.canContinueWith(view)) {
       this.lines = [];
-      this.logs = new NodeLogs(view, readLogTexts(this.installedAt), {
+      this.logs = new NodeLogs(view, readLogTexts(this.packageFolder), {
         includesNode: () => true,
         includesLine: ({ isImportant }) => isImportant,
         onLine: (line) => this.addLine(line),

@@ -12,7 +12,7 @@ import { LoggedCluster, type LogReader } from './loggedCluster';
 import { logSettings } from './processes';
 import { discoverController } from './quorum';
 import { logReaders } from './readers';
-import { fenceOldFetches } from './replicas';
+import { refuseFetchesWithOldEpoch } from './replicas';
 import type { LogTexts } from './texts';
 import { logRequestedElections, logZooKeeperDecisions } from './zooKeeperController';
 
@@ -139,7 +139,7 @@ export class NodeLogs {
     this.logDecisions(undefined);
     for (const node of cluster.filterNodes(({ isLogWanted }) => isLogWanted)) {
       // A node that does not get the controller's decisions may fetch with an old leader epoch, which leaders refuse.
-      if (node.isRunning && !cluster.getsDecisions(node)) fenceOldFetches(cluster, node);
+      if (node.isRunning && !cluster.getsDecisions(node)) refuseFetchesWithOldEpoch(cluster, node);
       checkConnections(cluster, node);
     }
     // Run the actions that this turn has scheduled without a delay.

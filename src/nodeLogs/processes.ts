@@ -6,7 +6,7 @@ import { applyMetadata } from './kraftBroker';
 import type { LoggedCluster } from './loggedCluster';
 import { resignFromQuorum } from './lostMajority';
 import { discoverController, enterRaftState } from './quorum';
-import { fenceOldFetches, shutDownFetchers, stopFetching } from './replicas';
+import { refuseFetchesWithOldEpoch, shutDownFetchers, stopFetching } from './replicas';
 import { segmentFilesOf } from './segments';
 import { type LoggedNode, NodeMemory } from './state';
 
@@ -30,7 +30,7 @@ export function logProcess({ id, process }: RecordOf<'NodeProcessRecord'>, clust
   else if (node.isRunning && wasDown) start(cluster, node);
   else if (node.isRunning && !node.isKraft) {
     // The process was frozen and continues now. Leaders refuse its fetches if they have an old leader epoch.
-    fenceOldFetches(cluster, node);
+    refuseFetchesWithOldEpoch(cluster, node);
     // `isAlive` is false if the broker's ZooKeeper session expired while the process was frozen.
     if (!node.isAlive)
       cluster.write(node, 'zookeeper-silent', zooKeeperValues(cluster, node), { silentMs: cluster.nowMs - sinceMs });

@@ -218,7 +218,7 @@ export function stopFetching(cluster: LoggedCluster, replicas: readonly Replica[
 }
 
 /** A leader refuses the fetches of a follower that still uses an old leader epoch. */
-export function fenceOldFetches(cluster: LoggedCluster, node: LoggedNode): void {
+export function refuseFetchesWithOldEpoch(cluster: LoggedCluster, node: LoggedNode): void {
   for (const [leaderId, replicas] of node.memory.fetchers) {
     const peer = cluster.nodes.get(leaderId);
     if (!peer || !cluster.getsDecisions(peer) || cluster.isCut(node, peer)) continue;

@@ -41,9 +41,9 @@ export const placeholderPattern = /\{([a-z]\w*(?::\w+)?[, ]?)\}/;
 /** The groups are: conditions, kind, the star of an important line, name, and text. */
 const rowPattern = /^(.*?)\b(INFO|WARN|ERROR|logger|text|include)(\*?) (\S+) ?(.*)$/;
 
-/** Reads the templates from fixtures/logs. `installedAt` is the folder of the installed kafka-lab package. */
-export function readLogTexts(installedAt: string): LogTexts {
-  const folder = join(installedAt, 'fixtures', 'logs');
+/** Reads the templates from fixtures/logs. `packageFolder` is the folder of the installed kafka-lab package. */
+export function readLogTexts(packageFolder: string): LogTexts {
+  const folder = join(packageFolder, 'fixtures', 'logs');
   const passages = new Map<string, Passage>();
   const definitions = new Map<string, TextRow[]>();
   let rows: TextRow[] = [];

@@ -10,7 +10,7 @@ import { nodesView, routeTo } from './connections';
 import { currentStatesOf, requestValues } from './controllerRequests';
 import type { LoggedCluster } from './loggedCluster';
 import { finishStart, loadLogs, logResignation, openSession, zooKeeperValues } from './processes';
-import { fenceOldFetches, isLeaderRequest, logIsrChange, splitIntoRequests } from './replicas';
+import { isLeaderRequest, logIsrChange, refuseFetchesWithOldEpoch, splitIntoRequests } from './replicas';
 import type { LoggedNode, LoggedPartition, LoggedTopic } from './state';
 import {
   applyChangeIf,
@@ -95,7 +95,7 @@ function logControlledShutdown(cluster: LoggedCluster, id: number): void {
     const stopped = currentStatesOf(followerPartitions);
     sendStopReplica(cluster, peer, followerPartitions, { states: stopped });
     setReplicasOffline(cluster, peer, followerPartitions);
-    fenceOldFetches(cluster, peer);
+    refuseFetchesWithOldEpoch(cluster, peer);
     cluster.write(peer, 'shutdown-answered', { remaining, count: remaining.length, retries });
     if (remaining.length > 0) continue;
     // The broker closes its port as soon as it has the answer, often before it has answered the last StopReplica.

@@ -57,7 +57,7 @@ export class ClusterSession implements ClusterHost {
   /** Reads the current state, in the open transaction or a new one. If events are due, it runs them first. */
   read<T>(action: (view: StoredCluster) => T): T {
     if (this.store.inTransaction) return action(this.view);
-    return this.store.withUserErrors(() => {
+    return this.store.withReadableErrors(() => {
       this.begin('read');
       if (this.isEventDue()) {
         this.store.commit();
@@ -181,7 +181,7 @@ export class ClusterSession implements ClusterHost {
    * @param isCommand whether a command caused the action, and not a due event
    */
   private write<T>(action: (writer: TransactionWriter) => T, isCommand = true): T {
-    return this.store.withUserErrors(() => {
+    return this.store.withReadableErrors(() => {
       for (;;) {
         this.begin('write');
         try {
@@ -233,7 +233,7 @@ export class ClusterSession implements ClusterHost {
    * the restored time.
    */
   private undoOrRedo(action: () => UndoRedoResult): UndoRedoResult {
-    return this.store.withUserErrors(() => {
+    return this.store.withReadableErrors(() => {
       this.begin('write');
       try {
         const result = action();

@@ -2,7 +2,7 @@ import type { ClusterStore } from '../model/store';
 import { lastInstantMs, maxDurationMs } from '../model/time';
 import { type ClockState, clusterTimeMs, readClock } from './clock';
 import { EndlessEventsError } from './endlessEvents';
-import { TranslatedLimit } from './translatedLimit';
+import { TranslatedCommandError } from './translatedCommandError';
 import type { TransactionWriter } from './writer';
 
 /**
@@ -54,11 +54,11 @@ export class SessionTime {
     return this.stoppedAtMs ?? clusterTimeMs(clock, this.wallClock());
   }
 
-  /** The time `ms` from now, but at most 100 years from now. @throws TranslatedLimit if it is after the year 9999 */
+  /** The time `ms` from now, but at most 100 years from now. @throws TranslatedCommandError if it is after the year 9999 */
   timeAfter(ms: number): number {
     const laterMs = this.store.view.nowMs + Math.min(ms, maxDurationMs);
     if (laterMs > lastInstantMs)
-      throw new TranslatedLimit([
+      throw new TranslatedCommandError([
         "the cluster's clock cannot move past {0}. Create a new cluster with: kafka-lab init --force",
         new Date(lastInstantMs).toISOString(),
       ]);

@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { LimitReached } from '../jvm/limit';
 import type { Phrase } from '../text/phrase';
-import { TranslatedLimit } from './translatedLimit';
+import { TranslatedCommandError } from './translatedCommandError';
 
 const pieceBytes = 1 << 16;
 
@@ -22,11 +22,12 @@ export class ChunkCollector {
     private readonly maxBytes = defaultMaxBytes,
   ) {}
 
-  /** @throws TranslatedLimit (a subclass of LimitReached) when the input becomes too long */
+  /** @throws TranslatedCommandError (a subclass of LimitReached) when the input becomes too long */
   add(piece: Uint8Array): void {
     this.pieces.push(piece);
     this.size += piece.length;
-    if (this.size > this.maxBytes) throw new TranslatedLimit(['{0} is larger than 200 MB, or never ends', this.name]);
+    if (this.size > this.maxBytes)
+      throw new TranslatedCommandError(['{0} is larger than 200 MB, or never ends', this.name]);
   }
 
   toBuffer(): Buffer {

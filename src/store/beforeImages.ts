@@ -2,7 +2,7 @@ import type { Statement } from 'better-sqlite3';
 import type { Partition } from '../model/cluster';
 import { type ClusterRecord, type PartitionChangeRecord, type RecordReaders, readRecord } from '../model/records';
 import { brokerIdList } from '../protocol/fields';
-import { inDir, lostDirs } from './disksView';
+import { brokerAndDirCondition, lostDirs } from './disksView';
 import { type ColumnValue, type RowImage, whereKey } from './images';
 import { lastProducerIdCounter } from './producerRows';
 import type { StateView } from './stateView';
@@ -129,7 +129,7 @@ export class BeforeImages {
     VotersRecord: () => this.saveRow('voters', 1),
     LogDirsLostRecord: ({ brokerId, dir }) => {
       if (dir === undefined) this.saveRows('log', 'broker = ?', brokerId);
-      else this.saveRows('log', inDir, brokerId, dir);
+      else this.saveRows('log', brokerAndDirCondition, brokerId, dir);
       this.saveRows('replica_dir', 'broker = ? AND dir = coalesce(?, dir)', brokerId, dir ?? null);
       for (const path of lostDirs(this.view.node(brokerId)!, dir)) this.saveRow('formatted_dir', path);
       this.saveRow('node', brokerId);

@@ -71,7 +71,7 @@ export class DisksView extends TopicsView {
       .get(topicKey, partition, brokerId) as string | undefined;
   }
 
-  replicasByDir(brokerId: number): ReadonlyMap<string, number> {
+  replicaCountByDir(brokerId: number): ReadonlyMap<string, number> {
     const rows = this.sql(
       `SELECT dir, count(*) FROM replica_dir d JOIN replica r USING (broker, topic, partition) WHERE broker = ?
        GROUP BY dir`,
@@ -124,7 +124,7 @@ export class DisksView extends TopicsView {
 }
 
 /** The SQL condition for a broker's logs in one directory. Its parameters are the broker's id and the directory. */
-export const inDir = `broker = ? AND (topic, partition, broker, ?) IN
+export const brokerAndDirCondition = `broker = ? AND (topic, partition, broker, ?) IN
   (SELECT topic, partition, broker, dir FROM replica_dir)`;
 
 /** The directories that a node loses with a LogDirsLostRecord: all of them, or one. */

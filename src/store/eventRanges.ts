@@ -10,7 +10,7 @@ export interface OffsetRange {
  * The ranges of history offsets that the events of a topic and its partitions describe. An 'isr' event without a topic
  * is included, because it clears the ELR of all topics.
  */
-export function topicRanges(statements: Statements, topic: string): readonly OffsetRange[] {
+export function historyRangesOfTopic(statements: Statements, topic: string): readonly OffsetRange[] {
   return merged(
     statements
       .sql("SELECT first, last FROM event WHERE topic = ? OR (topic = '' AND kind = 'isr') ORDER BY first")

@@ -13,7 +13,7 @@ export class LogTables {
    * offsets). The batch itself is stored separately.
    */
   append(topicKey: number, record: AppendRecord): void {
-    this.view.markLogChanged(topicKey, record.partitionId);
+    this.view.invalidateLogCaches(topicKey, record.partitionId);
     const row = this.view
       .sql('SELECT lineage FROM log WHERE topic = ? AND partition = ? AND broker = ?')
       .get(topicKey, record.partitionId, record.leader) as { lineage: string } | undefined;
@@ -47,7 +47,7 @@ export class LogTables {
    * `first_segment` is the base offset of the oldest segment. `cleaned` describes the log's last compaction.
    */
   setLog(topicKey: number, partition: number, log: ReplicaLog): void {
-    this.view.markLogChanged(topicKey, partition);
+    this.view.invalidateLogCaches(topicKey, partition);
     this.view
       .sql(`INSERT OR REPLACE INTO log (topic, partition, broker, start_offset, end_offset, high_watermark,
            fetched_offset, lineage, first_segment, cleaned)

@@ -41,7 +41,7 @@ export class LogsView extends BatchReader implements LogView {
   }
 
   /** Clears cached values, because a log was written. */
-  markLogChanged(topicKey: number, partition: number): void {
+  invalidateLogCaches(topicKey: number, partition: number): void {
     this.logs.none = undefined;
     this.logCache.markChanged(topicKey, partition);
   }

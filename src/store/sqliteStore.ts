@@ -61,7 +61,7 @@ export class SqliteStore implements ClusterStore {
   ) {
     const identityQuery = `SELECT (SELECT value FROM meta WHERE name = 'profile'),
       (SELECT value FROM meta WHERE name = 'clusterId'), (SELECT phase FROM migration)`;
-    const [id, clusterId, phase] = this.withUserErrors(() => db.prepare(identityQuery).raw().get()) as [
+    const [id, clusterId, phase] = this.withReadableErrors(() => db.prepare(identityQuery).raw().get()) as [
       ProfileId,
       string | null,
       MigrationPhase | null,
@@ -81,7 +81,7 @@ export class SqliteStore implements ClusterStore {
     return this.view.sql('SELECT data_version FROM pragma_data_version').pluck().get() as number;
   }
 
-  withUserErrors<T>(action: () => T): T {
+  withReadableErrors<T>(action: () => T): T {
     return withSqliteErrors(this.path, action);
   }
 
@@ -139,7 +139,7 @@ export class SqliteStore implements ClusterStore {
 
   /** Shrinks the file, and deletes the data for undo. While SQLite rewrites the file, it needs twice the disk space. */
   compact(): void {
-    this.withUserErrors(() => {
+    this.withReadableErrors(() => {
       this.db.exec('BEGIN IMMEDIATE');
       this.commands.clear();
       this.db.exec('COMMIT; VACUUM');

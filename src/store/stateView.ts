@@ -198,7 +198,7 @@ export class StateView extends LogsView implements ClusterView {
     );
   }
 
-  userZnodes(): readonly UserZnode[] {
+  userCreatedZnodes(): readonly UserZnode[] {
     const all = 'SELECT path, data, session, expires_ms AS expiresMs FROM znode ORDER BY path';
     return this.sql(all).all() as UserZnode[];
   }

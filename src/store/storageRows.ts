@@ -1,5 +1,5 @@
 import type { RecordReaders } from '../model/records';
-import { inDir as brokerAndDirCondition, lostDirs } from './disksView';
+import { brokerAndDirCondition, lostDirs } from './disksView';
 import type { StateView } from './stateView';
 
 /**

@@ -59,7 +59,7 @@ export class StoredView extends StateView implements StoredCluster {
     isDamaged: () => isDamaged(this),
   };
 
-  replayFromStart(): PastCluster {
+  emptyCopyForReplay(): PastCluster {
     return new ReplayedCluster(new StoredView(memoryDatabase(), this.profile, this.controller, this.clusterId));
   }
 }

@@ -5,7 +5,7 @@ import type { StoryEvent } from '../story/event';
 import { EventRebuilder } from '../story/eventRebuilder';
 import { english, type Translator } from '../text/phrase';
 import type { Statements } from './connection';
-import { topicRanges } from './eventRanges';
+import { historyRangesOfTopic } from './eventRanges';
 import { history } from './history';
 
 /**
@@ -68,7 +68,7 @@ export function* topicHistory(file: Statements, topic: string, partition?: numbe
     if (record.type === 'ConfigRecord') return record.resourceType === 'topic' && record.resourceName === topic;
     return 'topicId' in record && ids.has(record.topicId);
   };
-  for (const { first, last } of topicRanges(file, topic))
+  for (const { first, last } of historyRangesOfTopic(file, topic))
     for (const entry of history(file, { firstOffset: first, lastOffset: last, partition }))
       if (concernsTopic(entry.record)) yield entry;
 }

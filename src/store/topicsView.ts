@@ -83,7 +83,7 @@ export class TopicsView extends Statements {
     return this.rowsOf<PartitionRow>(topic, partitionColumns).map((row) => partitionFromRow(row, topic));
   }
 
-  partitionsForPrinting(topic: Topic): readonly PartitionTexts[] {
+  partitionTexts(topic: Topic): readonly PartitionTexts[] {
     const columns = 'partition, leader, leader_epoch, replicas, isr, elr, last_known_elr, adding';
     const rows = this.rowsOf<[number, number, number, string, string, string, string, string]>(topic, columns);
     return rows.map(([partition, leader, leaderEpoch, replicas, isr, elr, lastKnownElr, adding]) => ({

@@ -86,7 +86,7 @@ export interface WrongAddress {
 export function wrongAddresses(view: ClusterView, place: ClientPlace): readonly WrongAddress[] {
   const reachability = new Reachability(view);
   const { addresses, brokers } = reachability;
-  if (place === 'here' && addresses.areDefault) return [];
+  if (place === 'here' && addresses.areAllDefaultLocalhost) return [];
   return brokers.flatMap((broker) => {
     const { id, process } = broker;
     const origins = process === 'running' ? [place, brokers.find((each) => each.id !== id) ?? broker] : [];

@@ -23,9 +23,9 @@ export interface ElectionFileTexts {
   readonly noPartitions: string;
   readonly duplicates: (partitions: readonly string[]) => string;
   /** Whether a RuntimeException wraps the error for an unreadable file, and a JsonMappingException (since 3.9). */
-  readonly wrapsInRuntimeException: boolean;
+  readonly wrapsReadErrorsInRuntimeException: boolean;
   /** Whether errors about JSON values have the wording of Kafka's Scala code or of its Java code. */
-  readonly jsonMessageStyle: JsonMessageStyle;
+  readonly jsonErrorWording: JsonMessageStyle;
 }
 
 /**
@@ -39,7 +39,7 @@ export function readElectionFile(
 ): readonly TopicPartition[] {
   const { profile } = context;
   const wrapped = (thrown: JavaException) =>
-    new Thrown(texts.wrapsInRuntimeException ? runtimeException(thrown) : thrown);
+    new Thrown(texts.wrapsReadErrorsInRuntimeException ? runtimeException(thrown) : thrown);
   const text = context.readFile(path);
   if (text === undefined) throw wrapped(unreadableFile(path));
   const root = parseJson(text, jacksonReleases[profile.toolVersion]);
@@ -51,7 +51,7 @@ export function readElectionFile(
       const fields = jsonFields(item);
       return {
         topic: jsonString(jsonField(fields, 'topic')),
-        partition: jsonInt(jsonField(fields, 'partition'), texts.jsonMessageStyle),
+        partition: jsonInt(jsonField(fields, 'partition'), texts.jsonErrorWording),
       };
     });
     const duplicates = [...duplicatesIn(partitions.map(partitionText))];

@@ -14,7 +14,7 @@ export function futureGet<T>(call: () => T): T {
 }
 
 /** Like `futureGet`, for tools that wrap the ExecutionException in a RuntimeException. @throws Thrown */
-export function futureGetUnchecked<T>(call: () => T): T {
+export function futureGetOrRuntimeException<T>(call: () => T): T {
   try {
     return futureGet(call);
   } catch (error) {

@@ -16,7 +16,7 @@ const kafkaClasses = new RegExp(
 );
 
 /** Whether the class is one of those above. They exist, but they are not formatters, readers or decoders. */
-export function isWrongTypeClass(className: string): boolean {
+export function isExistingClassOfWrongType(className: string): boolean {
   return jvmClasses.test(className) || kafkaClasses.test(className);
 }
 
@@ -29,7 +29,7 @@ export function classLoadingException(
   className: string,
   expected: string,
 ): JavaException & { readonly message: string } {
-  if (!isWrongTypeClass(className)) return classNotFound(className);
+  if (!isExistingClassOfWrongType(className)) return classNotFound(className);
   const modulesText = kafkaClasses.test(className)
     ? `${className} and ${expected} are in unnamed module of loader 'app'`
     : `${className} is in module java.base of loader 'bootstrap'; ${expected} is in unnamed module of loader 'app'`;

@@ -54,7 +54,7 @@ const inNewTopic =
   (value, context) => {
     const { view, element } = context;
     const name = element.name as string;
-    const checks = view.controller.topics.creationChecks;
+    const checks = view.controller.topics.creationCheckOrder;
     const checksNameFirst = checks.indexOf('name') < checks.indexOf('replicas');
     const isRefusedBefore =
       view.topic(name) !== undefined ||

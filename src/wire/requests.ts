@@ -57,7 +57,7 @@ export interface RequestOptions extends AdvertiseOptions {
 
 /** Decodes the requests of all connections, lets the simulated nodes answer them, and encodes the responses. */
 export class Requests {
-  private readonly sessions = new Map<number, FetchSessions>();
+  private readonly sessionsByNode = new Map<number, FetchSessions>();
   /** The supported versions, by listener and API key. */
   private readonly ranges = new Map<string, ReadonlyMap<number, { readonly min: number; readonly max: number }>>();
   private readonly codecs = new Map<string, { readonly request: Codec; readonly response: Codec }>();
@@ -159,20 +159,20 @@ export class Requests {
   }
 
   private sessionsOf(nodeId: number): FetchSessions {
-    let sessions = this.sessions.get(nodeId);
-    if (!sessions) {
+    let sessionsByNode = this.sessionsByNode.get(nodeId);
+    if (!sessionsByNode) {
       const maxSessions = this.host.read((view) =>
         brokerConfig(view, view.node(nodeId), 'max.incremental.fetch.session.cache.slots'),
       );
-      sessions = new FetchSessions(Number(maxSessions), this.host.view.nowMs);
-      this.sessions.set(nodeId, sessions);
+      sessionsByNode = new FetchSessions(Number(maxSessions), this.host.view.nowMs);
+      this.sessionsByNode.set(nodeId, sessionsByNode);
     }
-    return sessions;
+    return sessionsByNode;
   }
 
   /** Removes the fetch sessions of a node whose process has ended. */
-  dropSessions(nodeId: number): void {
-    this.sessions.delete(nodeId);
+  dropFetchSessions(nodeId: number): void {
+    this.sessionsByNode.delete(nodeId);
   }
 
   /** Answers a client that is newer than this release with the supported versions, in the oldest format. */

@@ -198,7 +198,7 @@ export class WireServer implements ConnectionEvents {
       if (runningNodes.get(port) === nodeId) continue;
       this.ports.delete(port);
       server.close();
-      this.requests.dropSessions(nodeId);
+      this.requests.dropFetchSessions(nodeId);
       for (const connection of [...this.connections.keys()])
         if (connection.node.nodeId === nodeId) connection.end(['node {0} is down', nodeId]);
       const realPort = port + this.options.portOffset;

@@ -3,7 +3,13 @@ import { addAcl, matchesAcl, removeAcls } from '../cluster/acls';
 import { credentialOf, credentialText } from '../cluster/scram';
 import { createTopic } from '../cluster/topics';
 import { aclPaths } from '../cluster/zookeeper/aclZnodes';
-import { createZnode, deleteZnode, endShellSessions, setZnode, setZnodeAcl } from '../cluster/zookeeper/znodeChanges';
+import {
+  createZnode,
+  deleteZnode,
+  deleteZnodesOfEndedSessions,
+  setZnode,
+  setZnodeAcl,
+} from '../cluster/zookeeper/znodeChanges';
 import { orderedChildren } from '../cluster/zookeeper/znodeChildren';
 import { isAllowed, znodeAcl } from '../cluster/zookeeper/znodePermissions';
 import { znodeStat } from '../cluster/zookeeper/znodeStat';
@@ -101,7 +107,7 @@ export class ZooKeeperServer implements ZooKeeper {
   ephemerals(session: string): readonly string[] {
     return this.host.read((view) =>
       view
-        .userZnodes()
+        .userCreatedZnodes()
         .filter((znode) => znode.session === session)
         .map(({ path }) => path),
     );
@@ -111,7 +117,7 @@ export class ZooKeeperServer implements ZooKeeper {
   ping(session: string, timeoutMs: number): void {
     const expiringZnodes = (view: ClusterView) =>
       view
-        .userZnodes()
+        .userCreatedZnodes()
         .filter(({ session: owner, expiresMs }) => owner === session && expiresMs !== null)
         .filter(({ expiresMs }) => expiresMs! - view.nowMs < timeoutMs / 2);
     if (this.host.read(expiringZnodes).length === 0) return;
@@ -122,7 +128,7 @@ export class ZooKeeperServer implements ZooKeeper {
   }
 
   endSession(session: string): void {
-    this.change((turn) => endShellSessions(turn, (znode) => znode.session === session));
+    this.change((turn) => deleteZnodesOfEndedSessions(turn, (znode) => znode.session === session));
   }
 
   topics(): readonly string[] {
@@ -137,7 +143,7 @@ export class ZooKeeperServer implements ZooKeeper {
           name,
           topicId: topic.topicId,
           markedForDeletion: znodeAt(view, `/admin/delete_topics/${name}`) !== undefined,
-          partitions: view.partitionsForPrinting(topic),
+          partitions: view.partitionTexts(topic),
           configs: view.configs('topic', name),
         }
       );

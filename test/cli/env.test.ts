@@ -37,7 +37,7 @@ async function env(): Promise<{ readonly exitCode: number; readonly text: string
   const context = {
     argv: ['env'],
     path: join(home, 'cluster.db'),
-    installedAt: '/dev/null/kafka-lab',
+    packageFolder: '/dev/null/kafka-lab',
     out: (line: string) => lines.push(line),
     err: (line: string) => lines.push(line),
   } as unknown as CliContext;

@@ -37,8 +37,8 @@ describe('verify finds a wrong partition state', () => {
     ['without ISR', { leader: -1, isr: [] }, {}, ['isrNotEmpty']],
     ['without ISR, eligible replicas kept', { leader: -1, isr: [], elr: [1] }, { hasElr: true }, []],
     ['never led', { leader: -1, isr: [], leaderEpoch: 0 }, {}, []],
-    ['in sync on a broker that has no replica', { isr: [1, 4] }, {}, ['isrOfReplicas']],
-    ['eligible and in sync', { elr: [2] }, { hasElr: true }, ['elrApart']],
+    ['in sync on a broker that has no replica', { isr: [1, 4] }, {}, ['isrSubsetOfReplicas']],
+    ['eligible and in sync', { elr: [2] }, { hasElr: true }, ['elrDisjointFromIsr']],
     ['eligible on a broker that a reassignment removed', { replicas: [1], isr: [1], elr: [2] }, { hasElr: true }, []],
     ['without replicas', { replicas: [], isr: [], leader: -1, leaderEpoch: 0 }, {}, ['replicasDiffer']],
     [

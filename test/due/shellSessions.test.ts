@@ -24,7 +24,7 @@ function leaveEphemeral(): void {
   );
 }
 
-const paths = () => lab.session.read((view) => view.userZnodes().map(({ path }) => path));
+const paths = () => lab.session.read((view) => view.userCreatedZnodes().map(({ path }) => path));
 
 test.each(['3.9-zk', '3.9-kraft'] satisfies ProfileId[])(
   '%s: a znode is deleted with its session while ZooKeeper runs, also after the brokers use KRaft',

@@ -119,7 +119,7 @@ export class Console {
       columns: undefined,
       home: dirname(this.file),
       language: undefined,
-      installedAt: '',
+      packageFolder: '',
     });
   }
 

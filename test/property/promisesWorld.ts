@@ -27,8 +27,8 @@ const nodeActions = { stop: stopNode, kill: killNode, start: startNode, pause: p
  * A cluster of three brokers, with clients that check Kafka's promises. A promise is a guarantee of Kafka's
  * documentation, not a JavaScript Promise. `promises.broken` collects a sentence for each violation.
  *
- * Each client is a generator (`Work`) that `network` runs. `network.runUntilAllWait()` runs all clients until each of them
- * waits. `network.pass(ms)` also moves the cluster's clock. `network.working` counts the unfinished clients.
+ * Each client is a generator (`Work`) that `network` runs. `network.runUntilAllWait()` runs all clients until each
+ * of them waits. `network.advance(ms)` also moves the cluster's clock. `network.working` counts the unfinished clients.
  */
 export class PromisedWorld {
   private readonly lab: TestCluster;

@@ -1,4 +1,4 @@
-import { type ConsumerMember, numbersByTopicId, type OwnedPartition } from '../../coordinators/consumerGroup';
+import { type ConsumerMember, type OwnedPartition, partitionNumbersByTopicId } from '../../coordinators/consumerGroup';
 import { assignorNames, groupConfigMs } from '../../coordinators/consumerGroupChange';
 import { consumerGroupHeartbeat, leaveConsumerGroup } from '../../coordinators/consumerGroupRequests';
 import { errorForFailedWrite, hasCoordinatorRuntime } from '../../coordinators/coordinatorWrites';
@@ -100,7 +100,7 @@ function handleHeartbeat(
     heartbeatIntervalMs: groupConfigMs(turn, groupId, 'consumer.heartbeat.interval.ms'),
     assignment:
       memberEpoch === 0 || isFullRequest || isAssignmentChanged
-        ? { topicPartitions: numbersByTopicId(member.assigned) }
+        ? { topicPartitions: partitionNumbersByTopicId(member.assigned) }
         : null,
   };
 }
@@ -167,7 +167,7 @@ function describeMember(
 /** Partitions of deleted topics are left out. */
 function withTopicNames(view: ClusterView, partitions: readonly OwnedPartition[]): MemberPartitions {
   return {
-    topicPartitions: numbersByTopicId(partitions).flatMap(({ topicId, partitions: numbers }) => {
+    topicPartitions: partitionNumbersByTopicId(partitions).flatMap(({ topicId, partitions: numbers }) => {
       const topicName = view.partitionById(topicId, numbers[0] ?? 0)?.topic;
       return topicName === undefined ? [] : [{ topicId, topicName, partitions: numbers }];
     }),

@@ -9,9 +9,9 @@ import type {
   DescribeTopicPartitionsResponseTopic,
 } from '../../protocol/messages/metadata';
 import { brokersWithoutListener } from '../advertisedBrokers';
-import { announcedTopics } from '../announcedTopics';
 import type { BrokerConnection, Handler } from '../handler';
 import { offlineReplicas } from '../offlineReplicas';
+import { topicsKnownToBrokers } from '../topicsKnownToBrokers';
 
 /** The maximum number of partitions in one page: the default of max.request.partition.size.limit. */
 const maxPageSize = 2000;
@@ -46,7 +46,7 @@ function page(
   limit: number,
   cursor: Cursor | undefined,
 ): DescribeTopicPartitionsResponse {
-  const names = requestedNames.length > 0 ? requestedNames : announcedTopics(view).map(({ name }) => name);
+  const names = requestedNames.length > 0 ? requestedNames : topicsKnownToBrokers(view).map(({ name }) => name);
   const uniqueNames = new Set(cursor ? [...names, cursor.topicName] : names);
   const topics: DescribeTopicPartitionsResponseTopic[] = [];
   let remaining = limit;

@@ -1,8 +1,8 @@
 import { isAlive, isBroker } from '../../model/liveness';
 import type { ClusterView } from '../../model/turn';
 import { type ConfigResourceType, resourceTypes as typeNumbers } from '../../protocol/fields';
-import { announcedTopics } from '../announcedTopics';
 import type { Handler } from '../handler';
+import { topicsKnownToBrokers } from '../topicsKnownToBrokers';
 
 const allTypes = Object.keys(typeNumbers) as ConfigResourceType[];
 
@@ -19,7 +19,7 @@ export const listConfigResourcesHandler: Handler<'ListConfigResources'> = {
 
 /** The names of the topics that brokers know, of the live brokers, or of other resources that have configurations. */
 function resourcesOf(view: ClusterView, type: ConfigResourceType): readonly string[] {
-  if (type === 'topic') return announcedTopics(view).map(({ name }) => name);
+  if (type === 'topic') return topicsKnownToBrokers(view).map(({ name }) => name);
   if (type === 'broker' || type === 'broker-logger')
     return view.nodes().flatMap((node) => (isBroker(node) && isAlive(node) ? [String(node.id)] : []));
   return view.configuredResources(type);

@@ -7,9 +7,9 @@ import type { ClusterView, Turn } from '../../model/turn';
 import type { ErrorCode } from '../../protocol/errors';
 import type { MetadataRequest, MetadataResponse, MetadataResponseTopic } from '../../protocol/messages/metadata';
 import { metadataForListener } from '../advertisedBrokers';
-import { announcedTopics } from '../announcedTopics';
 import type { Handler } from '../handler';
 import { type OfflineReplicas, offlineReplicas } from '../offlineReplicas';
+import { topicsKnownToBrokers } from '../topicsKnownToBrokers';
 
 /**
  * Metadata: live brokers, the controller's id, and the topics that brokers know. `metadataForListener` sets the
@@ -66,7 +66,7 @@ function* describeAllTopics(
   offlineAmong: OfflineReplicas,
 ): Iterable<MetadataResponseTopic> {
   // A topic is announced when the controller has sent at least one of its partitions to the brokers.
-  for (const topic of announcedTopics(view))
+  for (const topic of topicsKnownToBrokers(view))
     if (knowsTopic(view, nodeId, topic)) yield describe(view, nodeId, topic, offlineAmong);
 }
 

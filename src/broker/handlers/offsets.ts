@@ -5,7 +5,7 @@ import { coordinatorPartitionOf } from '../../coordinators/internalTopics';
 import type { TransactionSupport } from '../../coordinators/joinTransaction';
 import {
   type Committer,
-  commitError,
+  commitErrorForClient,
   commitProblem,
   isMetadataTooLarge,
   markCommitFailed,
@@ -75,7 +75,7 @@ export const txnOffsetCommitHandler: Handler<'TxnOffsetCommit'> = {
         problemOf(offsetsPartition)?.errorCode ?? coordinatorProblem(currentTurn, groupId, connection.nodeId);
       return refusal === 'NONE'
         ? commit.answer(currentTurn, /* producer */ request)
-        : commit.response(commitError(currentTurn, refusal));
+        : commit.response(commitErrorForClient(currentTurn, refusal));
     });
   },
 };
@@ -142,11 +142,11 @@ class Commit {
       }),
     }));
     const { errorCode } = commitOffsets(turn, group, offsets, producer);
-    if (errorCode !== 'NONE') return this.response(commitError(turn, errorCode));
+    if (errorCode !== 'NONE') return this.response(commitErrorForClient(turn, errorCode));
     return answerWhenAllReplicated<'TxnOffsetCommit'>(
       turn,
       [group],
-      (errorOf, view) => this.response(commitError(view, errorOf(group))),
+      (errorOf, view) => this.response(commitErrorForClient(view, errorOf(group))),
       /* onFailure */ markCommitFailed,
     );
   }

@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { type ProfileId, profilesSince } from '../../profiles/releases';
 import type { Translations } from '../../text/language';
 import { languageCodes } from '../../text/language';
-import type { SettingsReader } from './readers';
+import type { SettingsOfKafkaClass } from './readers';
 
 /** An explanation in one language. */
 interface EntryText {
@@ -68,15 +68,15 @@ interface Tables {
   readonly configs: readonly ConfigEffect[];
   readonly errors: readonly ToolError[];
   readonly fields: readonly Field[];
-  readonly settings: readonly SettingsReader[];
+  readonly settings: readonly SettingsOfKafkaClass[];
 }
 
 /** Caches the tables by their paths, because `kafka-lab shell` runs many commands in one process. */
 const tables = new Map<string, unknown>();
 
 /** Reads one of the tables that come with the package. */
-export function readTable<Name extends keyof Tables>(installedAt: string, name: Name): Tables[Name] {
-  const path = join(installedAt, 'fixtures', 'explain', `${name}.yaml`);
+export function readTable<Name extends keyof Tables>(packageFolder: string, name: Name): Tables[Name] {
+  const path = join(packageFolder, 'fixtures', 'explain', `${name}.yaml`);
   // `since: 3.9-kraft` stands for this profile and all later ones.
   const withProfiles = ({ since, ...entry }: { readonly since?: ProfileId }) =>
     since ? { ...entry, profiles: [...profilesSince(since)] } : entry;

@@ -43,10 +43,10 @@ export function errorIn(errors: readonly ToolError[], line: string): ToolError |
   return findByText(line) ?? (code && findByText(`${code} ${exceptionFacts[code][0]}`));
 }
 
-/** The entry of logs.yaml for a line of a node's log. `installedAt` is the folder of the kafka-lab package. */
-function logSubjectIn(installedAt: string, line: string): LogSubject | undefined {
-  const found = subjectOfLine(readLogTexts(installedAt), line);
-  return found === undefined ? undefined : readTable(installedAt, 'logs').find(({ subject }) => subject === found);
+/** The entry of logs.yaml for a line of a node's log. `packageFolder` is the folder of the kafka-lab package. */
+function logSubjectIn(packageFolder: string, line: string): LogSubject | undefined {
+  const found = subjectOfLine(readLogTexts(packageFolder), line);
+  return found === undefined ? undefined : readTable(packageFolder, 'logs').find(({ subject }) => subject === found);
 }
 
 /** A message with fewer characters is too general to identify its error. */
@@ -86,12 +86,12 @@ export function fieldsIn(fields: readonly Field[], line: string): readonly Found
 }
 
 /** Whether there is an explanation for a line of a tool or a log. */
-export function isKnownLine(installedAt: string, line: string): boolean {
+export function isKnownLine(packageFolder: string, line: string): boolean {
   return (
-    errorIn(readTable(installedAt, 'errors'), line) !== undefined ||
-    logSubjectIn(installedAt, line) !== undefined ||
+    errorIn(readTable(packageFolder, 'errors'), line) !== undefined ||
+    logSubjectIn(packageFolder, line) !== undefined ||
     protocolErrorIn(line) !== undefined ||
-    fieldsIn(readTable(installedAt, 'fields'), line).length > 0
+    fieldsIn(readTable(packageFolder, 'fields'), line).length > 0
   );
 }
 
@@ -106,9 +106,9 @@ export async function explainLine(
   { format, lang = userLanguage(context) }: ExplainOptions,
 ): Promise<string | undefined> {
   const printer = await ExplainPrinter.open(context, lang);
-  const entry = logSubjectIn(context.installedAt, line) ?? errorIn(readTable(context.installedAt, 'errors'), line);
+  const entry = logSubjectIn(context.packageFolder, line) ?? errorIn(readTable(context.packageFolder, 'errors'), line);
   const code = entry ? undefined : protocolErrorIn(line);
-  const foundFields = entry || code ? [] : fieldsIn(readTable(context.installedAt, 'fields'), line);
+  const foundFields = entry || code ? [] : fieldsIn(readTable(context.packageFolder, 'fields'), line);
   if (code) {
     const [exception, message] = exceptionFacts[code];
     // `way` lists commands that help to find the cause. Only entries of errors.yaml and logs.yaml can have them.

@@ -17,7 +17,7 @@ import { explainPartition, partitionData } from './partition';
 import { printPartition } from './partitionPage';
 import { ExplainPrinter } from './printer';
 import { clientSettings, kafkaClassThatReads, printClientSetting } from './readers';
-import { clusterValue, labOf, noEffectText, printConfig, printTerm, termAnswer } from './termPage';
+import { clusterValue, labThatTeaches, noEffectText, printConfig, printTerm, termAnswer } from './termPage';
 
 /** Matches names such as orders-0, the format that partitionName parses. */
 const looksLikePartition = /^.+-\d{1,9}$/;
@@ -61,8 +61,8 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
   const language = options.lang ?? userLanguage(context);
   const printer = await ExplainPrinter.open(context, language);
   const { translate } = printer;
-  // The tables are files in the folder of the kafka-lab package (`installedAt`).
-  const glossary = readTable(context.installedAt, 'words');
+  // The tables are files in the folder of the kafka-lab package (`packageFolder`).
+  const glossary = readTable(context.packageFolder, 'words');
   if (findTerms(glossary, name).length === 0) {
     const group = findGroup(context, name);
     if (group) {
@@ -73,14 +73,14 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
       context,
       ({ profile }) => findName(configNames(profile.id), name) !== undefined,
     );
-    if (!isSetting && isKnownLine(context.installedAt, name)) return explainLine(context, name, options);
+    if (!isSetting && isKnownLine(context.packageFolder, name)) return explainLine(context, name, options);
   }
   // `cluster` is the user's cluster. If there is none, it has the defaults of `kafka-lab init`.
   return ExampleCluster.use(context, (cluster) => {
     const { id } = cluster.profile;
     const found = findTerms(glossary, name);
     // A "reader" is the Kafka class that reads a setting, together with the node or client in which it runs.
-    const readers = readTable(context.installedAt, 'settings');
+    const readers = readTable(context.packageFolder, 'settings');
     const clientConfigs = clientSettings(readers, cluster.profile.toolVersion);
     const config = findName(configNames(id), name);
     const client = clientConfigs.get(findName(clientConfigs.keys(), name) ?? '');
@@ -97,10 +97,11 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
     }
     const term = found[0] && {
       ...termAnswer(found, cluster, language),
-      lab: labOf(found[0], context.installedAt, language),
+      lab: labThatTeaches(found[0], context.packageFolder, language),
     };
     // The table 'configs' describes the effect of each configuration.
-    const facts = config === undefined ? undefined : configFacts(id, config, readTable(context.installedAt, 'configs'));
+    const facts =
+      config === undefined ? undefined : configFacts(id, config, readTable(context.packageFolder, 'configs'));
     if (options.format === 'json') {
       printEnvelope(context.print, 'explain', {
         word: term,

@@ -19,7 +19,7 @@ export interface Row {
   readonly label: Phrase;
   readonly text: Phrase;
   /** If true, `text` is plain text, such as a setting's value. Otherwise it is Markdown. */
-  readonly isValue?: boolean;
+  readonly isPlainText?: boolean;
 }
 
 /** Prints explanations for people, in lines that fit the terminal. */
@@ -81,8 +81,8 @@ export class ExplainPrinter {
     const translatedRows = rows.map((row) => ({ ...row, label: translate(row.label), text: translate(row.text) }));
     const width = Math.max(...translatedRows.map(({ label }) => displayWidth(label))) + 2;
     const columns = this.columns - width;
-    for (const { label, text, isValue } of translatedRows)
-      for (const [index, line] of (isValue
+    for (const { label, text, isPlainText } of translatedRows)
+      for (const [index, line] of (isPlainText
         ? wrapWords(text, columns)
         : markdownLines(text, columns, this.paint)
       ).entries()) {

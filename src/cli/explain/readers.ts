@@ -21,7 +21,7 @@ const nodes = {
 const clients = { producer: 'a producer', consumer: 'a consumer', admin: 'an admin client' } as const;
 
 /** Settings that one class of Kafka reads, as in fixtures/explain/settings.yaml. */
-export interface SettingsReader extends Translations<string> {
+export interface SettingsOfKafkaClass extends Translations<string> {
   readonly settings: readonly string[];
   readonly node: keyof typeof nodes;
   /** The name of the Kafka class that reads the settings. */
@@ -37,14 +37,14 @@ export interface SettingsReader extends Translations<string> {
 /** A client's setting in one release. */
 export interface ClientSetting {
   readonly name: string;
-  readonly clients: NonNullable<SettingsReader['clients']>;
+  readonly clients: NonNullable<SettingsOfKafkaClass['clients']>;
   readonly defaultValue: string;
-  readonly reader: SettingsReader;
+  readonly reader: SettingsOfKafkaClass;
 }
 
 /** The clients' settings of a release, by name. */
 export function clientSettings(
-  readers: readonly SettingsReader[],
+  readers: readonly SettingsOfKafkaClass[],
   version: ToolVersion,
 ): ReadonlyMap<string, ClientSetting> {
   return new Map(
@@ -58,12 +58,15 @@ export function clientSettings(
 }
 
 /** The entry of settings.yaml for a setting of a topic or broker; undefined if there is none. */
-export function kafkaClassThatReads(readers: readonly SettingsReader[], name: string): SettingsReader | undefined {
+export function kafkaClassThatReads(
+  readers: readonly SettingsOfKafkaClass[],
+  name: string,
+): SettingsOfKafkaClass | undefined {
   return readers.find(({ settings, clients: owners }) => owners === undefined && settings.includes(name));
 }
 
 /** The row that names the node and the Kafka class that read a setting. */
-export function readerRow(reader: SettingsReader): Row {
+export function readerRow(reader: SettingsOfKafkaClass): Row {
   return { label: ['Read by'], text: ['{0} ({1})', [nodes[reader.node]], reader.class] };
 }
 
@@ -81,7 +84,7 @@ export function printClientSetting(
   const effect = translationOf(reader, language) ?? reader.text;
   printer.printHeading(name);
   printer.printTable([
-    { label: ['Default'], text: defaultValue === '' ? '""' : defaultValue, isValue: true },
+    { label: ['Default'], text: defaultValue === '' ? '""' : defaultValue, isPlainText: true },
     ...setting.clients.map((client): Row => ({ label: ['Scope'], text: [clients[client]] })),
     readerRow(reader),
     { label: ['Decides'], text: effect ?? noEffectText },

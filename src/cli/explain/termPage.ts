@@ -5,7 +5,7 @@ import type { ConfigFacts, Scope, UpdateMode } from './configFacts';
 import { entryForProfile, type Term, termMatcher } from './entries';
 import type { ExampleCluster } from './exampleCluster';
 import type { ExplainPrinter, Row } from './printer';
-import { readerRow, type SettingsReader } from './readers';
+import { readerRow, type SettingsOfKafkaClass } from './readers';
 
 /** The answer about a term, also for `--format json`. */
 export interface TermAnswer {
@@ -39,7 +39,7 @@ export function termAnswer(entries: readonly Term[], cluster: ExampleCluster, la
 }
 
 /** The first of kafka-lab's own labs that teaches a term. */
-export function labOf(term: Term, packageFolder: string, language: string): TermAnswer['lab'] {
+export function labThatTeaches(term: Term, packageFolder: string, language: string): TermAnswer['lab'] {
   const matchesTerm = termMatcher(term);
   const lab = frontMattersIn(bundledLabsFolder(packageFolder), language).find(({ teaches }) =>
     teaches.some((spellings) => spellings.some(matchesTerm)),
@@ -102,7 +102,7 @@ export function printConfig(
   facts: ConfigFacts,
   cluster: ExampleCluster,
   language: string,
-  reader: SettingsReader | undefined,
+  reader: SettingsOfKafkaClass | undefined,
 ): void {
   // `places` has a definition for each scope. `standsInFor` lists the topic settings that fall back to this one.
   const { name, places, standsInFor, decides } = facts;
@@ -111,9 +111,9 @@ export function printConfig(
       places.map(({ defaultValue }) => (defaultValue === null ? printer.translate(['none']) : valueText(defaultValue))),
     ),
   ];
-  const rows: Row[] = [{ label: ['Default'], text: values.join(' / '), isValue: true }];
+  const rows: Row[] = [{ label: ['Default'], text: values.join(' / '), isPlainText: true }];
   const value = clusterValue(facts, cluster);
-  if (value !== undefined) rows.push({ label: ['Here'], text: valueText(value), isValue: true });
+  if (value !== undefined) rows.push({ label: ['Here'], text: valueText(value), isPlainText: true });
   for (const { scope, change: updateMode, fallsBackTo } of places) {
     const details: readonly Phrase[] = [
       ...(updateMode ? [[updateModeTexts[updateMode]] as const] : []),

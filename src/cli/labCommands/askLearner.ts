@@ -73,6 +73,6 @@ export function answerPlaceholder(question: Question | undefined): Phrase {
 }
 
 /** Removes the backticks and the final full stop of a text, so that it can be quoted. */
-export function quotableText(text: string): string {
+export function withoutBackticksAndFullStop(text: string): string {
   return withoutBackticks(text).replace(/\.$/, '');
 }

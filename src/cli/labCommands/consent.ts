@@ -53,7 +53,7 @@ export async function requireConsent(
           command,
         ]);
     }
-  if (yes || commands.length === 0 || isBundledLab(path, context.installedAt)) return;
+  if (yes || commands.length === 0 || isBundledLab(path, context.packageFolder)) return;
   if (!context.isInteractive)
     throw new CliRefusal([
       '{0} would run {1}. Read it, then agree with --yes',

@@ -77,7 +77,7 @@ async function findingsOf(context: CliContext, file: string, options: ConsentOpt
     if (findings.length > 0 || trimLineEnds(withBlocksOf(originalText, text) ?? '') === trimLineEnds(text))
       return findings;
     // Without --yes, skip the commands. Then a user can lint the text of a translation without giving consent.
-    if (!options.yes && !isBundledLab(file, context.installedAt)) return findings;
+    if (!options.yes && !isBundledLab(file, context.packageFolder)) return findings;
     await requireConsent(context, file, commandsOf(original), options);
     const results = await runFile(context, { text, lab: applyTranslation(original, lab) }, languageOf(file));
     return differencesIn(results).map(({ profile, line, command, lines }) => ({
@@ -87,7 +87,7 @@ async function findingsOf(context: CliContext, file: string, options: ConsentOpt
     }));
   }
   // The front matter names the labs that the lab requires and the terms it teaches.
-  const otherLabs = [...labsIn(bundledLabsFolder(context.installedAt)), ...labsIn(dirname(resolve(file)))].map(
+  const otherLabs = [...labsIn(bundledLabsFolder(context.packageFolder)), ...labsIn(dirname(resolve(file)))].map(
     (each) => each.lab.frontMatter,
   );
   for (const id of unknownLabs(lab, otherLabs)) addFinding(1, ['it requires {0}, and there is no such lab', id]);

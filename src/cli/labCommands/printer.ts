@@ -13,7 +13,7 @@ import type { Paint } from '../../text/paint';
 import type { Phrase, Translator } from '../../text/phrase';
 import { withoutTabs } from '../../text/tabs';
 import type { CliContext } from '../context';
-import { answerPlaceholder, quotableText } from './askLearner';
+import { answerPlaceholder, withoutBackticksAndFullStop } from './askLearner';
 import { codeIndent, commandLines } from './commandLines';
 
 /** Longest line of prose, in columns: wider text is hard to read. */
@@ -122,10 +122,10 @@ export class LabPrinter {
     }
     for (const { givenAnswer, isRight, rightAnswer } of answerResults)
       this.print(
-        `${translate(['You said "{0}".', quotableText(givenAnswer)])} ` +
+        `${translate(['You said "{0}".', withoutBackticksAndFullStop(givenAnswer)])} ` +
           (isRight
             ? paint.good(translate(['That is right.']))
-            : paint.warning(translate(['The right answer is "{0}".', quotableText(rightAnswer)]))),
+            : paint.warning(translate(['The right answer is "{0}".', withoutBackticksAndFullStop(rightAnswer)]))),
       );
     this.print(paint.good(translate(['Step {0} is done.', step.number])));
     this.printParagraph(step.after);
@@ -176,7 +176,7 @@ export class LabPrinter {
 
   printEnd(): void {
     const { id, title } = this.attempt.lab.frontMatter;
-    const next = labAfter(bundledLabsFolder(this.context.installedAt), id);
+    const next = labAfter(bundledLabsFolder(this.context.packageFolder), id);
     this.print('', this.paint.heading(this.translate(['"{0}" is done.', title])), [
       'The next one: {0}    Your own cluster: kafka-lab lab quit',
       next === undefined ? 'kafka-lab lab list' : `kafka-lab lab start ${next.number}`,
@@ -225,7 +225,7 @@ export class LabPrinter {
     if (given)
       return [
         ...markdownLines(part.markdown, columns, paint),
-        this.translate(['You said "{0}".', quotableText(given.text)]),
+        this.translate(['You said "{0}".', withoutBackticksAndFullStop(given.text)]),
       ];
     return [
       paint.warning(this.translate(['Before you go on:'])),

@@ -4,7 +4,7 @@ import { LabAttempt } from '../../labs/labAttempt';
 import { bundledLabsFolder, findLab, inLanguage, type LabFile, labsIn } from '../../labs/labCatalog';
 import { LabFolder } from '../../labs/labFolder';
 import { LabError } from '../../labs/preparation';
-import { wasFinished } from '../../labs/progress';
+import { wasEverFinished } from '../../labs/progress';
 import { readLab } from '../../labs/readLab';
 import type { ProfileId } from '../../profiles/profile';
 import { activeLab, setActiveLab } from '../../runtime/clusterPaths';
@@ -49,7 +49,7 @@ interface LabListEntry {
 
 function labEntries(context: CliContext, { lang = userLanguage(context) }: LanguageOption): readonly LabListEntry[] {
   const { home } = context;
-  return labsIn(bundledLabsFolder(context.installedAt)).map((labFile) => {
+  return labsIn(bundledLabsFolder(context.packageFolder)).map((labFile) => {
     const { id, minutes, profiles } = labFile.lab.frontMatter;
     const { progress } = new LabFolder(home, id);
     return {
@@ -58,7 +58,7 @@ function labEntries(context: CliContext, { lang = userLanguage(context) }: Langu
       title: inLanguage(labFile, lang).frontMatter.title,
       minutes,
       profiles,
-      state: progress ? (wasFinished(progress) ? 'done' : 'begun') : 'new',
+      state: progress ? (wasEverFinished(progress) ? 'done' : 'begun') : 'new',
       active: activeLab(home) === id,
     };
   });
@@ -172,7 +172,7 @@ function variantFor(seed: number | undefined, lastVariant: number | undefined, c
 }
 
 function findLabFile(context: CliContext, name: string): LabFile {
-  const shippedLab = findLab(labsIn(bundledLabsFolder(context.installedAt)), name);
+  const shippedLab = findLab(labsIn(bundledLabsFolder(context.packageFolder)), name);
   if (shippedLab) return shippedLab;
   if (!/\.md$/i.test(name)) {
     const attempt = LabAttempt.find(context, context.home, name);

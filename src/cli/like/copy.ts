@@ -7,7 +7,7 @@ import type { Profile } from '../../profiles/profile';
 import type { ClusterSession } from '../../runtime/clusterSession';
 import { importedSnapshotName, saveSnapshot } from '../../runtime/snapshots';
 import type { Phrase } from '../../text/phrase';
-import { deadNodes, killNodes, markDeletions, setPartitions } from './currentState';
+import { deadNodes, deleteMarkedTopics, killNodes, setPartitions } from './currentState';
 import { assignLogDirs, setFailedDirsAndThrottledFetches, setLogs } from './logs';
 import { plannedBrokers, plannedControllers } from './plan';
 import { commitGroups, type Omissions, populateCluster } from './populate';
@@ -54,7 +54,7 @@ export function planCopy(cluster: SavedCluster, profile: Profile, cause: Command
         session.change(cause, (turn) => {
           setLogs(turn, cluster, (topic) => topic !== offsetsTopic);
           setFailedDirsAndThrottledFetches(turn, cluster);
-          markDeletions(turn, cluster);
+          deleteMarkedTopics(turn, cluster);
           bootstrapAddress = bootstrapServer(turn);
         });
       });

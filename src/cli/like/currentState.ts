@@ -88,7 +88,7 @@ function changeOf(copy: Partition, original: SavedPartition): Change {
  * Deletes the topics that are marked for deletion in the original. With ZooKeeper, a topic stays marked as long as a
  * broker with one of its replicas is dead.
  */
-export function markDeletions(turn: Turn, { topics }: SavedCluster): void {
+export function deleteMarkedTopics(turn: Turn, { topics }: SavedCluster): void {
   for (const [name, { isMarkedForDeletion }] of topics)
     if (isMarkedForDeletion) turn.controller.topics.delete(turn, turn.topic(name)!);
 }

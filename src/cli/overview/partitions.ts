@@ -139,7 +139,7 @@ function scanTopic(
   const minIsr = minInsyncReplicas(view, topic.name);
   counts.topicCount++;
   // `texts` is a partition whose lists of broker ids are still text, such as "1,2,3".
-  for (const texts of view.partitionsForPrinting(topic)) {
+  for (const texts of view.partitionTexts(topic)) {
     const health = healthOf(topic, texts, minIsr, facts);
     roles.add(health.leader, health.isr, health.replicas);
     counts.add(health);

@@ -87,7 +87,7 @@ export class Film {
     const isFirst = !this.past?.isPastOf(view);
     if (isFirst) {
       this.past?.close();
-      this.past = view.replayFromStart();
+      this.past = view.emptyCopyForReplay();
       this.indices = new Map();
       this.lastSceneJson = '';
       this.events.clear();

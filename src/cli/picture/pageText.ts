@@ -23,8 +23,8 @@ export interface PageCode {
 }
 
 /** Reads the script and style from the package's folder. */
-export function pageCode(installedAt: string): PageCode {
-  const read = (name: string) => readFileSync(join(installedAt, 'dist', name), 'utf8');
+export function pageCode(packageFolder: string): PageCode {
+  const read = (name: string) => readFileSync(join(packageFolder, 'dist', name), 'utf8');
   return { script: read('page.js'), style: read('page.css') };
 }
 
@@ -56,10 +56,10 @@ ${head}<link rel="icon" href="data:,">
 }
 
 /** A page that contains the whole history. It plays from a file, without a server or any request. */
-export function filmPage(installedAt: string, parts: readonly FilmPart[], language: string): string {
+export function filmPage(packageFolder: string, parts: readonly FilmPart[], language: string): string {
   // A file cannot get a new nonce for each request, so it uses a fixed text.
   const nonce = 'film';
   // 'none' is the policy's connect-src: the script may not send requests to any server.
   const head = `<meta http-equiv="Content-Security-Policy" content="${cspHeader(`'nonce-${nonce}'`, "'none'")}">\n`;
-  return pageText(pageCode(installedAt), head, nonce, { kind: 'film', parts, language });
+  return pageText(pageCode(packageFolder), head, nonce, { kind: 'film', parts, language });
 }

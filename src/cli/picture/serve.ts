@@ -33,9 +33,9 @@ const replayBudgetMs = 40;
  * @throws CliRefusal if the port can't be opened
  */
 export async function servePage(context: CliContext, options: PageOptions): Promise<void> {
-  const code = pageCode(context.installedAt);
+  const code = pageCode(context.packageFolder);
   const language = userLanguage(context);
-  const logs = new LogTail(context.installedAt);
+  const logs = new LogTail(context.packageFolder);
   /** Replays the history into frames for the page's timeline. A frame is the scene after one command or timer. */
   const film = new Film(options.hasTopic, translatorFor(language), logs);
   /** The history that was sent so far, for pages that open later. */

@@ -105,7 +105,7 @@ export class OutageTracker {
     for (const topic of view.topics()) {
       const states: TrackedPartition[] = [];
       this.partitions.set(topic.topicId, states);
-      for (const { partition, leader, replicas, isr } of view.partitionsForPrinting(topic)) {
+      for (const { partition, leader, replicas, isr } of view.partitionTexts(topic)) {
         // `isr` and `replicas` are texts such as "1,2,3".
         const inSync = brokerIdList(isr);
         const replicaIds = brokerIdList(replicas);

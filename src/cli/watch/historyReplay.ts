@@ -42,7 +42,7 @@ export class HistoryReplay {
     // A replay only moves forward. It must also start again if `source` has lost replayed records, as after an undo.
     if (!this.cluster?.isPastOf(source) || this.replayedOffset > offset) {
       this.close();
-      this.cluster = source.replayFromStart();
+      this.cluster = source.emptyCopyForReplay();
     }
     if (this.replayedOffset < offset)
       for (const moment of this.cluster.moments(source, /* onRecord */ () => undefined)) {

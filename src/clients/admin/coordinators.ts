@@ -56,7 +56,7 @@ export function askCoordinator<T>(
     // With `canUseOtherBroker`, a call may throw BrokerLeft instead of waiting for a broker that has left the cluster.
     const answer = unlessBrokerLeft(() => ask({ nodeId, timeoutMs: deadline.leftMs, canUseOtherBroker: true }));
     if (answer !== undefined && !retriableErrors.has(errorOf(answer))) return answer;
-    if (!deadline.pause(admin.backoffMs(retries))) throw timedOut(admin, method);
+    if (!deadline.waitForNextAttempt(admin.backoffMs(retries))) throw timedOut(admin, method);
   }
 }
 

@@ -55,7 +55,8 @@ function askUntilLoaded<T extends { readonly errorCode: ErrorCode }>(
 ): T {
   for (let retries = 0; ; retries++) {
     const answer = ask();
-    // `pause` waits before the next attempt. It returns false if no time is left for that attempt.
-    if (answer.errorCode !== 'COORDINATOR_LOAD_IN_PROGRESS' || !deadline.pause(admin.backoffMs(retries))) return answer;
+    // The result is false if no time is left for another attempt.
+    if (answer.errorCode !== 'COORDINATOR_LOAD_IN_PROGRESS' || !deadline.waitForNextAttempt(admin.backoffMs(retries)))
+      return answer;
   }
 }

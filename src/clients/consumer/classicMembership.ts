@@ -117,7 +117,7 @@ export class ClassicMembership extends GroupCoordinatorClient {
       rebalanceTimeoutMs: this.settings.rebalanceTimeoutMs,
       protocols: offeredProtocols(
         assignors,
-        { topics, ownedPartitions: owned, generation, last },
+        { topics, ownedPartitions: owned, generation, lastAssignments: last },
         this.settings.subscriptionVersion,
       ),
     });

@@ -137,7 +137,8 @@ export class ConsumerClient {
       const outcome =
         connection && this.membership.findCoordinator(connection) ? this.membership.commit(consumed) : 'retriable';
       if (outcome === 'committed') this.lastCommittedJson = offsetsJson;
-      if (outcome !== 'retriable' || limitMs === 0 || !deadline.pause(commitBackoffMs)) return outcome === 'committed';
+      if (outcome !== 'retriable' || limitMs === 0 || !deadline.waitForNextAttempt(commitBackoffMs))
+        return outcome === 'committed';
     }
   }
 

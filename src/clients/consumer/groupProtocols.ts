@@ -15,13 +15,13 @@ export interface JoinState {
   /** The member's last generation, or -1 if it has none. */
   readonly generation: number;
   /** For each assignor's name: the last assignment that the member got from this assignor. */
-  readonly last: ReadonlyMap<string, LastAssignment>;
+  readonly lastAssignments: ReadonlyMap<string, LastAssignment>;
 }
 
 /** The protocols of a JoinGroup request: one subscription for each assignor (ConsumerCoordinator.metadata). */
 export function offeredProtocols(
   assignors: readonly Assignor[],
-  { topics, ownedPartitions: owned, generation, last: lastAssignments }: JoinState,
+  { topics, ownedPartitions: owned, generation, lastAssignments }: JoinState,
   subscriptionVersion: number,
 ): readonly JoinGroupRequestProtocol[] {
   return assignors.map((assignor) => {

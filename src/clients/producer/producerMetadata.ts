@@ -54,7 +54,7 @@ export class ProducerMetadata {
       const error = answer?.errorCode ?? 'UNKNOWN_TOPIC_OR_PARTITION';
       this.cluster.warnOfTopicErrors(correlationId, `${topic}=${error}`);
       if (error === 'INVALID_TOPIC_EXCEPTION') return this.markInvalid(topic);
-      const hasTimeToRetry = deadline.pause(metadataBackoffMs);
+      const hasTimeToRetry = deadline.waitForNextAttempt(metadataBackoffMs);
       if (!hasTimeToRetry) return timedOut();
     }
   }

@@ -39,7 +39,7 @@ export type BatchResult = Failure & Partial<Pick<PartitionProduceResponse, 'reco
 export type RecordErrorLookup = (recordIndex: number) => JavaException;
 
 /** The errors of the records in a failed batch (Sender.failBatch). Since 3.x each record can get its own error. */
-export function recordErrorLookup(
+export function exceptionByRecordIndex(
   { recordErrors = [], ...failed }: BatchResult,
   version: Profile['toolVersion'],
 ): RecordErrorLookup {

@@ -13,7 +13,7 @@ import { finishBatch, type ReadyBatch } from './readyBatch';
 import {
   type BatchResult,
   disconnectError,
-  recordErrorLookup,
+  exceptionByRecordIndex,
   retriableErrors,
   sequenceGapErrors,
   staleLeaderErrors,
@@ -146,7 +146,7 @@ export class Sender {
         return true;
       }
       if (this.retryOrGiveUp(delivery, result)) {
-        finishBatch(delivery.batch, recordErrorLookup(result, profile.toolVersion));
+        finishBatch(delivery.batch, exceptionByRecordIndex(result, profile.toolVersion));
         const { topic, partition } = delivery.batch;
         warnOfStaleMetadata(this.metadata.cluster.clientContext, result, `${topic}-${partition}`);
         return true;

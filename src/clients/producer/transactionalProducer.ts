@@ -145,7 +145,7 @@ export class TransactionalProducer {
       if (errorCode === 'NONE' && 'value' in answer) return { value: answer.value };
       if (!retriableErrors.has(errorCode)) return { thrown: exceptionOf(failure(errorCode)) };
       this.coordinator = undefined;
-      const hasTimeToRetry = deadline.pause(settings.retryBackoffMs);
+      const hasTimeToRetry = deadline.waitForNextAttempt(settings.retryBackoffMs);
       if (hasTimeToRetry) continue;
       const { transactionTimeout } = clientVersions[environment.profile.toolVersion];
       return { thrown: timeoutException(transactionTimeout(settings.maxBlockMs, stepName)) };

@@ -6,10 +6,10 @@ import {
   fillPlaceholders,
   firstBrokerPort,
   firstControllerPort,
+  firstPlannedControllerId,
   type IdAndPort,
   initialConfigs,
   newDirectoryId,
-  plannedControllerId,
   plannedIdsAndPorts,
   runningNodeRecords,
   upSinceMs,
@@ -34,7 +34,7 @@ export function* kraftInitialRecords(turn: Turn, plan: ClusterPlan): Iterable<Pl
     control.voters?.map((id, index) => ({ id, port: firstControllerPort + index })) ??
     (combined
       ? plannedIdsAndPorts(plan, firstControllerPort)
-      : controllerIdsAndPorts(plan.controllers, plannedControllerId(plan)));
+      : controllerIdsAndPorts(plan.controllers, firstPlannedControllerId(plan)));
   const votersValue = votersText(controllers);
   const controllerPorts = controllers.map(({ port }) => port);
   const nodeProperties = (

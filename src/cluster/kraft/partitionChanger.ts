@@ -12,7 +12,7 @@ export interface PartitionChanger {
   /** Applies `target`, which has the wanted ISR, replicas or kind of election. Returns false if nothing changed. */
   (partition: Partition, target: PartitionTarget): boolean;
   /** `unclean` if the topic has unclean.leader.election.enable=true. Otherwise `online`: elect from the ISR or ELR. */
-  allowedElection(partition: Partition): 'unclean' | 'online';
+  electionAllowedByTopic(partition: Partition): 'unclean' | 'online';
 }
 
 /** @param brokerToRemove a broker that may not become leader, although it is still alive */
@@ -59,12 +59,12 @@ export function partitionChanger(turn: Turn, brokerToRemove?: number): Partition
     );
     return true;
   };
-  const allowedElection = ({ topic }: Partition) => {
+  const electionAllowedByTopic = ({ topic }: Partition) => {
     let allowed = uncleanAllowedByTopic.get(topic);
     if (allowed === undefined) uncleanAllowedByTopic.set(topic, (allowed = uncleanElectionEnabled(turn, topic)));
     return allowed ? ('unclean' as const) : ('online' as const);
   };
-  return Object.assign(change, { allowedElection });
+  return Object.assign(change, { electionAllowedByTopic });
 }
 
 /**
@@ -72,7 +72,7 @@ export function partitionChanger(turn: Turn, brokerToRemove?: number): Partition
  * (ReplicationControlManager.handleBrokerShutdown). After a clean shutdown it leaves only the ISRs. Called when the
  * broker registers again. Does nothing if ELR is disabled.
  */
-export function handlePreviousShutdown(turn: Turn, { id, uncleanShutdown }: ClusterNode): void {
+export function leaveIsrsAfterRestart(turn: Turn, { id, uncleanShutdown }: ClusterNode): void {
   if (isElrEnabled(turn)) removeFromIsrs(turn, id, { uncleanShutdown });
 }
 
@@ -83,7 +83,7 @@ export function handlePreviousShutdown(turn: Turn, { id, uncleanShutdown }: Clus
 export function updateElrsOf(turn: Turn, brokerId: number): void {
   const change = partitionChanger(turn, brokerId);
   forEachPartition(turn.partitionsOnBroker(brokerId), (partition) => {
-    if (partition.elr.includes(brokerId)) change(partition, { election: change.allowedElection(partition) });
+    if (partition.elr.includes(brokerId)) change(partition, { election: change.electionAllowedByTopic(partition) });
   });
 }
 
@@ -106,7 +106,7 @@ export function removeFromIsrs(turn: Turn, brokerId: number, { uncleanShutdown, 
     if (!partition.isr.includes(brokerId) && !partition.elr.includes(brokerId)) return;
     change(partition, {
       isr: partition.isr.filter((id) => id !== brokerId),
-      election: change.allowedElection(partition),
+      election: change.electionAllowedByTopic(partition),
       uncleanShutdownReplicas: uncleanShutdown ? [brokerId] : [],
     });
   });

@@ -14,7 +14,7 @@ const initialEpoch = 0;
 
 /** The active KRaft controller's decisions about partitions (org.apache.kafka.controller.ReplicationControlManager). */
 export const kraftPartitions: PartitionControl = {
-  allowsEmptyReplicaList: false,
+  allowsPartitionWithoutReplicas: false,
   // A replica moves to another log directory only after the controller knows about the move (KIP-858).
   tracksReplicaDirs: true,
 
@@ -58,7 +58,7 @@ export const kraftPartitions: PartitionControl = {
     const change = partitionChanger(turn);
     forEachPartition(turn.partitionsWithoutLeader(), (partition) => {
       if (topic !== undefined && partition.topic !== topic) return;
-      if (change.allowedElection(partition) === 'unclean') change(partition, { election: 'unclean' });
+      if (change.electionAllowedByTopic(partition) === 'unclean') change(partition, { election: 'unclean' });
     });
   },
 
@@ -78,7 +78,7 @@ export const kraftPartitions: PartitionControl = {
     const change = partitionChanger(turn);
     return (partition, isr) => {
       // A leader's first ISR change after an unclean election ends LeaderRecoveryState.RECOVERING.
-      change(partition, { isr, recovering: false, election: change.allowedElection(partition) });
+      change(partition, { isr, recovering: false, election: change.electionAllowedByTopic(partition) });
     };
   },
 };

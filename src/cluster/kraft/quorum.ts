@@ -23,7 +23,7 @@ export const failedElectionMs = 2000;
 export const kraftQuorum: Omit<QuorumControl, 'onLinkRestored'> = {
   // Brokers get the metadata from this quorum's log, not from ZooKeeper.
   holdsMetadata: true,
-  defaultControllers: 3,
+  defaultControllerCount: 3,
   leader: (view) => view.activeController(),
   hasMajority,
   nextElection(view) {

@@ -40,7 +40,7 @@ export function cancelReassignment(partition: Partition, change: PartitionChange
   if (addingReplicas.length === 0 && removingReplicas.length === 0) return failure('NO_REASSIGNMENT_IN_PROGRESS');
   const replicas = partition.replicas.filter((id) => !addingReplicas.includes(id));
   const isr = partition.isr.filter((id) => !addingReplicas.includes(id));
-  const election = change.allowedElection(partition);
+  const election = change.electionAllowedByTopic(partition);
   // Only added replicas are in sync, so the cancellation would need an out-of-sync leader.
   if (isr.length === 0 && election !== 'unclean') {
     return failure(

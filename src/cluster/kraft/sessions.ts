@@ -7,7 +7,7 @@ import { brokerStartUpMs, setProcess } from '../processes';
 import { metadataEndOffset } from './metadataLog';
 import {
   forEachPartition,
-  handlePreviousShutdown,
+  leaveIsrsAfterRestart,
   partitionChanger,
   removeFromIsrs,
   updateElrsOf,
@@ -25,7 +25,7 @@ const maxShutdownMs = 300_000;
 export const kraftSessions: SessionControl = {
   timeoutConfig: 'broker.session.timeout.ms',
   // Sessions can begin and end only while the controllers have a majority.
-  canOpenAndEnd: hasQuorum,
+  canOpenAndEndSessions: hasQuorum,
 
   // A new active controller restarts the session timeout of each broker.
   endMs: (view, broker) =>
@@ -91,13 +91,13 @@ export const kraftSessions: SessionControl = {
  */
 export function registerAndUnfence(turn: Turn, broker: ClusterNode, brokerEpoch: () => number): void {
   if (!broker.incarnationRegistered) {
-    handlePreviousShutdown(turn, broker);
+    leaveIsrsAfterRestart(turn, broker);
     turn.emit({ type: 'RegisterBrokerRecord', brokerId: broker.id, brokerEpoch: brokerEpoch(), fenced: true });
   }
   turn.emit({ type: 'BrokerRegistrationChangeRecord', brokerId: broker.id, fenced: false });
   const change = partitionChanger(turn);
   forEachPartition(turn.partitionsWithoutLeader(), (partition) =>
-    change(partition, { election: change.allowedElection(partition) }),
+    change(partition, { election: change.electionAllowedByTopic(partition) }),
   );
 }
 

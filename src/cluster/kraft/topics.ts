@@ -17,7 +17,7 @@ const maxPlacedPartitions = 4_000_000;
  */
 export const kraftTopics: TopicControl = {
   // The order in which a new topic is checked.
-  creationChecks: ['count', 'name', 'existing', 'configs', 'replicas', 'assignment'],
+  creationCheckOrder: ['count', 'name', 'existing', 'configs', 'replicas', 'assignment'],
   creationWaitsForLeaders: false,
   maxRecordsPerRequest,
 

@@ -44,7 +44,9 @@ export function aclZnode(
 ): { readonly data: string | null; readonly children: readonly string[] } | undefined {
   const brokerPaths = authorizerPaths(view);
   // kafka-acls creates these paths too, with its own authorizer. They are then stored as znodes that a user made.
-  const userPaths = view.userZnodes().flatMap((znode) => (znode.path.startsWith('/kafka-acl') ? [znode.path] : []));
+  const userPaths = view
+    .userCreatedZnodes()
+    .flatMap((znode) => (znode.path.startsWith('/kafka-acl') ? [znode.path] : []));
   const paths = brokerPaths.length > 0 ? brokerPaths : userPaths;
   if (paths.length === 0) return undefined;
   const notifications = new Map<string, string>();

@@ -10,7 +10,7 @@ import { dropReassignments, parsePartitionList, reassignmentZnode, znodeReassign
  * (KafkaController.onControllerFailover).
  */
 export function processAdminZnodes(turn: Turn): void {
-  for (const { path, data } of turn.userZnodes()) {
+  for (const { path, data } of turn.userCreatedZnodes()) {
     if (path === '/admin/preferred_replica_election') electPreferredByZnode(turn, data);
     else if (path === reassignmentZnode) reassignByZnode(turn);
     else if (path.startsWith('/admin/delete_topics/')) deleteTopicByZnode(turn, path);

@@ -41,7 +41,7 @@ export const dualWriteController: Controller = {
     // The brokers do not read their metadata from the quorum's log.
     holdsMetadata: false,
     // As in ZooKeeper mode, a new cluster has no separate controllers by default.
-    defaultControllers: 0,
+    defaultControllerCount: 0,
     // The quorum does not react when a node that was cut off reaches the controllers again.
     onLinkRestored: () => undefined,
   },

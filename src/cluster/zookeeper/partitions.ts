@@ -27,7 +27,7 @@ const firstBalanceDelayMs = 2000;
 
 /** How a ZooKeeper-mode controller changes partitions (kafka.controller.KafkaController and its two state machines). */
 export const zooKeeperPartitions: PartitionControl = {
-  allowsEmptyReplicaList: true,
+  allowsPartitionWithoutReplicas: true,
   tracksReplicaDirs: false,
   createPartitions(turn, topic, assignments) {
     const existingTopic = turn.topic(topic.name);

@@ -19,7 +19,7 @@ export interface ZnodeReassignment {
 
 /** The requests in the znode. Undefined if there is no znode; empty if it cannot be parsed. */
 export function znodeReassignments(view: ClusterView): readonly ZnodeReassignment[] | undefined {
-  const znode = view.userZnodes().find(({ path }) => path === reassignmentZnode);
+  const znode = view.userCreatedZnodes().find(({ path }) => path === reassignmentZnode);
   return znode && parseReassignments(znode.data ?? '');
 }
 

@@ -17,7 +17,7 @@ import { zxidOf } from './zxids';
  */
 export const zooKeeperSessions: SessionControl = {
   timeoutConfig: 'zookeeper.session.timeout.ms',
-  canOpenAndEnd: () => true,
+  canOpenAndEndSessions: () => true,
   endMs: znodeExpiryMs,
   // The time at which a running broker gets its znode, or null for never. The condition below is true if this process
   // had registered (`incarnationRegistered`) and a user then deleted its znode. Only a restart or a new session creates

@@ -21,7 +21,7 @@ const maxPlacedPartitions = 6_000_000;
  * kafka.zk.AdminZkClient).
  */
 export const zooKeeperTopics: TopicControl = {
-  creationChecks: ['existing', 'replicas', 'name', 'assignment', 'configs'],
+  creationCheckOrder: ['existing', 'replicas', 'name', 'assignment', 'configs'],
   creationWaitsForLeaders: true,
   partitionCountProblem: () => undefined,
   assignmentProblem: newAssignmentProblem,

@@ -140,11 +140,11 @@ function writeAcl(turn: Turn, path: string, acl: readonly ZnodeAcl[], version: n
 }
 
 /** Deletes the ephemeral znodes of each zookeeper-shell whose session has ended. */
-export function endShellSessions(
+export function deleteZnodesOfEndedSessions(
   turn: Turn,
   hasEnded: (znode: { readonly session: string; readonly expiresMs: number }) => boolean,
 ): void {
-  for (const { path, session, expiresMs } of turn.userZnodes()) {
+  for (const { path, session, expiresMs } of turn.userCreatedZnodes()) {
     if (session !== null && expiresMs !== null && hasEnded({ session, expiresMs }))
       turn.emit({ type: 'ZnodeRecord', change: 'delete', path });
   }

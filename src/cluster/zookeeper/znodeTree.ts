@@ -31,7 +31,7 @@ import { offsetOf } from './zxids';
  * own znodes (kafka.zk.ZkData) are computed from the cluster's state.
  */
 export function znodeAt(view: ClusterView, path: string): Znode | undefined {
-  const userZnodes = view.userZnodes();
+  const userZnodes = view.userCreatedZnodes();
   const userZnode = userZnodes.find((znode) => znode.path === path);
   // `quotaStats` computes the data of /zookeeper/quota/PATH/zookeeper_stats. It is undefined for other paths.
   const znode = kafkaZnode(view, path) ?? (userZnode && leaf(quotaStats(view, path, znodeAt) ?? userZnode.data));
@@ -52,7 +52,7 @@ export function isEphemeral(view: ClusterView, path: string): boolean {
   return (
     path === '/controller' ||
     /^\/brokers\/ids\/\d+$/.test(path) ||
-    view.userZnodes().some((znode) => znode.path === path && znode.session !== null)
+    view.userCreatedZnodes().some((znode) => znode.path === path && znode.session !== null)
   );
 }
 

@@ -13,7 +13,7 @@ import { zooKeeperUsers } from './users';
  */
 const quorum: QuorumControl = {
   holdsMetadata: false,
-  defaultControllers: 0,
+  defaultControllerCount: 0,
   leader: leaderWhileMigrating,
   hasMajority: () => true,
   nextElection: () => undefined,

@@ -8,7 +8,7 @@ import { partitionText, type TopicPartition } from '../../protocol/topicPartitio
 import { countPhrase, type Phrase } from '../../text/phrase';
 import type { Aspect, SubjectKind } from './aspect';
 import { NotFoundError } from './notFoundError';
-import { requiredIds, type Value, type ValueKind } from './pattern';
+import { type Value, type ValueKind, wantedIds } from './pattern';
 import type { RealPartition, RealView } from './realView';
 import {
   nodeProblem,
@@ -77,7 +77,7 @@ function metadataAspect(
   return {
     ...simulationOnlyAspect(kind, title, read),
     readReal: async (cluster, name) => read(await realPartitionOf(cluster, name)),
-    ...(why && { explainFailure: (view, name, pattern) => why(view, partitionOf(view, name), requiredIds(pattern)) }),
+    ...(why && { explainFailure: (view, name, pattern) => why(view, partitionOf(view, name), wantedIds(pattern)) }),
   };
 }
 

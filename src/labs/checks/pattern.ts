@@ -106,7 +106,7 @@ export function valueText(value: Value): string {
 }
 
 /** The ids in all alternatives of an `is` or `with` pattern. Empty for other operators. */
-export function requiredIds({ operator, values }: Pattern): readonly number[] {
+export function wantedIds({ operator, values }: Pattern): readonly number[] {
   return operator === 'is' || operator === 'with'
     ? values.flatMap((each) => (idList.test(each) ? idsOf(each) : []))
     : [];

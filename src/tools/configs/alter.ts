@@ -11,7 +11,7 @@ import { toolsVersions } from '../versions';
 import type { ConfigsOptions } from './options';
 import { quotaTypes } from './quotaNames';
 import { configResource, resourceConfigs } from './resources';
-import { alterUsers } from './users';
+import { alterQuotasOrPasswords } from './users';
 import { versions } from './versions';
 
 /** The timeout of the admin call itself, and how long the tool waits for its result in Future.get. */
@@ -38,7 +38,7 @@ export function alter(context: ToolContext, admin: AdminClient, options: Configs
   const name = options.entityNames[0] ?? '';
   const change: Change = { type, name, added, deleted: options.deleteConfig };
   // The entity types with quotas are users, clients and IP addresses.
-  if (type in quotaTypes) alterUsers(admin, options, added);
+  if (type in quotaTypes) alterQuotasOrPasswords(admin, options, added);
   else alterResource(context, admin, change);
   context.out(
     name === ''

@@ -9,15 +9,15 @@ import { futureGet } from '../futureCalls';
 import type { ToolContext } from '../tool';
 import type { ConfigsOptions } from './options';
 import { quotaTypes } from './quotaNames';
-import { configResource, requireTopicName, resourceConfigs } from './resources';
-import { describeUsers } from './users';
+import { configResource, resourceConfigs, validateNameIfTopic } from './resources';
+import { describeQuotasAndPasswords } from './users';
 import { versions } from './versions';
 
 /** Runs --describe. @throws Thrown */
 export function describe(context: ToolContext, admin: AdminClient, options: ConfigsOptions): void {
   const [type] = options.entityTypes;
-  // `describeUsers` handles all entities with quotas: users, clients and IP addresses.
-  if (type in quotaTypes) describeUsers(context, admin, options);
+  // Entities with quotas are users, clients and IP addresses.
+  if (type in quotaTypes) describeQuotasAndPasswords(context, admin, options);
   else describeResources(context, admin, type, options);
 }
 
@@ -26,7 +26,7 @@ function describeResources(context: ToolContext, admin: AdminClient, type: strin
   const singularType = type.slice(0, -1);
   const needsExistingNames =
     entityName === undefined || (versions[context.profile.toolVersion].checksEntityExists && !options.all);
-  if (entityName !== undefined && needsExistingNames) requireTopicName(context.profile, type, entityName);
+  if (entityName !== undefined && needsExistingNames) validateNameIfTopic(context.profile, type, entityName);
   const existingNames = needsExistingNames ? futureGet(() => entityNames(admin, type)) : [];
   if (entityName !== undefined && needsExistingNames && !existingNames.includes(entityName)) {
     context.out(`The ${singularType} '${entityName}' doesn't exist and doesn't have dynamic config.`);

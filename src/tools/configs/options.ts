@@ -77,22 +77,26 @@ function checkNames(line: Line, version: ConfigsVersion, types: readonly string[
   }
   const typeHasDefaultEntity = types.some((type) => ['users', 'clients', 'brokers', 'ips'].includes(type));
   if (line.has('describe')) {
-    if (version.refusesMissingDefaultEntity && !typeHasDefaultEntity && line.has('entity-default')) {
+    if (version.refusesUnsupportedEntityDefault && !typeHasDefaultEntity && line.has('entity-default')) {
       line.illegalArgument(`--entity-default must not be specified with --describe of ${types.join(',')}`);
     }
     if (types.includes('broker-loggers') && !hasName) {
-      line.illegalArgument(`${version.missingNamePrefix} name must be specified with --describe of ${types.join(',')}`);
+      line.illegalArgument(
+        `${version.missingNameMessageStart} name must be specified with --describe of ${types.join(',')}`,
+      );
     }
     return;
   }
   if (typeHasDefaultEntity && readEntityNames(line, version).length === 0) {
     line.illegalArgument(
-      `${version.missingNamePrefix}-name or default entity must be specified with --alter of ` +
+      `${version.missingNameMessageStart}-name or default entity must be specified with --alter of ` +
         'users, clients, brokers or ips',
     );
   }
   if (!typeHasDefaultEntity && !hasName)
-    line.illegalArgument(`${version.missingNamePrefix} name must be specified with --alter of ${types.join(',')}`);
+    line.illegalArgument(
+      `${version.missingNameMessageStart} name must be specified with --alter of ${types.join(',')}`,
+    );
   if (line.count('add-config', 'add-config-file') === 2) {
     line.illegalArgument('Only one of --add-config or --add-config-file must be specified');
   }

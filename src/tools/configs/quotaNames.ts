@@ -13,7 +13,7 @@ const quotaNames = new Set<string>(userAndClientQuotaRows.map(([name]) => name))
 export const isScram = (name: string): name is ScramMechanism => name === 'SCRAM-SHA-256' || name === 'SCRAM-SHA-512';
 
 /** Names from --add-config, in the order of the tool's Scala map. */
-export function addedNames(added: ReadonlyMap<string, string>): readonly string[] {
+export function namesInScalaMapOrder(added: ReadonlyMap<string, string>): readonly string[] {
   return scalaSetOrder(javaPropertiesOrder([...added.keys()]), javaStringHash);
 }
 
@@ -21,7 +21,7 @@ export function addedNames(added: ReadonlyMap<string, string>): readonly string[
  * Checks the configuration names for users, clients or IP addresses (ConfigCommand.alterConfig). Returns the error
  * message if a name is not allowed, or if names cannot be combined.
  * @param entityNames '' is the default entity
- * @param added the names of the added configurations, in the order of `addedNames`
+ * @param added the names of the added configurations, in the order of `namesInScalaMapOrder`
  */
 export function quotaProblem(
   entityTypes: readonly string[],

@@ -33,7 +33,7 @@ export function configResource(entityType: string, name: string): ConfigResource
 }
 
 /** Checks a topic's name (Topic.validate). Does nothing for other entity types. @throws Thrown */
-export function requireTopicName(profile: Profile, entityType: string, name: string): void {
+export function validateNameIfTopic(profile: Profile, entityType: string, name: string): void {
   const problem = entityType === 'topics' ? topicNameProblem(name, profile.messages.topicNameInvalid) : undefined;
   if (problem !== undefined)
     throw new Thrown({ exception: 'org.apache.kafka.common.errors.InvalidTopicException', message: problem });
@@ -53,7 +53,7 @@ export function resourceConfigs(
 ): readonly DescribeConfigsResourceResult[] {
   const resource = configResource(entityType, name);
   const { resourceType } = resource;
-  if (name !== '') requireTopicName(profile, entityType, name);
+  if (name !== '') validateNameIfTopic(profile, entityType, name);
   const configs = futureGet(() => {
     // The callback takes the result of the only resource. `getTimeoutMs` is the timeout of Java's Future.get.
     const described = describeConfigs(admin, [resource], ([first]) => first, { getTimeoutMs: describeTimeoutMs });

@@ -17,15 +17,19 @@ import { Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import type { ConfigsOptions } from './options';
 import { parsePassword } from './passwords';
-import { addedNames, isScram, quotaProblem, quotaTypes } from './quotaNames';
+import { isScram, namesInScalaMapOrder, quotaProblem, quotaTypes } from './quotaNames';
 import { describeTimeoutMs } from './resources';
 
 /** How long the tool waits for the result of a change in Java's Future.get, which `futureGet` simulates. */
 const alterTimeoutMs = 60_000;
 
 /** Changes quotas of users, clients or IP addresses, or a user's passwords. @throws Thrown */
-export function alterUsers(admin: AdminClient, options: ConfigsOptions, added: ReadonlyMap<string, string>): void {
-  const names = addedNames(added);
+export function alterQuotasOrPasswords(
+  admin: AdminClient,
+  options: ConfigsOptions,
+  added: ReadonlyMap<string, string>,
+): void {
+  const names = namesInScalaMapOrder(added);
   const { entityTypes, entityNames, deleteConfig } = options;
   const problem = quotaProblem(entityTypes, entityNames, names, deleteConfig);
   if (problem !== undefined) throw new Thrown(illegalArgument(problem));
@@ -75,7 +79,7 @@ function alterQuotas(
  * default user.
  * @throws Thrown
  */
-export function describeUsers(context: ToolContext, admin: AdminClient, options: ConfigsOptions): void {
+export function describeQuotasAndPasswords(context: ToolContext, admin: AdminClient, options: ConfigsOptions): void {
   const { entityTypes, entityNames } = options;
   if (entityNames.length > entityTypes.length)
     throw new Thrown(illegalArgument('More entity names specified than entity types'));

@@ -59,9 +59,9 @@ export interface ConfigsVersion {
   readonly checkConnection: (line: Line) => void;
   readonly checkEntityTypes: (line: Line, types: readonly string[]) => void;
   /** --describe refuses --entity-default for entity types that have no default entity. */
-  readonly refusesMissingDefaultEntity: boolean;
+  readonly refusesUnsupportedEntityDefault: boolean;
   /** The first words of messages about a missing entity name. */
-  readonly missingNamePrefix: 'an entity' | 'An entity';
+  readonly missingNameMessageStart: 'an entity' | 'An entity';
   /** The message for an --add-config entry that is not "key=value". */
   readonly invalidPairMessage: string;
   /** Valid names of configurations. Undefined if the tool leaves this check to the cluster. */
@@ -137,8 +137,8 @@ export const versions = factsByRelease<ConfigsVersion>({
       if (line.has('all') && line.has('zookeeper'))
         line.illegalArgument('--bootstrap-server must be specified for --all');
     },
-    refusesMissingDefaultEntity: false,
-    missingNamePrefix: 'an entity',
+    refusesUnsupportedEntityDefault: false,
+    missingNameMessageStart: 'an entity',
     invalidPairMessage: 'all configs to be added must be in the format "key=val".',
     configNamePattern: undefined,
     entityOptions: commonEntityOptions,
@@ -202,8 +202,8 @@ export const versions = factsByRelease<ConfigsVersion>({
         line.illegalArgument('Only one of --bootstrap-server or --bootstrap-controller can be specified');
       }
     },
-    refusesMissingDefaultEntity: true,
-    missingNamePrefix: 'An entity',
+    refusesUnsupportedEntityDefault: true,
+    missingNameMessageStart: 'An entity',
     invalidPairMessage:
       'all configs to be added must be in the format "key=val" or  "key=[val1,val2]" to group values which contain ' +
       'commas.',

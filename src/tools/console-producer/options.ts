@@ -4,7 +4,7 @@ import type { ReadFile } from '../../parsing/optionsReader';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile, ToolVersion } from '../../parsing/toolVersion';
 import { classNotFound } from '../javaExceptions';
-import { isWrongTypeClass } from '../namedClass';
+import { isExistingClassOfWrongType } from '../namedClass';
 import { requirePorts, requireServers } from '../optionChecks';
 import { consoleProducerOptions, versions } from './versions';
 
@@ -115,7 +115,7 @@ export function parseConsoleProducerOptions(
       const readerClass = line.text('line-reader')!;
       const { readerClass: supportedClass, wrongReaderException } = versions[line.version];
       if (readerClass !== supportedClass) {
-        const existsButIsNoReader = isWrongTypeClass(readerClass);
+        const existsButIsNoReader = isExistingClassOfWrongType(readerClass);
         const { exception, message } = existsButIsNoReader
           ? wrongReaderException(readerClass)
           : classNotFound(readerClass);

@@ -170,7 +170,7 @@ function printOffsets(
     ];
   });
   const [header, widths] = [columns.map(([title]) => title), columns.map(([, width]) => width)];
-  printTable(session.context, rules.describeLineEnds, widths, header, lines);
+  printTable(session.context, rules.describeTableLineEnds, widths, header, lines);
 }
 
 /** All committed offsets of a group. @throws Thrown */

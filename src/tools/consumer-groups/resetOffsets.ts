@@ -83,7 +83,7 @@ export function resetOffsets(
   );
   const widths = rules.resetWidths === 'fixed' ? [30, 30, 10, 15] : [...nameWidths, 10, 0];
   if (results.size > 0)
-    printTable(context, rules.resetLineEnds, widths, ['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'], rows);
+    printTable(context, rules.resetTableLineEnds, widths, ['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'], rows);
 }
 
 /**

@@ -171,7 +171,7 @@ function deleteOffsets(session: Session, rules: OutputRules, { groups, topics }:
   const answers = 'errorCode' in result ? partitions.map(() => result) : result;
   if ('errorCode' in result) {
     if (result.errorCode === 'GROUP_ID_NOT_FOUND') printError(context, rules.noSuchGroup(group));
-    else printError(context, `${rules.unknownErrorPrefix}: ${result.errorCode}`);
+    else printError(context, `${rules.otherErrorPrefix}: ${result.errorCode}`);
   } else if (answers.some(({ errorCode }) => errorCode !== 'NONE')) {
     printError(context, rules.partitionErrorsMessage);
   } else {

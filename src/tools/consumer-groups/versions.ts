@@ -105,7 +105,7 @@ export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
 /** Differences between releases in the tables and messages. */
 export interface OutputRules {
   /** Where the tables of --describe have line ends. In all `LineEnds`, 'none' puts the rows on one line (a 3.9 bug). */
-  readonly describeLineEnds: LineEnds;
+  readonly describeTableLineEnds: LineEnds;
   /** The order of partitions in --describe: by a Java hash map, or by topic and partition. */
   readonly describeOrder: 'by-hash' | 'by-name';
   /** The tool creates the admin client before its try block, so the JVM prints the client's exceptions. */
@@ -123,7 +123,7 @@ export interface OutputRules {
   readonly warnsOfEmptyPartitions: boolean;
   /** 4.x prints the exception of a failed deletion without the future's exception around it. */
   readonly deletionExceptions: 'wrapped' | 'bare';
-  readonly resetLineEnds: LineEnds;
+  readonly resetTableLineEnds: LineEnds;
   /** The columns of --reset-offsets have fixed widths, or fit the longest text. */
   readonly resetWidths: 'fixed' | 'fitted';
   readonly printsEmptyMemberTable: boolean;
@@ -153,7 +153,7 @@ export interface OutputRules {
   readonly noSuchGroup: (group: string) => string;
   readonly partitionErrorsMessage: string;
   /** --delete-offsets prints this before the name of a group's error other than GROUP_ID_NOT_FOUND. */
-  readonly unknownErrorPrefix: string;
+  readonly otherErrorPrefix: string;
   /** The partition number that is printed if the topic does not exist and no partition was given. */
   readonly unknownPartitionText: string;
   readonly deleteOffsetsTable: {
@@ -168,7 +168,7 @@ const quoted = (groups: readonly string[]) => groups.map((group) => `'${group}'`
 /** The tables and messages of each release. */
 export const outputRules = factsByRelease<OutputRules>({
   '2.8': {
-    describeLineEnds: 'after-each-row',
+    describeTableLineEnds: 'after-each-row',
     describeOrder: 'by-hash',
     createsClientBeforeTry: true,
     groupExceptionWrapping: 'execution',
@@ -176,7 +176,7 @@ export const outputRules = factsByRelease<OutputRules>({
     unavailablePartitions: 'fail-at-once',
     warnsOfEmptyPartitions: false,
     deletionExceptions: 'wrapped',
-    resetLineEnds: 'after-each-row',
+    resetTableLineEnds: 'after-each-row',
     resetWidths: 'fixed',
     printsEmptyMemberTable: false,
     assignmentFormat: 'topic-in-front',
@@ -196,17 +196,17 @@ export const outputRules = factsByRelease<OutputRules>({
     noSuchGroup: (group) => `'${group}' does not exist.`,
     unknownPartitionText: 'Not Provided',
     partitionErrorsMessage: 'Encounter some partition level error, see the follow-up details:',
-    unknownErrorPrefix: 'Encounter some unknown error',
+    otherErrorPrefix: 'Encounter some unknown error',
     deleteOffsetsTable: { widths: [30, 15, 15], lineEnds: 'after-each-row', errorPrefix: 'Error: ' },
   },
   '3.9': {
-    describeLineEnds: 'between-rows',
+    describeTableLineEnds: 'between-rows',
     createsClientBeforeTry: false,
     groupExceptionWrapping: 'runtime',
     resetExceptionWrapping: { own: 'runtime', future: 'runtime' },
     unavailablePartitions: 'time-out',
     warnsOfEmptyPartitions: true,
-    resetLineEnds: 'none',
+    resetTableLineEnds: 'none',
     printsEmptyMemberTable: true,
     assignmentFormat: 'no-topic',
     resetOrder: 'java',
@@ -222,10 +222,10 @@ export const outputRules = factsByRelease<OutputRules>({
     deleteOffsetsTable: { widths: [30, 15, 15], lineEnds: 'none', errorPrefix: 'Error: :' },
   },
   '4.1': {
-    describeLineEnds: 'after-each-row',
+    describeTableLineEnds: 'after-each-row',
     resetExceptionWrapping: { own: 'runtime', future: 'bare' },
     deletionExceptions: 'bare',
-    resetLineEnds: 'after-each-row',
+    resetTableLineEnds: 'after-each-row',
     assignmentFormat: 'colon',
     stateGroupWidth: 'fitted',
     stateWidth: 20,
@@ -238,7 +238,7 @@ export const outputRules = factsByRelease<OutputRules>({
     noSuchGroup: () => 'The group id does not exist.',
     unknownPartitionText: '-',
     partitionErrorsMessage: 'Encountered some partition-level error, see the follow-up details.',
-    unknownErrorPrefix: 'Encountered some unknown error',
+    otherErrorPrefix: 'Encountered some unknown error',
     deleteOffsetsTable: { widths: [15, 10, 15], lineEnds: 'after-each-row', errorPrefix: 'Error: ' },
   },
   '4.3': {

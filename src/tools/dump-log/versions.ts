@@ -5,7 +5,7 @@ import { byRelease, factsByRelease } from '../../profiles/releases';
 import type { CorruptBatchError } from '../../protocol/recordBatch';
 import { recordsRemainMessage, TruncatedRecordError } from '../../protocol/records';
 import { groupKey, groupValue, scalaDumpLogGroupText } from '../groupRecordTexts';
-import { isWrongTypeClass } from '../namedClass';
+import { isExistingClassOfWrongType } from '../namedClass';
 
 /** The Java packages of the decoder classes: in 2.8, and since 3.9. */
 const earlyPackage = 'kafka.serializer.';
@@ -182,7 +182,7 @@ interface DecoderClasses {
 
 /** The exception for a missing class, or for a class without the constructor that the decoders of 2.8 have. */
 function oldDecoderError(className: string): JavaException {
-  return isWrongTypeClass(className)
+  return isExistingClassOfWrongType(className)
     ? {
         exception: 'java.lang.NoSuchMethodException',
         message: `${className}.<init>(kafka.utils.VerifiableProperties)`,
@@ -202,12 +202,12 @@ export const decoderClasses = byRelease<DecoderClasses>({
   '4.1': {
     package: laterPackage,
     invalidClassException: (className) =>
-      isWrongTypeClass(className) ? classCastError(className) : oldDecoderError(className),
+      isExistingClassOfWrongType(className) ? classCastError(className) : oldDecoderError(className),
   },
   '4.3': {
     package: laterPackage,
     invalidClassException: (className) =>
-      isWrongTypeClass(className)
+      isExistingClassOfWrongType(className)
         ? classCastError(className)
         : {
             exception: 'java.lang.RuntimeException',

@@ -47,8 +47,8 @@ const javaFileTexts: ElectionFileTexts = {
   invalidJson: 'Replica election data is empty',
   noPartitions: 'Replica election data is missing "partitions" field',
   duplicates: (partitions) => `Replica election data contains duplicate partitions: [${partitions.join(', ')}]`,
-  wrapsInRuntimeException: true,
-  jsonMessageStyle: 'java',
+  wrapsReadErrorsInRuntimeException: true,
+  jsonErrorWording: 'java',
 };
 
 /** The behaviour of kafka-leader-election by release. A release lists only what differs from the one before it. */
@@ -57,8 +57,8 @@ export const versions = factsByRelease<LeaderElectionVersion>({
     fileTexts: {
       ...javaFileTexts,
       duplicates: (partitions) => `Replica election data contains duplicate partitions: ${partitions.join()}`,
-      wrapsInRuntimeException: false,
-      jsonMessageStyle: 'scala',
+      wrapsReadErrorsInRuntimeException: false,
+      jsonErrorWording: 'scala',
     },
     isScala: true,
     requiredOptions: ['election-type', 'bootstrap-server'],

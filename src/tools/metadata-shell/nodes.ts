@@ -28,7 +28,7 @@ function folderOf<K, V>(map: ReadonlyMap<K, V>, name: (key: K) => string, node: 
 
 /** The root folder: the cluster's metadata and the shell's own version (RootShellNode). */
 export function rootOf(image: MetadataImage, profile: Profile): ShellNode {
-  const { showsCordonedDirectories, isAclJavaRecord } = versions[profile.toolVersion];
+  const { showsCordonedDirectories, printsAclInSquareBrackets } = versions[profile.toolVersion];
   const topics = [...image.topics.values()];
   // `mechanism` is the number that Kafka gives a SCRAM mechanism (ScramMechanism.type).
   const scram = (mechanism: number) => folderOf(image.credentials.get(mechanism) ?? new Map(), String, credentialText);
@@ -62,7 +62,7 @@ export function rootOf(image: MetadataImage, profile: Profile): ShellNode {
         ['configs', folderOf(image.configs, resourceName, (configs) => folderOf(configs, String, String))],
         ['clientQuotas', folder(quotaNodes(image))],
         ['producerIds', folder([['nextProducerId', String(image.nextProducerId)]])],
-        ['acls', folder([['byId', folderOf(image.acls, String, (acl) => aclText(acl, isAclJavaRecord))]])],
+        ['acls', folder([['byId', folderOf(image.acls, String, (acl) => aclText(acl, printsAclInSquareBrackets))]])],
         [
           'scram',
           folder([

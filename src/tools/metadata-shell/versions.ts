@@ -12,7 +12,7 @@ interface MetadataShellVersion {
   /** metadata.version is printed as an Optional, because a MetadataImage may have none. */
   readonly printsMetadataVersionAsOptional: boolean;
   /** An access control entry is a Java record, which prints [] instead of (). */
-  readonly isAclJavaRecord: boolean;
+  readonly printsAclInSquareBrackets: boolean;
   /** The command `tree` throws at an entry that is listed but has no node, such as the default quota. */
   readonly treeFailsOnEmptyNode: boolean;
 }
@@ -37,7 +37,7 @@ export const versions = factsByRelease<MetadataShellVersion>({
     showsMigrationState: true,
     showsCordonedDirectories: false,
     printsMetadataVersionAsOptional: false,
-    isAclJavaRecord: false,
+    printsAclInSquareBrackets: false,
     treeFailsOnEmptyNode: true,
   },
   '4.1': {
@@ -48,7 +48,7 @@ export const versions = factsByRelease<MetadataShellVersion>({
     showsMigrationState: false,
     printsMetadataVersionAsOptional: true,
   },
-  '4.3': { showsCordonedDirectories: true, isAclJavaRecord: true, treeFailsOnEmptyNode: false },
+  '4.3': { showsCordonedDirectories: true, printsAclInSquareBrackets: true, treeFailsOnEmptyNode: false },
 });
 
 /** A positional argument. 'any' means zero or more words, and 'some' means at least one. */

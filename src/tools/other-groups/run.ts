@@ -7,7 +7,7 @@ import { LimitReached } from '../../jvm/limit';
 import { failure } from '../../protocol/errors';
 import { openAdmin } from '../adminSession';
 import { failInJvm, printError } from '../failures';
-import { executionException, futureGetUnchecked } from '../futureCalls';
+import { executionException, futureGetOrRuntimeException } from '../futureCalls';
 import { runCommand } from '../runCommand';
 import type { Tool, ToolContext } from '../tool';
 import { type OtherGroupsOptions, parseOtherGroupsOptions } from './options';
@@ -36,7 +36,7 @@ function runTool(context: ToolContext, kind: GroupKind) {
 function runAction(context: ToolContext, kind: GroupKind, options: OtherGroupsOptions): number {
   const admin = openAdmin(context, options.bootstrapServer, options.commandConfig);
   admin.timeoutMs = options.timeoutMs;
-  const groupIds = futureGetUnchecked(() => listGroups(admin)).map(({ group }) => group);
+  const groupIds = futureGetOrRuntimeException(() => listGroups(admin)).map(({ group }) => group);
   switch (options.action) {
     case 'list':
       if (options.showsStates) context.out(`${'GROUP'.padEnd(15)} STATE`);

@@ -12,8 +12,8 @@ const fileTexts: ElectionFileTexts = {
   invalidJson: 'Preferred replica election data is empty',
   noPartitions: 'Preferred replica election data is empty',
   duplicates: (partitions) => `Preferred replica election data contains duplicate partitions: ${partitions.join()}`,
-  wrapsInRuntimeException: false,
-  jsonMessageStyle: 'scala',
+  wrapsReadErrorsInRuntimeException: false,
+  jsonErrorWording: 'scala',
 };
 
 const texts: ElectionTexts = {

@@ -45,20 +45,20 @@ export function readPlan({ profile }: ToolContext, text: string): Plan {
   if (parsed.kind === 'error') throw adminOperationException(profile, parsed.text);
   return wrapJsonErrors(() => {
     const fields = jsonFields(parsed.value);
-    requireJsonVersion(profile, fields, version.jsonMessageStyle);
+    requireJsonVersion(profile, fields, version.jsonErrorWording);
     const targets: PartitionAssignment[] = [];
     const moves = new Map<string, LogDirMove>();
     const entries = fields.get('partitions');
     for (const entry of entries ? jsonItems(entries) : []) {
       const entryFields = jsonFields(entry);
       const topic = jsonString(jsonField(entryFields, 'topic'));
-      const partition = jsonInt(jsonField(entryFields, 'partition'), version.jsonMessageStyle);
-      const replicas = jsonList(jsonField(entryFields, 'replicas'), version.jsonMessageStyle, (id) =>
-        jsonInt(id, version.jsonMessageStyle),
+      const partition = jsonInt(jsonField(entryFields, 'partition'), version.jsonErrorWording);
+      const replicas = jsonList(jsonField(entryFields, 'replicas'), version.jsonErrorWording, (id) =>
+        jsonInt(id, version.jsonErrorWording),
       );
       const logDirsNode = entryFields.get('log_dirs');
       const logDirs = logDirsNode
-        ? jsonList(logDirsNode, version.jsonMessageStyle, jsonString)
+        ? jsonList(logDirsNode, version.jsonErrorWording, jsonString)
         : replicas.map(() => anyLogDir);
       if (replicas.length !== logDirs.length) {
         const list = (items: readonly unknown[]) =>
@@ -140,7 +140,7 @@ function readTopics(profile: ToolContext['profile'], text: string): readonly str
   if (parsed.kind === 'error') throw adminOperationException(profile, 'The input string is not a valid JSON');
   return wrapJsonErrors(() => {
     const fields = jsonFields(parsed.value);
-    requireJsonVersion(profile, fields, version.jsonMessageStyle);
+    requireJsonVersion(profile, fields, version.jsonErrorWording);
     const entries = fields.get('topics');
     return (entries ? jsonItems(entries) : []).map((entry) => jsonString(jsonField(jsonFields(entry), 'topic')));
   });

@@ -102,7 +102,7 @@ function verify(session: Session, zooKeeper: ZooKeeperClient, text: string, pres
     statusLines(
       [...byName.values()],
       new Map(finished.map((name) => [name, current.get(name) ?? []])),
-      session.version.doneWord,
+      session.version.wordForCompleted,
     ),
   );
   if (ongoing.length === 0 && !preservesThrottles) clearAllThrottles(session, targets);

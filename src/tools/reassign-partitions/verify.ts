@@ -31,24 +31,24 @@ function statusText(
   const current = new Map(
     finished.map((target) => [partitionText(target), replicasAt(replicas.get(target.topic), target.partition)]),
   );
-  return statusLines([...byName.values()], current, session.version.doneWord);
+  return statusLines([...byName.values()], current, session.version.wordForCompleted);
 }
 
 /**
  * Formats the status of partitions.
  * @param current replicas by "topic-partition". A partition without an entry is still being reassigned
- * @param doneWord 'complete' or 'completed', depending on the release
+ * @param wordForCompleted 'complete' or 'completed', depending on the release
  */
 export function statusLines(
   targets: readonly PartitionAssignment[],
   current: ReadonlyMap<string, readonly number[]>,
-  doneWord: string,
+  wordForCompleted: string,
 ): string {
   const lines = sortedPartitions(targets).map((target) => {
     const name = partitionText(target);
     const replicas = current.get(name)?.join();
     if (replicas === undefined) return `Reassignment of partition ${name} is still in progress.`;
-    if (replicas === target.replicas.join()) return `Reassignment of partition ${name} is ${doneWord}.`;
+    if (replicas === target.replicas.join()) return `Reassignment of partition ${name} is ${wordForCompleted}.`;
     return (
       `There is no active reassignment of partition ${name}, but replica set is ${replicas} rather than ` +
       `${target.replicas.join()}.`

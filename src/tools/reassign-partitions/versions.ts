@@ -72,9 +72,9 @@ export interface ReassignVersion {
   /** The language of the tool's sets and maps, which decides the order of its output. */
   readonly collections: 'scala' | 'java';
   /** Whether errors about JSON values have the wording of Kafka's Scala code or of its Java code. */
-  readonly jsonMessageStyle: JsonMessageStyle;
+  readonly jsonErrorWording: JsonMessageStyle;
   /** The last word of "Reassignment of partition t-0 is ...". */
-  readonly doneWord: 'complete' | 'completed';
+  readonly wordForCompleted: 'complete' | 'completed';
   /** Formats a list of duplicates in an error message. */
   readonly duplicateList: (items: readonly (string | number)[]) => string;
   /** The message "None of the specified partition moves are active." has a line end. */
@@ -100,8 +100,8 @@ export const versions = factsByRelease<ReassignVersion>({
     connectionOptions: ['zookeeper', 'bootstrap-server'],
     noConnectionMessage: 'Please specify --bootstrap-server',
     collections: 'scala',
-    jsonMessageStyle: 'scala',
-    doneWord: 'complete',
+    jsonErrorWording: 'scala',
+    wordForCompleted: 'complete',
     duplicateList: (items) => items.join(),
     hasNewlineAfterNoMoves: true,
     showsLogDirs: false,
@@ -112,8 +112,8 @@ export const versions = factsByRelease<ReassignVersion>({
   },
   '3.9': {
     collections: 'java',
-    jsonMessageStyle: 'java',
-    doneWord: 'completed',
+    jsonErrorWording: 'java',
+    wordForCompleted: 'completed',
     duplicateList: (items) => `[${items.join(', ')}]`,
     hasNewlineAfterNoMoves: false,
     checksPartitionsExist: true,

@@ -45,12 +45,12 @@ function printInfo(context: ToolContext, config: Config): number {
   const { disks } = context;
   // `found` is a directory's meta.properties. `disks.isEmpty` means that the directory exists but is not formatted.
   const all = directories(config).map((directory) => ({ directory, found: disks.metaProperties(directory) }));
-  const present = all.filter(({ directory, found }) => found !== undefined || disks.isEmpty(directory));
+  const present = all.filter(({ directory, found }) => found !== undefined || disks.isUnformattedDisk(directory));
   const first = all.find(({ found }) => found !== undefined);
   const isKraft = config.has('process.roles');
   const problems = all.flatMap(({ directory, found: each }) => {
     if (each === undefined)
-      return [disks.isEmpty(directory) ? `${directory} is not formatted.` : `${directory} does not exist`];
+      return [disks.isUnformattedDisk(directory) ? `${directory} is not formatted.` : `${directory} does not exist`];
     if (each.clusterId !== first!.found!.clusterId) return ['Mismatched cluster IDs between storage directories.'];
     return each.nodeId === first!.found!.nodeId ? [] : ['Mismatched node IDs between storage directories.'];
   });

@@ -12,7 +12,7 @@ import { Thrown, throwFirstFailure } from '../thrown';
 import type { ToolContext } from '../tool';
 import { toolsVersions } from '../versions';
 import type { TopicsOptions } from './options';
-import { isPartitionShown, partitionLine, replicationFactorOf, showsWholeTopics, topicLine } from './render';
+import { matchesPartitionFilter, partitionLine, replicationFactorOf, showsWholeTopics, topicLine } from './render';
 import { describedNames } from './selection';
 
 /**
@@ -66,14 +66,14 @@ function printTopics(
     throwFirstFailure([topic]);
     const { overridden, minIsr } = configIterator.next().value as ReturnType<typeof shownConfigs>;
     const first = topic.partitions[0];
-    if (hasNoFilter && first && !(options.withOverrides && overridden.length === 0)) {
+    if (hasNoFilter && first && !(options.topicsWithOverrides && overridden.length === 0)) {
       const replicationFactor = replicationFactorOf(first, reassignments.get(`${topic.name}-${first.partition}`));
       context.out(topicLine(topic, replicationFactor, overridden));
     }
-    if (options.withOverrides) continue;
+    if (options.topicsWithOverrides) continue;
     for (const partition of topic.partitions) {
       const reassignment = reassignments.get(`${topic.name}-${partition.partition}`);
-      if (hasNoFilter || isPartitionShown(options, partition, { minIsr, liveBrokers, reassignment }))
+      if (hasNoFilter || matchesPartitionFilter(options, partition, { minIsr, liveBrokers, reassignment }))
         context.out(partitionLine(context.profile, topic.name, partition, reassignment));
     }
   }

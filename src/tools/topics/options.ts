@@ -29,7 +29,7 @@ export interface TopicsOptions {
   readonly unavailable: boolean;
   readonly underMinIsr: boolean;
   readonly atMinIsr: boolean;
-  readonly withOverrides: boolean;
+  readonly topicsWithOverrides: boolean;
   readonly ifExists: boolean;
   readonly ifNotExists: boolean;
   readonly excludeInternal: boolean;
@@ -209,7 +209,7 @@ export function parseTopicsOptions(argv: readonly string[], profile: ToolProfile
         unavailable: line.has('unavailable-partitions'),
         underMinIsr: line.has('under-min-isr-partitions'),
         atMinIsr: line.has('at-min-isr-partitions'),
-        withOverrides: line.has('topics-with-overrides'),
+        topicsWithOverrides: line.has('topics-with-overrides'),
         ifExists: line.has('if-exists'),
         ifNotExists: line.has('if-not-exists'),
         excludeInternal: line.has('exclude-internal'),

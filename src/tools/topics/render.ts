@@ -71,7 +71,7 @@ interface PartitionContext {
 }
 
 /** Whether the partition matches a given filter, such as --under-replicated-partitions. False without a filter. */
-export function isPartitionShown(
+export function matchesPartitionFilter(
   options: TopicsOptions,
   partition: Partition,
   { minIsr, liveBrokers, reassignment }: PartitionContext,

@@ -10,7 +10,7 @@ import { checkConfigs } from './checkConfigs';
 import type { TopicsOptions } from './options';
 import {
   collisionWarning,
-  isPartitionShown,
+  matchesPartitionFilter,
   partitionLine,
   replicationFactorOf,
   showsWholeTopics,
@@ -114,7 +114,7 @@ function describeTopic(
   if (!topic) return context.out(`Topic ${name} doesn't exist!`);
   const deletionMark = topic.markedForDeletion ? '\tMarkedForDeletion: true' : '';
   const hasNoPartitionFilter = showsWholeTopics(options);
-  if (hasNoPartitionFilter && !(options.withOverrides && topic.configs.size === 0)) {
+  if (hasNoPartitionFilter && !(options.topicsWithOverrides && topic.configs.size === 0)) {
     const configs = javaHashMapOrder([...topic.configs.keys()]).map((key) => ({
       name: key,
       value: topic.configs.get(key)!,
@@ -122,13 +122,13 @@ function describeTopic(
     const replicationFactor = replicationFactorOf(topic.partitions[0]!, /* reassignment */ undefined);
     context.out(topicLine(topic, replicationFactor, configs) + deletionMark);
   }
-  if (options.withOverrides) return;
+  if (options.topicsWithOverrides) return;
   for (const partition of topic.partitions) {
     // The tool does not know min.insync.replicas here, so --under-min-isr-partitions shows only partitions
     // without a leader.
     if (
       hasNoPartitionFilter ||
-      isPartitionShown(options, partition, { minIsr: 0, liveBrokers, reassignment: undefined })
+      matchesPartitionFilter(options, partition, { minIsr: 0, liveBrokers, reassignment: undefined })
     )
       context.out(partitionLine(context.profile, name, partition, /* reassignment */ undefined) + deletionMark);
   }

@@ -1,6 +1,6 @@
 import type { ZnodeAcl } from '../../zookeeper/zooKeeper';
 import type { Shell, ShellCommand } from './command';
-import { expectedVersion, resultOf, znodeFailure } from './failures';
+import { expectedVersion, resultOrThrow, znodeFailure } from './failures';
 import { subtree, validPath } from './paths';
 import { printStat } from './readCommands';
 
@@ -18,7 +18,7 @@ export const getAcl: ShellCommand = {
   run(shell, { options, args }) {
     const path = validPath(args[1]!);
     const client = shell.zooKeeper(path);
-    for (const { scheme, id, permissions } of resultOf(shell, path, client.getAcl(path))) {
+    for (const { scheme, id, permissions } of resultOrThrow(shell, path, client.getAcl(path))) {
       shell.out(`'${escaped(scheme)},'${escaped(id)}`);
       shell.out(`: ${permissions}`);
     }

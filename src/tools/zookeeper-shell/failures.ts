@@ -41,7 +41,7 @@ export function znodeFailure({ release }: Pick<Shell, 'release'>, error: ZnodeEr
 }
 
 /** Returns the result of a call for `path`. @throws ShellFailure if the server refused the call */
-export function resultOf<T>(
+export function resultOrThrow<T>(
   shell: Shell,
   path: string,
   outcome: { readonly ok: T } | { readonly failed: ZnodeError },

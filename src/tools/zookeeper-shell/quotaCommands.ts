@@ -2,7 +2,7 @@ import { pathProblem } from '../../clients/znodePaths';
 import type { ZooKeeperClient } from '../../clients/zooKeeper';
 import { parseJavaInt, parseJavaLong } from '../../jvm/numbers';
 import type { Shell, ShellCommand } from './command';
-import { resultOf, ShellCrash, ShellFailure } from './failures';
+import { resultOrThrow, ShellCrash, ShellFailure } from './failures';
 import { readZnode, subtree, validPath } from './paths';
 
 const quotaRoot = '/zookeeper/quota';
@@ -166,7 +166,7 @@ const deleteQuota = ({ options, hasHardLimits }: QuotaRelease): ShellCommand => 
       );
       return;
     }
-    const remove = (each: string) => resultOf(shell, each, client.delete(each, anyVersion));
+    const remove = (each: string) => resultOrThrow(shell, each, client.delete(each, anyVersion));
     for (const child of client.read(quotaPath)!.children) remove(`${quotaPath}/${child}`);
     for (let each = quotaPath; each !== quotaRoot && client.read(each)!.children.length === 0; ) {
       remove(each);

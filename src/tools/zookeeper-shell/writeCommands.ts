@@ -1,7 +1,7 @@
 import { parseJavaInt, parseJavaLong } from '../../jvm/numbers';
 import { parseAcl } from './aclCommands';
 import type { ShellCommand } from './command';
-import { expectedVersion, resultOf, ShellFailure, znodeFailure } from './failures';
+import { expectedVersion, resultOrThrow, ShellFailure, znodeFailure } from './failures';
 import { subtree, validPath } from './paths';
 import { printStat } from './readCommands';
 
@@ -9,7 +9,7 @@ import { printStat } from './readCommands';
  * In each command, `options` says for each option letter whether it takes a value. `args[0]` is the command's name, and
  * `minArgs` counts it. `deprecatedArgument` names a word after the path that the shell accepts with a warning.
  *
- * `shell.zooKeeper(path)` returns the client, or throws if there is no session. `resultOf` throws if the server has
+ * `shell.zooKeeper(path)` returns the client, or throws if there is no session. `resultOrThrow` throws if the server has
  * refused a call. Both use `path` only for the error message.
  */
 
@@ -40,7 +40,7 @@ export const create: ShellCommand = {
     // By default the server refuses TTLs (zookeeper.extendedTypesEnabled).
     if (ttl !== undefined) throw new ShellFailure(`KeeperErrorCode = Unimplemented for ${path}`);
     const outcome = client.create({ path, data: args[2] ?? null, isSequential, isEphemeral, ...(acl && { acl }) });
-    shell.err(`Created ${resultOf(shell, path, outcome)}`);
+    shell.err(`Created ${resultOrThrow(shell, path, outcome)}`);
   },
 };
 
@@ -53,7 +53,7 @@ export const set: ShellCommand = {
     const version = expectedVersion(options);
     const path = validPath(args[1]!);
     const client = shell.zooKeeper(path);
-    resultOf(shell, path, client.set(path, args[2]!, version));
+    resultOrThrow(shell, path, client.set(path, args[2]!, version));
     if (options.has('s')) printStat(shell, client.stat(path)!);
   },
 };
@@ -67,7 +67,7 @@ export const deleteOne: ShellCommand = {
   run(shell, { options, args }) {
     const version = expectedVersion(options);
     const path = validPath(args[1]!);
-    resultOf(shell, path, shell.zooKeeper(path).delete(path, version));
+    resultOrThrow(shell, path, shell.zooKeeper(path).delete(path, version));
   },
 };
 

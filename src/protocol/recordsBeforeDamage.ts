@@ -2,7 +2,7 @@ import { CorruptBatchError } from './recordBatch';
 import { decodeRecords, type LogRecord } from './records';
 
 /** Returns a batch's records. It stops without an error before the first damaged record. */
-export function* intactRecords(batch: Parameters<typeof decodeRecords>[0]): Iterable<LogRecord> {
+export function* recordsBeforeDamage(batch: Parameters<typeof decodeRecords>[0]): Iterable<LogRecord> {
   try {
     yield* decodeRecords(batch);
   } catch (error) {

@@ -5,7 +5,7 @@ import { english, type Message } from '../text/phrase';
  * An error that ends a command with a one-line message and exit code 1, as LimitReached does. Its cause need not be a
  * limit. `kafka-lab` translates the message, and Kafka's tools print the English text.
  */
-export class TranslatedLimit extends LimitReached {
+export class TranslatedCommandError extends LimitReached {
   constructor(readonly phrase: Message) {
     super(english(phrase));
   }
