@@ -1,6 +1,6 @@
 import { joinIsrs, leaveIsrs, nextShrinkMs } from '../cluster/isr';
 import { nextExpiryMs, nextRegistrationMs, registerBroker } from '../cluster/nodes';
-import { deleteZnodesOfEndedSessions } from '../cluster/zookeeper/znodeChanges';
+import { deleteEphemerals } from '../cluster/zookeeper/znodeChanges';
 import { groupEvents } from '../coordinators/groupDeadlines';
 import { transactionEvents } from '../coordinators/transactionEvents';
 import { copyReplicas, nextCopyMs } from '../log/dirMoves';
@@ -54,7 +54,7 @@ function* shellSessions(view: ClusterView): Iterable<DueEvent> {
   yield {
     atMs,
     cause: { kind: 'due', rule: 'shell-session-expired' },
-    run: (turn) => deleteZnodesOfEndedSessions(turn, ({ expiresMs }) => expiresMs <= turn.nowMs),
+    run: (turn) => deleteEphemerals(turn, ({ expiresMs }) => expiresMs <= turn.nowMs),
   };
 }
 

@@ -166,10 +166,7 @@ export class LabAttempt {
   goTo(number: number): void {
     if (!this.lab.steps.some((step) => step.number === number)) throw new LabError(['There is no step {0}', number]);
     if (!this.folder.hasStepStart(number))
-      throw new LabError([
-        'You have not reached step {0} yet. Finish the current step, or skip it: kafka-lab lab skip',
-        number,
-      ]);
+      throw new LabError(['You have not reached step {0} yet. Finish this step, or run: kafka-lab lab skip', number]);
     this.folder.restoreStep(number);
     this.save({ step: number });
   }

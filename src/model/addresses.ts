@@ -35,7 +35,8 @@ export interface Route {
 }
 
 const listenersCache = new WeakMap<ClusterNode['properties'], Listeners>();
-/** Caches `areAllDefaultLocalhost`. The key is the node list, or the `Addresses` object if a broker has dynamic settings. */
+// Caches `areAllDefaultLocalhost`.
+// The key is the node list, or the `Addresses` object if a broker has dynamic settings.
 const areDefaultCache = new WeakMap<object, boolean>();
 
 /**

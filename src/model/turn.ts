@@ -120,10 +120,7 @@ export interface PartitionControl {
 /** The replicas of new partitions, in the order of the partitions' numbers. */
 export type Assignments = readonly (readonly number[])[];
 
-/**
- * The checks of a new topic: the number of partitions, the name, whether the topic exists, the configurations, each
- * partition's replicas, and all replicas together.
- */
+/** The checks of a new topic. 'count' is of partitions. 'replicas' checks each partition, 'assignment' all together. */
 export type CreationCheck = 'count' | 'name' | 'existing' | 'configs' | 'replicas' | 'assignment';
 
 /** Creation, replica placement and deletion of topics. */

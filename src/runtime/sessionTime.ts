@@ -54,7 +54,7 @@ export class SessionTime {
     return this.stoppedAtMs ?? clusterTimeMs(clock, this.wallClock());
   }
 
-  /** The time `ms` from now, but at most 100 years from now. @throws TranslatedCommandError if it is after the year 9999 */
+  /** The time `ms` from now, but at most 100 years from now. @throws TranslatedCommandError after the year 9999 */
   timeAfter(ms: number): number {
     const laterMs = this.store.view.nowMs + Math.min(ms, maxDurationMs);
     if (laterMs > lastInstantMs)

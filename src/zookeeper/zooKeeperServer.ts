@@ -3,13 +3,7 @@ import { addAcl, matchesAcl, removeAcls } from '../cluster/acls';
 import { credentialOf, credentialText } from '../cluster/scram';
 import { createTopic } from '../cluster/topics';
 import { aclPaths } from '../cluster/zookeeper/aclZnodes';
-import {
-  createZnode,
-  deleteZnode,
-  deleteZnodesOfEndedSessions,
-  setZnode,
-  setZnodeAcl,
-} from '../cluster/zookeeper/znodeChanges';
+import { createZnode, deleteEphemerals, deleteZnode, setZnode, setZnodeAcl } from '../cluster/zookeeper/znodeChanges';
 import { orderedChildren } from '../cluster/zookeeper/znodeChildren';
 import { isAllowed, znodeAcl } from '../cluster/zookeeper/znodePermissions';
 import { znodeStat } from '../cluster/zookeeper/znodeStat';
@@ -128,7 +122,7 @@ export class ZooKeeperServer implements ZooKeeper {
   }
 
   endSession(session: string): void {
-    this.change((turn) => deleteZnodesOfEndedSessions(turn, (znode) => znode.session === session));
+    this.change((turn) => deleteEphemerals(turn, (znode) => znode.session === session));
   }
 
   topics(): readonly string[] {

@@ -1,14 +1,11 @@
-import { wrapWords } from '../../text/columns';
 import { durationPhrase, secondsPhrase } from '../../text/durations';
 import { countPhrase, type Phrase } from '../../text/phrase';
-import { tableLines } from '../../text/table';
 import type { Canvas } from '../overview/canvas';
+import { limitedTable, wrapText } from './layout';
 import type { Outage } from './outages';
 import { countsOf } from './ranking';
 import type { BrokerLoss, RollingRestart } from './trials';
 
-/** The maximum number of rows in a table without `--all`. */
-const maxRows = 60;
 /** The maximum number of partition ranges in one line. */
 const maxRanges = 8;
 
@@ -159,25 +156,6 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
     ['Below min.insync.replicas'],
   ];
   yield* limitedTable(head, rows, canvas, showAll);
-}
-
-/** Breaks a sentence into lines that fit the terminal's width (`columns`). Without a width, it stays one line. */
-export function wrapText(text: string, { columns }: Canvas): Iterable<string> {
-  return columns === undefined ? [text] : wrapWords(text, columns);
-}
-
-/** A table. Without `showAll` it has only the first rows of a long list. */
-export function* limitedTable(
-  head: readonly Phrase[],
-  rows: readonly (readonly string[])[],
-  { paint, translate, columns }: Canvas,
-  showAll: boolean,
-): Iterable<string> {
-  const shownRows = showAll ? rows : rows.slice(0, maxRows);
-  yield* tableLines(paint, head.map(translate), () => shownRows, columns);
-  const omittedCount = rows.length - shownRows.length;
-  if (omittedCount > 0)
-    yield translate(['Not listed: {0} (use --all)', omittedCount === 1 ? ['1 line'] : ['{0} lines', omittedCount]]);
 }
 
 /** Groups the partitions of a topic that have the same outage. The groups keep the order of the input. */

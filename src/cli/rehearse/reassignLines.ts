@@ -3,7 +3,7 @@ import { partitionText } from '../../protocol/topicPartition';
 import { durationPhrase } from '../../text/durations';
 import { countPhrase, type Phrase } from '../../text/phrase';
 import type { Canvas } from '../overview/canvas';
-import { limitedTable, wrapText } from './lines';
+import { limitedTable, wrapText } from './layout';
 import type { Move, Reassignment } from './reassign';
 
 /**

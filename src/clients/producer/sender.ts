@@ -54,9 +54,7 @@ export class Sender {
 
   /** The number of unfinished batches. */
   get count(): number {
-    let count = 0;
-    for (const queue of this.queues.values()) count += queue.length;
-    return count;
+    return [...this.queues.values()].reduce((sum, queue) => sum + queue.length, 0);
   }
 
   /** Adds a batch. `run` or `finish` sends it. */

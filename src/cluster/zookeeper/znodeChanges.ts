@@ -140,7 +140,7 @@ function writeAcl(turn: Turn, path: string, acl: readonly ZnodeAcl[], version: n
 }
 
 /** Deletes the ephemeral znodes of each zookeeper-shell whose session has ended. */
-export function deleteZnodesOfEndedSessions(
+export function deleteEphemerals(
   turn: Turn,
   hasEnded: (znode: { readonly session: string; readonly expiresMs: number }) => boolean,
 ): void {

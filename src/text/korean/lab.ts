@@ -95,7 +95,7 @@ export const labSentences = {
     '이 실습은 다른 옵션으로 이미 진행 중입니다. 새로 시작하려면 --again을 함께 쓰고, 이어서 하려면 {0} 없이 실행하세요',
   'There is a question to answer first: kafka-lab lab answer': '먼저 답할 질문이 있습니다: kafka-lab lab answer',
   'There is no step {0}': '{0}단계는 없습니다',
-  'You have not reached step {0} yet. Finish the current step, or skip it: kafka-lab lab skip':
+  'You have not reached step {0} yet. Finish this step, or run: kafka-lab lab skip':
     '{0}단계는 아직 시작하지 않았습니다. 현재 단계를 마치거나 건너뛰세요: kafka-lab lab skip',
   'This is the first step': '첫 단계입니다',
   'There is no question to answer now': '지금은 답할 질문이 없습니다',

@@ -9,8 +9,8 @@ import { printStat } from './readCommands';
  * In each command, `options` says for each option letter whether it takes a value. `args[0]` is the command's name, and
  * `minArgs` counts it. `deprecatedArgument` names a word after the path that the shell accepts with a warning.
  *
- * `shell.zooKeeper(path)` returns the client, or throws if there is no session. `resultOrThrow` throws if the server has
- * refused a call. Both use `path` only for the error message.
+ * `shell.zooKeeper(path)` returns the client, or throws if there is no session. `resultOrThrow` throws if the server
+ * has refused a call. Both use `path` only for the error message.
  */
 
 /** Creates a znode. Ephemeral znodes end with the session. */
