@@ -217,7 +217,11 @@ export function logFailover(cluster: LoggedCluster): void {
   });
 }
 
-/** Stores `reaction`, which runs after the next decisions have been read. Does nothing without an active controller. */
+/**
+ * Stores `reaction`, which logs how the controller handles an event. NodeLogs first reads the controller's decisions
+ * that follow the event in the history. Then NodeLogs calls `reaction`.
+ * This function does nothing if there is no active controller.
+ */
 function setReaction(cluster: LoggedCluster, reaction: () => void): void {
   if (cluster.controller?.isRunning && cluster.controller.isAlive) cluster.reaction = reaction;
 }

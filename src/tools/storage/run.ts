@@ -43,7 +43,7 @@ function run(context: ToolContext, options: StorageOptions): number {
 
 function printInfo(context: ToolContext, config: Config): number {
   const { disks } = context;
-  // `found` is a directory's meta.properties. `disks.isEmpty` means that the directory exists but is not formatted.
+  // `found` is a directory's meta.properties. It is undefined if the directory is not formatted or does not exist.
   const all = directories(config).map((directory) => ({ directory, found: disks.metaProperties(directory) }));
   const present = all.filter(({ directory, found }) => found !== undefined || disks.isUnformattedDisk(directory));
   const first = all.find(({ found }) => found !== undefined);
