@@ -13,7 +13,7 @@ interface LinkState {
   /** Cluster time (ms) at which it became the active controller. */
   readonly controllerSinceMs: number;
   /** Brokers have their sessions with the controller (KRaft), not with ZooKeeper. */
-  readonly isKRaft: boolean;
+  readonly isKraft: boolean;
 }
 
 /** The cluster time (ms) since which `from` cannot open a connection to `to`; undefined if it can. */
@@ -45,16 +45,16 @@ export function isCutBy(fault: FaultOf<'cut'>, from: LinkEnd, to: LinkEnd): bool
  */
 export function withCutLinks(node: ClusterNode, linkState: LinkState): ClusterNode {
   if (!isBroker(node)) return node;
-  const { controller, controllerSinceMs, isKRaft } = linkState;
+  const { controller, controllerSinceMs, isKraft } = linkState;
   // A cut between two nodes matters here only if one of them is the controller. So its effect begins no earlier than
   // the election of that controller.
   const cuts = linkState.cuts.map((cut) =>
     typeof cut.other === 'number' ? { ...cut, sinceMs: Math.max(cut.sinceMs, controllerSinceMs) } : cut,
   );
   const toController = controller && cutSinceMs(cuts, node, controller);
-  const sessionCutSinceMs = isKRaft ? toController : cutSinceMs(cuts, node, 'zookeeper');
+  const sessionCutSinceMs = isKraft ? toController : cutSinceMs(cuts, node, 'zookeeper');
   // In KRaft the broker fetches the controller's decisions. In ZooKeeper mode the controller sends them.
-  const fromController = isKRaft || !controller ? toController : cutSinceMs(cuts, controller, node);
+  const fromController = isKraft || !controller ? toController : cutSinceMs(cuts, controller, node);
   const controllerCutSinceMs = toController ?? sessionCutSinceMs;
   const metadataCutSinceMs = fromController ?? sessionCutSinceMs;
   if (controllerCutSinceMs === undefined && metadataCutSinceMs === undefined) return node;

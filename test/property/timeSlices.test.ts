@@ -49,7 +49,7 @@ function produce(session: ClusterSession): void {
  * again. Then enables unclean elections, so that 2 can lead after the controller's next periodic check.
  */
 function loseLeaders(session: ClusterSession): void {
-  // `take` runs one action on the cluster. Its field `node` is an index into the list of nodes, not an id.
+  // `runAction` runs one action on the cluster. Its field `node` is an index into the list of nodes, not an id.
   const change = (kind: 'stop' | 'kill' | 'start' | 'resume', node: number) => runAction(session, { kind, node });
   const indexOf = (id: number) => session.read((view) => view.nodes().findIndex((node) => node.id === id));
   for (const id of [2, 3]) {

@@ -24,9 +24,9 @@ export const createTopicsHandler: Handler<'CreateTopics'> = {
     topics: topics.map((topic) => {
       if (!validateOnly) return create(turn, topic);
       const outcome = turn.dryRun(() => create(turn, topic));
-      const isKRaft = turn.controller.quorum.holdsMetadata;
+      const isKraft = turn.controller.quorum.holdsMetadata;
       // With ZooKeeper, a topic gets its id only when it is really created.
-      return isKRaft ? outcome : { ...outcome, topicId: zeroUuid };
+      return isKraft ? outcome : { ...outcome, topicId: zeroUuid };
     }),
   }),
 };
@@ -58,11 +58,11 @@ function create(turn: Turn, topic: CreatableTopic): CreatableTopicResult {
 
 /** The configurations of a new topic. KRaft's controller sorts them by name. */
 function describeConfigs(turn: Turn, brokerConfigs: BrokerConfigState, overrides: ReadonlyMap<string, string>) {
-  const isKRaft = turn.controller.quorum.holdsMetadata;
+  const isKraft = turn.controller.quorum.holdsMetadata;
   // If server.properties sets a value in hours, such as log.retention.hours for retention.ms, KRaft's controller
   // reports the source STATIC_BROKER_CONFIG. `brokerName` is the name of the corresponding broker configuration.
   const isSetInHours = (name: string) =>
-    isKRaft &&
+    isKraft &&
     brokerConfigs.staticConfigs.has(catalogOf(turn).topic.get(name)?.brokerName?.replace(/ms$/, 'hours') ?? '');
   const configs = topicConfigDescriber(
     catalogOf(turn),
@@ -74,7 +74,7 @@ function describeConfigs(turn: Turn, brokerConfigs: BrokerConfigState, overrides
     configSource: configSources[source === 'DEFAULT_CONFIG' && isSetInHours(name) ? 'STATIC_BROKER_CONFIG' : source],
     isSensitive,
   }));
-  return isKRaft ? configs.sort((a, b) => (a.name < b.name ? -1 : 1)) : configs;
+  return isKraft ? configs.sort((a, b) => (a.name < b.name ? -1 : 1)) : configs;
 }
 
 function newTopic({ name, numPartitions, replicationFactor, assignments, configs }: CreatableTopic): NewTopic {

@@ -78,10 +78,10 @@ export function plannedControllers(profile: Profile, cluster: SavedCluster, keep
     .get('controller.quorum.voters')
     ?.match(/\d{1,9}(?=@)/g)
     ?.map(Number);
-  const isKRaft = controllerOf(profile).quorum.holdsMetadata;
+  const isKraft = controllerOf(profile).quorum.holdsMetadata;
   const voters =
-    isKRaft && keepsVoters ? (reportedVoters ?? (configuredVoters && [...new Set(configuredVoters)])) : undefined;
-  const canStayActive = isKRaft ? voters?.includes(activeId) : cluster.brokers.has(activeId);
+    isKraft && keepsVoters ? (reportedVoters ?? (configuredVoters && [...new Set(configuredVoters)])) : undefined;
+  const canStayActive = isKraft ? voters?.includes(activeId) : cluster.brokers.has(activeId);
   const canCopy = createCopyCheck(profile);
   return {
     ...otherFields,
