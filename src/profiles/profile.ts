@@ -45,7 +45,8 @@ export interface Profile {
   readonly isrOrder: 'scala-set' | 'java-hash-set';
   /**
    * KRaft: when a reassignment is complete. 'all-in-sync': all target replicas must be in sync. 'additions-in-sync':
-   * only the added replicas must be in sync, unless the reassignment removes more replicas than it adds.
+   * only the added replicas must be in sync. But if the reassignment removes more replicas than it adds, all target
+   * replicas must be in sync too.
    */
   readonly reassignmentCompletion: 'all-in-sync' | 'additions-in-sync';
   /**
@@ -98,7 +99,7 @@ export interface Profile {
   readonly clusterId: string | null;
   /** Configurations that a new cluster's controller copies from its own file to the brokers' dynamic defaults. */
   readonly initialDefaultBrokerConfigs: readonly string[];
-  /** Defaults of configurations that affect the simulation. The tools' tables are in profiles/configs. */
+  /** Defaults of configurations that affect the simulation. profiles/configs defines all configurations of Kafka. */
   readonly defaults: Readonly<Record<string, string>>;
   /**
    * The release's own server.properties. `{id}`, `{port}` and `{voters}` stand for the node's id, its port and the

@@ -68,6 +68,7 @@ interface Tables {
   readonly configs: readonly ConfigEffect[];
   readonly errors: readonly ToolError[];
   readonly fields: readonly Field[];
+  /** Each entry names a Java class of Kafka, and the settings that this class reads. */
   readonly settings: readonly SettingsOfKafkaClass[];
 }
 

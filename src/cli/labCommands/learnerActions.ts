@@ -16,6 +16,8 @@ import type { ConsentOptions } from './consent';
 import { printLabJson, textOf } from './labJson';
 import { LabPrinter } from './printer';
 
+// The option --shell (`shell`) allows the commands of a lab to run programs other than Kafka Lab's own tools.
+
 interface LabContext {
   readonly attempt: LabAttempt;
   readonly printer: LabPrinter;
@@ -137,7 +139,7 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
     const isDone = !stuck && attempt.step.checks.length === 0 && attempt.stepProgress.doneMs !== null;
     if (isGoalReached || (isDone && !nextHint))
       return printer.print(['You have reached the goal of this step. Go on: kafka-lab lab next']);
-    printer.printTypoWarnings();
+    printer.printTypoWarnings(); // The learner may have mistyped the name of a topic or a setting.
     if (nextHint) printer.printHint(nextHint);
     if (stuck) return printer.printRecovery(stuck);
     if (nextHint) return printer.print(['Still stuck? kafka-lab lab hint']);
