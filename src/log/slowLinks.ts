@@ -7,7 +7,7 @@ import { commonEndOffset, epochAt } from './lineage';
 
 /** The next fetch of a follower over a slow link. All times are cluster times, ms. */
 export interface SlowFetch {
-  /** When the fetch reaches the leader. */
+  /** When the leader handles the fetch. If the fetch already waits at the leader, this is the time of the write. */
   readonly atMs: number;
   /** When the leader wrote the first record that the follower has not confirmed, or when the delay began, if later. */
   readonly writtenMs: number;
@@ -18,7 +18,7 @@ export interface SlowFetch {
 /**
  * Computes a follower's next fetch while a network delay fault is active. A follower has one fetch in flight at a time.
  * The response brings records, and the next fetch confirms them one round trip later. We compute these times from the
- * times of the writes, so an idle follower causes no events.
+ * times of the writes, so an idle follower needs no timers.
  * @returns undefined if the link is not slow, or if the follower has confirmed all records. Also undefined before the
  * follower's first fetch from this leader, and for a follower outside the ISR that is fast enough to join it
  */

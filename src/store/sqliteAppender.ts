@@ -43,6 +43,7 @@ export class SqliteAppender implements Appender {
   readonly storeCleanedBatch: Appender['storeCleanedBatch'] = (partition, batch) =>
     insertCleanedBatch(this.view, partition, batch, this.nextOffset);
 
+  /** Stores a failed start of a node or a failed election, for the nodes' log files. It adds no record. */
   readonly storeFailure: Appender['storeFailure'] = (action, nextOffset = this.nextOffset) =>
     insertFailedAction(this.view, action, nextOffset);
 
@@ -99,6 +100,10 @@ export class SqliteAppender implements Appender {
     this.command = words && this.commands.captureStart(words, meta);
   }
 
+  /**
+   * Stores the data for undo at the end of the transaction.
+   * @param effect says whether the transaction changed anything, and whether the command itself made a change
+   */
   finishCommand(effect: CommandEffect): void {
     this.view.recordCount.save();
     this.commands.saveEffect(this.command, effect, this.images);
