@@ -25,7 +25,10 @@ export interface ClientVersion {
   readonly maxInFlightCheck: 'constructor' | 'asked' | 'always';
   /** If true, KafkaProducer's constructor reports an unknown compression.type. Otherwise ProducerConfig does. */
   readonly checksCompressionInConstructor: boolean;
-  /** The generations from which members may keep their partitions with a sticky assignor (KAFKA-12984). */
+  /**
+   * Which members may keep their partitions with a sticky assignor (KAFKA-12984). `latest-generation`: only members
+   * that report the highest generation. `each-generation`: also members that report an older generation.
+   */
   readonly stickyRules: 'latest-generation' | 'each-generation';
   /** Default of partition.assignment.strategy, by the assignors' names. */
   readonly defaultAssignors: readonly string[];

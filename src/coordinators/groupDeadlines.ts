@@ -101,7 +101,7 @@ function nextExpiry(view: ClusterView, group: string, state: GroupMetadata): Due
     cause: { kind: 'due', rule: 'members-silent', group, sessionTimeoutMs },
     // Even a stable group has this event. With `periodic`, `kafka-lab settle` does not wait for it.
     periodic: true,
-    // A member that runs in the process that moves the clock is alive. Then `recordHeartbeat` runs instead of `run`.
+    // A member is alive while its process runs (`RunningMembers`). Then `recordHeartbeat` runs instead of `run`.
     client: {
       id: memberId,
       recordHeartbeat: (turn) => turn.emit({ type: 'GroupHeartbeatRecord', group, memberId, heardMs: turn.nowMs }),

@@ -12,7 +12,10 @@ export interface ToolCall {
   readonly folder: string;
   /** The shell's KAFKA_LAB_HOME; '' for none. */
   readonly home: string;
-  /** The shell's KAFKA_LAB_FROM, which names the network in which the simulated clients run. */
+  /**
+   * The shell's KAFKA_LAB_FROM. It says where the simulated clients run: 'here' (this computer), 'inside' (the network
+   * of the brokers' containers) or 'outside' (another computer). The place decides which addresses they can reach.
+   */
   readonly from?: string;
   readonly name: string;
   readonly argv: readonly string[];
@@ -72,7 +75,7 @@ export class CommandShell {
     this.callsFolder = join(folder, '.calls');
     const work = join(folder, 'work');
     for (const each of [this.callsFolder, work]) mkdirSync(each, { recursive: true, mode: 0o700 });
-    // The shell inherits all environment variables except these three.
+    // The shell does not inherit these three environment variables. It inherits the others, unless `env` sets them.
     const { KAFKA_LAB_HOME: _home, KAFKA_LAB_FROM: _from, BASH_ENV: _bashEnv, ...inherited } = process.env;
     this.bash = spawn('bash', ['--norc', '--noprofile', '-c', script(tools)], {
       cwd: work,
