@@ -50,7 +50,10 @@ export class NodeMemory {
   hasPartitionMetadata = false;
   /** ZooKeeper mode: the template values of the oldest request of the controller that this broker has not answered. */
   unansweredRequest: object | undefined;
-  /** ZooKeeper mode: the partitions that this broker led when it lost its session as the running controller. */
+  /**
+   * ZooKeeper mode: the partitions that this broker led when it lost its session. The map is empty unless the broker
+   * was the active controller at that time and its process was still running.
+   */
   ledAtSessionEnd: ReadonlyMap<LoggedPartition, PartitionState> = new Map();
   /** KRaft controller: how many passages about the replay of the metadata log this process has logged. */
   replayedCount = 0;

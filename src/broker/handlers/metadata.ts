@@ -65,7 +65,8 @@ function* describeAllTopics(
   nodeId: number,
   offlineAmong: OfflineReplicas,
 ): Iterable<MetadataResponseTopic> {
-  // A topic is announced when the controller has sent at least one of its partitions to the brokers.
+  // The brokers know a topic when the controller has sent them at least one of its partitions.
+  // `knowsTopic` checks this node too, because its metadata may be stale.
   for (const topic of topicsKnownToBrokers(view))
     if (knowsTopic(view, nodeId, topic)) yield describe(view, nodeId, topic, offlineAmong);
 }

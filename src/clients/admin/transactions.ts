@@ -44,6 +44,7 @@ export function listTransactions(
 ): readonly ListedTransaction[] {
   const request = { stateFilters: [], producerIdFilters: producerIds, durationFilter: durationMs };
   // With `canUseOtherBroker`, a call does not wait for a broker that has left the cluster (since Kafka 4.3).
+  // The client asks no other broker in its place. `askEachBroker` returns an error for it, so the whole list fails.
   const answers = askEachBroker(admin, describeNodes(admin, 'listTransactions'), (options) =>
     admin.call('listTransactions', 'ListTransactions', request, { ...options, canUseOtherBroker: true }),
   );

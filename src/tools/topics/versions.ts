@@ -71,8 +71,8 @@ export interface TopicsVersion {
   /** The old Scala tool, which can use ZooKeeper directly. Its argument checks differ from the Java tool's. */
   readonly supportsZooKeeper: boolean;
   /**
-   * The tool refuses --delete-config together with --bootstrap-server, even in a release without --zookeeper. If false,
-   * it only prints a warning.
+   * The tool still treats --delete-config as a supported option. But it refuses this option together with
+   * --bootstrap-server, so a release without --zookeeper always refuses it. If false, the tool only prints a warning.
    */
   readonly deletesConfigs: boolean;
   /** The hint to use kafka-configs, in the error about --alter with --config. */
