@@ -22,15 +22,15 @@ export function raiseLogStart(turn: Turn, partition: Partition, beforeOffset: nu
 }
 
 /**
- * The lowest log start offset of the live replicas (Partition.lowWatermarkIfLeader). Returns -1 if a live follower has
- * not fetched from the leader yet. A broker counts as live until its session ends.
+ * The lowest log start offset of the live replicas (Partition.lowWatermarkIfLeader). Returns -1 if the leader does not
+ * know the log end of a live follower. A broker counts as live until its session ends.
  */
 export function lowWatermark(view: ClusterView, partition: Partition): number {
   const logs = view.replicaLogs(partition);
   const startOffsets = partition.replicas.flatMap((id) => {
     const node = view.node(id);
     if (id !== partition.leader && !(node && isAlive(node))) return [];
-    // `fetchedOffset` is -1 until the follower's first fetch from this leader.
+    // If a new leader has records above its high watermark, `fetchedOffset` is -1 until the follower's first fetch.
     const { fetchedOffset, startOffset } = logs.get(id) ?? emptyLog(id);
     return id !== partition.leader && fetchedOffset < 0 ? -1 : startOffset;
   });

@@ -34,7 +34,8 @@ export function undoCommands(view: StateView, count: number): UndoRedoResult {
   const rows = view.sql('SELECT id, words, changes, start FROM command ORDER BY id DESC').all() as CommandRow[];
   const selected = firstChanges(rows, count);
   if (!selected) return tooFew(rows);
-  // Delete the actions that failed since the last undo or redo. They must not appear between commands after a redo.
+  // Failed node starts and failed leader elections are stored for the nodes' log files. Delete those that happened
+  // since the last undo or redo. Otherwise they would appear between the commands that a redo restores.
   dropFailuresSinceUndo(view);
   let metaAfter: CommandStart['meta'] = metaRows(view);
   for (const row of selected) {

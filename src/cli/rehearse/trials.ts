@@ -30,7 +30,10 @@ export interface Restart {
 /** The result of a rehearsal in which brokers restart one after another. */
 export interface RollingRestart {
   readonly restarts: readonly Restart[];
-  /** How long (cluster time, ms) the cluster took to settle before the first restart; 0 if no broker was throttled. */
+  /**
+   * How long (cluster time, ms) the first restart waited for brokers whose catch-up was slowed by a replication
+   * throttle. It is 0 if there was no such broker.
+   */
   readonly waitedMs: number;
   /** Dead brokers that the user should start first, because their partitions cannot lose another replica. */
   readonly startFirst: readonly number[];
