@@ -1,7 +1,10 @@
 import type { JoiningMember } from '../model/groups';
 import type { ErrorCode } from '../protocol/errors';
 
-/** The fields of a member that come from its JoinGroup request. The coordinator sets the omitted fields. */
+/**
+ * The fields of a member that come from its JoinGroup request. The coordinator sets the omitted fields. For example,
+ * `releaseUntilMs` is the time by which the member must give up its revoked partitions (KIP-848).
+ */
 export type JoinRequestMember = Omit<JoiningMember, 'hasJoined' | 'isNew' | 'hasSynced' | 'heardMs' | 'releaseUntilMs'>;
 
 /** A JoinGroup request that fails immediately, with the member id for the response. */

@@ -120,16 +120,19 @@ export function translationProblems(original: Lab, translation: Lab): readonly P
 
 // Each of the following functions returns the data that must be equal in a translation and its original.
 
+/** A block's `labels` name the profiles and variants to which the block applies. */
 function commandsKey(parts: readonly Part[]): unknown {
   return consoleGroupsOf(parts).map(({ blocks }) =>
     blocks.map(({ labels, entries }) => [labels, entries.map(({ command }) => command)]),
   );
 }
 
+/** `triggerCommands` make the mistake that the hint is about. After these commands, `condition` is true. */
 function hintKey({ condition, parts, triggerCommands }: Step['hints'][number]): unknown {
   return [condition?.text, commandsKey(parts), triggerCommands];
 }
 
+/** A question without choices has a `query`, which reads the right answer from the cluster. */
 function questionKey({ choices, query }: Question): unknown {
   return [choices.map(({ isRight }) => isRight), query?.text];
 }

@@ -12,8 +12,8 @@ export const neverInformedMs = 0;
 
 /**
  * Converts a wrong advertised address into a Cut (a broken link). Both leave a broker with stale metadata, so the same
- * code handles them. The Cut goes from the broker to itself, so it blocks no connection directly. `isOutgoing`
- * normally limits a Cut to the connections that `node` opens.
+ * code handles them. The Cut goes from the broker to itself, so it blocks no connection directly. For the same
+ * reason, the value of `isOutgoing` has no effect here.
  *
  * `affectedPeer` says who cannot reach the broker:
  * - 'brokers': the other brokers.
