@@ -7,6 +7,7 @@ import type { TemplateValues } from './templates';
  * @param passage the name of the lines in fixtures/logs
  */
 export function logReplay(cluster: LoggedCluster, passage: string, ...values: TemplateValues): void {
+  // A log is "wanted" if the caller asked for its lines. The lines of other logs are not calculated.
   if (!cluster.isControllerKraft || !cluster.isControllerLogWanted) return;
   cluster.replayPassages.push({ passage, values });
   for (const node of cluster.nodes.values()) logMissingReplays(cluster, node);
@@ -26,6 +27,7 @@ export function discoverController(cluster: LoggedCluster, node: LoggedNode): vo
   const knownController = node.memory.knownController ?? null;
   // `lostSinceMs` is set if the quorum's leader has stopped or has lost its majority.
   if (!controller?.isRunning || lastElection.lostSinceMs !== null || !cluster.hasControllerLink(node)) return;
+  // `isAlive` means that the broker has a session, here with ZooKeeper.
   if (node.isKraft ? !cluster.isControllerKraft : !node.isAlive) return;
   if (knownController?.epoch !== epoch) {
     node.memory.knownController = { controller, epoch };
@@ -86,7 +88,8 @@ function becomeFollower(
     hasWatermark,
     votedFor,
     isFollower: true,
-    // The process has had no Raft state yet. The template then prints the leader's static endpoints.
+    // `isRestored` means that Follower is the first Raft state of this process, for example after a restart.
+    // The template then prints the leader's static endpoints.
     isRestored: node.memory.lastRaftState === null,
   });
   node.memory.lastRaftState = { ...node.memory.lastRaftState, hasWatermark: true };

@@ -176,13 +176,16 @@ export function addFetchers(cluster: LoggedCluster, node: LoggedNode, replicas: 
  */
 function checkLastEpoch(cluster: LoggedCluster, replica: Replica, peer: LoggedNode): void {
   const { lineage, startOffset, endOffset } = replica.log;
+  // `commonEpoch` is the last epoch that both the follower and the leader have. The leader's response names it.
   const commonEpoch = lineage.at(-1)?.epoch ?? replica.lastEpochAsLeader;
   const values = { peer, commonEpoch, offset: endOffset, lastOffset: endOffset - 1 };
+  // `lastEpoch` is the larger of `lastEpochAsLeader` and the last epoch in `lineage`.
   // The log has no epoch if `lastEpoch` is -1, or if retention has deleted all records together with their epochs.
   if (replica.lastEpoch < 0 || (startOffset === endOffset && replica.lastEpochAsLeader < 0))
     cluster.writeForReplica(replica, 'truncates-to-watermark', values);
   else if (replica.lastEpochAsLeader > commonEpoch) cluster.writeForReplica(replica, 'truncates-nothing', values);
-  // The truncation removes an epoch without records from Kafka's epoch cache. -1 means that there is no such epoch.
+  // Kafka's epoch cache has `lastEpochAsLeader` even if that epoch has no records. The truncation removes such an
+  // epoch from the cache, so `lastEpochAsLeader` becomes -1 (none).
   if (lineage.length > 0) replica.lastEpochAsLeader = -1;
 }
 
