@@ -167,7 +167,7 @@ export class NodeLogs {
       // `waitingActions` were delayed while the node could not receive the controller's messages.
       if (cluster.hasControllerLink(node)) for (const action of node.memory.waitingActions.splice(0)) action();
     }
-    // `reaction` logs how the controller handled the last event.
+    // `reaction` logs how the controller handled the change that caused these decisions, such as the loss of a broker.
     cluster.reaction?.();
     cluster.reaction = undefined;
     (cluster.isControllerKraft ? logQuorumDecisions : logZooKeeperDecisions)(cluster, next);

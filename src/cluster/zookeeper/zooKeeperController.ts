@@ -49,7 +49,8 @@ export const zooKeeperController: Controller = {
   answersReads: (view) => zooKeeperController.isAvailable(view),
   // The controller sends LeaderAndIsr, UpdateMetadata and StopReplica requests to the brokers.
   sendsRequests: true,
-  // Without a controller, brokers answer a request that changes metadata with a timeout error.
+  // Without a controller, a request that changes metadata waits until its deadline. The broker then stops waiting and
+  // answers with REQUEST_TIMED_OUT.
   brokersWaitForController: false,
   partitions: zooKeeperPartitions,
   topics: zooKeeperTopics,

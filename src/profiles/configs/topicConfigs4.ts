@@ -3,8 +3,8 @@ import { topicConfigs39 } from './topicConfigs39';
 
 /**
  * Topic configurations of 4.1. A row has the name, type, default and validator. `broker` names the broker configuration
- * that gives the default. `after` inserts new rows after the row with that name. Descriptions hide an `isInternal`
- * configuration unless it is set.
+ * that gives the default. `after` inserts new rows after the row with that name. A DescribeConfigs response lists an
+ * `isInternal` configuration only if it is set.
  */
 export const topicConfigs41 = (): readonly ConfigRow[] =>
   changeRows(topicConfigs39(), {
