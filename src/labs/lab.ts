@@ -129,7 +129,7 @@ export function questionsOf({ parts }: Pick<Step, 'parts'>): readonly Question[]
 
 /** The profile and the variant in which a lab runs. */
 export interface Scenario {
-  /** Empty for a file that is not a lab. */
+  /** Empty if `runFile` runs the console blocks of a Markdown file that is not a lab. Such a file has no profile. */
   readonly profile: string;
   /** From 0. */
   readonly variant: number;

@@ -27,7 +27,8 @@ export const describeClusterHandler: Handler<'DescribeCluster'> = {
       errorMessage: null,
       endpointType,
       clusterId: view.clusterId,
-      // `reportedLeader` is the quorum's leader. Without a majority it is the last leader (KIP-996) or -1.
+      // `reportedLeader` is the quorum's leader. Without a majority, releases with pre-vote (KIP-996) report the last
+      // leader. Older releases report -1.
       controllerId: isController ? reportedLeader(view) : view.activeController().id,
       brokers: isController ? controllers(view) : brokers(view, connection, includeFencedBrokers),
     };

@@ -38,7 +38,8 @@ function haveSameTopics(a: readonly string[], b: readonly string[]): boolean {
 
 /**
  * Decides who owns each partition (AbstractStickyAssignor.allSubscriptionsEqual since 3.2). If two members claim a
- * partition, the later generation wins.
+ * partition, the later generation wins. As in Kafka, the comparison uses `claim.generation` of the second member, but
+ * `subscription.generation` of the first member.
  * @param counts the number of partitions by topic. Claims for other topics are ignored
  * @param pool `pool.intern` returns one shared object for each partition, so that partitions can be keys of a map
  */
