@@ -151,7 +151,7 @@ function waitPhrase({ writtenMs, waitedMs, isr, fetchedBy, leftIsr }: Acknowledg
   if (waitedMs === 0 && !isLongWait)
     return ['Acknowledged at once: every replica in the ISR ({0}) has the batch', isr.join()];
   const duration: Phrase = ['Acknowledged after {0} s of cluster time', (isLongWait ? totalMs : waitedMs) / 1000];
-  const durationAndLeaderWait: Phrase = isLongWait
+  const durationAndRetryWait: Phrase = isLongWait
     ? ['{0}. The producer waited {1} s before the attempt that succeeded', duration, retryWaitMs / 1000]
     : duration;
   const waits = joinPhrases(
@@ -161,9 +161,7 @@ function waitPhrase({ writtenMs, waitedMs, isr, fetchedBy, leftIsr }: Acknowledg
     ],
     '{0}, {1}',
   );
-  return waits === undefined
-    ? durationAndLeaderWait
-    : ['{0}. The leader waited until {1}', durationAndLeaderWait, waits];
+  return waits === undefined ? durationAndRetryWait : ['{0}. The leader waited until {1}', durationAndRetryWait, waits];
 }
 
 /** Prints lines. If lines differ only in their numbers, it prints the first one and counts the others. */

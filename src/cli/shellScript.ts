@@ -19,11 +19,12 @@ export async function runScript(
   let exitCode = 0;
   for (let at = 0; at < lines.length; at++) {
     let line = lines[at]!;
+    // As in bash, a backslash does not continue a comment.
+    if (line.trim() === '' || line.trimStart().startsWith('#')) continue;
     // `isOpenInBash` is true if a loop, a quote or a here-document is not closed yet.
     const isIncomplete = () => endsInBackslash(line) || (!toolCall(line) && bash.isOpenInBash(line));
-    while (at + 1 < lines.length && line.trim() !== '' && isIncomplete()) line += `\n${lines[++at]}`;
+    while (at + 1 < lines.length && isIncomplete()) line += `\n${lines[++at]}`;
     const text = line.trim();
-    if (text === '' || text.startsWith('#')) continue;
     const exitCommand = /^(?:exit|quit)(?:\s+(\d+))?$/.exec(text);
     if (exitCommand) {
       exitCode = Number(exitCommand[1] ?? exitCode);

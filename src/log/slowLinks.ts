@@ -29,7 +29,7 @@ export function slowFetch(
   follower: ReplicaLog,
 ): SlowFetch | undefined {
   const rttMs = roundTripMs(view, follower.broker, leader.broker);
-  // `fetchedOffset` is the follower's log end as the leader knows it; -1 before its first fetch from this leader.
+  // `fetchedOffset` is the follower's log end as the leader knows it; -1 if the leader does not know it yet.
   if (rttMs === 0 || follower.fetchedOffset < 0) return undefined;
   const commonEnd = commonEndOffset(leader, follower);
   const confirmedEnd = Math.min(commonEnd, follower.fetchedOffset);

@@ -45,7 +45,7 @@ export interface DueEvent {
    */
   readonly periodic?: true | 'elects';
   /**
-   * Set if the event is a client's timeout. A client that runs in the process that moves the clock is still alive and
+   * Set if the event is a client's timeout. A client is alive while its process runs, and then it
    * must not time out. For such a client, `recordHeartbeat` is called instead of `run`.
    */
   readonly client?: { readonly id: string; recordHeartbeat(turn: Turn): void };

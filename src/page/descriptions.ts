@@ -102,7 +102,7 @@ const statusTexts: Readonly<Record<SceneRecord['fate'], Phrase>> = {
   waiting: ['It is not yet on all in-sync replicas, so consumers do not see it.'],
   'never acknowledged': ['It is gone. Its producer got no acknowledgement.'],
   lost: ['It is LOST, although its producer got an acknowledgement.'],
-  deleted: ['It was deleted by the settings of the topic.'],
+  deleted: ['It was deleted by retention, or by kafka-delete-records.'],
   compacted: ['It is gone, because a later record has the same key.'],
   aborted: ['Its transaction was aborted.'],
 };

@@ -80,3 +80,7 @@ cd ${there} && kafka-lab init --quiet; cd ${elsewhere} && kafka-lab status`,
   );
   expect(stderr).toContain(`Your last cluster is in ${there}. Open it with: cd `);
 });
+
+test('a backslash at the end of a comment does not hide the next command', () => {
+  expect(sandbox.shell(`printf '%s\\n' '# note \\' 'echo ran' | kafka-lab shell`).stdout).toBe('ran\n');
+});

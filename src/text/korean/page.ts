@@ -65,7 +65,7 @@ export const pageSentences = {
     'ISR의 일부 레플리카에 아직 복제되지 않아 컨슈머에 보이지 않습니다.',
   'It is gone. Its producer got no acknowledgement.': '사라진 레코드입니다. 프로듀서는 성공 응답을 받지 못했습니다.',
   'It is LOST, although its producer got an acknowledgement.': '프로듀서가 성공 응답을 받았는데도 유실되었습니다.',
-  'It was deleted by the settings of the topic.': '토픽 설정에 따라 삭제되었습니다.',
+  'It was deleted by retention, or by kafka-delete-records.': '보존 정책이나 kafka-delete-records로 삭제되었습니다.',
   'It is gone, because a later record has the same key.': '같은 키의 새 레코드가 있어서 삭제되었습니다.',
   'Its transaction was aborted.': '트랜잭션이 중단되었습니다.',
 

@@ -80,6 +80,8 @@ const deserializers: Readonly<Record<string, Deserialize>> = {
 
 /** Float.toString prints the fewest digits that identify the float. */
 function floatText(value: number): string {
+  // `toPrecision` would drop the sign of -0.
+  if (value === 0) return javaDoubleText(value);
   for (let digits = 1; digits < 9; digits++) {
     const short = Number(value.toPrecision(digits));
     if (Math.fround(short) === value) return javaDoubleText(short);

@@ -82,7 +82,7 @@ function checkArgumentsIn28(line: Line): void {
 }
 
 /** The checks of TopicCommandOptions.checkArgs since 3.x. The caller has already checked that there is one action. */
-function checkArgumentsSince3(line: Line, { deletesConfigs: checksDeleteConfig, configHint }: TopicsVersion): void {
+function checkArgumentsSince3(line: Line, { checksDeleteConfig, configHint }: TopicsVersion): void {
   if (!checksDeleteConfig && line.has('delete-config')) {
     line.print(
       'delete-config option is no longer supported and deprecated since version 4.0. The config will be fully ' +

@@ -74,7 +74,7 @@ export interface TopicsVersion {
    * The tool still treats --delete-config as a supported option. But it refuses this option together with
    * --bootstrap-server, so a release without --zookeeper always refuses it. If false, the tool only prints a warning.
    */
-  readonly deletesConfigs: boolean;
+  readonly checksDeleteConfig: boolean;
   /** The hint to use kafka-configs, in the error about --alter with --config. */
   readonly configHint: string;
   /**
@@ -96,7 +96,7 @@ export interface TopicsVersion {
 export const versions = factsByRelease<TopicsVersion>({
   '2.8': {
     supportsZooKeeper: true,
-    deletesConfigs: true,
+    checksDeleteConfig: true,
     configHint: ' (the kafka-configs CLI supports altering topic configs with a --bootstrap-server option)',
     keepsEmptyAssignment: true,
     logger: 'kafka.admin.TopicCommand$',
@@ -116,7 +116,7 @@ export const versions = factsByRelease<TopicsVersion>({
     brokerListText: (brokers) => `[${brokers.join(', ')}]`,
   },
   '4.1': {
-    deletesConfigs: false,
+    checksDeleteConfig: false,
     configHint: ' (To alter topic configurations, the kafka-configs tool can be used.)',
     missingTopicText: (name) => name,
   },
