@@ -50,8 +50,8 @@ export function createTopic(
     if (problem) return problem;
   }
   let topicId: string;
-  // A copied cluster with the same seed as its original generates ids that are already in use. Skip them.
-  // An id is in use if its partition 0 exists.
+  // `kafka-lab init --like` copies the topic ids of another cluster. If that cluster is a simulation with the same
+  // seed, the generator repeats those ids. So the loop skips used ids. An id is in use if its partition 0 exists.
   do topicId = randomUuid(() => turn.random.bytes(16), turn.profile.idsMayStartWithDash);
   while (turn.partitionById(topicId, 0));
   turn.emit({ type: 'TopicRecord', topicId, name: topic.name });

@@ -3,7 +3,10 @@ import { blockFor, type ConsoleBlock, type ConsoleEntry, type ConsoleGroup, type
 import { readConsoleGroups } from './readLab';
 import { type BlockOutput, showsOutputOfVariant, trimLineEnds } from './runBlocks';
 
-/** The output of a run in one scenario, block by block. */
+/**
+ * The output of a run in one scenario, block by block. A scenario is a profile and a variant. A variant is one of a
+ * lab's alternative lists of set-up commands. A label such as "variant-2" marks a block for one variant.
+ */
 export interface ScenarioOutput extends Scenario {
   readonly blocks: readonly BlockOutput[];
 }

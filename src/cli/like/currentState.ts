@@ -4,6 +4,9 @@ import type { PartitionChangeRecord } from '../../model/records';
 import type { Turn } from '../../model/turn';
 import type { SavedCluster, SavedPartition } from './savedCluster';
 
+// `kafka-lab init --like` creates a simulated cluster (the "copy") from a real cluster (the "original").
+// A SavedCluster has all that is known about the original.
+
 /** How long ago (ms) dead brokers sent their last heartbeat. Their sessions have expired. */
 const lastHeartbeatAgeMs = 60_000;
 
