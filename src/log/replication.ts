@@ -124,7 +124,8 @@ export function isStepwise(view: ClusterView, partition: Pick<Partition, 'topic'
 }
 
 function isWatermarkBlocked(view: ClusterView, partition: Partition): boolean {
-  // A leader may not know that it was replaced. Then it waits for followers that already fetch from the new leader.
+  // A leader may not know that it was replaced. `partition` is then its old state, and `knowsEpoch` is false for the
+  // followers that know the newer epoch. These followers no longer fetch from the old leader, but it waits for them.
   if (partition.isr.some((id) => !knowsEpoch(view, partition, id))) return true;
   return view.profile.strictMinIsr && partition.isr.length < effectiveMinIsr(view, partition);
 }

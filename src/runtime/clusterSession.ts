@@ -95,7 +95,7 @@ export class ClusterSession implements ClusterHost {
     });
   }
 
-  /** Moves the clock by `ms`, at most 100 years, and runs the due events. @throws LimitReached after the year 9999 */
+  /** Moves the clock by `ms`, at most 100 years, and runs the due events. @throws like `SessionTime.timeAfter` */
   advance(ms: number): void {
     this.write((writer) => writer.advanceTo(this.time.timeAfter(ms)));
   }
@@ -203,7 +203,7 @@ export class ClusterSession implements ClusterHost {
           for (const [name, value] of Object.entries(clockMeta())) this.store.setMeta(name, value);
           const hasRecords = writer.emittedCount > atStart.emitted;
           const hasClockChanged = this.view.nowMs !== atStart.nowMs || this.hasSetMeta;
-          // Undo stores each transaction with `hasEffect`, but it counts only the commands with `isChange`.
+          // Undo stores the transaction if `hasEffect` is true. Undo counts the command only if `isChange` is true.
           writer.appender.finishCommand({
             hasRecords,
             hasEffect: hasRecords || hasClockChanged || writer.randomState !== atStart.random,
