@@ -93,8 +93,8 @@ function logNewTopic(cluster: LoggedCluster, topic: LoggedTopic): void {
 }
 
 /**
- * Marks the partition as changed on each ready broker that has a replica, if the caller wants that broker's log lines.
- * `applyMetadata` applies the new state later.
+ * Marks the partition as changed on each broker that has a replica and has loaded its logs (`isReady`). It skips
+ * brokers whose log lines the caller does not want. `applyMetadata` applies the new state later.
  */
 export function markUnapplied(cluster: LoggedCluster, partition: LoggedPartition): void {
   for (const id of partition.state.replicas) {

@@ -108,8 +108,9 @@ export function registerAndUnfence(turn: Turn, broker: ClusterNode, brokerEpoch:
 function registrationMs(view: ClusterView, broker: ClusterNode): number {
   const firstMs = broker.processSinceMs + brokerStartUpMs;
   const { lastContactMs, registered } = broker;
-  // The previous incarnation is already fenced. A controller that was elected after its last heartbeat has no session
-  // for it, because a new controller creates sessions only for unfenced brokers.
+  // `nextRegistrationMs` asks for this time only after the previous incarnation was fenced or unregistered.
+  // A controller that was elected after the last heartbeat of that incarnation has no session for it, because a new
+  // controller creates sessions only for unfenced brokers.
   const hasSession = registered && lastContactMs >= view.activeController().sinceMs;
   // In earlier releases the session ends when the broker is fenced. In later ones it lasts until its timeout.
   if (!hasSession || !view.profile.keepsSessionAfterCleanStop) return firstMs;

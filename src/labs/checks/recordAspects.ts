@@ -74,7 +74,10 @@ function duplicateCount(view: StoredCluster, scope: RecordScope): number {
   return count;
 }
 
-/** The number of records that leaders refused, and that were not written later either. */
+/**
+ * The number of records that leaders refused. `refusedWrites` has one entry for each record. It leaves out the records
+ * that a leader accepted in a later retry.
+ */
 function refusedCount(view: StoredCluster, scope: RecordScope): number {
   let count = 0;
   for (const topic of topicsOf(view, scope))
