@@ -73,7 +73,10 @@ export class LabAdvisor {
       .slice(0, maxReportedTypos);
   }
 
-  /** Like `onCopy`, for the learner's cluster. Also undefined if the cluster at the step's start was not saved. */
+  /**
+   * Runs `action` with a `StepTrial`, which tries the solutions on a copy of the learner's cluster. Returns undefined
+   * in the same cases as `onCopy`, or if the cluster at the step's start was not saved.
+   */
   private async withStepTrial<T>(
     folder: LabFolder,
     step: Step,
@@ -82,6 +85,7 @@ export class LabAdvisor {
     if (!folder.hasStepStart(step.number)) return undefined;
     const steps = this.lab.steps.slice(this.lab.steps.indexOf(step));
     return this.onCopy(folder.stepStartPath(step.number), steps, async (sandbox) => {
+      // `prepare` runs the solution from the step's start, to find out which of its commands change something.
       const trial = await StepTrial.prepare(sandbox, steps, this.scenario);
       sandbox.copyClusterFrom(folder.cluster);
       return action(trial);

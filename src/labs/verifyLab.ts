@@ -118,6 +118,7 @@ class LabRun {
   private async checkBlock(block: ConsoleBlock, hints: readonly Hint[]): Promise<void> {
     const output = await runBlock(this.sandbox, block, () => this.trackHints(hints));
     this.printed.push(...output.outputs);
+    // A block without a variant's label shows the output of the first variant. Other variants skip the comparison.
     if (!showsOutputOfVariant(this.scenario, block)) return;
     for (const { line, command, lines } of differencesOf(output)) this.report(line, verbatim(`$ ${command}`), lines);
   }

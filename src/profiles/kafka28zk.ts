@@ -52,7 +52,7 @@ export const kafka28zk: Profile = {
   metadataRecordVersions: {},
   reassignmentCompletion: 'all-in-sync', // A reassignment is complete when all target replicas are in sync.
   uncleanElection: 'on-config-change', // An offline partition gets a leader as soon as unclean elections are enabled.
-  keepsSessionAfterCleanStop: false, // KRaft ends a broker's session when it fences the broker.
+  keepsSessionAfterCleanStop: false, // In KRaft, a clean stop fences the broker and ends its session at once.
   hasPreVote: false,
   electionWinner: 'highest-id', // The KRaft controller with the highest id becomes the quorum's leader.
   features: {},
