@@ -24,7 +24,10 @@ export interface ControllerPlan {
 
 /** The settings of a new cluster. */
 export interface ClusterPlan {
-  /** The number of brokers. They get the ids 1..brokers, unless `plannedBrokers` lists their ids. */
+  /**
+   * The number of brokers. If `plannedBrokers` is not set, their ids count up from 1. These ids skip 101 to 199, which
+   * are reserved for controllers.
+   */
   readonly brokers: number;
   /** Set if each broker has its own id and properties. `brokers` is then the length of this list. */
   readonly plannedBrokers?: readonly PlannedBroker[] | undefined;

@@ -101,9 +101,11 @@ export interface ClusterState extends LogView {
   replicaDir(partition: PartitionKey, brokerId: number): string | undefined;
   /** The number of replicas in each directory of a broker with several directories. */
   replicaCountByDir(brokerId: number): ReadonlyMap<string, number>;
-  /** All replicas of a broker with several directories, sorted by topic and partition. `topicId` selects one topic. */
+  /**
+   * All replicas of a broker with several directories, sorted by `topicKey` and partition. `topicId` selects one topic.
+   */
   replicaLocations(brokerId: number, topicId?: string): readonly ReplicaLocation[];
-  /** Replicas that brokers copy into another of their directories, sorted by broker, topic and partition. */
+  /** Replicas that brokers copy into another of their directories, sorted by broker, topic name and partition. */
   futureReplicas(): readonly FutureReplica[];
   /** Partitions whose leader is not their first replica, including partitions without a leader. */
   partitionsWithoutPreferredLeader(): PartitionPages;

@@ -1,6 +1,9 @@
 import type { Outage } from './outages';
 
-/** The totals of all outages. Every field but `lostRecords` counts partitions, each only for its worst outage. */
+/**
+ * The totals of all outages. One `Outage` describes all problems of one partition. The first four fields count
+ * partitions. A partition with several problems counts only in the first field that applies.
+ */
 export interface OutageCounts {
   /** No leader until a broker returns. */
   readonly offline: number;

@@ -129,7 +129,7 @@ export const versions = factsByRelease<ShellRelease>({
       ls2,
       rmr: deleteAll({ hasBatchSizeOption: false }),
     },
-    printsExceptionsInGet: true,
+    printsExceptionsInGet: true, // If the command "get" fails, it prints the Java exception's class and message.
     noAuthMessage: 'Authentication is not valid ',
     printsNewlineBeforeStatInLs: false,
     logsExit: false,
