@@ -37,6 +37,7 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
   RegisterNodeRecord(record, cluster) {
     const { id, role, host, port, rack } = record;
     if (cluster.nodes.has(id)) return cluster.nodes.get(id)!.configure(record);
+    // `includesNode` returns true if the caller has asked for the log lines of this node.
     const node = new LoggedNode(id, role, host, port, rack, cluster.reader.includesNode(id));
     node.configure(record);
     cluster.nodes.set(id, node);
@@ -169,6 +170,7 @@ function removeTopic({ topicId, name }: RecordOf<'RemoveTopicRecord'>, cluster: 
     logReplay(cluster, 'deletion-replayed', topic);
     // `markUnapplied` notes that the brokers with a replica must still apply the change.
     for (const partition of topic.partitions) markUnapplied(cluster, partition);
+    // `memory` is the state of the node's process. `isReady` means that the broker has loaded its logs.
     for (const node of cluster.filterNodes(({ memory }) => memory.isReady))
       cluster.runWhenReachable(node, () => logDeletedOffsets(cluster, node, topic));
     if (hadSettings) cluster.changedConfigs.add(`topic ${name}`);
@@ -228,6 +230,7 @@ function logFault(record: FaultRecord, cluster: LoggedCluster): void {
       inShutdown: 0,
       directories,
     });
+    // `logAfterChanges` writes its lines later, when the number of changed partitions is known.
     if (cluster.isControllerKraft)
       logAfterChanges(cluster, 'dir-reported', { peer, dirId: peer.idOfDir(fault.dir), directories });
     else logOfflineReplicas(cluster, peer, fault.dir);

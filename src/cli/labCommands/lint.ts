@@ -107,6 +107,7 @@ function unknownLabels(lab: Lab): readonly Problem[] {
     const variant = variantOf(label); // The label "variant-2" gives 2. Variants in labels count from 1.
     return variant === undefined ? (profiles as readonly string[]).includes(label) : variant <= variants.length;
   };
+  // `lab.after` is the text after the last step. `step.after` is the text that is shown when the step is done.
   const parts = [lab.intro, lab.after, ...lab.steps.flatMap((step) => [step.parts, step.solution ?? [], step.after])];
   return consoleGroupsOf(parts.flat()).flatMap(({ blocks }) =>
     blocks.flatMap(({ labels, line }) => {

@@ -19,7 +19,7 @@ export interface ResourceAcls extends AclResource {
 
 /**
  * A resource with its ACL entries from the command line. `sets` has one list of entries for --operation, or one each
- * for --producer and --consumer. It has none if no principal is allowed or denied.
+ * for --producer and --consumer. If no principal is allowed or denied, `sets` is empty or has one empty list.
  */
 export interface RequestedAcls extends AclResource {
   readonly sets: readonly (readonly AclEntry[])[];
