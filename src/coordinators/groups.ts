@@ -90,7 +90,8 @@ export function writeRecords(
     records: records.map(encodeGroupRecord),
     producer,
     baseSequence,
-    isConfirmedLater: hasCoordinatorRuntime(turn), // If true, even an acks=1 write waits for the replicas.
+    // Kafka's new coordinator writes with acks=1, but the write counts as acknowledged only after it is replicated.
+    isConfirmedLater: hasCoordinatorRuntime(turn),
   });
   return 'errorCode' in written ? written : noError;
 }

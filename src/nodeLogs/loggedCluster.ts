@@ -74,7 +74,10 @@ export class LoggedCluster {
   isControllerLogWanted = false;
   /** What each KRaft controller logs when it replays the metadata log. A passage is a named group of log lines. */
   readonly replayPassages: { readonly passage: string; readonly values: TemplateValues }[] = [];
-  /** KRaft: the reports of brokers about their replicas' new directories. Applying a report removes it from here. */
+  /**
+   * KRaft: a broker reports the new directory of a replica to the controller, and this changes the partition. A report
+   * stays in this list until `applyReportedDirs` lets the nodes log the change.
+   */
   readonly reportedDirs: { readonly node: LoggedNode; readonly partitions: readonly LoggedPartition[] }[] = [];
   // The next five fields collect controller decisions that were read from the history but are not logged yet.
   failedElections: LoggedPartition[] = [];
@@ -161,7 +164,8 @@ export class LoggedCluster {
    */
   hasControllerLink(node: LoggedNode): boolean {
     const { controller } = this;
-    // `wrongAddressFor` lists who cannot reach the node. A 'new-controller' was elected after the node had started.
+    // `wrongAddressFor` lists who cannot reach the node. 'controller': no controller has reached it since its start.
+    // 'new-controller': the previous controller could reach the node, but the current controller cannot.
     if (node.wrongAddressFor.has('controller') || node.wrongAddressFor.has('new-controller')) return false;
     return (
       node.isRunning && !(controller && (node.isKraft ? this.isCut(node, controller) : this.isCut(controller, node)))

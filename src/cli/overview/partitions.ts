@@ -43,7 +43,10 @@ export interface PartitionOverview {
   readonly underReplicated: boolean;
   /** The leader is not the first replica, or there is no leader. */
   readonly notPreferred: boolean;
-  /** The number of acknowledged records that are lost, because the present or the next leader does not have them. */
+  /**
+   * The number of acknowledged records that the leader does not have. If there is no leader, a record is lost if no
+   * replica in the ISR, the ELR or the last known ELR has it.
+   */
   readonly lostRecords: number;
   /** The log of each replica, in the order of `replicas`. Empty if nothing was written. */
   readonly logs: readonly LogOverview[];
