@@ -24,6 +24,7 @@ export function dropSlowFollower(turn: Turn, brokerId: number): void {
   const write = turn.controller.partitions.isrWriter(turn);
   for (const { partition, atMs } of shrinkTimes(turn, brokerId)) {
     const others = partition.isr.filter((id) => id !== brokerId);
+    // A real leader keeps the ISR in a Scala or Java Set. So it writes the ids in the order of that Set.
     if (atMs <= turn.nowMs) write(partition, isrInLeaderSetOrder(turn, others));
   }
 }

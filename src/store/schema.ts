@@ -52,8 +52,9 @@ CREATE TABLE cleaned_batch (${historyColumns.cleaned_batch});
 CREATE UNIQUE INDEX cleaned_batch_place ON cleaned_batch (topic, partition, leader_epoch, base_offset, cleaning);`;
 
 /**
- * Columns of a command that can be undone. `words` has its arguments. `changes` is 1 if it changed something. `start`
- * is the state before the command. `bytes` is the size of its before-images.
+ * Columns of a command that can be undone. `words` has its arguments. `changes` is 1 if it changed something.
+ * `start` is a CommandStart as JSON: the table `meta` and the tables' next row ids, from before the command.
+ * `bytes` is the size of the command's before-images.
  */
 const commandColumns =
   'id INTEGER PRIMARY KEY, words TEXT NOT NULL, changes INTEGER NOT NULL, start TEXT NOT NULL, bytes INTEGER NOT NULL';

@@ -15,7 +15,7 @@ type ModuleFunction = (module: { exports: unknown }, load: Load, fileName: strin
 /** The index of main.ts in the module table. Index 0 is this loader. */
 const mainIndex = 1;
 const usageExitCode = 2;
-/** A file mode that gives other users no write permission. */
+/** `trustProblem` takes the write permissions that other users may have, as a file mode. This mode allows none. */
 const noOtherWriters = 0;
 
 /** Runs main.ts. The modules come from the command's cache if possible. The cache is updated when the command ends. */
