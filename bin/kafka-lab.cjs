@@ -54,7 +54,7 @@ function trustProblem(path, launcherMode = launcher.mode) {
   // WSL shows Windows drives with all permissions for everyone.
   if (/microsoft/i.test(require('node:os').release())) return undefined;
   const chmodHint = `remove that permission: chmod go-w ${quoted}`;
-  return `${path} may be written by other users and is not used; ${chmodHint}, or ${trustHint}`;
+  return `${path} is not used, because other users can write to it; ${chmodHint}, or ${trustHint}`;
 }
 
 /** Checks a file of code, and its folders up to dist or node_modules. @param {string} path */

@@ -76,7 +76,7 @@ function* checkLines(checks: readonly Check[], lostRecords: number, { paint, tra
   const label = (word: Sentence) => padEnd(translate([word]), labelColumns);
   const indent = ' '.repeat(labelColumns + 4);
   for (const { says, broken } of checks) {
-    yield `${broken.length > 0 ? paint.bad(label('broken')) : paint.good(label('ok'))}  ${translate([says])}`;
+    yield `${broken.length > 0 ? paint.bad(label('broken')) : paint.good(label('holds'))}  ${translate([says])}`;
     for (const violation of broken.slice(0, maxListedPerRule)) yield indent + violation;
     if (broken.length > maxListedPerRule) yield indent + translate(['and {0} more', broken.length - maxListedPerRule]);
   }

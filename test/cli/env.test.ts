@@ -103,7 +103,7 @@ describe('the folder with links to the commands', () => {
       chmodSync(join(home, 'path'), mode);
       const { exitCode, text } = await env();
       expect(exitCode).toBe(1);
-      expect(text).toContain(`${join(home, 'path')} other users can write to it`);
+      expect(text).toContain(`${join(home, 'path')} is not used, because other users can write to it`);
       expect(text).not.toContain('PATH=');
       expect(readdirSync(join(home, 'path'))).toEqual([]);
     }
@@ -111,7 +111,7 @@ describe('the folder with links to the commands', () => {
 
   test('is not created if other users may replace a folder above it', async () => {
     chmodSync(folder, 0o777);
-    expect((await env()).text).toContain(`${folder} other users can write to it`);
+    expect((await env()).text).toContain(`${folder} is not used, because other users can write to it`);
     expect(readdirSync(home)).toEqual([]);
     chmodSync(folder, 0o1777);
     expect((await env()).exitCode).toBe(0);

@@ -66,7 +66,9 @@ describe.each(testedProfiles)('cut links: %s', (profile) => {
     expect(await runAll('kafka-lab status')).not.toContain('Two leaders');
     expect(await isr()).toEqual(['1', '2', '3']);
     const ledger = await runAll('kafka-lab ledger');
-    expect(ledger).toMatch(/old .* lost\n +cause: clean election of broker 2 \(unknown to the old leader\)/);
+    expect(ledger).toMatch(
+      /old .* lost\n +cause: clean election of broker 2, while the old leader still accepted writes/,
+    );
     expect(ledger).toMatch(/new .* on 1,2,3 +committed/);
     expect((await runAll('kafka-lab verify')).split('\n').filter((line) => /^(broken|fails)/.test(line))).toEqual([]);
   });

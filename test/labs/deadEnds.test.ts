@@ -54,7 +54,7 @@ describe('lab lint tries the mistakes that learners make', () => {
     writeFileSync(file, labText('records orders count 1'));
     const { stdout, exitCode } = run(`kafka-lab lab lint ${file} --yes`);
     expect(exitCode).toBe(1);
-    expect(stdout).toContain('step 1 can be passed with this command twice: kafka-lab produce orders one. Step 2');
+    expect(stdout).toContain('can pass step 1 with this command twice: kafka-lab produce orders one. Then step 2');
     expect(stdout).toContain('"records orders count 1" never holds');
   });
 

@@ -79,11 +79,7 @@ describe('a lab is refused', () => {
       { check: 'broker 2 running' },
       /already pass before its commands run/,
     ],
-    [
-      'a check of an unknown property',
-      { check: 'orders-0 leeder 1' },
-      /tried\.md:15: "leeder" cannot be checked there: .*leader/,
-    ],
+    ['a check of an unknown property', { check: 'orders-0 leeder 1' }, /tried\.md:15: .* not "leeder": .*leader/],
     [
       'a hint that is never shown',
       { more: '### Hint if broker 3 stopped\n\nStart it.' },
@@ -111,7 +107,7 @@ describe('a lab is refused', () => {
     [
       'a block for a profile that the lab does not list',
       { more: '```console 2.8-zk\n$ kafka-lab status\n```\n' },
-      /2\.8-zk is no profile or variant of the lab/,
+      /2\.8-zk is not a profile or a variant of the lab/,
     ],
   ])('for %s', (_name, wrong, message) => {
     const answer = lint(lab(wrong));

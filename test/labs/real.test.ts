@@ -78,7 +78,7 @@ describe('a real cluster that cannot be used', () => {
     const options = `--real localhost:1 --kafka-home ${home} --with true --yes`;
     const answer = sandbox.shell(`node ${tool} lab run ${lab} ${options}`);
     expect(answer).toMatchObject({ stdout: '', exitCode: 1 });
-    expect(answer.stderr).toMatch(/^\S+\/node_modules other users can write to it and is not used.*\n$/);
+    expect(answer.stderr).toMatch(/^\S+\/node_modules is not used, because other users can write to it.*\n$/);
   });
 });
 
@@ -125,7 +125,7 @@ const clientChecks = [
 /** A fake of a real cluster with topic t on brokers 1, 2 and 3. It only lists the faults and writes that it gets. */
 class FakeCluster implements RealView {
   /** The brokers that are down. KafkaLabReplacement updates this map. */
-  readonly ended = new Map<number, 'stopped' | 'killed' | 'paused'>();
+  readonly downNodes = new Map<number, 'stopped' | 'killed' | 'paused'>();
   /** The faults and writes so far, as text. */
   readonly done: string[] = [];
   readonly actions: ClusterActions = {
@@ -141,7 +141,7 @@ class FakeCluster implements RealView {
     ];
   };
   brokers = async () => [1, 2, 3];
-  aliveBrokers = async () => [1, 2, 3].filter((id) => !this.ended.has(id));
+  aliveBrokers = async () => [1, 2, 3].filter((id) => !this.downNodes.has(id));
   controller = async () => null;
   config = async () => undefined;
   offset = async (): Promise<number> => {
@@ -149,7 +149,7 @@ class FakeCluster implements RealView {
   };
   group = async () => undefined;
   committedOffsets = async () => new Map();
-  processState = async (id: number) => this.ended.get(id) ?? 'running';
+  processState = async (id: number) => this.downNodes.get(id) ?? 'running';
   sessionState = async () => 'alive';
 }
 

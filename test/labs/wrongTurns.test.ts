@@ -111,7 +111,7 @@ test('in lab 5 the answer "10 seconds" is really wrong: the preferred leader is 
 
 test('a skipped step names the files that later steps need', () => {
   goToStep(14, 2);
-  expect(run('kafka-lab lab skip').stdout).toMatch(/Write them yourself:\n.*echo .*> plan\.json\n/);
+  expect(run('kafka-lab lab skip').stdout).toMatch(/Create them with:\n.*echo .*> plan\.json\n/);
 });
 
 test('a Korean lab shows Korean output, and refuses in Korean', () => {

@@ -186,7 +186,7 @@ const codePaths = ['dist', 'dist/modules.js', addonFolder, `${addonFolder}/bette
 describe('code is not run', () => {
   test.each(codePaths)('if all users can change it: %s', (path) => {
     chmodSync(join(installed, path), 0o777);
-    expectRefusal(launch(), new RegExp(`${path} other users can write to it and is not used.*chmod go-w`));
+    expectRefusal(launch(), new RegExp(`${path} is not used, because other users can write to it.*chmod go-w`));
     expectHelp(launch({ KAFKA_LAB_TRUST: installed }));
     expect(existsSync(cache)).toBe(true);
   });
@@ -221,7 +221,7 @@ describe('code is not run', () => {
     rmSync(join(installed, 'node_modules'), { recursive: true });
     expectHelp(launch());
     chmodSync(shared, 0o777);
-    expectRefusal(launch(), /node_modules other users can write to it/);
+    expectRefusal(launch(), /node_modules is not used, because other users can write to it/);
   });
 });
 

@@ -172,7 +172,7 @@ describe('a folder that other users can write to', () => {
       expectRefusal(sandbox.run(command), /other users can write to it.*chmod go-w.*KAFKA_LAB_TRUST=/);
       chmodSync(sandbox.home, 0o755);
       chmodSync(sandbox.file, 0o666);
-      expectRefusal(sandbox.run(command), /cluster\.db other users can write to it/);
+      expectRefusal(sandbox.run(command), /cluster\.db is not used, because other users can write to it/);
       expect(sandbox.run(command, { KAFKA_LAB_TRUST: sandbox.home }).exitCode).toBe(0);
     },
   );
@@ -267,7 +267,7 @@ describe('files of a killed init', () => {
 
   test("do not include a user's file that has the name of init's temporary file", () => {
     const answer = sandbox.shell('mkdir home; echo hi > home/.new-$$; exec kafka-lab init');
-    expectRefusal(answer, /\.new-\d+ is in the way\. Move it away/);
+    expectRefusal(answer, /\.new-\d+ already exists\. Move it away/);
     const [name] = readdirSync(sandbox.home);
     expect(readFileSync(join(sandbox.home, name!), 'utf8')).toBe('hi\n');
   });

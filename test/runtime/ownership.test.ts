@@ -79,11 +79,11 @@ test('a folder for PATH is refused if other users can add files to it, or replac
   if (isRoot) for (const each of [join(folder, 'a'), commands]) chownSync(each, owner, owner + 1);
   expect(whyCommandsUntrusted(commands, me)).toBeUndefined();
   chmodSync(join(folder, 'a'), 0o777);
-  expect(english(whyCommandsUntrusted(commands, me)!)).toContain(`${join(folder, 'a')} may be written`);
+  expect(english(whyCommandsUntrusted(commands, me)!)).toContain(`${join(folder, 'a')} is not used`);
   chmodSync(join(folder, 'a'), 0o1777);
   expect(whyCommandsUntrusted(commands, me)).toBeUndefined();
   chmodSync(commands, 0o1777);
-  expect(english(whyCommandsUntrusted(commands, me)!)).toContain(`${commands} may be written`);
+  expect(english(whyCommandsUntrusted(commands, me)!)).toContain(`${commands} is not used`);
   expect(whyCommandsUntrusted(commands, { ...me, trustedPaths: [folder] })).toBeUndefined();
 });
 

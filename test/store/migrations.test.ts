@@ -52,7 +52,11 @@ const reworded = (text: string) =>
       '"|" marks the high watermark of the replica. "." marks',
     )
     .replace(/^(Took back: .*), (just now)$/gm, '$1 (it ran $2, cluster time)')
-    .replace('Brought back:', 'Repeated:');
+    .replace(
+      /also with acks=all: (\d) in the ISR(.*) \(from the brokers\)/,
+      "even with acks=all: the ISR size is $1$2 (the brokers'\n    value)",
+    )
+    .replaceAll('Brought back:', 'Repeated:');
 /** Version 1 stored the sentences about timers, so they keep their words. Later versions store the data. */
 const rewordedTimers = (text: string) =>
   text.replace(/(because |\()session of/g, '$1the session of').replaceAll(' caught up with its leaders', ' caught up');

@@ -81,7 +81,7 @@ describe('a port', () => {
 
   test('sends its answers over a slow link before it closes the connection after malformed data', async () => {
     const served = serve();
-    changeCluster(served, (turn) => delayLink(turn, { node: 1, other: 'clients', delayMs: 200 }));
+    changeCluster(served, (turn) => delayLink(turn, { kind: 'delay', node: 1, other: 'clients', delayMs: 200 }));
     const client = await served.client(1);
     client.send('Metadata', 9, { topics: [] });
     client.socket.write(Buffer.from([255, 255, 255, 255]));

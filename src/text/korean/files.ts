@@ -132,7 +132,7 @@ export const fileSentences = {
   'Failed checks: {0} of {1}. The file is damaged, or kafka-lab has a bug. Report it with the output of: {2}':
     '규칙 {1}개 중 {0}개를 위반했습니다. 파일이 손상되었거나 kafka-lab의 버그입니다. 다음 명령의 출력과 함께 제보해 주세요: {2}',
   broken: '위반',
-  ok: '정상',
+  holds: '정상',
   '{0} after an acknowledgement (kafka-lab ledger --problems)': '성공 응답을 받은 {0}(kafka-lab ledger --problems)',
   'The file is not damaged': '파일이 손상되지 않았습니다',
   'No batch of records changed after it was written, and no log has a gap':
