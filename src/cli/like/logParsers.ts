@@ -51,7 +51,8 @@ export const endOffsetParser: EntryParser = {
   read(lines) {
     const [, topic, partition, offset] = offsetLine.exec(lines.join(' ')) ?? [];
     if (offset === undefined) return undefined;
-    // The tool prints an empty offset if it has found none. Such a line adds nothing. The result is not used.
+    // The tool prints an empty offset if it has found none. Such a line adds nothing.
+    // The caller ignores the return value of the function below.
     return ({ offsets }) => offset === '' || offsets.latest.set(`${topic}-${partition}`, Number(offset));
   },
   expected: ['a line of {0}, such as: {1}', 'kafka-get-offsets', 'orders:0:1500'],

@@ -68,6 +68,7 @@ export function checkConfigValue(
   }
 }
 
+/** Kafka's ValidList since KIP-1161. It needs no check for duplicates, because configValue.ts removes them first. */
 function checkDistinctList(
   name: string,
   value: ConfigValue,
