@@ -12,7 +12,10 @@ interface CommandRow {
   readonly id: number;
   /** The command's arguments, as JSON. */
   readonly words: string;
-  /** 1 if the command changed something, otherwise 0. */
+  /**
+   * 1 if the command changed something. `kafka-lab clock advance` is such a command. 0 if the command only read the
+   * cluster, even if time passed meanwhile.
+   */
   readonly changes: number;
   /** The state before the command: a CommandStart as JSON. */
   readonly start: string;
@@ -34,8 +37,9 @@ export function undoCommands(view: StateView, count: number): UndoRedoResult {
   const rows = view.sql('SELECT id, words, changes, start FROM command ORDER BY id DESC').all() as CommandRow[];
   const selected = firstChanges(rows, count);
   if (!selected) return tooFew(rows);
-  // Failed node starts and failed leader elections are stored for the nodes' log files. Delete those that happened
-  // since the last undo or redo. Otherwise they would appear between the commands that a redo restores.
+  // Failed node starts and failed leader elections are stored for the nodes' log files. If there are already undone
+  // commands, delete the failures since the last undo or redo. Otherwise these failures would appear between the
+  // commands that a redo restores.
   dropFailuresSinceUndo(view);
   let metaAfter: CommandStart['meta'] = metaRows(view);
   for (const row of selected) {
@@ -75,7 +79,7 @@ export function redoCommands(view: StateView, replay: Replay, count: number): Un
   const changingRows = rows.filter((row) => row.changes === 1);
   if (changingRows.length < count) return tooFew(rows);
   dropFailuresSinceUndo(view);
-  // Commands that only moved the clock belong to the change before them.
+  // A command that only read the cluster (`changes` is 0) is redone together with the change before it.
   const selected = rows.filter(({ id }) => id < (changingRows[count]?.id ?? Number.POSITIVE_INFINITY));
   for (const [index, row] of selected.entries()) redoCommand(view, replay, row, rows[index + 1]);
   setMeta(view, JSON.parse(selected.at(-1)!.finish) as CommandStart['meta']);
