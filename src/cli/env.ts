@@ -28,9 +28,8 @@ export function addEnvCommand(program: Command, context: CliContext): void {
       }
       const folder = shellQuote(linkFolder(context));
       context.out(`case ":$PATH:" in *:${folder}:*) ;; *) PATH=${folder}:"$PATH"; export PATH ;; esac`);
-      context.out(
-        '# Run it with: eval "$(npx kafka-lab env)"    Tab for all commands: eval "$(kafka-lab completion bash)"',
-      );
+      const commands = ['eval "$(npx kafka-lab env)"', 'eval "$(kafka-lab completion bash)"'];
+      context.out(localized(context, ['# Run it with: {0}    Tab for all commands: {1}', ...commands]));
     });
 }
 

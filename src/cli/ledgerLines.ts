@@ -73,6 +73,7 @@ export function* ledgerLines(entry: LedgerEntry, { paint, translate, columns }: 
 
 /** The producer's acks setting, and the response that the producer got. */
 function ackPhrase({ acks, promised, fate }: LedgerEntry): Phrase {
-  if (promised === null) return [fate === 'refused' ? 'acks={0}: an error' : 'acks={0}: no answer', acks];
+  if (promised === null && fate === 'refused') return ['acks={0}: an error', acks];
+  if (promised === null) return [acks === '0' ? 'acks={0}: did not wait' : 'acks={0}: no answer', acks];
   return [promised === 'isr' ? 'acks={0}: the ISR got it' : 'acks={0}: the leader got it', acks];
 }

@@ -116,7 +116,7 @@ export function failDir(
 ): void {
   turn.emit(faultRecord({ kind, broker: broker.id, dir }, turn.nowMs));
   cancelMovesOfDir(turn, broker.id, dir);
-  if (failedDirsProblem(turn, broker) !== undefined) setProcess(turn, broker, 'killed');
+  if (failedDirsProblem(turn, broker) !== undefined) setProcess(turn, broker, 'killed', { hasExitedWithError: true });
   else if (turn.controller.isAvailable(turn))
     turn.controller.partitions.takeReplicasOffline(
       turn,

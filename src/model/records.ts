@@ -35,6 +35,8 @@ export type ClusterRecord =
       readonly id: number;
       readonly process: ProcessState;
       readonly sinceMs: number;
+      /** The process ended itself because its disks failed. For the cluster this is the same as 'killed'. */
+      readonly hasExitedWithError?: true;
     }
   | {
       readonly type: 'RegisterBrokerRecord'; // A running broker registers with ZooKeeper or the KRaft controller.

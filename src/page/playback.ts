@@ -25,7 +25,7 @@ export function usePlayback(frameCount: number): Playback {
     [last],
   );
   const togglePlay = useCallback(() => {
-    if (!isPlaying && pastIndex === undefined) setPastIndex(0);
+    if (!isPlaying && pastIndex === undefined && last > 0) setPastIndex(0);
     setPlaying(!isPlaying && last > 0);
   }, [isPlaying, pastIndex, last]);
   useEffect(() => {

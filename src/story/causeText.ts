@@ -10,7 +10,7 @@ export function causePhrase(cause: Cause): Phrase {
   const reason = commandOrReason(cause);
   // The reason of 'leader-imbalance-check' and 'unclean-election-check' is one word: the name of the interval setting.
   return [
-    typeof reason === 'string' && !reason.includes(' ') ? 'because the periodic check ran ({0})' : 'because {0}',
+    typeof reason === 'string' && !reason.includes(' ') ? 'because of the periodic check ({0})' : 'because {0}',
     reason,
   ];
 }

@@ -38,9 +38,10 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
   *UnregisterNodeRecord({ id }, facts) {
     yield nodeEvent('node', facts, id, ['removed'], 'removed');
   },
-  *NodeProcessRecord({ id, process }, facts) {
+  *NodeProcessRecord({ id, process, hasExitedWithError }, facts) {
     const isResumed = process === 'running' && ['running', 'paused'].includes(nodeOf(facts, id)?.process ?? '');
-    yield nodeEvent('node', facts, id, isResumed ? ['process resumed'] : processTexts[process], process);
+    const what: Phrase = hasExitedWithError ? ['process exited with an error'] : processTexts[process];
+    yield nodeEvent('node', facts, id, isResumed ? ['process resumed'] : what, process);
   },
   *RegisterBrokerRecord({ brokerId, brokerEpoch }, facts) {
     yield nodeEvent('session', facts, brokerId, ['registered (broker epoch {0})', brokerEpoch], 'registered');

@@ -14,8 +14,8 @@ import { TransactionCluster } from './transactionCluster';
  * - `write(topic, producer, baseSequence)` produces one record, and returns its offset.
  * - `end(producer, commit, apiVersion?)` sends EndTxn. Transaction version 2 needs API version 5.
  *
- * `state()` returns the transaction's state, followed by its topics that have no marker yet. `overwriteState` overwrites fields
- * of that state. `slow(brokerId, isSlow)` turns the fault slow-follower on or off.
+ * `state()` returns the transaction's state, followed by its topics that have no marker yet. `overwriteState` sets
+ * fields of that state. `setSlowFollower` turns the fault slow-follower on or off.
  */
 let lab: TransactionCluster;
 afterEach(() => lab.remove());

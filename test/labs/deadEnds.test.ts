@@ -55,7 +55,7 @@ describe('lab lint tries the mistakes that learners make', () => {
     const { stdout, exitCode } = run(`kafka-lab lab lint ${file} --yes`);
     expect(exitCode).toBe(1);
     expect(stdout).toContain('can pass step 1 with this command twice: kafka-lab produce orders one. Then step 2');
-    expect(stdout).toContain('"records orders count 1" never holds');
+    expect(stdout).toContain('"records orders count 1" never passes');
   });
 
   test('and reports nothing if the lab can always be finished', () => {

@@ -39,11 +39,16 @@ const reworded = (text: string) =>
     .replace('cluster: made with', 'cluster: created with')
     .replaceAll('its leaders move to other brokers', 'other brokers take over the partitions that it leads')
     .replaceAll('it can lead where it is in sync', 'it can lead partitions again')
-    .replace(/because (\S+) passed/g, 'because the periodic check ran ($1)')
+    .replace(/because (\S+) passed/g, 'because of the periodic check ($1)')
     .replace(/: (\d+ records?) from offset (\d+) on deleted/g, ': it deletes $1, starting at offset $2')
     .replaceAll('for all it hosts', 'for all hosted partitions')
     .replace(/as controller of epoch (\d+) sends/g, 'as the controller (epoch $1), sends')
     .replaceAll('now fetch one at a time', 'now fetch step by step')
+    .replaceAll('not led by the preferred replica', 'not led by the preferred leader')
+    .replace(
+      /It becomes the leader at (.*) without a command, because\n {4}(\S+) passed/,
+      'It automatically becomes the leader at $1, because of the periodic check\n    ($2)',
+    )
     .replaceAll('none lost', 'none of these lost')
     .replaceAll('leader knows ', 'leader knows LEO ')
     .replace('Each character is a record', 'Each character is one record')

@@ -28,6 +28,7 @@ export const fileSentences = {
   'Snapshot {0} already exists. Replace it with: {1}': '스냅샷 {0}{이/가} 이미 있습니다. 교체하려면: {1}',
   '{0} exists and is not an exported cluster. Choose another file name':
     '{0}{이/가} 이미 있고, 내보낸 클러스터 파일이 아닙니다. 다른 파일 이름을 지정하세요',
+  '# Run it with: {0}    Tab for all commands: {1}': '# 실행 방법: {0}    Tab 자동 완성: {1}',
   'There is no file {0}': '파일이 없습니다: {0}',
   '{0} is damaged, or was changed by hand. kafka-lab does not use it':
     '파일이 손상되었거나 직접 수정되어 사용할 수 없습니다: {0}',

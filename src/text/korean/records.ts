@@ -5,6 +5,7 @@ export const recordSentences = {
   'acks={0}: the ISR got it': 'acks={0}: 성공 응답',
   'acks={0}: the leader got it': 'acks={0}: 성공 응답',
   'acks={0}: no answer': 'acks={0}: 응답 없음',
+  'acks={0}: did not wait': 'acks={0}: 기다리지 않음',
   'acks={0}: an error': 'acks={0}: 오류 응답',
   'on {0}': '브로커 {0}',
   'cause: {0}': '원인: {0}',

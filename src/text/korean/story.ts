@@ -48,6 +48,7 @@ export const storySentences = {
   'process started': '프로세스 시작됨',
   'process stopped': '프로세스 정상 종료됨',
   'process killed': '프로세스 강제 종료됨',
+  'process exited with an error': '프로세스가 오류로 비정상 종료됨',
   'process frozen': '프로세스 일시 정지됨',
   'process resumed': '프로세스 재개됨',
   'registered (broker epoch {0})': '등록됨(브로커 에포크 {0})',
@@ -143,7 +144,7 @@ export const storySentences = {
   // Causes: a command or an expired timeout.
   'by {0}': '명령: {0}',
   'because {0}': '원인: {0}',
-  'because the periodic check ran ({0})': '원인: {0} 주기로 실행되는 점검',
+  'because of the periodic check ({0})': '원인: {0} 주기로 실행되는 점검',
   'the session of {0} expired ({1})': '{0}의 세션 만료({1})',
   '{0} did not fetch for {1}': '{0}{이/가} {1} 동안 fetch 요청을 보내지 않음',
   '{0} was behind the leader for longer than {1}': '{0}{이/가} {1} 넘게 리더를 따라잡지 못함',

@@ -82,7 +82,7 @@ const deserializers: Readonly<Record<string, Deserialize>> = {
 function floatText(value: number): string {
   // `toPrecision` would drop the sign of -0.
   if (value === 0) return javaDoubleText(value);
-  for (let digits = 1; digits < 9; digits++) {
+  for (let digits = 1; digits <= 9; digits++) {
     const short = Number(value.toPrecision(digits));
     if (Math.fround(short) === value) return javaDoubleText(short);
   }
