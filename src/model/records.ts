@@ -1,11 +1,11 @@
 import type { Acks, ConfigResourceType } from '../protocol/fields';
 import type { AclBinding, AclResource, ScramCredential, ScramMechanism } from '../protocol/security';
 import type { Cause } from './causes';
-import type { ProcessState } from './cluster';
 import type { ConsumerRedirectRecord } from './consumerRedirect';
 import type { FaultRecord } from './faults';
 import type { GroupMetadata } from './groups';
 import type { ReplicaLogsRecord } from './log';
+import type { NodeProcessRecord } from './nodeProcessRecord';
 import type { ProducerIdsRecord } from './producerIdsRecord';
 import type { RefusedWriteRecord } from './refusedWrite';
 import type { AssignReplicasToDirsRecord } from './replicaDirs';
@@ -30,14 +30,7 @@ export type ClusterRecord =
       readonly directoryId?: string;
     }
   | { readonly type: 'UnregisterNodeRecord'; readonly id: number }
-  | {
-      readonly type: 'NodeProcessRecord';
-      readonly id: number;
-      readonly process: ProcessState;
-      readonly sinceMs: number;
-      /** The process ended itself because its disks failed. For the cluster this is the same as 'killed'. */
-      readonly hasExitedWithError?: true;
-    }
+  | NodeProcessRecord
   | {
       readonly type: 'RegisterBrokerRecord'; // A running broker registers with ZooKeeper or the KRaft controller.
       readonly brokerId: number;

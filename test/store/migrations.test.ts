@@ -47,7 +47,7 @@ const reworded = (text: string) =>
     .replaceAll('not led by the preferred replica', 'not led by the preferred leader')
     .replace(
       /It becomes the leader at (.*) without a command, because\n {4}(\S+) passed/,
-      'It automatically becomes the leader at $1, because of the periodic check\n    ($2)',
+      'It automatically becomes the leader at $1, because of the periodic\n    check ($2)',
     )
     .replaceAll('none lost', 'none of these lost')
     .replaceAll('leader knows ', 'leader knows LEO ')
