@@ -93,3 +93,6 @@ export interface ProducerIdentity {
   readonly producerId: number;
   readonly producerEpoch: number;
 }
+
+/** The replica id in a request that comes from a client, not from a follower (CONSUMER_REPLICA_ID). */
+export const consumerReplicaId = -1;

@@ -4,7 +4,7 @@ import type { Partition } from '../../model/cluster';
 import { hasApiVersion } from '../../model/hasApiVersion';
 import { emptyLog, type ReplicaLog } from '../../model/log';
 import type { ClusterView } from '../../model/turn';
-import { type IsolationLevel, offsetTimestamps } from '../../protocol/fields';
+import { consumerReplicaId, type IsolationLevel, offsetTimestamps } from '../../protocol/fields';
 import type { ListOffsetsPartition, ListOffsetsPartitionResponse } from '../../protocol/messages/records';
 import { CorruptBatchError } from '../../protocol/recordBatch';
 import { decodeRecords, type LogRecord } from '../../protocol/records';
@@ -14,8 +14,6 @@ import { partitionIfLeader, partitionIfReplica } from '../localPartition';
 /** ListOffsetsRequest.DEBUGGING_REPLICA_ID. With this replica id a follower answers too, from its own log. */
 const debuggingReplicaId = -2;
 
-/** ListOffsetsRequest.CONSUMER_REPLICA_ID */
-const consumerReplicaId = -1;
 /** Before this version (KIP-734), brokers treat numbers below -2 as ordinary timestamps. */
 const firstVersionWithMaxTimestamp = 7;
 /** From this version on, clients know the error OFFSET_NOT_AVAILABLE. */

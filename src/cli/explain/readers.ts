@@ -6,7 +6,7 @@ import type { ExplainPrinter, Row } from './printer';
 
 type ToolVersion = Profile['toolVersion'];
 
-/** Who reads a setting. The keys are the values of `node` in settings.yaml. `kafka-lab explain` prints the texts. */
+/** The node or client that reads a setting, as `kafka-lab explain` prints it. The key is `node` in settings.yaml. */
 const nodes = {
   leader: 'the leader of the partition',
   follower: 'the follower',

@@ -1,5 +1,5 @@
 import { type Failure, failure } from '../../protocol/errors';
-import { type IsolationLevel, offsetTimestamps, type SpecialOffset } from '../../protocol/fields';
+import { consumerReplicaId, type IsolationLevel, offsetTimestamps, type SpecialOffset } from '../../protocol/fields';
 import { topicEntries } from '../../protocol/perTopic';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import type { AdminClient } from '../adminClient';
@@ -49,9 +49,6 @@ function logFailedDeletion({ environment, identity }: AdminClient, partitionName
 
 /** The time limit that a client since 3.x gives the broker for a deletion, ms. */
 const brokerTimeoutMs = 30_000;
-
-/** The replica id in a request that does not come from a broker (ListOffsetsRequest.CONSUMER_REPLICA_ID). */
-const consumerReplicaId = -1;
 
 type OffsetQuery = TopicPartition & { readonly at: OffsetSpec };
 

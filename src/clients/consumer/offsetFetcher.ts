@@ -1,4 +1,4 @@
-import { offsetTimestamps } from '../../protocol/fields';
+import { consumerReplicaId, offsetTimestamps } from '../../protocol/fields';
 import type { NodeConnection } from '../../protocol/network';
 import { groupByKey, groupByTopic } from '../../protocol/perTopic';
 import { logWithPrefix } from '../bootstrap';
@@ -10,9 +10,6 @@ import type { CommittedOffset } from './groupCoordinatorClient';
 import { type Position, positionText, seek } from './position';
 import type { TopicMetadata } from './topicMetadata';
 import { divergingText, type Truncation, truncationError } from './truncation';
-
-/** The replica id in a request that comes from a consumer and not from a follower. */
-const consumerReplicaId = -1;
 
 /**
  * org.apache.kafka.clients.consumer.internals.OffsetFetcher: finds a consumer's start offsets, and checks whether a new

@@ -1,5 +1,5 @@
 import type * as Library from '@platformatic/kafka';
-import { resourceTypes } from '../../protocol/fields';
+import { consumerReplicaId, resourceTypes } from '../../protocol/fields';
 import type { TopicPartition } from '../../protocol/topicPartition';
 import {
   type RealCommit,
@@ -13,7 +13,6 @@ import { BrokerRequests } from './brokerRequests';
 const describeQuorumKey = 55;
 /** With this replica id a follower answers too, from its own log (ListOffsetsRequest.DEBUGGING_REPLICA_ID). */
 const debuggingReplicaId = -2;
-const consumerReplicaId = -1;
 /** ListOffsetsRequest.EARLIEST_TIMESTAMP and LATEST_TIMESTAMP. */
 const [earliestTimestamp, latestTimestamp] = [-2n, -1n];
 const readUncommitted = 0;

@@ -1,4 +1,4 @@
-import { offsetTimestamps } from '../../../protocol/fields';
+import { consumerReplicaId, offsetTimestamps } from '../../../protocol/fields';
 import type { Response } from '../../../protocol/messages';
 import { groupByTopic } from '../../../protocol/perTopic';
 import type { TopicPartition } from '../../../protocol/topicPartition';
@@ -9,8 +9,6 @@ import type { ReadOnlyConnection } from './readingConnection';
 
 /** In a request, null in place of a list asks for all configurations or all topics. */
 const all = null;
-/** The replica id of a client that is not a broker (ListOffsetsRequest.CONSUMER_REPLICA_ID). */
-const consumerReplicaId = -1;
 
 /**
  * Reads a real broker for `kafka-lab init --like`: its settings, log sizes and groups, and the offsets of the
