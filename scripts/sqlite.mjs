@@ -7,6 +7,8 @@ import { replaceFile } from './replaceFile.mjs';
 
 const folder12 = 'node_modules/better-sqlite3';
 const folder13 = 'node_modules/better-sqlite3-13';
+/** Optional addons of just-bash. Its build for browsers, which we bundle, does not use them. */
+const unusedAddonFolders = ['node_modules/@mongodb-js/zstd', 'node_modules/node-liblzma'];
 
 /**
  * The source of the module 'better-sqlite3' in the module table. It selects the version when a command runs. Both
@@ -61,7 +63,7 @@ function addonOfVersion12() {
 }
 
 /**
- * Newer versions of npm skip the scripts of better-sqlite3 because of "allowScripts" in package.json. Older ones skip
+ * Newer versions of npm skip the install scripts of addons because of "allowScripts" in package.json. Older ones skip
  * them only if the lockfile says that there is no script and no node-gyp build. npm drops these marks whenever it
  * writes the lockfile, and then runs the build, which restores them.
  */
@@ -69,7 +71,7 @@ function disableScriptsInLockfile() {
   if (!existsSync('package-lock.json')) return;
   const text = readFileSync('package-lock.json', 'utf8');
   const lockfile = JSON.parse(text);
-  for (const folder of [folder12, folder13]) {
+  for (const folder of [folder12, folder13, ...unusedAddonFolders]) {
     lockfile.packages[folder] = { ...lockfile.packages[folder], hasInstallScript: undefined, gypfile: false };
   }
   const marked = `${JSON.stringify(lockfile, undefined, 2)}\n`;
