@@ -117,7 +117,7 @@ function addSection(output: Output, section: Section): void {
   const { type, name, isAll, settings } = section;
   if (type !== 'topic' && type !== 'broker') return;
   const isPartial = command.filter !== undefined || (isAll && alwaysPrinted[type]!.some((key) => !settings.has(key)));
-  if (name !== undefined && type === 'broker') startBroker(cluster, Number(name), isAll, isPartial);
+  if (name !== undefined && type === 'broker') startBroker(cluster, section, isPartial);
   if (name !== undefined && type === 'topic') {
     if (!isPartial) cluster.topicConfigs.set(name, new Map());
     output.afterAllTexts.push(() => addToTopic(cluster, section, isPartial));
@@ -129,12 +129,13 @@ function addSection(output: Output, section: Section): void {
 }
 
 /** Removes the settings of a broker that a new section replaces. */
-function startBroker(cluster: SavedCluster, id: number, isAll: boolean, isPartial: boolean): void {
+function startBroker(cluster: SavedCluster, { name, isAll, settings }: Section, isPartial: boolean): void {
+  const id = Number(name);
   const broker = cluster.brokers.get(id) ?? { dynamicConfigs: new Map<string, string>() };
   cluster.brokers.set(id, broker);
   if (!isPartial) broker.dynamicConfigs.clear();
-  // Only the output of --all has the settings of server.properties.
-  if (!isAll || (isPartial && broker.staticConfigs)) return;
+  // Only --all prints server.properties. The tool prints the heading also if the broker does not answer.
+  if (!isAll || settings.size === 0 || (isPartial && broker.staticConfigs)) return;
   broker.staticConfigs = new Map();
   if (isPartial) cluster.brokersWithPartialConfigs.add(id);
   else cluster.brokersWithPartialConfigs.delete(id);

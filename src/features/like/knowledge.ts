@@ -83,12 +83,9 @@ function isFailure({ reason }: Gap): boolean {
   return reason[0] !== 'these groups are not consumer groups';
 }
 
-/**
- * A broker that a metadata response lists may still be out of the clients' reach. kafka-configs prints a broker's
- * heading before it asks that broker, so only settings prove an answer.
- */
+/** A broker that a metadata response lists may still be out of the clients' reach. */
 function hasAnswered({ brokers, logDirs }: SavedCluster, id: number): boolean {
-  return (brokers.get(id)?.staticConfigs?.size ?? 0) > 0 || logDirs.has(id);
+  return brokers.get(id)?.staticConfigs !== undefined || logDirs.has(id);
 }
 
 function usesRacks({ racks, brokers }: SavedCluster): boolean {

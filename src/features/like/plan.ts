@@ -44,7 +44,7 @@ export function sharedProperties({ brokers }: SavedCluster): ReadonlyMap<string,
 /** Whether the whole server.properties of each of these brokers is known. */
 export function areBrokerConfigsComplete(cluster: SavedCluster, ids: readonly number[]): boolean {
   const isComplete = (id: number) =>
-    (cluster.brokers.get(id)?.staticConfigs?.size ?? 0) > 0 && !cluster.brokersWithPartialConfigs.has(id);
+    cluster.brokers.get(id)?.staticConfigs !== undefined && !cluster.brokersWithPartialConfigs.has(id);
   return ids.length > 0 && ids.every(isComplete);
 }
 

@@ -35,7 +35,7 @@ export interface SavedTopic {
 /** The settings of a broker that answered `kafka-configs`. */
 export interface SavedBroker {
   readonly dynamicConfigs: Map<string, string>;
-  /** Lines of its server.properties; undefined if the output was made without --all. */
+  /** Lines of its server.properties; undefined if the output was made without --all, or the broker did not answer. */
   staticConfigs?: Map<string, string>;
 }
 

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { english } from '../../../src/base/text/phrase';
 import { normalizedText } from '../../../src/base/text/textEncoding';
+import { areBrokerConfigsComplete, sharedProperties } from '../../../src/features/like/plan';
 import { parseSavedOutput } from '../../../src/features/like/readSaved';
 
 const read = (...lines: readonly string[]) => parseSavedOutput([{ name: 'f', text: lines.join('\n') }]);
@@ -193,6 +194,14 @@ test('a broker does not count as running because of a failed command or a line f
   const cluster = read(...topic, "Configs for brokers '13' are ", "Configs for brokers '11' are a.b=1", ...failed);
   expect([...cluster.brokers.keys()]).toEqual([11]);
   expect(cluster.unreadLines.map(english)).toEqual(['f, line 7']);
+});
+
+test('a heading without settings says nothing about server.properties', () => {
+  const silent = 'All configs for broker 12 are:';
+  const cluster = read(...topic, silent, 'All configs for broker 11 are:', setting('min.insync.replicas', '2'));
+  expect(areBrokerConfigsComplete(cluster, [12])).toBe(false);
+  expect(sharedProperties(cluster)).toEqual(new Map([['min.insync.replicas', '2']]));
+  expect(sharedProperties(read(...topic, silent))).toBeUndefined();
 });
 
 test('a description through ZooKeeper does not show inherited settings', () => {
