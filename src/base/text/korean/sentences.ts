@@ -22,6 +22,7 @@ import { recordSentences } from './records';
 import { rehearsalSentences } from './rehearse';
 import { repairSentences } from './repair';
 import { serverSentences } from './servers';
+import { siteSentences } from './site';
 import { statusSentences } from './status';
 import { storySentences } from './story';
 import { tourSentences } from './tour';
@@ -57,6 +58,7 @@ export const korean = {
   ...repairSentences,
   ...serverSentences,
   ...verdictSentences,
+  ...siteSentences,
 } as const;
 
 /** An English sentence that has a translation. */
