@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, normalize } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { socketFiles } from '../scripts/site/socketFiles.mjs';
 import { profiles } from '../src/base/profiles/profiles';
 import { toolNames } from '../src/kafka/tools/registry';
-import { socketFiles } from './host/socketFiles';
 import { projectFolder } from './process/sandbox';
 
 /** The groups of src. A group may import only from groups on earlier lines. */
-const layers = [['base'], ['sim'], ['host'], ['storage', 'kafka'], ['features'], ['cli']];
+const layers = [['base'], ['sim'], ['host'], ['storage', 'kafka'], ['features'], ['cli'], ['site']];
 
 /** The parts of store that deal with files as a whole. Code reads a cluster through model/storedCluster. */
 const clusterFiles = ['store/clusterFile', 'store/fileSummary'].map((part) => `storage/${part}`);
@@ -169,6 +169,9 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'storage/files/snapshots',
     ...inSim('model', 'cluster/newNodes', 'nodeLogs/templates', 'nodeLogs/texts', 'operations'),
   ],
+
+  // The browser version is an entry point, like main.ts.
+  site: ['base', 'sim', 'host', 'storage', 'kafka', 'features', 'cli', 'commands'],
 };
 
 /** Code that may check the mode (KRaft or ZooKeeper): profiles define it, and the controllers implement it. */
@@ -195,7 +198,7 @@ const imports = files
   .flatMap(({ path, text }) => importsOf(path, text).map((target) => ({ path: path.replace(/\.tsx?$/, ''), target })));
 
 describe('the folders of src', () => {
-  test('are seven groups, and a group imports only from the groups below it', () => {
+  test('are eight groups, and a group imports only from the groups below it', () => {
     const groups = readdirSync(join(projectFolder, 'src')).filter((name) => !name.endsWith('.ts'));
     expect(groups.sort()).toEqual(layers.flat().sort());
     const groupOf = (path: string) => path.split('/')[0]!;
@@ -206,7 +209,9 @@ describe('the folders of src', () => {
           layers.findIndex((layer) => layer.includes(groupOf(path))),
         )
         .flat();
-    const wrong = imports.filter(({ path, target }) => !isIn(target, [groupOf(path), ...below(path)]));
+    const wrong = imports.filter(
+      ({ path, target }) => groupOf(path) !== 'site' && !isIn(target, [groupOf(path), ...below(path)]),
+    );
     expect(wrong.map(({ path, target }) => `${path} -> ${target}`)).toEqual([]);
   });
 
@@ -276,7 +281,7 @@ describe('the folders of src', () => {
   test('only the entry point, host and storage use the process, the wall clock and unseeded random numbers', () => {
     expect(
       offenders(
-        ({ folder }) => !['', 'host', 'storage/files', 'storage/sessions'].includes(folder),
+        ({ folder }) => !['', 'host', 'site', 'storage/files', 'storage/sessions'].includes(folder),
         /\bDate\.now\b|\bnew Date\(\)|\bMath\.random\b|\bprocess\.|\bconsole\./,
       ),
     ).toEqual([]);
@@ -354,9 +359,12 @@ describe('the folders of src', () => {
   });
 
   test('no module changes an export or is imported for a side effect, so scripts/lazyImports can delay it', () => {
-    expect(offenders(({ folder }) => folder !== 'features/web/page', /^export (?:let|var) |^import (?:;|\*)/m)).toEqual(
-      [],
-    );
+    expect(
+      offenders(
+        ({ folder }) => !['features/web/page', 'site'].includes(folder),
+        /^export (?:let|var) |^import (?:;|\*)/m,
+      ),
+    ).toEqual([]);
   });
 
   /** Exported functions, classes and values. */
@@ -448,7 +456,7 @@ function folderOf(path: string): string {
   const ownRow = Object.keys(allowedImports).find((row) => row.split('/').length > 2 && isIn(path, [row]));
   if (ownRow !== undefined) return ownRow;
   const folders = path.split('/').slice(0, -1);
-  return folders.slice(0, isIn(path, ['host', 'cli']) ? 1 : 2).join('/');
+  return folders.slice(0, isIn(path, ['host', 'cli', 'site']) ? 1 : 2).join('/');
 }
 
 /** Maps each node to the nodes that it imports. `nameOf` returns the node of a file: its path or its folder. */

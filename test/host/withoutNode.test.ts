@@ -4,10 +4,10 @@ import { join, relative, resolve } from 'node:path';
 import * as commander from 'commander';
 import { build } from 'esbuild';
 import { beforeAll, expect, test } from 'vitest';
+import { socketFiles } from '../../scripts/site/socketFiles.mjs';
 import type { answerCall } from '../../src/commands';
 import { currentHost } from '../../src/host/host';
 import { memoryHost } from './memoryHost';
-import { socketFiles } from './socketFiles';
 
 // The commands are bundled for a browser, and run on a host in memory without Node's globals.
 

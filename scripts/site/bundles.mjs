@@ -1,0 +1,55 @@
+import { join, relative, resolve, sep } from 'node:path';
+import { build } from 'esbuild';
+import { socketFiles } from './socketFiles.mjs';
+
+export const projectFolder = resolve(import.meta.dirname, '../..');
+
+/** @type {import('esbuild').Plugin} */
+const withoutNode = {
+  name: 'without-node',
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^node:/ }, ({ importer }) =>
+      importer.includes(`${sep}commander${sep}`)
+        ? { path: join(import.meta.dirname, 'commanderWithoutNode.cjs') }
+        : undefined,
+    );
+    onLoad({ filter: /\.ts$/ }, ({ path }) => (isSocketFile(path) ? { contents: 'module.exports = {};' } : undefined));
+  },
+};
+
+/** @param {string} path */
+function isSocketFile(path) {
+  const name = relative(join(projectFolder, 'src'), path).replaceAll(sep, '/');
+  return socketFiles.some((each) => name === `${each}.ts` || name.startsWith(`${each}/`));
+}
+
+/**
+ * Bundles code for a browser. An import of one of Node's modules is an error.
+ * @param {import('esbuild').BuildOptions} options
+ */
+export async function bundle(options) {
+  const { outputFiles, metafile } = await build({
+    absWorkingDir: projectFolder,
+    outdir: 'site',
+    bundle: true,
+    platform: 'browser',
+    format: 'iife',
+    target: 'es2023',
+    minify: true,
+    charset: 'utf8',
+    jsx: 'automatic',
+    jsxImportSource: 'preact',
+    legalComments: 'none',
+    // cli-table3 works without its optional colours. just-bash needs zlib only for its commands gzip and zcat.
+    external: ['@colors/colors', 'node:zlib'],
+    // SQLite's loader builds addresses from it, which the site never opens.
+    define: { 'import.meta.url': '"file:///"' },
+    ...options,
+    plugins: [withoutNode, ...(options.plugins ?? [])],
+    write: false,
+    metafile: true,
+  });
+  /** @param {string} ending */
+  const textOf = (ending) => outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? '';
+  return { script: textOf('.js'), styles: textOf('.css'), metafile };
+}

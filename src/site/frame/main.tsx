@@ -1,0 +1,3 @@
+import { engine } from '../page/engineClient';
+
+engine();

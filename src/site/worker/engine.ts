@@ -1,0 +1,38 @@
+import { runCaptured } from '../../commands';
+import { homeFolder } from '../../host/browser/browserHost';
+import type { PartLoader } from '../../host/browser/parts';
+import { runProcess } from '../../host/browser/scheduler';
+import type { Environment } from '../../host/interfaces/processes';
+import type { ToolResult } from '../../host/interfaces/shell';
+import { innerCommandState } from '../../host/process/commandState';
+
+/** A command that runs without a terminal. */
+export interface EngineCall {
+  /** kafka-lab, or one of Kafka's tools. */
+  readonly name: string;
+  readonly argv: readonly string[];
+  readonly input?: Uint8Array;
+  /** Default: the user's folder. */
+  readonly folder?: string;
+  readonly environment?: Environment;
+  /** The language of kafka-lab's own output. Default: English. */
+  readonly language?: string;
+}
+
+/** Everything that the page can call. Each service is wrapped in comlink's `proxy`. */
+export type Engine = Awaited<ReturnType<typeof startEngine>>;
+
+/** Installs the browser's host, and creates the services. */
+export async function startEngine(_loadPart: PartLoader) {
+  return {
+    run,
+  };
+}
+
+/** Runs a command as a new process, and collects its output. If it would wait for others, it ends as after Ctrl-C. */
+function run(call: EngineCall): Promise<ToolResult> {
+  const { folder = homeFolder, environment = {}, input = new Uint8Array() } = call;
+  return runProcess({ folder, environment }, () =>
+    runCaptured(innerCommandState({ folder, environment, ownsProcess: false }), { ...call, input }),
+  );
+}
