@@ -1,0 +1,55 @@
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import { Notices } from '../page/notices';
+import { useObservable } from '../page/observable';
+import { language, translate } from '../page/preferences';
+import { Divider, upperPercent } from './divider';
+import './frame.css';
+import { Header } from './header';
+
+const paneTitles = { guide: 'Guide', picture: 'Picture', terminal: 'Terminal' } as const;
+
+type PaneName = keyof typeof paneTitles;
+
+/** The whole page. */
+export function Frame() {
+  useObservable(language);
+  const percent = useObservable(upperPercent);
+  const [view, setView] = useState<PaneName>('guide');
+  return (
+    <div class="site-frame">
+      <header>
+        <Header />
+        <Notices />
+      </header>
+      <main
+        class="site-panes"
+        data-view={view}
+        style={{ '--upper-share': `${percent}fr`, '--lower-share': `${100 - percent}fr` }}
+      >
+        <div class="site-views">
+          {(Object.keys(paneTitles) as PaneName[]).map((name) => (
+            <button key={name} type="button" aria-pressed={name === view} onClick={() => setView(name)}>
+              {translate([paneTitles[name]])}
+            </button>
+          ))}
+        </div>
+        <Pane name="guide" />
+        <Pane name="picture" />
+        <Divider />
+        <Pane name="terminal" />
+      </main>
+    </div>
+  );
+}
+
+function Pane({ name, children }: { readonly name: PaneName; readonly children?: ComponentChildren }) {
+  return (
+    <section class={`site-pane site-${name}-pane`} aria-labelledby={`${name}-title`}>
+      <h2 id={`${name}-title`} class="site-unseen">
+        {translate([paneTitles[name]])}
+      </h2>
+      {children}
+    </section>
+  );
+}
