@@ -9,8 +9,9 @@ import type { CommandState } from './host/interfaces/processes';
 import type { ToolCall, ToolResult } from './host/interfaces/shell';
 import type { Pager } from './host/interfaces/terminal';
 import { currentCommand, innerCommandState, runWithState } from './host/process/commandState';
+import { interruptedExitCode } from './host/process/exitCodes';
 import { BrokenPipeError } from './host/terminal/output';
-import { capturingStreams, type Streams } from './host/terminal/streams';
+import { capturingStreams, InputInterrupted, type Streams } from './host/terminal/streams';
 import { missingToolMessage, runClassHint, toolNames, tools } from './kafka/tools/registry';
 import type { ToolContext } from './kafka/tools/tool';
 import { clusterHome, currentPaths } from './storage/locations/clusterPaths';
@@ -23,7 +24,7 @@ import { pathExists } from './storage/store/clusterFile';
 
 /** Runs one of Kafka's tools, such as kafka-topics. */
 async function runTool(name: string, argv: readonly string[], streams: Streams): Promise<number> {
-  const { output, readInput, isTerminal } = streams;
+  const { output, isTerminal } = streams;
   const tool = await tools[name]?.();
   const session = openSession(currentPaths.path, output, [name, ...argv]);
   const { profile } = session.view;
@@ -68,7 +69,8 @@ async function runTool(name: string, argv: readonly string[], streams: Streams):
     },
     isClockManual: session.clock().mode === 'manual',
     readFile: readTextIfReadable,
-    readInput,
+    readInput: () => wholeInput(streams),
+    prepareToPoll: async () => streams.waitForInput?.('takeInput'),
     pollInput: streams.takeInput,
     checkError: () => output.checkError(),
     get isTerminal() {
@@ -77,9 +79,13 @@ async function runTool(name: string, argv: readonly string[], streams: Streams):
     get columns() {
       return terminalColumns(streams);
     },
-    readLine: async (prompt) => {
+    readLine: async (prompt, meanwhile) => {
       flushBeforeWait(streams);
-      return currentHost().terminal.readLine(prompt);
+      const run = () => {
+        meanwhile?.run();
+        flushBeforeWait(streams);
+      };
+      return currentHost().terminal.readLine(prompt, meanwhile && { ...meanwhile, run });
     },
   };
   return withProgress(streams, english, async () => tool(context));
@@ -93,6 +99,11 @@ async function pause(streams: Streams, ms: number, isWoken?: () => boolean): Pro
   const sleeping = currentCommand().sleep(ms, isWoken);
   flushBeforeWait(streams);
   return sleeping;
+}
+
+async function wholeInput(streams: Streams): Promise<Uint8Array> {
+  await streams.waitForInput?.('readInput');
+  return streams.readInput();
 }
 
 function terminalColumns({ isTerminal }: Streams): number | undefined {
@@ -111,14 +122,17 @@ function withProgress<T>({ progress }: Streams, translate: Translator | undefine
   return progress ? progress.during(translate, run) : run();
 }
 
-/** @param commandWords the whole command line as typed */
-async function cliContext(
+/**
+ * The context for a command of kafka-lab.
+ * @param commandWords the whole command line as typed
+ */
+export async function cliContext(
   argv: readonly string[],
   streams: Streams,
   commandWords: readonly string[],
   pager?: Pager,
 ): Promise<CliContext> {
-  const { output, readInput, isTerminal } = streams;
+  const { output, isTerminal } = streams;
   const { userFolder } = await import('./storage/locations/userFolder');
   // The random text marks kafka-lab's own colour codes, so that they differ from colour codes in a user's data.
   const codes = new ColourCodes(String(Math.random()).slice(2));
@@ -158,8 +172,8 @@ async function cliContext(
     withCluster: (path, action) => withSession(path, output, action),
     flush: () => flushBeforeWait(streams),
     reportProgress: (step) => streams.progress?.report(step),
-    pause: async (ms) => ((await pause(streams, ms)) === undefined ? 'slept' : 'interrupted'),
-    readInput,
+    pause: async (ms, isWoken) => ((await pause(streams, ms, isWoken)) === undefined ? 'slept' : 'interrupted'),
+    readInput: () => wholeInput(streams),
     userFolder: userFolder(),
     wallClock: Date.now,
     out: (line) => print(codes.forTerminal(line)),
@@ -256,6 +270,7 @@ export async function runAsProgram(name: string, argv: readonly string[], stream
 /** Prints the error that ended a command, and returns the exit code. */
 function reportFailure(error: unknown, { output }: Streams, translate: Translator): number {
   if (error instanceof BrokenPipeError) return 0;
+  if (error instanceof InputInterrupted) return interruptedExitCode;
   for (const line of failureText(error, openSessions(), currentCommand().environment.KAFKA_LAB_DEBUG !== undefined))
     output.printMessage(translate(line));
   return 1;

@@ -4,6 +4,7 @@ import { wrapWords } from '../base/text/columns';
 import type { Phrase } from '../base/text/phrase';
 import { CheckFailed, type CliContext, CliExit, CliRefusal, CliUsageError } from '../features/command/context';
 import { localized, userTranslator } from '../features/command/language';
+import type { OwnHelp } from '../features/completion/commandLine';
 import { fileSystem } from '../host/host';
 import { ShellEndedError } from '../host/interfaces/shell';
 import { join } from '../host/paths';
@@ -12,7 +13,7 @@ import { RefusedOperation } from '../sim/operations/operation';
 import { addAssertCommand } from './assert';
 import { addClockCommand } from './clock';
 import { addCompactCommand } from './compact';
-import { addCompletionCommand } from './completion';
+import { addCompletionCommand, cliHelp } from './completion';
 import { addDestroyCommand } from './destroy';
 import { addDrillCommand } from './drill';
 import { addEnvCommand } from './env';
@@ -144,6 +145,12 @@ function addCommands(program: Command, context: CliContext, wanted = ''): Comman
     for (const [name, load] of Object.entries(group)) if (name === wanted || !isKnown) load()(program, context);
   }
   return program;
+}
+
+/** The options and subcommands of every command, for a prompt that is no command of kafka-lab itself. */
+export function helpOfAllCommands(context: CliContext): OwnHelp {
+  return (names) =>
+    cliHelp(addCommands(new Command('kafka-lab').helpCommand(false), context, names[0]), names, context);
 }
 
 const usageExitCode = 2;

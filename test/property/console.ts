@@ -152,7 +152,8 @@ export class Console {
         if (path.startsWith('plan:')) return this.virtualFile(path);
         return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
       },
-      readInput: () => Buffer.from(input),
+      readInput: async () => Buffer.from(input),
+      prepareToPoll: async () => undefined,
       pollInput: wholeInputReader(() => Buffer.from(input)),
       checkError: () => false,
       isTerminal: false,

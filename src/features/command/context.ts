@@ -31,7 +31,7 @@ export interface CliContext {
   /** Runs kafka-lab or a Kafka tool in this process, and returns its output. Closes every open session. */
   readonly runCaptured: (name: string, argv: readonly string[]) => Promise<ToolResult>;
   /** Reads the whole standard input. */
-  readonly readInput: () => Uint8Array;
+  readonly readInput: () => Promise<Uint8Array>;
   /** Usually ~/.local/share/kafka-lab. This folder remains when clusters are deleted. Undefined if there is none. */
   readonly userFolder: string | undefined;
   /** The real time, ms since the epoch. */
@@ -40,8 +40,11 @@ export interface CliContext {
   flush(): void;
   /** Says how far the command is. After a second, a terminal shows it on standard error until the next output. */
   readonly reportProgress: (step: ProgressStep) => void;
-  /** Flushes the output and sleeps for `ms` of real time. Returns `interrupted` if the user ends the command. */
-  readonly pause: (ms: number) => Promise<'slept' | 'interrupted'>;
+  /**
+   * Flushes the output and sleeps for `ms` of real time, or until `isWoken` returns true. Returns `interrupted` if the
+   * user ends the command.
+   */
+  readonly pause: (ms: number, isWoken?: () => boolean) => Promise<'slept' | 'interrupted'>;
   /** Prints a line to standard output. Control characters, including line breaks, become visible text. */
   out(line: string): void;
   /** Prints lines to standard output as they are. The caller must escape control characters in untrusted text. */

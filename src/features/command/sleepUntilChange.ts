@@ -24,8 +24,9 @@ export async function sleepUntilChange(
 ): Promise<boolean> {
   if (path === undefined) wakeUp.stop();
   const isWatched = path !== undefined && wakeUp.tryToWatch(dirname(path));
-  const nextWakeUp = wakeUp.next();
+  let isWoken = false;
+  wakeUp.next().then(() => (isWoken = true));
   if ((await context.pause(minSleepMs)) === 'interrupted') return false;
   const leftMs = Math.max(0, Math.min(isWatched ? watchedPollMs : pollMs, maxSleepMs) - minSleepMs);
-  return (await Promise.race([nextWakeUp, context.pause(leftMs)])) !== 'interrupted';
+  return isWoken || (await context.pause(leftMs, () => isWoken)) !== 'interrupted';
 }

@@ -30,17 +30,17 @@ export async function runInDrill(
   try {
     const files: Record<string, string> = {};
     let input: Uint8Array = concatBytes([]);
-    const readInput = () => {
+    const waitForInput = async () => {
       if (streams.isTerminal(0)) context.err(localized(context, ['Type all lines, then press Ctrl-D.']));
       context.flush();
       // In a pipeline, the command that writes the input needs the lock too.
       lock.release();
       try {
+        await streams.waitForInput?.('readInput');
         input = concatBytes([input, streams.readInput()]);
       } finally {
         lock.take();
       }
-      return input;
     };
     const readFile = (path: string) => {
       const bytes = readFileFromDisk(path);
@@ -49,8 +49,9 @@ export async function runInDrill(
     };
     const ownStreams: Streams = {
       ...streams,
-      readInput,
-      takeInput: wholeInputReader(readInput),
+      waitForInput,
+      readInput: () => input,
+      takeInput: wholeInputReader(() => input),
       isTerminal: (stream) => stream === 1 && streams.isTerminal(1),
       language: userLanguage(context),
     };

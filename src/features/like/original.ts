@@ -28,8 +28,10 @@ export async function readOriginal(
     return (await import('./running/readRunning')).readRunningCluster(addresses, configFile);
   if (addresses.some(Boolean)) throw new CliRefusal(['--like takes either addresses (HOST:PORT) or files, not both']);
   if (configFile !== undefined) throw new CliRefusal(['--command-config needs a running cluster: --like HOST:PORT']);
-  const textOf = (name: string) => normalizedText(name === '-' ? context.readInput() : fileBytes(name));
-  const cluster = parseSavedOutput(sources.map((name) => ({ name, text: textOf(name) })));
+  const texts: { name: string; text: string }[] = [];
+  for (const name of sources)
+    texts.push({ name, text: normalizedText(name === '-' ? await context.readInput() : fileBytes(name)) });
+  const cluster = parseSavedOutput(texts);
   const problem = missingPartition(cluster) ?? (cluster.topics.size === 0 ? noTopics : undefined);
   if (problem) {
     const [firstUnread] = cluster.unreadLines;

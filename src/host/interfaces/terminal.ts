@@ -45,12 +45,18 @@ export type TerminalQuestion = { readonly name: string; readonly message: string
     }
 );
 
+/** Work that a command repeats while it waits for a line. */
+export interface RepeatedWork {
+  readonly intervalMs: number;
+  readonly run: () => void;
+}
+
 /** The user's terminal. A command uses it only if its `Streams` say that it has one. */
 export interface Terminal {
   /** Undefined if the terminal does not report its width. */
   readonly columns: number | undefined;
   /** Shows the prompt and reads a line; undefined at the end of input. */
-  readLine(prompt: string): Promise<string | undefined>;
+  readLine(prompt: string, meanwhile?: RepeatedWork): Promise<string | undefined>;
   /** Waits for a key. Returns 'end' for q, Escape, Ctrl-C and Ctrl-D, and 'on' (continue) for other keys. */
   readKey(): Promise<'on' | 'end'>;
   /** @throws an Error with the name ExitPromptError after Ctrl-C */

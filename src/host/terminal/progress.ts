@@ -21,6 +21,8 @@ export interface ProgressScreen {
   readonly columns: () => number | undefined;
   readonly standardOutput: () => 'file' | 'pipe' | 'device';
   readonly nowMs: () => number;
+  /** Whether the present work belongs to a command of another terminal that shares this process. */
+  readonly isWorkOfOthers?: () => boolean;
 }
 
 /** A part of a command's work, and how far it is. */
@@ -76,7 +78,7 @@ export class Progress {
 
   private update(): void {
     const { output, screen, translate } = this;
-    if (!translate) return;
+    if (!translate || screen.isWorkOfOthers?.()) return;
     const nowMs = screen.nowMs();
     if (this.startMs === undefined) {
       this.startMs = nowMs;

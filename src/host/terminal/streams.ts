@@ -6,6 +6,9 @@ import type { Progress } from './progress';
 /** New data on standard input: bytes, nothing yet, or the end. */
 export type InputChunk = Uint8Array | 'nothing' | 'end';
 
+/** The user pressed Ctrl-C while a command waited for its input. */
+export class InputInterrupted extends Error {}
+
 /** The input and output of one command. */
 export interface Streams {
   readonly output: Output;
@@ -13,6 +16,12 @@ export interface Streams {
   readonly readInput: () => Uint8Array;
   /** The new data on standard input since the last call. Never waits. @throws IOException as readInput */
   readonly takeInput: () => InputChunk;
+  /**
+   * A command awaits this before it uses one of the two readers. Undefined if they need no preparation. A terminal in a
+   * browser cannot block, so it collects the input for `readInput` here.
+   * @throws InputInterrupted
+   */
+  readonly waitForInput?: ((reader: 'readInput' | 'takeInput') => Promise<void>) | undefined;
   /** Whether standard input (0) or standard output (1) is a terminal. */
   readonly isTerminal: (stream: 0 | 1) => boolean;
   /** The language of the locale, such as "ko". Undefined if there is none, or if the output must not depend on it. */

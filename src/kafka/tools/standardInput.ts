@@ -4,9 +4,11 @@ import { Thrown } from './thrown';
 import type { ToolContext } from './tool';
 
 /** Reads standard input. If reading fails, returns the exception and the complete lines before it. */
-export function readInput(context: ToolContext): { readonly bytes: Uint8Array; readonly readError?: IOException } {
+export async function readInput(
+  context: ToolContext,
+): Promise<{ readonly bytes: Uint8Array; readonly readError?: IOException }> {
   try {
-    return { bytes: context.readInput() };
+    return { bytes: await context.readInput() };
   } catch (error) {
     if (!(error instanceof IOException)) throw error;
     return { bytes: error.completeLines, readError: error };

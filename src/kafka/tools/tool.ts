@@ -52,15 +52,23 @@ export interface ToolContext {
   /** The text of a file, or undefined if it cannot be read. Java reads properties as ISO-8859-1 (`latin1`). */
   readFile(path: string, encoding?: 'utf8' | 'latin1'): string | undefined;
   /** Reads the whole standard input. @throws IOException if that fails */
-  readInput(): Uint8Array;
+  readInput(): Promise<Uint8Array>;
+  /** A tool awaits this before its first `pollInput`. */
+  prepareToPoll(): Promise<void>;
   /** Reads standard input without waiting. 'nothing' means no bytes yet, 'end' no more bytes. @throws IOException */
   pollInput(): Uint8Array | 'nothing' | 'end';
   /** Whether standard input is a terminal, so that the user types lines. */
   readonly isTerminal: boolean;
   /** The width of the terminal at standard output, or undefined without one. */
   readonly columns: number | undefined;
-  /** Shows a prompt and reads a line; undefined at the end of the input. The up arrow shows earlier lines. */
-  readLine(prompt: string): Promise<string | undefined>;
+  /**
+   * Shows a prompt and reads a line; undefined at the end of the input. The up arrow shows earlier lines.
+   * @param meanwhile work that is repeated during the wait
+   */
+  readLine(
+    prompt: string,
+    meanwhile?: { readonly intervalMs: number; readonly run: () => void },
+  ): Promise<string | undefined>;
 }
 
 /** Runs a tool and returns its exit code. */

@@ -10,7 +10,10 @@ export const nodeTerminal: Terminal = {
   get columns() {
     return (isTerminal(1) && process.stdout.columns) || undefined;
   },
-  readLine: (prompt) => readTerminalLine(prompt),
+  readLine: (prompt, meanwhile) => {
+    const timer = meanwhile && setInterval(meanwhile.run, meanwhile.intervalMs);
+    return readTerminalLine(prompt).finally(() => clearInterval(timer));
+  },
   readKey: () => readTerminalKey(),
   ask: async (questions) => (await import('inquirer')).default.prompt(questions),
   openPrompt: (history, completer) => new ShellPrompt(history, completer),

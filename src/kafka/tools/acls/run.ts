@@ -35,14 +35,15 @@ interface Session {
   answers?: string[];
 }
 
-function run(context: ToolContext, options: AclsOptions): void {
+async function run(context: ToolContext, options: AclsOptions): Promise<number> {
   const version = versions[context.profile.toolVersion];
   const orders = aclOrders(version, options);
   const session: Session = { context, options, service: openService(context, options), orders, version };
   const resources = orders.orderRequested(options.resources);
   if (options.action === 'add') for (const each of resources) add(session, each);
-  if (options.action === 'remove') for (const each of resources) remove(session, each);
+  if (options.action === 'remove') for (const each of resources) await remove(session, each);
   if (options.action === 'list' || version.listsAfterChange) list(session);
+  return 0;
 }
 
 const resourceText = ({ resourceType, resourceName, patternType }: AclResource) =>
@@ -74,21 +75,21 @@ function add(session: Session, { entries, ...resource }: ResourceAcls): void {
 }
 
 /** Removes these entries from a resource. If `entries` is empty, it removes all ACLs that match the resource. */
-function remove(session: Session, { entries, ...resource }: ResourceAcls): void {
+async function remove(session: Session, { entries, ...resource }: ResourceAcls): Promise<void> {
   const filter = resourceText(resource);
   const question =
     entries.length === 0
       ? `Are you sure you want to delete all ACLs for resource filter \`${filter}\`? (y/n)`
       : `Are you sure you want to remove ACLs: \n ${entriesText(session, entries)}\n from resource filter ` +
         `\`${filter}\`? (y/n)`;
-  if (!session.options.force && !isConfirmed(session, question)) return;
+  if (!session.options.force && !(await isConfirmed(session, question))) return;
   session.service.delete(
     entries.length === 0 ? [aclFilter(resource)] : entries.map((entry) => aclFilter(resource, entry)),
   );
 }
 
 /** Asks the user to confirm a removal. Since 4.1 the tool throws an exception if it has no terminal. */
-function isConfirmed(session: Session, question: string): boolean {
+async function isConfirmed(session: Session, question: string): Promise<boolean> {
   const { context, version } = session;
   context.out(question);
   const nullPointer = (call: string, source: string) =>
@@ -98,10 +99,14 @@ function isConfirmed(session: Session, question: string): boolean {
     });
   if (version.requiresTerminal && !context.isTerminal)
     throw nullPointer('java.io.Console.readLine()', 'java.lang.System.console()');
-  session.answers ??= toText(readInput(context).bytes).match(/.*\r?\n|.+/g) ?? [];
-  const answer = session.answers.shift()?.replace(/\r?\n$/, '');
+  const answer = context.isTerminal ? await context.readLine('') : await nextPipedLine(session);
   if (answer === undefined) throw nullPointer('String.equalsIgnoreCase(String)', 'scala.io.StdIn$.readLine()');
   return answer.toLowerCase() === 'y';
+}
+
+async function nextPipedLine(session: Session): Promise<string | undefined> {
+  session.answers ??= toText((await readInput(session.context)).bytes).match(/.*\r?\n|.+/g) ?? [];
+  return session.answers.shift()?.replace(/\r?\n$/, '');
 }
 
 function list(session: Session): void {

@@ -92,6 +92,7 @@ async function sendLines(
     return undefined;
   };
   prompt();
+  await context.prepareToPoll();
   for (;;) {
     // 'nothing' means that no input is available yet.
     const chunk = input.nextChunk();

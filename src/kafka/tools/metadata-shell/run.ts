@@ -45,7 +45,7 @@ async function run(context: ToolContext, { snapshot, command }: MetadataShellOpt
   if (!context.isTerminal) warnOfMissingTerminal(context);
   context.out('[ Kafka Metadata Shell ]');
   const shell = new MetadataShell(context, root, commands, context.columns);
-  const pipedLines = context.isTerminal ? undefined : readInputLines(context);
+  const pipedLines = context.isTerminal ? undefined : await readInputLines(context);
   while (!shell.hasExited) {
     if (pipedLines) context.write('>> ');
     const line = pipedLines ? pipedLines.shift() : await context.readLine('>> ');
@@ -96,8 +96,8 @@ function warnOfMissingTerminal(context: ToolContext): void {
 }
 
 /** Reads all lines of standard input. Text after the last line end is ignored. */
-function readInputLines(context: ToolContext): string[] {
-  const { bytes, readError } = readInput(context);
+async function readInputLines(context: ToolContext): Promise<string[]> {
+  const { bytes, readError } = await readInput(context);
   if (readError)
     throw new Thrown({ exception: 'java.io.IOError', message: `java.io.IOException: ${readError.message}` });
   return toText(bytes)

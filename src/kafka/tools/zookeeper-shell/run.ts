@@ -41,8 +41,7 @@ async function runShell(context: ToolContext, release: ShellRelease): Promise<nu
   if (context.isTerminal) {
     shell.connect();
     for (;;) {
-      const watchTimer = setInterval(() => shell.printChanges(), watchPollMs);
-      const line = await context.readLine(shell.prompt()).finally(() => clearInterval(watchTimer));
+      const line = await context.readLine(shell.prompt(), { intervalMs: watchPollMs, run: () => shell.printChanges() });
       if (line === undefined) break;
       lastCommand = shell.runLine(line, lastCommand);
       if (shell.hasQuit) break;
@@ -50,6 +49,7 @@ async function runShell(context: ToolContext, release: ShellRelease): Promise<nu
     return shell.exitCode;
   }
   // Each line runs when it arrives, because a script may set a watch and then change the cluster.
+  await context.prepareToPoll();
   const [input, splitter] = [new InputChunks(context), new LineSplitter()];
   for (;;) {
     const chunk = input.nextChunk();

@@ -1,0 +1,53 @@
+import { isPlainWord, splitShellWords } from '../../base/text/typedWords';
+import { fileSystem } from '../../host/host';
+import type { Completer } from '../../host/interfaces/terminal';
+import { join } from '../../host/paths';
+import { absolutePath } from '../../host/process/commandState';
+import type { CliContext } from '../command/context';
+import type { Candidate } from '../completion/candidates';
+import { completeLine, type OwnHelp } from '../completion/commandLine';
+import { commandNames } from '../path/links';
+
+/**
+ * Completes the last word at a prompt. If only one complete word fits, a space is added after it.
+ * @param otherCommands the shell's own commands
+ */
+export function completer(ownHelp: OwnHelp, context: CliContext, otherCommands: readonly string[] = []): Completer {
+  return async (line) => {
+    const { words, isOpen: isTypingLastWord } = splitShellWords(line.split(/[|;]|&&/).at(-1)!);
+    const current = isTypingLastWord ? words.at(-1)! : '';
+    const before = isTypingLastWord ? words.slice(0, -1) : words;
+    const completions = expectsFile(before) ? 'files' : await completeLine(line, ownHelp, context);
+    const others = before.length === 0 ? otherCommands.filter((name) => name.startsWith(current)) : [];
+    const candidates = completions === 'files' ? fileCandidates(current) : completions;
+    const texts = [...new Set([...candidates.map(({ text }) => text), ...others])];
+    return [texts.length === 1 && !candidates[0]?.isPartial ? [`${texts[0]} `] : texts, current];
+  };
+}
+
+/** Whether the next word follows a redirection, or is an argument of a program that kafka-lab does not know. */
+function expectsFile(before: readonly string[]): boolean {
+  const name = before[0]?.replace(/^.*\//, '').replace(/\.sh$/, '');
+  return name !== undefined && (!commandNames.includes(name) || /^(?:<|2?>>?)$/.test(before.at(-1)!));
+}
+
+/** The files and folders whose path begins with `typed`. Hidden ones are offered only after a dot. */
+function fileCandidates(typed: string): readonly Candidate[] {
+  const typedFolder = typed.slice(0, typed.lastIndexOf('/') + 1);
+  const start = typed.slice(typedFolder.length);
+  try {
+    const folder = absolutePath(typedFolder || '.');
+    return fileSystem()
+      .list(folder)
+      .filter((name) => name.startsWith(start) && isPlainWord(name) && (start !== '' || !name.startsWith('.')))
+      .toSorted()
+      .map((name) =>
+        fileSystem().exists(join(folder, name)) && fileSystem().status(join(folder, name)).isDirectory()
+          ? { text: `${typedFolder}${name}/`, description: '', isPartial: true }
+          : { text: typedFolder + name, description: '' },
+      );
+  } catch {
+    // The folder does not exist, or cannot be read.
+    return [];
+  }
+}

@@ -1,0 +1,87 @@
+import { phraseOf } from '../../base/text/phrase';
+import { scanShell } from '../../base/text/typedWords';
+import { currentHost } from '../../host/host';
+import type { Prompt } from '../../host/interfaces/terminal';
+import { isBroker } from '../../sim/model/liveness';
+import { activeLab } from '../../storage/locations/clusterPaths';
+import { pathExists } from '../../storage/store/clusterFile';
+import type { CliContext } from '../command/context';
+import { localized } from '../command/language';
+import { evaluateCheck } from '../labs/checks/check';
+import { LabAttempt } from '../labs/labAttempt';
+import { toolCall } from './toolCall';
+
+/** The prompt for the further lines of a command. */
+export const continuationPrompt = '> ';
+
+/** Shows the prompt and reads a whole command. Returns '' after Ctrl-C, and undefined at the end of input. */
+export async function readCommand(context: CliContext, prompt: Prompt): Promise<string | undefined> {
+  const text = promptText(context);
+  context.flush();
+  const answer = await prompt.ask(text);
+  if (answer === undefined) return undefined;
+  if (answer === 'interrupted') return '';
+  // A line that is copied from the page of a lab may begin with its "$".
+  return readFullCommand(answer.line.trim().replace(/^\$ +/, ''), prompt);
+}
+
+/** Runs `kafka-lab lab check` if the last command has finished the lab's step. */
+export async function checkFinishedStep(context: CliContext): Promise<void> {
+  if (isStepJustDone(context)) await context.runAttached('kafka-lab', ['lab', 'check']);
+}
+
+/** Reads the further lines of an incomplete command. Returns the whole command, or '' if the user cancels. */
+async function readFullCommand(firstLine: string, prompt: Prompt): Promise<string> {
+  let line = firstLine;
+  while (isIncomplete(line)) {
+    const more = await prompt.ask(continuationPrompt);
+    if (more === undefined || more === 'interrupted') return '';
+    line += `\n${more.line}`;
+  }
+  return line;
+}
+
+function isIncomplete(command: string): boolean {
+  // bash accepts a final backslash, and bash 3.2 an open here-document too. But only bash knows nested quotes.
+  if (scanShell(command).some(({ kind, isUnfinished }) => isUnfinished && kind !== 'quoted')) return true;
+  return command !== '' && !toolCall(command) && currentHost().shell.needsMoreInput(command);
+}
+
+/** Shows the cluster's time and profile, its running brokers, and the lab's step. */
+function promptText(context: CliContext): string {
+  const dim = (text: string) => (context.colour ? `\u001b[2m${text}\u001b[22m` : text);
+  if (!pathExists(context.path)) return `${dim(localized(context, ['no cluster yet: kafka-lab init']))} $ `;
+  try {
+    // Close the file again: a command that replaces it waits until no process has it open.
+    const text = context.withCluster(context.path, (session) =>
+      session.read((view) => {
+        const brokers = view.nodes().filter(isBroker);
+        const running = brokers.filter(({ process }) => process === 'running').length;
+        const time = new Date(view.nowMs).toISOString().slice('yyyy-mm-ddT'.length, -'.000Z'.length);
+        return `${time} ${view.profile.id} ${localized(context, ['{0} brokers', `${running}/${brokers.length}`])}`;
+      }),
+    );
+    return `${dim(text + labText(context))} $ `;
+  } catch (error) {
+    context.err(localized(context, phraseOf(error)));
+    return '$ ';
+  }
+}
+
+function labText(context: CliContext): string {
+  const attempt = activeAttempt(context);
+  return attempt ? `, ${attempt.lab.frontMatter.id} ${localized(context, ['step {0}', attempt.step.number])}` : '';
+}
+
+function activeAttempt(context: CliContext): LabAttempt | undefined {
+  const id = activeLab(context.home);
+  return id === undefined ? undefined : LabAttempt.find(context, context.home, id);
+}
+
+/** Whether the lab's current step has checks that all pass and no open question, but is not marked as done yet. */
+function isStepJustDone(context: CliContext): boolean {
+  const attempt = activeAttempt(context);
+  if (!attempt || attempt.unansweredQuestion || attempt.stepProgress.doneMs !== null) return false;
+  const { checks } = attempt.step;
+  return checks.length > 0 && attempt.read((view) => checks.every((check) => evaluateCheck(view, check).passed));
+}
