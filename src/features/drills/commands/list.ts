@@ -6,7 +6,7 @@ import { type CliContext, CliRefusal } from '../../command/context';
 import { userLanguage } from '../../command/language';
 import type { FormatOption } from '../../command/output';
 import { DrillCatalog } from '../catalog';
-import { pastResults } from '../results';
+import { type PastResult, pastResults } from '../results';
 import { RunningDrill } from '../runningDrill';
 import { maxLevel } from '../scenario';
 import { DrillPrinter } from './printer';
@@ -15,13 +15,20 @@ export interface ListOptions extends FormatOption {
   readonly lang?: string;
 }
 
-/** `kafka-lab drill list`. It names no cause, and does not mark the running drill. */
-export async function listDrills(context: CliContext, folder: string | undefined, options: ListOptions): Promise<void> {
-  const language = options.lang ?? userLanguage(context);
-  const catalog = new DrillCatalog(context.packageFolder, folder);
-  if (catalog.files.length === 0) throw new CliRefusal(['{0} has no drill for level {1}', catalog.folder, 1]);
+/** A drill with the learner's best score at each level. It does not reveal the cause. */
+export interface ListedDrill {
+  readonly name: string;
+  readonly symptom: string;
+  readonly alert: string;
+  readonly levels: readonly number[];
+  readonly attempts: number;
+  readonly best: readonly Omit<PastResult, 'id'>[];
+}
+
+/** The drills of a catalog, with the learner's results. */
+export function listedDrills(context: CliContext, catalog: DrillCatalog, language: string): readonly ListedDrill[] {
   const results = pastResults(context);
-  const drills = catalog.files.map(({ name, drill }) => {
+  return catalog.files.map(({ name, drill }) => {
     const own = results.filter(({ id }) => id === drill.id);
     const levels = Array.from({ length: drill.second.length > 0 ? maxLevel : maxLevel - 1 }, (_, index) => index + 1);
     const best = levels.flatMap((level) =>
@@ -34,6 +41,14 @@ export async function listDrills(context: CliContext, folder: string | undefined
     const alert = catalog.symptom(drill.symptom, language)?.title ?? drill.symptom;
     return { name, symptom: drill.symptom, alert, levels, attempts: own.length, best };
   });
+}
+
+/** `kafka-lab drill list`. It names no cause, and does not mark the running drill. */
+export async function listDrills(context: CliContext, folder: string | undefined, options: ListOptions): Promise<void> {
+  const language = options.lang ?? userLanguage(context);
+  const catalog = new DrillCatalog(context.packageFolder, folder);
+  if (catalog.files.length === 0) throw new CliRefusal(['{0} has no drill for level {1}', catalog.folder, 1]);
+  const drills = listedDrills(context, catalog, language);
   if (options.format === 'json') return printEnvelope(context.print, 'drills', drills);
   const printer = await DrillPrinter.create(context, language);
   const allLevels = Array.from({ length: maxLevel }, (_, index) => index + 1);

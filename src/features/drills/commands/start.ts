@@ -1,3 +1,4 @@
+import type { ProfileId } from '../../../base/profiles/profile';
 import { profiles } from '../../../base/profiles/profiles';
 import { printEnvelope } from '../../../base/text/envelope';
 import type { Message } from '../../../base/text/phrase';
@@ -82,19 +83,51 @@ const openCommands: readonly CommandRow[] = [
 const endOfDrill: CommandRow = ['kafka-lab drill finish', ['get the score and the debriefing']];
 const endInExam: CommandRow = ['kafka-lab exam next', ['end the drill, and go on with the exam']];
 
-/** Prints the alert of a running drill, and what the learner can do. */
-export async function printBriefing(context: CliContext, drill: RunningDrill, { format }: FormatOption): Promise<void> {
-  const { seed, level, language, alert, alertMs, state } = drill.record;
-  const { profile, nowMs } = drill.play.read((view) => ({ profile: view.profile.id, nowMs: view.nowMs }));
-  const addresses = drill.play.read((view) =>
+/** What the learner knows about a running drill, besides its alert. */
+export interface Briefing {
+  readonly profile: ProfileId;
+  readonly bootstrapServers: string;
+  readonly elapsedMs: number;
+  /** What the level adds to the drill. */
+  readonly levelNote: Message | undefined;
+  readonly commands: readonly CommandRow[];
+  readonly rules: readonly Message[];
+}
+
+const levelNotes: Readonly<Record<number, Message>> = {
+  2: ['At this level, not everything that looks wrong is the cause.'],
+  [maxLevel]: ['At this level, there are two faults. Name and repair both.'],
+};
+
+/** Reading the briefing costs the learner no time. */
+export function briefingOf({ record, play }: RunningDrill): Briefing {
+  const { profile, nowMs } = play.read((view) => ({ profile: view.profile.id, nowMs: view.nowMs }));
+  const addresses = play.read((view) =>
     view
       .nodes()
       .filter(({ role }) => role !== 'controller')
       .map(({ host, port }) => `${host}:${port}`),
   );
-  // A repeated address would show that a broker has come back with another id.
-  const bootstrapServers = [...new Set(addresses)].join();
-  const elapsedMs = nowMs - alertMs;
+  return {
+    profile,
+    // A repeated address would show that a broker has come back with another id.
+    bootstrapServers: [...new Set(addresses)].join(),
+    elapsedMs: nowMs - record.alertMs,
+    levelNote: levelNotes[record.level],
+    commands: [...openCommands, record.exam === undefined ? endOfDrill : endInExam],
+    rules: [
+      ['PEER is the id of a node, or controllers, zookeeper or clients.'],
+      ['In WHERE, write a link or several nodes with commas, such as cut-link:2,3.'],
+      ['Other commands are closed until the end.'],
+      ['A command costs {0} s of cluster time, and a repair {1} s.', commandCostMs / 1000, repairCostMs / 1000],
+    ],
+  };
+}
+
+/** Prints the alert of a running drill, and what the learner can do. */
+export async function printBriefing(context: CliContext, drill: RunningDrill, { format }: FormatOption): Promise<void> {
+  const { seed, level, language, alert, state } = drill.record;
+  const { profile, bootstrapServers, elapsedMs, levelNote, commands, rules } = briefingOf(drill);
   if (format === 'json') {
     const { diagnoses } = state;
     return printEnvelope(context.print, 'drill', {
@@ -118,19 +151,10 @@ export async function printBriefing(context: CliContext, drill: RunningDrill, { 
     profile,
     bootstrapServers,
   ]);
-  if (level === 2) printer.prose(['At this level, not everything that looks wrong is the cause.']);
-  if (level === maxLevel) printer.prose(['At this level, there are two faults. Name and repair both.']);
+  if (levelNote) printer.prose(levelNote);
   printer.lines('');
-  for (const [command, purpose] of [...openCommands, drill.record.exam === undefined ? endOfDrill : endInExam])
-    printer.lines(`  ${command.padEnd(38)}${printer.translate(purpose)}`);
-  printer.lines('');
-  printer.lines(
-    ['PEER is the id of a node, or controllers, zookeeper or clients.'],
-    ['In WHERE, write a link or several nodes with commas, such as cut-link:2,3.'],
-    ['Other commands are closed until the end.'],
-    ['A command costs {0} s of cluster time, and a repair {1} s.', commandCostMs / 1000, repairCostMs / 1000],
-    ['Time since the alert: {0}', minutesText(elapsedMs)],
-  );
+  for (const [command, purpose] of commands) printer.lines(`  ${command.padEnd(38)}${printer.translate(purpose)}`);
+  printer.lines('', ...rules, ['Time since the alert: {0}', minutesText(elapsedMs)]);
   return undefined;
 }
 

@@ -24,7 +24,7 @@ export interface LanguageOption {
 type LabState = 'new' | 'begun' | 'skipped' | 'done';
 
 /** A lab of the course with the learner's progress. */
-interface ListedLab {
+export interface ListedLab {
   readonly lab: CourseLab;
   readonly progress: Progress | undefined;
   readonly state: LabState;
@@ -35,8 +35,13 @@ interface ListedLab {
 }
 
 function listedLabs(context: CliContext, language: string): readonly ListedLab[] {
-  const { home, packageFolder } = context;
-  return courseLabs(packageFolder, language).map((lab) => {
+  return withLabProgress(context, courseLabs(context.packageFolder, language));
+}
+
+/** Adds the learner's progress to labs of the course. */
+export function withLabProgress(context: CliContext, labs: readonly CourseLab[]): readonly ListedLab[] {
+  const { home } = context;
+  return labs.map((lab) => {
     const { id } = lab.front;
     const stored = progressOfLab(home, id);
     // Progress of an earlier release lacks fields that the lab's text can supply.
