@@ -290,7 +290,9 @@ describe('the folders of src', () => {
   test('only store contains SQL', () => {
     const inQuotes = /['"`]\s*(?:SELECT|INSERT|UPDATE|DELETE|CREATE|PRAGMA|WITH)\s/;
     expect(
-      files.filter(({ folder, text }) => folder !== 'storage/store' && inQuotes.test(text)).map(({ path }) => path),
+      files
+        .filter(({ path, text }) => !isIn(path, ['storage/store', 'host/browser/sqlite']) && inQuotes.test(text))
+        .map(({ path }) => path),
     ).toEqual([]);
   });
 

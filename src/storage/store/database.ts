@@ -125,7 +125,7 @@ function requireVersion(path: string, version: number): void {
 export function withExclusiveLock(
   path: string,
   action: (db: Connection | undefined) => void,
-  waitMs = lockTimeoutMs,
+  waitMs = currentHost().databases.isWaitingUseless ? 0 : lockTimeoutMs,
 ): void {
   withFileErrors(path, 'written', () => fileSystem().requireAccess(path, 'write'));
   for (let waitedMs = 0; ; waitedMs += retryMs) {
