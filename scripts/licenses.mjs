@@ -7,13 +7,18 @@ import { replaceFile } from './replaceFile.mjs';
  * @param {readonly string[]} bundledPaths the source files of the bundles
  */
 export function writeLicenses(bundledPaths) {
+  const heading = 'The files in this folder contain code of the following libraries.';
+  replaceFile('dist/LICENSES.txt', `${[heading, ...licensesOf(bundledPaths)].join('\n\n\n')}\n`);
+}
+
+/** The name and the licence of each library to which one of these files belongs. @param {readonly string[]} paths */
+export function licensesOf(paths) {
   const folders = new Set();
-  for (const path of bundledPaths) {
-    const folder = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0];
+  for (const path of paths) {
+    const folder = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path.replaceAll('\\', '/'))?.[0];
     if (folder) folders.add(folder);
   }
-  const heading = 'The files in this folder contain code of the following libraries.';
-  replaceFile('dist/LICENSES.txt', `${[heading, ...[...folders].sort().map(licenseOf)].join('\n\n\n')}\n`);
+  return [...folders].sort().map(licenseOf);
 }
 
 /** @param {string} folder */

@@ -60,6 +60,12 @@ async function runTool(name: string, argv: readonly string[], streams: Streams):
       session.read(() => undefined);
       return exitCode;
     },
+    workWhileOthersBlock: (work) =>
+      currentHost().processes.workWhileOthersBlock?.((blockedMs) => {
+        work(blockedMs);
+        session.runningMembers.storeOwnMembers();
+        flushBeforeWait(streams);
+      }),
     hasChanged: () => session.changes.haveOthersChanged(),
     get waitsInRealTime() {
       return session.waitsInRealTime;
@@ -153,8 +159,8 @@ export async function cliContext(
     open: () => openSession(currentPaths.path, output, commandWords),
     runCall: async (call) => {
       output.flush();
-      if (currentCommand().ownsProcess) await currentHost().processes.handleSignals();
       closeSessions();
+      if (currentCommand().ownsProcess) await currentHost().processes.handleSignals();
       return answerCall(call);
     },
     runAttached: (name, words) => runCommand(name, words, streams),

@@ -1,8 +1,10 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { bundle } from './bundles.mjs';
+import { licensesOf } from '../licenses.mjs';
+import { bundle, projectFolder } from './bundles.mjs';
+import { allowedScript, html } from './html.mjs';
 import { buildParts } from './parts.mjs';
 
 /**
@@ -10,64 +12,61 @@ import { buildParts } from './parts.mjs';
  * @param {string} folder
  */
 export async function writeSite(folder) {
-  const [page, { parts }] = await Promise.all([bundle({ entryPoints: ['src/site/frame/main.tsx'] }), buildParts()]);
-  rmSync(join(folder, 'parts'), { recursive: true, force: true });
+  const [page, { parts, sources }] = await Promise.all([
+    bundle({ entryPoints: ['src/site/frame/main.tsx'] }),
+    buildParts(),
+  ]);
+  const packedParts = parts.map((part) => ({
+    ...part,
+    packed: gzipSync(part.content, { level: 9 }).toString('base64'),
+  }));
+  const licenses = [
+    readFileSync(join(projectFolder, 'LICENSE'), 'utf8').trim(),
+    'This page also contains code of the following libraries.',
+    ...licensesOf([...sources, ...Object.keys(page.metafile.inputs)].map((path) => resolve(projectFolder, path))),
+  ].join('\n\n\n');
+  writeStaticSite(folder, page, packedParts);
+  writeFileSync(join(folder, 'LICENSES.txt'), `${licenses}\n`);
+  writeFileSync(join(folder, 'kafka-lab.html'), singleFile(page, packedParts, licenses));
+}
+
+/** @typedef {{ script: string, styles: string }} PageCode */
+/** @typedef {{ name: string, packed: string, isLate: boolean }} PackedPart */
+
+/** @param {string} folder @param {PageCode} page @param {readonly PackedPart[]} parts */
+function writeStaticSite(folder, { script, styles }, parts) {
+  removeOldScripts(join(folder, 'parts'));
   mkdirSync(join(folder, 'parts'), { recursive: true });
-  /** The name contains a hash, so that a browser's cache never mixes two releases. @type {(name: string, text: string) => string} */
-  const writeScript = (name, text) => {
-    const address = `parts/${name}-${sha256(text, 'hex').slice(0, 10)}.js`;
-    writeFileSync(join(folder, address), text);
+  /** @param {string} name @param {string} code */
+  const writeScript = (name, code) => {
+    // With the hash in the name, a browser's cache never mixes two releases.
+    const address = `parts/${name}-${createHash('sha256').update(code).digest('hex').slice(0, 10)}.js`;
+    writeFileSync(join(folder, address), code);
     return address;
   };
-  const linked = [];
-  const included = [];
-  for (const [name, content] of Object.entries(parts)) {
-    const packed = gzipSync(content, { level: 9 }).toString('base64');
-    const address = writeScript(name, `document.getElementById('part-${name}').textContent = '${packed}';\n`);
-    linked.push(`<script type="text/plain" id="part-${name}" data-script="${address}"></script>`);
-    included.push(`<script type="text/plain" id="part-${name}">${packed}</script>`);
-  }
-  linked.push(`<script src="${writeScript('page', page.script)}"></script>`);
-  included.push(`<script>${page.script}</script>`);
-  writeFileSync(join(folder, 'index.html'), html(page.styles, linked, "'self'"));
-  writeFileSync(
-    join(folder, 'kafka-lab.html'),
-    html(page.styles, included, `'sha256-${sha256(page.script, 'base64')}'`),
-  );
+  const elements = parts.flatMap(({ name, packed, isLate }) => {
+    const address = writeScript(name, `kafkaLabPart('${name}', '${packed}');\n`);
+    const element = `<script type="text/plain" data-part="${name}" data-script="${address}"${isLate ? ' data-late' : ''}></script>`;
+    return isLate ? [element] : [element, `<link rel="preload" as="script" href="${address}">`];
+  });
+  elements.push('<link rel="license" href="LICENSES.txt">', `<script src="${writeScript('page', script)}"></script>`);
+  writeFileSync(join(folder, 'index.html'), html({ styles, scriptSource: "'self'", elements }));
 }
 
-/** @param {string} text @param {'hex' | 'base64'} encoding */
-function sha256(text, encoding) {
-  return createHash('sha256').update(text).digest(encoding);
+/** The user may have named a folder with other files. @param {string} folder */
+function removeOldScripts(folder) {
+  if (!existsSync(folder)) return;
+  for (const name of readdirSync(folder)) if (/-[0-9a-f]{10}\.js$/.test(name)) rmSync(join(folder, name));
 }
 
-/** @param {string} styles @param {string[]} scripts @param {string} scriptSources */
-function html(styles, scripts, scriptSources) {
-  const policy = [
-    "default-src 'none'",
-    `script-src ${scriptSources} blob: 'wasm-unsafe-eval'`,
-    'worker-src blob:',
-    // xterm.js writes style elements.
-    "style-src 'unsafe-inline'",
-    'img-src data: blob:',
-    "base-uri 'none'",
-    "form-action 'none'",
+/** @param {PageCode} page @param {readonly PackedPart[]} parts @param {string} licenses */
+function singleFile({ script, styles }, parts, licenses) {
+  // esbuild escapes the end tag of a script, but this text would also change how a browser looks for the end.
+  const inlineScript = script.replaceAll('<!--', '\\x3c!--');
+  const elements = [
+    ...parts.map(({ name, packed }) => `<script type="text/plain" data-part="${name}">${packed}</script>`),
+    `<script>${inlineScript}</script>`,
+    `<pre id="licenses" hidden>\n${licenses.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}\n</pre>`,
   ];
-  return `<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${policy.join('; ')}">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="referrer" content="no-referrer">
-<title>kafka-lab</title>
-<link rel="icon" href="data:,">
-<style>${styles}</style>
-</head>
-<body>
-<div id="page"></div>
-${scripts.join('\n')}
-</body>
-</html>
-`;
+  return html({ styles, scriptSource: allowedScript(inlineScript), elements });
 }

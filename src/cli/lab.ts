@@ -1,6 +1,7 @@
 import { type Command, Option } from 'commander';
 import { profiles } from '../base/profiles/profiles';
 import { type CliContext, CliUsageError } from '../features/command/context';
+import { requireInstalledTool } from '../features/command/installedTool';
 import type { FormatOption } from '../features/command/output';
 import { drillLinter } from '../features/drills/lintDrill';
 import { ReplayGrader } from '../features/exams/grading';
@@ -75,6 +76,7 @@ export function addLabCommand(program: Command, context: CliContext): void {
         return (await import('../features/labs/commands/run')).run(context, file, options);
       }
       const { kafkaHome, update } = options;
+      requireInstalledTool('realCluster');
       if (kafkaHome === undefined) throw new CliUsageError(['--real needs --kafka-home, for the official tools']);
       if (update)
         throw new CliUsageError(['--update writes the output of the simulation. You cannot use it with --real']);

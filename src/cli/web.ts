@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../features/command/context';
+import { requireInstalledTool } from '../features/command/installedTool';
 import { printOtherFolders } from '../features/command/noCluster';
 import type { TopicPattern } from '../features/command/topicPattern';
 import { portNumber, topicPattern } from './arguments';
@@ -21,6 +22,7 @@ export function addWebCommand(program: Command, context: CliContext): void {
     .option('--topic <pattern>', 'only these topics: a name, a list with commas, or a regular expression', topicPattern)
     .addHelpText('after', example('kafka-lab web', 'kafka-lab web --port 8080 --read-only'))
     .action(async ({ topic, ...options }: WebOptions) => {
+      requireInstalledTool('web');
       printOtherFolders(context);
       const { servePage } = await import('../features/web/serve');
       await servePage(context, { ...options, ...(topic && { hasTopic: topic.matches }) });

@@ -7,6 +7,8 @@ import type { Terminal } from './interfaces/terminal';
 
 /** Everything that kafka-lab needs from the system on which it runs, except sockets. */
 export interface Host extends Platform {
+  /** False in a browser, which has no sockets, no other programs and no shell of the user. */
+  readonly isInstalled: boolean;
   /** The folder with package.json and fixtures. */
   readonly packageFolder: string;
   readonly files: FileSystem;

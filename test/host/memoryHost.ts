@@ -245,6 +245,7 @@ export function memoryHost(folder: string, packageFiles: ReadonlyMap<string, Uin
   }
   const innerCommands: CommandState[] = [];
   return {
+    isInstalled: false,
     packageFolder: '/package',
     files,
     paths: posix,

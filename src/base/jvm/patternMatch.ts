@@ -1,4 +1,5 @@
 import { currentPlatform } from '../platform';
+import { matchesWithinSteps } from './backtracking';
 import { LimitReached } from './limit';
 import type { PatternNode } from './patternNode';
 import { compileRe2 } from './re2';
@@ -6,6 +7,8 @@ import { compileRe2 } from './re2';
 /** JavaScript's engine needs only a few milliseconds to try this number of backtracking paths. */
 const maxSafePaths = 1_000_000;
 const timeLimitMs = 2000;
+/** `matchesWithinSteps` makes about this many steps within the time limit. */
+const maxSteps = 20_000_000;
 const asciiCodes = Array.from({ length: 128 }, (_, code) => code);
 
 /**
@@ -27,7 +30,8 @@ export function createMatcher(root: PatternNode): (text: string) => boolean {
     try {
       native ??= new RegExp(`^${toRegexSource(root, (set) => set)}$`, 'v');
       if (isSafe) return native.test(text);
-      return currentPlatform().algorithms.testWithin(native, text, timeLimitMs);
+      const { algorithms } = currentPlatform();
+      return algorithms.testWithin?.(native, text, timeLimitMs) ?? matchesWithinSteps(root, text, maxSteps);
     } catch {
       throw new LimitReached('The pattern is too big or takes too long. Make it simpler.');
     }

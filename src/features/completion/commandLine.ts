@@ -4,6 +4,7 @@ import { currentHost } from '../../host/host';
 import { join } from '../../host/paths';
 import { snapshotsOf } from '../../storage/files/snapshots';
 import type { CliContext } from '../command/context';
+import { requireInstalledTool } from '../command/installedTool';
 import { userLanguage, userTranslator } from '../command/language';
 import { bundledLabsFolder, labTitles } from '../labs/labCatalog';
 import { commandNames, launcherOf } from '../path/links';
@@ -18,6 +19,7 @@ export type OwnHelp = (names: readonly string[]) => ToolHelp;
 
 /** `kafka-lab completion` */
 export function printCompletionScript(context: CliContext, shell: ShellName): void {
+  requireInstalledTool('completion');
   context.print(completionScript(shell, commandNames));
 }
 
@@ -40,6 +42,7 @@ export async function printCompletions(
 
 /** `kafka-lab accompany` */
 export function accompanyShell(context: CliContext, shell: string, folder: string): Promise<void> {
+  requireInstalledTool('completion');
   // The companion ends if an update of kafka-lab changes the file `program`.
   return currentHost().programs.runCompanion(
     { shell: Number(shell), folder, program: join(context.packageFolder, 'dist', 'modules.js') },

@@ -5,6 +5,7 @@ import { fileSystem } from '../../host/host';
 import { pathToOpen } from '../../host/process/commandState';
 import { type CliContext, CliRefusal } from '../command/context';
 import { fileBytes } from '../command/fileBytes';
+import { requireInstalledTool } from '../command/installedTool';
 import { parseSavedOutput } from './readSaved';
 import { recordGap, type SavedCluster } from './savedCluster';
 
@@ -24,8 +25,10 @@ export async function readOriginal(
   const addresses = sources.flatMap((each) =>
     fileSystem().exists(pathToOpen(each)) ? [undefined] : each.split(/,(?=.)/).map(parseAddress),
   );
-  if (addresses.every((each) => each !== undefined))
+  if (addresses.every((each) => each !== undefined)) {
+    requireInstalledTool('likeRunning');
     return (await import('./running/readRunning')).readRunningCluster(addresses, configFile);
+  }
   if (addresses.some(Boolean)) throw new CliRefusal(['--like takes either addresses (HOST:PORT) or files, not both']);
   if (configFile !== undefined) throw new CliRefusal(['--command-config needs a running cluster: --like HOST:PORT']);
   const texts: { name: string; text: string }[] = [];

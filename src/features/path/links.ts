@@ -9,12 +9,14 @@ import { toolNames, tools } from '../../kafka/tools/registry';
 import { makeFolder, removeEmptyFolder } from '../../storage/files/createCluster';
 import { pathExists } from '../../storage/store/clusterFile';
 import { type CliContext, CliRefusal } from '../command/context';
+import { requireInstalledTool } from '../command/installedTool';
 import { localized } from '../command/language';
 
 const linkNames = ['kafka-lab', ...toolNames].flatMap((name) => [name, `${name}.sh`]);
 
 /** `kafka-lab env` */
 export function printEnv(context: CliContext, { bin }: { readonly bin?: string }): void {
+  requireInstalledTool('env');
   if (bin !== undefined) {
     createBinFolder(bin, context);
     return;

@@ -5,6 +5,7 @@ import { isBroker } from '../../sim/model/liveness';
 import type { ClusterView } from '../../sim/model/turn';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { type CliContext, CliRefusal, causeOf } from '../command/context';
+import { requireInstalledTool } from '../command/installedTool';
 import { userTranslator } from '../command/language';
 import { MetricsServer } from '../metrics/serveMetrics';
 import type { ServerEvents } from '../wire/server';
@@ -25,6 +26,7 @@ const pollMs = 200;
 
 /** `kafka-lab serve` */
 export async function serveCluster(context: CliContext, options: ServeOptions): Promise<void> {
+  requireInstalledTool('serve');
   const session = context.open();
   const translate = userTranslator(context);
   if (options.clock !== session.clock().mode) {

@@ -1,5 +1,43 @@
+import type { Host } from '../host';
+import type { Programs } from '../interfaces/processes';
+import { posixPaths } from '../memory/posixPaths';
+import { notFoundExitCode } from '../process/exitCodes';
+import { currentPlace, scheduledProcesses } from './scheduler';
+
 /** The user's folder. */
 export const homeFolder = '/home/learner';
 
 /** The folder with package.json and the fixtures. The worker fills it at each start, so it is never saved. */
 export const packageFolder = '/package';
+
+const tempFolder = '/tmp';
+
+/** A browser starts no programs, and nothing runs after the tab has closed. */
+const noPrograms: Programs = {
+  run: async () => notFoundExitCode,
+  onSuddenEnd: () => () => undefined,
+  ensureCompanion: () => undefined,
+  runCompanion: async () => undefined,
+};
+
+/** The host of the site's worker. Its commands must run inside `runProcess`. */
+export function browserHost(given: Pick<Host, 'files' | 'databases' | 'algorithms'>): Host {
+  given.files.makeFolder(tempFolder, { recursive: true });
+  return {
+    ...given,
+    isInstalled: false,
+    packageFolder,
+    paths: posixPaths,
+    processes: scheduledProcesses,
+    user: { id: undefined, name: 'learner', homeFolder, tempFolder },
+    programs: noPrograms,
+    get shell(): never {
+      throw new Error('There is no shell');
+    },
+    get terminal() {
+      const { terminal } = currentPlace();
+      if (!terminal) throw new Error('This process has no terminal');
+      return terminal;
+    },
+  };
+}

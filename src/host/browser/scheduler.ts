@@ -1,6 +1,7 @@
 import type { CommandState, Environment, Processes } from '../interfaces/processes';
 import type { Terminal } from '../interfaces/terminal';
 import { interruptedExitCode } from '../process/exitCodes';
+import { announceProcess, findAnnouncedProcesses, isAnnounced } from './otherTabs';
 
 // All commands of a tab share one thread. Only one of these *processes* runs at a time, and it gives way only in the
 // waits of this file. So the running code always belongs to `running`, also after an `await`.
@@ -18,9 +19,11 @@ export interface ProcessPlace {
 /** What happens around each stretch of work. No process runs during these calls. They must not throw. */
 export interface SchedulerHooks {
   /** Before a process starts or continues. */
-  beforeRun(): Promise<void>;
+  beforeRun(): Promise<void> | undefined;
   /** After a process has ended or given way. */
-  afterRun(): Promise<void>;
+  afterRun(): void;
+  /** After a process has ended, and before `runProcess` returns. Other processes may run meanwhile. */
+  afterEnd(): Promise<void>;
 }
 
 /** Ctrl-C ended a process that does not handle it. */
@@ -28,23 +31,39 @@ export class ProcessInterrupted extends Error {}
 
 interface Process {
   readonly place: ProcessPlace;
-  /** Its own state, and then the states of the commands that run inside it. */
-  readonly states: CommandState[];
+  readonly ownState: CommandState;
+  /** Differs from `ownState` while another command runs inside this process. */
+  state: CommandState;
+  /** True while its code is on the call stack, or waits for something else than the scheduler. */
+  isActive: boolean;
+  isAnnounced: boolean;
   readonly cleanUps: Set<() => void>;
+  readonly ended: Promise<void>;
   /** Ends the process without continuing its code. */
   kill(): void;
 }
 
+/** See `Processes.workWhileOthersBlock`. */
+interface BackgroundWork {
+  readonly owner: Process;
+  readonly state: CommandState;
+  readonly work: (blockedMs: number) => void;
+}
+
 /** How often a sleeping process checks whether it should wake up, ms. */
 const pollMs = 20;
+/** How often the scheduler looks for the processes of other tabs, besides at each start of a process, ms. */
+const otherTabsPollMs = 500;
 
 /** Other tabs use the same files, so their ids must differ. */
 const ownId = 1 + Math.floor(Math.random() * 2 ** 30);
 const identities = new Set<string>();
 const sleepers = new Set<() => void>();
+const backgroundWork = new Set<BackgroundWork>();
 let startedCount = 0;
 let running: Process | undefined;
 let hooks: SchedulerHooks | undefined;
+let nextTabsCheckMs = 0;
 /** Resolves when the last process in the queue has given way. */
 let queueEnd: Promise<void> = Promise.resolve();
 let admitNext: () => void = () => undefined;
@@ -60,12 +79,44 @@ export function useSchedulerHooks(newHooks: SchedulerHooks): void {
  * @throws ProcessInterrupted
  */
 export async function runProcess<T>(place: ProcessPlace, action: () => Promise<T> | T): Promise<T> {
-  const identity = `${ownId} ${++startedCount}`;
-  let kill = (): void => undefined;
-  const killed = new Promise<never>((_, reject) => {
-    kill = () => reject(new ProcessInterrupted());
-  });
-  const state: CommandState = {
+  const state = stateAt(place, `${ownId} ${++startedCount}`);
+  const [ended, end] = promiseWithTrigger();
+  const [killed, kill] = promiseWithTrigger();
+  const cleanUps = new Set<() => void>();
+  nextTabsCheckMs = 0;
+  await enter({ place, ownState: state, state, isActive: false, isAnnounced: false, cleanUps, ended, kill });
+  identities.add(state.identity);
+  try {
+    return await Promise.race([action(), killed.then(() => Promise.reject(new ProcessInterrupted()))]);
+  } finally {
+    identities.delete(state.identity);
+    end();
+    leave();
+    await hooks?.afterEnd();
+  }
+}
+
+/** Lets other processes run until `wait` settles, for example until the user has typed a line. */
+export async function giveWay<T>(wait: Promise<T>): Promise<T> {
+  const own = runningProcess();
+  leave();
+  await Promise.allSettled([wait]);
+  await enter(own);
+  return wait;
+}
+
+/** The place of the process whose code is running. */
+export function currentPlace(): ProcessPlace {
+  return runningProcess().place;
+}
+
+/** Lets the sleeping processes check at once whether they should wake up, for example after new input. */
+export function wakeSleepers(): void {
+  for (const wake of [...sleepers]) wake();
+}
+
+function stateAt(place: ProcessPlace, identity: string): CommandState {
+  return {
     get folder() {
       return place.folder;
     },
@@ -76,27 +127,14 @@ export async function runProcess<T>(place: ProcessPlace, action: () => Promise<T
     ownsProcess: place.terminal !== undefined,
     sleep,
   };
-  await enter({ place, states: [state], cleanUps: new Set(), kill });
-  identities.add(identity);
-  try {
-    return await Promise.race([action(), killed]);
-  } finally {
-    identities.delete(identity);
-    await leave();
-  }
 }
 
-/** Lets other processes run until `wait` settles, for example until the user has typed a line. */
-export async function giveWay<T>(wait: Promise<T>): Promise<T> {
-  const own = runningProcess();
-  await Promise.allSettled([wait, leave()]);
-  await enter(own);
-  return wait;
-}
-
-/** The place of the process whose code is running. */
-export function currentPlace(): ProcessPlace {
-  return runningProcess().place;
+function promiseWithTrigger(): [Promise<void>, () => void] {
+  let trigger = (): void => undefined;
+  const promise = new Promise<void>((resolve) => {
+    trigger = resolve;
+  });
+  return [promise, trigger];
 }
 
 function runningProcess(): Process {
@@ -106,28 +144,34 @@ function runningProcess(): Process {
 
 async function enter(next: Process): Promise<void> {
   const before = queueEnd;
-  let admit = (): void => undefined;
-  queueEnd = new Promise((resolve) => {
-    admit = resolve;
-  });
+  const [hasGivenWay, admit] = promiseWithTrigger();
+  queueEnd = hasGivenWay;
   await before;
   admitNext = admit;
   await hooks?.beforeRun();
+  if (performance.now() >= nextTabsCheckMs) {
+    await findAnnouncedProcesses();
+    nextTabsCheckMs = performance.now() + otherTabsPollMs;
+  }
   running = next;
+  next.isActive = true;
 }
 
-async function leave(): Promise<void> {
+function leave(): void {
+  runningProcess().isActive = false;
   running = undefined;
-  try {
-    await hooks?.afterRun();
-  } finally {
-    admitNext();
-  }
+  hooks?.afterRun();
+  admitNext();
 }
 
 async function sleep(ms: number, shouldWake?: () => boolean): Promise<number | undefined> {
-  const { signal } = currentPlace();
+  const own = runningProcess();
+  const { signal } = own.place;
   const untilMs = performance.now() + ms;
+  if (ms > 0 && !own.isAnnounced) {
+    announceProcess(own.ownState.identity, own.ended);
+    own.isAnnounced = true;
+  }
   // The caller flushes its output after this call, and must still be the running process then.
   await undefined;
   for (let remainingMs = ms; ; remainingMs = untilMs - performance.now()) {
@@ -137,56 +181,94 @@ async function sleep(ms: number, shouldWake?: () => boolean): Promise<number | u
   }
 }
 
-/** Lets the sleeping processes check at once whether they should wake up, for example after new input. */
-export function wakeSleepers(): void {
-  for (const end of [...sleepers]) end();
-}
-
 function delay(ms: number, signal: AbortSignal | undefined): Promise<void> {
+  if (ms <= 0 || signal?.aborted) return afterWaitingMessages();
   return new Promise((resolve) => {
-    const end = () => {
+    const wake = () => {
       clearTimeout(timer);
-      sleepers.delete(end);
-      signal?.removeEventListener('abort', end);
+      sleepers.delete(wake);
+      signal?.removeEventListener('abort', wake);
       resolve();
     };
-    const timer = setTimeout(end, signal?.aborted ? 0 : ms);
-    signal?.addEventListener('abort', end);
-    sleepers.add(end);
+    const timer = setTimeout(wake, Math.ceil(ms));
+    signal?.addEventListener('abort', wake);
+    sleepers.add(wake);
+  });
+}
+
+/** Lets the worker receive the page's messages. A browser would stretch `setTimeout(0)` to 4 ms. */
+function afterWaitingMessages(): Promise<void> {
+  const { port1, port2 } = new MessageChannel();
+  return new Promise((resolve) => {
+    port1.onmessage = () => {
+      port1.close();
+      resolve();
+    };
+    port2.postMessage(undefined);
   });
 }
 
 async function handleSignals(): Promise<void> {
   const own = runningProcess();
-  await giveWay(delay(0, undefined));
+  await giveWay(afterWaitingMessages());
   if (!own.place.signal?.aborted) return;
   for (const cleanUp of own.cleanUps) cleanUp();
   own.kill();
   return new Promise(() => undefined);
 }
 
+/**
+ * A command blocks only to wait for other processes, and nothing else can happen in this thread meanwhile. So instead
+ * of using up the time, this does the work that the waiting processes would do in it.
+ */
+function sleepSync(ms: number): void {
+  const blocked = running;
+  for (const { owner, state, work } of [...backgroundWork]) {
+    if (owner.isActive) continue;
+    running = owner;
+    owner.isActive = true;
+    try {
+      runWithState(state, () => work(ms));
+    } finally {
+      owner.isActive = false;
+      running = blocked;
+    }
+  }
+}
+
+function runWithState<T>(state: CommandState, action: () => T): T {
+  const own = runningProcess();
+  const before = own.state;
+  const restore = () => {
+    own.state = before;
+  };
+  own.state = state;
+  let result: T | undefined;
+  try {
+    result = action();
+    return result instanceof Promise ? (result.finally(restore) as T) : result;
+  } finally {
+    if (!(result instanceof Promise)) restore();
+  }
+}
+
 /** The processes of this tab. */
 export const scheduledProcesses: Processes = {
   ownId,
   exists: (id) => id === ownId,
-  isRunning: (identity) => identities.has(identity),
+  isRunning: (identity) => (identity.startsWith(`${ownId} `) ? identities.has(identity) : isAnnounced(identity)),
   get ownCommand() {
-    return runningProcess().states[0]!;
+    return runningProcess().ownState;
   },
-  innerCommand: () => running?.states.at(-1),
-  runWithState: <T>(state: CommandState, action: () => T): T => {
-    const { states } = runningProcess();
-    const end = () => void states.splice(states.lastIndexOf(state), 1);
-    states.push(state);
-    let result: T | undefined;
-    try {
-      result = action();
-      return result instanceof Promise ? (result.finally(end) as T) : result;
-    } finally {
-      if (!(result instanceof Promise)) end();
-    }
+  innerCommand: () => running?.state,
+  runWithState,
+  sleepSync,
+  workWhileOthersBlock: (work) => {
+    const owner = runningProcess();
+    const entry = { owner, state: owner.state, work };
+    backgroundWork.add(entry);
+    return () => void backgroundWork.delete(entry);
   },
-  sleepSync: () => undefined,
   handleSignals,
   beforeSignalEnd: (cleanUp) => {
     const { cleanUps } = runningProcess();

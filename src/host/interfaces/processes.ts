@@ -39,6 +39,11 @@ export interface Processes {
   runWithState<T>(state: CommandState, action: () => T): T;
   /** Blocks the whole process for this real time (ms). */
   sleepSync(ms: number): void;
+  /**
+   * Only on a host whose processes share one thread. While the current command sleeps and another one blocks in
+   * `sleepSync`, the host calls `work` with the blocked time (ms). Returns a function that cancels this.
+   */
+  workWhileOthersBlock?(work: (blockedMs: number) => void): () => void;
   /** Lets the signals take effect that have arrived during synchronous work. */
   handleSignals(): Promise<void>;
   /** Runs `cleanUp` before a signal such as Ctrl-C ends the process. Returns a function that cancels this. */

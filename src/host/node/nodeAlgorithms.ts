@@ -6,14 +6,10 @@ import { dirname, join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Algorithms } from '../../base/platform';
+import { startZstd, type ZstdLibrary, type ZstdModule, zstdCompressor } from '../zstd';
 
 /** All calls of `testWithin` share this object, so that node:vm creates only one context. */
 const patternGlobals = {};
-
-interface ZstdLibrary {
-  compress(bytes: Uint8Array, level: number): Uint8Array;
-  decompress(bytes: Uint8Array, options: { readonly defaultHeapSize: number }): Uint8Array;
-}
 
 /** The library breaks if it is initialized twice. */
 let loadedZstd: ZstdLibrary | undefined;
@@ -29,46 +25,19 @@ export const nodeAlgorithms: Algorithms = {
   }),
   zstd: (level) => {
     loadedZstd ??= loadZstd();
-    const library = loadedZstd;
-    return {
-      compress: (bytes) => library.compress(bytes, level),
-      // The buffer is for a frame that does not contain its size. Unused parts take no memory.
-      decompress: (bytes, maxBytes) => library.decompress(bytes, { defaultHeapSize: maxBytes }),
-    };
+    return zstdCompressor(loadedZstd, level);
   },
   isUtf8: (bytes) => isUtf8(bytes),
   testWithin: (pattern, text, limitMs) =>
     runInNewContext('pattern.test(text)', Object.assign(patternGlobals, { pattern, text }), { timeout: limitMs }),
 };
 
-/** The part of WebAssembly that is used here. Node's types do not include it. */
-interface WebAssemblyApi {
-  readonly Module: new (code: Uint8Array) => object;
-  readonly Instance: new (module: object, imports: object) => { readonly exports: object };
-}
-
-/**
- * Loads the zstd library. It is WebAssembly and normally loads asynchronously. Its hook `instantiateWasm` allows
- * loading it synchronously.
- */
 function loadZstd(): ZstdLibrary {
-  const { WebAssembly } = globalThis as unknown as { readonly WebAssembly: WebAssemblyApi };
   const library = '@bokuweb/zstd-wasm';
   // The package is not bundled, because it reads its .wasm file from its own folder.
   const load = createRequire(__filename);
   const main = load.resolve(library);
-  const { Module } = load(join(dirname(main), 'zstd.js')) as {
-    Module: {
-      init(code: Uint8Array): void;
-      instantiateWasm?: (imports: object, onInstance: (instance: unknown) => void) => unknown;
-    };
-  };
-  const code = readFileSync(join(dirname(main), 'zstd.wasm'));
-  Module.instantiateWasm = (imports, onInstance) => {
-    const instance = new WebAssembly.Instance(new WebAssembly.Module(code), imports);
-    onInstance(instance);
-    return instance.exports;
-  };
-  Module.init(code);
+  const { Module } = load(join(dirname(main), 'zstd.js')) as { Module: ZstdModule };
+  startZstd(Module, readFileSync(join(dirname(main), 'zstd.wasm')));
   return load(main) as ZstdLibrary;
 }

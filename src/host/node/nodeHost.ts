@@ -20,6 +20,7 @@ import { nodeTerminal } from './terminal/nodeTerminal';
 /** The host of the installed program: Node on Linux or macOS, with bash. */
 export function nodeHost(packageFolder: string): Host {
   return {
+    isInstalled: true,
     packageFolder,
     files: nodeFiles,
     paths: process.getBuiltinModule('node:path'),

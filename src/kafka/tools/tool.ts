@@ -40,6 +40,8 @@ export interface ToolContext {
    * user has pressed Ctrl-C. The tool must then end.
    */
   pause(ms: number, isWoken?: () => boolean): Promise<number | undefined>;
+  /** For `runWithPauses`. See the method of `Processes`. */
+  workWhileOthersBlock?(work: (blockedMs: number) => void): (() => void) | undefined;
   /**
    * The tool sets this field. While it is true, the tool's clients wait in real time, so that other processes can work.
    * While it is false, waiting moves the cluster's clock.

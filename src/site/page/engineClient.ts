@@ -1,16 +1,20 @@
-import { proxy, type Remote, transfer, wrap } from 'comlink';
-import type { PartLoader } from '../../host/browser/parts';
+import { type Remote, transfer, wrap } from 'comlink';
 import type { Engine } from '../worker/engine';
 import type { WorkerEntry } from '../worker/main';
-import { loadPart } from './parts';
+import { showNotice } from './notices';
+import { packedPart, partNames, partScripts, workerCode } from './parts';
 
 /** The engine as the page sees it: every method returns a promise. Wrap a callback in comlink's `proxy`. */
 export type RemoteEngine = Remote<Engine>;
 
 interface Connection {
   readonly engine: RemoteEngine;
-  readonly worker: Promise<Worker>;
+  /** Undefined if it could not be created. */
+  readonly worker: Promise<Worker | undefined>;
 }
+
+/** The late parts are loaded after this time, so that they do not compete with the first commands, ms. */
+const latePartsDelayMs = 3000;
 
 const startListeners = new Set<(engine: RemoteEngine) => void>();
 let connection: Connection | undefined;
@@ -31,7 +35,7 @@ export function onEngineStart(listener: (engine: RemoteEngine) => void): () => v
 
 /** Kills all processes, and starts a new engine from the saved files. Calls of the old engine never return. */
 export function restartEngine(): void {
-  connection?.worker.then((worker) => worker.terminate());
+  connection?.worker.then((worker) => worker?.terminate());
   connection = undefined;
   for (const listener of [...startListeners]) listener(engine());
 }
@@ -39,21 +43,39 @@ export function restartEngine(): void {
 function connect(): Connection {
   // The channel keeps the calls until the worker listens.
   const { port1, port2 } = new MessageChannel();
-  return { engine: wrap<Engine>(port1), worker: startWorker(port2) };
+  const worker = createWorker().catch(reportFailedStart);
+  worker.then((created) => created && startEngine(created, port2)).catch(reportFailedStart);
+  return { engine: wrap<Engine>(port1), worker };
 }
 
-async function startWorker(port: MessagePort): Promise<Worker> {
+async function createWorker(): Promise<Worker> {
   // A worker from a blob inherits the page's content security policy, and it also starts from a file on disk.
-  workerAddress ??= loadPart('worker').then((code) =>
-    URL.createObjectURL(new Blob([code], { type: 'text/javascript' })),
+  workerAddress ??= workerCode().then(URL.createObjectURL);
+  return new Worker(await workerAddress);
+}
+
+async function startEngine(worker: Worker, port: MessagePort): Promise<void> {
+  const entry = wrap<WorkerEntry>(worker);
+  const handOver = async (name: string) => entry.keepPart(name, await packedPart(name));
+  const failed = new Promise((_, reject) => {
+    worker.onerror = ({ message }) => reject(new Error(message ?? 'Worker'));
+  });
+  const started = Promise.all(partNames('early').map(handOver)).then(() =>
+    entry.start(transfer(port, [port]), partScripts()),
   );
-  const worker = new Worker(await workerAddress);
-  const sendPart: PartLoader = async (name) => {
-    const bytes = await loadPart(name);
-    return transfer(bytes, [bytes.buffer]);
-  };
-  wrap<WorkerEntry>(worker).start(transfer(port, [port]), proxy(sendPart));
-  return worker;
+  await Promise.race([started, failed]);
+  // With all parts, the tab keeps working without a network. If one fails now, the worker tries again when it needs it.
+  setTimeout(() => Promise.allSettled(partNames('late').map(handOver)), latePartsDelayMs);
+}
+
+function reportFailedStart(error: unknown): undefined {
+  const reason = error instanceof Error ? error.message : String(error);
+  showNotice({
+    id: 'start',
+    kind: 'problem',
+    text: ['kafka-lab could not start ({0}). Your saved work is unchanged.', reason],
+    action: { label: ['Load the page again'], run: () => location.reload() },
+  });
 }
 
 // Tests and the browser's console reach the engine through this name.

@@ -1,9 +1,14 @@
 import { runCaptured } from '../../commands';
-import { homeFolder } from '../../host/browser/browserHost';
-import type { PartLoader } from '../../host/browser/parts';
+import { browserAlgorithms } from '../../host/browser/browserAlgorithms';
+import { browserHost, homeFolder } from '../../host/browser/browserHost';
+import { addPackageFiles, loadPackedZstd } from '../../host/browser/packedFiles';
+import { loadPart } from '../../host/browser/parts';
 import { runProcess } from '../../host/browser/scheduler';
+import { wasmDatabases } from '../../host/browser/sqlite/wasmDatabases';
+import { useHost } from '../../host/host';
 import type { Environment } from '../../host/interfaces/processes';
 import type { ToolResult } from '../../host/interfaces/shell';
+import { MemoryFiles } from '../../host/memory/memoryFiles';
 import { innerCommandState } from '../../host/process/commandState';
 
 /** A command that runs without a terminal. */
@@ -23,7 +28,11 @@ export interface EngineCall {
 export type Engine = Awaited<ReturnType<typeof startEngine>>;
 
 /** Installs the browser's host, and creates the services. */
-export async function startEngine(_loadPart: PartLoader) {
+export async function startEngine() {
+  const files = new MemoryFiles(homeFolder);
+  addPackageFiles(files);
+  const databases = await wasmDatabases(files, loadPart('sqlite'));
+  useHost(browserHost({ files, databases, algorithms: browserAlgorithms(loadPackedZstd) }));
   return {
     run,
   };

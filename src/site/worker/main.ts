@@ -1,11 +1,13 @@
 import { expose } from 'comlink';
-import type { PartLoader } from '../../host/browser/parts';
+import { kafkaLabPart, usePartScripts } from '../../host/browser/parts';
 import { startEngine } from './engine';
 
 const entry = {
+  keepPart: kafkaLabPart,
   /** Starts the engine, which then answers the calls on `port`. */
-  async start(port: MessagePort, loadPart: PartLoader): Promise<void> {
-    expose(await startEngine(loadPart), port);
+  async start(port: MessagePort, partScripts: Readonly<Record<string, string>>): Promise<void> {
+    usePartScripts(partScripts);
+    expose(await startEngine(), port);
   },
 };
 

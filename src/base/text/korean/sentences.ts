@@ -6,6 +6,7 @@ import { clusterHelpSentences } from './clusterHelp';
 import { commandSentences } from './commands';
 import { copySentences } from './copy';
 import { drillSentences } from './drills';
+import { engineSentences } from './engine';
 import { examSentences } from './exams';
 import { explainSentences } from './explain';
 import { fileErrorSentences } from './fileErrors';
@@ -37,6 +38,7 @@ export const korean = {
   ...explainSentences,
   ...labSentences,
   ...drillSentences,
+  ...engineSentences,
   ...examSentences,
   ...commandSentences,
   ...copySentences,

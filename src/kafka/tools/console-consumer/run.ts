@@ -7,6 +7,7 @@ import type { Subscription } from '../../clients/consumer/topicMetadata';
 import { failAsJvmDoes } from '../failures';
 import { classLoadingException } from '../namedClass';
 import { printLog } from '../output';
+import { type PausingWork, runWithPauses } from '../pausingWork';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -31,7 +32,7 @@ export const consoleConsumer: Tool = (context) =>
   runCommand(
     context,
     parseConsoleConsumerOptions(context.argv, context.profile, context.readFile),
-    (options) => run(context, options),
+    (options) => runWithPauses(context, run(context, options)),
     (_, thrown, thrownIn) => {
       if (thrownIn === 'options') return failAsJvmDoes(context, thrown);
       logError(context, 'Unknown error when running consumer: ', thrown);
@@ -39,7 +40,7 @@ export const consoleConsumer: Tool = (context) =>
     },
   );
 
-async function run(context: ToolContext, options: ConsoleConsumerOptions): Promise<number> {
+function* run(context: ToolContext, options: ConsoleConsumerOptions): PausingWork<number> {
   const { toolVersion } = context.profile;
   const format = formatterNamed(options.formatter, options.formatterProperties, toolVersion, (className) =>
     logError(
@@ -66,7 +67,7 @@ async function run(context: ToolContext, options: ConsoleConsumerOptions): Promi
     orThrow(pattern);
   }
   let result: ConsumeResult = { count: 0, exitCode: 0 };
-  if (options.maxMessages.ok) result = await consume(context, consumer, options, options.maxMessages.value, format);
+  if (options.maxMessages.ok) result = yield* consume(context, consumer, options, options.maxMessages.value, format);
   // Go back to the first record that was fetched but not consumed, so that `close` does not commit its offset.
   consumer.seekToUnconsumed();
   context.waitsInRealTime = false;
@@ -87,13 +88,13 @@ interface ConsumeResult {
 }
 
 /** Prints records until the limit is reached, no record arrives in time, an error occurs, or the user stops it. */
-async function consume(
+function* consume(
   context: ToolContext,
   consumer: ConsumerClient,
   { timeoutMs, skipsUnprintable }: ConsoleConsumerOptions,
   maxMessages: number,
   format: Formatter,
-): Promise<ConsumeResult> {
+): PausingWork<ConsumeResult> {
   let count = 0;
   while (maxMessages === unlimited || count < maxMessages) {
     let record: ConsumedRecord | undefined;
@@ -111,7 +112,7 @@ async function consume(
       const thrown = print(context, record, format);
       if (thrown && !skipsUnprintable) return { count, exitCode: 1, thrown };
       if (thrown) logError(context, 'Error processing message, skipping this message: ', thrown);
-      if (count % recordsPerStopCheck === 0 && timeoutMs === undefined) exitCode = await context.pause(0);
+      if (count % recordsPerStopCheck === 0 && timeoutMs === undefined) exitCode = yield { ms: 0 };
     } else if (timeoutMs !== undefined) {
       logError(context, 'Error processing message, terminating consumer process: ', {
         exception: 'org.apache.kafka.common.errors.TimeoutException',
@@ -121,7 +122,7 @@ async function consume(
     } else {
       // Wait until another process changes the cluster.
       context.waitsInRealTime = true;
-      exitCode = await context.pause(pollIntervalMs, () => context.hasChanged());
+      exitCode = yield { ms: pollIntervalMs, isWoken: () => context.hasChanged() };
     }
     if (exitCode !== undefined) return { count, exitCode };
     const hasOutputFailed = context.checkError();

@@ -6,6 +6,7 @@ import { ConsumerFailure } from '../../clients/consumer/consumerFailure';
 import type { ConsumedRecord } from '../../clients/consumer/fetcher';
 import { failAsJvmDoes } from '../failures';
 import { printLog } from '../output';
+import { type PausingWork, runWithPauses } from '../pausingWork';
 import { runCommand } from '../runCommand';
 import { orThrow } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -20,10 +21,10 @@ const pollIntervalMs = 1000;
 /** kafka-verifiable-consumer (org.apache.kafka.tools.VerifiableConsumer): prints each action as a JSON event. */
 export const verifiableConsumer: Tool = (context) => {
   const parsed = parseVerifiableConsumerOptions(context.argv, context.profile, context.readFile);
-  return runCommand(context, parsed, (options) => consume(context, options), failAsJvmDoes);
+  return runCommand(context, parsed, (options) => runWithPauses(context, consume(context, options)), failAsJvmDoes);
 };
 
-async function consume(context: ToolContext, options: VerifiableConsumerOptions): Promise<number> {
+function* consume(context: ToolContext, options: VerifiableConsumerOptions): PausingWork<number> {
   const printEvent = (name: string, fields: object = {}) =>
     context.out(JSON.stringify({ timestamp: context.environment.clock.nowMs, name, ...fields }));
   const consumer = orThrow(
@@ -44,7 +45,7 @@ async function consume(context: ToolContext, options: VerifiableConsumerOptions)
   printEvent('startup_complete');
   let exitCode = 0;
   try {
-    exitCode = await readRecords(context, consumer, options, printEvent);
+    exitCode = yield* readRecords(context, consumer, options, printEvent);
   } catch (error) {
     if (!(error instanceof ConsumerFailure)) throw error;
     const message = 'Error during processing, terminating consumer process: ';
@@ -64,12 +65,12 @@ async function consume(context: ToolContext, options: VerifiableConsumerOptions)
  * Reads until there are enough records or the user stops the tool. Records that arrive together are one event and are
  * committed together.
  */
-async function readRecords(
+function* readRecords(
   context: ToolContext,
   consumer: ConsumerClient,
   { maxMessages, isVerbose, usesAutoCommit }: VerifiableConsumerOptions,
   printEvent: (name: string, fields: object) => void,
-): Promise<number> {
+): PausingWork<number> {
   for (let count = 0; maxMessages < 0 || count < maxMessages; ) {
     const records: ConsumedRecord[] = [];
     while (records.length < maxPollRecords) {
@@ -81,7 +82,7 @@ async function readRecords(
     if (records.length === 0) {
       // Wait in real time, until another process changes the cluster. An exit code means that the user pressed Ctrl-C.
       context.waitsInRealTime = true;
-      const exitCode = await context.pause(pollIntervalMs, () => context.hasChanged());
+      const exitCode = yield { ms: pollIntervalMs, isWoken: () => context.hasChanged() };
       if (exitCode !== undefined) return exitCode;
       continue;
     }
