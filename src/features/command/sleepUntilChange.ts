@@ -17,7 +17,7 @@ const minSleepMs = 40;
  * @returns false if the user ends the command
  */
 export async function sleepUntilChange(
-  context: CliContext,
+  context: Pick<CliContext, 'pause'>,
   wakeUp: WakeUp,
   path: string | undefined,
   maxSleepMs = watchedPollMs,

@@ -1,5 +1,4 @@
-import type { CliContext } from '../command/context';
-import { userLanguage } from '../command/language';
+import type { ToolResult } from '../../host/interfaces/shell';
 
 /** A button's action, as the page sends it. */
 export interface PageAction {
@@ -37,22 +36,20 @@ const commands: Readonly<Record<string, (argument: number, bootstrap: string) =>
 };
 
 /**
- * Runs a button's command in this process. Returns undefined for an unknown action or an invalid argument.
+ * Runs a button's command. Returns undefined for an unknown action or an invalid argument.
  * @param bootstrap address of a running broker
  */
 export async function runAction(
-  context: CliContext,
   action: unknown,
   bootstrap: string,
+  run: (tool: string, argv: readonly string[]) => Promise<ToolResult>,
 ): Promise<ActionAnswer | undefined> {
   const { name, id = 0 } = (action ?? {}) as Partial<PageAction>;
   if (typeof name !== 'string' || !Object.hasOwn(commands, name) || !Number.isSafeInteger(id) || id < 0)
     return undefined;
   const command = commands[name]!(id, bootstrap);
   const [tool, ...argv] = command.split(' ');
-  const { home } = context;
-  const call = { folder: home, home, name: tool!, argv, input: new Uint8Array(), language: userLanguage(context) };
-  const { texts, exitCode } = await context.runCall(call);
+  const { texts, exitCode } = await run(tool!, argv);
   return {
     command,
     text: texts

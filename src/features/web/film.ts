@@ -3,6 +3,7 @@ import { type MetadataEntry, MetadataLogReader } from '../../sim/cluster/kraft/r
 import type { PartitionCounts } from '../../sim/metrics/partitionCounts';
 import type { EventGroup } from '../../sim/model/event';
 import type { HistoryEntry } from '../../sim/model/history';
+import type { NodeProcessRecord } from '../../sim/model/records';
 import type { PastCluster, StoredCluster } from '../../sim/model/storedCluster';
 import type { LogTail, TailLine } from '../../sim/nodeLogs/logTail';
 import { causePhrase, causeText } from '../../sim/story/causeText';
@@ -61,6 +62,8 @@ export class Film {
   private readonly events = new Map<number, readonly EventGroup[]>();
   /** The id of the last row that was read from the table of events. */
   private lastEventRow = 0;
+  /** The nodes whose process has ended itself. The replayed cluster has no history from which to read that. */
+  private readonly exitedIds = new Set<number>();
   private metadataLog = new MetadataLogReader();
   private overviewCache = new TopicCache<TopicPartitions>();
   private countCache = new TopicCache<PartitionCounts>();
@@ -91,6 +94,7 @@ export class Film {
       this.indices = new Map();
       this.lastSceneJson = '';
       this.events.clear();
+      this.exitedIds.clear();
       this.lastEventRow = 0;
       this.metadataLog = new MetadataLogReader();
       this.overviewCache = new TopicCache();
@@ -112,12 +116,13 @@ export class Film {
     const onRecord = (entry: HistoryEntry) => {
       this.overviewCache.invalidate(entry.record);
       this.countCache.invalidate(entry.record);
+      if (entry.record.type === 'NodeProcessRecord') this.noteProcess(entry.record);
       const newMetadata = scope.isForTimeline ? [] : this.metadataLog.read(entry);
       if (newMetadata.length > 0) metadata = [...metadata, ...newMetadata].slice(-maxMetadataPerFrame);
     };
     // A moment is the state after the last record of one cause.
     for (const { offset, timeMs, cause } of past.moments(view, onRecord)) {
-      const { partitions: scenePartitions, ...scene } = sceneOf(past.view, scope);
+      const { partitions: scenePartitions, ...scene } = this.withExits(sceneOf(past.view, scope));
       const events = (this.events.get(cause.id) ?? []).map((group) => eventOverview(group, this.translate));
       this.events.delete(cause.id);
       const indices = scenePartitions.map((partition) => this.indexOf(partition, partitions));
@@ -146,6 +151,17 @@ export class Film {
 
   close(): void {
     this.past?.close();
+  }
+
+  private noteProcess({ id, process, hasExitedWithError }: NodeProcessRecord): void {
+    if (hasExitedWithError && process === 'killed') this.exitedIds.add(id);
+    else this.exitedIds.delete(id);
+  }
+
+  private withExits(scene: Scene): Scene {
+    const marked = <Node extends { readonly id: number }>(nodes: readonly Node[]) =>
+      nodes.map((node) => (this.exitedIds.has(node.id) ? { ...node, hasExited: true as const } : node));
+    return { ...scene, brokers: marked(scene.brokers), controllers: marked(scene.controllers) };
   }
 
   /** Returns the index of this state of a partition. A new state gets the next index and is appended to `added`. */

@@ -139,7 +139,7 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
   });
 
   test('has a button that starts a broker with the same command that a user could type', async () => {
-    await page.locator('.roof', { hasText: 'killed' }).getByRole('button', { name: 'start' }).click();
+    await page.getByRole('button', { name: 'broker 1 start' }).click();
     await page.locator('[data-replica="orders-0@1"].in-sync').waitFor();
     expect(sandbox.run('kafka-lab events').stdout).toContain('by kafka-lab broker start 1');
   });

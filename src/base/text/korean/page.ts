@@ -1,4 +1,4 @@
-/** The web page of `kafka-lab web` and `kafka-lab timeline --html`. */
+/** The picture of `kafka-lab web`, `kafka-lab timeline --html` and the site. */
 export const pageSentences = {
   empty: '비어 있음',
   // Brokers.
@@ -13,6 +13,8 @@ export const pageSentences = {
     '브로커 {0}: {1}. 클러스터에 등록되어 있지만 리더를 맡은 파티션은 없습니다.',
   'Broker {0} is {1}. Its records are on its disk, where clients cannot read them.':
     '브로커 {0}: {1}. 레코드는 디스크에 있지만 클라이언트가 읽을 수 없습니다.',
+  '{0} Its process ended itself with an error. Read why: kafka-lab log {1}':
+    '{0} 프로세스가 오류로 스스로 종료했습니다. 원인 확인: kafka-lab log {1}',
   '{0}, not noticed for {1} s': '{0}, {1}초 동안 감지 안 됨',
   'Shut broker {0} down cleanly. Other brokers take over its partitions first (kafka-lab broker stop {0}).':
     '브로커 {0}{을/를} 정상 종료합니다. 리더 역할을 먼저 넘깁니다(kafka-lab broker stop {0}).',
@@ -49,6 +51,12 @@ export const pageSentences = {
   '{0} That is fewer than min.insync.replicas ({1}), so writes with acks=all are refused.':
     '{0} min.insync.replicas({1})보다 적어서 acks=all 쓰기는 거부됩니다.',
   '{0} Acknowledged records lost: {1}.': '{0} 성공 응답 후 유실된 레코드: {1}개.',
+  'Brokers and partitions': '브로커와 파티션',
+  'The arrow keys move between the cells. Enter moves through the records of a cell.':
+    '화살표 키로 셀 사이를 이동합니다. Enter를 누르면 셀 안의 레코드를 차례로 봅니다.',
+  'below min ISR {0}': '최소 ISR({0}) 미달',
+  'log end offset {0}, high watermark {1}': '로그 끝 오프셋 {0}, 하이 워터마크 {1}',
+  'group {0} at offset {1}': '그룹 {0}, 오프셋 {1}',
   '{0} lost': '유실 {0}개',
   '★ still leads': '★ 아직 리더로 동작',
   'cut off': '연결 끊김',
@@ -87,6 +95,7 @@ export const pageSentences = {
     '클러스터의 시각입니다. 명령이나 버튼으로 진행할 때까지 멈춰 있습니다.',
   'stands still': '멈춰 있음',
   'broker {0} unavailable': '브로커 {0} 사용 불가',
+  'controller {0} unavailable': '컨트롤러 {0} 사용 불가',
   'no controller': '컨트롤러 없음',
   'all is well': '문제없음',
   'Colours: {0}. Next: {1}.': '색: {0}. 다음: {1}.',
@@ -96,6 +105,10 @@ export const pageSentences = {
 
   // Beside the brokers.
   Brokers: '브로커',
+  'Details of the cluster': '클러스터 상세 정보',
+  'Alerts and log lines': '알람과 로그',
+  alert: '알람',
+  'no alert': '정상',
   Controllers: '컨트롤러',
   'With ZooKeeper one of the brokers is the controller. It elects the leaders of partitions.':
     'ZooKeeper 모드에서는 브로커 하나가 컨트롤러가 되어 파티션의 리더를 선출합니다.',
@@ -148,13 +161,18 @@ export const pageSentences = {
   'Loading the cluster...': '클러스터를 불러오는 중...',
   'There is no cluster here. Create one with kafka-lab init. It then appears here.':
     '클러스터가 없습니다. kafka-lab init으로 만들면 여기에 나타납니다.',
+  "A drill is running. The picture would show the cause, so it is closed. Find the cause with Kafka's tools.":
+    '훈련이 진행 중입니다. 원인이 드러나지 않도록 그림을 표시하지 않습니다. Kafka 도구로 원인을 찾으세요.',
+  'and {0} more partitions with fewer problems (see them with kafka-topics --describe)':
+    '문제가 덜한 파티션 {0}개 더 있음(kafka-topics --describe로 확인)',
   'No topics yet. Create one:': '아직 토픽이 없습니다. 이렇게 만드세요:',
   'and {0} more partitions with fewer problems (choose with --topic)':
     '문제가 덜한 파티션 {0}개 더 있음(--topic으로 선택)',
-  'Point at anything to read what it is and why. Drag the line below to go back in time.':
-    '마우스를 올리면 설명이 나옵니다. 아래 타임라인을 끌면 이전 상태를 볼 수 있습니다.',
+  'Point at anything to read what it is and why. Drag the timeline to go back in time.':
+    '마우스를 올리면 설명이 나옵니다. 타임라인을 끌면 이전 상태를 볼 수 있습니다.',
   'Nothing visible happened': '표시할 이벤트 없음',
-  'Last: {0}, {1}.': '최근: {0}, {1}.',
+  '{0} Last: {1}, {2}.': '{0} 최근: {1}, {2}.',
+  'Hide the command': '명령 숨기기',
   'event at {0}': '이벤트 시각 {0}',
   'The time of this event. The clock at the top shows the time of the cluster now.':
     '이 이벤트의 시각입니다. 맨 위의 시계는 클러스터의 현재 시각입니다.',

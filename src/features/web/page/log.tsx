@@ -1,6 +1,7 @@
 import type { Scene, ScenePartition } from '../scene';
 import { describeRecord } from './descriptions';
-import { translate } from './start';
+import { hinted } from './hints';
+import { useTranslate } from './translation';
 
 /** A slot is the space for one offset. If a partition's offsets need more slots, its logs are drawn as bars. */
 const maxSlots = 14;
@@ -16,9 +17,10 @@ interface LogProps {
 
 /** A replica's log. It shows the records one by one, or, if there are many, a bar with the high watermark. */
 export function Log({ partition, broker, groups }: LogProps) {
+  const translate = useTranslate();
   const { topic, logs, records } = partition;
   const log = logs.find((each) => each.broker === broker);
-  if (!logs.some(({ endOffset }) => endOffset > 0)) return <div class="log empty" data-label={translate(['empty'])} />;
+  if (!logs.some(({ endOffset }) => endOffset > 0)) return <div class="log empty">{translate(['empty'])}</div>;
   if (!log) return <div class="log" />;
   // All replicas use the same range of offsets, so equal offsets have the same position in each drawn log.
   const first = Math.min(...logs.map(({ startOffset }) => startOffset));
@@ -28,21 +30,22 @@ export function Log({ partition, broker, groups }: LogProps) {
   const slots = drawsRecords ? Math.max(minSlots, end - first) : Math.max(1, end - first);
   const leftOf = (offset: number) => `${((offset - first) / slots) * 100}%`;
   const width = (from: number, to: number) => `${(Math.max(0, to - from) / slots) * 100}%`;
-  // The text has its full size (0.8em) with 6 slots. With more slots it gets smaller, down to 0.5em.
-  const textSize = `${Math.max(0.5, Math.min(0.8, 4.8 / slots))}em`;
   const { startOffset, endOffset, highWatermark } = log;
   const ownRecords = records.filter(({ offset, heldBy }) => heldBy.includes(broker) && offset >= startOffset);
   return (
     <div class="log">
+      <span class="unseen">{translate(['log end offset {0}, high watermark {1}', endOffset, highWatermark])}</span>
       {drawsRecords ? (
         ownRecords.map((record) => (
           <i
             key={`${record.epoch}-${record.offset}`}
             class={`record ${record.fate.replaceAll(' ', '-')} ${record.acknowledged ? '' : 'unacknowledged'}`}
             style={{ left: leftOf(record.offset), width: width(0, 1) }}
-            data-hint={describeRecord(record)}
+            role="img"
+            aria-label={`${record.value ?? record.offset}: ${translate([record.fate === 'never acknowledged' ? 'gone' : record.fate])}`}
+            {...hinted(translate(describeRecord(record)))}
           >
-            <span style={{ fontSize: textSize }}>{record.value ?? ''}</span>
+            <span>{record.value ?? ''}</span>
           </i>
         ))
       ) : (
@@ -65,19 +68,18 @@ export function Log({ partition, broker, groups }: LogProps) {
             <b
               key={group}
               class="group-offset"
+              role="img"
+              aria-label={translate(['group {0} at offset {1}', group, offset])}
               style={{ left: leftOf(offset) }}
-              data-hint={translate([
-                'Group {0} continues here, at offset {1}. It has {2} records to read.',
-                group,
-                offset,
-                lag,
-              ])}
+              {...hinted(
+                translate(['Group {0} continues here, at offset {1}. It has {2} records to read.', group, offset, lag]),
+              )}
             >
               ▲
             </b>
           )),
       )}
-      {!drawsRecords && <small>{endOffset}</small>}
+      {!drawsRecords && <small aria-hidden="true">{endOffset}</small>}
     </div>
   );
 }

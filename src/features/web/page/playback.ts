@@ -1,49 +1,62 @@
-import { useCallback, useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import type { Story } from './story';
 
 const frameDurationMs = 900;
 
 /** The frame of the cluster's history that is shown, and functions to change it. */
 export interface Playback {
-  /** Index of the shown frame. Undefined means the present: the newest frame, also when new frames arrive. */
-  readonly chosenFrameIndex: number | undefined;
-  readonly seek: (chosenFrameIndex: number | undefined) => void;
+  /** The index of the shown frame in `Story.frames`. */
+  readonly frameIndex: number;
+  /** If false, the picture shows the present, and follows new frames. */
+  readonly isPast: boolean;
+  /** Shows a frame. Undefined, or the last frame, means the present. */
+  readonly seek: (frameIndex: number | undefined) => void;
   readonly isPlaying: boolean;
   /** Starts or stops the playback. If the present is shown, the playback starts at the first frame. */
   readonly togglePlay: () => void;
 }
 
-/** Selects the shown frame. It changes with `seek`, with keys (arrows, Home, End, space), and during playback. */
-export function usePlayback(frameCount: number): Playback {
-  const [chosenFrameIndex, setPastIndex] = useState<number>();
-  const [isPlaying, setPlaying] = useState(false);
-  const last = frameCount - 1;
-  const seek = useCallback(
-    (to: number | undefined) => {
-      setPlaying(false);
-      setPastIndex(to === undefined || to >= last ? undefined : Math.max(0, to));
-    },
-    [last],
-  );
-  const togglePlay = useCallback(() => {
-    if (!isPlaying && chosenFrameIndex === undefined && last > 0) setPastIndex(0);
-    setPlaying(!isPlaying && last > 0);
-  }, [isPlaying, chosenFrameIndex, last]);
+interface Choice {
+  /** The choice is for the story with this `Story.generation` only. */
+  readonly generation: number;
+  readonly frameIndex: number;
+  readonly isPlaying: boolean;
+}
+
+/** Selects the shown frame. If the story begins again, as after an undo, the picture returns to the present. */
+export function usePlayback({ frames, generation }: Story): Playback {
+  const [choice, setChoice] = useState<Choice>();
+  const last = frames.length - 1;
+  const isPast = choice?.generation === generation && choice.frameIndex < last;
+  const frameIndex = isPast ? choice.frameIndex : last;
+  const isPlaying = isPast && choice.isPlaying;
+  const choose = (index: number, playing: boolean) =>
+    setChoice(
+      Math.max(0, index) < last ? { generation, frameIndex: Math.max(0, index), isPlaying: playing } : undefined,
+    );
   useEffect(() => {
     if (!isPlaying) return undefined;
-    const timer = setTimeout(() => {
-      const next = (chosenFrameIndex ?? last) + 1;
-      if (next >= last) setPlaying(false);
-      setPastIndex(next >= last ? undefined : next);
-    }, frameDurationMs);
+    const timer = setTimeout(() => choose(frameIndex + 1, true), frameDurationMs);
     return () => clearTimeout(timer);
-  }, [isPlaying, chosenFrameIndex, last]);
-  useEffect(() => {
+  }, [isPlaying, frameIndex, last]);
+  return {
+    frameIndex,
+    isPast,
+    isPlaying,
+    seek: (index = last) => choose(index, false),
+    togglePlay: () => choose(isPast ? frameIndex : 0, !isPlaying),
+  };
+}
+
+/** Lets the arrows, Home, End and space control the playback, unless the focused element uses the key. */
+export function usePlaybackKeys({ frameIndex, seek, togglePlay }: Playback, isEnabled: boolean): void {
+  useLayoutEffect(() => {
+    if (!isEnabled) return undefined;
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.ctrlKey || event.metaKey || event.altKey) return;
+      if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
       const isOnButton = event.target instanceof HTMLButtonElement;
-      const current = chosenFrameIndex ?? last;
-      if (event.key === 'ArrowLeft') seek(current - 1);
-      else if (event.key === 'ArrowRight') seek(current + 1);
+      if (event.key === 'ArrowLeft') seek(frameIndex - 1);
+      else if (event.key === 'ArrowRight') seek(frameIndex + 1);
       else if (event.key === 'Home') seek(0);
       else if (event.key === 'End') seek(undefined);
       else if (event.key === ' ' && !isOnButton) togglePlay();
@@ -52,6 +65,5 @@ export function usePlayback(frameCount: number): Playback {
     };
     document.addEventListener('keydown', onKeyDown);
     return () => document.removeEventListener('keydown', onKeyDown);
-  }, [chosenFrameIndex, last, seek, togglePlay]);
-  return { chosenFrameIndex, seek, isPlaying, togglePlay };
+  });
 }

@@ -1,8 +1,10 @@
 import { countPhrase, joinPhrases, type Phrase } from '../../../base/text/phrase';
 import type { Scene } from '../scene';
-import type { ActionHandler } from './bar';
-import { translate } from './start';
-import { lastEventText, type Story } from './story';
+import { describeController, processName } from './descriptions';
+import { hinted, moveThroughHints } from './hints';
+import { type ActionHandler, type NodeButton, NodeButtons } from './nodeButtons';
+import { type Shown, type Story, withLastEvent } from './story';
+import { useTranslate } from './translation';
 
 const maxGroups = 6;
 const maxZnodes = 12;
@@ -10,75 +12,80 @@ const maxMetadataRecords = 5;
 const maxFrames = 8;
 const maxEventsPerFrame = 4;
 
-interface FrameProps {
-  /** The cluster's past: one frame for each command or timer. */
-  readonly story: Story;
-  /** The index of the displayed frame in `story.frames`. */
-  readonly frameIndex: number;
-}
-
-interface SidebarProps extends FrameProps {
-  readonly scene: Scene;
-  /** Runs the action of a button. Undefined if the page is read-only: then there are no buttons. */
+interface SidebarProps extends Shown {
   readonly onAction: ActionHandler;
 }
 
-/**
- * The column beside the brokers: controllers, consumer groups, metadata, and the latest events. The page shows an
- * element's `data-hint` when the user points at the element. In the legend, CSS draws each `<i />` as a colour sample.
- */
-export function Sidebar({ scene, story, frameIndex, onAction }: SidebarProps) {
+/** The details beside or below the brokers: controllers, consumer groups, metadata, and the latest events. */
+export function Sidebar({ onAction, ...shown }: SidebarProps) {
+  const translate = useTranslate();
   return (
-    <aside>
-      <Quorum scene={scene} story={story} frameIndex={frameIndex} onAction={onAction} />
-      <Groups scene={scene} />
-      <Metadata scene={scene} story={story} frameIndex={frameIndex} />
-      <Events story={story} frameIndex={frameIndex} />
-      <p class="legend">
-        <span
-          data-hint={translate(['The record is committed: all in-sync replicas have it, and consumers can read it.'])}
-        >
-          <i />
-          {translate(['safe'])}
+    <section
+      class="sidebar"
+      tabIndex={0}
+      onKeyDown={moveThroughHints}
+      aria-label={translate(['Details of the cluster'])}
+    >
+      <Legend scene={shown.scene} />
+      <Quorum {...shown} onAction={onAction} />
+      <Groups scene={shown.scene} />
+      <Events {...shown} />
+      <Metadata {...shown} />
+    </section>
+  );
+}
+
+/** CSS draws each `<i />` as a sample of the record that it explains. */
+function Legend({ scene }: { readonly scene: Scene }) {
+  const translate = useTranslate();
+  return (
+    <p class="legend">
+      <span
+        {...hinted(translate(['The record is committed: all in-sync replicas have it, and consumers can read it.']))}
+      >
+        <i />
+        {translate(['safe'])}
+      </span>
+      <span class="waiting" {...hinted(translate(['The leader has the record, but some in-sync replicas do not.']))}>
+        <i />
+        {translate(['on its way'])}
+      </span>
+      <span class="lost" {...hinted(translate(['The producer got an acknowledgement, but the record is lost.']))}>
+        <i />
+        {translate(['lost'])}
+      </span>
+      <span
+        class="unacknowledged"
+        {...hinted(translate(['Outlined: the producer got no acknowledgement, or did not ask for one (acks=0).']))}
+      >
+        <i />
+        {translate(['not acknowledged'])}
+      </span>
+      {scene.groups.length > 0 && (
+        <span class="group-offset" {...hinted(translate(['The place where a consumer group continues to read.']))}>
+          <b aria-hidden="true">▲</b> {translate(['a group'])}
         </span>
-        <span class="waiting" data-hint={translate(['The leader has the record, but some in-sync replicas do not.'])}>
-          <i />
-          {translate(['on its way'])}
-        </span>
-        <span class="lost" data-hint={translate(['The producer got an acknowledgement, but the record is lost.'])}>
-          <i />
-          {translate(['lost'])}
-        </span>
-        <span
-          class="unacknowledged"
-          data-hint={translate(['Outlined: the producer got no acknowledgement, or did not ask for one (acks=0).'])}
-        >
-          <i />
-          {translate(['not acknowledged'])}
-        </span>
-        {scene.groups.length > 0 && (
-          <span class="group-offset" data-hint={translate(['The place where a consumer group continues to read.'])}>
-            <b>▲</b> {translate(['a group'])}
-          </span>
-        )}
-        <span class="watermark" data-hint={translate(['The high watermark: consumers can read up to here.'])}>
-          <i />
-          {translate(['high watermark'])}
-        </span>
-      </p>
-    </aside>
+      )}
+      <span class="watermark" {...hinted(translate(['The high watermark: consumers can read up to here.']))}>
+        <i />
+        {translate(['high watermark'])}
+      </span>
+    </p>
   );
 }
 
 /** The KRaft controllers. With ZooKeeper, `controllers` is empty, and the broker that is the controller is shown. */
-function Quorum({ scene: { controllers, controller }, story, frameIndex, onAction }: SidebarProps) {
-  const lastEvent = lastEventText(story, frameIndex, ({ kind }) => kind === 'controller');
+function Quorum({ onAction, ...shown }: SidebarProps) {
+  const translate = useTranslate();
+  const { controllers, controller } = shown.scene;
+  const withLastElection = (description: Phrase) =>
+    withLastEvent(description, shown, ({ kind }) => kind === 'controller');
   const role = 'With ZooKeeper one of the brokers is the controller. It elects the leaders of partitions.';
   if (controllers.length === 0)
     return (
       <section>
         <h2>{translate(['Controller'])}</h2>
-        <p data-hint={`${translate([role])} ${lastEvent}`}>
+        <p {...hinted(translate(withLastElection([role])))}>
           {translate([
             '{0}, epoch {1}',
             controller.id === null ? ['none'] : ['broker {0}', controller.id],
@@ -90,47 +97,45 @@ function Quorum({ scene: { controllers, controller }, story, frameIndex, onActio
   return (
     <section>
       <h2>{translate(['Controllers'])}</h2>
-      <p class="quorum">
-        {controllers.map(({ id, process, votes }) => {
-          const action = process === 'running' ? 'kill' : 'start';
-          const role = votes ? 'voter' : 'observer';
+      <ul class="quorum">
+        {controllers.map((node) => {
+          const { id, process, votes } = node;
           const isActive = controller.id === id && controller.available;
-          const summary = describeController(id, process, votes, isActive);
-          const standbyLabel = process === 'running' ? role : process;
+          const description = describeController(node, isActive);
+          const standbyLabel: Phrase = process === 'running' ? [votes ? 'voter' : 'observer'] : processName(node);
           return (
-            <span
+            <li
               key={id}
               class={`voter ${process} ${isActive ? 'active' : ''}`}
-              data-hint={`${translate(summary)} ${isActive ? lastEvent : ''}`}
+              {...hinted(translate(isActive ? withLastElection(description) : description))}
             >
-              {id}
-              <small>{translate([isActive ? 'active' : standbyLabel])}</small>
+              {id} <small>{translate(isActive ? ['active'] : standbyLabel)}</small>
               {onAction && (
-                <span class="buttons">
-                  <button
-                    type="button"
-                    onClick={() => onAction({ name: `${action}-controller`, id })}
-                    data-hint={`kafka-lab controller ${action} ${id}`}
-                  >
-                    {translate([action])}
-                  </button>
-                </span>
+                <NodeButtons node={['controller {0}', id]} buttons={[controllerButton(node)]} onAction={onAction} />
               )}
-            </span>
+            </li>
           );
         })}
-      </p>
+      </ul>
     </section>
   );
 }
 
+function controllerButton({ id, process }: Scene['controllers'][number]): NodeButton {
+  if (process === 'paused')
+    return { label: ['resume'], action: { name: 'resume', id }, hint: `kafka-lab fault resume ${id}` };
+  const verb = process === 'running' ? 'kill' : 'start';
+  return { label: [verb], action: { name: `${verb}-controller`, id }, hint: `kafka-lab controller ${verb} ${id}` };
+}
+
 function Groups({ scene: { groups } }: { readonly scene: Scene }) {
+  const translate = useTranslate();
   if (groups.length === 0) return null;
   return (
     <section>
       <h2>{translate(['Consumer groups'])}</h2>
       {groups.slice(0, maxGroups).map((each) => (
-        <p key={each.group} data-hint={translate(groupPhrase(each))}>
+        <p key={each.group} {...hinted(translate(groupPhrase(each)))}>
           <strong>{each.group}</strong> {each.state},{' '}
           <span class={each.lag > 0 ? 'lag' : ''}>
             {translate(each.lag === 0 ? ['has read all'] : ['{0} behind', each.lag])}
@@ -159,19 +164,22 @@ function groupPhrase({ group, state, members, coordinator, place, offsets }: Sce
 }
 
 /** The stored metadata: ZooKeeper's znodes, or the log of the KRaft quorum. */
-function Metadata({ scene: { znodes }, story, frameIndex }: FrameProps & { readonly scene: Scene }) {
+function Metadata({ scene: { znodes }, story, frameIndex }: Shown) {
+  const translate = useTranslate();
   if (znodes.length > 0)
     return (
       <section class="tree">
         <h2
-          data-hint={translate([
-            'ZooKeeper knows which brokers are alive, which one is the controller, and which one leads each partition.',
-          ])}
+          {...hinted(
+            translate([
+              'ZooKeeper knows which brokers are alive, which one is the controller, and which one leads each partition.',
+            ]),
+          )}
         >
           ZooKeeper
         </h2>
         {znodes.slice(0, maxZnodes).map(({ path, data }) => (
-          <div key={path} data-hint={`${path} = ${data}`}>
+          <div key={path} {...hinted(`${path} = ${data}`)}>
             {path.replace(/^\/brokers/, '')} <small>{data}</small>
           </div>
         ))}
@@ -184,9 +192,11 @@ function Metadata({ scene: { znodes }, story, frameIndex }: FrameProps & { reado
   return (
     <section class="records">
       <h2
-        data-hint={translate([
-          'The controllers write every decision into this log, and the brokers read it (__cluster_metadata).',
-        ])}
+        {...hinted(
+          translate([
+            'The controllers write every decision into this log, and the brokers read it (__cluster_metadata).',
+          ]),
+        )}
       >
         {translate(['Metadata log'])}
       </h2>
@@ -195,7 +205,7 @@ function Metadata({ scene: { znodes }, story, frameIndex }: FrameProps & { reado
           .map(([name, value]) => `${name}=${Array.isArray(value) ? `[${value.join()}]` : value}`)
           .join(' ');
         return (
-          <div key={offset} data-hint={translate(['Record {0} of the metadata log, {1}: {2}', offset, type, text])}>
+          <div key={offset} {...hinted(translate(['Record {0} of the metadata log, {1}: {2}', offset, type, text]))}>
             {offset} {type.replace(/Record$/, '')} <small>{text}</small>
           </div>
         );
@@ -205,7 +215,8 @@ function Metadata({ scene: { znodes }, story, frameIndex }: FrameProps & { reado
 }
 
 /** The latest events, newest first. */
-function Events({ story, frameIndex }: FrameProps) {
+function Events({ story, frameIndex }: Shown) {
+  const translate = useTranslate();
   const frames = story.frames
     .slice(0, frameIndex + 1)
     .filter(({ events }) => events.length > 0)
@@ -217,6 +228,11 @@ function Events({ story, frameIndex }: FrameProps) {
       <ol>
         {frames.map((frame) => (
           <li key={frame.events[0]!.offset} class={frame.weight}>
+            {frame.weight === 'trouble' && (
+              <b class="sign" role="img" aria-label={translate(['alert'])}>
+                ▲
+              </b>
+            )}
             {frame.events.slice(0, maxEventsPerFrame).map(({ offset, subject, what, count }) => (
               <div key={`${offset} ${subject}`}>
                 {count > 1
@@ -237,18 +253,4 @@ function Events({ story, frameIndex }: FrameProps) {
       </ol>
     </section>
   );
-}
-
-function describeController(
-  id: number,
-  process: Scene['controllers'][number]['process'],
-  isVoter: boolean,
-  isActive: boolean,
-): Phrase {
-  if (isActive)
-    return ['Controller {0} is active. It decides who leads each partition and writes it into the metadata log.', id];
-  if (process !== 'running') return ['Controller {0} is {1}.', id, [process]];
-  return isVoter
-    ? ['Controller {0} is a voter. It copies the metadata log.', id]
-    : ['Controller {0} is an observer. It copies the metadata log.', id];
 }

@@ -1,47 +1,81 @@
+import type { Phrase } from '../../../base/text/phrase';
+import type { PictureUpdate, Present } from '../feed';
 import type { FilmPart, Frame } from '../film';
 import type { Scene, ScenePartition } from '../scene';
-import { translate } from './start';
 
-/** The history of the cluster, as far as the page has received it. */
+/** The history of the cluster, as far as the picture has received it. */
 export interface Story {
   /** All states of partitions. Frames refer to them by index, so that an unchanged state is sent only once. */
   readonly partitions: readonly ScenePartition[];
   /** The cluster after each command or timer, oldest first. */
   readonly frames: readonly Frame[];
+  /** Grows whenever the history begins again, as after an undo or in another lab. */
+  readonly generation: number;
 }
 
-/** Maximum number of frames. The page drops older ones. */
+/** All that the picture knows about the cluster. `present` is undefined until the first update. */
+export interface Received {
+  readonly present: Present | undefined;
+  readonly story: Story;
+}
+
+/** What the parts of the picture draw: one scene, and the story up to its frame. */
+export interface Shown {
+  readonly scene: Scene;
+  readonly story: Story;
+  /** The index of the scene's frame in `story.frames`. */
+  readonly frameIndex: number;
+}
+
+/** Maximum number of frames. The picture drops older ones. */
 const maxFrames = 3000;
+const maxEventsInText = 2;
 
-/** The empty story. */
-export const emptyStory: Story = { partitions: [], frames: [] };
+/** The state before the first update. */
+export const nothingReceived: Received = { present: undefined, story: { partitions: [], frames: [], generation: 0 } };
 
-/** Adds the frames that the server has sent. A part with `isFirst` replaces all earlier frames. */
-export function withNextPart(story: Story, part: FilmPart): Story {
-  const before = part.isFirst ? emptyStory : story;
+/** Adds an update of the feed. */
+export function withUpdate({ present, story }: Received, { name, data }: PictureUpdate): Received {
+  if (name === 'past') return { present, story: withNextPart(story, data) };
+  return { present: data, story: data.kind === 'cluster' ? story : emptied(story) };
+}
+
+function emptied({ generation }: Story): Story {
+  return { partitions: [], frames: [], generation: generation + 1 };
+}
+
+function withNextPart(story: Story, part: FilmPart): Story {
+  const { partitions, frames, generation } = part.isFirst ? emptied(story) : story;
   return {
-    partitions: [...before.partitions, ...part.partitions],
-    frames: [...before.frames, ...part.frames].slice(-maxFrames),
+    partitions: [...partitions, ...part.partitions],
+    frames: [...frames, ...part.frames].slice(-maxFrames),
+    generation,
   };
 }
 
-/** The state of the cluster in one frame. A frame's `partitions` are indexes into the story's `partitions`. */
+/** The state of the cluster in one frame. */
 export function sceneAt({ partitions, frames }: Story, frameIndex: number): Scene | undefined {
   const frame = frames[frameIndex];
   return frame && { ...frame.scene, partitions: frame.partitions.map((index) => partitions[index]!) };
 }
 
-/** The latest matching event up to a frame, as a text with the change (`what`) and its cause (`why`); '' if none. */
-export function lastEventText(
-  { frames }: Story,
-  frameIndex: number,
+/** Adds the latest matching event up to the shown frame to a description, with its cause. */
+export function withLastEvent(
+  description: Phrase,
+  { story, frameIndex }: Shown,
   matches: (event: Frame['events'][number]) => boolean,
-): string {
-  for (let index = Math.min(frameIndex, frames.length - 1); index >= 0; index--) {
-    const event = frames[index]!.events.findLast(matches);
-    if (event) return translate(['Last: {0}, {1}.', event.what, event.why]);
+): Phrase {
+  for (let index = frameIndex; index >= 0; index--) {
+    const event = story.frames[index]!.events.findLast(matches);
+    if (event) return ['{0} Last: {1}, {2}.', description, event.what, event.why];
   }
-  return '';
+  return description;
+}
+
+/** The first events of a frame in one line; '' if it has none. */
+export function eventsText(frame: Frame | undefined): string {
+  const events = frame?.events.slice(0, maxEventsInText) ?? [];
+  return events.map(({ subject, what }) => `${subject}: ${what.replaceAll(' -> ', ' → ')}`).join('; ');
 }
 
 /** Formats cluster time (ms since the epoch) as a time of day. */

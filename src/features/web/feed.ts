@@ -1,0 +1,148 @@
+import { phraseOf, type Translator } from '../../base/text/phrase';
+import { fileFingerprint } from '../../host/files/fileFingerprint';
+import { WakeUp } from '../../host/files/wakeUp';
+import type { StoredCluster } from '../../sim/model/storedCluster';
+import { LogTail } from '../../sim/nodeLogs/logTail';
+import { dueEvents } from '../../sim/timers/dueEvents';
+import { isDrillRunning } from '../../storage/locations/drillFolder';
+import { pathExists } from '../../storage/store/clusterFile';
+import type { CliContext } from '../command/context';
+import { sleepUntilChange } from '../command/sleepUntilChange';
+import { Film, type FilmPart } from './film';
+import { type Scene, sceneOf } from './scene';
+
+/** What the picture can show now. A drill hides its cluster. */
+export type Present =
+  | { readonly kind: 'cluster'; readonly scene: Scene }
+  | { readonly kind: 'drill' }
+  | { readonly kind: 'missing' | 'unreadable'; readonly reason: string };
+
+/** A message to the picture. After a present without a cluster, the past begins again. */
+export type PictureUpdate =
+  | { readonly name: 'present'; readonly data: Present }
+  | { readonly name: 'past'; readonly data: FilmPart };
+
+/** The way to the cluster that commands use. */
+export type ClusterAccess = Pick<CliContext, 'path' | 'withCluster'>;
+
+/** The program in which a feed runs. */
+export interface FeedOwner extends Pick<CliContext, 'packageFolder' | 'pause' | 'wallClock'> {
+  readonly translate: Translator;
+  /** Selects the topics that are shown; by default all except Kafka's internal topics. */
+  readonly hasTopic?: ((name: string) => boolean) | undefined;
+  /** Runs a short piece of the feed's work while no command runs. It may skip the work: the feed asks again. */
+  runSlice(work: (access: ClusterAccess) => void): Promise<void>;
+  send(update: PictureUpdate): void;
+}
+
+/** Real time after which a slice stops replaying the history, ms. */
+const replayBudgetMs = 25;
+/** After a slice, the feed rests this many times as long as the slice took. That leaves the processor to commands. */
+const restFactor = 2;
+const maxRestMs = 1000;
+
+/**
+ * Sends the present of a cluster after each change, and its past in parts. The cluster's file is open only during a
+ * slice, so that commands can replace it. If the user starts or leaves a lab, the feed changes to that cluster.
+ */
+export class PictureFeed {
+  private present: Present | undefined;
+  private path: string | undefined;
+  private fingerprint = '';
+  private replay: { readonly film: Film; readonly logs: LogTail } | undefined;
+  private isPastSent = true;
+  /** Real time at which the cluster's next timer is due, such as the end of a session. */
+  private dueMs = Number.POSITIVE_INFINITY;
+  private restUntilMs = 0;
+
+  constructor(private readonly owner: FeedOwner) {}
+
+  /** The address of a broker for a button's command. If possible, that broker is alive. */
+  get bootstrapServer(): string {
+    const brokers = this.present?.kind === 'cluster' ? this.present.scene.brokers : [];
+    return (brokers.find(({ state }) => state === 'alive') ?? brokers[0])?.address ?? 'localhost:9092';
+  }
+
+  /** Runs until a pause of the owner is interrupted. */
+  async run(): Promise<void> {
+    const wakeUp = new WakeUp();
+    try {
+      do await this.owner.runSlice((access) => this.work(access));
+      while (await this.sleep(wakeUp));
+    } finally {
+      wakeUp.stop();
+      this.dropReplay();
+    }
+  }
+
+  private async sleep(wakeUp: WakeUp): Promise<boolean> {
+    const { owner } = this;
+    if (this.isPastSent) {
+      const fileToWatch = this.present?.kind === 'missing' ? undefined : this.path;
+      if (!(await sleepUntilChange(owner, wakeUp, fileToWatch, this.dueMs - owner.wallClock()))) return false;
+    }
+    return (await owner.pause(Math.max(1, this.restUntilMs - owner.wallClock()))) === 'slept';
+  }
+
+  private work(access: ClusterAccess): void {
+    const { wallClock, translate } = this.owner;
+    const startMs = wallClock();
+    let isMissing = false;
+    try {
+      // The path is fixed first, so that a drill that starts after the check cannot be read.
+      const { path } = access;
+      if (path !== this.path) this.dropReplay();
+      this.path = path;
+      if (isDrillRunning()) return this.showNoCluster({ kind: 'drill' });
+      isMissing = !pathExists(path);
+      const fingerprint = fileFingerprint(path);
+      const hasChanged = fingerprint !== this.fingerprint || this.present?.kind !== 'cluster' || startMs >= this.dueMs;
+      if (!hasChanged && this.isPastSent) return;
+      access.withCluster(path, (session) =>
+        session.read((view) => (hasChanged ? this.sendPresent(view) : this.sendPast(view))),
+      );
+      this.fingerprint = fingerprint;
+    } catch (error) {
+      this.showNoCluster({ kind: isMissing ? 'missing' : 'unreadable', reason: translate(phraseOf(error)) });
+    }
+    this.restUntilMs = wallClock() + Math.min(maxRestMs, restFactor * (wallClock() - startMs));
+  }
+
+  private sendPresent(view: StoredCluster): void {
+    const { hasTopic, translate, packageFolder, wallClock } = this.owner;
+    const startMs = wallClock();
+    if (!this.replay) {
+      const logs = new LogTail(packageFolder);
+      this.replay = { logs, film: new Film(hasTopic, translate, logs) };
+    }
+    const scene = { ...sceneOf(view, hasTopic && { hasTopic }), logLines: this.replay.logs.linesAt(view) };
+    const next = scene.clockMode === 'live' ? dueEvents(view)[0] : undefined;
+    this.dueMs = next ? wallClock() + Math.max(0, next.atMs - view.nowMs) : Number.POSITIVE_INFINITY;
+    this.show({ kind: 'cluster', scene });
+    // The past must advance even if the cluster changes before every slice.
+    this.sendPast(view, startMs);
+  }
+
+  private sendPast(view: StoredCluster, startMs = this.owner.wallClock()): void {
+    const part = this.replay!.film.framesSinceLastCall(view, () => this.owner.wallClock() > startMs + replayBudgetMs);
+    this.isPastSent = part.isLast;
+    if (part.frames.length > 0 || part.isFirst) this.owner.send({ name: 'past', data: part });
+  }
+
+  private showNoCluster(present: Present): void {
+    this.dropReplay();
+    this.dueMs = Number.POSITIVE_INFINITY;
+    if (JSON.stringify(present) !== JSON.stringify(this.present)) this.show(present);
+  }
+
+  private show(present: Present): void {
+    this.present = present;
+    this.owner.send({ name: 'present', data: present });
+  }
+
+  private dropReplay(): void {
+    this.replay?.film.close();
+    this.replay = undefined;
+    this.isPastSent = true;
+  }
+}

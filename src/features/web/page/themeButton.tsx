@@ -1,0 +1,34 @@
+import { useEffect, useState } from 'preact/hooks';
+import { useTranslate } from './translation';
+
+const themes = ['auto', 'light', 'dark'] as const;
+
+/** The button for a light, dark or automatic theme. The browser stores the choice. */
+export function ThemeButton() {
+  const translate = useTranslate();
+  const [theme, setTheme] = useState(() => storedTheme() ?? 'auto');
+  useEffect(() => {
+    document.documentElement.dataset.theme = theme;
+    try {
+      localStorage.setItem('theme', theme);
+    } catch {
+      // A page that was opened from a file may have no storage.
+    }
+  }, [theme]);
+  const next = themes[(themes.indexOf(theme) + 1) % themes.length]!;
+  // A value in its own brackets, such as `[theme]`, is translated too.
+  const description = translate(['Colours: {0}. Next: {1}.', [theme], [next]]);
+  return (
+    <button type="button" class="theme" onClick={() => setTheme(next)} aria-label={description} data-hint={description}>
+      {{ auto: '◐', light: '☀', dark: '☾' }[theme]}
+    </button>
+  );
+}
+
+function storedTheme(): (typeof themes)[number] | undefined {
+  try {
+    return themes.find((theme) => theme === localStorage.getItem('theme'));
+  } catch {
+    return undefined;
+  }
+}
