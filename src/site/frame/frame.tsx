@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { Notices } from '../page/notices';
 import { useObservable } from '../page/observable';
 import { language, translate } from '../page/preferences';
+import { Picture } from '../picture/picture';
 import { Divider, upperPercent } from './divider';
 import './frame.css';
 import { Header } from './header';
@@ -35,7 +36,9 @@ export function Frame() {
           ))}
         </div>
         <Pane name="guide" />
-        <Pane name="picture" />
+        <Pane name="picture">
+          <Picture />
+        </Pane>
         <Divider />
         <Pane name="terminal" />
       </main>

@@ -1,3 +1,4 @@
+import { proxy } from 'comlink';
 import { runCaptured } from '../../commands';
 import { browserAlgorithms } from '../../host/browser/browserAlgorithms';
 import { browserHost, homeFolder } from '../../host/browser/browserHost';
@@ -10,6 +11,7 @@ import type { Environment } from '../../host/interfaces/processes';
 import type { ToolResult } from '../../host/interfaces/shell';
 import { MemoryFiles } from '../../host/memory/memoryFiles';
 import { innerCommandState } from '../../host/process/commandState';
+import { PictureService } from '../picture/pictureService';
 
 /** A command that runs without a terminal. */
 export interface EngineCall {
@@ -35,6 +37,7 @@ export async function startEngine() {
   useHost(browserHost({ files, databases, algorithms: browserAlgorithms(loadPackedZstd) }));
   return {
     run,
+    picture: proxy(new PictureService()),
   };
 }
 

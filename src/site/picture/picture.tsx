@@ -1,0 +1,58 @@
+import { proxy } from 'comlink';
+import type { RefObject } from 'preact';
+import { useEffect, useReducer, useRef, useState } from 'preact/hooks';
+import { translatorFor } from '../../base/text/language';
+import type { ActionAnswer, PageAction } from '../../features/web/actions';
+import { ClusterPicture } from '../../features/web/page/clusterPicture';
+import { nothingReceived, withUpdate } from '../../features/web/page/story';
+import { engine, onEngineStart } from '../page/engineClient';
+import { useObservable } from '../page/observable';
+import { language } from '../page/preferences';
+
+/** The live picture of the cluster that commands use. It fills its parent, which must have a height. */
+export function Picture() {
+  const code = useObservable(language);
+  const [received, receive] = useReducer(withUpdate, nothingReceived);
+  const pane = useRef<HTMLDivElement>(null);
+  const isVisible = useIsVisible(pane);
+  useEffect(() => onEngineStart(({ picture }) => void picture.follow(code, proxy(receive))), [code]);
+  useEffect(() => onEngineStart(({ picture }) => void picture.setVisible(isVisible)), [isVisible]);
+  return (
+    <div ref={pane} style={{ height: '100%' }}>
+      <ClusterPicture
+        received={received}
+        translate={translatorFor(code)}
+        runAction={runAction}
+        isLive
+        isWholePage={false}
+      />
+    </div>
+  );
+}
+
+/** Returns undefined if the engine restarts before it answers. */
+function runAction(action: PageAction): Promise<ActionAnswer | undefined> {
+  const asked = engine();
+  let stopListening = (): void => undefined;
+  const restarted = new Promise<undefined>((resolve) => {
+    stopListening = onEngineStart((running) => running !== asked && resolve(undefined));
+  });
+  return Promise.race([asked.picture.act(action), restarted]).finally(stopListening);
+}
+
+/** False while the element is not displayed, or the tab is in the background. */
+function useIsVisible(element: RefObject<HTMLElement | null>): boolean {
+  const [isVisible, setVisible] = useState(false);
+  useEffect(() => {
+    const watched = element.current!;
+    const update = () => setVisible(!document.hidden && watched.offsetHeight > 0);
+    const observer = new ResizeObserver(update);
+    observer.observe(watched);
+    document.addEventListener('visibilitychange', update);
+    return () => {
+      observer.disconnect();
+      document.removeEventListener('visibilitychange', update);
+    };
+  }, []);
+  return isVisible;
+}

@@ -1,0 +1,83 @@
+import { type Remote, releaseProxy } from 'comlink';
+import { translatorFor } from '../../base/text/language';
+import { runCaptured } from '../../commands';
+import { type ActionAnswer, type PageAction, runAction } from '../../features/web/actions';
+import { type ClusterAccess, PictureFeed, type PictureUpdate } from '../../features/web/feed';
+import { homeFolder } from '../../host/browser/browserHost';
+import { runProcess } from '../../host/browser/scheduler';
+import { currentHost } from '../../host/host';
+import { innerCommandState } from '../../host/process/commandState';
+import { Output } from '../../host/terminal/output';
+import { currentPaths } from '../../storage/locations/clusterPaths';
+import { withSession } from '../../storage/sessions/openSessions';
+
+/** Receives the updates on the page. */
+export type UpdateListener = (update: PictureUpdate) => void;
+
+const place = { folder: homeFolder, environment: {} };
+
+const clusterAccess: ClusterAccess = {
+  get path() {
+    return currentPaths.path;
+  },
+  // The commands in the terminal print the same warnings as the picture's session would.
+  withCluster: (path, action) => withSession(path, new Output(() => undefined), action),
+};
+
+/** The worker's side of the picture. It shows the cluster that commands in the user's folder use. */
+export class PictureService {
+  private current: { readonly feed: PictureFeed; readonly language: string } | undefined;
+  private isVisible = false;
+  /** Lets a feed continue that waits while the picture is hidden. */
+  private wake: () => void = () => undefined;
+
+  /** Sends the present and the whole past in this language, and then each change. It replaces an earlier listener. */
+  follow(language: string, listener: UpdateListener): void {
+    const isReplaced = (): boolean => this.current?.feed !== feed;
+    const feed = new PictureFeed({
+      packageFolder: currentHost().packageFolder,
+      wallClock: Date.now,
+      translate: translatorFor(language),
+      pause: async (ms) => {
+        await new Promise((resolve) => setTimeout(resolve, ms));
+        return isReplaced() ? 'interrupted' : 'slept';
+      },
+      runSlice: async (work) => {
+        while (!this.isVisible && !isReplaced()) await this.nextWakeUp();
+        await runProcess(place, () => isReplaced() || work(clusterAccess));
+      },
+      send: (update) => listener(update),
+    });
+    this.current = { feed, language };
+    this.wake();
+    void feed.run().finally(() => (listener as Remote<UpdateListener>)[releaseProxy]());
+  }
+
+  /** While the picture is hidden, nothing is read. */
+  setVisible(isVisible: boolean): void {
+    this.isVisible = isVisible;
+    this.wake();
+  }
+
+  /** Runs the command of a button. */
+  async act(action: PageAction): Promise<ActionAnswer | undefined> {
+    if (!this.current) return undefined;
+    const { feed, language } = this.current;
+    return runAction(action, feed.bootstrapServer, (name, argv) =>
+      runProcess(place, () =>
+        runCaptured(innerCommandState({ ...place, ownsProcess: false }), {
+          name,
+          argv,
+          input: new Uint8Array(),
+          language,
+        }),
+      ),
+    );
+  }
+
+  private nextWakeUp(): Promise<void> {
+    return new Promise((resolve) => {
+      this.wake = resolve;
+    });
+  }
+}
