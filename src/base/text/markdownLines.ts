@@ -108,7 +108,7 @@ function linkText({ tokens, href, text }: Tokens.Link, paint: Paint): string {
 /**
  * The text of a token without Markdown's escapes. Marked leaves HTML's character references, so they are replaced here.
  */
-function plainText(token: Token): string {
+export function plainText(token: Token): string {
   const text = 'text' in token ? String(token.text) : token.raw;
   return text.replace(/&(lt|gt|amp|quot|#39);/g, (_, name: string) => references[name]!);
 }

@@ -52,7 +52,8 @@ export function newSitting({ id, title, tasks }: Exam, language: string): Sittin
   return { exam: id, title: textIn(title, language), language, tasks: tasks.map(asked), current: 0, isHandedIn: false };
 }
 
-function sittingFile(home: string): string {
+/** The file with the sitting of a folder. */
+export function sittingFile(home: string): string {
   return join(drillFolder(home), 'exam.json');
 }
 

@@ -1,4 +1,4 @@
-/** The frame of the site, its lessons, its files and its dialog for pasted text. */
+/** The frame of the site, its guide, its files and its dialog for pasted text. */
 export const siteSentences = {
   // The frame.
   Close: '닫기',
@@ -7,6 +7,131 @@ export const siteSentences = {
   Picture: '그림',
   Terminal: '터미널',
   'Height of the terminal': '터미널 높이',
+  'Go to the terminal': '터미널로 이동',
   'A simulated cluster. Nothing leaves this browser.':
     '시뮬레이션 클러스터입니다. 브라우저 밖으로 아무것도 보내지 않습니다.',
+
+  // The welcome.
+  Now: '현재',
+  Labs: '실습',
+  Drills: '훈련',
+  'A Kafka cluster that you may break': '마음껏 망가뜨려 보는 Kafka 클러스터',
+  "Three simulated brokers run in this tab. Kafka's own commands work here, and print what the real ones print.":
+    '이 탭에서 브로커 3개를 시뮬레이션합니다. Kafka 명령을 그대로 입력하면 실제 도구와 똑같이 출력합니다.',
+  'Ask the cluster about its topics. Click the command, then press Enter:':
+    '토픽을 조회해 보세요. 명령을 클릭한 뒤 Enter를 누르면 됩니다:',
+  'Now stop a broker, and watch the picture. Another broker takes over its partition:':
+    '이제 브로커 하나를 종료하고 그림을 보세요. 다른 브로커가 리더를 넘겨받습니다:',
+  'This cluster is yours, so try what you like. This command shows its state:':
+    '내 클러스터에서 무엇이든 해 보세요. 현재 상태는 이 명령으로 봅니다:',
+  'You have no cluster of your own. Create one:': '내 클러스터가 없습니다. 이 명령으로 만드세요:',
+  'Learn how Kafka keeps data safe': 'Kafka가 데이터 유실을 막는 원리 배우기',
+  'The labs of the core path guide you step by step, and check your work.':
+    '핵심 코스의 실습이 한 단계씩 안내하고 결과를 검사합니다.',
+  'Put this command at the prompt': '이 명령을 프롬프트에 입력',
+
+  // The lists of labs and drills.
+  'Core path': '핵심 코스',
+  'Each lab has its own cluster. The core path takes one evening. The tracks have all labs.':
+    '실습마다 클러스터가 따로 있습니다. 핵심 코스는 하루 저녁이면 끝납니다. 전체 실습은 트랙별로 나뉘어 있습니다.',
+  '{0} of {1} done': '{1}개 중 {0}개 완료',
+  'needs the installed tool': '설치 필요',
+  'Start lab {0}: {1}': '실습 {0} 시작: {1}',
+  'Continue lab {0}: {1}': '실습 {0} 이어서 하기: {1}',
+  'A drill is an incident with a hidden cause. You get an alert, find the cause and repair it.':
+    '훈련은 원인이 숨겨진 장애 상황입니다. 알람을 보고 원인을 찾아 복구하세요.',
+  'Start a random drill': '무작위 훈련 시작',
+  Difficulty: '난이도',
+  'one fault': '장애 하나',
+  'with a distraction': '무관한 현상 추가',
+  'two faults': '장애 둘',
+
+  // A lab.
+  'This lab needs the installed kafka-lab to open ports. Here you can only follow its solutions.':
+    '브라우저는 포트를 열 수 없어서 이 실습에는 kafka-lab 설치가 필요합니다. 여기서는 해답만 따라 해 볼 수 있습니다.',
+  'What the previous step showed': '이전 단계 정리',
+  'Answer the question.': '질문에 답하세요.',
+  Answer: '답하기',
+  'That is not right.': '틀렸습니다.',
+  Check: '검사',
+  'Next step': '다음 단계',
+  'The last check failed. The terminal shows why.': '검사를 통과하지 못했습니다. 이유는 터미널에 있습니다.',
+  More: '더 보기',
+  'Previous step': '이전 단계',
+  'Start the step again': '단계 다시 시작',
+  'Skip the step': '단계 건너뛰기',
+  'Leave the lab': '실습 나가기',
+  'Review the missed questions': '틀린 질문 복습',
+  'Your name': '이름',
+  'Hand in': '제출 파일 만들기',
+
+  // A drill and an exam.
+  'All commands and rules': '전체 명령과 규칙',
+  'Your diagnosis': '내 진단',
+  'The node, topic or group that has it': '원인이 있는 노드, 토픽 또는 그룹',
+  'Name the cause': '진단하기',
+  'Finish the drill': '훈련 끝내기',
+  'Give up, and see the cause': '포기하고 원인 보기',
+  'Leave the drill': '훈련 나가기',
+  'The drill has ended': '훈련이 끝났습니다',
+  'You passed with {0} points.': '{0}점으로 통과했습니다.',
+  'You did not pass. Points: {0}': '통과하지 못했습니다. 점수: {0}점',
+  "The debriefing is in the terminal. All commands are open again on the drill's cluster.":
+    '해설은 터미널에 있습니다. 이제 훈련 클러스터에서 모든 명령을 쓸 수 있습니다.',
+  'Next task': '다음 문항',
+  'Skip the task': '문항 건너뛰기',
+  'That was the last task. Hand the exam in, and give the file to your trainer.':
+    '모든 문항이 끝났습니다. 제출 파일을 만들어 강사에게 전달하세요.',
+
+  // Files.
+  Files: '파일',
+  'These are the files of the terminal. They are stored in this browser. You can drop files here.':
+    '터미널에서 쓰는 파일입니다. 이 브라우저에 저장됩니다. 파일을 여기에 끌어다 놓아도 됩니다.',
+  'Download the cluster': '클러스터 다운로드',
+  'Add files': '파일 추가',
+  'New file': '새 파일',
+  'Added: {0}': '추가한 파일: {0}',
+  'There are no files yet.': '아직 파일이 없습니다.',
+  Edit: '편집',
+  Download: '다운로드',
+  Delete: '삭제',
+  Cancel: '취소',
+  Save: '저장',
+  'Load the cluster': '클러스터 불러오기',
+  'Continue the lab': '실습 이어서 하기',
+  'Start the lab': '실습 시작',
+  'Start the drill': '훈련 시작',
+  'Start the exam': '시험 시작',
+  'Show the results': '결과 보기',
+  'Delete this file? You cannot undo this.': '이 파일을 삭제할까요? 되돌릴 수 없습니다.',
+  'The cluster in this file becomes your cluster.': '이 파일의 클러스터가 내 클러스터가 됩니다.',
+  'This leaves the lab or drill. Your progress is kept.': '실습이나 훈련에서 나갑니다. 진행 상황은 유지됩니다.',
+  'Your own cluster is kept as a snapshot. To return to it: kafka-lab snapshot restore {0}':
+    '기존 클러스터는 스냅샷으로 남습니다. 돌아가려면: kafka-lab snapshot restore {0}',
+  '{0} is stored in this browser, under Files. Download it to use it elsewhere.':
+    '{0} 파일은 이 브라우저의 파일 메뉴에 저장되었습니다. 다른 곳에서 쓰려면 다운로드하세요.',
+  '{0} cannot be read. If it is a folder, add its files.':
+    '{0}{을/를} 읽을 수 없습니다. 폴더라면 안의 파일을 추가하세요.',
+  'The name of a file cannot be empty, begin with a dot or contain a slash.':
+    '파일 이름은 비워 두거나 점으로 시작하거나 슬래시를 포함할 수 없습니다.',
+  'Name of the file': '파일 이름',
+  'Text of the file': '파일 내용',
+  'The text has changed. Save it, or discard the changes.': '내용이 바뀌었습니다. 저장하거나 변경 사항을 버리세요.',
+  'Discard the changes': '변경 사항 버리기',
+
+  // The copy of a real cluster.
+  'Copy your cluster': '운영 클러스터 복사',
+  'Try a failure or a restart on a simulated copy of a real cluster. Run this command there, and paste its output:':
+    '실제 클러스터의 사본에서 장애나 재시작을 미리 시험해 보세요. 실제 클러스터에서 이 명령을 실행하고 출력을 붙여 넣으세요:',
+  'The output of the command': '명령의 출력',
+  'The text stays in this browser, and your present cluster is kept.':
+    '붙여 넣은 내용은 브라우저 밖으로 나가지 않으며, 기존 클러스터도 남아 있습니다.',
+  'The copy knows more if you add the output of kafka-configs, kafka-log-dirs and kafka-consumer-groups.':
+    'kafka-configs, kafka-log-dirs, kafka-consumer-groups의 출력을 함께 넣으면 사본이 더 정확해집니다.',
+  'Make the copy': '사본 만들기',
+  'Reading the text...': '읽는 중...',
+  'The copy of your cluster': '클러스터 사본',
+  'What the copy does not know': '사본에 없는 정보',
+  'Look at the copy': '사본 보기',
+  'Rehearse a rolling restart': '롤링 재시작 리허설',
 } as const;
