@@ -4,6 +4,7 @@ import { Notices } from '../page/notices';
 import { useObservable } from '../page/observable';
 import { language, translate } from '../page/preferences';
 import { Picture } from '../picture/picture';
+import { TerminalPane } from '../terminal/page/terminalPane';
 import { Divider, upperPercent } from './divider';
 import './frame.css';
 import { Header } from './header';
@@ -40,7 +41,9 @@ export function Frame() {
           <Picture />
         </Pane>
         <Divider />
-        <Pane name="terminal" />
+        <Pane name="terminal">
+          <TerminalPane />
+        </Pane>
       </main>
     </div>
   );

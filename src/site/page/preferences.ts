@@ -15,7 +15,8 @@ export function rememberedChoice<T extends string | number>(
   return choice;
 }
 
-function withStorage<T>(use: (storage: Storage) => T): T | undefined {
+/** Uses the browser's small storage. Returns undefined if that is blocked or full. */
+export function withStorage<T>(use: (storage: Storage) => T): T | undefined {
   try {
     return use(localStorage);
   } catch {

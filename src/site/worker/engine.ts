@@ -12,6 +12,7 @@ import type { ToolResult } from '../../host/interfaces/shell';
 import { MemoryFiles } from '../../host/memory/memoryFiles';
 import { innerCommandState } from '../../host/process/commandState';
 import { PictureService } from '../picture/pictureService';
+import { terminals } from '../terminal/worker/terminals';
 
 /** A command that runs without a terminal. */
 export interface EngineCall {
@@ -37,6 +38,7 @@ export async function startEngine() {
   useHost(browserHost({ files, databases, algorithms: browserAlgorithms(loadPackedZstd) }));
   return {
     run,
+    terminals: proxy(terminals),
     picture: proxy(new PictureService()),
   };
 }

@@ -26,6 +26,7 @@ import { serverSentences } from './servers';
 import { siteSentences } from './site';
 import { statusSentences } from './status';
 import { storySentences } from './story';
+import { terminalSentences } from './terminal';
 import { tourSentences } from './tour';
 import { verdictSentences } from './verdicts';
 
@@ -43,6 +44,7 @@ export const korean = {
   ...commandSentences,
   ...copySentences,
   ...tourSentences,
+  ...terminalSentences,
   ...statusSentences,
   ...recordSentences,
   ...pageSentences,

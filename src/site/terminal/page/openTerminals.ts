@@ -1,0 +1,127 @@
+import { Observable } from '../../page/observable';
+import { translate, withStorage } from '../../page/preferences';
+import type { CommandEnd, TerminalPlace } from '../messages';
+import { TerminalView } from './terminalView';
+
+const folderKey = 'kafka-lab.folder';
+const commandEndListeners = new Set<(end: CommandEnd) => void>();
+const pasteInterceptors = new Set<(text: string) => boolean>();
+
+/** The first terminal, and the second one if it is open. Empty until the pane is shown. */
+export const openTerminals = new Observable<readonly TerminalView[]>([]);
+
+/** The terminal that had the focus last. */
+export const activeTerminal = new Observable<TerminalView | undefined>(undefined);
+
+/** The folder and the environment of the active terminal. Undefined until its first prompt. */
+export const activePlace = new Observable<TerminalPlace | undefined>(undefined);
+
+/** The active terminal. The first call opens it, in the folder of the last visit. */
+export function currentTerminal(): TerminalView {
+  if (activeTerminal.value) return activeTerminal.value;
+  const folder = withStorage((storage) => storage.getItem(folderKey));
+  return openTerminal(folder ? { folder, environment: {} } : undefined);
+}
+
+/** Opens the second terminal, at the place of the first one. */
+export function openSecondTerminal(): TerminalView {
+  const { place } = currentTerminal();
+  return openTerminals.value[1] ?? openTerminal(place);
+}
+
+/** Closes the second terminal, and ends its command. */
+export function closeSecondTerminal(): void {
+  const [first, second] = openTerminals.value;
+  if (!first || !second) return;
+  second.close();
+  openTerminals.set([first]);
+  activate(first);
+  first.focus();
+}
+
+/** Puts a command at the prompt, where the user can change it and press Enter. It may have several lines. */
+export function typeIntoTerminal(command: string): void {
+  freeTerminal().offer(command, { runs: false });
+  focusTerminal();
+}
+
+/** Runs a command as if the user had typed it. If the active terminal is taken, the other one runs it. */
+export function runInTerminal(command: string): void {
+  freeTerminal().offer(command, { runs: true });
+}
+
+/** Answers the open question of a terminal with a text, or with the choice that has this value. False if none is open. */
+export function answerInTerminal(value: string): boolean {
+  return [currentTerminal(), ...openTerminals.value].some((view) => view.dialogue.answer(value));
+}
+
+/** Gives the keyboard to the active terminal. */
+export function focusTerminal(): void {
+  currentTerminal().focus();
+}
+
+/** Shows the prompts again, after the page has changed the cluster without a terminal. */
+export function renewPrompts(): void {
+  for (const view of openTerminals.value) view.dialogue.renewPrompt();
+}
+
+/** Calls the listener after each typed command and its automatic `lab check`. Returns a function that removes it. */
+export function onCommandEnd(listener: (end: CommandEnd) => void): () => void {
+  commandEndListeners.add(listener);
+  return () => void commandEndListeners.delete(listener);
+}
+
+/** Offers text that is pasted at the prompt to `takes`, which returns true to keep it from the terminal. */
+export function interceptPaste(takes: (text: string) => boolean): () => void {
+  pasteInterceptors.add(takes);
+  return () => void pasteInterceptors.delete(takes);
+}
+
+/** Whether a command keeps the terminal. A question does not, because a new command cancels it. */
+function isTaken({ isTaken: hasWaitingCommand, dialogue: { kind } }: TerminalView): boolean {
+  return kind === 'input' || kind === 'line' || kind === 'key' || (hasWaitingCommand && kind === undefined);
+}
+
+/** Activates a terminal that is not taken. If both are, a command must wait in the active one. */
+function freeTerminal(): TerminalView {
+  const active = currentTerminal();
+  if (!isTaken(active)) return active;
+  const other = openTerminals.value.find((view) => view !== active) ?? openSecondTerminal();
+  return isTaken(other) ? active : activate(other);
+}
+
+function activate(view: TerminalView): TerminalView {
+  activeTerminal.set(view);
+  if (view.state.value !== 'starting') publishPlace(view);
+  return view;
+}
+
+function publishPlace(view: TerminalView): void {
+  const { place } = view;
+  if (view !== activeTerminal.value || !place) return;
+  if (JSON.stringify(place) !== JSON.stringify(activePlace.value)) activePlace.set(place);
+  withStorage((storage) => storage.setItem(folderKey, place.folder));
+}
+
+function openTerminal(place: TerminalPlace | undefined): TerminalView {
+  const view: TerminalView = new TerminalView(place, {
+    onFocus: () => void activate(view),
+    onPlace: () => publishPlace(view),
+    onCommandEnd: (end) => {
+      for (const listener of [...commandEndListeners]) listener(end);
+    },
+    onCommandWaits: () => {
+      for (const { text, runs } of view.dialogue.takeOffered()) freeTerminal().offer(text, { runs });
+    },
+    onExit: () => {
+      if (view === openTerminals.value[1]) closeSecondTerminal();
+      else view.say(translate(['The first terminal stays open.']));
+    },
+    takesPaste: (text) => [...pasteInterceptors].some((takes) => takes(text)),
+  });
+  openTerminals.set([...openTerminals.value, view]);
+  return activate(view);
+}
+
+// Tests and the browser's console read a terminal through this name, because xterm.js draws only the visible rows.
+Object.assign(globalThis, { kafkaLabTerminalText: (index = 0) => openTerminals.value[index]?.text() });

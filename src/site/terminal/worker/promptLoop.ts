@@ -1,0 +1,154 @@
+import { translatorFor } from '../../../base/text/language';
+import { phraseOf } from '../../../base/text/phrase';
+import { cliContext, runAsProgram } from '../../../commands';
+import { commandNames } from '../../../features/path/links';
+import { checkFinishedStep, readCommand } from '../../../features/shell/promptSteps';
+import { ShellHistory } from '../../../features/shell/shellHistory';
+import { homeFolder } from '../../../host/browser/browserHost';
+import { ProcessInterrupted, type ProcessPlace, runProcess } from '../../../host/browser/scheduler';
+import { fileSystem } from '../../../host/host';
+import { join } from '../../../host/paths';
+import { interruptedExitCode } from '../../../host/process/exitCodes';
+import { ShellSession } from '../../../host/shell/shellSession';
+import type { Streams } from '../../../host/terminal/streams';
+import { closeSessions } from '../../../storage/sessions/openSessions';
+import type { TerminalPlace } from '../messages';
+import type { PageLink } from './pageLink';
+import { PageTerminal } from './pageTerminal';
+import { TypedInput, terminalStreams } from './terminalStreams';
+
+/** A command that waits after this time keeps its terminal for longer, ms. */
+const longCommandMs = 1000;
+const locales: Readonly<Record<string, string>> = { en: 'en_US.UTF-8', ko: 'ko_KR.UTF-8' };
+
+/** The prompt of one terminal. Reading a command is one process, and running it is another one. */
+export class PromptLoop {
+  private readonly terminal: PageTerminal;
+  private readonly session: ShellSession;
+  private language = '';
+
+  constructor(
+    private readonly link: PageLink,
+    { folder, environment }: TerminalPlace = { folder: homeFolder, environment: {} },
+  ) {
+    this.terminal = new PageTerminal(link);
+    this.session = new ShellSession({
+      folder,
+      environment: { HOME: homeFolder, TERM: 'xterm-256color', ...environment },
+      tools: { names: commandNames, run: ({ name, argv }, streams) => runAsProgram(name, argv, streams) },
+      startProcess: (action) => void runProcess(this.place(), action),
+    });
+  }
+
+  async run(): Promise<void> {
+    const { link } = this;
+    while (!link.isClosed) {
+      const line = await this.inProcess((streams) => this.readLine(streams));
+      if (line === 'clear') link.send({ type: 'clear' });
+      else if (line === 'exit') link.send({ type: 'exit' });
+      else if (line) await this.runLine(line);
+      // Without a prompt, the loop would repeat the failure at once.
+      else if (line === undefined)
+        await this.inProcess(() => link.read({ kind: 'command', prompt: '$ ', history: [] }));
+    }
+    await runProcess(this.place(), () => this.session.close());
+  }
+
+  private place(): TerminalPlace {
+    return { folder: this.session.folder, environment: { ...this.session.environment } };
+  }
+
+  private foregroundPlace(): ProcessPlace {
+    const { link, session, terminal } = this;
+    return {
+      terminal,
+      get folder() {
+        return session.folder;
+      },
+      get environment() {
+        return session.environment;
+      },
+      get signal() {
+        return link.signal;
+      },
+    };
+  }
+
+  private async readLine(streams: Streams): Promise<string> {
+    const { session, link } = this;
+    if (!fileSystem().exists(session.folder)) session.folder = homeFolder;
+    this.followLanguage();
+    this.sendPlace();
+    const context = await cliContext([], streams, []);
+    const history = new CommandHistory();
+    const complete = async (typed: string) => {
+      const { helpOfAllCommands } = await import('../../../cli/cli');
+      const { completer } = await import('../../../features/shell/completer');
+      return completer(helpOfAllCommands(context), context, session.commandNames())(typed);
+    };
+    const prompt = this.terminal.openPrompt({ lines: history.lines, add: () => undefined }, complete);
+    const line = await readCommand(context, prompt);
+    if (line) history.add(line);
+    this.followLanguage();
+    return link.isClosed ? '' : (line ?? 'exit');
+  }
+
+  private async runLine(line: string): Promise<void> {
+    const { session, link } = this;
+    const isDone = await this.inProcess(async (streams) => {
+      const timer = setTimeout(() => link.send({ type: 'commandWaits' }), longCommandMs);
+      await session.run(line, streams).finally(() => clearTimeout(timer));
+      return true;
+    });
+    if (!isDone) session.exitCode = link.signal.aborted ? interruptedExitCode : 1;
+    this.sendPlace();
+    link.forgetInterrupt();
+    await this.inProcess(async (streams) => checkFinishedStep(await cliContext([], streams, [])));
+    link.send({ type: 'commandEnd', end: { line, exitCode: session.exitCode } });
+    if (session.hasExited) link.send({ type: 'exit' });
+    session.hasExited = false;
+  }
+
+  /** Runs an action as a process with the terminal's streams. Returns undefined if it fails or is killed. */
+  private async inProcess<T>(action: (streams: Streams) => Promise<T>): Promise<T | undefined> {
+    const { link } = this;
+    const input = new TypedInput(link);
+    const streams = terminalStreams(link, this.terminal, input);
+    try {
+      return await runProcess(this.foregroundPlace(), () => action(streams).finally(closeSessions));
+    } catch (error) {
+      if (!(error instanceof ProcessInterrupted))
+        streams.output.printMessage(translatorFor(link.settings.language)(phraseOf(error)));
+      return undefined;
+    } finally {
+      input.end();
+      streams.output.flush();
+      link.stopReading();
+    }
+  }
+
+  /** Sets LANG when the page's language has changed. Until then, the user may set another one. */
+  private followLanguage(): void {
+    const { language } = this.link.settings;
+    if (language !== this.language) this.session.exportVariable('LANG', locales[language] ?? 'C.UTF-8');
+    this.language = language;
+  }
+
+  private sendPlace(): void {
+    this.link.send({ type: 'place', place: this.place() });
+  }
+}
+
+/** Whole commands of all terminals. The file has one line for each, so a carriage return stands for a line feed. */
+class CommandHistory {
+  private readonly folder = join(homeFolder, '.local', 'share', 'kafka-lab');
+
+  get lines(): readonly string[] {
+    return new ShellHistory(this.folder).lines.map((line) => line.replaceAll('\r', '\n'));
+  }
+
+  add(command: string): void {
+    fileSystem().makeFolder(this.folder, { recursive: true });
+    new ShellHistory(this.folder).add(command.replaceAll('\n', '\r'));
+  }
+}
