@@ -8,7 +8,7 @@ const zstdFolder = 'node_modules/@bokuweb/zstd-wasm/dist/web';
 
 /** Big libraries that the first command does not need, with the code of their entries. */
 const lateLibraries = {
-  'just-bash': "export * from 'just-bash';",
+  'just-bash': "export * from 'just-bash/browser';",
   re2js: "export * from 're2js';",
   zstd: `export { Module } from './${zstdFolder}/zstd.js';
     export { compress } from './${zstdFolder}/simple/compress.js';
@@ -19,7 +19,10 @@ const lateLibraries = {
 const loadLibrariesLate = {
   name: 'load-libraries-late',
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^(?:just-bash|re2js)$/ }, ({ path }) => ({ path, namespace: 'late' }));
+    onResolve({ filter: /^(?:just-bash\/browser|re2js)$/ }, ({ path }) => ({
+      path: path.replace(/\/.*/, ''),
+      namespace: 'late',
+    }));
     onLoad({ filter: /./, namespace: 'late' }, ({ path }) => ({
       contents: `module.exports = require('./src/host/browser/parts').loadLibrary('${path}');`,
       resolveDir: projectFolder,

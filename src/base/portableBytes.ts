@@ -12,7 +12,10 @@ function latin1Text(bytes: Uint8Array): string {
 }
 
 function latin1Bytes(text: string): Uint8Array {
-  return Uint8Array.from({ length: text.length }, (_, index) => text.charCodeAt(index));
+  // `Uint8Array.from` is many times slower than this loop.
+  const bytes = new Uint8Array(text.length);
+  for (let index = 0; index < text.length; index++) bytes[index] = text.charCodeAt(index);
+  return bytes;
 }
 
 /** Accepts both alphabets of Base64, and stops at the padding. */

@@ -42,7 +42,10 @@ test('the result of npm pack works after installation into an empty folder', () 
     expect(paths).toContain(path);
   for (const system of ['linux', 'linuxmusl', 'darwin', 'win32'])
     expect(paths).toEqual(expect.arrayContaining(['x64', 'arm64'].map((arch) => `dist/sqlite/${system}-${arch}.node`)));
-  expect(paths.filter((path) => /^(src|test|node_modules)\//.test(path) || path.startsWith('dist/path'))).toEqual([]);
+  expect(paths.filter((path) => /^(src|site|test|node_modules)\//.test(path) || path.startsWith('dist/path'))).toEqual(
+    [],
+  );
+  expect(readFileSync(join(projectFolder, 'dist/modules.js'), 'utf8')).not.toMatch(/kafkaLab(?:Part|Engine)/);
 
   // Copy the dependencies from the project's node_modules, so that the test needs no network.
   const folder = join(sandbox.folder, 'empty');

@@ -1,23 +1,20 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { afterAll, afterEach } from 'vitest';
 import type { RemoteEngine } from '../../src/site/page/engineClient';
 import type { EngineCall } from '../../src/site/worker/engine';
+import { browserPath } from './chromium';
 
 declare global {
   /** The page offers its engine to tests and to the browser's console. */
   function kafkaLabEngine(): RemoteEngine;
 }
 
-/** Undefined if Chromium is not installed. Then skip the test: `describe.skipIf(!browserPath)`. */
-export const browserPath = (process.env.PATH ?? '')
-  .split(delimiter)
-  .flatMap((folder) => ['chromium', 'chromium-browser', 'google-chrome'].map((name) => join(folder, name)))
-  .find((path) => existsSync(path));
+export { browserPath };
 
 let builtFolder: string | undefined;
 

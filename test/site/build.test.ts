@@ -1,0 +1,88 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Page } from 'playwright-core';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { browserPath, openTab, runInEngine, SiteBrowser, siteAddress, siteFolder } from './browser';
+import { serveFolder } from './staticServer';
+
+async function startServer() {
+  const server = await serveFolder(siteFolder());
+  onTestFinished(server.close);
+  return server;
+}
+
+/** Tries each way to reach an address from the page and from its worker. Returns when all of them have ended. */
+async function tryToReach(page: Page, address: string): Promise<void> {
+  await runInEngine(page, 'kafka-lab --version');
+  const connect = async ([base, from]: string[]) => {
+    await fetch(`${base}${from}-fetch`, { mode: 'no-cors' }).catch(() => undefined);
+    await new Promise((resolve) => {
+      new WebSocket(`${base!.replace('http', 'ws')}${from}-socket`).onerror = resolve;
+    }).catch(() => undefined);
+  };
+  await page.evaluate(connect, [address, 'page']);
+  await page.workers()[0]!.evaluate(connect, [address, 'worker']);
+  await page.evaluate(
+    (base) => new Promise((resolve) => Object.assign(new Image(), { onerror: resolve, src: `${base}page-image` })),
+    address,
+  );
+}
+
+const attempts = ({ requests }: { requests: readonly { path: string }[] }) =>
+  requests.flatMap(({ path }) => /\/((?:page|worker)-[a-z]+)$/.exec(path)?.slice(1) ?? []);
+
+test('both forms of the site have the licences of their libraries', () => {
+  for (const name of ['LICENSES.txt', 'kafka-lab.html']) {
+    const text = readFileSync(join(siteFolder(), name), 'utf8');
+    const libraries = Array.from(text.matchAll(/^===== (\S+)/gm), ([, library]) => library);
+    expect(libraries).toEqual(
+      expect.arrayContaining(['@sqlite.org/sqlite-wasm', '@bokuweb/zstd-wasm', 'just-bash', 'pako', 'preact']),
+    );
+  }
+});
+
+describe.skipIf(!browserPath)('the built site', () => {
+  const browser = new SiteBrowser();
+
+  test('works below any path, loads a rare part when a command needs it, and connects to nothing', async () => {
+    const server = await startServer();
+    const context = await browser.newContext();
+    const page = await openTab(context, server.address);
+    expect(await runInEngine(page, 'kafka-lab explain isr')).toMatchObject({
+      output: expect.stringContaining('In-sync replicas'),
+    });
+    await tryToReach(page, server.address);
+    expect(attempts(server)).toEqual([]);
+    expect(server.requests.filter(({ bytes }) => bytes === 0)).toEqual([]);
+  });
+
+  test('the single file connects to nothing, and only its policy prevents that', async () => {
+    const server = await startServer();
+    await tryToReach(await browser.open(), server.address);
+    expect(server.requests).toEqual([]);
+
+    const withoutPolicy = readFileSync(new URL(siteAddress()), 'utf8').replace(/<meta http-equiv.*/, '');
+    const path = join(siteFolder(), 'without-policy.html');
+    writeFileSync(path, withoutPolicy);
+    await tryToReach(await openTab(await browser.newContext(), pathToFileURL(path).href), server.address);
+    expect(attempts(server)).toEqual(['page-fetch', 'page-socket', 'worker-fetch', 'worker-socket', 'page-image']);
+  });
+
+  test('says that a browser is too old', async () => {
+    const context = await browser.newContext();
+    await context.addInitScript('delete Array.prototype.toSorted');
+    const page = await context.newPage();
+    await page.goto(siteAddress());
+    expect(await page.getByRole('alert').textContent()).toMatch(/This browser is too old.*\n브라우저가 너무 오래/);
+    expect(await page.isVisible('#page')).toBe(false);
+  });
+
+  test('says why it cannot start', async () => {
+    const server = await startServer();
+    const context = await browser.newContext();
+    await context.route(/parts\/sqlite/, (route) => route.abort());
+    const page = await openTab(context, server.address);
+    expect(await page.getByText('kafka-lab could not start').textContent()).toMatch(/sqlite-\w+\.js cannot be loaded/);
+  });
+});

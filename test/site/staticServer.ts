@@ -1,0 +1,46 @@
+import { once } from 'node:events';
+import { existsSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+
+/** The site must work below any path. */
+const sitePath = '/some/class/';
+
+export interface StaticServer {
+  /** The address of the site's folder. */
+  readonly address: string;
+  /** The path of each request, and the length of its response's body with gzip. */
+  readonly requests: { readonly path: string; readonly bytes: number }[];
+  close(): void;
+}
+
+/** Serves a folder on a free port of this computer, like a plain host of web pages: with gzip, and no other headers. */
+export async function serveFolder(folder: string): Promise<StaticServer> {
+  const requests: StaticServer['requests'] = [];
+  const compressed = new Map<string, Buffer>();
+  const server = createServer(({ url: path = '' }, response) => {
+    const file = join(folder, path.slice(sitePath.length) || 'index.html');
+    if (!compressed.has(path) && path.startsWith(sitePath) && existsSync(file))
+      compressed.set(path, gzipSync(readFileSync(file)));
+    const body = compressed.get(path);
+    requests.push({ path, bytes: body?.length ?? 0 });
+    const type = file.endsWith('.js') ? 'text/javascript' : 'text/html';
+    if (body) response.writeHead(200, { 'Content-Type': type, 'Content-Encoding': 'gzip' }).end(body);
+    else response.writeHead(404).end();
+  });
+  server.on('upgrade', ({ url: path = '' }, socket) => {
+    requests.push({ path, bytes: 0 });
+    socket.destroy();
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return {
+    address: `http://127.0.0.1:${(server.address() as AddressInfo).port}${sitePath}`,
+    requests,
+    close: () => {
+      server.close();
+      server.closeAllConnections();
+    },
+  };
+}
