@@ -1,4 +1,6 @@
-import { type Remote, transfer, wrap } from 'comlink';
+import { proxy, type Remote, transfer, wrap } from 'comlink';
+import type { KeeperLink } from '../../host/browser/saving/fileKeeper';
+import { keeper } from '../storage/keeper';
 import type { Engine } from '../worker/engine';
 import type { WorkerEntry } from '../worker/main';
 import { showNotice } from './notices';
@@ -43,8 +45,9 @@ export function restartEngine(): void {
 function connect(): Connection {
   // The channel keeps the calls until the worker listens.
   const { port1, port2 } = new MessageChannel();
+  const link = keeper.newLink();
   const worker = createWorker().catch(reportFailedStart);
-  worker.then((created) => created && startEngine(created, port2)).catch(reportFailedStart);
+  worker.then((created) => created && startEngine(created, port2, link)).catch(reportFailedStart);
   return { engine: wrap<Engine>(port1), worker };
 }
 
@@ -54,14 +57,14 @@ async function createWorker(): Promise<Worker> {
   return new Worker(await workerAddress);
 }
 
-async function startEngine(worker: Worker, port: MessagePort): Promise<void> {
+async function startEngine(worker: Worker, port: MessagePort, link: KeeperLink): Promise<void> {
   const entry = wrap<WorkerEntry>(worker);
   const handOver = async (name: string) => entry.keepPart(name, await packedPart(name));
   const failed = new Promise((_, reject) => {
     worker.onerror = ({ message }) => reject(new Error(message ?? 'Worker'));
   });
   const started = Promise.all(partNames('early').map(handOver)).then(() =>
-    entry.start(transfer(port, [port]), partScripts()),
+    entry.start(transfer(port, [port]), partScripts(), proxy(link)),
   );
   await Promise.race([started, failed]);
   // With all parts, the tab keeps working without a network. If one fails now, the worker tries again when it needs it.

@@ -1,9 +1,10 @@
-import { proxy } from 'comlink';
+import { proxy, type Remote } from 'comlink';
 import { runCaptured } from '../../commands';
 import { browserAlgorithms } from '../../host/browser/browserAlgorithms';
 import { browserHost, homeFolder } from '../../host/browser/browserHost';
 import { addPackageFiles, loadPackedZstd } from '../../host/browser/packedFiles';
 import { loadPart } from '../../host/browser/parts';
+import type { KeeperLink } from '../../host/browser/saving/fileKeeper';
 import { runProcess } from '../../host/browser/scheduler';
 import { wasmDatabases } from '../../host/browser/sqlite/wasmDatabases';
 import { useHost } from '../../host/host';
@@ -12,6 +13,7 @@ import type { ToolResult } from '../../host/interfaces/shell';
 import { MemoryFiles } from '../../host/memory/memoryFiles';
 import { innerCommandState } from '../../host/process/commandState';
 import { PictureService } from '../picture/pictureService';
+import { startSaving } from '../storage/startSaving';
 import { terminals } from '../terminal/worker/terminals';
 
 /** A command that runs without a terminal. */
@@ -31,10 +33,11 @@ export interface EngineCall {
 export type Engine = Awaited<ReturnType<typeof startEngine>>;
 
 /** Installs the browser's host, and creates the services. */
-export async function startEngine() {
+export async function startEngine(keeper: Remote<KeeperLink>) {
   const files = new MemoryFiles(homeFolder);
   addPackageFiles(files);
   const databases = await wasmDatabases(files, loadPart('sqlite'));
+  await startSaving(files, databases.vfs, keeper);
   useHost(browserHost({ files, databases, algorithms: browserAlgorithms(loadPackedZstd) }));
   return {
     run,

@@ -24,6 +24,7 @@ import { rehearsalSentences } from './rehearse';
 import { repairSentences } from './repair';
 import { serverSentences } from './servers';
 import { siteSentences } from './site';
+import { siteStorageSentences } from './siteStorage';
 import { statusSentences } from './status';
 import { storySentences } from './story';
 import { terminalSentences } from './terminal';
@@ -63,6 +64,7 @@ export const korean = {
   ...serverSentences,
   ...verdictSentences,
   ...siteSentences,
+  ...siteStorageSentences,
 } as const;
 
 /** An English sentence that has a translation. */

@@ -6,7 +6,7 @@ import { resultCodes } from './resultCodes';
 import type { Callback, Pointer, SqliteModule } from './sqliteModule';
 
 /** The flags of sqlite3_open_v2 and of a VFS's xOpen. */
-export const openFlags = { readOnly: 1, readWrite: 2, create: 4 } as const;
+export const openFlags = { readOnly: 1, readWrite: 2, create: 4, writeAheadLog: 0x80000 } as const;
 const slotFlags = { unlock: 1, exclusive: 8 } as const;
 const hasMovedControl = 20;
 const powersafeOverwrite = 0x1000;
@@ -35,6 +35,10 @@ interface Handle {
   readonly locks: HeldLocks;
   /** Another tab has changed the file during this connection's transaction. */
   hasLostSnapshot: boolean;
+  /** For a write-ahead log: the same connection's database. */
+  readonly database: Handle | undefined;
+  /** SQLite keeps the names of a database and of its journals in one piece of memory, in this order. */
+  readonly name: Pointer;
 }
 
 /** SQLite's access to `MemoryFiles` (a VFS), with locks and write-ahead logs as on a computer. */
@@ -72,6 +76,7 @@ export class MemoryVfs {
   noteOutsideRemoval(database: FileEntry): void {
     const shared = this.sharedFiles.get(database);
     if (shared) shared.isSuperseded = true;
+    this.noteOutsideChange(database);
   }
 
   /** The structure sqlite3_vfs. */
@@ -79,7 +84,7 @@ export class MemoryVfs {
     const { sqlite, files } = this;
     const [version, fileStructureBytes, unused] = [2, 4, 0];
     const xOpen = callback('iiiii', (_: Pointer, path: Pointer, pointer: Pointer, flags: number, outFlags: Pointer) =>
-      this.open(path === 0 ? undefined : sqlite.textAt(path), pointer, flags, outFlags),
+      this.open(path, pointer, flags, outFlags),
     );
     const xDelete = callback('iii', (_: Pointer, path: Pointer) =>
       attempt(resultCodes.IOERR_DELETE, () => files.removeIfExists(sqlite.textAt(path))),
@@ -121,19 +126,18 @@ export class MemoryVfs {
     const version = 2;
     const xClose = callback('i', (pointer: Pointer) => this.close(pointer));
     const xRead = callback('iiij', (pointer: Pointer, into: Pointer, length: number, position: bigint) => {
-      const handle = at(pointer);
-      if (handle.hasLostSnapshot) return resultCodes.BUSY_SNAPSHOT;
-      const piece = handle.file.view(Number(position), length);
+      if (isOutdated(at(pointer))) return resultCodes.BUSY_SNAPSHOT;
+      const piece = at(pointer).file.view(Number(position), length);
       sqlite.bytes.set(piece, into);
       if (piece.length === length) return OK;
       sqlite.bytes.fill(0, into + piece.length, into + length);
       return resultCodes.IOERR_SHORT_READ;
     });
-    const xWrite = callback('iiij', (pointer: Pointer, from: Pointer, length: number, position: bigint) =>
-      attempt(resultCodes.FULL, () =>
-        at(pointer).file.write(sqlite.bytes.subarray(from, from + length), Number(position)),
-      ),
-    );
+    const xWrite = callback('iiij', (pointer: Pointer, from: Pointer, length: number, position: bigint) => {
+      if (isOutdated(at(pointer))) return resultCodes.BUSY_SNAPSHOT;
+      const bytes = sqlite.bytes.subarray(from, from + length);
+      return attempt(resultCodes.FULL, () => at(pointer).file.write(bytes, Number(position)));
+    });
     const xTruncate = callback('ij', (pointer: Pointer, size: bigint) =>
       attempt(resultCodes.FULL, () => {
         if (at(pointer).file.size !== Number(size)) at(pointer).file.resize(Number(size));
@@ -176,8 +180,10 @@ export class MemoryVfs {
     ]);
   }
 
-  /** @param path undefined for a temporary file */
-  private open(path: string | undefined, pointer: Pointer, flags: number, outFlags: Pointer): number {
+  /** @param name 0 for a temporary file */
+  private open(name: Pointer, pointer: Pointer, flags: number, outFlags: Pointer): number {
+    const path = name === 0 ? undefined : this.sqlite.textAt(name);
+    const database = flags & openFlags.writeAheadLog ? this.databaseOf(name) : undefined;
     this.sqlite.setInt32(pointer, 0);
     return attempt(resultCodes.CANTOPEN, () => {
       const mayCreate = path !== undefined && flags & openFlags.create && !this.files.exists(path);
@@ -192,10 +198,17 @@ export class MemoryVfs {
       const locks = new HeldLocks(shared.locks);
       shared.locks.add(locks);
       this.sharedFiles.set(file, shared);
-      this.handles.set(pointer, { file, path: path ?? '', shared, locks, hasLostSnapshot: false });
+      this.handles.set(pointer, { file, path: path ?? '', shared, locks, hasLostSnapshot: false, database, name });
       this.sqlite.setInt32(pointer, this.methods);
       if (outFlags !== 0) this.sqlite.setInt32(outFlags, file.isReadOnly ? openFlags.readOnly : flags);
     });
+  }
+
+  /** The WebAssembly does not export sqlite3_database_file_object, so this finds the nearest name before the log's. */
+  private databaseOf(logName: Pointer): Handle | undefined {
+    const logPath = this.sqlite.textAt(logName);
+    const before = [...this.handles.values()].filter(({ name, path }) => name < logName && `${path}-wal` === logPath);
+    return before.sort((a, b) => a.name - b.name).at(-1);
   }
 
   private close(pointer: Pointer): number {
@@ -238,6 +251,10 @@ export class MemoryVfs {
     this.sqlite.setInt32(result, Number(isTrue));
     return OK;
   }
+}
+
+function isOutdated(handle: Handle): boolean {
+  return (handle.database ?? handle).hasLostSnapshot;
 }
 
 function lockIndex(handle: Handle, slots: number, flags: number): number {
