@@ -1,9 +1,13 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { FilesButton } from '../files/filesDialog';
+import { Guide } from '../lesson/guide';
 import { Notices } from '../page/notices';
 import { useObservable } from '../page/observable';
 import { language, translate } from '../page/preferences';
+import { CopyButton } from '../paste/copyDialog';
 import { Picture } from '../picture/picture';
+import { focusTerminal } from '../terminal/page/openTerminals';
 import { TerminalPane } from '../terminal/page/terminalPane';
 import { Divider, upperPercent } from './divider';
 import './frame.css';
@@ -21,7 +25,13 @@ export function Frame() {
   return (
     <div class="site-frame">
       <header>
-        <Header />
+        <button type="button" class="site-skip" onClick={focusTerminal}>
+          {translate(['Go to the terminal'])}
+        </button>
+        <Header>
+          <CopyButton />
+          <FilesButton />
+        </Header>
         <Notices />
       </header>
       <main
@@ -36,7 +46,9 @@ export function Frame() {
             </button>
           ))}
         </div>
-        <Pane name="guide" />
+        <Pane name="guide">
+          <Guide />
+        </Pane>
         <Pane name="picture">
           <Picture />
         </Pane>
@@ -49,7 +61,7 @@ export function Frame() {
   );
 }
 
-function Pane({ name, children }: { readonly name: PaneName; readonly children?: ComponentChildren }) {
+function Pane({ name, children }: { readonly name: PaneName; readonly children: ComponentChildren }) {
   return (
     <section class={`site-pane site-${name}-pane`} aria-labelledby={`${name}-title`}>
       <h2 id={`${name}-title`} class="site-unseen">

@@ -4,7 +4,7 @@ import { useObservable } from '../page/observable';
 import { language, theme, themes, translate } from '../page/preferences';
 
 /** The name of the site, and its buttons. A narrow window hides the buttons behind one. */
-export function Header({ children }: { readonly children?: ComponentChildren }) {
+export function Header({ children }: { readonly children: ComponentChildren }) {
   const [isOpen, setOpen] = useState(false);
   return (
     <div class="site-header">

@@ -1,6 +1,12 @@
 import { render } from 'preact';
+import '../page/controls.css';
+import { announceWrittenFiles } from '../files/transfers';
+import { followLessons } from '../lesson/currentLesson';
 import { engine } from '../page/engineClient';
 import { Frame } from './frame';
 
-engine();
+// The engine answers in order, so the first prompt already finds this cluster.
+engine().makeFirstCluster();
+followLessons();
+announceWrittenFiles();
 render(<Frame />, document.getElementById('page')!);

@@ -12,6 +12,10 @@ import type { Environment } from '../../host/interfaces/processes';
 import type { ToolResult } from '../../host/interfaces/shell';
 import { MemoryFiles } from '../../host/memory/memoryFiles';
 import { innerCommandState } from '../../host/process/commandState';
+import { FileService } from '../files/fileService';
+import { makeFirstCluster } from '../lesson/firstCluster';
+import { LessonService } from '../lesson/lessonService';
+import { tryCopy } from '../paste/tryCopy';
 import { PictureService } from '../picture/pictureService';
 import { startSaving } from '../storage/startSaving';
 import { terminals } from '../terminal/worker/terminals';
@@ -43,6 +47,10 @@ export async function startEngine(keeper: Remote<KeeperLink>) {
     run,
     terminals: proxy(terminals),
     picture: proxy(new PictureService()),
+    lessons: proxy(new LessonService()),
+    files: proxy(new FileService()),
+    makeFirstCluster,
+    tryCopy,
   };
 }
 

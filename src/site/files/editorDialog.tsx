@@ -1,0 +1,72 @@
+import { useState } from 'preact/hooks';
+import type { Phrase } from '../../base/text/phrase';
+import { Dialog } from '../page/dialog';
+import { engine } from '../page/engineClient';
+import { translate } from '../page/preferences';
+import { Problem } from '../page/problem';
+import { activePlace } from '../terminal/page/openTerminals';
+import type { UserFile } from './fileService';
+import { addFile } from './transfers';
+
+interface EditorProps {
+  /** Undefined for a new file. */
+  readonly file: UserFile | undefined;
+  readonly savedText: string;
+  readonly onClose: () => void;
+}
+
+/** A plain text editor, because the terminal has none. */
+export function EditorDialog({ file, savedText, onClose }: EditorProps) {
+  const [name, setName] = useState('');
+  const [text, setText] = useState(savedText);
+  const [problem, setProblem] = useState<Phrase>();
+  const save = async (event: Event) => {
+    event.preventDefault();
+    const saved = file
+      ? await engine().files.writeText(activePlace.value, file.path, text)
+      : await addFile(name.trim(), new TextEncoder().encode(text));
+    if (saved.ok) onClose();
+    else setProblem(saved.error);
+  };
+  const closeUnlessChanged = () =>
+    text === savedText ? onClose() : setProblem(['The text has changed. Save it, or discard the changes.']);
+  return (
+    <Dialog title={file?.name ?? translate(['New file'])} onClose={closeUnlessChanged}>
+      <form class="site-stack" onSubmit={save}>
+        {!file && (
+          <label class="site-field">
+            {translate(['Name of the file'])}
+            <input
+              type="text"
+              required
+              autofocus
+              autocapitalize="off"
+              placeholder="plan.json"
+              value={name}
+              onInput={({ currentTarget }) => setName(currentTarget.value)}
+            />
+          </label>
+        )}
+        <textarea
+          aria-label={translate(['Text of the file'])}
+          rows={16}
+          wrap="off"
+          spellcheck={false}
+          autocapitalize="off"
+          autofocus={file !== undefined}
+          value={text}
+          onInput={({ currentTarget }) => setText(currentTarget.value)}
+        />
+        <Problem text={problem} />
+        <div class="site-actions">
+          <button type="submit" class="site-primary">
+            {translate(['Save'])}
+          </button>
+          <button type="button" onClick={onClose}>
+            {translate([text === savedText ? 'Cancel' : 'Discard the changes'])}
+          </button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,29 @@
+import { normalizedText } from '../../base/text/textEncoding';
+import { isDrillText } from '../../features/drills/readDrill';
+import { replayedKinds } from '../../features/exams/handIn';
+import { splitFrontMatter } from '../../features/labs/frontMatter';
+import { handInKind } from '../../features/labs/handIn';
+import { mayBePackedLab } from '../../features/labs/packedLab';
+import { languageOf } from '../../features/labs/translation';
+import { firstBytes, isClusterFile } from '../../storage/store/clusterFile';
+import { isDescribeOutput } from '../paste/describeOutput';
+
+/** What a file seems to be. The command that opens it checks it completely. */
+export type FileKind = 'cluster' | 'startedLab' | 'lab' | 'drill' | 'exam' | 'handIn' | 'describe' | 'text' | 'other';
+
+const headBytes = 8192;
+const handInMarkers = [handInKind, ...Object.values(replayedKinds)].map((kind) => `"kind": "${kind}"`);
+
+/** Recognizes a file by its name and its beginning. */
+export function fileKindOf(path: string): FileKind {
+  if (isClusterFile(path)) return 'cluster';
+  if (mayBePackedLab(path)) return /gz$/.test(path) ? 'other' : 'startedLab';
+  const text = normalizedText(firstBytes(path, headBytes));
+  // The last character may be cut in the middle.
+  if (/[\0\ufffd]/.test(text.slice(0, -1))) return 'other';
+  if (handInMarkers.some((marker) => text.includes(marker))) return 'handIn';
+  if (/\.ya?ml$/i.test(path) && /^tasks:/m.test(text)) return 'exam';
+  if (!/\.md$/i.test(path)) return isDescribeOutput(text) ? 'describe' : 'text';
+  if (languageOf(path) !== undefined || splitFrontMatter(text).yaml === undefined) return 'text';
+  return isDrillText(text) ? 'drill' : 'lab';
+}

@@ -1,0 +1,147 @@
+import { equalBytes } from '../../base/bytes';
+import type { Result } from '../../base/result';
+import { type Phrase, PhraseError } from '../../base/text/phrase';
+import { decodedText, encodeWithLineEndsOf } from '../../base/text/textEncoding';
+import { homeFolder } from '../../host/browser/browserHost';
+import { withFileErrors } from '../../host/files/fileErrors';
+import { inScratchFolder } from '../../host/files/scratchFolder';
+import { fileSystem } from '../../host/host';
+import { basename, join } from '../../host/paths';
+import { absolutePath, currentCommand } from '../../host/process/commandState';
+import { snapshotsOf } from '../../storage/files/snapshots';
+import { activeLab, clusterFileIn } from '../../storage/locations/clusterPaths';
+import { drillLabId, isDrillRunning } from '../../storage/locations/drillFolder';
+import { asCommand, type Place, runUnseen } from '../worker/serviceCommand';
+import { type FileKind, fileKindOf } from './fileKinds';
+
+/** A file in the user's folder. */
+export interface UserFile {
+  readonly path: string;
+  /** The path from the user's folder. */
+  readonly name: string;
+  /** The path for a command in the terminal. */
+  readonly argument: string;
+  readonly size: number;
+  readonly changedMs: number;
+  readonly kind: FileKind;
+}
+
+/** The commands that keep the user's work before another cluster replaces the present one. */
+export interface Safeguard {
+  readonly commands: readonly (readonly string[])[];
+  /** Undefined if the user has no cluster of their own. */
+  readonly snapshot: string | undefined;
+  readonly leavesLab: boolean;
+}
+
+type Answer<T> = Promise<Result<T, Phrase>>;
+
+/** The engine's service `files`. */
+export class FileService {
+  /** The files below the user's folder, newest first. Hidden files, such as the clusters, are left out. */
+  list(place: Place): Answer<readonly UserFile[]> {
+    return asCommand(place, () =>
+      visibleFilesIn(homeFolder)
+        .map(userFile)
+        .sort((one, other) => other.changedMs - one.changedMs),
+    );
+  }
+
+  read(place: Place, path: string): Answer<Uint8Array> {
+    return asCommand(place, () => read(path));
+  }
+
+  readText(place: Place, path: string): Answer<string> {
+    return asCommand(place, () => decodedText(read(path)));
+  }
+
+  /** Replaces the text of a file, and keeps its kind of line ends. */
+  writeText(place: Place, path: string, text: string): Answer<void> {
+    return asCommand(place, () => {
+      const before = fileSystem().exists(path) ? read(path) : new Uint8Array();
+      write(path, encodeWithLineEndsOf(before, text));
+    });
+  }
+
+  /** Adds a file to the terminal's folder. If another file has this name, the new one gets a number. */
+  add(place: Place, name: string, content: Uint8Array): Answer<UserFile> {
+    return asCommand(place, () => {
+      if (!/^[^./][^/]*$/.test(name))
+        throw new PhraseError(['The name of a file cannot be empty, begin with a dot or contain a slash.']);
+      const folder = isListed(currentCommand().folder) ? currentCommand().folder : homeFolder;
+      for (let number = 1; ; number++) {
+        const path = join(folder, number === 1 ? name : name.replace(/\.|$/, `-${number}$&`));
+        const existing = fileSystem().entryIfExists(path);
+        if (!existing) write(path, content);
+        if (!existing || (existing.isFile() && equalBytes(read(path), content))) return userFile(path);
+      }
+    });
+  }
+
+  remove(place: Place, path: string): Answer<void> {
+    return asCommand(place, () => withFileErrors(path, 'written', () => fileSystem().removeIfExists(path)));
+  }
+
+  /** The result of `kafka-lab export`. It leaves no file behind, so it also works if the storage is full. */
+  exported(place: Place, language: string): Answer<{ readonly name: string; readonly content: Uint8Array }> {
+    return asCommand(place, ({ home }) =>
+      inScratchFolder('export', async (folder) => {
+        const id = activeLab(home);
+        const name = `${id === undefined || id === drillLabId ? 'cluster' : id}.klab`;
+        await runUnseen(['kafka-lab', 'export', join(folder, name)], language);
+        return { name, content: read(join(folder, name)) };
+      }),
+    );
+  }
+
+  safeguard(place: Place): Answer<Safeguard> {
+    return asCommand(place, ({ home }) => {
+      if (isDrillRunning())
+        throw new PhraseError(['A drill is running. End it first: kafka-lab drill finish, or kafka-lab drill quit']);
+      const leavesLab = activeLab(home) !== undefined;
+      const snapshot = fileSystem().exists(clusterFileIn(home)) ? newSnapshotName(clusterFileIn(home)) : undefined;
+      const commands: string[][] = [];
+      if (leavesLab) commands.push(['kafka-lab', 'lab', 'quit']);
+      if (snapshot !== undefined) commands.push(['kafka-lab', 'snapshot', 'save', snapshot]);
+      return { commands, snapshot, leavesLab };
+    });
+  }
+}
+
+function isListed(folder: string): boolean {
+  return folder.startsWith(`${homeFolder}/`) && !folder.includes('/.');
+}
+
+function visibleFilesIn(folder: string): readonly string[] {
+  const paths: string[] = [];
+  for (const name of fileSystem().list(folder)) {
+    if (name.startsWith('.')) continue;
+    const entry = fileSystem().entryIfExists(join(folder, name));
+    if (entry?.isDirectory()) paths.push(...visibleFilesIn(join(folder, name)));
+    else if (entry?.isFile()) paths.push(join(folder, name));
+  }
+  return paths;
+}
+
+function userFile(path: string): UserFile {
+  const { size, mtimeMs } = fileSystem().status(path);
+  const name = basename(path);
+  // A command would read a name with a hyphen at its beginning as an option.
+  const argument = path === absolutePath(name) && !name.startsWith('-') ? name : path;
+  return { path, name: path.slice(homeFolder.length + 1), argument, size, changedMs: mtimeMs, kind: fileKindOf(path) };
+}
+
+function newSnapshotName(clusterPath: string): string {
+  const names = new Set(snapshotsOf(clusterPath).map(({ name }) => name));
+  let number = 1;
+  while (names.has(`before-${number}`)) number++;
+  return `before-${number}`;
+}
+
+function read(path: string): Uint8Array {
+  return withFileErrors(path, 'read', () => fileSystem().read(path));
+}
+
+function write(path: string, content: Uint8Array): void {
+  withFileErrors(path, 'written', () => fileSystem().write(path, content));
+}

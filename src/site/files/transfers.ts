@@ -1,0 +1,84 @@
+import { err, type Result } from '../../base/result';
+import type { Phrase } from '../../base/text/phrase';
+import { shellText } from '../../base/text/shell';
+import { offerDownload } from '../page/download';
+import { engine } from '../page/engineClient';
+import { showNotice } from '../page/notices';
+import { language } from '../page/preferences';
+import { activePlace, onCommandEnd, runInTerminal } from '../terminal/page/openTerminals';
+import type { Safeguard, UserFile } from './fileService';
+
+/** Downloads the cluster, or the active lab with its progress. */
+export async function downloadExport(): Promise<Result<unknown, Phrase>> {
+  const exported = await engine().files.exported(activePlace.value, language.value);
+  if (exported.ok) offerDownload(exported.value.name, exported.value.content);
+  return exported;
+}
+
+/** Downloads a file of the user's folder. */
+export async function downloadFile({ path }: UserFile): Promise<Result<unknown, Phrase>> {
+  const content = await engine().files.read(activePlace.value, path);
+  if (content.ok) offerDownload(path.slice(path.lastIndexOf('/') + 1), content.value);
+  return content;
+}
+
+/** Runs the action of a notice, which has no other place for a failure. */
+export async function withFailureNotice(action: Promise<Result<unknown, Phrase>>): Promise<void> {
+  const result = await action;
+  if (!result.ok) showNotice({ kind: 'problem', text: result.error });
+}
+
+/** Runs a command that replaces the cluster. It runs only if the present cluster could be kept. */
+export function replaceCluster({ commands }: Safeguard, words: readonly string[]): void {
+  runInTerminal([...commands, [...words, '--force']].map(shellText).join(' && '));
+}
+
+/** Says where the user's work is after `replaceCluster`. */
+export function safeguardTexts({ snapshot, leavesLab }: Safeguard): readonly Phrase[] {
+  const texts: Phrase[] = [];
+  if (leavesLab) texts.push(['This leaves the lab or drill. Your progress is kept.']);
+  if (snapshot !== undefined)
+    texts.push(['Your own cluster is kept as a snapshot. To return to it: kafka-lab snapshot restore {0}', snapshot]);
+  return texts;
+}
+
+/** The commands of kafka-lab that write a file for use outside the browser. */
+const writesResult = /\bkafka-lab\b.*\s(?:export|hand-in|report|timeline|--out)\b/;
+
+/** Offers the download of each result that a command writes. Otherwise the user would search it on the computer. */
+export function announceWrittenFiles(): void {
+  let lastEndMs = Date.now();
+  onCommandEnd(async ({ line }) => {
+    const sinceMs = lastEndMs;
+    lastEndMs = Date.now();
+    if (!writesResult.test(line)) return;
+    const files = await engine().files.list(activePlace.value);
+    const file = files.ok ? files.value[0] : undefined;
+    if (!file || file.changedMs <= Math.max(sinceMs, lastAddedMs)) return;
+    showNotice({
+      kind: 'info',
+      text: ['{0} is stored in this browser, under Files. Download it to use it elsewhere.', file.name],
+      action: { label: ['Download'], run: () => withFailureNotice(downloadFile(file)) },
+    });
+  });
+}
+
+let lastAddedMs = 0;
+
+/** Stores a file from the user's computer, or a text that the user has entered. */
+export async function addFile(name: string, content: Uint8Array): Promise<Result<UserFile, Phrase>> {
+  const added = await engine().files.add(activePlace.value, name, content);
+  lastAddedMs = Date.now();
+  return added;
+}
+
+const maxUploadMegabytes = 200;
+
+/** Stores a file that the user has chosen or dropped. */
+export async function upload(file: File): Promise<Result<UserFile, Phrase>> {
+  if (file.size > maxUploadMegabytes * 2 ** 20)
+    return err(['{0} is larger than the limit of {1} MB', file.name, maxUploadMegabytes]);
+  const content = await file.arrayBuffer().catch(() => undefined);
+  if (!content) return err(['{0} cannot be read. If it is a folder, add its files.', file.name]);
+  return addFile(file.name, new Uint8Array(content));
+}

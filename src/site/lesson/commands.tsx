@@ -1,0 +1,81 @@
+import type { ComponentChildren, TargetedSubmitEvent } from 'preact';
+import type { Message } from '../../base/text/phrase';
+import { shellText } from '../../base/text/shell';
+import { translate } from '../page/preferences';
+import { runInTerminal, typeIntoTerminal } from '../terminal/page/openTerminals';
+
+interface CommandProps {
+  readonly command: string;
+  /** What a click types, if the command has placeholders. */
+  readonly typed?: string;
+}
+
+/** A command that a click puts at the prompt. The user then runs it. */
+export function Command({ command, typed = command }: CommandProps) {
+  return (
+    <button
+      type="button"
+      class="site-command"
+      lang="en"
+      title={translate(['Put this command at the prompt'])}
+      onClick={() => typeIntoTerminal(typed)}
+    >
+      <code>{unbrokenWords(command)}</code>
+    </button>
+  );
+}
+
+/** A browser would end a line at each hyphen, also inside an option. */
+function unbrokenWords(command: string): ComponentChildren {
+  return command.split(/(\s+)/).map((word, index) => (index % 2 === 0 ? <span key={index}>{word}</span> : word));
+}
+
+interface RunButtonProps {
+  readonly command: string;
+  readonly label: Message;
+  readonly look?: 'primary' | 'quiet';
+}
+
+/** A button that runs a command in the terminal, where the user sees it. */
+export function RunButton({ command, label, look }: RunButtonProps) {
+  return (
+    <button type="button" class={look && `site-${look}`} title={command} onClick={() => runInTerminal(command)}>
+      {translate(label)}
+    </button>
+  );
+}
+
+/** A handler for a form. It gives `use` a function that returns the text of a field. */
+export function withFields(use: (field: (name: string) => string) => void) {
+  return (event: TargetedSubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault();
+    const fields = new FormData(event.currentTarget);
+    use((name) => String(fields.get(name) ?? '').trim());
+  };
+}
+
+/** Asks for the learner's name, and writes the file for the trainer. */
+export function HandInForm({ subject }: { readonly subject: 'lab' | 'drill' | 'exam' }) {
+  const handIn = withFields((field) =>
+    runInTerminal(shellText(['kafka-lab', subject, 'hand-in', '--name', field('name')])),
+  );
+  return (
+    <form class="site-row" onSubmit={handIn}>
+      <label class="site-field">
+        {translate(['Your name'])}
+        <input type="text" name="name" required autocomplete="name" />
+      </label>
+      <button type="submit">{translate(['Hand in'])}</button>
+    </form>
+  );
+}
+
+/** A part of the guide that the user opens when needed. */
+export function Folded({ title, children }: { readonly title: Message; readonly children: ComponentChildren }) {
+  return (
+    <details class="site-folded">
+      <summary>{translate(title)}</summary>
+      <div class="site-stack">{children}</div>
+    </details>
+  );
+}

@@ -1,0 +1,165 @@
+import { useState } from 'preact/hooks';
+import type { Phrase } from '../../base/text/phrase';
+import { useObservable } from '../page/observable';
+import { language, translate } from '../page/preferences';
+import { Problem } from '../page/problem';
+import { useEngineAnswer } from '../page/useEngineAnswer';
+import { activePlace, runInTerminal } from '../terminal/page/openTerminals';
+import { RunButton } from './commands';
+import { currentLesson } from './currentLesson';
+import type { CourseEntry } from './lesson';
+
+function useCourse() {
+  const lesson = useObservable(currentLesson);
+  return useEngineAnswer(({ lessons }) => lessons.course(activePlace.value, language.value), [lesson, language.value]);
+}
+
+/** The button that starts the next lab. It follows the core path, unless the learner has left that path. */
+export function NextLab({ after }: { readonly after?: string }) {
+  const course = useCourse();
+  if (!course?.ok) return null;
+  const index = course.value.findIndex(({ id }) => id === after);
+  const open = course.value.slice(index + 1).filter(({ state }) => state !== 'done');
+  const staysOnCorePath = course.value[index]?.isCore ?? true;
+  const next = open.find(({ isCore }) => isCore && staysOnCorePath) ?? open[0];
+  if (!next) return <RunButton command="kafka-lab drill start" label={['Start a random drill']} look="primary" />;
+  const sentence = next.state === 'begun' ? 'Continue lab {0}: {1}' : 'Start lab {0}: {1}';
+  return (
+    <RunButton command={next.startCommand} label={[sentence, next.number ?? next.id, next.title]} look="primary" />
+  );
+}
+
+/** The core path and the tracks, with the learner's progress. */
+export function LabList({ onStart }: { readonly onStart: () => void }) {
+  const course = useCourse();
+  if (!course?.ok) return <Problem text={course?.error} />;
+  const groups = new Map([[translate(['Core path']), course.value.filter(({ isCore }) => isCore)]]);
+  for (const lab of course.value) groups.set(translate(lab.track), [...(groups.get(translate(lab.track)) ?? []), lab]);
+  return (
+    <div class="site-guide-text site-stack">
+      <h3 tabIndex={-1}>{translate(['Labs'])}</h3>
+      <p class="site-faint">
+        {translate(['Each lab has its own cluster. The core path takes one evening. The tracks have all labs.'])}
+      </p>
+      {[...groups].map(([title, labs], index) => (
+        <details key={index} class="site-folded" open={index === 0}>
+          <summary>
+            <strong>{title}</strong>{' '}
+            <span class="site-faint">
+              {translate(['{0} of {1} done', labs.filter(({ state }) => state === 'done').length, labs.length])}
+            </span>
+          </summary>
+          <ul class="site-list">
+            {labs.map((lab) => (
+              <ListEntry
+                key={lab.id}
+                label={String(lab.number ?? '')}
+                title={lab.title}
+                notes={notesOf(lab)}
+                isDone={lab.state === 'done'}
+                command={lab.startCommand}
+                onStart={onStart}
+              />
+            ))}
+          </ul>
+        </details>
+      ))}
+    </div>
+  );
+}
+
+function notesOf({ minutes, state, isActive, score, needsInstalledTool }: CourseEntry): readonly Phrase[] {
+  const notes: Phrase[] = [['{0} minutes', minutes]];
+  if (state === 'begun') notes.push([isActive ? 'in progress' : 'begun']);
+  if (state === 'skipped' || state === 'done') notes.push([state]);
+  if (state === 'done' && score !== null) notes.push(['score {0}', `${score}%`]);
+  if (needsInstalledTool) notes.push(['needs the installed tool']);
+  return notes;
+}
+
+/** The drills of a level, with the learner's best scores. */
+export function DrillList({ onStart }: { readonly onStart: () => void }) {
+  const lesson = useObservable(currentLesson);
+  const drills = useEngineAnswer(
+    ({ lessons }) => lessons.drills(activePlace.value, language.value),
+    [lesson, language.value],
+  );
+  const [level, setLevel] = useState(1);
+  if (!drills?.ok) return <Problem text={drills?.error} />;
+  const start = (...words: readonly string[]) =>
+    ['kafka-lab drill start', ...words, ...(level > 1 ? [`--level ${level}`] : [])].join(' ');
+  const startRandom = () => {
+    runInTerminal(start());
+    onStart();
+  };
+  return (
+    <div class="site-guide-text site-stack">
+      <h3 tabIndex={-1}>{translate(['Drills'])}</h3>
+      <p class="site-faint">
+        {translate(['A drill is an incident with a hidden cause. You get an alert, find the cause and repair it.'])}
+      </p>
+      <div class="site-actions">
+        <button type="button" class="site-primary" title={start()} onClick={startRandom}>
+          {translate(['Start a random drill'])}
+        </button>
+        <select
+          aria-label={translate(['Difficulty'])}
+          value={level}
+          onChange={({ currentTarget }) => setLevel(Number(currentTarget.value))}
+        >
+          {(['one fault', 'with a distraction', 'two faults'] as const).map((meaning, index) => (
+            <option key={meaning} value={index + 1}>
+              {translate(['{0}: {1}', ['Level {0}', index + 1], [meaning]])}
+            </option>
+          ))}
+        </select>
+      </div>
+      <ul class="site-list">
+        {drills.value
+          .filter(({ levels }) => levels.includes(level))
+          .map(({ name, alert, best }) => {
+            const result = best.find((each) => each.level === level);
+            return (
+              <ListEntry
+                key={name}
+                label={name}
+                title={alert}
+                notes={result ? [['score {0}', result.total], [result.passed ? 'done' : 'begun']] : []}
+                isDone={result?.passed ?? false}
+                command={start(name)}
+                onStart={onStart}
+              />
+            );
+          })}
+      </ul>
+    </div>
+  );
+}
+
+interface ListEntryProps {
+  readonly label: string;
+  readonly title: string;
+  readonly notes: readonly Phrase[];
+  readonly isDone: boolean;
+  readonly command: string;
+  readonly onStart: () => void;
+}
+
+function ListEntry({ label, title, notes, isDone, command, onStart }: ListEntryProps) {
+  const start = () => {
+    runInTerminal(command);
+    onStart();
+  };
+  return (
+    <li>
+      <button type="button" class="site-quiet" title={command} onClick={start}>
+        <span class="site-badge" data-done={isDone}>
+          {label}
+        </span>{' '}
+        <span>
+          {title} <span class="site-faint">{notes.map((note) => translate(note)).join(' · ')}</span>
+        </span>
+      </button>
+    </li>
+  );
+}

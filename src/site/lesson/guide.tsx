@@ -1,0 +1,101 @@
+import type { RefObject } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useObservable } from '../page/observable';
+import { translate } from '../page/preferences';
+import { Problem } from '../page/problem';
+import { DrillList, LabList } from './course';
+import { currentLesson } from './currentLesson';
+import { DrillView, FinishedDrillView } from './drillView';
+import { ExamView } from './examView';
+import './guide.css';
+import { LabView } from './labView';
+import type { Lesson } from './lesson';
+import { Welcome } from './welcome';
+
+const tabs = ['Now', 'Labs', 'Drills'] as const;
+
+/** The text of the current lab, drill or exam, and the lists of labs and drills. */
+export function Guide() {
+  const answer = useObservable(currentLesson);
+  // The welcome needs no engine, so a first visitor can read it while the engine starts.
+  const lesson: Lesson = answer?.ok ? answer.value : { kind: 'own', hasCluster: true };
+  const [tab, setTab] = useState<(typeof tabs)[number]>('Now');
+  const showLesson = () => setTab('Now');
+  const page = pageOf(lesson);
+  useEffect(showLesson, [page]);
+  const element = useRef<HTMLDivElement>(null);
+  const news = useNews(element, `${tab} ${page}`);
+  return (
+    <div class="site-guide" ref={element}>
+      <nav class="site-tabs" aria-label={translate(['Guide'])}>
+        {tabs.map((name) => (
+          <button key={name} type="button" aria-current={name === tab} onClick={() => setTab(name)}>
+            {translate([name])}
+          </button>
+        ))}
+      </nav>
+      {tab === 'Now' && answer?.ok === false && <Problem text={answer.error} />}
+      {tab === 'Now' && answer?.ok !== false && <LessonView key={page} lesson={lesson} />}
+      {tab === 'Labs' && <LabList onStart={showLesson} />}
+      {tab === 'Drills' && <DrillList onStart={showLesson} />}
+      <p class="site-unseen" role="status">
+        {news}
+      </p>
+    </div>
+  );
+}
+
+function LessonView({ lesson }: { readonly lesson: Lesson }) {
+  switch (lesson.kind) {
+    case 'own':
+      return <Welcome hasCluster={lesson.hasCluster} />;
+    case 'lab':
+      return <LabView lab={lesson} />;
+    case 'drill':
+      return <DrillView drill={lesson} />;
+    case 'finishedDrill':
+      return <FinishedDrillView drill={lesson} />;
+    case 'exam':
+      return <ExamView exam={lesson} />;
+  }
+}
+
+/** Identifies a step or a task. Each one begins at its top, with empty forms. */
+function pageOf(lesson: Lesson): string {
+  if (lesson.kind === 'lab') return `lab ${lesson.id} ${lesson.step.number}`;
+  return lesson.kind === 'drill' || lesson.kind === 'exam' ? `${lesson.kind} ${lesson.title}` : lesson.kind;
+}
+
+/**
+ * Leads the reader to what is new: the heading of a new page, or an element with `data-news` that has appeared. It gets
+ * the focus if the button that had the focus is gone. Otherwise the hook returns its text for screen readers.
+ */
+function useNews(guide: RefObject<HTMLElement | null>, page: string): string {
+  const [text, setText] = useState('');
+  const shown = useRef({ page, elements: new WeakSet<Element>() });
+  const focusedBefore = guide.current?.contains(document.activeElement) ? document.activeElement : null;
+  useLayoutEffect(() => {
+    const root = guide.current!;
+    const isNewPage = shown.current.page !== page;
+    const added = [...root.querySelectorAll<HTMLElement>('[data-news]')].filter(
+      (element) => !shown.current.elements.has(element),
+    );
+    shown.current.page = page;
+    for (const element of added) shown.current.elements.add(element);
+    const news = isNewPage ? root.querySelector('h3') : added[0];
+    if (!news) return;
+    if (!isNewPage) scrollToTop(news);
+    if (focusedBefore && !focusedBefore.isConnected) {
+      news.tabIndex = -1;
+      news.focus({ preventScroll: true });
+    } else setText(news.textContent);
+  });
+  return text;
+}
+
+/** Unlike `scrollIntoView`, this never scrolls the whole window. */
+function scrollToTop(element: HTMLElement): void {
+  const area = element.closest('.site-guide-text')!;
+  const margin = area.clientHeight / 8;
+  area.scrollBy({ top: element.getBoundingClientRect().top - area.getBoundingClientRect().top - margin });
+}

@@ -1,0 +1,77 @@
+import { blockFor, type Part, type Question, questionsOf } from '../../features/labs/lab';
+import type { LabAttempt } from '../../features/labs/labAttempt';
+import { textIfUsable } from '../../features/labs/labCatalog';
+import { dueCards } from '../../features/labs/review';
+import { outcomeOf } from '../../features/labs/score';
+import type { LabLesson, QuestionPart, ShownPart, ShownStep } from './lesson';
+import { inlineRichText, richText, visibleText } from './richText';
+
+/** What the guide shows of a started lab. */
+export function labLesson(attempt: LabAttempt, nowMs: number): LabLesson {
+  const { lab, progress, step, folder } = attempt;
+  const isDone = (number: number) => (progress.steps[number]?.doneMs ?? null) !== null;
+  const previous = lab.steps[lab.steps.indexOf(step) - 1];
+  return {
+    kind: 'lab',
+    id: progress.id,
+    language: progress.language,
+    title: visibleText(lab.frontMatter.title),
+    needsInstalledTool: needsInstalledTool(folder.markdownPath),
+    intro: shownParts(attempt, lab.intro),
+    steps: lab.steps.map(({ number }) => ({ number, isDone: isDone(number) })),
+    recap: previous && isDone(previous.number) ? shownParts(attempt, previous.shownWhenDone) : [],
+    step: shownStep(attempt),
+    end: attempt.isFinished ? { parts: shownParts(attempt, lab.closing), outcome: outcomeOf(progress) } : undefined,
+    dueQuestions: dueCards(progress, nowMs).length,
+  };
+}
+
+/** Whether a lab's file has a block of code that opens the brokers' ports. */
+export function needsInstalledTool(path: string): boolean {
+  return /^(?:\$ )?kafka-lab serve\b/m.test(textIfUsable(path) ?? '');
+}
+
+function shownStep(attempt: LabAttempt): ShownStep {
+  const { step, stepProgress, unansweredQuestion } = attempt;
+  const isDone = stepProgress.doneMs !== null;
+  const parts = unansweredQuestion ? step.parts.slice(0, step.parts.indexOf(unansweredQuestion) + 1) : step.parts;
+  const solution = step.solution ?? step.parts.filter(({ kind }) => kind === 'console');
+  const awaitsCheck = !isDone && (step.checks.length > 0 || step.shownWhenDone.length > 0);
+  const afterAnswers = awaitsCheck ? 'check' : 'next';
+  return {
+    number: step.number,
+    title: visibleText(step.title),
+    parts: shownParts(attempt, parts),
+    awaits: unansweredQuestion ? 'answer' : afterAnswers,
+    isDone,
+    failedChecks: stepProgress.failedChecks,
+    hints: stepProgress.hints.map((index) => shownParts(attempt, step.hints[index]?.parts ?? [])),
+    solution: stepProgress.hasSolution ? shownParts(attempt, solution) : [],
+    conclusion: isDone ? shownParts(attempt, step.shownWhenDone) : [],
+  };
+}
+
+function shownParts(attempt: LabAttempt, parts: readonly Part[]): readonly ShownPart[] {
+  return parts.map((part): ShownPart => {
+    if (part.kind === 'prose') return { kind: 'prose', text: richText(part.markdown) };
+    if (part.kind === 'question') return shownQuestion(attempt, part);
+    const entries = (blockFor(part, attempt.progress)?.entries ?? []).map(({ command, expectedOutput }) => ({
+      command: visibleText(command),
+      expectedOutput: visibleText(expectedOutput).trimEnd(),
+    }));
+    return { kind: 'console', entries };
+  });
+}
+
+function shownQuestion({ step, stepProgress }: LabAttempt, question: Question): QuestionPart {
+  const given = stepProgress.answers[questionsOf(step).indexOf(question)];
+  const choices = question.choices.map(({ text }) => inlineRichText(text));
+  // A choice is Markdown, but a typed value is plain text.
+  const textOf = (answer: string) => (choices.length > 0 ? inlineRichText(answer) : [visibleText(answer)]);
+  return {
+    kind: 'question',
+    text: richText(question.markdown),
+    choices,
+    answer: given && { text: textOf(given.text), isRight: given.isRight },
+  };
+}

@@ -1,0 +1,197 @@
+import type { Message } from '../../base/text/phrase';
+import { shellText } from '../../base/text/shell';
+import { translate } from '../page/preferences';
+import { answerInTerminal, runInTerminal } from '../terminal/page/openTerminals';
+import { Command, Folded, HandInForm, RunButton, withFields } from './commands';
+import { NextLab } from './course';
+import type { LabLesson, QuestionPart, ShownPart, ShownStep } from './lesson';
+import { InlineText, Prose } from './text';
+
+/** The current step of a lab. */
+export function LabView({ lab }: { readonly lab: LabLesson }) {
+  const { step, steps, end } = lab;
+  const isFirstStep = step.number === steps[0]!.number;
+  return (
+    <>
+      <div class="site-guide-text site-stack">
+        <div>
+          <p class="site-faint" lang={lab.language}>
+            {lab.title}
+          </p>
+          <div class="site-steps" role="img" aria-label={translate(['step {0} of {1}', step.number, steps.length])}>
+            {steps.map(({ number, isDone }) => (
+              <i key={number} data-done={isDone} data-current={number === step.number} />
+            ))}
+          </div>
+        </div>
+        {lab.needsInstalledTool && (
+          <p class="site-card site-attention">
+            {translate([
+              'This lab needs the installed kafka-lab to open ports. Here you can only follow its solutions.',
+            ])}
+          </p>
+        )}
+        {isFirstStep && <Parts parts={lab.intro} />}
+        {lab.recap.length > 0 && (
+          <Folded title={['What the previous step showed']}>
+            <Parts parts={lab.recap} />
+          </Folded>
+        )}
+        <h3 tabIndex={-1} lang={lab.language}>
+          {step.number}. {step.title}
+        </h3>
+        <Parts parts={step.parts} />
+        <StepHelp step={step} />
+        {end && <LabEnd lab={lab} end={end} />}
+        <Folded title={['More']}>
+          <div class="site-actions">
+            {!isFirstStep && <RunButton command="kafka-lab lab back" label={['Previous step']} />}
+            <RunButton command="kafka-lab lab reset" label={['Start the step again']} />
+            {!end && <RunButton command="kafka-lab lab skip" label={['Skip the step']} />}
+            <RunButton command="kafka-lab lab quit" label={['Leave the lab']} />
+          </div>
+          <HandInForm subject="lab" />
+          {!isFirstStep && <Parts parts={lab.intro} />}
+        </Folded>
+      </div>
+      <div class="site-guide-foot site-actions">{end ? <NextLab after={lab.id} /> : <StepButtons step={step} />}</div>
+    </>
+  );
+}
+
+function StepButtons({ step: { awaits, isDone, failedChecks } }: { readonly step: ShownStep }) {
+  return (
+    <>
+      {awaits === 'answer' ? (
+        <span class="site-faint">{translate(['Answer the question.'])}</span>
+      ) : (
+        <RunButton
+          command={`kafka-lab lab ${awaits}`}
+          label={[awaits === 'check' ? 'Check' : 'Next step']}
+          look="primary"
+        />
+      )}
+      {!isDone && <RunButton command="kafka-lab lab hint" label={['Hint']} />}
+      {!isDone && <RunButton command="kafka-lab lab solution" label={['Solution']} look="quiet" />}
+      {!isDone && failedChecks > 0 && (
+        <p class="site-faint site-whole-line">{translate(['The last check failed. The terminal shows why.'])}</p>
+      )}
+    </>
+  );
+}
+
+/** What the learner has opened or earned in this step. */
+function StepHelp({ step: { number, hints, solution, isDone, conclusion } }: { readonly step: ShownStep }) {
+  return (
+    <>
+      {hints.map((parts, index) => (
+        <Card key={index} title={['Hint']} parts={parts} />
+      ))}
+      {solution.length > 0 && <Card title={['Solution']} parts={solution} />}
+      {isDone && <Card title={['Step {0} is done.', number]} parts={conclusion} isSuccess />}
+    </>
+  );
+}
+
+function LabEnd({ lab, end }: { readonly lab: LabLesson; readonly end: NonNullable<LabLesson['end']> }) {
+  const { score, stepsSkipped } = end.outcome;
+  const title: Message = [
+    stepsSkipped > 0 ? 'You are at the end of "{0}", but you skipped steps.' : '"{0}" is done.',
+    lab.title,
+  ];
+  return (
+    <>
+      <Parts parts={end.parts} />
+      <div class="site-card site-success site-stack">
+        <h4>{translate(title)}</h4>
+        {score !== null && <p>{translate(['{0}: {1}', ['Score'], `${score}%`])}</p>}
+        {lab.dueQuestions > 0 && (
+          <div class="site-actions">
+            <RunButton command="kafka-lab lab review" label={['Review the missed questions']} />
+          </div>
+        )}
+      </div>
+    </>
+  );
+}
+
+interface CardProps {
+  readonly title: Message;
+  readonly parts: readonly ShownPart[];
+  readonly isSuccess?: boolean;
+}
+
+function Card({ title, parts, isSuccess }: CardProps) {
+  return (
+    <div class={`site-card site-stack ${isSuccess ? 'site-success' : 'site-attention'}`} data-news>
+      <h4>{translate(title)}</h4>
+      <Parts parts={parts} />
+    </div>
+  );
+}
+
+function Parts({ parts }: { readonly parts: readonly ShownPart[] }) {
+  return (
+    <>
+      {parts.map((part, index) => (
+        <Part key={index} part={part} />
+      ))}
+    </>
+  );
+}
+
+function Part({ part }: { readonly part: ShownPart }) {
+  if (part.kind === 'prose') return <Prose text={part.text} />;
+  if (part.kind === 'question') return <Question question={part} />;
+  return (
+    <>
+      {part.entries.map(({ command, expectedOutput }, index) => (
+        <div key={index} class="site-console">
+          <Command command={command} />
+          {expectedOutput !== '' && (
+            // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls only what has the focus
+            <pre tabIndex={0} lang="en">
+              {expectedOutput}
+            </pre>
+          )}
+        </div>
+      ))}
+    </>
+  );
+}
+
+/** The terminal asks the same question if the command that showed it is still running. */
+function giveAnswer(answer: string): void {
+  if (answerInTerminal(answer)) return;
+  runInTerminal(shellText(['kafka-lab', 'lab', 'answer', ...(answer.startsWith('-') ? ['--'] : []), answer]));
+}
+
+function Question({ question: { text, choices, answer } }: { readonly question: QuestionPart }) {
+  return (
+    <div class="site-card site-stack">
+      <Prose text={text} />
+      {answer && (
+        <p data-news>
+          {translate(['Your answer'])}: <InlineText text={answer.text} />{' '}
+          {answer.isRight === true && <strong class="site-good">✓ {translate(['That is right.'])}</strong>}
+          {answer.isRight === false && <strong class="site-bad">✗ {translate(['That is not right.'])}</strong>}
+        </p>
+      )}
+      {!answer &&
+        choices.map((choice, index) => (
+          <button key={index} type="button" class="site-choice" onClick={() => giveAnswer(String(index + 1))}>
+            <InlineText text={choice} />
+          </button>
+        ))}
+      {!answer && choices.length === 0 && (
+        <form class="site-row" onSubmit={withFields((field) => giveAnswer(field('answer')))}>
+          <label class="site-field">
+            {translate(['Your answer'])}
+            <input type="text" name="answer" required autocomplete="off" autocapitalize="off" />
+          </label>
+          <button type="submit">{translate(['Answer'])}</button>
+        </form>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,111 @@
+import type { Phrase } from '../../base/text/phrase';
+import type { Briefing } from '../../features/drills/commands/start';
+import type { PastResult } from '../../features/drills/results';
+import type { ListedLab } from '../../features/labs/commands/list';
+import type { ConsoleEntry } from '../../features/labs/lab';
+import type { GivenAnswer, Outcome } from '../../storage/files/labProgress';
+import type { RichText } from './richText';
+
+// What the worker sends to the guide. It has nothing that the command line would hide at the same moment.
+
+/** What the user is doing in a folder. */
+export type Lesson = OwnCluster | LabLesson | DrillLesson | FinishedDrill | ExamLesson;
+
+export interface OwnCluster {
+  readonly kind: 'own';
+  readonly hasCluster: boolean;
+}
+
+export interface QuestionPart {
+  readonly kind: 'question';
+  readonly text: RichText;
+  /** Empty if the question asks for a value. */
+  readonly choices: readonly RichText[];
+  readonly answer: (Pick<GivenAnswer, 'isRight'> & { readonly text: RichText }) | undefined;
+}
+
+export type ShownPart =
+  | { readonly kind: 'prose'; readonly text: RichText }
+  | { readonly kind: 'console'; readonly entries: readonly ConsoleEntry[] }
+  | QuestionPart;
+
+export interface LabLesson {
+  readonly kind: 'lab';
+  readonly id: string;
+  readonly language: string;
+  readonly title: string;
+  readonly needsInstalledTool: boolean;
+  readonly intro: readonly ShownPart[];
+  readonly steps: readonly { readonly number: number; readonly isDone: boolean }[];
+  /** The text after the previous step, if that step is done. */
+  readonly recap: readonly ShownPart[];
+  readonly step: ShownStep;
+  /** Undefined until the lab is finished. */
+  readonly end: { readonly parts: readonly ShownPart[]; readonly outcome: Outcome } | undefined;
+  readonly dueQuestions: number;
+}
+
+export interface ShownStep {
+  readonly number: number;
+  readonly title: string;
+  /** They end with the first open question. */
+  readonly parts: readonly ShownPart[];
+  /** What the learner must do to get on. */
+  readonly awaits: 'answer' | 'check' | 'next';
+  readonly isDone: boolean;
+  readonly failedChecks: number;
+  readonly hints: readonly (readonly ShownPart[])[];
+  /** Empty until the learner opens the solution. */
+  readonly solution: readonly ShownPart[];
+  /** Empty until the step is done. */
+  readonly conclusion: readonly ShownPart[];
+}
+
+export interface DrillLesson extends Briefing {
+  readonly kind: 'drill';
+  readonly language: string;
+  readonly title: Phrase;
+  readonly isInExam: boolean;
+  readonly kafkaVersion: string;
+  readonly elapsed: string;
+  readonly alert: RichText;
+  readonly faultCount: number;
+  /** Each as CAUSE:WHERE. */
+  readonly diagnoses: readonly string[];
+  readonly causes: readonly { readonly cause: string; readonly title: string }[];
+}
+
+/** The drill has ended, but commands still use its cluster. */
+export interface FinishedDrill {
+  readonly kind: 'finishedDrill';
+  readonly result: PastResult | undefined;
+}
+
+/** An exam while none of its drills runs. */
+export interface ExamLesson {
+  readonly kind: 'exam';
+  readonly language: string;
+  readonly title: Phrase;
+  readonly task:
+    | { readonly kind: 'drill' | 'handIn' }
+    | {
+        readonly kind: 'question';
+        readonly text: RichText;
+        readonly choices: readonly RichText[];
+        /** From 1. */
+        readonly answer: number | undefined;
+      };
+}
+
+/** A lab in the list of the course. */
+export interface CourseEntry extends Pick<ListedLab, 'state' | 'isActive'> {
+  readonly id: string;
+  readonly number: number | undefined;
+  readonly title: string;
+  readonly minutes: number;
+  readonly track: Phrase;
+  readonly isCore: boolean;
+  readonly needsInstalledTool: boolean;
+  readonly score: number | null;
+  readonly startCommand: string;
+}

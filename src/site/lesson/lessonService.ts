@@ -1,0 +1,139 @@
+import { profiles } from '../../base/profiles/profiles';
+import type { Result } from '../../base/result';
+import type { Phrase } from '../../base/text/phrase';
+import type { CliContext } from '../../features/command/context';
+import { DrillCatalog } from '../../features/drills/catalog';
+import { currentCatalog, type ListedDrill, listedDrills } from '../../features/drills/commands/list';
+import { minutesText } from '../../features/drills/commands/printer';
+import { briefingOf } from '../../features/drills/commands/start';
+import { pastResults } from '../../features/drills/results';
+import { RunningDrill } from '../../features/drills/runningDrill';
+import { maxLevel } from '../../features/drills/scenario';
+import { hasSitting, loadSitting, type Sitting, sittingFile } from '../../features/exams/sitting';
+import { withLabProgress } from '../../features/labs/commands/list';
+import { type CourseLab, courseLabs, ownLabsFolder, startCommand } from '../../features/labs/course';
+import { LabAttempt } from '../../features/labs/labAttempt';
+import { fileSystem } from '../../host/host';
+import { dirname, join } from '../../host/paths';
+import { progressName } from '../../storage/files/labProgress';
+import { activeLab } from '../../storage/locations/clusterPaths';
+import { drillLabId, isDrillRunning, runningDrillFile } from '../../storage/locations/drillFolder';
+import { asCommand, type Place } from '../worker/serviceCommand';
+import { labLesson, needsInstalledTool } from './labLesson';
+import type { CourseEntry, DrillLesson, ExamLesson, Lesson } from './lesson';
+import { inlineRichText, richText, visibleText } from './richText';
+
+/** The engine's service `lessons`: the data of the guide. */
+export class LessonService {
+  /** The package's labs and drills never change, and parsing them takes longer than a command. */
+  private readonly courses = new Map<string, readonly CourseLab[]>();
+  private readonly bundledCauses = new Map<string, DrillLesson['causes']>();
+  private bundledDrills: DrillCatalog | undefined;
+
+  /** A text that changes whenever `current` may give another result. */
+  changeMark(place: Place): Promise<Result<string, Phrase>> {
+    return asCommand(place, ({ home, path }) => {
+      const files = [join(dirname(path), progressName), runningDrillFile(home), sittingFile(home)];
+      return [path, fileSystem().exists(path), ...files.map((file) => fileSystem().changeMark(file))].join();
+    });
+  }
+
+  current(place: Place): Promise<Result<Lesson, Phrase>> {
+    return asCommand(place, (context): Lesson => {
+      const { home } = context;
+      if (isDrillRunning()) return this.drillLesson(context);
+      const id = activeLab(home);
+      if (id === drillLabId) return { kind: 'finishedDrill', result: pastResults(context).at(-1) };
+      const attempt = activeAttempt(context);
+      if (attempt) return labLesson(attempt, context.wallClock());
+      const sitting = hasSitting(home) ? loadSitting(home) : undefined;
+      if (sitting && !sitting.isHandedIn) return examLesson(sitting);
+      return { kind: 'own', hasCluster: fileSystem().exists(context.path) };
+    });
+  }
+
+  /** The labs in the order of the course, with the learner's progress. */
+  course(place: Place, language: string): Promise<Result<readonly CourseEntry[], Phrase>> {
+    return asCommand(place, (context) =>
+      withLabProgress(context, this.courseLabs(context, language)).map(
+        ({ lab, progress, state, outcome, isActive }) => ({
+          id: lab.front.id,
+          number: lab.number,
+          title: visibleText(lab.front.title),
+          minutes: lab.front.minutes,
+          track: lab.track.title,
+          isCore: lab.isCore,
+          needsInstalledTool: needsInstalledTool(lab.path),
+          state,
+          isActive,
+          score: outcome?.score ?? null,
+          // A lab continues in the language in which it began.
+          startCommand: startCommand(lab) + (progress && progress.language !== language ? ` --lang ${language}` : ''),
+        }),
+      ),
+    );
+  }
+
+  drills(place: Place, language: string): Promise<Result<readonly ListedDrill[], Phrase>> {
+    return asCommand(place, (context) => {
+      this.bundledDrills ??= new DrillCatalog(context.packageFolder);
+      return listedDrills(context, this.bundledDrills, language);
+    });
+  }
+
+  /** Continues the active lab in another language, as `kafka-lab lab start --lang` does. */
+  async switchLanguage(place: Place, language: string): Promise<void> {
+    await asCommand(place, (context) => activeAttempt(context)?.withLanguage(language));
+  }
+
+  private courseLabs({ packageFolder }: CliContext, language: string): readonly CourseLab[] {
+    if (ownLabsFolder() !== undefined) return courseLabs(packageFolder, language);
+    if (!this.courses.has(language)) this.courses.set(language, courseLabs(packageFolder, language));
+    return this.courses.get(language)!;
+  }
+
+  private drillLesson(context: CliContext): DrillLesson {
+    const drill = RunningDrill.load(context);
+    const { seed, level, language, alert, exam, state } = drill.record;
+    const briefing = briefingOf(drill);
+    return {
+      kind: 'drill',
+      ...briefing,
+      language,
+      // With the seed, a learner could play an exam's drill alone and read its debriefing.
+      title:
+        exam === undefined ? ['Drill with seed {0}, level {1}', seed, level] : examTitle(loadSitting(context.home)),
+      isInExam: exam !== undefined,
+      kafkaVersion: profiles[briefing.profile].kafkaVersion,
+      elapsed: minutesText(briefing.elapsedMs),
+      alert: richText(alert),
+      faultCount: level === maxLevel ? 2 : 1,
+      diagnoses: state.diagnoses.map(({ cause, where }) => (where ? `${cause}:${where}` : cause)),
+      causes: this.causes(context, drill),
+    };
+  }
+
+  private causes(context: CliContext, { record: { path, language } }: RunningDrill): DrillLesson['causes'] {
+    if (!path.startsWith(`${context.packageFolder}/`)) return currentCatalog(context).causes(language);
+    if (!this.bundledCauses.has(language)) this.bundledCauses.set(language, currentCatalog(context).causes(language));
+    return this.bundledCauses.get(language)!;
+  }
+}
+
+function activeAttempt(context: CliContext): LabAttempt | undefined {
+  const id = activeLab(context.home);
+  return id === undefined ? undefined : LabAttempt.find(context, context.home, id);
+}
+
+function examTitle({ title, tasks, current }: Sitting): Phrase {
+  const name = visibleText(title);
+  return current < tasks.length ? ['{0}: task {1} of {2}', name, current + 1, tasks.length] : name;
+}
+
+function examLesson(sitting: Sitting): ExamLesson {
+  const head = { kind: 'exam', language: sitting.language, title: examTitle(sitting) } as const;
+  const task = sitting.tasks[sitting.current];
+  if (task?.kind !== 'question') return { ...head, task: { kind: task ? 'drill' : 'handIn' } };
+  const choices = task.choices.map(({ text }) => inlineRichText(text));
+  return { ...head, task: { kind: 'question', text: richText(task.text), choices, answer: task.answer } };
+}

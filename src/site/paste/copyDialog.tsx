@@ -1,0 +1,129 @@
+import { useEffect, useState } from 'preact/hooks';
+import { ok, type Result } from '../../base/result';
+import type { Phrase } from '../../base/text/phrase';
+import { addFile, replaceCluster, safeguardTexts } from '../files/transfers';
+import { Dialog } from '../page/dialog';
+import { engine } from '../page/engineClient';
+import { language, translate } from '../page/preferences';
+import { Problem } from '../page/problem';
+import { activePlace, interceptPaste, typeIntoTerminal } from '../terminal/page/openTerminals';
+import { isPastedOutput } from './describeOutput';
+
+const fileName = 'pasted.txt';
+
+/** The header's button for the copy of a real cluster. Pasting such output into the terminal opens the same dialog. */
+export function CopyButton() {
+  const [firstText, setFirstText] = useState<string>();
+  useEffect(
+    () =>
+      interceptPaste((text) => {
+        if (isPastedOutput(text)) setFirstText(text);
+        return isPastedOutput(text);
+      }),
+    [],
+  );
+  return (
+    <>
+      <button type="button" onClick={() => setFirstText('')}>
+        {translate(['Copy your cluster'])}
+      </button>
+      {firstText !== undefined && <CopyDialog firstText={firstText} onClose={() => setFirstText(undefined)} />}
+    </>
+  );
+}
+
+interface Copy {
+  readonly gaps: readonly string[];
+  /** Where the user's earlier work is. */
+  readonly keptWork: readonly Phrase[];
+}
+
+/** Checks the text first. Only then does the terminal replace the cluster. */
+async function makeCopy(text: string): Promise<Result<Copy, Phrase>> {
+  const safeguard = await engine().files.safeguard(activePlace.value);
+  if (!safeguard.ok) return safeguard;
+  const gaps = await engine().tryCopy(activePlace.value, fileName, text, language.value);
+  if (!gaps.ok) return gaps;
+  const file = await addFile(fileName, new TextEncoder().encode(text));
+  if (!file.ok) return file;
+  replaceCluster(safeguard.value, ['kafka-lab', 'init', '--like', file.value.argument]);
+  return ok({ gaps: gaps.value, keptWork: safeguardTexts(safeguard.value) });
+}
+
+function CopyDialog({ firstText, onClose }: { readonly firstText: string; readonly onClose: () => void }) {
+  const [text, setText] = useState(firstText);
+  const [outcome, setOutcome] = useState<Result<Copy, Phrase> | 'working'>();
+  const submit = async (event: Event) => {
+    event.preventDefault();
+    if (outcome === 'working') return;
+    setOutcome('working');
+    setOutcome(await makeCopy(text));
+  };
+  const result = outcome === 'working' ? undefined : outcome;
+  if (result?.ok) return <CopyReport copy={result.value} onClose={onClose} />;
+  return (
+    <Dialog title={translate(['Copy your cluster'])} onClose={onClose}>
+      <p>
+        {translate([
+          'Try a failure or a restart on a simulated copy of a real cluster. Run this command there, and paste its output:',
+        ])}
+      </p>
+      <pre class="site-output" lang="en">
+        kafka-topics.sh --bootstrap-server HOST:9092 --describe
+      </pre>
+      <form class="site-stack" onSubmit={submit}>
+        <textarea
+          aria-label={translate(['The output of the command'])}
+          rows={10}
+          wrap="off"
+          required
+          autofocus
+          spellcheck={false}
+          value={text}
+          onInput={({ currentTarget }) => setText(currentTarget.value)}
+        />
+        <p class="site-faint">
+          {translate(['The text stays in this browser, and your present cluster is kept.'])}{' '}
+          {translate([
+            'The copy knows more if you add the output of kafka-configs, kafka-log-dirs and kafka-consumer-groups.',
+          ])}
+        </p>
+        <Problem text={result?.error} />
+        <div class="site-actions">
+          <button type="submit" class="site-primary">
+            {translate([outcome === 'working' ? 'Reading the text...' : 'Make the copy'])}
+          </button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+function CopyReport({ copy: { gaps, keptWork }, onClose }: { readonly copy: Copy; readonly onClose: () => void }) {
+  const rehearse = () => {
+    onClose();
+    // The closing dialog gives the focus back to its button first.
+    setTimeout(() => typeIntoTerminal('kafka-lab rehearse restart'));
+  };
+  return (
+    <Dialog title={translate(['The copy of your cluster'])} onClose={onClose}>
+      {gaps.length > 0 && <h3>{translate(['What the copy does not know'])}</h3>}
+      {gaps.map((gap) => (
+        <p key={gap} class="site-faint">
+          {gap}
+        </p>
+      ))}
+      {keptWork.map((text) => (
+        <p key={String(text)}>{translate(text)}</p>
+      ))}
+      <div class="site-actions">
+        <button type="button" class="site-primary" autofocus onClick={onClose}>
+          {translate(['Look at the copy'])}
+        </button>
+        <button type="button" onClick={rehearse}>
+          {translate(['Rehearse a rolling restart'])}
+        </button>
+      </div>
+    </Dialog>
+  );
+}

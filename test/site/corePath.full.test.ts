@@ -1,0 +1,104 @@
+import { describe, expect, test } from 'vitest';
+import { accessibilityProblems } from './accessibility';
+import { browserPath, SiteBrowser } from './browser';
+import { Visitor } from './visitor';
+
+/** Does the current step with the guide's buttons: answers its questions, and runs the commands of its solution. */
+async function doStep(visitor: Visitor): Promise<void> {
+  const { guide, terminal } = visitor;
+  const open = guide.locator('.site-choice, [name="answer"]');
+  const answered = guide.locator('p[data-news]');
+  while ((await open.count()) > 0) {
+    const count = await answered.count();
+    if ((await guide.locator('.site-choice').count()) > 0) await open.first().click();
+    else {
+      await open.fill('1');
+      await open.press('Enter');
+    }
+    await answered.nth(count).waitFor();
+    await terminal.waitFor('prompt', 'reading');
+  }
+  const done = guide.getByText(/^Step \d+ is done\.$/).first();
+  const solution = guide.locator('.site-card', { has: visitor.page.getByRole('heading', { name: 'Solution' }) });
+  if (await done.isVisible()) return;
+  await visitor.press('Solution');
+  await solution.waitFor();
+  for (const command of await solution.locator('.site-command').all()) await visitor.runCommand(command);
+}
+
+describe.skipIf(!browserPath)('a new user with only the HTML file', () => {
+  const browser = new SiteBrowser();
+
+  test('finishes the core path', { timeout: 900_000 }, async () => {
+    const visitor = new Visitor(await browser.open());
+    const { guide, terminal } = visitor;
+    await visitor.runCommand(guide.locator('.site-command'));
+    for (const number of [1, 2, 3, 4, 5, 6, 7, 9, 19]) {
+      const end = guide.getByRole('heading', { name: /^".*" is done\.$/ });
+      await visitor.press(new RegExp(`^Start lab ${number}:`));
+      await end.waitFor({ state: 'detached' });
+      await guide.locator('.site-steps').waitFor();
+      while (!(await end.isVisible())) {
+        const title = await guide.locator('h3').textContent();
+        await doStep(visitor);
+        await terminal.run('kafka-lab lab next');
+        await expect
+          .poll(async () => (await end.isVisible()) || (await guide.locator('h3').textContent()) !== title, {
+            timeout: 30_000,
+            message: `lab ${number}, ${title}`,
+          })
+          .toBe(true);
+      }
+    }
+    await visitor.press('Labs');
+    await visitor.waitForText(guide, 'Core path 9 of 9 done');
+    expect(await accessibilityProblems(visitor.page)).toEqual([]);
+  });
+
+  test('passes a drill, and downloads the hand-in', async () => {
+    const visitor = new Visitor(await browser.open());
+    const { guide, terminal, page } = visitor;
+    await visitor.press('Drills');
+    await visitor.press(/^1 /);
+    await guide.getByText('Your diagnosis').waitFor();
+    expect(await guide.locator('.site-alarm').textContent()).not.toMatch(/slow|disk/);
+    expect(await accessibilityProblems(page)).toEqual([]);
+
+    const output = await terminal.run('kafka-topics --bootstrap-server localhost:9092 --describe');
+    const brokers = [...output.matchAll(/Replicas: (\S+)\s+Isr: (\S+)/g)].flatMap(([, replicas, isr]) =>
+      replicas!.split(',').filter((id) => !isr!.split(',').includes(id)),
+    );
+    await terminal.run(`kafka-lab drill repair disk ${brokers[0]}`);
+    await guide.getByLabel('Cause').selectOption('slow-follower');
+    await guide.getByLabel('The node, topic or group').fill(brokers[0]!);
+    await visitor.press('Name the cause');
+    await visitor.press('Finish the drill');
+    await visitor.waitForText(guide, /You passed with \d+ points/);
+
+    await guide.locator('summary').click();
+    await guide.getByLabel('Your name').fill('Kim');
+    await visitor.press('Hand in');
+    const handIn = await visitor.download('Download');
+    expect(JSON.parse(String(handIn.buffer))).toMatchObject({ kind: 'drill-hand-in', data: { name: 'Kim' } });
+  });
+
+  test('takes an exam, whose drills do not show their seeds', async () => {
+    const visitor = new Visitor(await browser.open());
+    const { guide, terminal } = visitor;
+    await terminal.run('kafka-lab exam start example');
+    for (const task of [1, 2, 3]) {
+      await visitor.waitForText(guide, `task ${task} of 5`);
+      await visitor.press(/^1\. /);
+      await visitor.press('Next task');
+    }
+    for (const task of [4, 5]) {
+      await visitor.waitForText(guide, new RegExp(`task ${task} of 5[\\s\\S]*Your diagnosis`));
+      expect(await guide.textContent()).not.toContain('seed');
+      await guide.getByText('More', { exact: true }).click();
+      await visitor.press('Skip the task');
+    }
+    await guide.getByLabel('Your name').fill('Kim');
+    await visitor.press('Hand in');
+    expect((await visitor.download('Download')).name).toBe('Kim-exam-example.json');
+  });
+});

@@ -1,0 +1,118 @@
+import { describe, expect, test } from 'vitest';
+import { accessibilityProblems } from './accessibility';
+import { browserPath, openTab, runInEngine, SiteBrowser } from './browser';
+import { Visitor } from './visitor';
+
+const describeOutput = [
+  'Topic: stock\tPartitionCount: 2\tReplicationFactor: 2\tConfigs:',
+  '\tTopic: stock\tPartition: 0\tLeader: 4\tReplicas: 4,5\tIsr: 4,5',
+  '\tTopic: stock\tPartition: 1\tLeader: 5\tReplicas: 5,4\tIsr: 5,4',
+];
+
+const strangersLab = `---
+id: stranger
+title: <b>A stranger's lab</b>
+minutes: 1
+profiles: [4.3-kraft]
+---
+
+## 1. Read
+
+Look <img src="x" onerror="document.title = 'changed'"> [here](javascript:void(0)).
+`;
+
+describe.skipIf(!browserPath)('the page', () => {
+  const browser = new SiteBrowser();
+
+  test('leads a first visitor into a lab, and shows nothing too early', async () => {
+    const visitor = new Visitor(await browser.open());
+    const { guide, terminal, page } = visitor;
+    expect(await guide.locator('.site-command').count()).toBe(1);
+    await visitor.runCommand(guide.locator('.site-command'));
+    await terminal.waitForText(/Topic: orders\s+Partition: 2\s+Leader: 3/);
+
+    await visitor.press(/^Start lab 1:/);
+    await visitor.waitForText(guide, '1. Create a topic');
+    expect(await guide.textContent()).not.toContain('One command creates the topic');
+    await visitor.press('Hint');
+    await visitor.waitForText(guide, 'One command creates the topic');
+    await visitor.runCommand(guide.locator('.site-command').first());
+    await visitor.press('Next step');
+    await guide.getByLabel('Your answer').fill('2');
+    expect(await guide.textContent()).not.toContain('In a new topic, the first replica leads');
+    await page.keyboard.press('Enter');
+    await visitor.waitForText(guide, 'In a new topic, the first replica leads');
+
+    await terminal.run('kafka-lab lab next');
+    await visitor.waitForText(guide, 'What happens to partition 1?');
+    const sent = await page.evaluate(async () => JSON.stringify(await kafkaLabEngine().lessons.current(undefined)));
+    expect(sent).not.toMatch(/broker stop 2|isRight|Leader: 3/);
+    await visitor.press(/^It has no leader/);
+    await visitor.waitForText(guide, /That is not right[\s\S]*broker\s+stop\s+2/);
+    expect(await accessibilityProblems(page)).toEqual([]);
+
+    await visitor.press('한국어');
+    await visitor.waitForText(guide, /3\. 브로커/);
+    expect(await terminal.run('kafka-lab lab check')).toContain('아직 맞지 않는 조건이 있습니다');
+    await page.reload();
+    await visitor.waitForText(guide, /3\. 브로커/);
+    expect(await page.getAttribute('html', 'lang')).toBe('ko');
+  });
+
+  test('copies a pasted cluster and imports an export, and keeps the previous cluster each time', async () => {
+    const visitor = new Visitor(await browser.open());
+    const { dialog, terminal, page } = visitor;
+    const topics = async () =>
+      (await runInEngine(page, 'kafka-topics --bootstrap-server localhost:9092 --list')).output;
+    await terminal.run('kafka-lab export mine.klab');
+    const exported = await visitor.download('Download');
+    expect(exported.name).toBe('mine.klab');
+
+    await terminal.paste(describeOutput.slice(0, 2).join('\n'));
+    await visitor.press('Make the copy');
+    await visitor.waitForText(dialog, 'pasted.txt:1: topic stock has 2 partitions');
+    expect(await topics()).toBe('orders\n');
+    await dialog.getByRole('textbox').fill(describeOutput.join('\n'));
+    await visitor.press('Make the copy');
+    await visitor.waitForText(dialog, /What the copy does not know[\s\S]*min\.insync\.replicas/);
+    await visitor.press('Look at the copy');
+    await terminal.waitForText('It is a copy with 1 topic');
+
+    await visitor.drop('theirs.klab', exported.buffer);
+    await visitor.press('Load the cluster: theirs.klab');
+    await visitor.waitForText(dialog, 'snapshot restore before-2');
+    expect(await topics()).toBe('stock\n');
+    await visitor.press('Load the cluster', dialog);
+    await terminal.waitForText('Loaded the cluster');
+    expect(await topics()).toBe('orders\n');
+    await terminal.run('kafka-lab snapshot restore before-2');
+    expect(await topics()).toBe('stock\n');
+  });
+
+  test("edits files, and shows a stranger's lab as text, also if localStorage is blocked", async () => {
+    const context = await browser.newContext({ viewport: { width: 360, height: 740 }, colorScheme: 'dark' });
+    await context.addInitScript(() =>
+      Object.defineProperty(window, 'localStorage', {
+        get: () => {
+          throw new DOMException('blocked', 'SecurityError');
+        },
+      }),
+    );
+    const visitor = new Visitor(await openTab(context));
+    const { dialog, guide, terminal, page } = visitor;
+    await visitor.drop('notes.txt', 'first');
+    await visitor.drop('notes.txt', 'second');
+    await visitor.press('Edit: notes-2.txt');
+    await page.getByLabel('Text of the file').fill('third');
+    await page.keyboard.press('Escape');
+    await visitor.waitForText(dialog, 'The text has changed');
+    await visitor.press('Save');
+    await visitor.drop('stranger.md', strangersLab);
+    expect(await accessibilityProblems(page)).toEqual([]);
+
+    await visitor.press('Start the lab: stranger.md');
+    await visitor.waitForText(guide, /<b>A stranger's lab<\/b>[\s\S]*here \(javascript:void\(0\)\)/);
+    expect(await guide.locator('img, a, b').count()).toBe(0);
+    expect(await terminal.run('cat notes.txt notes-2.txt')).toContain('firstthird');
+  });
+});

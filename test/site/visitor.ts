@@ -1,0 +1,54 @@
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from 'playwright-core';
+import { expect } from 'vitest';
+import { SiteTerminal } from './terminal';
+
+/** A user of the site, with the guide, the terminal and the dialogs. */
+export class Visitor {
+  readonly terminal: SiteTerminal;
+  readonly guide: Locator;
+  /** The dialog that is on top. */
+  readonly dialog: Locator;
+
+  constructor(readonly page: Page) {
+    this.terminal = new SiteTerminal(page);
+    this.guide = page.locator('.site-guide');
+    this.dialog = page.locator('dialog').last();
+  }
+
+  async press(name: string | RegExp, scope: Locator | Page = this.page): Promise<void> {
+    await scope.getByRole('button', { name, exact: true }).first().click();
+  }
+
+  async waitForText(scope: Locator, text: string | RegExp): Promise<void> {
+    await expect.poll(() => scope.textContent(), { timeout: 120_000 }).toMatch(text);
+  }
+
+  /** Clicks a command in the guide, and presses Enter at the prompt. */
+  async runCommand(button: Locator): Promise<void> {
+    await this.terminal.waitFor('prompt', 'reading');
+    const lastWord = (await button.textContent())!.split(/\s/).at(-1)!;
+    await button.click();
+    await expect.poll(() => this.terminal.lastLine(), { timeout: 120_000 }).toContain(lastWord);
+    await this.page.keyboard.press('Enter');
+    await this.terminal.waitFor('prompt', 'reading');
+  }
+
+  async download(name: string | RegExp, scope?: Locator): Promise<{ name: string; buffer: Buffer }> {
+    const [download] = await Promise.all([this.page.waitForEvent('download'), this.press(name, scope)]);
+    return { name: download.suggestedFilename(), buffer: readFileSync(await download.path()) };
+  }
+
+  /** Drops a file on the page, and waits until the dialog lists it. */
+  async drop(name: string, content: Buffer | string): Promise<void> {
+    await this.page.evaluate(
+      ([fileName, base64]) => {
+        const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([Uint8Array.from(atob(base64), (each) => each.charCodeAt(0))], fileName));
+        document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+      },
+      [name, Buffer.from(content).toString('base64')] as const,
+    );
+    await this.waitForText(this.dialog, new RegExp(`Added: ${name.split('.')[0]}`));
+  }
+}
