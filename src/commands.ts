@@ -17,7 +17,16 @@ import type { ToolContext } from './kafka/tools/tool';
 import { clusterHome, currentPaths } from './storage/locations/clusterPaths';
 import { isDrillRunning } from './storage/locations/drillFolder';
 import { failureText } from './storage/sessions/failureText';
-import { closeSessions, openSession, openSessions, withSession } from './storage/sessions/openSessions';
+import {
+  closeSessions,
+  currentRecorder,
+  isReplayed,
+  openSession,
+  openSessions,
+  withRecorder,
+  withSession,
+} from './storage/sessions/openSessions';
+import { StepRecorder } from './storage/sessions/stepRecorder';
 import { pathExists } from './storage/store/clusterFile';
 
 // The numbers in `isTerminal` and `output.write` are file descriptors: 0 is stdin, 1 is stdout and 2 is stderr.
@@ -60,12 +69,16 @@ async function runTool(name: string, argv: readonly string[], streams: Streams):
       session.read(() => undefined);
       return exitCode;
     },
-    workWhileOthersBlock: (work) =>
-      currentHost().processes.workWhileOthersBlock?.((blockedMs) => {
+    workWhileOthersBlock: (work) => {
+      // A command of a link works only in its steps.
+      if (isReplayed()) return undefined;
+      return currentHost().processes.workWhileOthersBlock?.((blockedMs) => {
         work(blockedMs);
         session.runningMembers.storeOwnMembers();
+        currentRecorder()?.beginWait();
         flushBeforeWait(streams);
-      }),
+      });
+    },
     hasChanged: () => session.changes.haveOthersChanged(),
     get waitsInRealTime() {
       return session.waitsInRealTime;
@@ -91,7 +104,13 @@ async function runTool(name: string, argv: readonly string[], streams: Streams):
         meanwhile?.run();
         flushBeforeWait(streams);
       };
-      return currentHost().terminal.readLine(prompt, meanwhile && { ...meanwhile, run });
+      const recorder = currentRecorder();
+      recorder?.beginWait();
+      const line = await (streams.readLine
+        ? streams.readLine()
+        : currentHost().terminal.readLine(prompt, meanwhile && { ...meanwhile, run }));
+      recorder?.noteLine(line);
+      return line;
     },
   };
   return withProgress(streams, english, async () => tool(context));
@@ -102,9 +121,16 @@ async function runTool(name: string, argv: readonly string[], streams: Streams):
  * sleep. The sleep starts before the flush, because a program that reads the output may send a signal immediately.
  */
 async function pause(streams: Streams, ms: number, isWoken?: () => boolean): Promise<number | undefined> {
+  const recorder = currentRecorder();
+  if (ms > 0) recorder?.beginWait();
   const sleeping = currentCommand().sleep(ms, isWoken);
   flushBeforeWait(streams);
-  return sleeping;
+  const exitCode = await sleeping;
+  if (exitCode !== undefined) {
+    if (ms <= 0) recorder?.beginWait();
+    recorder?.noteSignal(exitCode);
+  }
+  return exitCode;
 }
 
 async function wholeInput(streams: Streams): Promise<Uint8Array> {
@@ -246,14 +272,21 @@ export async function runCaptured(
 
 /** Runs kafka-lab or one of Kafka's tools by its name, and returns its exit code. Prints unexpected errors. */
 export async function runCommand(name: string, argv: readonly string[], streams: Streams): Promise<number> {
+  const isTool = toolNames.includes(name);
+  const words = [isTool ? name : 'kafka-lab', ...argv];
   try {
     if (isDrillRunning()) {
       const { runInDrill } = await import('./features/drills/learnerCommand');
-      const words = [toolNames.includes(name) ? name : 'kafka-lab', ...argv];
       const exitCode = await runInDrill(await cliContext(argv, streams, words), words, streams);
       if (exitCode !== undefined) return exitCode;
     }
-    return await (toolNames.includes(name) ? runTool(name, argv, streams) : runCli(argv, streams));
+    const recorder = new StepRecorder(words, {
+      from: currentCommand().environment.KAFKA_LAB_FROM,
+      isTerminal: () => isTool && streams.isTerminal(0) && streams.isTerminal(1),
+    });
+    return await withRecorder(recorder, () =>
+      isTool ? runTool(name, argv, recorder.listeningTo(streams)) : runCli(argv, streams),
+    );
   } catch (error) {
     return reportFailure(error, streams, english);
   } finally {

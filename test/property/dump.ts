@@ -1,7 +1,7 @@
 import type { Connection } from '../../src/storage/store/connection';
 
-/** The tables for undo and redo, and SQLite's internal tables. */
-const undoTables = /^(?:command|before_image|undone_\w+|sqlite_\w+)$/;
+/** The tables for undo and redo, `step`, which keeps undone rows, and SQLite's internal tables. */
+const undoTables = /^(?:command|step|before_image|undone_\w+|sqlite_\w+)$/;
 
 /**
  * The rows of each table in the cluster's file, as JSON. Leaves out `undoTables`, and the real time of the last write

@@ -17,7 +17,7 @@ import { NodeLogs } from '../../sim/nodeLogs/nodeLogs';
 import { readLogTexts } from '../../sim/nodeLogs/texts';
 import { waitForJoin } from '../../sim/operations/nodes';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
-import { closeSessions } from '../../storage/sessions/openSessions';
+import { closeSessions, isReplayed } from '../../storage/sessions/openSessions';
 import { readerOf } from '../logs/logOutput';
 import { pollMs, printHint, refuse, type ScriptContext } from './scriptContext';
 import { shutDown } from './stopKafka';
@@ -166,7 +166,8 @@ async function runInForeground(script: ScriptContext, { id, role }: NodeDescript
   // The file is open only while it is read, so that other commands can replace it.
   const printNewLines = () => cli.withCluster(cli.path, (session) => session.read((view) => log.printNewLines(view)));
   const killCommand = [role === 'controller' ? role : 'broker', 'kill', String(id)];
-  const cancelKill = currentHost().programs.onSuddenEnd(join(cli.packageFolder, 'bin', 'kafka-lab.cjs'), killCommand);
+  const entryPoint = join(cli.packageFolder, 'bin', 'kafka-lab.cjs');
+  const cancelKill = isReplayed() ? undefined : currentHost().programs.onSuddenEnd(entryPoint, killCommand);
   try {
     while (log.exitCode === undefined) {
       const signalExitCode = await script.pause(pollMs);
@@ -181,6 +182,6 @@ async function runInForeground(script: ScriptContext, { id, role }: NodeDescript
     }
     return log.exitCode;
   } finally {
-    cancelKill();
+    cancelKill?.();
   }
 }

@@ -3,6 +3,7 @@ import { LimitReached } from '../../base/jvm/limit';
 import type { Phrase } from '../../base/text/phrase';
 import { TranslatedCommandError } from '../../base/text/translatedCommandError';
 import { fileSystem } from '../host';
+import type { CommandState } from '../interfaces/processes';
 import { currentCommand, pathToOpen } from '../process/commandState';
 
 const pieceBytes = 1 << 16;
@@ -39,7 +40,17 @@ export class ChunkCollector {
 
 /** The bytes of a file that the user specifies. @throws LimitReached when it is too long, and SystemError */
 export function readBytes(path: string): Uint8Array {
-  return (currentCommand().readFile ?? readFileFromDisk)(path);
+  const command = currentCommand();
+  const bytes = (command.readFile ?? readFileFromDisk)(path);
+  readListeners.get(command)?.(path, bytes);
+  return bytes;
+}
+
+const readListeners = new WeakMap<CommandState, (path: string, bytes: Uint8Array) => void>();
+
+/** Reports each file that `readBytes` reads for this command. It replaces the command's earlier listener. */
+export function onFileRead(command: CommandState, listener: (path: string, bytes: Uint8Array) => void): void {
+  readListeners.set(command, listener);
 }
 
 /** Like `readBytes`, also if the command has its own `readFile`. */

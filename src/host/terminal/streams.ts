@@ -22,6 +22,8 @@ export interface Streams {
    * @throws InputInterrupted
    */
   readonly waitForInput?: ((reader: 'readInput' | 'takeInput') => Promise<void>) | undefined;
+  /** Replaces the terminal's `readLine`, for a command that is replayed. */
+  readonly readLine?: () => Promise<string | undefined>;
   /** Whether standard input (0) or standard output (1) is a terminal. */
   readonly isTerminal: (stream: 0 | 1) => boolean;
   /** The language of the locale, such as "ko". Undefined if there is none, or if the output must not depend on it. */

@@ -43,7 +43,7 @@ export interface BatchDamage {
   readonly found: string;
 }
 
-/** Checks for damage of the stored data. */
+/** Checks of the stored data. */
 export interface Audit {
   /** The problems that the integrity check of the storage finds. */
   fileProblems(): readonly string[];
@@ -55,4 +55,8 @@ export interface Audit {
   tablesThatDifferFromReplay(onRecord?: (entry: HistoryEntry) => void): readonly string[];
   /** Whether the storage has a problem, or a replay fails or gives another state. */
   isDamaged(): boolean;
+  /** A hash of the whole history, with all times. */
+  historyDigest(): string;
+  /** A hash of the nodes, topics, settings and faults, and of the records of users' topics. It ignores all times. */
+  stateDigest(): string;
 }

@@ -14,6 +14,7 @@ import { zooKeeperStoppedMeta } from '../../sim/model/ports';
 import type { ClockMode } from '../sessions/clock';
 import { ClusterSession } from '../sessions/clusterSession';
 import { SeededRandom } from '../sessions/seededRandom';
+import { noStepsYet, stepsMetaName } from '../sessions/steps';
 import { journalsOf, pathExists, requireReplaceableCluster } from '../store/clusterFile';
 import { mergeJournal, withExclusiveLock } from '../store/database';
 import { newStoreBytes } from '../store/sqliteStore';
@@ -192,6 +193,7 @@ function clusterBytes(
   // The large `plannedBrokers` are not stored, because every command reads the stored plan. Only a copy of a real
   // cluster has them, and `kafka-lab reset` restores such a copy from its snapshot.
   const { plannedBrokers: _, ...plan } = cluster;
+  const createdMs = wallClock();
   const meta = {
     profile: profile.id,
     clusterId,
@@ -201,13 +203,16 @@ function clusterBytes(
     ...(cluster.timeZone !== undefined && { timeZone: cluster.timeZone }),
     ...(cluster.brokers === 0 && 'zookeeper.connect' in profile.serverProperties && { [zooKeeperStoppedMeta]: 'true' }),
     nowMs: String(cluster.startMs),
-    wallMs: String(wallClock()),
+    wallMs: String(createdMs),
     brokerConfigs: JSON.stringify(cluster.brokerConfigs),
     // The settings with which the cluster was created. `parseStoredPlan` reads them.
     made: JSON.stringify({ ...plan, profile: profile.id, seed: String(cluster.seed) } satisfies StoredPlan),
+    // Commands alone cannot rebuild a populated cluster.
+    ...(!populate && { [stepsMetaName]: noStepsYet }),
   };
   return newStoreBytes(path, meta, (store) => {
-    const session = new ClusterSession(store, wallClock);
+    // A live clock stands still meanwhile, so that the plan alone decides the times of the first records.
+    const session = new ClusterSession(store, () => createdMs);
     session.change({ kind: 'command', words: cluster.words }, (turn) => {
       // A separate generator, so that generating ids here does not change later random choices.
       const directoryIdRandom = SeededRandom.fromSeed(cluster.seed + 1n);

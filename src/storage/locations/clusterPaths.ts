@@ -3,7 +3,7 @@ import { requireTrusted } from '../../host/files/ownership';
 import { replaceText } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
 import type { SystemError } from '../../host/interfaces/files';
-import { dirname, join } from '../../host/paths';
+import { basename, dirname, join } from '../../host/paths';
 import { absolutePath, currentCommand } from '../../host/process/commandState';
 import { pathExists } from '../store/clusterFile';
 
@@ -35,20 +35,26 @@ export const currentPaths: ClusterPaths = {
     return activeClusterIn(clusterHome());
   },
   get ownPath() {
-    return activeClusterIn(initHome());
+    return activeClusterIn(homeInUse(initHome()));
   },
 };
 
 /**
  * The folder of the user's own cluster. A lab (an exercise) has a separate cluster in a subfolder. This function never
- * returns that subfolder, even while a lab is active.
+ * returns that subfolder, even while a lab is active. While a link is open, it returns the link's folder, which has its
+ * own cluster, labs and drills.
  */
 export function clusterHome(): string {
+  return homeInUse(baseHome());
+}
+
+/** Like `clusterHome`, but it ignores an open link. */
+export function baseHome(): string {
   const initFolder = initHome();
   if (currentCommand().environment.KAFKA_LAB_HOME) return initFolder;
   for (let folder = dirname(initFolder); ; folder = dirname(folder)) {
     const home = join(folder, homeFolderName);
-    if (mayExist(clusterFileIn(home)) || activeLab(home) !== undefined) return home;
+    if (mayExist(clusterFileIn(home)) || activeLab(home) !== undefined || activeLink(home) !== undefined) return home;
     if (folder === dirname(folder)) return initFolder;
   }
 }
@@ -61,9 +67,12 @@ export const isLabId = (text: string): boolean => /^[a-z0-9]+(?:-[a-z0-9]+)*$/.t
 
 /** The id of the folder's active lab. Commands use that lab's cluster. */
 export function activeLab(home: string): string | undefined {
+  return idIn(join(home, activeLabFile));
+}
+
+function idIn(path: string): string | undefined {
   let text: string;
   try {
-    const path = join(home, activeLabFile);
     // Most folders have no lab, and the exception of a missing file would delay every command.
     if (!mayExist(path)) return undefined;
     text = fileSystem().readText(path).trim();
@@ -75,20 +84,50 @@ export function activeLab(home: string): string | undefined {
 
 /** Makes a lab the active one, or returns to the user's own cluster. @throws ClusterFileError */
 export function setActiveLab(home: string, id: string | undefined): void {
-  const path = join(home, activeLabFile);
+  writeId(home, activeLabFile, id);
+}
+
+/** The folder beside the user's own cluster that has a subfolder for each opened link. */
+export const linksFolderName = 'opened';
+const activeLinkFile = 'active-link';
+
+/** The name of the opened link whose folder the commands use instead of `base`. */
+export function activeLink(base: string): string | undefined {
+  return idIn(join(base, activeLinkFile));
+}
+
+/** Lets commands use the folder of an opened link, or returns to the user's own work. @throws ClusterFileError */
+export function setActiveLink(base: string, name: string | undefined): void {
+  writeId(base, activeLinkFile, name);
+}
+
+/** The folder of an opened link. */
+export function linkHome(base: string, name: string): string {
+  return join(base, linksFolderName, name);
+}
+
+function homeInUse(base: string): string {
+  const name = activeLink(base);
+  return name === undefined ? base : linkHome(base, name);
+}
+
+function writeId(home: string, file: string, id: string | undefined): void {
+  const path = join(home, file);
   requireTrusted(clusterFileIn(home));
-  if (pathExists(path) && fileSystem().status(path).size > 0 && activeLab(home) === undefined)
+  if (pathExists(path) && fileSystem().status(path).size > 0 && idIn(path) === undefined)
     throw new ClusterFileError(['{0} is not a file of kafka-lab. Move it away, then try again', path]);
   withFileErrors(path, 'written', () =>
     id === undefined ? fileSystem().removeIfExists(path) : replaceText(path, `${id}\n`),
   );
 }
 
-/** The folder that contains a cluster's file. If the file is the active lab's, in <home>/labs/<id>, returns <home>. */
+/** The folder that contains a cluster's file. For the file of the active lab or link, it is the folder that has them. */
 export function homeOf(clusterFile: string): string {
   const folder = dirname(clusterFile);
   const grandparent = dirname(dirname(folder));
-  return activeClusterIn(grandparent) === clusterFile ? grandparent : folder;
+  const home = activeClusterIn(grandparent) === clusterFile ? grandparent : folder;
+  const base = dirname(dirname(home));
+  return basename(dirname(home)) === linksFolderName && homeInUse(base) === home ? base : home;
 }
 
 /**

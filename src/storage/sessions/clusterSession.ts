@@ -9,9 +9,17 @@ import { dueEvents } from '../../sim/timers/dueEvents';
 import type { ClockMode, ClockState } from './clock';
 import { EndlessEventsGuard } from './endlessEvents';
 import { FileChanges } from './fileChanges';
+import type { ReplayControl } from './replayControl';
 import { RunningMembers } from './runningMembers';
 import { SessionTime } from './sessionTime';
+import type { StepRecorder } from './stepRecorder';
 import { type ChangeCounts, TransactionWriter } from './writer';
+
+/** What follows the transactions of a command, for `kafka-lab share` and `kafka-lab open`. */
+export interface SessionHooks {
+  readonly recorder?: StepRecorder | undefined;
+  readonly replay?: ReplayControl | undefined;
+}
 
 /**
  * One process's access to a cluster's file. Each request is one transaction. Before a request, the due events (expired
@@ -33,6 +41,8 @@ export class ClusterSession implements ClusterHost {
   private sharedWriter: TransactionWriter | undefined;
   /** This transaction has changed a value of `view.meta`, such as the clock's mode. */
   private hasSetMeta = false;
+  /** The reads of one wait count as no transactions, because their number depends on the real time. */
+  private isPolling = false;
 
   constructor(
     readonly store: ClusterStore,
@@ -41,13 +51,17 @@ export class ClusterSession implements ClusterHost {
     warn: (line: string) => void = () => undefined,
     /** The command as typed; undefined if `kafka-lab undo` should ignore it. */
     private readonly commandWords?: readonly string[],
+    private readonly hooks: SessionHooks = {},
   ) {
     this.view = store.view;
     this.runningMembers = new RunningMembers(store);
     this.changes = new FileChanges(store);
-    this.time = new SessionTime(store, wallClock, warn);
+    this.time = new SessionTime(store, wallClock, warn, hooks.replay);
     try {
-      this.view.nowMs = this.time.currentMs();
+      hooks.replay?.beginTransaction();
+      const clock = this.time.clock();
+      this.view.nowMs = this.time.currentMs(clock);
+      this.noteTransaction(clock, undefined);
     } catch (error) {
       store.close();
       throw error;
@@ -57,6 +71,8 @@ export class ClusterSession implements ClusterHost {
   /** Reads the current state, in the open transaction or a new one. If events are due, it runs them first. */
   read<T>(action: (view: StoredCluster) => T): T {
     if (this.store.inTransaction) return action(this.view);
+    const earlierMs = this.view.nowMs;
+    this.hooks.replay?.beginTransaction();
     return this.store.withReadableErrors(() => {
       this.begin('read');
       if (this.isEventDue()) {
@@ -65,7 +81,9 @@ export class ClusterSession implements ClusterHost {
         this.begin('read');
       }
       try {
-        this.view.nowMs = this.time.currentMs();
+        const clock = this.time.clock();
+        this.view.nowMs = this.time.currentMs(clock);
+        this.noteTransaction(clock, earlierMs);
         return action(this.view);
       } finally {
         this.store.commit();
@@ -112,7 +130,14 @@ export class ClusterSession implements ClusterHost {
 
   /** Waits for other processes until `done` is true, at most `wallMs` of real time. Returns whether it became true. */
   waitForOtherProcesses(done: (view: ClusterView) => boolean, wallMs: number): boolean {
-    return pollUntil(() => this.read(done), wallMs, this.wallClock);
+    if (this.read(done)) return true;
+    if (this.hooks.replay) return false;
+    this.isPolling = true;
+    try {
+      return pollUntil(() => this.read(done), wallMs, this.wallClock);
+    } finally {
+      this.isPolling = false;
+    }
   }
 
   /** Moves the clock until only periodic events remain, and none of them would elect a leader. */
@@ -139,6 +164,12 @@ export class ClusterSession implements ClusterHost {
       this.store.setMeta(name, valueOf(this.view));
       this.hasSetMeta = true;
     });
+  }
+
+  /** Gives the random generator a state, after the due events. Undo does not see this. */
+  setRandomState(state: string): void {
+    this.advance(0);
+    this.store.setMeta('chance', state);
   }
 
   /** Undoes the latest commands that changed something, with everything since then, including the time that passed. */
@@ -170,6 +201,13 @@ export class ClusterSession implements ClusterHost {
     if (this.store.begin(access)) this.nextDueMs = undefined;
   }
 
+  /** @param earlierMs the cluster time at the end of this session's last transaction */
+  private noteTransaction({ mode }: ClockState, earlierMs: number | undefined): void {
+    if (this.isPolling) return;
+    const { nowMs } = this.view;
+    this.hooks.recorder?.noteTransaction(this.store, mode === 'live' && nowMs !== earlierMs ? nowMs : undefined);
+  }
+
   private isEventDue(): boolean {
     const clock = this.time.clock();
     if (this.time.isStopped) return false; // The clock has stopped before due events that would never end.
@@ -186,16 +224,20 @@ export class ClusterSession implements ClusterHost {
    * @param isCommand whether a command caused the action, and not a due event
    */
   private write<T>(action: (writer: TransactionWriter) => T, isCommand = true): T {
+    const { recorder, replay } = this.hooks;
+    const earlierMs = this.view.nowMs;
+    if (isCommand) replay?.beginTransaction();
     return this.store.withReadableErrors(() => {
       for (;;) {
         this.begin('write');
         try {
           const clock = this.time.clock();
           const wallMs = this.wallClock();
-          const writer = new TransactionWriter(this.store, this.loopGuard, this.runningMembers, this.nextDueMs);
+          const writer = new TransactionWriter(this.store, this.loopGuard, this.runningMembers, this.nextDueMs, replay);
           this.view.nowMs = clock.nowMs;
           // If the due events never end, the clock stops before them. Roll back and start again.
           if (!this.time.advanceToNow(writer, clock)) continue;
+          if (isCommand) this.noteTransaction(clock, earlierMs);
           const atStart = { nowMs: this.view.nowMs, random: writer.randomState, emitted: writer.emittedCount };
           const clockMeta = () => ({
             nowMs: String(this.view.nowMs),
@@ -208,10 +250,12 @@ export class ClusterSession implements ClusterHost {
           for (const [name, value] of Object.entries(clockMeta())) this.store.setMeta(name, value);
           const hasRecords = writer.emittedCount > atStart.emitted;
           const hasClockChanged = this.view.nowMs !== atStart.nowMs || this.hasSetMeta;
+          const hasEffect = hasRecords || hasClockChanged || writer.randomState !== atStart.random;
+          if (isCommand && hasEffect) recorder?.save(this.store, atStart.random);
           // Undo stores the transaction if `hasEffect` is true. Undo counts the command only if `isChange` is true.
           writer.appender.finishCommand({
             hasRecords,
-            hasEffect: hasRecords || hasClockChanged || writer.randomState !== atStart.random,
+            hasEffect,
             // Moving the clock is a change only for a kafka-lab command. A Kafka tool moves it only because it waits.
             isChange: isCommand && (writer.requests > 0 || (hasClockChanged && this.commandWords?.[0] === 'kafka-lab')),
           });

@@ -1,6 +1,7 @@
 import { setDefaultZone } from '../../base/jvm/timeZone';
 import { ClusterFileError, damagedFileError } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
+import { onFileRead } from '../../host/files/wholeText';
 import type { CommandState } from '../../host/interfaces/processes';
 import { currentCommand } from '../../host/process/commandState';
 import type { Output } from '../../host/terminal/output';
@@ -8,6 +9,8 @@ import { homeOf } from '../locations/clusterPaths';
 import { requireCluster } from '../store/clusterFile';
 import { type KeptFile, openStore } from '../store/sqliteStore';
 import { ClusterSession } from './clusterSession';
+import type { ReplayControl } from './replayControl';
+import { StepRecorder } from './stepRecorder';
 
 /** The open sessions of all commands in this process. */
 const openFiles = new Map<ClusterSession, { readonly path: string; readonly command: CommandState }>();
@@ -20,6 +23,37 @@ const keptFiles = new WeakMap<CommandState, KeptFile>();
 /** Lets a command use a file that stays open after it. The command must not replace the file, or open another one. */
 export function useKeptFile(command: CommandState, file: KeptFile): void {
   keptFiles.set(command, file);
+}
+
+const recorders = new WeakMap<CommandState, StepRecorder>();
+const replays = new WeakMap<CommandState, ReplayControl>();
+
+/** Records the steps of the command that `action` runs. Commands that run inside it get their own recorders. */
+export async function withRecorder<T>(recorder: StepRecorder, action: () => Promise<T>): Promise<T> {
+  const command = currentCommand();
+  const outer = recorders.get(command);
+  recorders.set(command, recorder);
+  onFileRead(command, (path, bytes) => recorders.get(command)?.noteFile(path, bytes));
+  try {
+    return await action();
+  } finally {
+    if (outer) recorders.set(command, outer);
+    else recorders.delete(command);
+  }
+}
+
+export function currentRecorder(): StepRecorder | undefined {
+  return recorders.get(currentCommand());
+}
+
+/** Marks a command as one of a link. Its sessions do not use the real time. */
+export function useReplayControl(command: CommandState, control: ReplayControl): void {
+  replays.set(command, control);
+}
+
+/** Whether the current command is one of a link. It must not start programs. */
+export function isReplayed(): boolean {
+  return replays.has(currentCommand());
 }
 
 /** The sessions that the current command has open. */
@@ -43,7 +77,11 @@ export function openSession(path: string, output: Output, words?: readonly strin
   }
   try {
     const store = keptFile ? keptFile.openStore(path) : openStore(path);
-    const session = new ClusterSession(store, Date.now, output.printMessage, words);
+    const hooks = {
+      recorder: words && (recorders.get(command) ?? new StepRecorder(words)),
+      replay: replays.get(command),
+    };
+    const session = new ClusterSession(store, Date.now, output.printMessage, words, hooks);
     openFiles.set(session, { path, command });
     const zone = session.view.meta('timeZone');
     if (zone !== undefined) timeZones.set(command, zone);

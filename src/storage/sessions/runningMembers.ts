@@ -19,6 +19,11 @@ export class RunningMembers {
       this.store.setMeta(metaKeyOf(memberId), undefined);
   }
 
+  /** Ends the heartbeats of this command's members, as if its process was killed. */
+  forgetOwnMembers(): void {
+    for (const memberId of [...this.ownMembers]) this.trackMember(memberId, false);
+  }
+
   has(memberId: string): boolean {
     if (this.ownMembers.has(memberId)) return true;
     const identity = this.store.view.meta(metaKeyOf(memberId));

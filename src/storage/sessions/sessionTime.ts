@@ -3,6 +3,7 @@ import type { ClusterStore } from '../../sim/model/store';
 import { lastInstantMs, maxDurationMs } from '../../sim/model/time';
 import { type ClockState, clusterTimeMs, readClock } from './clock';
 import { EndlessEventsError } from './endlessEvents';
+import type { ReplayControl } from './replayControl';
 import type { TransactionWriter } from './writer';
 
 /**
@@ -17,6 +18,7 @@ export class SessionTime {
     private readonly store: ClusterStore,
     private readonly wallClock: () => number,
     private readonly warn: (line: string) => void,
+    private readonly replay?: ReplayControl,
   ) {}
 
   get isStopped(): boolean {
@@ -51,7 +53,7 @@ export class SessionTime {
 
   /** Cluster time, ms. If the clock has stopped, the time at which it did. */
   currentMs(clock = this.clock()): number {
-    return this.stoppedAtMs ?? clusterTimeMs(clock, this.wallClock());
+    return this.stoppedAtMs ?? this.replay?.presentMs(clock) ?? clusterTimeMs(clock, this.wallClock());
   }
 
   /** The time `ms` from now, but at most 100 years from now. @throws TranslatedCommandError after the year 9999 */

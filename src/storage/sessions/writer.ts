@@ -11,6 +11,7 @@ import { dueEvents } from '../../sim/timers/dueEvents';
 import { PendingBrokerWork } from '../../sim/timers/settle';
 import { isTick } from '../../sim/timers/ticks';
 import type { EndlessEventsGuard } from './endlessEvents';
+import { bytesPerUnit, type ReplayControl } from './replayControl';
 import { SeededRandom } from './seededRandom';
 
 /** What a command has changed, for the message if a later part of it fails. */
@@ -41,6 +42,7 @@ export class TransactionWriter {
     private readonly clients: Pick<ReadonlySet<string>, 'has'>,
     /** The cached time of the next due event, ms; undefined if it is not known. */
     public nextDueMs: number | undefined,
+    private readonly replay?: ReplayControl,
   ) {
     this.view = store.view;
     this.appender = store.appender();
@@ -57,15 +59,18 @@ export class TransactionWriter {
   /** Runs `action` as one turn. Afterwards the followers of the changed partitions fetch, or start to catch up. */
   turn<T>(cause: Cause, action: (turn: Turn) => T): T {
     const { view, appender, random, emittedCount: countBeforeTurn } = this;
+    this.replay?.spend(1);
     const isCommand = cause.kind === 'command';
     const laggingIds = new Set<number>();
     let brokerWork = new PendingBrokerWork();
     const emit = (record: ClusterRecord, oldPartition?: Partition): void => {
+      this.replay?.spend(1);
       appender.append(cause, record, oldPartition);
       this.nextDueMs = undefined;
       brokerWork.note(record, oldPartition);
     };
     const storeAndCountBatch: Turn['storeBatch'] = (partition, batch) => {
+      this.replay?.spend(batch.records.length / bytesPerUnit);
       appender.storeBatch(partition, batch);
       if (isCommand && batch.control === 'none' && !isInternalTopic(partition.topic))
         this.records += batch.lastOffset - batch.baseOffset + 1;

@@ -11,9 +11,10 @@ import { StateView } from './stateView';
 
 /**
  * Tables that are not derived from records: the history, the batches, the failed actions, the clock, the random
- * generator, and the data for undo and redo.
+ * generator, the steps of commands, and the data for undo and redo.
  */
-const notReplayedPattern = /^(?:meta|cause|record|batch|cleaned_batch|failed_action|command|before_image|undone_\w+)$/;
+const notReplayedPattern =
+  /^(?:meta|cause|record|batch|cleaned_batch|failed_action|step|command|before_image|undone_\w+)$/;
 /**
  * This table lists the partitions of each broker. The replay below leaves it empty to save time (`isTemporary`). So
  * the file's table `replica` is compared with the file's table `partition`, not with the replay.
@@ -64,7 +65,8 @@ export function fileProblems(view: StateView): string[] {
   const fresh = memoryDatabase();
   fresh.exec(schema);
   const found = new Set(tablesOf(view.db));
-  const missing = tablesOf(fresh).filter((table) => !found.has(table));
+  // Early files of layout 10 have no table `step`, and do not use it.
+  const missing = tablesOf(fresh).filter((table) => !found.has(table) && table !== 'step');
   fresh.close();
   return [
     ...(problemCount === 0

@@ -5,6 +5,7 @@ import type { Audit, PastCluster, StoredCluster } from '../../sim/model/storedCl
 import { acknowledgementsSince } from './acknowledgements';
 import { batchDamage } from './batchDamage';
 import { memoryDatabase } from './database';
+import { historyDigest, stateDigest } from './digests';
 import { eventGroups, eventsAfter, lastEventGroups, lastNodeEvent, topicEventAt, topicsWithEvents } from './eventRows';
 import { failedActions } from './failedActions';
 import { causesOfRules, history, lastOffset, pastSteps } from './history';
@@ -55,6 +56,8 @@ export class StoredView extends StateView implements StoredCluster {
     batchDamage: () => batchDamage(this),
     tablesThatDifferFromReplay: (onRecord) => tablesThatDifferFromReplay(this, onRecord),
     isDamaged: () => isDamaged(this),
+    historyDigest: () => historyDigest(this),
+    stateDigest: () => stateDigest(this),
   };
 
   emptyCopyForReplay(): PastCluster {

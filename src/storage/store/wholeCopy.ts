@@ -6,7 +6,7 @@ import type { OpenFile } from '../../host/interfaces/files';
 import { applicationIdIn, firstBytesOf, headerBytes, journalMode, pathExists, versionIn } from './clusterFile';
 import { memoryDatabase } from './database';
 import { migrate } from './migrations';
-import { applicationId, schema, schemaVersion } from './schema';
+import { applicationId, schema, schemaVersion, stepTable } from './schema';
 
 /** Permissions of the copy, whatever the umask. */
 const fileMode = 0o644;
@@ -105,6 +105,8 @@ export function prepareCopy(path: string, from: string, action: (db: Connection)
         db.exec('PRAGMA trusted_schema = OFF; PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF');
         if (!hasOnlyTables(db)) throw damagedCopyError(from);
         migrate(db);
+        // Early files of layout 10 lack this table.
+        db.exec(stepTable);
         if (!hasCurrentSchema(db)) throw damagedCopyError(from);
         action(db);
       } finally {

@@ -1,0 +1,13 @@
+import type { ClockState } from './clock';
+
+export const bytesPerUnit = 100;
+
+/** Takes the place of the real time while the commands of a link run, and limits their work. */
+export interface ReplayControl {
+  /** A transaction of the command begins. */
+  beginTransaction(): void;
+  /** The cluster's time, ms. */
+  presentMs(clock: ClockState): number;
+  /** Counts work. One unit is a turn, a record of the history, or `bytesPerUnit` of a batch. @throws LimitReached */
+  spend(units: number): void;
+}

@@ -1,0 +1,190 @@
+import { concatBytes, toBytes } from '../../base/bytes';
+import type { InputChunk, Streams } from '../../host/terminal/streams';
+import type { ClusterStore } from '../../sim/model/store';
+import { contentOf, maxStepsSize, type StoredStep, stepsMetaName, stepTotals, tooManySteps } from './steps';
+
+/** After this many times in one step, a replay lets the live clock stand still until the next step. */
+const maxTimesPerStep = 200;
+/** A client needs up to this many polls to react to a change. Later polls that change nothing are not stored. */
+const pollsToReact = 3;
+/** A command that only watches the cluster must not collect steps for ever. */
+const maxUnstoredSteps = 1000;
+
+/** A step while it is recorded. */
+class Draft {
+  readonly input: Uint8Array[] = [];
+  readonly files = new Map<string, Uint8Array>();
+  readonly times: [transaction: number, nowMs: number][] = [];
+  transactions = 0;
+  hasInputEnded = false;
+  signal: number | undefined;
+  /** The number of stored steps when this one ran. */
+  position: number | undefined;
+  /** Its row in the cluster's file. */
+  row: { readonly id: number; readonly size: number } | undefined;
+  isRowOutdated = true;
+
+  constructor(readonly isFirst: boolean) {}
+
+  get hasNews(): boolean {
+    return this.isFirst || this.input.length > 0 || this.files.size > 0 || this.hasInputEnded || !!this.signal;
+  }
+}
+
+/**
+ * Records the steps of one command for `kafka-lab share`. It writes them only in transactions that change the cluster
+ * anyway, so a command that only reads leaves nothing.
+ */
+export class StepRecorder {
+  private draft = new Draft(true);
+  private unstored: Draft[] = [];
+  private readSize = 0;
+  private hasInputEnded = false;
+  private quietPolls = 0;
+  private firstStepId: number | undefined;
+  private firstRandom: string | undefined;
+  /** How many chunks of the current step's input are stored. */
+  private storedChunks = 0;
+  /** The row `stepsMetaName` as this command has last seen it, and as it has last written it. */
+  private seenMeta: string | undefined;
+  private writtenMeta: string | undefined;
+
+  constructor(
+    private readonly words: readonly string[],
+    private readonly place: { readonly from?: string | undefined; readonly isTerminal?: () => boolean } = {},
+  ) {}
+
+  /** The same streams, but this recorder sees their input. */
+  listeningTo(streams: Streams): Streams {
+    const readInput = () => {
+      const bytes = streams.readInput();
+      this.noteInput(bytes);
+      this.noteInput('end');
+      return bytes;
+    };
+    const takeInput = () => {
+      const chunk = streams.takeInput();
+      this.noteInput(chunk);
+      return chunk;
+    };
+    return { ...streams, readInput, takeInput };
+  }
+
+  /** @param line what the user has typed at a prompt; undefined at the end of the input */
+  noteLine(line: string | undefined): void {
+    this.noteInput(line === undefined ? 'end' : toBytes(`${line}\n`));
+  }
+
+  noteFile(path: string, bytes: Uint8Array): void {
+    if (this.hasRoomFor(bytes)) this.draft.files.set(path, bytes);
+    this.draft.isRowOutdated = true;
+  }
+
+  noteSignal(exitCode: number): void {
+    this.draft.signal = exitCode;
+  }
+
+  /** Ends the current step. */
+  beginWait(): void {
+    const { draft } = this;
+    if (draft.hasNews) this.quietPolls = 0;
+    const isNeeded = draft.row === undefined && this.quietPolls < pollsToReact;
+    if (isNeeded && this.unstored.length < maxUnstoredSteps) this.unstored.push(draft);
+    this.quietPolls++;
+    this.draft = new Draft(false);
+  }
+
+  /** @param liveMs the cluster time, if a live clock has moved since the last transaction */
+  noteTransaction(store: ClusterStore, liveMs: number | undefined): void {
+    const { draft } = this;
+    if (liveMs !== undefined && draft.times.length < maxTimesPerStep) {
+      draft.times.push([draft.transactions, liveMs]);
+      draft.isRowOutdated = true;
+    }
+    if (draft.transactions++ > 0) return;
+    const meta = store.view.meta(stepsMetaName);
+    if (meta !== this.seenMeta) this.quietPolls = 0;
+    this.seenMeta = meta;
+    draft.position = stepTotals(meta)?.count;
+    for (const earlier of this.unstored) earlier.position ??= draft.position;
+  }
+
+  /**
+   * Stores the steps so far. Call it in a transaction that has changed the cluster.
+   * @param random the state of the random generator at the beginning of the transaction
+   */
+  save(store: ClusterStore, random: string): void {
+    const meta = store.view.meta(stepsMetaName);
+    const totals = stepTotals(meta);
+    if (!totals) return;
+    if (this.draft.row && meta !== this.writtenMeta) this.continueAfterOthers();
+    if (!this.draft.isRowOutdated) return;
+    let { count, size } = totals;
+    for (const draft of [...this.unstored, this.draft]) {
+      const id = draft.row?.id ?? count++;
+      if (draft.isFirst) this.firstStepId = id;
+      const json = JSON.stringify(this.stepOf(draft, id, random));
+      size += json.length - (draft.row?.size ?? 0);
+      if (Math.max(size, this.readSize) > maxStepsSize) {
+        store.setMeta(stepsMetaName, tooManySteps);
+        return;
+      }
+      store.putStep(id, json);
+      draft.row = { id, size: json.length };
+    }
+    this.unstored = [];
+    this.draft.isRowOutdated = false;
+    this.writtenMeta = `${count} ${size}`;
+    this.seenMeta = this.writtenMeta;
+    store.setMeta(stepsMetaName, this.writtenMeta);
+  }
+
+  /** Another command has changed the cluster during this step. The stored part of the step stays as it is. */
+  private continueAfterOthers(): void {
+    const stored = this.draft;
+    this.draft = new Draft(false);
+    this.draft.input.push(...stored.input.slice(this.storedChunks));
+    this.draft.hasInputEnded = stored.hasInputEnded;
+  }
+
+  private stepOf(draft: Draft, id: number, random: string): StoredStep {
+    const { from, isTerminal } = this.place;
+    const { input, files, times, signal, position } = draft;
+    this.firstRandom ??= random;
+    this.storedChunks = input.length;
+    const isEarlier = draft !== this.draft;
+    return {
+      ...(draft.isFirst
+        ? {
+            words: this.words,
+            ...(from && { from }),
+            ...(isTerminal?.() && { terminal: true }),
+            ...(!isEarlier && { random: this.firstRandom }),
+          }
+        : { of: this.firstStepId ?? -1 }),
+      ...(isEarlier && position !== undefined && position < id && { after: position }),
+      ...(signal !== undefined && { signal }),
+      ...(input.length > 0 && { input: contentOf(concatBytes(input)) }),
+      ...(draft.hasInputEnded && { end: true }),
+      ...(files.size > 0 && { files: Object.fromEntries([...files].map(([path, bytes]) => [path, contentOf(bytes)])) }),
+      ...(times.length > 0 && { times }),
+    };
+  }
+
+  private noteInput(chunk: InputChunk): void {
+    if (chunk === 'nothing' || this.hasInputEnded) return;
+    if (chunk === 'end') {
+      this.hasInputEnded = true;
+      this.draft.hasInputEnded = true;
+    } else if (chunk.length > 0 && this.hasRoomFor(chunk)) {
+      // The reader may use the chunk's memory again.
+      this.draft.input.push(concatBytes([chunk]));
+    }
+    this.draft.isRowOutdated = true;
+  }
+
+  private hasRoomFor({ length }: Uint8Array): boolean {
+    this.readSize += length;
+    return this.readSize <= maxStepsSize;
+  }
+}
