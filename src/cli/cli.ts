@@ -35,6 +35,7 @@ import { addRehearseCommand } from './rehearse';
 import { addReplicationCommand } from './replication';
 import { addResetCommand } from './reset';
 import { addServeCommand } from './serve';
+import { addOpenCommand, addShareCommand } from './share';
 import { addShellCommand } from './shell';
 import { addSnapshotCommand } from './snapshot';
 import { addStatusCommand } from './status';
@@ -75,6 +76,8 @@ const commandGroups: Readonly<Record<string, Readonly<Record<string, () => AddCo
     snapshot: () => addSnapshotCommand,
     export: () => addExportCommand,
     import: () => addImportCommand,
+    share: () => addShareCommand,
+    open: () => addOpenCommand,
   },
   'Change the cluster:': {
     broker: () => addBrokerCommand,

@@ -2,7 +2,7 @@ import { type Command, Option } from 'commander';
 import { defaultProfileId, profiles } from '../base/profiles/profiles';
 import type { CliContext } from '../features/command/context';
 import { type InitOptions, initCluster } from '../features/setup/init';
-import { maxControllers } from '../sim/cluster/newNodes';
+import { maxBrokers, maxControllers } from '../sim/cluster/newNodes';
 import { maxNodeId } from '../sim/model/nodeIds';
 import { invalidValue, keyValue, wholeNumber } from './arguments';
 import { example } from './help';
@@ -20,7 +20,7 @@ export function addInitCommand(program: Command, context: CliContext): void {
     .option(
       '--brokers <n>',
       'number of brokers; their ids skip 101 to 199, which the controllers get',
-      wholeNumber(1, 1000),
+      wholeNumber(1, maxBrokers),
       3,
     )
     .addOption(

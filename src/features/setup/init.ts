@@ -186,7 +186,10 @@ const reservedConfigs = ['broker.id', 'node.id', 'process.roles', 'controller.qu
 const dirConfigs = ['log.dirs', 'log.dir', 'metadata.log.dir'];
 
 /** Returns the problem of `--broker-config`, if any. It includes Kafka's start-up checks, run for a sample broker. */
-function configProblem({ profile, brokerConfig = {} }: InitOptions): Phrase | undefined {
+export function configProblem({
+  profile,
+  brokerConfig = {},
+}: Pick<InitOptions, 'profile' | 'brokerConfig'>): Phrase | undefined {
   const reservedName = reservedConfigs.find((name) => name in brokerConfig);
   if (reservedName !== undefined) return ['kafka-lab sets {0} for each node itself', reservedName];
   const sharedDirConfig = dirConfigs.find((name) => name in brokerConfig && !brokerConfig[name]!.includes('{id}'));

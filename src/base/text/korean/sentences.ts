@@ -23,6 +23,7 @@ import { recordSentences } from './records';
 import { rehearsalSentences } from './rehearse';
 import { repairSentences } from './repair';
 import { serverSentences } from './servers';
+import { shareSentences } from './share';
 import { siteSentences } from './site';
 import { siteStorageSentences } from './siteStorage';
 import { statusSentences } from './status';
@@ -62,6 +63,7 @@ export const korean = {
   ...fileErrorSentences,
   ...repairSentences,
   ...serverSentences,
+  ...shareSentences,
   ...verdictSentences,
   ...siteSentences,
   ...siteStorageSentences,

@@ -23,7 +23,7 @@ export interface StartOptions extends FormatOption {
   readonly lang?: string;
 }
 
-const maxRandomSeed = 9999;
+export const maxRandomSeed = 9999;
 const recentCount = 8;
 
 /**

@@ -1,0 +1,46 @@
+import { type Command, Option } from 'commander';
+import { profiles } from '../base/profiles/profiles';
+import { type CliContext, CliUsageError } from '../features/command/context';
+import { maxLevel } from '../features/drills/scenario';
+import { type OpenOptions, open } from '../features/share/open';
+import { type ShareOptions, share } from '../features/share/share';
+import { wholeNumber } from './arguments';
+import { example } from './help';
+
+/** `kafka-lab share`: prints a link to the cluster, to a lab or to a drill. */
+export function addShareCommand(program: Command, context: CliContext): void {
+  program
+    .command('share')
+    .description('print a link that contains the cluster, or names a lab or a drill')
+    .option('--site <address>', 'address of the site that opens the link; default: KAFKA_LAB_SITE')
+    .addOption(new Option('--lab [lab]', "a lab's number or id; default: the active lab").conflicts('drill'))
+    .option('--drill [drill]', "a drill's number; default: the current drill, or the seed chooses")
+    .option('--seed <number>', 'with --lab or --drill: chooses the scenario', wholeNumber(1))
+    .option('--level <number>', 'with --drill: the level; default: 1', wholeNumber(1, maxLevel))
+    .addOption(new Option('--profile <profile>', "with --lab: Kafka's version and mode").choices(Object.keys(profiles)))
+    .addHelpText(
+      'after',
+      example('kafka-lab share', 'kafka-lab share --lab 1', 'kafka-lab share --drill --seed 42 --level 2'),
+    )
+    .action((options: ShareOptions) => share(context, options));
+}
+
+/** `kafka-lab open`: loads a link, and moves between opened links and the user's own work. */
+export function addOpenCommand(program: Command, context: CliContext): void {
+  program
+    .command('open')
+    .argument('[link...]', 'a link, - for standard input, or the name of an opened link; default: list them')
+    .description('load a link of kafka-lab share; your own work stays as it is')
+    .option('--yes', 'run the commands without asking')
+    .addOption(new Option('--back', 'return to your own work').conflicts('delete'))
+    .option('--delete <name>', 'delete an opened link with your work in it')
+    .addHelpText(
+      'after',
+      example('kafka-lab share > link.txt', 'kafka-lab open - --yes < link.txt', 'kafka-lab open --back'),
+    )
+    .action((pieces: readonly string[], options: OpenOptions) => {
+      if (pieces.length > 0 && (options.back || options.delete !== undefined))
+        throw new CliUsageError(['--back and --delete cannot be used with a link']);
+      return open(context, pieces, options);
+    });
+}

@@ -1,0 +1,33 @@
+import { shellText } from '../../base/text/shell';
+import { toolNames } from '../../kafka/tools/registry';
+import type { Step } from '../../storage/sessions/steps';
+
+/**
+ * The commands of kafka-lab that a link may run. They change only the cluster. Everything else is forbidden, also a
+ * command that is added later. Kafka's tools are all allowed, because they can reach only the simulation.
+ */
+const allowed: Readonly<Record<string, readonly string[] | 'without subcommands'>> = {
+  broker: ['start', 'stop', 'kill', 'add', 'remove'],
+  controller: ['start', 'stop', 'kill', 'add'],
+  fault: ['pause', 'resume', 'slow-follower', 'lose-ack', 'lose-disk', 'fill-disk', 'cut', 'delay', 'clear'],
+  clock: ['advance', 'step', 'manual', 'live'],
+  migrate: ['next', 'rollback'],
+  replication: ['stepwise', 'settled'],
+  produce: 'without subcommands',
+  settle: 'without subcommands',
+};
+
+const shownLength = 80;
+
+/** The beginning of the first command that a link may not run. */
+export function firstForbiddenCommand(steps: readonly Step[]): string | undefined {
+  const words = steps.find((step) => step.words && !isAllowed(step.words))?.words;
+  return words && shellText(words.slice(0, 3)).slice(0, shownLength);
+}
+
+function isAllowed([name = '', command = '', subcommand = '']: readonly string[]): boolean {
+  if (toolNames.includes(name)) return true;
+  if (name !== 'kafka-lab' || !Object.hasOwn(allowed, command)) return false;
+  const subcommands = allowed[command]!;
+  return subcommands === 'without subcommands' || subcommands.includes(subcommand);
+}

@@ -1,0 +1,121 @@
+import { utf8Length } from '../../base/bytes';
+import type { Message } from '../../base/text/phrase';
+import { knowledgeOf } from '../../sim/model/knowledge';
+import { parseStoredPlan } from '../../storage/files/createCluster';
+import type { ClusterSession } from '../../storage/sessions/clusterSession';
+import {
+  type Step,
+  type StoredStep,
+  stepsInOrder,
+  stepsMetaName,
+  stepTotals,
+  tooManySteps,
+} from '../../storage/sessions/steps';
+import { type CliContext, CliRefusal } from '../command/context';
+import { firstForbiddenCommand } from './allowedCommands';
+import { type ClusterLink, type LinkPlan, linkLimits } from './link';
+import { linkToJson } from './linkJson';
+import { fragmentOf, readLink } from './linkText';
+import { type ClusterDigests, digestsOf, TooMuchWork, withRebuiltCluster } from './rebuild';
+
+/** The cluster exists, but only an export can carry it. */
+export class NoLinkPossible extends CliRefusal {
+  constructor(readonly reason: Message) {
+    super(['No link can hold this cluster: {0}. Send a file instead: kafka-lab export cluster.klab', reason]);
+  }
+}
+
+/** A link's fragment, and what its sender should know. */
+export interface MadeLink {
+  readonly fragment: string;
+  readonly notes: readonly Message[];
+}
+
+/** Makes the link of the current cluster, and tests it on a temporary one. @throws NoLinkPossible, ClusterFileError */
+export async function makeClusterLink(context: CliContext): Promise<MadeLink> {
+  const { link, history } = context.withCluster(context.path, readCluster);
+  const withoutRandom = link.steps.map(({ random: _, ...step }) => step);
+  // The states of the random generator make a link longer, so it gets them only if it needs them.
+  for (const steps of [withoutRandom, link.steps]) {
+    const fragment = fittingFragment({ ...link, steps });
+    const rebuilt = await digestsOfLink(context, fragment);
+    if (rebuilt.check === link.check) return { fragment, notes: notesOf(link, rebuilt.history === history) };
+  }
+  throw new NoLinkPossible([
+    'its commands give another cluster when they run again, for example because they ran at the same time',
+  ]);
+}
+
+function readCluster(session: ClusterSession): { readonly link: ClusterLink; readonly history: string } {
+  return session.read((view) => {
+    const steps = recordedSteps(session);
+    const { check, history } = digestsOf(view);
+    const running = session.runningMembers.hasOtherProcess || undefined;
+    return {
+      link: { kind: 'cluster', plan: planOf(view.meta('made')!), steps, endMs: view.nowMs, running, check },
+      history,
+    };
+  });
+}
+
+function recordedSteps({ view, store }: ClusterSession): readonly Step[] {
+  if (knowledgeOf(view)) throw new NoLinkPossible(['it is a copy of a real cluster, which no commands have made']);
+  const meta = view.meta(stepsMetaName);
+  if (meta === tooManySteps) throw tooLarge();
+  const totals = stepTotals(meta);
+  if (!totals) throw new NoLinkPossible(['an older kafka-lab created it, and did not store what its commands read']);
+  const steps = stepsInOrder(store.firstSteps(totals.count).map((json) => JSON.parse(json) as StoredStep));
+  const forbidden = firstForbiddenCommand(steps);
+  if (forbidden?.startsWith('kafka-lab serve')) throw new NoLinkPossible(['real clients have changed it']);
+  if (forbidden !== undefined) throw new NoLinkPossible(['a link may not run {0}', forbidden]);
+  if (steps.filter(({ words }) => words).length > linkLimits.commands)
+    throw new NoLinkPossible(['it has more than {0} commands', linkLimits.commands]);
+  return steps;
+}
+
+function planOf(json: string): LinkPlan {
+  const plan = parseStoredPlan(json);
+  return { ...plan, profile: plan.profile.id, seed: String(plan.seed) };
+}
+
+function tooLarge(): NoLinkPossible {
+  return new NoLinkPossible(['its commands and their input have more than {0} bytes', linkLimits.unpackedBytes]);
+}
+
+/** If the link is too long, it keeps only one time of each step. @throws NoLinkPossible */
+function fittingFragment(link: ClusterLink): string {
+  if (utf8Length(linkToJson(link)) > linkLimits.unpackedBytes) throw tooLarge();
+  const exact = fragmentOf(link);
+  if (exact.length <= linkLimits.characters) return exact;
+  const steps = link.steps.map((step) => (step.times ? { ...step, times: step.times.slice(0, 1) } : step));
+  const shorter = fragmentOf({ ...link, steps });
+  if (shorter.length <= linkLimits.characters) return shorter;
+  throw new NoLinkPossible([
+    'the link would have {0} characters, and the limit is {1}',
+    shorter.length,
+    linkLimits.characters,
+  ]);
+}
+
+async function digestsOfLink(context: CliContext, fragment: string): Promise<ClusterDigests> {
+  try {
+    return await withRebuiltCluster(context, readLink(fragment) as ClusterLink, (_, digests) => digests);
+  } catch (error) {
+    if (error instanceof TooMuchWork) throw new NoLinkPossible(error.limit);
+    throw error instanceof CliRefusal ? new NoLinkPossible(['{0}', error.phrase]) : error;
+  }
+}
+
+const mentionsSecret = /password|secret|jaas|scram|digest/i;
+
+function notesOf(link: ClusterLink, hasSameHistory: boolean): readonly Message[] {
+  const notes: Message[] = [['The link contains your commands, with their records and the files that they read.']];
+  if (mentionsSecret.test(linkToJson(link)))
+    notes.push(['It seems to contain a password. Everybody who gets the link can read it.']);
+  if (!hasSameHistory)
+    notes.push([
+      'The link gives the same nodes, topics, records and groups. Some times, ids or events in the history differ.',
+    ]);
+  if (link.running) notes.push(["A consumer is still running. In the link's cluster it has stopped without notice."]);
+  return notes;
+}

@@ -1,0 +1,68 @@
+import type { ProfileId } from '../../base/profiles/profile';
+import type { ClockMode } from '../../storage/sessions/clock';
+import { maxStepsSize, type Step } from '../../storage/sessions/steps';
+
+// docs/links.md describes the format. Later releases must open every link that an earlier one has made.
+
+export const linkFormat = 1;
+
+/** What a link may contain, and what it may cause. */
+export const linkLimits = {
+  /** The fragment. Windows allows 32,767 characters in a command line. */
+  characters: 30_000,
+  unpackedBytes: maxStepsSize,
+  commands: 1000,
+  /** See `ReplayControl.spend`. Each transaction and each wait counts too. */
+  work: 500_000,
+  realSeconds: 120,
+} as const;
+
+/** The choices of `kafka-lab init`. */
+export interface LinkPlan {
+  readonly profile: ProfileId;
+  /** A decimal number. */
+  readonly seed: string;
+  readonly brokers: number;
+  readonly firstId?: number | undefined;
+  readonly controllers: number;
+  readonly combined: boolean;
+  readonly dynamicQuorum?: boolean | undefined;
+  readonly clock: ClockMode;
+  readonly timeZone?: string | undefined;
+  readonly startMs: number;
+  readonly brokerConfigs: Readonly<Record<string, string>>;
+  /** The history names this command as the cause of the new cluster. It never runs. */
+  readonly words: readonly string[];
+}
+
+export interface ClusterLink {
+  readonly kind: 'cluster';
+  readonly plan: LinkPlan;
+  readonly steps: readonly Step[];
+  /** The cluster's time when it was shared. */
+  readonly endMs: number;
+  /** Consumers were still running then. Otherwise a command that does not end counts as killed after its last step. */
+  readonly running?: true | undefined;
+  /** See `ClusterDigests`. */
+  readonly check: string;
+}
+
+/** A lab of the package. */
+export interface LabLink {
+  readonly kind: 'lab';
+  readonly id: string;
+  readonly profile?: ProfileId | undefined;
+  /** The scenario, as in `lab start --seed`. */
+  readonly seed?: number | undefined;
+}
+
+/** A drill of the package. */
+export interface DrillLink {
+  readonly kind: 'drill';
+  readonly seed: number;
+  readonly level: number;
+  /** See `drillKey`. */
+  readonly key: string;
+}
+
+export type Link = ClusterLink | LabLink | DrillLink;

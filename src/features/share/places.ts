@@ -1,0 +1,51 @@
+import { withFileErrors } from '../../host/files/fileErrors';
+import { requireTrusted } from '../../host/files/ownership';
+import { fileSystem } from '../../host/host';
+import { join } from '../../host/paths';
+import { removeEmptyFolder } from '../../storage/files/createCluster';
+import { removeEmptyHome } from '../../storage/files/removeCluster';
+import {
+  activeLab,
+  activeLink,
+  clusterFileIn,
+  linkHome,
+  linksFolderName,
+  setActiveLink,
+} from '../../storage/locations/clusterPaths';
+import type { Link } from './link';
+import { linkToJson } from './linkJson';
+import { shortHash } from './linkText';
+
+// Each opened link has a folder below the user's own one (`base`). This folder is the link's *place*.
+
+/** The same link always gets the same place, so opening it again continues the work there. */
+export function placeNameOf(link: Link): string {
+  return `link-${shortHash(linkToJson(link), 8)}`;
+}
+
+export function isPlaceName(text: string): boolean {
+  return /^link-[0-9a-f]{8}$/.test(text);
+}
+
+/** Whether commands would find a cluster in this place. */
+export function isOpened(base: string, name: string): boolean {
+  const home = linkHome(base, name);
+  return fileSystem().exists(clusterFileIn(home)) || activeLab(home) !== undefined;
+}
+
+/** The names of all places, sorted. @throws ClusterFileError */
+export function placeNames(base: string): readonly string[] {
+  const folder = join(base, linksFolderName);
+  if (!fileSystem().exists(folder)) return [];
+  return withFileErrors(folder, 'read', () => fileSystem().list(folder).filter(isPlaceName).sort());
+}
+
+/** Deletes a place with everything in it, and the folders that are empty then. @throws ClusterFileError */
+export function removePlace(base: string, name: string): void {
+  const home = linkHome(base, name);
+  requireTrusted(clusterFileIn(home), base);
+  if (activeLink(base) === name) setActiveLink(base, undefined);
+  withFileErrors(home, 'written', () => fileSystem().removeTree(home));
+  removeEmptyFolder(join(base, linksFolderName));
+  removeEmptyHome(clusterFileIn(base));
+}

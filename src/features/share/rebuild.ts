@@ -1,0 +1,104 @@
+import { profiles } from '../../base/profiles/profiles';
+import type { Message } from '../../base/text/phrase';
+import { inScratchFolder } from '../../host/files/scratchFolder';
+import { currentHost } from '../../host/host';
+import { currentCommand } from '../../host/process/commandState';
+import type { StoredCluster } from '../../sim/model/storedCluster';
+import { createCluster } from '../../storage/files/createCluster';
+import { clusterFileIn } from '../../storage/locations/clusterPaths';
+import type { Step } from '../../storage/sessions/steps';
+import { type CliContext, CliRefusal } from '../command/context';
+import { groupOverviews } from '../overview/groups';
+import type { ClusterLink } from './link';
+import { shortHash } from './linkText';
+import { ReplayedCommand } from './replayedCommand';
+import { ReplayWorld } from './replayWorld';
+
+/** The commands of a link need more work than a link may cause. */
+export class TooMuchWork extends CliRefusal {
+  constructor(readonly limit: Message) {
+    super(['The link was not opened: {0}', limit]);
+  }
+}
+
+/** What a cluster is compared by. */
+export interface ClusterDigests {
+  /** A short hash of the state, without times: nodes, topics, settings, faults, records, groups and their offsets. */
+  readonly check: string;
+  readonly history: string;
+}
+
+export function digestsOf(view: StoredCluster): ClusterDigests {
+  const groups = groupOverviews(view).map(({ group, members, offsets }) => [
+    group,
+    members,
+    offsets.map(({ topic, partition, offset }) => [topic, partition, offset]),
+  ]);
+  return {
+    check: shortHash(view.audit.stateDigest() + JSON.stringify(groups), 12),
+    history: view.audit.historyDigest(),
+  };
+}
+
+/**
+ * Runs a link's commands on a new cluster in a temporary folder.
+ * @param use gets the cluster's file, which is deleted afterwards
+ * @throws TooMuchWork, ClusterFileError
+ */
+export function withRebuiltCluster<T>(
+  context: CliContext,
+  link: ClusterLink,
+  use: (path: string, digests: ClusterDigests) => T,
+): Promise<T> {
+  return inScratchFolder('link', async (folder) => {
+    const { plan } = link;
+    const path = clusterFileIn(folder);
+    createCluster(path, { ...plan, profile: profiles[plan.profile], seed: BigInt(plan.seed) }, context.wallClock);
+    const world = new ReplayWorld(context, folder);
+    let digests: ClusterDigests;
+    try {
+      digests = await runSteps(context, world, link);
+    } catch (error) {
+      throw world.exceededLimit ? new TooMuchWork(world.exceededLimit) : error;
+    }
+    return use(path, digests);
+  });
+}
+
+async function runSteps(context: CliContext, world: ReplayWorld, link: ClusterLink): Promise<ClusterDigests> {
+  const commands = new Map<number, ReplayedCommand>();
+  const lastStepOf = new Map(link.steps.map(({ of }, index) => [of ?? index, index]));
+  try {
+    for (const [index, step] of link.steps.entries()) {
+      const id = step.of ?? index;
+      if (step.words) {
+        await letUserInterrupt();
+        setRandomGenerator(world, step);
+        commands.set(id, new ReplayedCommand(context, world, step));
+      }
+      const command = commands.get(id)!;
+      await (step.words ? command.start() : command.resume(step));
+      if (lastStepOf.get(id) === index && !link.running) command.kill();
+      world.spend(1);
+    }
+    world.moveLiveClockTo(link.endMs);
+    return world.withSession((session) => {
+      // This stores the time of a live clock.
+      session.advance(0);
+      return session.read(digestsOf);
+    });
+  } finally {
+    for (const command of commands.values()) command.kill();
+  }
+}
+
+async function letUserInterrupt(): Promise<void> {
+  if (currentCommand().ownsProcess) await currentHost().processes.handleSignals();
+}
+
+/** Commands that ran at the same time may have drawn other numbers than in their replay. This ends the difference. */
+function setRandomGenerator(world: ReplayWorld, { random, times }: Step): void {
+  if (random === undefined) return;
+  world.moveLiveClockTo(times?.[0]?.[1] ?? 0);
+  world.withSession((session) => session.setRandomState(random));
+}

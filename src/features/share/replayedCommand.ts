@@ -1,0 +1,122 @@
+import { concatBytes, toText } from '../../base/bytes';
+import type { CommandState } from '../../host/interfaces/processes';
+import { runWithState } from '../../host/process/commandState';
+import { Output } from '../../host/terminal/output';
+import type { InputChunk, Streams } from '../../host/terminal/streams';
+import { closeSessions, openSessions } from '../../storage/sessions/openSessions';
+import { bytesOfContent, type Step } from '../../storage/sessions/steps';
+import type { CliContext } from '../command/context';
+import type { ReplayWorld } from './replayWorld';
+
+const lineBreak = 0x0a;
+
+/**
+ * A command of a link. It runs from one wait to the next, and has only the input and the files of its steps. Its output
+ * is thrown away.
+ */
+export class ReplayedCommand {
+  private readonly state: CommandState;
+  private readonly files = new Map<string, Uint8Array>();
+  private input: Uint8Array = new Uint8Array();
+  private hasInputEnded = false;
+  private times: Step['times'] = [];
+  private transactions = 0;
+  /** Continues the command after its wait. Undefined unless it waits. */
+  private endWait: ((signal: number | undefined) => void) | undefined;
+  private endStep: () => void = () => undefined;
+
+  constructor(
+    private readonly context: Pick<CliContext, 'runAsProgram'>,
+    private readonly world: ReplayWorld,
+    private readonly firstStep: Step,
+  ) {
+    const command = {
+      readFile: (path: string) => this.readFile(path),
+      sleep: async (ms: number) => (ms > 0 ? this.wait() : void world.spend(1)),
+    };
+    this.state = world.newState(command, firstStep.from, () => this.beginTransaction());
+  }
+
+  /** Runs the command until it waits or ends. */
+  start(): Promise<void> {
+    const [name, ...argv] = this.firstStep.words!;
+    return this.runStep(this.firstStep, () => {
+      void this.context.runAsProgram(name!, argv, this.streams()).finally(() => this.endStep());
+    });
+  }
+
+  /** Ends the command's wait, and runs it until the next one. Does nothing if the command has ended. */
+  async resume(step: Step): Promise<void> {
+    const { endWait } = this;
+    this.endWait = undefined;
+    if (endWait) await this.runStep(step, () => endWait(step.signal));
+  }
+
+  /** Never continues the command, as if its process was killed. */
+  kill(): void {
+    this.endWait = undefined;
+    runWithState(this.state, () => {
+      for (const session of openSessions()) session.runningMembers.forgetOwnMembers();
+      closeSessions();
+    });
+  }
+
+  private runStep(step: Step, run: () => void): Promise<void> {
+    if (step.input !== undefined) this.input = concatBytes([this.input, bytesOfContent(step.input)]);
+    this.hasInputEnded ||= step.end === true;
+    for (const [path, content] of Object.entries(step.files ?? {})) this.files.set(path, bytesOfContent(content));
+    this.times = step.times;
+    this.transactions = 0;
+    const stepEnd = new Promise<void>((resolve) => {
+      this.endStep = resolve;
+    });
+    // In a browser, the state applies only until this promise settles.
+    return runWithState(this.state, () => {
+      run();
+      return stepEnd;
+    });
+  }
+
+  private beginTransaction(): void {
+    const time = this.times?.find(([transaction]) => transaction === this.transactions);
+    this.transactions++;
+    if (time) this.world.moveLiveClockTo(time[1]);
+  }
+
+  private wait(): Promise<number | undefined> {
+    return new Promise((resolve) => {
+      this.endWait = resolve;
+      this.endStep();
+    });
+  }
+
+  private readFile(path: string): Uint8Array {
+    const bytes = this.files.get(path);
+    if (!bytes) throw Object.assign(new Error(`The link has no file ${path}`), { code: 'ENOENT' });
+    return bytes;
+  }
+
+  private streams(): Streams {
+    return {
+      output: new Output(() => undefined),
+      readInput: () => this.take(this.input.length),
+      takeInput: (): InputChunk => {
+        if (this.input.length > 0) return this.take(this.input.length);
+        return this.hasInputEnded ? 'end' : 'nothing';
+      },
+      readLine: async () => {
+        while (!this.input.includes(lineBreak) && !this.hasInputEnded) await this.wait();
+        const line = this.take(this.input.indexOf(lineBreak) + 1);
+        return line.length === 0 ? undefined : toText(line.subarray(0, -1));
+      },
+      isTerminal: () => this.firstStep.terminal === true,
+      language: undefined,
+    };
+  }
+
+  private take(length: number): Uint8Array {
+    const taken = this.input.subarray(0, length);
+    this.input = this.input.subarray(length);
+    return taken;
+  }
+}

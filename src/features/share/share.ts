@@ -1,0 +1,75 @@
+import type { ProfileId } from '../../base/profiles/profile';
+import type { Message } from '../../base/text/phrase';
+import { currentCommand } from '../../host/process/commandState';
+import { activeLab } from '../../storage/locations/clusterPaths';
+import { drillLabId } from '../../storage/locations/drillFolder';
+import { type CliContext, CliUsageError } from '../command/context';
+import { localized } from '../command/language';
+import { type MadeLink, makeClusterLink } from './clusterLink';
+import { activeDrillLink, labLink, newDrillLink } from './exercises';
+import { fragmentOf } from './linkText';
+
+export interface ShareOptions {
+  readonly site?: string;
+  /** True if the option has no value. */
+  readonly lab?: string | true;
+  readonly drill?: string | true;
+  readonly seed?: number;
+  readonly level?: number;
+  readonly profile?: ProfileId;
+}
+
+/** The address of a link if no site is set. */
+export const pageFileName = 'kafka-lab.html';
+
+/** `kafka-lab share`. Standard output gets only the link. */
+export async function share(context: CliContext, options: ShareOptions): Promise<void> {
+  const site = siteAddress(options.site);
+  const { fragment, notes } = await makeLink(context, options);
+  context.out(`${site ?? pageFileName}#${fragment}`);
+  const usage: Message = ['To open it, paste it into the page kafka-lab.html, or run: kafka-lab open LINK'];
+  for (const note of site === undefined ? [usage, ...notes] : notes) context.err(localized(context, note));
+}
+
+/** @throws NoLinkPossible, CliRefusal, CliUsageError */
+export async function makeLink(context: CliContext, options: ShareOptions): Promise<MadeLink> {
+  const { lab, drill, seed, level, profile } = options;
+  if (seed !== undefined && lab === undefined && drill === undefined) throw needs('--seed', '--lab, --drill');
+  if (level !== undefined && drill === undefined) throw needs('--level', '--drill');
+  if (profile !== undefined && lab === undefined) throw needs('--profile', '--lab');
+  if (lab !== undefined) {
+    const link = labLink(context, lab === true ? undefined : lab, options);
+    return { fragment: fragmentOf(link), notes: [['The link starts the lab {0} from its beginning.', link.id]] };
+  }
+  const namesDrill = typeof drill === 'string' || seed !== undefined || level !== undefined;
+  const usesDrillCluster = activeLab(context.home) === drillLabId;
+  if (drill === undefined && !usesDrillCluster) return makeClusterLink(context);
+  const link =
+    usesDrillCluster && !namesDrill
+      ? activeDrillLink(context)
+      : newDrillLink(context.packageFolder, drill === true ? undefined : drill, options);
+  return {
+    fragment: fragmentOf(link),
+    notes: [
+      [
+        'The link starts the drill with seed {0}, level {1} from its beginning. It hides the cause.',
+        link.seed,
+        link.level,
+      ],
+    ],
+  };
+}
+
+function needs(option: string, other: string): CliUsageError {
+  return new CliUsageError(["option '{0}' needs '{1}'", option, other]);
+}
+
+function siteAddress(option: string | undefined): string | undefined {
+  const address = option ?? currentCommand().environment.KAFKA_LAB_SITE;
+  if (!address) return undefined;
+  if (/^(?:https?|file):\/\/[^\s#]+$/i.test(address)) return address;
+  throw new CliUsageError([
+    '{0} must be the address of the site. It begins with https://, http:// or file://, and has no # and no space',
+    option === undefined ? 'KAFKA_LAB_SITE' : '--site',
+  ]);
+}
