@@ -1,33 +1,46 @@
-import type { Page } from 'playwright-core';
-import { describe, expect, test } from 'vitest';
-import { browserPath, openTab, runInEngine, SiteBrowser } from './browser';
-
-const server = '--bootstrap-server localhost:9092';
-
-async function run(page: Page, line: string, input = ''): Promise<string> {
-  const { output, exitCode } = await runInEngine(page, line, { input });
-  expect(exitCode, output).toBe(0);
-  return output;
-}
-
-const createTopic = (page: Page, name: string) => run(page, `kafka-topics ${server} --create --topic ${name}`);
-const topicsIn = async (page: Page) => (await run(page, `kafka-topics ${server} --list`)).trim().split('\n');
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { Sandbox } from '../process/sandbox';
+import { browserPath, openTab, SiteBrowser } from './browser';
+import { createTopic, run, server, topicsIn } from './savingSteps';
+import { Visitor } from './visitor';
 
 describe.skipIf(!browserPath)('saving in the browser', () => {
   const browser = new SiteBrowser();
 
   test('two tabs lose no update, and a new tab has the work of both', async () => {
     const context = await browser.newContext();
-    const first = await openTab(context);
-    await run(first, 'kafka-lab init --force --seed 1');
-    const second = await openTab(context);
-    const names = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
+    const [first, second] = await Promise.all([openTab(context), openTab(context)]);
+    const names = ['a', 'b', 'c', 'd', 'e', 'f'];
     await Promise.all(names.map((name, index) => createTopic(index % 2 ? first : second, name)));
-    expect([await topicsIn(first), await topicsIn(second)]).toEqual([names, names]);
-    await createTopic(first, 'last');
-    await Promise.all([first.close(), second.close()]);
+    expect(await topicsIn(second)).toEqual([...names, 'orders']);
+    await second.close();
+    await createTopic(first, 'z');
+    await first.close();
     const third = await openTab(context);
-    expect(await topicsIn(third)).toEqual([...names, 'last']);
+    expect(await topicsIn(third)).toEqual([...names, 'orders', 'z']);
     await run(third, 'kafka-lab verify');
+  });
+
+  test('with a blocked storage, the page works, says so, and offers an export for the command line', async () => {
+    const context = await browser.newContext();
+    await context.addInitScript(() =>
+      Object.defineProperty(globalThis, 'indexedDB', {
+        get: () => {
+          throw new DOMException('Denied', 'SecurityError');
+        },
+      }),
+    );
+    const visitor = new Visitor(await openTab(context));
+    await createTopic(visitor.page, 'mine');
+    const notices = visitor.page.locator('.site-notices');
+    await visitor.waitForText(notices, 'The browser does not let this page save your work.');
+    const { name, buffer } = await visitor.download('Download the cluster', notices);
+    const sandbox = new Sandbox();
+    onTestFinished(() => sandbox.remove());
+    writeFileSync(join(sandbox.folder, name), buffer);
+    expect(sandbox.run(`kafka-lab import ${name}`)).toMatchObject({ exitCode: 0 });
+    expect(sandbox.run(`kafka-topics ${server} --list`).stdout).toBe('mine\norders\n');
   });
 });

@@ -8,6 +8,7 @@ import { engine } from '../page/engineClient';
 import { language, translate } from '../page/preferences';
 import { Problem } from '../page/problem';
 import { useEngineAnswer } from '../page/useEngineAnswer';
+import { EraseButton } from '../storage/eraseButton';
 import { activePlace, focusTerminal, runInTerminal } from '../terminal/page/openTerminals';
 import { EditorDialog } from './editorDialog';
 import type { FileKind } from './fileKinds';
@@ -185,6 +186,9 @@ function FilesDialog({ dropped, onClose }: { readonly dropped: readonly File[]; 
         })}
       </ul>
       {files.length > maxListedFiles && <p>{translate(['and {0} more', files.length - maxListedFiles])}</p>}
+      <div class="site-actions">
+        <EraseButton />
+      </div>
       {edited && <EditorDialog file={edited.file} savedText={edited.text} onClose={closeEditor} />}
       {confirmation && <ConfirmationDialog confirmation={confirmation} onClose={() => setConfirmation(undefined)} />}
     </Dialog>

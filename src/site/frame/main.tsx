@@ -3,10 +3,12 @@ import '../page/controls.css';
 import { announceWrittenFiles } from '../files/transfers';
 import { followLessons } from '../lesson/currentLesson';
 import { engine } from '../page/engineClient';
+import { announceStorageProblems } from '../storage/storageNotices';
 import { Frame } from './frame';
 
 // The engine answers in order, so the first prompt already finds this cluster.
 engine().makeFirstCluster();
 followLessons();
 announceWrittenFiles();
+announceStorageProblems();
 render(<Frame />, document.getElementById('page')!);

@@ -1,5 +1,6 @@
 import { proxy, type Remote } from 'comlink';
 import { homeFolder } from '../../host/browser/browserHost';
+import { listenToOtherTabs } from '../../host/browser/otherTabs';
 import type { KeeperLink } from '../../host/browser/saving/fileKeeper';
 import { SavingHooks } from '../../host/browser/saving/savingHooks';
 import { runProcess, useSchedulerHooks, wakeSleepers } from '../../host/browser/scheduler';
@@ -8,6 +9,7 @@ import type { MemoryFiles } from '../../host/memory/memoryFiles';
 
 /** Loads the user's folder in the worker, and saves its changes from now on. */
 export async function startSaving(files: MemoryFiles, vfs: MemoryVfs, page: Remote<KeeperLink>): Promise<void> {
+  listenToOtherTabs();
   const hooks = new SavingHooks({
     files,
     vfs,

@@ -4,15 +4,14 @@ export const siteStorageSentences = {
     '다른 탭에서 명령을 실행 중입니다. 그 명령이 끝나면 이 탭이 이어서 실행됩니다.',
   'Another tab changed the same files before this tab could save them. The versions of this tab are in {0}.':
     '이 탭이 저장하기 전에 다른 탭이 같은 파일을 변경했습니다. 이 탭의 파일은 {0}에 보관했습니다.',
-  "The browser's storage is full, so your latest work is not saved. Export it before you close this tab.":
-    '브라우저 저장 공간이 가득 차서 최근 작업을 저장하지 못했습니다. 탭을 닫기 전에 내보내세요.',
-  'The browser does not let this page save your work. Export it before you close this tab.':
-    '브라우저가 저장을 차단해서 작업이 저장되지 않습니다. 탭을 닫기 전에 내보내세요.',
-  'A newer version of this page uses the storage, so this tab cannot save. Export your work before you close it.':
-    '새 버전의 페이지가 저장소를 사용하고 있어서 이 탭에서는 저장할 수 없습니다. 탭을 닫기 전에 작업을 내보내세요.',
-  'Your work is saved again.': '작업이 다시 저장되고 있습니다.',
-  'Export the cluster': '클러스터 내보내기',
-  'Erase…': '초기화…',
+  "The browser's storage is full, so your latest work is not saved. Download it before you close this tab.":
+    '브라우저 저장 공간이 가득 차서 최근 작업을 저장하지 못했습니다. 탭을 닫기 전에 다운로드하세요.',
+  'The browser does not let this page save your work. Download it before you close this tab.':
+    '브라우저가 저장을 차단해서 작업이 저장되지 않습니다. 탭을 닫기 전에 다운로드하세요.',
+  'A newer version of this page uses the storage, so this tab cannot save. Download your work before you close it.':
+    '새 버전의 페이지가 저장소를 사용하고 있어서 이 탭에서는 저장할 수 없습니다. 탭을 닫기 전에 작업을 다운로드하세요.',
+  'Saving works again. All your work is saved.': '다시 저장할 수 있습니다. 모든 작업을 저장했습니다.',
+  'Erase everything…': '모두 지우기…',
   'Erase everything?': '모두 지울까요?',
   'This removes all clusters, files and lab progress from this browser, also in other tabs. It cannot be undone.':
     '이 브라우저의 모든 클러스터, 파일, 실습 진행 상황을 지웁니다. 다른 탭에도 적용되며 되돌릴 수 없습니다.',

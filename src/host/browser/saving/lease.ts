@@ -1,3 +1,4 @@
+import { openChannel } from '../openChannel';
 import type { Ticket } from './browserStorage';
 import type { GuardedStorage } from './guardedStorage';
 import { uniqueId } from './savedTree';
@@ -26,7 +27,7 @@ export interface LeaseListener {
 /** The right to run commands. Only one tab has it at a time, and the tabs get it in the order in which they ask. */
 export class Lease {
   readonly tab = `kafka-lab tab ${uniqueId()}`;
-  private readonly channel = openChannel();
+  private readonly channel = openChannel('kafka-lab lease');
   private hasWebLock = false;
   private isQueued = false;
   private unanswered = 0;
@@ -107,15 +108,6 @@ export class Lease {
 
   private send(message: Message): void {
     this.channel?.postMessage(message);
-  }
-}
-
-function openChannel(): BroadcastChannel | undefined {
-  try {
-    return new BroadcastChannel('kafka-lab lease');
-  } catch {
-    // Firefox refuses it if the user has blocked the storage.
-    return undefined;
   }
 }
 
