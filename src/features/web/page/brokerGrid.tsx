@@ -28,7 +28,7 @@ interface BrokerGridProps extends Shown {
 const maxLostRecordsShown = 6;
 /** The width that the partitions' names need, and the width that a broker's column needs. */
 const namesEm = 10;
-const brokerEm = 6.5;
+const brokerEm = 6;
 
 /** The CSS class for the size of the rows. Fewer rows are drawn larger. */
 function density(rows: number): 'few' | 'some' | 'many' {
