@@ -7,17 +7,19 @@ import { writeLicenses } from './licenses.mjs';
 import { libraryPaths, moduleTable } from './moduleTable.mjs';
 import { writeSqlite } from './sqlite.mjs';
 import { writeToolLaunchers } from './toolLaunchers.mjs';
+import { buildWithUsedSentences } from './usedSentences.mjs';
 
 mkdirSync('dist', { recursive: true });
 const [modules, page, clientPaths] = await Promise.all([
   // Compiles the program into the text of one file, from which the loader takes single modules.
   moduleTable('src/host/loader/loader.ts', 'src/main.ts'),
-  build({
+  buildWithUsedSentences(build, {
     entryPoints: ['src/features/web/page/page.tsx'],
     outfile: 'dist/page.js',
     bundle: true,
     minify: true,
     target: 'es2022',
+    charset: 'utf8',
     jsx: 'automatic',
     jsxImportSource: 'preact',
     metafile: true,
@@ -25,7 +27,7 @@ const [modules, page, clientPaths] = await Promise.all([
   writeKafkaClient(),
 ]);
 await writeSqlite();
-writeLicenses([...libraryPaths, ...clientPaths, ...Object.keys(page.metafile.inputs)]);
+writeLicenses([...libraryPaths, ...clientPaths, ...Object.keys(page.metafile?.inputs ?? {})]);
 // Replace the file instead of overwriting it, because a running command may still load modules from the old file.
 writeFileSync('dist/modules.new', modules);
 renameSync('dist/modules.new', 'dist/modules.js');

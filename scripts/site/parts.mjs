@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
+import { buildWithUsedSentences } from '../usedSentences.mjs';
 import { bundle, projectFolder } from './bundles.mjs';
 
 /** @typedef {{ name: string, content: string | Buffer, isLate: boolean }} Part */
@@ -65,7 +66,7 @@ export async function buildParts() {
   const [worker, film, ...libraries] = await Promise.all([
     build({ entryPoints: ['src/site/worker/main.ts'], plugins: [loadLibrariesLate] }),
     // `kafka-lab timeline` writes this page into a file.
-    build({ entryPoints: ['src/features/web/page/page.tsx'] }),
+    buildWithUsedSentences(build, { entryPoints: ['src/features/web/page/page.tsx'] }),
     ...Object.values(lateLibraries).map((contents) =>
       build({ stdin: { contents, resolveDir: projectFolder }, globalName: 'kafkaLabLibrary' }),
     ),
