@@ -30,13 +30,15 @@ export interface FeedOwner extends Pick<CliContext, 'packageFolder' | 'pause' | 
   readonly translate: Translator;
   /** Selects the topics that are shown; by default all except Kafka's internal topics. */
   readonly hasTopic?: ((name: string) => boolean) | undefined;
+  /** The log lines of one command cannot be read in slices. If it has more records than this, no lines are shown. */
+  readonly maxLogRecords?: number;
   /** Runs a short piece of the feed's work while no command runs. It may skip the work: the feed asks again. */
   runSlice(work: (access: ClusterAccess) => void): Promise<void>;
   send(update: PictureUpdate): void;
 }
 
-/** Real time after which a slice stops replaying the history, ms. */
-const replayBudgetMs = 25;
+/** Real time after which a slice begins no further work, ms. */
+const sliceMs = 25;
 /** After a slice, the feed rests this many times as long as the slice took. That leaves the processor to commands. */
 const restFactor = 2;
 const maxRestMs = 1000;
@@ -50,7 +52,9 @@ export class PictureFeed {
   private path: string | undefined;
   private fingerprint = '';
   private replay: { readonly film: Film; readonly logs: LogTail } | undefined;
+  private isPresentSent = true;
   private isPastSent = true;
+  private isPastNext = false;
   /** Real time at which the cluster's next timer is due, such as the end of a session. */
   private dueMs = Number.POSITIVE_INFINITY;
   private restUntilMs = 0;
@@ -75,9 +79,13 @@ export class PictureFeed {
     }
   }
 
+  private get isAllSent(): boolean {
+    return this.isPresentSent && this.isPastSent;
+  }
+
   private async sleep(wakeUp: WakeUp): Promise<boolean> {
     const { owner } = this;
-    if (this.isPastSent) {
+    if (this.isAllSent) {
       const fileToWatch = this.present?.kind === 'missing' ? undefined : this.path;
       if (!(await sleepUntilChange(owner, wakeUp, fileToWatch, this.dueMs - owner.wallClock()))) return false;
     }
@@ -97,10 +105,8 @@ export class PictureFeed {
       isMissing = !pathExists(path);
       const fingerprint = fileFingerprint(path);
       const hasChanged = fingerprint !== this.fingerprint || this.present?.kind !== 'cluster' || startMs >= this.dueMs;
-      if (!hasChanged && this.isPastSent) return;
-      access.withCluster(path, (session) =>
-        session.read((view) => (hasChanged ? this.sendPresent(view) : this.sendPast(view))),
-      );
+      if (!hasChanged && this.isAllSent) return;
+      access.withCluster(path, (session) => session.read((view) => this.read(view, hasChanged)));
       this.fingerprint = fingerprint;
     } catch (error) {
       this.showNoCluster({ kind: isMissing ? 'missing' : 'unreadable', reason: translate(phraseOf(error)) });
@@ -108,25 +114,42 @@ export class PictureFeed {
     this.restUntilMs = wallClock() + Math.min(maxRestMs, restFactor * (wallClock() - startMs));
   }
 
-  private sendPresent(view: StoredCluster): void {
-    const { hasTopic, translate, packageFolder, wallClock } = this.owner;
-    const startMs = wallClock();
+  /**
+   * Sends a changed present, and then as much of the past as the time allows. If the present took all the time, the
+   * next slice is for the past alone. So the past also advances while the cluster changes all the time.
+   */
+  private read(view: StoredCluster, hasChanged: boolean): void {
+    const { wallClock, packageFolder, hasTopic, translate, maxLogRecords } = this.owner;
+    const endMs = wallClock() + sliceMs;
+    const isLate = () => wallClock() > endMs;
     if (!this.replay) {
-      const logs = new LogTail(packageFolder);
+      const logs = new LogTail(packageFolder, maxLogRecords);
       this.replay = { logs, film: new Film(hasTopic, translate, logs) };
     }
-    const scene = { ...sceneOf(view, hasTopic && { hasTopic }), logLines: this.replay.logs.linesAt(view) };
+    const { logs, film } = this.replay;
+    this.isPresentSent &&= !hasChanged;
+    if (!this.isPresentSent && !this.isPastNext) {
+      this.sendPresent(view, logs);
+      this.isPastSent = false;
+      this.isPastNext = isLate();
+      if (this.isPastNext) return;
+    }
+    this.isPastNext = false;
+    const part = film.framesSinceLastCall(view, isLate);
+    if (part.frames.length > 0 || part.isFirst) this.owner.send({ name: 'past', data: part });
+    this.isPastSent = part.isLast;
+    // If the history was too long to read its log lines at once, the film has now read them in parts.
+    const scene = this.present?.kind === 'cluster' ? this.present.scene : undefined;
+    if (part.isLast && scene?.logLines?.length === 0 && logs.linesAt(view).length > 0) this.isPresentSent = false;
+  }
+
+  private sendPresent(view: StoredCluster, logs: LogTail): void {
+    const { hasTopic, wallClock } = this.owner;
+    const scene = { ...sceneOf(view, hasTopic && { hasTopic }), logLines: logs.linesAt(view) };
     const next = scene.clockMode === 'live' ? dueEvents(view)[0] : undefined;
     this.dueMs = next ? wallClock() + Math.max(0, next.atMs - view.nowMs) : Number.POSITIVE_INFINITY;
     this.show({ kind: 'cluster', scene });
-    // The past must advance even if the cluster changes before every slice.
-    this.sendPast(view, startMs);
-  }
-
-  private sendPast(view: StoredCluster, startMs = this.owner.wallClock()): void {
-    const part = this.replay!.film.framesSinceLastCall(view, () => this.owner.wallClock() > startMs + replayBudgetMs);
-    this.isPastSent = part.isLast;
-    if (part.frames.length > 0 || part.isFirst) this.owner.send({ name: 'past', data: part });
+    this.isPresentSent = true;
   }
 
   private showNoCluster(present: Present): void {
@@ -143,6 +166,8 @@ export class PictureFeed {
   private dropReplay(): void {
     this.replay?.film.close();
     this.replay = undefined;
+    this.isPresentSent = true;
     this.isPastSent = true;
+    this.isPastNext = false;
   }
 }

@@ -65,6 +65,8 @@ export class Film {
   /** The nodes whose process has ended itself. The replayed cluster has no history from which to read that. */
   private readonly exitedIds = new Set<number>();
   private metadataLog = new MetadataLogReader();
+  /** The latest records of the metadata log since the previous frame. */
+  private metadata: readonly MetadataEntry[] = [];
   private overviewCache = new TopicCache<TopicPartitions>();
   private countCache = new TopicCache<PartitionCounts>();
   /** The latest log lines at the previous frame. The next frame gets only the lines that are not among them. */
@@ -83,7 +85,7 @@ export class Film {
 
   /**
    * Returns the history since the last call.
-   * @param shouldPause is called after each frame. If it returns true, this call ends, and the next one continues there
+   * @param shouldPause is called after each record. If it returns true, this call ends, and the next one continues there
    */
   framesSinceLastCall(view: StoredCluster, shouldPause: () => boolean = () => false): FilmPart {
     // Start again at the first call, and if replayed records no longer exist, for example after an undo.
@@ -97,6 +99,7 @@ export class Film {
       this.exitedIds.clear();
       this.lastEventRow = 0;
       this.metadataLog = new MetadataLogReader();
+      this.metadata = [];
       this.overviewCache = new TopicCache();
       this.countCache = new TopicCache();
     }
@@ -106,7 +109,6 @@ export class Film {
     const past = this.past!;
     const partitions: ScenePartition[] = [];
     const frames: Frame[] = [];
-    let metadata: MetadataEntry[] = [];
     const scope = {
       overviewCache: this.overviewCache,
       countCache: this.countCache,
@@ -118,10 +120,15 @@ export class Film {
       this.countCache.invalidate(entry.record);
       if (entry.record.type === 'NodeProcessRecord') this.noteProcess(entry.record);
       const newMetadata = scope.isForTimeline ? [] : this.metadataLog.read(entry);
-      if (newMetadata.length > 0) metadata = [...metadata, ...newMetadata].slice(-maxMetadataPerFrame);
+      if (newMetadata.length > 0) this.metadata = [...this.metadata, ...newMetadata].slice(-maxMetadataPerFrame);
+    };
+    let isPaused = false;
+    const pauses = () => {
+      isPaused = shouldPause();
+      return isPaused;
     };
     // A moment is the state after the last record of one cause.
-    for (const { offset, timeMs, cause } of past.moments(view, onRecord)) {
+    for (const { offset, timeMs, cause } of past.moments(view, onRecord, pauses)) {
       const { partitions: scenePartitions, ...scene } = this.withExits(sceneOf(past.view, scope));
       const events = (this.events.get(cause.id) ?? []).map((group) => eventOverview(group, this.translate));
       this.events.delete(cause.id);
@@ -137,16 +144,16 @@ export class Film {
           why: this.translate === english ? causeText(cause) : this.translate(causePhrase(cause)),
           events,
           weight: weightOf(events),
-          metadata,
+          metadata: this.metadata,
           logLines,
           scene,
           partitions: indices,
         });
-      metadata = [];
+      this.metadata = [];
       this.lastSceneJson = sceneJson;
-      if (shouldPause()) return { isFirst, partitions, frames, isLast: false };
+      if (pauses()) break;
     }
-    return { isFirst, partitions, frames, isLast: true };
+    return { isFirst, partitions, frames, isLast: !isPaused };
   }
 
   close(): void {

@@ -30,8 +30,14 @@ export interface PastCluster {
    * Replays the next records, and yields after the last record of each command or timer. `view` shows that moment
    * until the iteration continues.
    * @param onRecord receives each record
+   * @param shouldPause is called between two records of one command or timer. If it returns true, the iteration ends,
+   * and the next one continues there
    */
-  moments(source: StoredCluster, onRecord: (entry: HistoryEntry) => void): Iterable<PastMoment>;
+  moments(
+    source: StoredCluster,
+    onRecord: (entry: HistoryEntry) => void,
+    shouldPause?: () => boolean,
+  ): Iterable<PastMoment>;
   close(): void;
 }
 

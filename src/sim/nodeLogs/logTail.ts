@@ -7,8 +7,8 @@ import { readLogTexts } from './texts';
 export type TailLine = Pick<NodeLogLine, 'timeMs' | 'node' | 'level' | 'message'> & { readonly offset: number };
 
 const maxLines = 6;
-/** If the history has more unread records than this, no lines are shown. Reading them would take a second or longer. */
-const maxNewRecords = 20_000;
+/** Reading more records than this would take a second or longer. */
+const defaultMaxNewRecords = 20_000;
 const maxMessageLength = 400;
 
 /** The last important lines of all nodes, at any moment of the history. */
@@ -16,8 +16,14 @@ export class LogTail {
   private logs: NodeLogs | undefined;
   private lines: TailLine[] = [];
 
-  /** @param packageFolder the folder of the installed kafka-lab package, which has the templates of the lines */
-  constructor(private readonly packageFolder: string) {}
+  /**
+   * @param packageFolder the folder of the installed kafka-lab package, which has the templates of the lines
+   * @param maxNewRecords if the history has more unread records than this, no lines are shown
+   */
+  constructor(
+    private readonly packageFolder: string,
+    private readonly maxNewRecords = defaultMaxNewRecords,
+  ) {}
 
   /** @param offset the last history record to include. If it is undefined, the result is for the current time. */
   linesAt(view: StoredCluster, offset?: number): readonly TailLine[] {
@@ -29,7 +35,7 @@ export class LogTail {
         onLine: (line) => this.addLine(line),
       });
     }
-    if ((offset ?? view.past.lastOffset()) - this.logs.offset > maxNewRecords) return [];
+    if ((offset ?? view.past.lastOffset()) - this.logs.offset > this.maxNewRecords) return [];
     this.logs.read(view, offset);
     if (offset === undefined) return this.lines.slice(-maxLines);
     const untilMs = view.recordTimeMs(offset) ?? view.nowMs;

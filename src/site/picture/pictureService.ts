@@ -14,6 +14,9 @@ import { withSession } from '../../storage/sessions/openSessions';
 /** Receives the updates on the page. */
 export type UpdateListener = (update: PictureUpdate) => void;
 
+/** Reading the log lines of more records would delay a typed command noticeably. */
+const maxLogRecords = 1500;
+
 const place = { folder: homeFolder, environment: {} };
 
 const clusterAccess: ClusterAccess = {
@@ -37,6 +40,7 @@ export class PictureService {
     const feed = new PictureFeed({
       packageFolder: currentHost().packageFolder,
       wallClock: Date.now,
+      maxLogRecords,
       translate: translatorFor(language),
       pause: async (ms) => {
         await new Promise((resolve) => setTimeout(resolve, ms));

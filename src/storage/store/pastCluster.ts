@@ -38,7 +38,7 @@ export class ReplayedCluster implements PastCluster {
   }
 
   /** Replays the new records of `source`. Pauses (yields) after the last record of each command or timer. */
-  *moments(source: Source, onRecord: (entry: HistoryEntry) => void): Iterable<PastMoment> {
+  *moments(source: Source, onRecord: (entry: HistoryEntry) => void, shouldPause?: () => boolean): Iterable<PastMoment> {
     const copiers = [
       new BatchCopier(source.db, this.db, 'batch', 'record'),
       new BatchCopier(source.db, this.db, 'cleaned_batch', 'cleaning'),
@@ -47,6 +47,7 @@ export class ReplayedCluster implements PastCluster {
     for (const entry of history(source, { firstOffset: (this.lastRecord?.offset ?? -1) + 1 })) {
       const { offset, timeMs, record, cause } = entry;
       if (current && current.cause.id !== cause.id) yield this.showMoment(source, current);
+      else if (current && shouldPause?.()) return this.markAsReplayed(source, current.offset);
       for (const copier of copiers) copier.copyUpTo(offset);
       this.replay.apply(record);
       onRecord(entry);
@@ -62,9 +63,13 @@ export class ReplayedCluster implements PastCluster {
   /** Makes `view` show the state at this moment. */
   private showMoment(source: Source, moment: PastMoment): PastMoment {
     this.replay.flush();
-    this.lastRecord = { offset: moment.offset, text: recordText(source, moment.offset) };
+    this.markAsReplayed(source, moment.offset);
     this.view.nowMs = moment.timeMs;
     return moment;
+  }
+
+  private markAsReplayed(source: Source, offset: number): void {
+    this.lastRecord = { offset, text: recordText(source, offset) };
   }
 }
 
