@@ -1,30 +1,23 @@
-import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import { request } from 'node:http';
-import { delimiter, join } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Sandbox } from '../../process/sandbox';
+import { browserPath } from '../../site/browser';
 import { expectWithinTimeLimit } from '../../soon';
+import { pictureFlaws } from './pictureFlaws';
+import { startWeb } from './startWeb';
 
-const browserPath = (process.env.PATH ?? '')
-  .split(delimiter)
-  .flatMap((folder) => ['chromium', 'chromium-browser', 'google-chrome'].map((name) => join(folder, name)))
-  .find((path) => existsSync(path));
 if (!browserPath) console.warn('No chromium on the PATH: the page is not tested in a browser.');
 
 const sandbox = new Sandbox();
 /** The processes to stop after the tests. */
-const servers: { kill(signal: NodeJS.Signals): unknown }[] = [];
+const servers: { stop(): void }[] = [];
 let address: URL;
 
-/** Starts a command that keeps running, and returns the page's address from its output. */
 async function startServer(command: string): Promise<URL> {
-  const { child } = sandbox.start(command, /* input: stays open */ null);
-  servers.push(child);
-  let text = '';
-  while (!/http:\S+/.test(text)) text += String((await once(child.stdout!, 'data'))[0]);
-  return new URL(/http:\S+/.exec(text)![0]);
+  const server = await startWeb(sandbox, command);
+  servers.push(server);
+  return server.address;
 }
 
 /** Sends a GET request, or a POST request if there is a body. Returns the HTTP status. */
@@ -50,7 +43,7 @@ beforeAll(async () => {
 });
 
 afterAll(() => {
-  for (const server of servers) server.kill('SIGINT');
+  for (const server of servers) server.stop();
   sandbox.remove();
 });
 
@@ -142,6 +135,65 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     await page.getByRole('button', { name: 'broker 1 start' }).click();
     await page.locator('[data-replica="orders-0@1"].in-sync').waitFor();
     expect(sandbox.run('kafka-lab events').stdout).toContain('by kafka-lab broker start 1');
+  });
+
+  test('shows the command of a button while the pointer is still on the broker', async () => {
+    expect(await page.locator('.answer code').textContent()).toBe('$ kafka-lab broker start 1');
+  });
+
+  test('works with the keyboard alone', async () => {
+    await page.reload();
+    await page.locator('.events li').first().waitFor();
+    const focused = () => page.locator(':focus');
+    const press = async (...keys: string[]) => {
+      for (const key of keys) await page.keyboard.press(key);
+    };
+    const describes = (hasText: string) => page.locator('output', { hasText }).waitFor();
+    while (!(await page.evaluate("document.activeElement.matches('.brokers')"))) await press('Tab');
+    await press('ArrowDown', 'ArrowRight', 'ArrowDown');
+    await describes('Broker 2 leads orders-0');
+    await press('Enter');
+    await describes('Record 0 "tea"');
+    await press('ArrowUp', 'Tab', 'Tab');
+    expect(await focused().getAttribute('aria-label')).toBe('broker 2 kill');
+    await press('Enter');
+    await page.locator('[aria-label="broker 2 start"]:focus').waitFor();
+    await page.locator('.announcer', { hasText: 'broker 2: process killed. broker 2 unavailable' }).waitFor();
+    await page.getByRole('slider').focus();
+    await press('ArrowLeft');
+    await page.getByRole('columnheader', { name: 'broker 2, alive' }).waitFor();
+    await press('End');
+    await page.getByRole('columnheader', { name: 'broker 2, killed, not noticed for' }).waitFor();
+  });
+
+  test('gives a screen reader the partitions as a table', async () => {
+    const row = page.getByRole('row', { name: /^orders-0 3 of 3 in sync/ });
+    expect(await row.getByRole('cell').nth(1).ariaSnapshot()).toContain(
+      '★ leader log end offset 2, high watermark 2 tea: committed milk: committed',
+    );
+  });
+
+  test('cuts nothing off at 360 and 640 pixels, and passes axe', async () => {
+    for (const [width, colorScheme] of [
+      [360, 'dark'],
+      [640, 'light'],
+    ] as const) {
+      await page.setViewportSize({ width, height: 640 });
+      await page.emulateMedia({ colorScheme });
+      expect(await pictureFlaws(page), `${width} pixels`).toEqual([]);
+    }
+  });
+
+  test('moves nothing if the user prefers reduced motion', async () => {
+    const movingCount = () =>
+      page.evaluate(
+        () =>
+          [...document.querySelectorAll('*')].filter((each) => getComputedStyle(each).transitionDuration !== '0s')
+            .length,
+      );
+    expect(await movingCount()).toBeGreaterThan(0);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    expect(await movingCount()).toBe(0);
   });
 
   test('continues with a new cluster that replaces this one', async () => {
