@@ -49,5 +49,7 @@ export interface CompletionSources {
   readonly snapshots: () => readonly string[];
   /** The labs that come with the package: the number of each lab, with its title as the description. */
   readonly labs: () => readonly Candidate[];
+  /** The names of the opened links (`kafka-lab open`). */
+  readonly links?: () => readonly string[];
   readonly drills?: DrillWords;
 }

@@ -24,6 +24,20 @@ const repairArguments: Source = (sources, _, [part, id]) => {
   return part === 'link' ? [...nodes, ...candidatesOf(['controllers', 'zookeeper', 'clients'])] : [];
 };
 
+const openedLinks: Source = ({ links }) => candidatesOf(links?.() ?? []);
+
+/** Sources of the values of options that only one kafka-lab command has. */
+const optionSources: Readonly<Record<string, Source>> = {
+  'share --lab': ({ labs }) => labs(),
+  'share --drill': ({ drills }) => drills?.drills() ?? [],
+  'open --delete': openedLinks,
+};
+
+/** Offers the value of the option at the end of `before`. Undefined if `optionSources` has no entry for it. */
+export function completeCliOption(before: readonly string[], sources: CompletionSources): Completions | undefined {
+  return before[0] === 'kafka-lab' ? optionSources[`${before[1]} ${before.at(-1)}`]?.(sources, '', []) : undefined;
+}
+
 /** Sources of arguments, by kafka-lab command. The result 'files' means: offer file names. */
 const argumentSources: Readonly<Record<string, Source>> = {
   'broker stop': nodesWhere(isBroker, hasProcess),
@@ -65,6 +79,7 @@ const argumentSources: Readonly<Record<string, Source>> = {
   'exam start': () => 'files',
   export: () => 'files',
   import: () => 'files',
+  open: openedLinks,
   completion: () => candidatesOf(['bash', 'zsh', 'fish']),
 };
 

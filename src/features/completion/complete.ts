@@ -1,7 +1,7 @@
 import { hasProcess } from '../../sim/model/liveness';
 import type { ClusterView } from '../../sim/model/turn';
 import { type Candidate, type CompletionSources, type Completions, candidatesOf, completeList } from './candidates';
-import { completeCliArgument } from './cliArguments';
+import { completeCliArgument, completeCliOption } from './cliArguments';
 import { configurations, entities, liveValues } from './liveValues';
 import type { HelpOption, ToolHelp } from './toolHelp';
 
@@ -33,7 +33,7 @@ async function allCompletions({ before, current }: TypedLine, sources: Completio
     const word = rest[index]!;
     const option = help.options.find(({ name }) => name === word);
     if (option?.takesValue && index === rest.length - 1)
-      return completeOptionValue(option, { before, current }, sources);
+      return completeCliOption(before, sources) ?? completeOptionValue(option, { before, current }, sources);
     if (option?.takesValue) index++;
     if (word.startsWith('-')) continue;
     if (help.commands.some(({ name }) => name === word)) {

@@ -4,6 +4,7 @@ import { maxStepsSize, type Step } from '../../storage/sessions/steps';
 
 // docs/links.md describes the format. Later releases must open every link that an earlier one has made.
 
+/** The format of new links. */
 export const linkFormat = 1;
 
 /** What a link may contain, and what it may cause. */

@@ -31,6 +31,7 @@ export function linkToJson(link: Link): string {
   return JSON.stringify({ ...link, steps });
 }
 
+/** The refusal of a link that is intact, but has content that it may not have. */
 export function invalidLink(reason: Message): CliRefusal {
   return new CliRefusal(['The link is not valid: {0}', reason]);
 }

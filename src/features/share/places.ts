@@ -23,6 +23,7 @@ export function placeNameOf(link: Link): string {
   return `link-${shortHash(linkToJson(link), 8)}`;
 }
 
+/** Whether `placeNameOf` could have made this text. */
 export function isPlaceName(text: string): boolean {
   return /^link-[0-9a-f]{8}$/.test(text);
 }

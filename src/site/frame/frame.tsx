@@ -2,6 +2,9 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { FilesButton } from '../files/filesDialog';
 import { Guide } from '../lesson/guide';
+import { LinkDialog } from '../link/linkDialog';
+import { LinkBar } from '../link/openedLinks';
+import { ShareButton } from '../link/shareButton';
 import { Notices } from '../page/notices';
 import { useObservable } from '../page/observable';
 import { language, translate } from '../page/preferences';
@@ -29,9 +32,12 @@ export function Frame() {
           {translate(['Go to the terminal'])}
         </button>
         <Header>
+          <ShareButton />
+          <LinkDialog />
           <CopyButton />
           <FilesButton />
         </Header>
+        <LinkBar />
         <Notices />
       </header>
       <main

@@ -15,6 +15,7 @@ import { innerCommandState } from '../../host/process/commandState';
 import { FileService } from '../files/fileService';
 import { makeFirstCluster } from '../lesson/firstCluster';
 import { LessonService } from '../lesson/lessonService';
+import { LinkService } from '../link/linkService';
 import { tryCopy } from '../paste/tryCopy';
 import { PictureService } from '../picture/pictureService';
 import { startSaving } from '../storage/startSaving';
@@ -49,6 +50,7 @@ export async function startEngine(keeper: Remote<KeeperLink>) {
     picture: proxy(new PictureService()),
     lessons: proxy(new LessonService()),
     files: proxy(new FileService()),
+    links: proxy(new LinkService()),
     makeFirstCluster,
     tryCopy,
   };

@@ -121,7 +121,7 @@ function writeId(home: string, file: string, id: string | undefined): void {
   );
 }
 
-/** The folder that contains a cluster's file. For the file of the active lab or link, it is the folder that has them. */
+/** The folder that contains a cluster's file. For the active lab or link, it is the user's own folder. */
 export function homeOf(clusterFile: string): string {
   const folder = dirname(clusterFile);
   const grandparent = dirname(dirname(folder));

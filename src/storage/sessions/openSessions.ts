@@ -42,6 +42,7 @@ export async function withRecorder<T>(recorder: StepRecorder, action: () => Prom
   }
 }
 
+/** The recorder that `withRecorder` has given to the current command. */
 export function currentRecorder(): StepRecorder | undefined {
   return recorders.get(currentCommand());
 }

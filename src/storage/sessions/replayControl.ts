@@ -1,5 +1,6 @@
 import type { ClockState } from './clock';
 
+/** Storing this many bytes of a batch is one unit of work. */
 export const bytesPerUnit = 100;
 
 /** Takes the place of the real time while the commands of a link run, and limits their work. */

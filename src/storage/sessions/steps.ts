@@ -45,6 +45,7 @@ export const maxStepsSize = 500_000;
  * that number are undone. A cluster without this row stores no steps.
  */
 export const stepsMetaName = 'steps';
+/** The value of that row in a new cluster. */
 export const noStepsYet = '0 0';
 /** The value of that row after the steps have exceeded `maxStepsSize`. */
 export const tooManySteps = 'full';
@@ -55,10 +56,12 @@ export function stepTotals(meta: string | undefined): { readonly count: number; 
   return found ? { count: Number(found[1]), size: Number(found[2]) } : undefined;
 }
 
+/** The form of bytes in JSON. */
 export function contentOf(bytes: Uint8Array): Content {
   return currentPlatform().algorithms.isUtf8(bytes) ? toText(bytes) : { base64: toText(bytes, 'base64') };
 }
 
+/** The reverse of `contentOf`. */
 export function bytesOfContent(content: Content): Uint8Array {
   return typeof content === 'string' ? toBytes(content) : toBytes(content.base64, 'base64');
 }

@@ -95,7 +95,9 @@ describe('a link from a stranger', () => {
     'does not have the drill': () => framed('{"kind":"drill","seed":1,"level":1,"key":""}'),
     'more than 500000 units of work': () => linkWith([step(create('a')), step(bigWrite)]),
   };
-  const bigWrite = `kafka-producer-perf-test --topic a --num-records 100 --record-size 900000 --throughput -1 --producer-props bootstrap.servers=localhost:9092`;
+  const bigWrite =
+    'kafka-producer-perf-test --topic a --num-records 100 --record-size 900000 --throughput -1 ' +
+    '--producer-props bootstrap.servers=localhost:9092';
   test.each(Object.keys(refused))('is refused with "%s", and leaves nothing', async (message) => {
     const user = new User();
     const { stderr, exitCode } = await user.run(`kafka-lab open --yes ${refused[message]!()}`);

@@ -7,7 +7,8 @@ import { server, User } from './user';
 
 const createOrders = `kafka-topics ${server} --create --topic orders --partitions 2 --replication-factor 2`;
 const events = 'kafka-lab events --format json';
-const readOrders = `kafka-console-consumer ${server} --topic orders --from-beginning --timeout-ms 1000 --property print.timestamp=true`;
+const consumeOrders = `kafka-console-consumer ${server} --topic orders`;
+const readOrders = `${consumeOrders} --from-beginning --timeout-ms 1000 --property print.timestamp=true`;
 const usualNotes =
   'To open it, paste it into the page kafka-lab.html, or run: kafka-lab open LINK\n' +
   'The link contains your commands, with their records and the files that they read.\n';

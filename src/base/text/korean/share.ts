@@ -94,4 +94,33 @@ export const shareSentences = {
   'Opened links: {0}': '열어 둔 링크: {0}',
   'There is no opened link {0}. See them with: kafka-lab open':
     '열어 둔 링크 중에 {0}{이/가} 없습니다. 목록 보기: kafka-lab open',
+
+  Share: '공유',
+  'Share a link': '링크 공유',
+  'The cluster as it is now': '현재 상태의 클러스터',
+  'The lab from its beginning': '실습을 처음부터',
+  'Making the link and testing it...': '링크를 만들어 검증하는 중...',
+  'The link': '링크',
+  'Copy the link': '링크 복사',
+  'The link is copied.': '링크를 복사했습니다.',
+  'The browser does not let the page copy. The link is selected, so copy it yourself.':
+    '브라우저가 복사를 허용하지 않습니다. 링크를 선택해 두었으니 직접 복사하세요.',
+  'The receiver opens their own kafka-lab.html, and pastes it under "Open a link".':
+    '받는 사람은 자신의 kafka-lab.html을 열고 "링크 열기"에 붙여 넣으면 됩니다.',
+  'No link can hold this cluster: {0}. Send the export instead.':
+    '이 클러스터는 링크에 담을 수 없습니다: {0}. 대신 내보낸 파일을 보내세요.',
+  'Download the export': '내보낸 파일 다운로드',
+  'Open a link': '링크 열기',
+  'Paste the whole link. You see its commands before anything runs.':
+    '링크 전체를 붙여 넣으세요. 실행하기 전에 명령을 먼저 보여 줍니다.',
+  'Show its commands': '명령 보기',
+  'Reading the link...': '링크를 읽는 중...',
+  'Open the link': '이 링크 열기',
+  'Opening the link...': '링크를 여는 중...',
+  'Links that you have opened': '전에 열었던 링크',
+  'You have opened this link before. You continue where you left it.':
+    '전에 열었던 링크입니다. 하던 곳에서 이어집니다.',
+  'The link is open. Your own cluster stays as it is.': '링크를 열었습니다. 원래 클러스터는 그대로 남아 있습니다.',
+  'You are in an opened link ({0}).': '링크로 연 클러스터를 사용하고 있습니다({0}).',
+  'Back to my own work': '원래 작업으로 돌아가기',
 } as const;

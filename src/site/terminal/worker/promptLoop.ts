@@ -12,6 +12,7 @@ import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { ShellSession } from '../../../host/shell/shellSession';
 import type { Streams } from '../../../host/terminal/streams';
 import { closeSessions } from '../../../storage/sessions/openSessions';
+import { siteVariables } from '../../link/siteVariables';
 import type { TerminalPlace } from '../messages';
 import type { PageLink } from './pageLink';
 import { PageTerminal } from './pageTerminal';
@@ -34,7 +35,7 @@ export class PromptLoop {
     this.terminal = new PageTerminal(link);
     this.session = new ShellSession({
       folder,
-      environment: { HOME: homeFolder, TERM: 'xterm-256color', ...environment },
+      environment: { HOME: homeFolder, TERM: 'xterm-256color', ...siteVariables, ...environment },
       tools: { names: commandNames, run: ({ name, argv }, streams) => runAsProgram(name, argv, streams) },
       startProcess: (action) => void runProcess(this.place(), action),
     });

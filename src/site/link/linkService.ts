@@ -1,0 +1,85 @@
+import type { Result } from '../../base/result';
+import type { Message, Phrase } from '../../base/text/phrase';
+import { NoLinkPossible } from '../../features/share/clusterLink';
+import type { Link } from '../../features/share/link';
+import { readLink } from '../../features/share/linkText';
+import { isOpened, placeNameOf, placeNames } from '../../features/share/places';
+import { type Preview, previewOf } from '../../features/share/preview';
+import { makeLink, pageFileName } from '../../features/share/share';
+import { activeLink, baseHome } from '../../storage/locations/clusterPaths';
+import { asCommand, type Place, runUnseen } from '../worker/serviceCommand';
+import { siteVariables } from './siteVariables';
+
+type Answer<T> = Promise<Result<T, Phrase>>;
+
+/** A link to send, or the reason why only an export can hold the cluster. */
+export type Shared =
+  | { readonly link: string; readonly notes: readonly Message[]; readonly hasSite: boolean }
+  | { readonly link?: undefined; readonly needsExport: Message };
+
+/** A link that the user has received. */
+export interface Received extends Preview {
+  readonly kind: Link['kind'];
+  readonly name: string;
+  /** The user has opened it before, so opening it runs nothing. */
+  readonly isOpened: boolean;
+}
+
+/** The names of the opened links, and the one that commands use. */
+export interface OpenedLinks {
+  readonly names: readonly string[];
+  readonly active: string | undefined;
+}
+
+/** The engine's service `links`. */
+export class LinkService {
+  /** Sets the address of new links. Call it before a terminal opens. */
+  useSite(address: string): void {
+    siteVariables.KAFKA_LAB_SITE = address;
+  }
+
+  /** @param subject 'lab' names the active lab, instead of its present cluster */
+  share(place: Place, subject: 'cluster' | 'lab'): Answer<Shared> {
+    return asCommand(place, async (context): Promise<Shared> => {
+      const site = place?.environment.KAFKA_LAB_SITE || siteVariables.KAFKA_LAB_SITE;
+      try {
+        const { fragment, notes } = await makeLink(context, subject === 'lab' ? { lab: true } : {});
+        return { link: `${site ?? pageFileName}#${fragment}`, notes, hasSite: site !== undefined };
+      } catch (error) {
+        if (error instanceof NoLinkPossible) return { needsExport: error.reason };
+        throw error;
+      }
+    });
+  }
+
+  /** Reads a link, and runs nothing. */
+  read(place: Place, text: string, language: string): Answer<Received> {
+    return asCommand(place, ({ packageFolder }) => {
+      const link = readLink(text);
+      const name = placeNameOf(link);
+      return {
+        ...previewOf(link, packageFolder, language),
+        kind: link.kind,
+        name,
+        isOpened: isOpened(baseHome(), name),
+      };
+    });
+  }
+
+  /**
+   * Opens a link to which the user has agreed. Returns the warnings.
+   * @param text a link, or the name of an opened one
+   */
+  open(place: Place, text: string, language: string): Answer<string> {
+    return asCommand(place, () => runUnseen(['kafka-lab', 'open', '--yes', '--', text], language));
+  }
+
+  /** Returns to the user's own work. */
+  goBack(place: Place, language: string): Answer<string> {
+    return asCommand(place, () => runUnseen(['kafka-lab', 'open', '--back'], language));
+  }
+
+  opened(place: Place): Answer<OpenedLinks> {
+    return asCommand(place, () => ({ names: placeNames(baseHome()), active: activeLink(baseHome()) }));
+  }
+}
