@@ -16,7 +16,7 @@ export function commonCompletion(candidates: readonly string[], typed: string): 
 
 /** The candidates as lines with columns. A long list is cut, and ends with the number of the others. */
 export function candidateLines(candidates: readonly string[], columns: number): string[] {
-  const listed = candidates.slice(0, maxListed).map(escapeControls);
+  const listed = candidates.toSorted().slice(0, maxListed).map(escapeControls);
   const width = Math.max(...listed.map(displayWidth)) + 2;
   const perLine = Math.max(1, Math.floor(columns / width));
   const lines: string[] = [];

@@ -55,3 +55,15 @@ export function pastedKeys(text: string): Key[] {
   const parts = plainText(text).match(/\n|[^\n]+/g) ?? [];
   return parts.map((part) => (part === '\n' ? { name: 'return' } : { name: 'text', text: part }));
 }
+
+/** The Backspace keys and the text that turn `oldText` before the cursor into `newText`. */
+export function keysForChange(oldText: string, newText: string): string {
+  const characters = new Intl.Segmenter();
+  const [removed, added] = [oldText, newText].map((text) =>
+    Array.from(characters.segment(text), ({ segment }) => segment),
+  ) as [string[], string[]];
+  let same = 0;
+  while (same < removed.length && removed[same] === added[same]) same++;
+  // A touch keyboard may type a no-break space for a space.
+  return '\u007f'.repeat(removed.length - same) + added.slice(same).join('').replaceAll('\u00a0', ' ');
+}

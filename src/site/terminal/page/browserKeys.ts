@@ -1,4 +1,5 @@
 import type { Terminal } from '@xterm/xterm';
+import { isTextKey } from './textInput';
 
 /**
  * Leaves some keys to the browser: copying, pasting, zooming, the function keys, and the two ways out of the terminal,
@@ -8,10 +9,10 @@ export function shareKeysWithBrowser(terminal: Terminal): void {
   let followsEscape = false;
   terminal.textarea?.addEventListener('blur', () => (followsEscape = false));
   terminal.attachCustomKeyEventHandler((event) => {
-    if (event.type !== 'keydown') return true;
+    if (event.type !== 'keydown') return !isTextKey(event);
     const leaves = event.key === 'Tab' && (event.shiftKey || followsEscape);
     followsEscape = event.key === 'Escape';
-    if (leaves || /^F\d+$/.test(event.key)) return false;
+    if (leaves || isTextKey(event) || /^F\d+$/.test(event.key)) return false;
     if (!event.ctrlKey || event.altKey) return true;
     // With a Korean or Cyrillic layout, `key` is no Latin letter.
     const key = /^[ -~]$/.test(event.key) ? event.key.toLowerCase() : event.code.replace('Key', '').toLowerCase();

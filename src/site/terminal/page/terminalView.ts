@@ -7,6 +7,7 @@ import { Display } from '../editor/display';
 import { OutputQueue } from '../editor/outputQueue';
 import type { CommandEnd, TerminalPlace, TerminalSettings, ToPage, ToWorker } from '../messages';
 import { scrollByTouch, shareKeysWithBrowser } from './browserKeys';
+import { forgetTextInput, forwardTextInput } from './textInput';
 import { createXterm, pageTheme, textOf } from './xterm';
 
 /** The engine is restarted if it has not even noticed Ctrl-C after this time, ms. */
@@ -81,6 +82,7 @@ export class TerminalView {
     terminal.open(element);
     this.applyPreferences();
     shareKeysWithBrowser(terminal);
+    forwardTextInput(terminal, element);
     scrollByTouch(terminal, element);
     element.addEventListener('focusin', () => this.events.onFocus());
     element.addEventListener('paste', (event) => this.paste(event), { capture: true });
@@ -101,11 +103,13 @@ export class TerminalView {
 
   /** Acts like the keyboard. */
   press(data: string): void {
+    forgetTextInput(this.xterm.terminal);
     this.xterm.terminal.input(data);
   }
 
   /** Puts a command at the present or the next prompt. */
   offer(command: string, options: { readonly runs: boolean }): void {
+    forgetTextInput(this.xterm.terminal);
     this.xterm.terminal.scrollToBottom();
     this.dialogue.offer(command, options);
   }
@@ -211,6 +215,7 @@ export class TerminalView {
     event.stopPropagation();
     const text = event.clipboardData?.getData('text/plain') ?? '';
     if (this.dialogue.kind === 'command' && this.events.takesPaste(text)) return;
+    forgetTextInput(this.xterm.terminal);
     this.xterm.terminal.scrollToBottom();
     this.dialogue.paste(text);
   }

@@ -44,13 +44,13 @@ export class PromptLoop {
   async run(): Promise<void> {
     const { link } = this;
     while (!link.isClosed) {
-      const line = await this.inProcess((streams) => this.readLine(streams));
+      // After a failure, such as a damaged lab, the user needs a prompt to repair it.
+      const line =
+        (await this.inProcess((streams) => this.readLine(streams))) ??
+        (await this.inProcess(() => this.readPlainLine()));
       if (line === 'clear') link.send({ type: 'clear' });
       else if (line === 'exit') link.send({ type: 'exit' });
       else if (line) await this.runLine(line);
-      // Without a prompt, the loop would repeat the failure at once.
-      else if (line === undefined)
-        await this.inProcess(() => link.read({ kind: 'command', prompt: '$ ', history: [] }));
     }
     await runProcess(this.place(), () => this.session.close());
   }
@@ -92,6 +92,11 @@ export class PromptLoop {
     if (line) history.add(line);
     this.followLanguage();
     return link.isClosed ? '' : (line ?? 'exit');
+  }
+
+  private async readPlainLine(): Promise<string> {
+    const reply = await this.link.read({ kind: 'command', prompt: '$ ', history: [] });
+    return typeof reply === 'object' ? reply.line.trim() : '';
   }
 
   private async runLine(line: string): Promise<void> {

@@ -1,0 +1,131 @@
+import type { Page } from 'playwright-core';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { browserPath, SiteBrowser } from './browser';
+import { SiteTerminal } from './terminal';
+
+const server = '--bootstrap-server localhost:9092';
+
+describe.skipIf(!browserPath)('the terminal in Chromium', () => {
+  const browser = new SiteBrowser({ keepsPages: true });
+  let page: Page;
+  let terminal: SiteTerminal;
+  const lastLine = () => expect.poll(() => terminal.lastLine(), { timeout: 120_000 });
+  const records = (topic: string) =>
+    terminal.run(`kafka-console-consumer ${server} --topic ${topic} --from-beginning --timeout-ms 1000`);
+
+  beforeAll(async () => {
+    page = await browser.open({ permissions: ['clipboard-read', 'clipboard-write'] });
+    terminal = new SiteTerminal(page);
+    await terminal.waitFor('prompt');
+    await terminal.run('kafka-lab init --seed 7 --force');
+  });
+
+  test('completes commands, options and topics, and has a history', async () => {
+    await terminal.type('kafka-topi\t--bootstrap-s\tlocalhost:9092 --cre\t--topic payments --replication-f\t3\n');
+    await terminal.waitForText(`$ kafka-topics ${server} --create --topic payments --replication-factor 3\nCreated`);
+    await terminal.type(`kafka-topics ${server} --topic pay\t`);
+    await lastLine().toMatch(/--topic payments$/);
+    await terminal.press('Control+c', 'ArrowUp');
+    await lastLine().toMatch(/--replication-factor 3$/);
+    await terminal.press('Control+u');
+    await terminal.type('kafka-lab broker st\t');
+    await terminal.waitForText(/start +stop\n.* \$ kafka-lab broker st$/);
+    await terminal.press('Control+u');
+  });
+
+  test('a producer gets typed lines, Korean from an input method, and Ctrl-D', async () => {
+    await terminal.run(`kafka-console-producer ${server} --topic typed`);
+    await terminal.type('one\n');
+    const session = await page.context().newCDPSession(page);
+    for (const steps of [
+      ['ㅎ', '하', '한'],
+      ['ㄱ', '그', '글'],
+    ]) {
+      for (const text of steps)
+        await session.send('Input.imeSetComposition', { text, selectionStart: 1, selectionEnd: 1 });
+      await session.send('Input.insertText', { text: steps.at(-1)! });
+    }
+    await lastLine().toBe('>한글');
+    await terminal.press('ArrowLeft', '-', 'Enter');
+    await terminal.paste('three\nfour\n');
+    await terminal.press('Control+d');
+    await terminal.waitFor('prompt');
+    expect(await terminal.text()).toMatch(/>한-글\n(?:.*WARN.*\n)*>?three\n/);
+    expect(await records('typed')).toMatch(/^one\n한-글\nthree\nfour\n/m);
+  });
+
+  test('a consumer in the second terminal goes on while a broker stops, until Ctrl-C', async () => {
+    await terminal.run(`kafka-topics ${server} --create --topic live --replica-assignment 1:2:3`);
+    await page.getByRole('button', { name: 'Open terminal 2' }).click();
+    const second = new SiteTerminal(page, 1);
+    await second.enter('kafka-console-consumer --bootstrap-server localhost:9093 --topic live --from-beginning');
+    const produce = async (value: string) => {
+      await terminal.run('kafka-console-producer --bootstrap-server localhost:9093 --topic live');
+      await terminal.run(value);
+      await terminal.press('Control+d');
+      await terminal.waitFor('prompt');
+      await second.waitForText(new RegExp(`^${value}$`, 'm'));
+    };
+    await produce('before');
+    await terminal.run('kafka-lab broker stop 1');
+    await produce('after');
+    await second.press('Control+c');
+    await second.waitForText(/\^C\nProcessed a total of 2 messages\n.* 2\/3 brokers \$$/);
+    await second.press('Control+d');
+    await page.getByRole('button', { name: 'Open terminal 2' }).waitFor();
+    await terminal.run('kafka-lab broker start 1');
+  });
+
+  test('kafka-acls and init ask their questions', async () => {
+    expect(await terminal.run(`kafka-acls ${server} --remove --topic a`)).toMatch(/\(y\/n\)$/);
+    await terminal.run('n');
+    await terminal.waitFor('prompt');
+    expect(await terminal.run('kafka-lab destroy')).toMatch(/\(y\/N\)$/);
+    await terminal.run('y');
+    expect(await terminal.run('kafka-lab init')).toContain('Which Kafka?');
+    await terminal.type('1\nmany\n2\n');
+    await terminal.press('ArrowDown', 'Enter');
+    await terminal.waitForText(/Write a whole number[\s\S]*Which clock\? manual[\s\S]* 2\.8-zk 2\/2 brokers \$$/);
+  });
+
+  test('watch takes the screen, and gives it back', async () => {
+    await terminal.enter('kafka-lab watch');
+    await terminal.waitForText('q quit');
+    await terminal.press('q');
+    await terminal.waitForText(/\$ kafka-lab watch\n.* \$$/);
+  });
+
+  test('Ctrl-C copies a selection, and Ctrl-V pastes', async () => {
+    await terminal.run('clear');
+    const box = (await terminal.screen.boundingBox())!;
+    await page.mouse.dblclick(box.x + 80, box.y + 8);
+    await terminal.press('Control+c', 'Control+v');
+    await expect.poll(() => terminal.text(), { timeout: 120_000 }).toMatch(/^[^\n]* \$ 2\.8-zk$/);
+    await terminal.press('Control+u');
+  });
+
+  test('the keyboard can leave in both directions', async () => {
+    const hasFocus = () => terminal.screen.evaluate((screen) => screen.matches(':focus-within'));
+    await terminal.press('Shift+Tab');
+    expect(await hasFocus()).toBe(false);
+    await terminal.press('Escape', 'Tab');
+    expect(await hasFocus()).toBe(false);
+  });
+
+  test('Ctrl-C kills a command that does not react, and both terminals keep their text', async () => {
+    await terminal.run(`kafka-topics ${server} --create --topic kept --partitions 1 --replication-factor 1`);
+    await page.getByRole('button', { name: 'Open terminal 2' }).click();
+    const second = new SiteTerminal(page, 1);
+    await second.waitFor('prompt');
+    await second.type('half typed');
+    const options = '--num-records 2000000000 --record-size 1 --throughput -1';
+    await terminal.enter(
+      `kafka-producer-perf-test --topic kept ${options} --producer-props bootstrap.servers=localhost:9092`,
+    );
+    await terminal.waitForText(/records sent|Working/);
+    await terminal.press('Control+c');
+    await terminal.waitForText(/Created topic kept[\s\S]*Ctrl-C had no effect.*\n.* \$$/);
+    await second.waitForText(/^[^\n]* \$ half typed$/);
+    expect(await terminal.run(`kafka-topics ${server} --list`)).toBe('kept');
+  });
+});
