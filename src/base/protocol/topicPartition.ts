@@ -1,3 +1,5 @@
+import { compareTexts } from '../compareTexts';
+
 /** A partition by the name of its topic and its number. */
 export interface TopicPartition {
   readonly topic: string;
@@ -7,7 +9,7 @@ export interface TopicPartition {
 /** Orders partitions by topic, then by number. */
 export function byTopicPartition(a: TopicPartition, b: TopicPartition): number {
   if (a.topic === b.topic) return a.partition - b.partition;
-  return a.topic < b.topic ? -1 : 1;
+  return compareTexts(a.topic, b.topic);
 }
 
 /** Formats a partition as "orders-0" (TopicPartition.toString). */

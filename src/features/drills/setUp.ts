@@ -1,3 +1,4 @@
+import { compareTexts } from '../../base/compareTexts';
 import { profiles } from '../../base/profiles/profiles';
 import { clusterFileIn } from '../../storage/locations/clusterPaths';
 import { CliRefusal } from '../command/context';
@@ -49,7 +50,7 @@ export async function setUp(host: DrillHost, folder: string, scenario: Scenario)
   createLabCluster(clusterFileIn(folder), cluster, profile, host.wallClock);
   const services = [serviceOf(first), second ? serviceOf(second) : healthyService(first.values)];
   // The order must not show which topic is affected.
-  services.sort((one, other) => (one.values.topic! < other.values.topic! ? -1 : 1));
+  services.sort((one, other) => compareTexts(one.values.topic!, other.values.topic!));
   const applications = services.flatMap(applicationsOf);
   const play = new Play(host, folder, { applications, lastRoundMs: 0, downtimeMs: 0, diagnoses: [] });
   for (const { values, topic = defaultTopic } of services)

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../base/compareTexts';
 import type { Profile } from '../../base/profiles/profile';
 import { countPhrase, type Phrase } from '../../base/text/phrase';
 import type { Knowledge } from '../../sim/model/knowledge';
@@ -62,7 +63,7 @@ export function* omissionTexts(
   if (omissions.groups.size > 0)
     yield ['Left out, because their offsets could not be written: {0}', [...omissions.groups].join(', ')];
   // A gap is a part of the running cluster that could not be read.
-  const gaps = [...cluster.gaps].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, gap]) => gap);
+  const gaps = [...cluster.gaps].sort(([one], [other]) => compareTexts(one, other)).map(([, gap]) => gap);
   for (const part of new Set(gaps.map((gap) => gap.part))) {
     const partGaps = gaps.filter((gap) => gap.part === part);
     yield* partGaps.slice(0, maxListed).map(gapText);

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../base/compareTexts';
 import { byTopicPartition } from '../../base/protocol/topicPartition';
 import { type GroupState, groupStateOf } from '../../sim/coordinators/groups';
 import { type Group, groupsIn } from '../../sim/coordinators/loadedGroups';
@@ -45,7 +46,7 @@ export function groupOverviews(view: ClusterView): readonly GroupOverview[] {
         place: `${offsetsTopic}-${partition.partition}`,
       }));
     })
-    .sort((one, other) => (one.group < other.group ? -1 : 1));
+    .sort((one, other) => compareTexts(one.group, other.group));
 }
 
 function overviewOf(view: ClusterView, group: Group): Omit<GroupOverview, 'coordinator' | 'place'> {

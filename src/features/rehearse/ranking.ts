@@ -1,3 +1,4 @@
+import { compareTexts } from '../../base/compareTexts';
 import type { Outage } from './outages';
 
 /**
@@ -59,5 +60,5 @@ export function countsOf(outages: readonly Outage[]): OutageCounts {
 
 function compareNames(one: Outage, other: Outage): number {
   if (one.topic === other.topic) return one.partition - other.partition;
-  return one.topic < other.topic ? -1 : 1;
+  return compareTexts(one.topic, other.topic);
 }

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../base/compareTexts';
 import type { JoptOption } from './joptOption';
 import { wrapColumn } from './lineBreaks';
 
@@ -24,7 +25,7 @@ const maxLength = (texts: readonly string[]): number => Math.max(...texts.map((t
  * (joptsimple.BuiltinHelpFormatter, 80 characters wide, with 2 spaces between the columns).
  */
 export function joptHelp(options: readonly JoptOption[]): readonly string[] {
-  const sorted = [...options].sort((a, b) => (a.name < b.name ? -1 : 1));
+  const sorted = [...options].sort((a, b) => compareTexts(a.name, b.name));
   const requiredMark = ({ conditions }: JoptOption) => (conditions?.isRequired ? '* ' : '');
   const title = options.some(requiredMark) ? 'Option (* = required)' : 'Option';
   const rows = [

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../base/compareTexts';
 import { javaHashMapOrder } from '../../base/jvm/hashOrder';
 import { isSamePartition, type OwnedPartition } from './consumerGroup';
 
@@ -46,9 +47,9 @@ function byInstanceAndMemberId(a: SubscribedMember, b: SubscribedMember): number
   if (a.instanceId !== null || b.instanceId !== null) {
     if (a.instanceId === null) return 1;
     if (b.instanceId === null) return -1;
-    return a.instanceId < b.instanceId ? -1 : 1;
+    return compareTexts(a.instanceId, b.instanceId);
   }
-  return a.memberId < b.memberId ? -1 : 1;
+  return compareTexts(a.memberId, b.memberId);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../base/compareTexts';
 import { noLeader } from '../model/cluster';
 import type { PartitionChangeRecord } from '../model/records';
 import { groupBy, immutableMapOrder, mutableMapOrder, scalaClassName, settingsOf, trieOrder } from './collections';
@@ -24,7 +25,7 @@ export function openLog(cluster: LoggedCluster, replica: Replica): void {
   if (!node.localReplicas.has(topicPartition) && cluster.wouldLog(node, 'log-created'))
     cluster.writeForReplica(replica, 'log-created', {
       settings: settingsOf(cluster.configs.get(`topic ${topicPartition.topic}`))
-        .sort((a, b) => (a.key < b.key ? -1 : 1))
+        .sort((a, b) => compareTexts(a.key, b.key))
         .map(({ key, value }) => ({ key, value: stringSettings.test(key) ? `"${value}"` : value })),
     });
   node.localReplicas.set(topicPartition, replica);

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../base/compareTexts';
 import type { Failure } from '../../base/protocol/errors';
 import type { AclFilter, ScramCredentialUpsertion } from '../../base/protocol/messages/security';
 import type { AclBinding, ScramMechanism } from '../../base/protocol/security';
@@ -201,7 +202,7 @@ export class ZooKeeperServer implements ZooKeeper {
 
   writeQuotas(entity: QuotaEntity, changes: ReadonlyMap<string, number | null>): void {
     // Sort the types, so that an entity always has the same text.
-    const sorted = Object.fromEntries(Object.entries(entity).sort(([a], [b]) => (a < b ? -1 : 1)));
+    const sorted = Object.fromEntries(Object.entries(entity).sort(([a], [b]) => compareTexts(a, b)));
     this.change((turn) => {
       for (const [key, value] of changes) turn.emit({ type: 'ClientQuotaRecord', entity: sorted, key, value });
     });

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../base/compareTexts';
 import { ClusterFileError, NoClusterError, withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { fileSystem } from '../../host/host';
@@ -45,7 +46,7 @@ export function snapshotsOf(clusterPath: string): readonly Snapshot[] {
         path,
         size: fileSystem().status(path).size,
       }))
-      .sort((one, other) => (one.name < other.name ? -1 : 1)),
+      .sort((one, other) => compareTexts(one.name, other.name)),
   );
 }
 

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { printEnvelope } from '../../../base/text/envelope';
 import { loadPaint, type Paint } from '../../../base/text/paint';
 import { english, type Message, type Phrase, phraseOf } from '../../../base/text/phrase';
@@ -118,7 +119,7 @@ export async function report(
     } else if (paths.includes(file)) context.err(localized(context, ['{0} is not a hand-in', file]));
   }
   for (const list of [results, replayed])
-    list.sort((one, other) => compare(one.name, other.name) || compare(one.lab, other.lab));
+    list.sort((one, other) => compareTexts(one.name, other.name) || compareTexts(one.lab, other.lab));
   if (results.length + replayed.length === 0)
     throw new CliRefusal(['There is no hand-in. A learner writes one with: kafka-lab lab hand-in']);
   await printResults(context, results, replayed, options);
@@ -216,9 +217,4 @@ function csvCell(value: Phrase | number): string {
   const text = escapeControls(english(value));
   const safe = /^[=+\-@]/.test(text) ? `'${text}` : text;
   return /[",]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
-}
-
-function compare(one: string, other: string): number {
-  if (one === other) return 0;
-  return one < other ? -1 : 1;
 }

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { maskMetadataOffsets, sortObservers } from './quorum';
 import type { RandomIds } from './randomIds';
 import { isTable, tableCells } from './tables';
@@ -112,7 +113,7 @@ function sortLogDirs(line: string): string {
   // Skip a line that is not complete JSON. A command in the same pipe may have shortened it.
   if (!line.startsWith('{"') || line.split('{').length !== line.split('}').length) return line;
   return JSON.stringify(JSON.parse(line), (name, value: unknown) =>
-    name === 'logDirs' ? (value as { logDir: string }[]).toSorted((a, b) => (a.logDir < b.logDir ? -1 : 1)) : value,
+    name === 'logDirs' ? (value as { logDir: string }[]).toSorted((a, b) => compareTexts(a.logDir, b.logDir)) : value,
   );
 }
 

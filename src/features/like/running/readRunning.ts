@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import type { Address } from '../../../base/protocol/network';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
 import type { Message } from '../../../base/text/phrase';
@@ -76,7 +77,7 @@ export async function readRunningCluster(
 }
 
 function sorted<T>(map: ReadonlyMap<string, T>): Map<string, T> {
-  return new Map([...map].sort(([one], [other]) => (one < other ? -1 : 1)));
+  return new Map([...map].sort(([one], [other]) => compareTexts(one, other)));
 }
 
 function partitionsByLeader({ brokers, topics }: SavedCluster): ReadonlyMap<number, readonly TopicPartition[]> {

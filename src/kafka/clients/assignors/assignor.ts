@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { javaHashMapOrder } from '../../../base/jvm/hashOrder';
 import type { ConsumerSubscription } from '../../../base/protocol/consumerProtocol';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
@@ -47,7 +48,7 @@ export function sortedMembers(subscriptions: Subscriptions): readonly string[] {
   const idsSortedByName = (members: readonly (readonly [string, MemberSubscription])[]) =>
     members
       .map(([memberId, { groupInstanceId }]) => ({ memberId, name: groupInstanceId ?? memberId }))
-      .sort((a, b) => (a.name < b.name ? -1 : 1))
+      .sort((a, b) => compareTexts(a.name, b.name))
       .map(({ memberId }) => memberId);
   const members = [...subscriptions];
   return [

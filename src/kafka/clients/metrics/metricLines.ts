@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import type { Profile } from '../../../base/profiles/profile';
 import { type MetricNames, nodeMetrics } from './versions';
 
@@ -61,7 +62,7 @@ export function metricLines(
     }),
   );
   const width = Math.max(...all.map(([name]) => name.length));
-  const sorted = all.sort(([a], [b]) => (a < b ? -1 : 1));
+  const sorted = all.sort(([a], [b]) => compareTexts(a, b));
   return [
     '',
     `${'Metric Name'.padEnd(width)}   Value`,

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import type { Profile } from '../../../base/profiles/profile';
 import type { ConfigResourceType, ConfigSource } from '../../../base/protocol/fields';
 import type { ConfigResource, DescribeConfigsResourceResult } from '../../../base/protocol/messages/configs';
@@ -70,6 +71,6 @@ function inToolOrder(
   entries: readonly DescribeConfigsResourceResult[],
 ): readonly DescribeConfigsResourceResult[] {
   return versions[profile.toolVersion].sortsEntries
-    ? entries.toSorted((a, b) => (a.name < b.name ? -1 : 1))
+    ? entries.toSorted((a, b) => compareTexts(a.name, b.name))
     : inHashMapOrder(entries, ({ name }) => name);
 }

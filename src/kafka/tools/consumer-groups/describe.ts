@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { javaTopicPartitionOrder } from '../../../base/jvm/hashOrder';
 import { failure, isFailure } from '../../../base/protocol/errors';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
@@ -31,7 +32,7 @@ export function describeGroups(
   options: ConsumerGroupsOptions,
   groups: readonly string[],
 ): void {
-  const descriptions = [...fetchDescriptions(session, rules, groups)].sort((a, b) => (a.group < b.group ? -1 : 1));
+  const descriptions = [...fetchDescriptions(session, rules, groups)].sort((a, b) => compareTexts(a.group, b.group));
   if (options.view === 'offsets') {
     // Read everything before printing, because reading may fail.
     const rows = withWrappedFailures(rules.groupExceptionWrapping, () =>

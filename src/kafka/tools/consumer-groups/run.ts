@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { type JavaException, throwableText } from '../../../base/jvm/exception';
 import { compileRe2 } from '../../../base/jvm/re2';
 import { type Failure, failure, isFailure } from '../../../base/protocol/errors';
@@ -186,7 +187,7 @@ function deleteOffsets(session: Session, rules: OutputRules, { groups, topics }:
     ...partitions.map((each, index) => ({ ...each, answer: answers[index]! })),
     ...failedTopics.map((each) => ({ ...each, partition: rules.unknownPartitionText })),
   ]
-    .sort((a, b) => (`${a.topic}${a.partition}` < `${b.topic}${b.partition}` ? -1 : 1))
+    .sort((a, b) => compareTexts(`${a.topic}${a.partition}`, `${b.topic}${b.partition}`))
     .map(({ topic, partition, answer }) => [
       topic,
       partition,

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { type JavaException, throwableText } from '../../../base/jvm/exception';
 import { metadataVersionText } from '../../../base/profiles/metadataVersions';
 import type { Profile } from '../../../base/profiles/profile';
@@ -58,7 +59,7 @@ function update(context: ToolContext, admin: AdminClient, options: UpdateOptions
   const updates = requestedUpdates(context, options);
   if (updates.length === 0) throw exitError(`You must specify at least one feature to ${command}`);
   const errors = sendUpdates(admin, updates, dryRun);
-  for (const { name, level } of [...updates].sort((a, b) => (a.name < b.name ? -1 : 1))) {
+  for (const { name, level } of [...updates].sort((a, b) => compareTexts(a.name, b.name))) {
     const message = errors.get(name);
     const target = command === 'disable' ? `disable ${name}` : `${command} ${name} to ${level}`;
     const done = command === 'disable' ? 'disabled.' : `${command}d to ${level}.`;

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { type JavaException, throwableText } from '../../../base/jvm/exception';
 import { topicFilter } from '../../../base/jvm/topicFilter';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
@@ -121,7 +122,7 @@ function printMatchingPartitions(
       exception: terseException,
       message: 'Could not match any topic-partitions with the specified filters',
     });
-  const order = (a: TopicPartition, b: TopicPartition) => (partitionText(a) < partitionText(b) ? -1 : 1);
+  const order = (a: TopicPartition, b: TopicPartition) => compareTexts(partitionText(a), partitionText(b));
   const listed = fetchOffsets(session, found, time);
   for (const failed of listed) {
     if (failed.errorCode === 'NONE') continue;

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { compileJavaPattern } from '../../../base/jvm/pattern';
 
 /**
@@ -14,7 +15,7 @@ export interface FoundNode {
 
 /** The content of a folder, sorted by name. */
 export function childrenOf(folder: ShellFolder): readonly (readonly [name: string, node: ShellNode])[] {
-  return [...folder()].sort(([a], [b]) => (a < b ? -1 : 1));
+  return [...folder()].sort(([a], [b]) => compareTexts(a, b));
 }
 
 /** Splits a path into names and resolves "." and ".." (CommandUtils). */

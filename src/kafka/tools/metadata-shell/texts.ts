@@ -1,4 +1,5 @@
 import { toText } from '../../../base/bytes';
+import { compareTexts } from '../../../base/compareTexts';
 import type { MessageFields, MessageValue } from '../../../base/protocol/flexibleMessage';
 import type { MetadataImage } from '../../../base/protocol/metadataImage';
 import { aclOperations, aclPermissionTypes, aclResourceTypes, patternTypes } from '../../../base/protocol/security';
@@ -43,7 +44,7 @@ export function controllerText(controller: MessageFields): string {
 
 function listenersAndFeatures({ endPoints, features }: MessageFields): string {
   const sortedByName = (value: MessageValue | undefined) =>
-    [...(value as readonly MessageFields[])].sort((a, b) => (String(a.name) < String(b.name) ? -1 : 1));
+    [...(value as readonly MessageFields[])].sort((a, b) => compareTexts(String(a.name), String(b.name)));
   const listeners = sortedByName(endPoints).map(
     ({ name, host, port }) =>
       `Endpoint(listenerName='${name}', securityProtocol=PLAINTEXT, host='${host}', port=${port})`,

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { illegalArgument } from '../../../base/jvm/exception';
 import { javaHashMapOrder } from '../../../base/jvm/hashOrder';
 import { randomUuid } from '../../../base/jvm/uuid';
@@ -167,7 +168,7 @@ function featureLevels(
         `--initial-controllers, or --no-initial-controllers and removing controller.quorum.voters.`,
     );
   const levels = new Map([...defaultLevels(profile, level), ...requestedLevels]);
-  for (const [name, each] of [...levels].sort(([a], [b]) => (a < b ? -1 : 1))) {
+  for (const [name, each] of [...levels].sort(([a], [b]) => compareTexts(a, b))) {
     if (name === metadataVersion) continue;
     const range = profile.features[name];
     if (range && (each < 0 || each > range.max))
@@ -192,7 +193,7 @@ function metadataKind(voters: ReadonlyMap<number, unknown> | undefined, nodeId: 
 /** Formats the first records of a new cluster's metadata log (BootstrapMetadata.toString). */
 function bootstrapMetadataText(level: number, levels: ReadonlyMap<string, number>, scram: readonly string[]): string {
   const others = [...levels].filter(([name, each]) => each > 0 && name !== kraftVersion && name !== metadataVersion);
-  const features = [[metadataVersion, level] as const, ...others.sort(([a], [b]) => (a < b ? -1 : 1))].map(
+  const features = [[metadataVersion, level] as const, ...others.sort(([a], [b]) => compareTexts(a, b))].map(
     ([name, each]) => `FeatureLevelRecord(name='${name}', featureLevel=${each})`,
   );
   const records = [...features, ...scram].map((record) => `ApiMessageAndVersion(${record} at version 0)`);

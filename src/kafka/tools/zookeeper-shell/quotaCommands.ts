@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { parseJavaInt, parseJavaLong } from '../../../base/jvm/numbers';
 import { pathProblem } from '../../clients/znodePaths';
 import type { ZooKeeperClient } from '../../clients/zooKeeper';
@@ -198,7 +199,7 @@ function statsTrackText(track: StatsTrack): string {
   const softLimitsText = `count=${track.get('count') ?? -1},bytes=${track.get('bytes') ?? -1}`;
   if (hardLimits.length === 0) return softLimitsText;
   return `${softLimitsText}=${hardLimits
-    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .sort(([a], [b]) => compareTexts(a, b))
     .map(([name, value]) => `;${name}=${value}`)
     .join('')}`;
 }

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { noError } from '../../../base/protocol/errors';
 import type { ComponentData, EntityData } from '../../../base/protocol/messages/configs';
 import { validateQuotas } from '../../cluster/configs/validateQuotas';
@@ -50,6 +51,6 @@ export const alterClientQuotasHandler: Handler<'AlterClientQuotas'> = {
 
 /** Sorts the types, so that an entity is always stored as the same text. */
 function entityOf(parts: readonly EntityData[]): QuotaEntity {
-  const sorted = [...parts].sort((a, b) => (a.entityType < b.entityType ? -1 : 1));
+  const sorted = [...parts].sort((a, b) => compareTexts(a.entityType, b.entityType));
   return Object.fromEntries(sorted.map(({ entityType, entityName }) => [entityType, entityName]));
 }

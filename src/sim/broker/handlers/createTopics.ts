@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { failure, isFailure } from '../../../base/protocol/errors';
 import { configSources, zeroUuid } from '../../../base/protocol/fields';
 import type { CreatableTopic, CreatableTopicResult } from '../../../base/protocol/messages/topics';
@@ -70,7 +71,7 @@ function describeConfigs(turn: Turn, brokerConfigs: BrokerConfigState, overrides
     configSource: configSources[source === 'DEFAULT_CONFIG' && isSetInHours(name) ? 'STATIC_BROKER_CONFIG' : source],
     isSensitive,
   }));
-  return sortsConfigs ? configs.sort((a, b) => (a.name < b.name ? -1 : 1)) : configs;
+  return sortsConfigs ? configs.sort((a, b) => compareTexts(a.name, b.name)) : configs;
 }
 
 function newTopic({ name, numPartitions, replicationFactor, assignments, configs }: CreatableTopic): NewTopic {

@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { javaStringHash } from '../../../base/jvm/hashOrder';
 import { scalaMutableOrder } from '../../../base/jvm/scalaOrder';
 import { loggerLevels } from '../../../base/profiles/brokerLoggers';
@@ -107,6 +108,6 @@ function loggersOf(view: ClusterView): readonly (readonly [string, string])[] {
   ].join(' ');
   const levels = [...loggerLevels(spaceSeparatedLoggers)];
   return brokerLoggerOrder === 'name'
-    ? levels.sort(([a], [b]) => (a < b ? -1 : 1))
+    ? levels.sort(([a], [b]) => compareTexts(a, b))
     : scalaMutableOrder(levels, ([name]) => javaStringHash(name));
 }

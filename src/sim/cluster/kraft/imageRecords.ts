@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import {
   javaHashMapOrder,
   javaHashOrder,
@@ -88,7 +89,7 @@ function resourcesOf({ configs }: MetadataImage) {
     const slash = resource.indexOf('/');
     return { resourceType: Number(resource.slice(0, slash)), resourceName: resource.slice(slash + 1), values };
   });
-  return all.sort((a, b) => a.resourceType - b.resourceType || (a.resourceName < b.resourceName ? -1 : 1));
+  return all.sort((a, b) => a.resourceType - b.resourceType || compareTexts(a.resourceName, b.resourceName));
 }
 
 function quotasOf({ quotas }: MetadataImage) {

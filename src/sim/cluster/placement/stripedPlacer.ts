@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { javaHashOrder, javaStringHash } from '../../../base/jvm/hashOrder';
 import type { RandomGenerator } from '../../model/randomGenerator';
 
@@ -117,8 +118,7 @@ function shuffle<T>(items: T[], random: RandomGenerator): void {
 
 /** String.compareTo. Brokers without a rack come first. */
 function byJavaOrder(a: string | null, b: string | null): number {
-  const [first, second] = [a ?? '', b ?? ''];
-  return first < second ? -1 : Number(first > second);
+  return compareTexts(a ?? '', b ?? '');
 }
 
 /** The order in which racks get their random starts: that of a HashMap<Optional<String>, Rack>. */

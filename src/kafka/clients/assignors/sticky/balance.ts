@@ -1,3 +1,4 @@
+import { compareTexts } from '../../../../base/compareTexts';
 import { javaTopicPartitionOrder } from '../../../../base/jvm/hashOrder';
 import type { TopicPartition } from '../../../../base/protocol/topicPartition';
 import type { PartitionCounts } from '../assignor';
@@ -69,7 +70,7 @@ export class Balancer {
 
   /** Members with the fewest partitions first. Members with the same count are sorted by id. */
   private membersByPartitionCount(): readonly string[] {
-    return [...this.members].sort((a, b) => this.partitionCountOf(a) - this.partitionCountOf(b) || (a < b ? -1 : 1));
+    return [...this.members].sort((a, b) => this.partitionCountOf(a) - this.partitionCountOf(b) || compareTexts(a, b));
   }
 
   private partitionCountOf(memberId: string): number {
