@@ -8,6 +8,11 @@ export const projectFolder = resolve(import.meta.dirname, '../..');
 const withoutNode = {
   name: 'without-node',
   setup({ onResolve, onLoad }) {
+    // just-bash needs zlib only for compressed files. It gets an empty module, because an external one throws at once.
+    onResolve({ filter: /^node:zlib$/ }, ({ importer }) =>
+      importer.includes(`${sep}just-bash${sep}`) ? { path: 'zlib', namespace: 'empty' } : undefined,
+    );
+    onLoad({ filter: /./, namespace: 'empty' }, () => ({ contents: 'module.exports = {};' }));
     onResolve({ filter: /^node:/ }, ({ importer }) =>
       importer.includes(`${sep}commander${sep}`)
         ? { path: join(import.meta.dirname, 'commanderWithoutNode.cjs') }
@@ -40,8 +45,8 @@ export async function bundle(options) {
     jsx: 'automatic',
     jsxImportSource: 'preact',
     legalComments: 'none',
-    // cli-table3 works without its optional colours. just-bash needs zlib only for its commands gzip and zcat.
-    external: ['@colors/colors', 'node:zlib'],
+    // cli-table3 works without its optional colours.
+    external: ['@colors/colors'],
     // SQLite's loader builds addresses from it, which the site never opens.
     define: { 'import.meta.url': '"file:///"' },
     ...options,
