@@ -70,7 +70,7 @@ describe.skipIf(!browserPath)('the page', () => {
 
     await terminal.paste(describeOutput.slice(0, 2).join('\n'));
     await visitor.press('Make the copy');
-    await visitor.waitForText(dialog, 'pasted.txt:1: topic stock has 2 partitions');
+    await visitor.waitForText(dialog, 'pasted.txt, line 1: topic stock has 2 partitions');
     expect(await topics()).toBe('orders\n');
     await dialog.getByRole('textbox').fill(describeOutput.join('\n'));
     await visitor.press('Make the copy');

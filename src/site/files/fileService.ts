@@ -9,7 +9,7 @@ import { fileSystem } from '../../host/host';
 import { basename, join } from '../../host/paths';
 import { absolutePath, currentCommand } from '../../host/process/commandState';
 import { snapshotsOf } from '../../storage/files/snapshots';
-import { activeLab, clusterFileIn } from '../../storage/locations/clusterPaths';
+import { activeLab, activeLink, baseHome, clusterFileIn } from '../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning } from '../../storage/locations/drillFolder';
 import { asCommand, type Place, runUnseen } from '../worker/serviceCommand';
 import { type FileKind, fileKindOf } from './fileKinds';
@@ -31,6 +31,7 @@ export interface Safeguard {
   readonly commands: readonly (readonly string[])[];
   /** Undefined if the user has no cluster of their own. */
   readonly snapshot: string | undefined;
+  readonly leavesLink: boolean;
   readonly leavesLab: boolean;
 }
 
@@ -95,15 +96,18 @@ export class FileService {
   }
 
   safeguard(place: Place): Answer<Safeguard> {
-    return asCommand(place, ({ home }) => {
+    return asCommand(place, () => {
+      const home = baseHome();
       if (isDrillRunning())
         throw new PhraseError(['A drill is running. End it first: kafka-lab drill finish, or kafka-lab drill quit']);
+      const leavesLink = activeLink(home) !== undefined;
       const leavesLab = activeLab(home) !== undefined;
       const snapshot = fileSystem().exists(clusterFileIn(home)) ? newSnapshotName(clusterFileIn(home)) : undefined;
       const commands: string[][] = [];
+      if (leavesLink) commands.push(['kafka-lab', 'open', '--back']);
       if (leavesLab) commands.push(['kafka-lab', 'lab', 'quit']);
       if (snapshot !== undefined) commands.push(['kafka-lab', 'snapshot', 'save', snapshot]);
-      return { commands, snapshot, leavesLab };
+      return { commands, snapshot, leavesLink, leavesLab };
     });
   }
 }

@@ -3,7 +3,7 @@ import type { Phrase } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import { offerDownload } from '../page/download';
 import { engine } from '../page/engineClient';
-import { showNotice } from '../page/notices';
+import { removeNotice, showNotice } from '../page/notices';
 import { language } from '../page/preferences';
 import { activePlace, onCommandEnd, runInTerminal } from '../terminal/page/openTerminals';
 import type { Safeguard, UserFile } from './fileService';
@@ -28,14 +28,29 @@ export async function withFailureNotice(action: Promise<Result<unknown, Phrase>>
   if (!result.ok) showNotice({ kind: 'problem', text: result.error });
 }
 
-/** Runs a command that replaces the cluster. It runs only if the present cluster could be kept. */
-export function replaceCluster({ commands }: Safeguard, words: readonly string[]): void {
-  runInTerminal([...commands, [...words, '--force']].map(shellText).join(' && '));
+/** Runs a command that replaces the cluster, if the present one could be kept. Returns whether it succeeded. */
+export async function replaceCluster({ commands }: Safeguard, words: readonly string[]): Promise<boolean> {
+  for (const command of [...commands, [...words, '--force']]) {
+    if (!(await succeedsInTerminal(shellText(command)))) return false;
+  }
+  return true;
+}
+
+function succeedsInTerminal(line: string): Promise<boolean> {
+  runInTerminal(line);
+  return new Promise((resolve) => {
+    const stop = onCommandEnd((end) => {
+      if (end.line !== line) return;
+      stop();
+      resolve(end.exitCode === 0);
+    });
+  });
 }
 
 /** Says where the user's work is after `replaceCluster`. */
-export function safeguardTexts({ snapshot, leavesLab }: Safeguard): readonly Phrase[] {
+export function safeguardTexts({ snapshot, leavesLab, leavesLink }: Safeguard): readonly Phrase[] {
   const texts: Phrase[] = [];
+  if (leavesLink) texts.push(['This leaves the cluster of the link.']);
   if (leavesLab) texts.push(['This leaves the lab or drill. Your progress is kept.']);
   if (snapshot !== undefined)
     texts.push(['Your own cluster is kept as a snapshot. To return to it: kafka-lab snapshot restore {0}', snapshot]);
@@ -44,6 +59,11 @@ export function safeguardTexts({ snapshot, leavesLab }: Safeguard): readonly Phr
 
 /** The commands of kafka-lab that write a file for use outside the browser. */
 const writesResult = /\bkafka-lab\b.*\s(?:export|hand-in|report|timeline|--out)\b/;
+
+const noticeId = 'written file';
+
+/** When the page itself stored a file last. Such a file needs no notice. */
+let lastAddedMs = 0;
 
 /** Offers the download of each result that a command writes. Otherwise the user would search it on the computer. */
 export function announceWrittenFiles(): void {
@@ -55,15 +75,18 @@ export function announceWrittenFiles(): void {
     const files = await engine().files.list(activePlace.value);
     const file = files.ok ? files.value[0] : undefined;
     if (!file || file.changedMs <= Math.max(sinceMs, lastAddedMs)) return;
+    const download = () => {
+      removeNotice(noticeId);
+      withFailureNotice(downloadFile(file));
+    };
     showNotice({
+      id: noticeId,
       kind: 'info',
       text: ['{0} is stored in this browser, under Files. Download it to use it elsewhere.', file.name],
-      action: { label: ['Download'], run: () => withFailureNotice(downloadFile(file)) },
+      action: { label: ['Download'], run: download },
     });
   });
 }
-
-let lastAddedMs = 0;
 
 /** Stores a file from the user's computer, or a text that the user has entered. */
 export async function addFile(name: string, content: Uint8Array): Promise<Result<UserFile, Phrase>> {

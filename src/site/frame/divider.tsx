@@ -8,7 +8,11 @@ const keySteps: Readonly<Record<string, number>> = { ArrowUp: -5, ArrowDown: 5, 
 const percents = Array.from({ length: maxPercent - minPercent + 1 }, (_, index) => minPercent + index);
 
 /** The part of the height that the pane above the terminal gets. */
-export const upperPercent = rememberedChoice('upper-percent', percents, 52);
+export const upperPercent = rememberedChoice(
+  'upper-percent',
+  percents,
+  matchMedia('(width < 56rem)').matches ? 60 : 52,
+);
 
 function moveTo(percent: number): void {
   upperPercent.set(Math.max(minPercent, Math.min(maxPercent, Math.round(percent))));

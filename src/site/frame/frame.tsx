@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { FilesButton } from '../files/filesDialog';
+import { currentLesson } from '../lesson/currentLesson';
 import { Guide } from '../lesson/guide';
 import { LinkDialog } from '../link/linkDialog';
 import { LinkBar } from '../link/openedLinks';
@@ -24,7 +25,13 @@ type PaneName = keyof typeof paneTitles;
 export function Frame() {
   useObservable(language);
   const percent = useObservable(upperPercent);
+  const lesson = useObservable(currentLesson);
   const [view, setView] = useState<PaneName>('guide');
+  const focusGuide = () => {
+    setView('guide');
+    // A narrow window must show the guide first.
+    setTimeout(() => document.querySelector<HTMLElement>('.site-guide h3')?.focus());
+  };
   return (
     <div class="site-frame">
       <header>
@@ -43,6 +50,7 @@ export function Frame() {
       <main
         class="site-panes"
         data-view={view}
+        data-drill={lesson?.ok && lesson.value.kind === 'drill'}
         style={{ '--upper-share': `${percent}fr`, '--lower-share': `${100 - percent}fr` }}
       >
         <div class="site-views">
@@ -62,6 +70,9 @@ export function Frame() {
         <Pane name="terminal">
           <TerminalPane />
         </Pane>
+        <button type="button" class="site-skip" onClick={focusGuide}>
+          {translate(['Go to the guide'])}
+        </button>
       </main>
     </div>
   );

@@ -27,7 +27,7 @@ export function Command({ command, typed = command }: CommandProps) {
 
 /** A browser would end a line at each hyphen, also inside an option. */
 function unbrokenWords(command: string): ComponentChildren {
-  return command.split(/(\s+)/).map((word, index) => (index % 2 === 0 ? <span key={index}>{word}</span> : word));
+  return command.split(/(\s+|,)/).map((word, index) => (index % 2 === 0 ? <span key={index}>{word}</span> : word));
 }
 
 interface RunButtonProps {

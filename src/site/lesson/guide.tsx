@@ -10,7 +10,7 @@ import { ExamView } from './examView';
 import './guide.css';
 import { LabView } from './labView';
 import type { Lesson } from './lesson';
-import { Welcome } from './welcome';
+import { isNewcomer, Welcome } from './welcome';
 
 const tabs = ['Now', 'Labs', 'Drills'] as const;
 
@@ -35,7 +35,7 @@ export function Guide() {
         ))}
       </nav>
       {tab === 'Now' && answer?.ok === false && <Problem text={answer.error} />}
-      {tab === 'Now' && answer?.ok !== false && <LessonView key={page} lesson={lesson} />}
+      {tab === 'Now' && (answer?.ok ?? isNewcomer()) && <LessonView key={page} lesson={lesson} />}
       {tab === 'Labs' && <LabList onStart={showLesson} />}
       {tab === 'Drills' && <DrillList onStart={showLesson} />}
       <p class="site-unseen" role="status">

@@ -13,11 +13,9 @@ export function LabView({ lab }: { readonly lab: LabLesson }) {
   const isFirstStep = step.number === steps[0]!.number;
   return (
     <>
-      <div class="site-guide-text site-stack">
+      <div class="site-guide-text site-stack" lang={lab.language}>
         <div>
-          <p class="site-faint" lang={lab.language}>
-            {lab.title}
-          </p>
+          <p class="site-faint">{lab.title}</p>
           <div class="site-steps" role="img" aria-label={translate(['step {0} of {1}', step.number, steps.length])}>
             {steps.map(({ number, isDone }) => (
               <i key={number} data-done={isDone} data-current={number === step.number} />
@@ -37,7 +35,7 @@ export function LabView({ lab }: { readonly lab: LabLesson }) {
             <Parts parts={lab.recap} />
           </Folded>
         )}
-        <h3 tabIndex={-1} lang={lab.language}>
+        <h3 tabIndex={-1}>
           {step.number}. {step.title}
         </h3>
         <Parts parts={step.parts} />
@@ -63,7 +61,9 @@ function StepButtons({ step: { awaits, isDone, failedChecks } }: { readonly step
   return (
     <>
       {awaits === 'answer' ? (
-        <span class="site-faint">{translate(['Answer the question.'])}</span>
+        <button type="button" class="site-primary" onClick={focusQuestion}>
+          {translate(['Go to the question'])}
+        </button>
       ) : (
         <RunButton
           command={`kafka-lab lab ${awaits}`}
@@ -78,6 +78,11 @@ function StepButtons({ step: { awaits, isDone, failedChecks } }: { readonly step
       )}
     </>
   );
+}
+
+function focusQuestion(): void {
+  document.querySelector('.site-open-question')?.scrollIntoView({ block: 'nearest' });
+  document.querySelector<HTMLElement>('.site-open-question :is(.site-choice, input)')?.focus({ preventScroll: true });
 }
 
 /** What the learner has opened or earned in this step. */
@@ -168,7 +173,7 @@ function giveAnswer(answer: string): void {
 
 function Question({ question: { text, choices, answer } }: { readonly question: QuestionPart }) {
   return (
-    <div class="site-card site-stack">
+    <div class={`site-card site-stack ${answer ? '' : 'site-open-question'}`}>
       <Prose text={text} />
       {answer && (
         <p data-news>

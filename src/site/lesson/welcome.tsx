@@ -20,7 +20,16 @@ const withoutCluster: Suggestion = [['You have no cluster of your own. Create on
 
 const suggestionIndex = rememberedChoice('suggestion', [...suggestions.keys()], 0);
 
-onCommandEnd(() => suggestionIndex.set(Math.min(suggestionIndex.value + 1, suggestions.length - 1)));
+onCommandEnd(({ line }) => {
+  // After a command of kafka-lab, the cluster may have no running broker 2. The last suggestion fits every cluster.
+  if (line.includes('kafka-lab')) suggestionIndex.set(suggestions.length - 1);
+  else if (suggestionIndex.value === 0) suggestionIndex.set(1);
+});
+
+/** Whether the user has never run a command. */
+export function isNewcomer(): boolean {
+  return suggestionIndex.value === 0;
+}
 
 /** One thing to type. After the first command, the way into the labs follows. */
 export function Welcome({ hasCluster }: { readonly hasCluster: boolean }) {
@@ -32,7 +41,7 @@ export function Welcome({ hasCluster }: { readonly hasCluster: boolean }) {
       {index === 0 && (
         <p>
           {translate([
-            "Three simulated brokers run in this tab. Kafka's own commands work here, and print what the real ones print.",
+            "Simulated brokers run in this tab. Kafka's own commands work here, and print what the real ones print.",
           ])}
         </p>
       )}

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { ok, type Result } from '../../base/result';
+import { err, ok, type Result } from '../../base/result';
 import type { Phrase } from '../../base/text/phrase';
 import { addFile, replaceCluster, safeguardTexts } from '../files/transfers';
 import { Dialog } from '../page/dialog';
@@ -25,7 +25,7 @@ export function CopyButton() {
   return (
     <>
       <button type="button" onClick={() => setFirstText('')}>
-        {translate(['Copy your cluster'])}
+        {translate(['Copy a real cluster'])}
       </button>
       {firstText !== undefined && <CopyDialog firstText={firstText} onClose={() => setFirstText(undefined)} />}
     </>
@@ -46,7 +46,8 @@ async function makeCopy(text: string): Promise<Result<Copy, Phrase>> {
   if (!gaps.ok) return gaps;
   const file = await addFile(fileName, new TextEncoder().encode(text));
   if (!file.ok) return file;
-  replaceCluster(safeguard.value, ['kafka-lab', 'init', '--like', file.value.argument]);
+  const isCopied = await replaceCluster(safeguard.value, ['kafka-lab', 'init', '--like', file.value.argument]);
+  if (!isCopied) return err(['The copy was not made. The terminal shows why.']);
   return ok({ gaps: gaps.value, keptWork: safeguardTexts(safeguard.value) });
 }
 
@@ -62,7 +63,7 @@ function CopyDialog({ firstText, onClose }: { readonly firstText: string; readon
   const result = outcome === 'working' ? undefined : outcome;
   if (result?.ok) return <CopyReport copy={result.value} onClose={onClose} />;
   return (
-    <Dialog title={translate(['Copy your cluster'])} onClose={onClose}>
+    <Dialog title={translate(['Copy a real cluster'])} onClose={onClose}>
       <p>
         {translate([
           'Try a failure or a restart on a simulated copy of a real cluster. Run this command there, and paste its output:',

@@ -7,6 +7,7 @@ export const siteSentences = {
   Picture: '그림',
   Terminal: '터미널',
   'Height of the terminal': '터미널 높이',
+  'Go to the guide': '안내로 이동',
   'Go to the terminal': '터미널로 이동',
   'A simulated cluster. Nothing leaves this browser.':
     '시뮬레이션 클러스터입니다. 브라우저 밖으로 아무것도 보내지 않습니다.',
@@ -16,8 +17,8 @@ export const siteSentences = {
   Labs: '실습',
   Drills: '훈련',
   'A Kafka cluster that you may break': '마음껏 망가뜨려 보는 Kafka 클러스터',
-  "Three simulated brokers run in this tab. Kafka's own commands work here, and print what the real ones print.":
-    '이 탭에서 브로커 3개를 시뮬레이션합니다. Kafka 명령을 그대로 입력하면 실제 도구와 똑같이 출력합니다.',
+  "Simulated brokers run in this tab. Kafka's own commands work here, and print what the real ones print.":
+    '이 탭에서 브로커를 시뮬레이션합니다. Kafka 명령을 그대로 입력하면 실제 도구와 똑같이 출력합니다.',
   'Ask the cluster about its topics. Click the command, then press Enter:':
     '토픽을 조회해 보세요. 명령을 클릭한 뒤 Enter를 누르면 됩니다:',
   'Now stop a broker, and watch the picture. Another broker takes over its partition:':
@@ -50,7 +51,7 @@ export const siteSentences = {
   'This lab needs the installed kafka-lab to open ports. Here you can only follow its solutions.':
     '브라우저는 포트를 열 수 없어서 이 실습에는 kafka-lab 설치가 필요합니다. 여기서는 해답만 따라 해 볼 수 있습니다.',
   'What the previous step showed': '이전 단계 정리',
-  'Answer the question.': '질문에 답하세요.',
+  'Go to the question': '질문으로 이동',
   Answer: '답하기',
   'That is not right.': '틀렸습니다.',
   Check: '검사',
@@ -105,6 +106,7 @@ export const siteSentences = {
   'Show the results': '결과 보기',
   'Delete this file? You cannot undo this.': '이 파일을 삭제할까요? 되돌릴 수 없습니다.',
   'The cluster in this file becomes your cluster.': '이 파일의 클러스터가 내 클러스터가 됩니다.',
+  'This leaves the cluster of the link.': '링크로 연 클러스터에서 나갑니다.',
   'This leaves the lab or drill. Your progress is kept.': '실습이나 훈련에서 나갑니다. 진행 상황은 유지됩니다.',
   'Your own cluster is kept as a snapshot. To return to it: kafka-lab snapshot restore {0}':
     '기존 클러스터는 스냅샷으로 남습니다. 돌아가려면: kafka-lab snapshot restore {0}',
@@ -120,7 +122,7 @@ export const siteSentences = {
   'Discard the changes': '변경 사항 버리기',
 
   // The copy of a real cluster.
-  'Copy your cluster': '운영 클러스터 복사',
+  'Copy a real cluster': '운영 클러스터 복사',
   'Try a failure or a restart on a simulated copy of a real cluster. Run this command there, and paste its output:':
     '실제 클러스터의 사본에서 장애나 재시작을 미리 시험해 보세요. 실제 클러스터에서 이 명령을 실행하고 출력을 붙여 넣으세요:',
   'The output of the command': '명령의 출력',
@@ -130,8 +132,9 @@ export const siteSentences = {
     'kafka-configs, kafka-log-dirs, kafka-consumer-groups의 출력을 함께 넣으면 사본이 더 정확해집니다.',
   'Make the copy': '사본 만들기',
   'Reading the text...': '읽는 중...',
+  'The copy was not made. The terminal shows why.': '사본을 만들지 못했습니다. 이유는 터미널에 있습니다.',
   'The copy of your cluster': '클러스터 사본',
-  'What the copy does not know': '사본에 없는 정보',
+  'What the copy does not know': '사본의 한계',
   'Look at the copy': '사본 보기',
   'Rehearse a rolling restart': '롤링 재시작 리허설',
 } as const;
