@@ -191,6 +191,7 @@ export async function cliContext(
     },
     runAttached: (name, words) => runCommand(name, words, streams),
     runAsProgram,
+    streams,
     runCaptured: (name, words) => {
       const { folder, environment, ownsProcess } = currentCommand();
       closeSessions();

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { shellQuote } from '../../src/base/text/shell';
 import { answerCall } from '../../src/commands';
-import { LabBash } from '../../src/host/node/shell/labBash';
+import { currentHost } from '../../src/host/host';
 import { toolNames } from '../../src/kafka/tools/registry';
 import { projectFolder } from '../process/sandbox';
 import { answerLines, type Command } from './transcript';
@@ -21,7 +21,7 @@ const readers: readonly string[] = ['kafka-acls', 'kafka-console-producer', 'kaf
  */
 export class ReplayShell {
   private readonly folder = mkdtempSync(join(tmpdir(), 'kafka-lab-replay-'));
-  private readonly shell = new LabBash(
+  private readonly shell = currentHost().shell.startForLab(
     this.folder,
     new Map(['kafka-lab', ...toolNames].map((name) => [name, { readsInput: readers.includes(name) }])),
     answerCall,

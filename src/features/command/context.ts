@@ -28,6 +28,8 @@ export interface CliContext {
   readonly runAttached: (name: string, argv: readonly string[]) => Promise<number>;
   /** Runs a command in this process as if it were a program with these streams. Returns its exit code. */
   readonly runAsProgram: (name: string, argv: readonly string[], streams: Streams) => Promise<number>;
+  /** This command's own streams, for a shell that runs inside it. */
+  readonly streams: Streams;
   /** Runs kafka-lab or a Kafka tool in this process, and returns its output. Closes every open session. */
   readonly runCaptured: (name: string, argv: readonly string[]) => Promise<ToolResult>;
   /** Reads the whole standard input. */

@@ -42,6 +42,7 @@ export function shellTools(context: CliContext): ShellTools {
   return {
     folder: linkFolder(context),
     names: commandNames,
+    streams: context.streams,
     // A pager needs the terminal.
     needsOwnProcess: (call) =>
       needsOwnProcess(call) || (call.name === 'kafka-lab' && call.output === 'terminal' && !!call.environment.PAGER),

@@ -2,6 +2,7 @@ import type { Host } from '../host';
 import type { Programs } from '../interfaces/processes';
 import { posixPaths } from '../memory/posixPaths';
 import { notFoundExitCode } from '../process/exitCodes';
+import { portableShell } from '../shell/portableShell';
 import { currentPlace, scheduledProcesses } from './scheduler';
 
 /** The user's folder. */
@@ -31,9 +32,7 @@ export function browserHost(given: Pick<Host, 'files' | 'databases' | 'algorithm
     processes: scheduledProcesses,
     user: { id: undefined, name: 'learner', homeFolder, tempFolder },
     programs: noPrograms,
-    get shell(): never {
-      throw new Error('There is no shell');
-    },
+    shell: portableShell(),
     get terminal() {
       const { terminal } = currentPlace();
       if (!terminal) throw new Error('This process has no terminal');

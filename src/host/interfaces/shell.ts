@@ -58,6 +58,8 @@ export interface ShellTools {
   /** The folder with the real tools. */
   readonly folder: string;
   readonly names: readonly string[];
+  /** The streams of the command that starts the shell. */
+  readonly streams: Streams;
   readonly needsOwnProcess: (call: StubCall) => boolean;
   /** Runs a tool in this process, and returns its exit code. */
   readonly run: (call: StubCall, streams: Streams) => Promise<number>;

@@ -1,56 +1,129 @@
-import { splitShellWords } from '../../base/text/typedWords';
 import type { Environment } from '../interfaces/processes';
-import { currentCommand, runWithState } from '../process/commandState';
-import { notFoundExitCode } from '../process/exitCodes';
+import { currentCommand } from '../process/commandState';
+import { signalExitCodes } from '../process/exitCodes';
 import type { Streams } from '../terminal/streams';
+import { type Channels, OwnInput, OwnOutput } from './channels';
+import type { Context, Session, StartProcess } from './context';
+import { Leave } from './errors';
+import { interpreter } from './interpreter';
+import { reportEndedJobs } from './jobs';
+import { runText } from './parse';
+import { shellPath } from './shellPaths';
+import { newState, type ShellState } from './shellState';
+import { ownCommandNames } from './simpleCommand';
+import { exitCodeAfter, runToEnd } from './subshell';
+import { Scheduler, type Sleep, type Task } from './tasks';
 
 export interface SessionOptions {
   readonly folder: string;
   readonly environment: Environment;
-  readonly tools: {
-    readonly names: readonly string[];
-    readonly run: (call: { name: string; argv: readonly string[] }, streams: Streams) => Promise<number>;
-  };
-  /** Runs an action as a new process, which Ctrl-C does not reach. With it, `&` jobs also run between two lines. */
-  readonly startProcess?: (action: () => Promise<void>) => void;
+  readonly tools: Session['tools'];
+  /** With it, a job of `&` also runs between two lines. Without it, the job runs only while a line does. */
+  readonly startProcess?: StartProcess | undefined;
+  /** Whether a user types the lines. Then aliases work, and jobs are reported. Default: true. */
+  readonly isInteractive?: boolean;
 }
 
-/** A shell that runs typed lines. */
+/** A shell with the language of bash. Its folder, variables, functions, aliases and options stay from line to line. */
 export class ShellSession {
-  folder: string;
-  environment: Environment;
-  exitCode = 0;
-  /** Whether the last line ran `exit`. */
+  /** Whether the last line ended the shell, with `exit` or because of `set -e`. Further lines still work. */
   hasExited = false;
+  private readonly state: ShellState;
+  private readonly scheduler = new Scheduler();
+  private readonly jobTasks = new Set<Task>();
+  private readonly channels: Channels = new Map();
+  private input: OwnInput | undefined;
 
   constructor(private readonly options: SessionOptions) {
-    this.folder = options.folder;
-    this.environment = options.environment;
+    this.state = newState(options.folder, options.environment);
+    this.state.isInteractive = options.isInteractive ?? true;
+    if (this.state.isInteractive) this.state.options.add('expand_aliases');
   }
 
-  /** Runs a complete command, and returns its exit code. It ends early if the current command's `sleep` says so. */
-  async run(line: string, streams: Streams): Promise<number> {
-    const [first = '', ...argv] = splitShellWords(line).words;
-    const name = first.replace(/\.sh$/, '');
-    const { tools } = this.options;
-    const state = { ...currentCommand(), folder: this.folder, environment: this.environment };
-    this.exitCode = tools.names.includes(name)
-      ? await runWithState(state, () => tools.run({ name, argv }, streams))
-      : notFoundExitCode;
-    return this.exitCode;
+  /** The host's path of the working directory. */
+  get folder(): string {
+    return this.state.folder;
+  }
+
+  set folder(folder: string) {
+    this.state.folder = folder;
+    this.exportVariable('PWD', shellPath(folder));
+  }
+
+  /** The exported variables. */
+  get environment(): Environment {
+    return this.state.variables.environment();
+  }
+
+  /** `$?` */
+  get exitCode(): number {
+    return this.state.exitCode;
+  }
+
+  set exitCode(exitCode: number) {
+    this.state.exitCode = exitCode;
   }
 
   exportVariable(name: string, value: string): void {
-    this.environment = { ...this.environment, [name]: value };
+    this.state.variables.export(name, value);
   }
 
   /** The names of all commands, for the Tab key. */
   commandNames(): readonly string[] {
-    return this.options.tools.names;
+    const { functions, aliases } = this.state;
+    return [...new Set([...this.options.tools.names, ...ownCommandNames, ...functions.keys(), ...aliases.keys()])];
   }
 
-  /** Ends the jobs. */
+  /**
+   * Runs a complete command, and returns its exit code.
+   * @param sleep the shell waits only with it. If it returns an exit code, as after Ctrl-C, the line ends
+   */
+  async run(line: string, streams: Streams, sleep: Sleep = currentCommand().sleep): Promise<number> {
+    this.hasExited = false;
+    return this.runInTask(streams, sleep, async (context) => {
+      try {
+        this.state.exitCode = await runText(context, line);
+      } catch (error) {
+        this.hasExited = error instanceof Leave;
+        if (this.hasExited) await runToEnd(context, () => Promise.reject(error));
+        else this.state.exitCode = exitCodeAfter(context, error);
+      }
+      if (this.state.isInteractive) reportEndedJobs(context);
+      return this.state.exitCode;
+    });
+  }
+
+  /** Runs a whole script. Its jobs cannot outlive this process, so it also waits for them. */
+  async runScript(name: string, text: string, streams: Streams): Promise<number> {
+    const { sleep } = currentCommand();
+    this.state.scriptName = name;
+    const exitCode = await this.runInTask(streams, sleep, (context) => runToEnd(context, () => runText(context, text)));
+    await this.scheduler.runRest(sleep);
+    return exitCode;
+  }
+
+  /** Tells the jobs to end. */
   close(): void {
-    this.hasExited = true;
+    for (const task of this.jobTasks) task.kill(signalExitCodes.SIGHUP);
+  }
+
+  private runInTask(streams: Streams, sleep: Sleep, action: (context: Context) => Promise<number>): Promise<number> {
+    const { state, channels, scheduler, jobTasks } = this;
+    const input = this.connect(streams);
+    const { tools, startProcess } = this.options;
+    const session: Session = { tools, startProcess, jobTasks, own: input };
+    const shared = { state, channels, session, process: currentCommand(), runner: interpreter };
+    const main = scheduler.start((task) => action({ ...shared, task, scratchFiles: [], loopDepth: 0, callDepth: 0 }));
+    return scheduler.runUntilEnd(main, sleep);
+  }
+
+  private connect(streams: Streams): OwnInput {
+    if (!this.input) {
+      this.input = new OwnInput(streams);
+      this.channels.set(0, { source: this.input });
+      for (const stream of [1, 2] as const) this.channels.set(stream, { sink: new OwnOutput(this.input, stream) });
+    }
+    this.input.use(streams);
+    return this.input;
   }
 }

@@ -1,0 +1,181 @@
+import { concatBytes } from '../../base/bytes';
+import { fileSystem } from '../host';
+import type { InputChunk, Streams } from '../terminal/streams';
+import { FatalError, onFile } from './errors';
+
+/** Where a command reads. */
+export interface Source {
+  /** Whether `take` has bytes or the end. */
+  isReady(): boolean;
+  take(): InputChunk;
+  /** Gives back bytes that belong to the next reader. */
+  putBack(bytes: Uint8Array): void;
+}
+
+/** Where a command writes. */
+export interface Sink {
+  /** The sink keeps the bytes, so the caller must not change them. */
+  write(bytes: Uint8Array): void;
+  /** The writer should wait for the reader. */
+  readonly isFull?: boolean;
+  readonly isReaderGone?: boolean;
+}
+
+/** An open file descriptor. */
+export interface Channel {
+  readonly source?: Source;
+  readonly sink?: Sink;
+}
+
+/** The open file descriptors by number. */
+export type Channels = Map<number, Channel>;
+
+const pipeBytes = 1 << 16;
+const maxCollectedMegabytes = 128;
+
+/** Bytes on their way from a writer to a reader. */
+export class Pipe implements Source, Sink {
+  isWriterDone = false;
+  isReaderGone = false;
+  private chunks: Uint8Array[] = [];
+  private size = 0;
+
+  get isFull(): boolean {
+    return this.size >= pipeBytes && !this.isReaderGone;
+  }
+
+  write(bytes: Uint8Array): void {
+    if (bytes.length === 0 || this.isReaderGone) return;
+    this.chunks.push(bytes);
+    this.size += bytes.length;
+  }
+
+  isReady(): boolean {
+    return this.size > 0 || this.isWriterDone;
+  }
+
+  take(): InputChunk {
+    if (this.size === 0) return this.isWriterDone ? 'end' : 'nothing';
+    const { chunks } = this;
+    this.chunks = [];
+    this.size = 0;
+    return chunks.length === 1 ? chunks[0]! : concatBytes(chunks);
+  }
+
+  putBack(bytes: Uint8Array): void {
+    if (bytes.length === 0) return;
+    this.chunks.unshift(bytes);
+    this.size += bytes.length;
+  }
+}
+
+/** A source with a fixed content. */
+export function sourceOf(bytes: Uint8Array): Source {
+  const pipe = new Pipe();
+  pipe.write(bytes);
+  pipe.isWriterDone = true;
+  return pipe;
+}
+
+/** Keeps all bytes in memory. */
+export class Collector implements Sink {
+  size = 0;
+  private readonly chunks: Uint8Array[] = [];
+
+  /** @throws FatalError if an endless command would fill the memory */
+  write(bytes: Uint8Array): void {
+    this.size += bytes.length;
+    if (this.size > maxCollectedMegabytes * 2 ** 20) {
+      throw new FatalError(`this shell cannot keep more than ${maxCollectedMegabytes} MB of text in memory`);
+    }
+    this.chunks.push(bytes);
+  }
+
+  bytes(): Uint8Array {
+    return concatBytes(this.chunks);
+  }
+}
+
+/** /dev/null */
+export const nullChannel: Channel = { source: sourceOf(new Uint8Array()), sink: { write: () => undefined } };
+
+/** Reads a file. A device such as /dev/zero is refused, because it has no end. @throws SystemError */
+export function readWholeFile(path: string): Uint8Array {
+  const status = fileSystem().status(path);
+  if (status.isFile() || status.isDirectory()) return fileSystem().read(path);
+  throw Object.assign(new Error('this shell reads no devices'), { code: 'ENODEV' });
+}
+
+/** Appends to a file. It keeps no handle, so that Windows can remove the file at any time. */
+export function fileSink(path: string, name: string): Sink {
+  return { write: (bytes) => onFile(name, () => fileSystem().write(path, bytes, { ifExists: 'append' })) };
+}
+
+/** The standard input that the shell itself has got. */
+export class OwnInput implements Source {
+  private peeked: InputChunk = 'nothing';
+
+  constructor(public streams: Streams) {}
+
+  /** Forgets the input that no command of the last line has read. */
+  use(streams: Streams): void {
+    this.streams = streams;
+    this.peeked = 'nothing';
+  }
+
+  isReady(): boolean {
+    if (this.peeked === 'nothing') this.peeked = this.streams.takeInput();
+    return this.peeked !== 'nothing';
+  }
+
+  take(): InputChunk {
+    this.isReady();
+    const chunk = this.peeked;
+    this.peeked = 'nothing';
+    return chunk;
+  }
+
+  putBack(bytes: Uint8Array): void {
+    if (bytes.length > 0) this.peeked = bytes;
+  }
+
+  readAll(): Uint8Array {
+    const { peeked } = this;
+    this.peeked = 'nothing';
+    const rest = this.streams.readInput();
+    return typeof peeked === 'string' ? rest : concatBytes([peeked, rest]);
+  }
+}
+
+/** The standard output or standard error that the shell itself has got. */
+export class OwnOutput implements Sink {
+  constructor(
+    private readonly own: { readonly streams: Streams },
+    readonly stream: 1 | 2,
+  ) {}
+
+  get streams(): Streams {
+    return this.own.streams;
+  }
+
+  get isReaderGone(): boolean {
+    try {
+      if (this.stream === 1) this.streams.output.requireReader();
+      return false;
+    } catch {
+      return true;
+    }
+  }
+
+  write(bytes: Uint8Array): void {
+    const { output } = this.streams;
+    output.write(this.stream, bytes);
+    output.flush();
+  }
+}
+
+/** Whether a descriptor is the user's terminal. */
+export function isTerminal(channel: Channel | undefined): boolean {
+  if (channel?.source instanceof OwnInput) return channel.source.streams.isTerminal(0);
+  return channel?.sink instanceof OwnOutput && channel.sink.streams.isTerminal(1);
+}

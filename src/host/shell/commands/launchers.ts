@@ -1,0 +1,92 @@
+import { currentHost } from '../../host';
+import { isTerminal } from '../channels';
+import { type Command, type Context, print, printLines } from '../context';
+import { CommandError, usageExitCode } from '../errors';
+import { exitCodeOfSignal } from '../jobs';
+import { runText } from '../parse';
+import { runToEnd, subshellOf } from '../subshell';
+import { durationMs, parseOptions } from './options';
+
+/** The exit codes of GNU's `timeout`. */
+const timeoutExitCodes = { timedOut: 124, wrongUse: 125 } as const;
+const clearScreen = '\u001b[H\u001b[2J';
+
+/** Runs a command as a program would start it. So it cannot change the shell. */
+function launch(subshell: Context, words: readonly string[]): Promise<number> {
+  return runToEnd(subshell, () => subshell.runner.runWords(subshell, words));
+}
+
+const timeout: Command = async (context, args) => {
+  const longNames = { signal: 's', 'kill-after': 'k', 'preserve-status': 'p', foreground: 'f' };
+  const { options, operands } = parseOptions(args, 'fk:ps:', longNames);
+  const [limit = '', ...words] = operands;
+  if (words.length === 0) throw new CommandError('missing operand', timeoutExitCodes.wrongUse);
+  const limitMs = durationMs(limit, timeoutExitCodes.wrongUse) || Number.POSITIVE_INFINITY;
+  const signal = exitCodeOfSignal(options.get('s') ?? 'TERM');
+  const child = context.task.startChild((task) => launch(subshellOf(context, { task }), words));
+  // A signal reaches the child too, so this wait need not react to it.
+  await context.task.scheduler.wait(() => child.exitCode !== undefined, limitMs);
+  const isLate = child.exitCode === undefined;
+  if (isLate) child.kill(signal);
+  const exitCode = await context.task.join(child);
+  return isLate && !options.has('p') && signal !== exitCodeOfSignal('KILL') ? timeoutExitCodes.timedOut : exitCode;
+};
+
+const env: Command = (context, args) => {
+  const { options, operands } = parseOptions(args, 'iu:', { 'ignore-environment': 'i', unset: 'u' });
+  const subshell = subshellOf(context);
+  const { variables } = subshell.state;
+  for (const name of variables.names()) if (options.has('i') || name === options.get('u')) variables.unset(name);
+  const words = [...operands];
+  while (words[0]?.includes('=')) {
+    const [name = '', value = ''] = words.shift()!.split(/=(.*)/s);
+    variables.export(name, value);
+  }
+  return words.length > 0 ? launch(subshell, words) : printenv(subshell, []);
+};
+
+const printenv: Command = async (context, names) => {
+  const environment = new Map(Object.entries(context.state.variables.environment()));
+  if (names.length === 0)
+    return printLines(
+      context,
+      [...environment].map(([name, value]) => `${name}=${value}`),
+    );
+  const values = names.map((name) => environment.get(name)).filter((value) => value !== undefined);
+  await printLines(context, values);
+  return Number(values.length < names.length);
+};
+
+const sleep: Command = async ({ task }, times) => {
+  if (times.length === 0) throw new CommandError('missing operand');
+  await task.waitUntil(
+    () => false,
+    times.reduce((sum, time) => sum + durationMs(time), 0),
+  );
+  return 0;
+};
+
+const watch: Command = async (context, args) => {
+  const { options, operands } = parseOptions(args, 'n:t', { interval: 'n', 'no-title': 't' });
+  if (operands.length === 0) throw new CommandError('usage: watch [-n seconds] command', usageExitCode);
+  const intervalMs = Math.max(100, durationMs(options.get('n') ?? '2'));
+  const text = operands.join(' ');
+  const title = options.has('t') ? '' : `Every ${(intervalMs / 1000).toFixed(1)}s: ${text}\n\n`;
+  for (;;) {
+    await print(context, (isTerminal(context.channels.get(1)) ? clearScreen : '') + title);
+    await runToEnd(subshellOf(context), (subshell) => runText(subshell, text));
+    await context.task.waitUntil(() => false, intervalMs);
+  }
+};
+
+/** Programs that run other commands, wait, or show the surroundings. */
+export const launchers: Readonly<Record<string, Command>> = {
+  env,
+  printenv,
+  sleep,
+  timeout,
+  watch,
+  nohup: (context, words) => launch(subshellOf(context), words),
+  clear: (context) => print(context, clearScreen).then(() => 0),
+  whoami: (context) => printLines(context, [currentHost().user.name]),
+};

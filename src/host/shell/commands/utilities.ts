@@ -1,0 +1,150 @@
+import type { ExecResult, ResolvedCommandContext } from 'just-bash/browser';
+import { concatBytes, toBytes, toText } from '../../../base/bytes';
+import { shellText } from '../../../base/text/shell';
+import { Collector, nullChannel } from '../channels';
+import { type Command, type Context, chunksOf, inputOf, print, printError, readAll } from '../context';
+import { CommandError, FatalError, Signalled } from '../errors';
+import { justBash, utilityNames } from '../justBash';
+import { runText } from '../parse';
+import { rootedPath } from '../shellPaths';
+import { runToEnd, subshellOf } from '../subshell';
+import { type Filter, filterOf } from './filters';
+import { gnuArguments } from './gnuArguments';
+import { utilityFiles } from './utilityFiles';
+
+// A program of just-bash takes its whole input as one string, and returns its whole output.
+
+interface Outcome {
+  readonly output: Uint8Array;
+  readonly errors: string;
+  readonly exitCode: number;
+}
+
+const lineFeed = 0x0a;
+
+/** The default limits stop at 100,000 lines, but a cluster may have more partitions. They still end endless loops. */
+const executionLimits = {
+  maxArrayElements: 10_000_000,
+  maxAwkIterations: 10_000_000,
+  maxJqIterations: 10_000_000,
+  maxLoopIterations: 10_000_000,
+  maxSedIterations: 1_000_000,
+};
+
+/** Runs a program of just-bash on the streams of the shell. */
+export async function runUtility(context: Context, name: string, typedArgs: readonly string[]): Promise<number> {
+  const args = gnuArguments(name, typedArgs);
+  // Only the program knows whether its arguments make it read standard input. So it first runs without one.
+  const withoutInput = await execute(context, name, args, undefined);
+  if (withoutInput) return show(context, withoutInput);
+  const run = async (input: Uint8Array) => (await execute(context, name, args, input))!;
+  const filter = filterOf(name, args);
+  return filter ? runFilter(context, filter, run) : show(context, await run(await readAll(context)));
+}
+
+/** The output of a program that needs no input. */
+export async function captureUtility(context: Context, name: string, args: readonly string[]): Promise<Uint8Array> {
+  const { output, errors } = (await execute(context, name, args, new Uint8Array()))!;
+  printError(context, errors);
+  return output;
+}
+
+async function show(context: Context, { output, errors, exitCode }: Outcome): Promise<number> {
+  printError(context, errors);
+  await print(context, output);
+  return exitCode;
+}
+
+/** Runs a program whenever complete lines have arrived, so that `consumer | grep x` prints as it goes. */
+async function runFilter(context: Context, filter: Filter, run: (input: Uint8Array) => Promise<Outcome>) {
+  const source = inputOf(context);
+  let input = new Collector();
+  let shown: Outcome | undefined;
+  let exitCode: number | undefined;
+  const pass = async (): Promise<boolean> => {
+    const outcome = await run(input.bytes());
+    const { output, errors } = outcome;
+    await show(context, {
+      ...outcome,
+      output: output.subarray(shown?.output.length),
+      errors: errors.slice(shown?.errors.length),
+    });
+    // grep succeeds if any part of its input has a match.
+    if (exitCode !== 0 || outcome.exitCode !== 1 || filter.lines !== 'alone') exitCode = outcome.exitCode;
+    if (filter.lines === 'alone') input = new Collector();
+    else shown = outcome;
+    return (errors !== '' && outcome.exitCode !== 0) || (filter.isDone?.(output, outcome.exitCode) ?? false);
+  };
+  let partialLine: Uint8Array = new Uint8Array();
+  let usedBytes = 0;
+  for await (const chunk of chunksOf(context, source, { onlyForOutput: true })) {
+    const end = chunk.lastIndexOf(lineFeed) + 1;
+    if (end > 0) input.write(concatBytes([partialLine, chunk.subarray(0, end)]));
+    partialLine = end > 0 ? chunk.subarray(end) : concatBytes([partialLine, chunk]);
+    // Each run repeats the earlier work. So a fast writer gets a run only when the input has doubled, or at a pause.
+    if (filter.lines === 'in order' && input.size < 2 * usedBytes)
+      await context.task.waitUntil(() => source.isReady(), 20);
+    if (end === 0 || (source.isReady() && (input.size < 2 * usedBytes || usedBytes === 0))) continue;
+    if (await pass()) return exitCode!;
+    usedBytes = input.size;
+  }
+  input.write(partialLine);
+  if (exitCode === undefined || input.size > usedBytes) await pass();
+  return exitCode!;
+}
+
+/** Returns undefined if the program needs an input, but has none. @throws CommandError */
+async function execute(
+  context: Context,
+  name: string,
+  args: readonly string[],
+  input: Uint8Array | undefined,
+): Promise<Outcome | undefined> {
+  const { program, createCommandContext } = await justBash();
+  const { folder, variables } = context.state;
+  let lacksInput = false;
+  const readInput = () => {
+    lacksInput = input === undefined;
+    if (input === undefined) throw new Error('no input yet');
+    return input;
+  };
+  const environment = variables.environment();
+  const programContext = createCommandContext({
+    fs: utilityFiles(folder, readInput),
+    cwd: rootedPath(folder),
+    env: new Map(Object.entries(environment)),
+    exportedEnv: environment,
+    exec: (text, options) => runInner(context, name, `${text} ${shellText(options.args ?? [])}`),
+    executionLimits,
+  });
+  let inputText: string | undefined;
+  Object.defineProperty(programContext, 'stdin', { get: () => (inputText ??= toText(readInput(), 'latin1')) });
+  try {
+    const result = await program(name).execute([...args], programContext as ResolvedCommandContext);
+    context.task.throwIfSignalled();
+    const isBytes = result.stdoutKind === 'bytes' || (!result.stdoutKind && result.stdoutEncoding === 'binary');
+    const output = toBytes(result.stdout, isBytes ? 'latin1' : 'utf8');
+    return lacksInput ? undefined : { output, errors: result.stderr, exitCode: result.exitCode };
+  } catch (error) {
+    if (lacksInput) return undefined;
+    throw error instanceof Signalled || error instanceof FatalError
+      ? error
+      : new CommandError((error as Error).message);
+  }
+}
+
+/** Runs a command for `xargs`, `find -exec` or awk. Only awk uses the output, so the others print it at once. */
+async function runInner(context: Context, program: string, text: string): Promise<ExecResult> {
+  const subshell = subshellOf(context);
+  const sink = new Collector();
+  subshell.channels.set(0, nullChannel);
+  if (program === 'awk') subshell.channels.set(1, { sink });
+  const exitCode = await runToEnd(subshell, () => runText(subshell, text));
+  context.task.throwIfSignalled();
+  return { stdout: toText(sink.bytes()), stderr: '', exitCode };
+}
+
+/** The programs that the shell takes from just-bash. */
+export const utilities: Readonly<Record<string, Command>> = Object.fromEntries(
+  utilityNames.map((name): [string, Command] => [name, (context, args) => runUtility(context, name, args)]),
+);

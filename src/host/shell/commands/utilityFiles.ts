@@ -1,0 +1,100 @@
+import type { FileContent, FsStat, IFileSystem } from 'just-bash/browser';
+import { toBytes, toText } from '../../../base/bytes';
+import { fileSystem } from '../../host';
+import type { FileStatus } from '../../interfaces/files';
+import { join } from '../../paths';
+import { readWholeFile } from '../channels';
+import { hostPath, rootedPath } from '../shellPaths';
+
+type EncodingOption = Parameters<IFileSystem['readFile']>[1];
+
+const deviceStatus: FsStat = {
+  isFile: true,
+  isDirectory: false,
+  isSymbolicLink: false,
+  mode: 0o666,
+  size: 0,
+  mtime: new Date(0),
+};
+
+const isDevice = (path: string): boolean => path === '/dev/null' || path === '/dev/stdin';
+
+function encodingOf(option: EncodingOption): 'latin1' | 'utf8' {
+  const name = typeof option === 'string' ? option : option?.encoding;
+  return name === 'binary' || name === 'latin1' ? 'latin1' : 'utf8';
+}
+
+function statOf(status: FileStatus): FsStat {
+  const { mode, size, mtimeMs, dev, ino } = status;
+  const kind = { isFile: status.isFile(), isDirectory: status.isDirectory(), isSymbolicLink: status.isSymbolicLink() };
+  return { ...kind, mode: mode & 0o7777, size, mtime: new Date(mtimeMs), dev, ino };
+}
+
+function copyTree(from: string, to: string): void {
+  const files = fileSystem();
+  if (!files.status(from).isDirectory()) {
+    files.copy(from, to);
+    return;
+  }
+  const names = files.list(from);
+  files.makeFolder(to, { recursive: true });
+  for (const name of names) {
+    const [source, target] = [join(from, name), join(to, name)];
+    if (files.entryIfExists(source)?.isSymbolicLink()) files.makeLink(files.readLink(source), target);
+    else copyTree(source, target);
+  }
+}
+
+/**
+ * The host's files, as the programs of just-bash use them.
+ * @param readInput gives the content of /dev/stdin
+ */
+export function utilityFiles(folder: string, readInput: () => Uint8Array): IFileSystem {
+  const files = fileSystem();
+  const at = (path: string) => hostPath(folder, path);
+  const entry = (path: string) => files.entryIfExists(at(path)) ?? files.status(at(path));
+  const read = (path: string) => {
+    if (path === '/dev/stdin') return readInput();
+    return path === '/dev/null' ? new Uint8Array() : readWholeFile(at(path));
+  };
+  const write = (path: string, content: FileContent, option: EncodingOption, append: boolean) => {
+    const bytes = typeof content === 'string' ? toBytes(content, encodingOf(option)) : content;
+    if (!isDevice(path)) files.write(at(path), bytes, append ? { ifExists: 'append' } : {});
+  };
+  return {
+    resolvePath: (base, path) => (isDevice(path) ? path : rootedPath(hostPath(at(base), path))),
+    readFile: async (path, option) => toText(read(path), encodingOf(option)),
+    readFileBuffer: async (path) => read(path),
+    writeFile: async (path, content, option) => write(path, content, option, false),
+    appendFile: async (path, content, option) => write(path, content, option, true),
+    exists: async (path) => isDevice(path) || files.exists(at(path)),
+    stat: async (path) => (isDevice(path) ? deviceStatus : statOf(files.status(at(path)))),
+    lstat: async (path) => (isDevice(path) ? deviceStatus : statOf(entry(path))),
+    mkdir: async (path, options) => files.makeFolder(at(path), options?.recursive ? { recursive: true } : {}),
+    readdir: async (path) => files.list(at(path)).toSorted(),
+    rm: async (path, options) => {
+      if (options?.force && !files.entryIfExists(at(path))) return;
+      if (!entry(path).isDirectory()) files.remove(at(path));
+      else if (options?.recursive) files.removeTree(at(path));
+      else files.removeEmptyFolder(at(path));
+    },
+    cp: async (from, to) => (isDevice(from) ? files.write(at(to), read(from)) : copyTree(at(from), at(to))),
+    mv: async (from, to) => files.rename(at(from), at(to)),
+    chmod: async (path, mode) => {
+      const file = files.open(at(path), 'read');
+      try {
+        file.setMode(mode);
+      } finally {
+        file.close();
+      }
+    },
+    symlink: async (target, path) => files.makeLink(target, at(path)),
+    link: () => Promise.reject(new Error('this shell makes only symbolic links')),
+    readlink: async (path) => files.readLink(at(path)),
+    realpath: async (path) => rootedPath(files.realPath(at(path))),
+    // The host cannot set the time of a file.
+    utimes: async () => undefined,
+    // A list of all files is used only for wildcards, and the shell has already expanded those.
+    getAllPaths: () => [],
+  };
+}

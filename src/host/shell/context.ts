@@ -1,0 +1,132 @@
+import { toBytes } from '../../base/bytes';
+import type { CommandState } from '../interfaces/processes';
+import type { ShellTools } from '../interfaces/shell';
+import type { Streams } from '../terminal/streams';
+import { type Channels, Collector, type Source } from './channels';
+import { brokenPipeExitCode, CommandError, FatalError, Signalled } from './errors';
+import type { ShellState } from './shellState';
+import type { CommandNode, Statement } from './syntax';
+import type { Task } from './tasks';
+
+/** Runs an action as a new process of the host, which Ctrl-C does not reach. */
+export type StartProcess = (action: () => Promise<void>) => void;
+
+/** What all subshells of a session share. */
+export interface Session {
+  readonly tools: Pick<ShellTools, 'names' | 'run'>;
+  readonly startProcess: StartProcess | undefined;
+  /** Has the streams of the running line, or of the last one. */
+  readonly own: { readonly streams: Streams };
+  /** All jobs that run, also those of subshells. */
+  readonly jobTasks: Set<Task>;
+}
+
+/** Lets a command such as `eval` or `xargs` run other commands. */
+export interface Runner {
+  runStatements(context: Context, statements: readonly Statement[]): Promise<number>;
+  runCommand(context: Context, command: CommandNode): Promise<number>;
+  /** Runs a command whose words are expanded. It is no function and no alias. */
+  runWords(context: Context, words: readonly string[]): Promise<number>;
+  /** What `runWords` would run for this name; undefined if there is no such command. */
+  kindOf(context: Context, name: string): 'builtin' | 'file' | undefined;
+}
+
+/** Where a command runs. */
+export interface Context {
+  readonly state: ShellState;
+  readonly channels: Channels;
+  readonly task: Task;
+  /** The host's command that runs this task. */
+  readonly process: CommandState;
+  readonly session: Session;
+  readonly runner: Runner;
+  /** The host's paths of files that the running command removes at its end. */
+  readonly scratchFiles: string[];
+  /** The command is a condition, so `set -e` does not apply. */
+  readonly isTested?: boolean;
+  readonly isInFunction?: boolean;
+  readonly isSourced?: boolean;
+  /** The number of loops around the command. */
+  readonly loopDepth: number;
+  /** The number of functions and scripts around the command. */
+  readonly callDepth: number;
+  /** The aliases that are being expanded. */
+  readonly activeAliases?: readonly string[];
+}
+
+/** A builtin, or a program that the shell contains. Returns its exit code. @throws CommandError */
+export type Command = (context: Context, args: readonly string[]) => Promise<number> | number;
+
+const maxCallDepth = 500;
+
+/** The context inside a function or a script. @throws FatalError after endless recursion */
+export function calledContext(context: Context, name: string): Context {
+  if (context.callDepth >= maxCallDepth) {
+    throw new FatalError(`${name}: maximum function nesting level exceeded (${maxCallDepth})`);
+  }
+  return { ...context, callDepth: context.callDepth + 1 };
+}
+
+/** Writes to standard output, and waits if the pipe is full. @throws Signalled if the reader has gone */
+export async function print({ channels, task }: Context, content: string | Uint8Array): Promise<void> {
+  if (content.length === 0) return;
+  const sink = channels.get(1)?.sink;
+  if (!sink) throw new CommandError('write error: Bad file descriptor');
+  if (sink.isReaderGone) throw new Signalled(brokenPipeExitCode);
+  sink.write(typeof content === 'string' ? toBytes(content) : content);
+  if (sink.isFull) await task.waitUntil(() => !sink.isFull);
+}
+
+/** Prints lines on standard output, and returns the exit code 0. */
+export async function printLines(context: Context, lines: readonly string[]): Promise<number> {
+  await print(context, lines.map((line) => `${line}\n`).join(''));
+  return 0;
+}
+
+/** Writes to standard error. A failure is ignored, because there is no place to report it. */
+export function printError({ channels }: Context, text: string): void {
+  try {
+    if (text !== '') channels.get(2)?.sink?.write(toBytes(text));
+  } catch {
+    // The disk is full.
+  }
+}
+
+/** Prints a message of the shell itself. */
+export function complain(context: Context, message: string): void {
+  const { scriptName, line } = context.state;
+  printError(context, `${scriptName === undefined ? 'bash' : `${scriptName}: line ${line}`}: ${message}\n`);
+}
+
+/** @throws CommandError if the descriptor is not open for reading */
+export function inputOf({ channels }: Context, descriptor = 0): Source {
+  const source = channels.get(descriptor)?.source;
+  if (!source) throw new CommandError(`${descriptor}: Bad file descriptor`);
+  return source;
+}
+
+/**
+ * The pieces of an input as they arrive.
+ * @param onlyForOutput the command has no other effect than its output, so it ends when its own reader has gone
+ */
+export async function* chunksOf(
+  { task, channels }: Context,
+  source: Source,
+  { onlyForOutput = false } = {},
+): AsyncIterable<Uint8Array> {
+  const isUseless = () => onlyForOutput && channels.get(1)?.sink?.isReaderGone === true;
+  for (;;) {
+    await task.waitUntil(() => source.isReady() || isUseless());
+    const chunk = source.take();
+    if (chunk === 'end') return;
+    if (chunk === 'nothing') throw new Signalled(brokenPipeExitCode);
+    yield chunk;
+  }
+}
+
+/** Reads standard input up to its end. */
+export async function readAll(context: Context): Promise<Uint8Array> {
+  const collector = new Collector();
+  for await (const chunk of chunksOf(context, inputOf(context))) collector.write(chunk);
+  return collector.bytes();
+}

@@ -1,0 +1,69 @@
+import type { SystemError } from '../interfaces/files';
+import { shortErrorMessage } from '../terminal/output';
+
+/** The exit code for wrong syntax or wrong options. */
+export const usageExitCode = 2;
+/** The exit code of a command whose reader has closed the pipe (SIGPIPE). */
+export const brokenPipeExitCode = 141;
+
+/** A command has failed. The shell prints the message, and continues with the next command. */
+export class CommandError extends Error {
+  constructor(
+    message: string,
+    readonly exitCode = 1,
+  ) {
+    super(message);
+  }
+}
+
+/** An error that ends the typed line or the script, such as an unset variable with `set -u`. */
+export class FatalError extends Error {
+  constructor(
+    message: string,
+    readonly exitCode = 1,
+  ) {
+    super(message);
+  }
+}
+
+/** A signal ends the running shell or subshell. */
+export class Signalled {
+  constructor(readonly exitCode: number) {}
+}
+
+/** `exit` or `return`. */
+export class Leave {
+  constructor(
+    readonly what: 'shell' | 'function',
+    readonly exitCode: number,
+  ) {}
+}
+
+/** `break` or `continue`. */
+export class LoopJump {
+  constructor(
+    readonly kind: 'break' | 'continue',
+    readonly levels: number,
+  ) {}
+}
+
+const systemMessages: Readonly<Record<string, string>> = {
+  EACCES: 'Permission denied',
+  EEXIST: 'File exists',
+  EISDIR: 'Is a directory',
+  ENOENT: 'No such file or directory',
+  ENOSPC: 'No space left on device',
+  ENOTDIR: 'Not a directory',
+  EROFS: 'Read-only file system',
+};
+
+/** Runs an action on a file. @throws CommandError with the name and the C library's message */
+export function onFile<T>(name: string, action: () => T): T {
+  try {
+    return action();
+  } catch (error) {
+    const { code } = error as SystemError;
+    if (code === undefined) throw error;
+    throw new CommandError(`${name}: ${systemMessages[code] ?? shortErrorMessage(error as SystemError)}`);
+  }
+}

@@ -1,0 +1,60 @@
+import { escapePattern, matchingPaths } from './patterns';
+import type { ShellState } from './shellState';
+
+/** A part of an expanded word. */
+export interface Piece {
+  /**
+   * 'quoted' and 'literal' are used as they are, but 'literal' is special in a regular expression. 'wildcard' is a
+   * pattern. 'expanded' is split, and is a pattern. 'boundary' separates the elements of "$@".
+   */
+  readonly kind: 'quoted' | 'literal' | 'wildcard' | 'expanded' | 'boundary';
+  readonly text: string;
+}
+
+export const textOf = (pieces: readonly Piece[]): string => pieces.map(({ text }) => text).join('');
+
+const isPattern = ({ kind }: Piece): boolean => kind === 'wildcard' || kind === 'expanded';
+
+/** The pieces as a pattern, in which quoted characters are not special. */
+export function patternOf(pieces: readonly Piece[]): string {
+  return pieces.map((piece) => (isPattern(piece) ? piece.text : escapePattern(piece.text))).join('');
+}
+
+/** The sources of regular expressions for IFS: its white space, and one whole separator between two fields. */
+export function separatorsOf({ variables }: ShellState): { readonly blank: string; readonly separator: string } {
+  const characters = variables.get('IFS') ?? ' \t\n';
+  const blank = `[${characters.replace(/[^ \t\n]/g, '')}]`;
+  const other = `[${characters.replace(/[ \t\n]/g, '').replace(/[\\\]^-]/g, '\\$&')}]`;
+  return { blank, separator: `${blank}*${other}${blank}*|${blank}+` };
+}
+
+/** The arguments that the pieces of one word give, after splitting them and matching file names. */
+export function fieldsOf(state: ShellState, pieces: readonly Piece[]): string[] {
+  return split(state, pieces).flatMap((field) => {
+    const mayMatch = field.some(isPattern) && !state.options.has('noglob');
+    const paths = mayMatch ? matchingPaths(state, patternOf(field)) : undefined;
+    return paths && (paths.length > 0 || state.options.has('nullglob')) ? paths : [textOf(field)];
+  });
+}
+
+function split(state: ShellState, pieces: readonly Piece[]): Piece[][] {
+  const fields: Piece[][] = [];
+  let field: Piece[] = [];
+  const endField = (mayBeEmpty: boolean) => {
+    if (field.length > 0 || mayBeEmpty) fields.push(field);
+    field = [];
+  };
+  for (const piece of pieces) {
+    if (piece.kind === 'boundary') endField(false);
+    else if (piece.kind !== 'expanded') field.push(piece);
+    else {
+      for (const [index, text] of piece.text.split(new RegExp(`(${separatorsOf(state).separator})`, 'u')).entries()) {
+        const isSeparator = index % 2 === 1;
+        if (isSeparator) endField(/[^ \t\n]/.test(text));
+        else if (text !== '') field.push({ kind: 'expanded', text });
+      }
+    }
+  }
+  endField(false);
+  return fields;
+}

@@ -1,0 +1,90 @@
+import { toText } from '../../base/bytes';
+import { currentHost, fileSystem } from '../host';
+import type { CommandState } from '../interfaces/processes';
+import {
+  type LabShell,
+  ShellEndedError,
+  type ShellResult,
+  type StubCall,
+  type ToolCall,
+  type ToolResult,
+} from '../interfaces/shell';
+import { join } from '../paths';
+import { currentCommand, runWithState } from '../process/commandState';
+import { signalExitCodes } from '../process/exitCodes';
+import { Output } from '../terminal/output';
+import { capturingStreams, type Streams } from '../terminal/streams';
+import { Collector } from './channels';
+import { ShellSession } from './shellSession';
+import type { Sleep } from './tasks';
+
+const defaultTimeoutMs = 60_000;
+
+/** The portable shell of a lab. See `Shell.startForLab`. */
+export class PortableLabShell implements LabShell {
+  private readonly session: ShellSession;
+  /** The command that runs the lab. `runTool` belongs to it. */
+  private caller: CommandState = currentCommand();
+  private hasEnded = false;
+
+  constructor(
+    folder: string,
+    private readonly tools: ReadonlyMap<string, { readonly readsInput: boolean }>,
+    private readonly runTool: (call: ToolCall) => Promise<ToolResult>,
+    private readonly timeoutMs = defaultTimeoutMs,
+  ) {
+    const work = join(folder, 'work');
+    fileSystem().makeFolder(work, { recursive: true, mode: 0o700 });
+    const { KAFKA_LAB_HOME: _home, KAFKA_LAB_FROM: _from, ...inherited } = this.caller.environment;
+    this.session = new ShellSession({
+      folder: work,
+      environment: { ...inherited, HOME: work, TZ: 'UTC', LC_ALL: 'C.UTF-8' },
+      tools: { names: [...tools.keys()], run: (call, streams) => this.answer(call, streams) },
+      isInteractive: false,
+    });
+  }
+
+  async run(command: string): Promise<ShellResult> {
+    if (this.hasEnded) throw new ShellEndedError(['The shell has already ended, so it cannot run: {0}', command]);
+    this.caller = currentCommand();
+    const printed = new Collector();
+    const output = new Output((_, bytes) => printed.write(new Uint8Array(bytes)));
+    const streams = { ...capturingStreams(new Uint8Array(), () => undefined), output };
+    const exitCode = await this.session.run(command, streams, this.sleepUntil(performance.now() + this.timeoutMs));
+    if (!this.hasEnded && !this.session.hasExited) return { output: toText(printed.bytes()), exitCode };
+    this.close();
+    throw new ShellEndedError([
+      'This command ended the shell, or did not finish within {0} s: {1}',
+      this.timeoutMs / 1000,
+      command,
+    ]);
+  }
+
+  close(): void {
+    this.hasEnded = true;
+    this.session.close();
+  }
+
+  /** The caller may be an inner command, which cannot sleep. So the process itself sleeps. */
+  private sleepUntil(limitMs: number): Sleep {
+    const { processes } = currentHost();
+    return async (ms, shouldWake) => {
+      const remainingMs = Math.min(ms, limitMs - performance.now());
+      const signal = await (remainingMs > 0
+        ? processes.ownCommand.sleep(remainingMs, shouldWake)
+        : processes.handleSignals());
+      this.hasEnded ||= typeof signal === 'number' || performance.now() >= limitMs;
+      return this.hasEnded ? signalExitCodes.SIGTERM : undefined;
+    };
+  }
+
+  private async answer({ name, argv, folder, environment }: StubCall, streams: Streams): Promise<number> {
+    const { KAFKA_LAB_HOME: home = '', KAFKA_LAB_FROM: from = '' } = environment;
+    const readsInput = this.tools.get(name)?.readsInput;
+    if (readsInput) await streams.waitForInput?.('readInput');
+    const call = { folder, home, from, name, argv, input: readsInput ? streams.readInput() : new Uint8Array() };
+    const { texts, exitCode } = await runWithState(this.caller, () => this.runTool(call));
+    for (const { stream, text } of texts) streams.output.write(stream, text);
+    return exitCode;
+  }
+}

@@ -1,0 +1,101 @@
+import { fileSystem } from '../host';
+import { hostPath } from './shellPaths';
+import type { ShellState } from './shellState';
+
+// In a *pattern*, a backslash takes the special meaning from the next character.
+
+const namedClasses: Readonly<Record<string, string>> = {
+  alnum: '\\p{L}0-9',
+  alpha: '\\p{L}',
+  blank: ' \\t',
+  cntrl: '\\p{Cc}',
+  digit: '0-9',
+  graph: '\\p{L}\\p{N}\\p{P}\\p{S}',
+  lower: '\\p{Ll}',
+  print: ' \\p{L}\\p{N}\\p{P}\\p{S}',
+  punct: '\\p{P}\\p{S}',
+  space: '\\s',
+  upper: '\\p{Lu}',
+  xdigit: '0-9A-Fa-f',
+};
+
+const bracket = String.raw`\[[!^]?\]?(?:\[:\w+:\]|[^\]])*\]`;
+const patternToken = new RegExp(String.raw`\\.|${bracket}|[@?*+]\([^()]*\)|.`, 'gsu');
+const regexToken = new RegExp(String.raw`\\.|${bracket}|\{\d+,?\d*\}|.`, 'gsu');
+
+/** The pattern, or the extended regular expression, that matches exactly this text. */
+export const escapePattern = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+
+/** The source of a regular expression with the flags "su" that matches what a pattern matches. */
+export function patternSource(pattern: string): string {
+  return pattern.replace(patternToken, (token) => {
+    if (token === '*') return '.*';
+    if (token === '?') return '.';
+    if (token.length > 1 && token[0] === '\\') return escapePattern(token.slice(1));
+    if (token.length > 2 && token[0] === '[') return classSource(token.replace(/^\[!/, '[^'));
+    if (token[1] !== '(') return escapePattern(token);
+    const choices = token.slice(2, -1).split('|').map(patternSource);
+    return `(?:${choices.join('|')})${token[0] === '@' ? '' : token[0]}`;
+  });
+}
+
+function classSource(token: string): string {
+  const members = token.slice(1, -1).replace(/\[:(\w+):\]|\\?(.)/gsu, (all, name?: string, character = '') => {
+    if (name !== undefined) return namedClasses[name] ?? '';
+    return all === '^' || all === '-' ? all : `\\u{${character.codePointAt(0).toString(16)}}`;
+  });
+  try {
+    return new RegExp(`[${members}]`, 'u').source;
+  } catch {
+    // A range such as [z-a] matches nothing.
+    return '[]';
+  }
+}
+
+/** A regular expression that matches the same whole texts as a pattern. */
+export const patternRegex = (pattern: string): RegExp => new RegExp(`^(?:${patternSource(pattern)})$`, 'su');
+
+/** Converts an extended regular expression of POSIX. @throws SyntaxError */
+export function extendedRegex(expression: string): RegExp {
+  const source = expression.replace(regexToken, (token) => {
+    if (token.length > 2 && token[0] === '[') return classSource(token);
+    if (token[0] === '\\') return /[wWsSbB1-9]/.test(token) ? token : escapePattern(token.slice(1));
+    return /^[{}\]]$/.test(token) ? `\\${token}` : token;
+  });
+  return new RegExp(source, 'su');
+}
+
+const hasWildcard = (pattern: string): boolean => /[*?]|\[.+\]|[@+]\(/.test(pattern.replace(/\\./gs, '_'));
+
+/** The sorted paths that match a pattern; undefined if it has no wildcard. */
+export function matchingPaths({ folder, options }: ShellState, pattern: string): string[] | undefined {
+  if (!hasWildcard(pattern)) return undefined;
+  let paths = [''];
+  for (const [index, part] of pattern.split('/').entries()) {
+    const prefixes = index === 0 ? paths : paths.map((path) => `${path}/`);
+    if (!hasWildcard(part)) {
+      paths = prefixes.map((prefix) => prefix + part.replace(/\\(.)/gs, '$1'));
+      continue;
+    }
+    const regex = patternRegex(part);
+    const showsHidden = /^\\?\./.test(part) || options.has('dotglob');
+    paths = prefixes.flatMap((prefix) =>
+      namesIn(hostPath(folder, prefix))
+        .filter((name) => regex.test(name) && (showsHidden || !name.startsWith('.')))
+        .map((name) => prefix + name),
+    );
+  }
+  const exists = (path: string) => {
+    const found = hostPath(folder, path);
+    return fileSystem().exists(found) && (!path.endsWith('/') || fileSystem().status(found).isDirectory());
+  };
+  return paths.filter(exists).sort();
+}
+
+function namesIn(folder: string): readonly string[] {
+  try {
+    return fileSystem().list(folder);
+  } catch {
+    return [];
+  }
+}

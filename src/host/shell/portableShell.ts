@@ -1,0 +1,61 @@
+import { toText } from '../../base/bytes';
+import type { CommandState } from '../interfaces/processes';
+import type { Shell, ShellTools } from '../interfaces/shell';
+import { currentCommand, runWithState } from '../process/commandState';
+import type { StartProcess } from './context';
+import { PortableLabShell } from './labShell';
+import { needsMoreInput } from './needsMoreInput';
+import { ShellSession } from './shellSession';
+import type { Sleep } from './tasks';
+
+/** What the prompt of `kafka-lab shell` needs beyond the `Host`. */
+export interface PromptSupport {
+  /** Runs one line with a `sleep` that reports only a Ctrl-C during this line. Default: the command's own sleep. */
+  readonly withOwnInterrupt?: (runLine: (sleep: Sleep) => Promise<number>) => Promise<number>;
+  readonly startProcess?: StartProcess;
+}
+
+/** A `Shell` that needs no bash, only the `Host`. */
+export function portableShell({ withOwnInterrupt, startProcess }: PromptSupport = {}): Shell {
+  return {
+    needsMoreInput,
+    startForLab: (folder, tools, runTool, _linksFolder, timeoutMs) =>
+      new PortableLabShell(folder, tools, runTool, timeoutMs),
+    runScript: ({ bytes }, tools) =>
+      sessionOf(tools, { isInteractive: false }).runScript('script', toText(bytes), tools.streams),
+    withPromptShell: async (tools, action) => {
+      const session = sessionOf(tools, { startProcess });
+      const run = (line: string, lastExitCode: number) => {
+        session.exitCode = lastExitCode;
+        if (!withOwnInterrupt) return session.run(line, tools.streams);
+        return withOwnInterrupt((sleep) => session.run(line, tools.streams, sleep));
+      };
+      try {
+        return await runWithState(stateIn(session), () => action({ run }));
+      } finally {
+        session.close();
+      }
+    },
+  };
+}
+
+function sessionOf(
+  tools: ShellTools,
+  options: { isInteractive?: false; startProcess?: StartProcess | undefined },
+): ShellSession {
+  const { folder, environment } = currentCommand();
+  return new ShellSession({ folder, environment, tools, ...options });
+}
+
+/** The state of a prompt, whose folder and environment follow its session. */
+function stateIn(session: ShellSession): CommandState {
+  return {
+    ...currentCommand(),
+    get folder() {
+      return session.folder;
+    },
+    get environment() {
+      return session.environment;
+    },
+  };
+}

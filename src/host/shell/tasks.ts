@@ -1,0 +1,178 @@
+import type { CommandState } from '../interfaces/processes';
+import { currentCommand, runWithState } from '../process/commandState';
+import { FatalError, Signalled } from './errors';
+
+// The parts of a pipeline run at the same time, as *tasks* inside one process of the host. Only one task runs at a
+// time, and it gives way only in the waits of this file. So the order of their work is repeatable, and a host without
+// AsyncLocalStorage knows which tool is running.
+
+export type Sleep = CommandState['sleep'];
+
+/** After this much work, the host gets a turn to notice Ctrl-C, ms. */
+const sliceMs = 40;
+/** Timers overflow with very long times, ms. */
+const longestSleepMs = 3_600_000;
+/** A host reports one Ctrl-C again and again. So a `trap` gets this long before the signal reaches it too, ms. */
+const cleanUpMs = 2000;
+const maxTasks = 500;
+
+interface Wait {
+  readonly condition: () => boolean;
+  readonly untilMs: number;
+  readonly resume: () => void;
+  /** The state of a waiting tool. */
+  readonly command?: CommandState;
+  isOver?: boolean;
+}
+
+/** Runs tasks one after the other. */
+export class Scheduler {
+  private readonly tasks = new Set<Task>();
+  private readonly waits: Wait[] = [];
+  private endTurn: () => void = () => undefined;
+  private sliceEndMs = 0;
+
+  /** Creates a task. It begins when the running task gives way. The action must not throw. */
+  start(action: (task: Task) => Promise<number>): Task {
+    if (this.tasks.size >= maxTasks) throw new FatalError('fork: Resource temporarily unavailable');
+    const task = new Task(this);
+    const run = async () => {
+      task.exitCode = await action(task);
+      this.tasks.delete(task);
+      this.endTurn();
+    };
+    this.tasks.add(task);
+    this.waits.push({ condition: () => true, untilMs: 0, resume: () => void run() });
+    return task;
+  }
+
+  /** Runs all tasks until `main` has ended, and returns its exit code. A signal of the host goes to `main`. */
+  async runUntilEnd(main: Task, sleep: Sleep): Promise<number> {
+    await this.run(
+      () => main.exitCode !== undefined,
+      sleep,
+      (signal) => main.kill(signal),
+    );
+    return main.exitCode!;
+  }
+
+  /** Runs the tasks that are left until all have ended. A signal of the host goes to all of them. */
+  runRest(sleep: Sleep): Promise<void> {
+    return this.run(
+      () => this.tasks.size === 0,
+      sleep,
+      (signal) => {
+        for (const task of this.tasks) task.kill(signal);
+      },
+    );
+  }
+
+  private async run(isDone: () => boolean, sleep: Sleep, onSignal: (signal: number) => void): Promise<void> {
+    let signalledMs = Number.NEGATIVE_INFINITY;
+    this.sliceEndMs = performance.now() + sliceMs;
+    while (!isDone()) {
+      if (this.isSliceOver || !this.waits.some(isOver)) {
+        const signal = await this.waitForHost(sleep);
+        if (signal !== undefined && performance.now() > signalledMs + cleanUpMs) {
+          signalledMs = performance.now();
+          onSignal(signal);
+        }
+      }
+      const index = this.waits.findIndex(isOver);
+      if (index >= 0) await this.giveTurn(this.waits.splice(index, 1)[0]!);
+    }
+  }
+
+  get isSliceOver(): boolean {
+    return performance.now() >= this.sliceEndMs;
+  }
+
+  /** Ends the turn of the running task, and returns at its next turn. */
+  wait(condition: () => boolean, ms: number, command?: CommandState): Promise<void> {
+    // A tool expects that each of its sleeps notices a signal.
+    if (command) this.sliceEndMs = 0;
+    return new Promise((resume) => {
+      this.waits.push({ condition, untilMs: performance.now() + ms, resume, ...(command && { command }) });
+      this.endTurn();
+    });
+  }
+
+  private async waitForHost(sleep: Sleep): Promise<number | undefined> {
+    const canContinue = () => this.waits.some(isOver);
+    const remainingMs = Math.min(...this.waits.map(({ untilMs }) => untilMs)) - performance.now();
+    const ms = canContinue() ? 0 : Math.min(Math.max(1, Math.ceil(remainingMs)), longestSleepMs);
+    const signal = await sleep(ms, canContinue);
+    this.sliceEndMs = performance.now() + sliceMs;
+    return signal;
+  }
+
+  private giveTurn({ resume, command }: Wait): Promise<void> {
+    return runWithState(command ?? currentCommand(), () => {
+      return new Promise((endTurn) => {
+        this.endTurn = endTurn;
+        resume();
+      });
+    });
+  }
+}
+
+/** A tool's condition may be true only once, so the result is kept. */
+function isOver(wait: Wait): boolean {
+  const { untilMs, command, condition } = wait;
+  wait.isOver ||= performance.now() >= untilMs || (command ? runWithState(command, condition) : condition());
+  return wait.isOver;
+}
+
+/** What a process is for bash. Only the task's own code may call the methods that wait. */
+export class Task {
+  /** Undefined while the task runs. */
+  exitCode: number | undefined;
+  /** The exit code for the signal that the task has got. */
+  signal: number | undefined;
+  private readonly children = new Set<Task>();
+
+  constructor(readonly scheduler: Scheduler) {}
+
+  /** Starts a task that gets this task's signals too. Call `join` for it. */
+  startChild(action: (task: Task) => Promise<number>): Task {
+    const child = this.scheduler.start(action);
+    this.children.add(child);
+    return child;
+  }
+
+  /** Waits for the end of a child, also after a signal. Returns its exit code. */
+  async join(child: Task): Promise<number> {
+    const hasEnded = () => child.exitCode !== undefined;
+    if (!hasEnded()) await this.scheduler.wait(hasEnded, Number.POSITIVE_INFINITY);
+    this.children.delete(child);
+    return child.exitCode!;
+  }
+
+  kill(signal: number): void {
+    this.signal ??= signal;
+    for (const child of this.children) child.kill(signal);
+  }
+
+  /** Waits until the condition is true, but at most `ms`. @throws Signalled */
+  async waitUntil(condition: () => boolean, ms = Number.POSITIVE_INFINITY): Promise<void> {
+    const mayContinue = () => this.signal !== undefined || condition();
+    if (!mayContinue()) await this.scheduler.wait(mayContinue, ms);
+    this.throwIfSignalled();
+  }
+
+  /** Lets the host and the other tasks run if this one has worked for long. @throws Signalled */
+  async takeBreak(): Promise<void> {
+    if (this.scheduler.isSliceOver) await this.scheduler.wait(() => true, 0);
+    this.throwIfSignalled();
+  }
+
+  throwIfSignalled(): void {
+    if (this.signal !== undefined) throw new Signalled(this.signal);
+  }
+
+  /** The `sleep` of a tool that runs in this task. */
+  readonly sleep: Sleep = async (ms, shouldWake) => {
+    await this.scheduler.wait(() => this.signal !== undefined || (shouldWake?.() ?? false), ms, currentCommand());
+    return this.signal;
+  };
+}

@@ -1,0 +1,99 @@
+import { fileSystem } from '../host';
+import type { CommandState } from '../interfaces/processes';
+import { runWithState } from '../process/commandState';
+import { Output } from '../terminal/output';
+import { InputInterrupted, type Streams } from '../terminal/streams';
+import { type Channels, Collector, isTerminal, nullChannel, OwnInput, OwnOutput, Pipe } from './channels';
+import { type Context, readAll } from './context';
+import { brokenPipeExitCode } from './errors';
+import { scratchFile } from './scratchFiles';
+import { shellPath, toolArgument } from './shellPaths';
+
+/** The tool that a command calls, also with a folder and with .sh or .bat; undefined if it calls none. */
+export function toolNamed({ session }: Context, command: string): string | undefined {
+  const name = shellPath(command)
+    .replace(/^.*\//s, '')
+    .replace(/\.(?:sh|bat)$/, '');
+  return session.tools.names.includes(name) ? name : undefined;
+}
+
+/** Runs kafka-lab or one of Kafka's tools in this process. */
+export async function runTool(context: Context, name: string, args: readonly string[]): Promise<number> {
+  const { state, channels, session } = context;
+  const argv: string[] = [];
+  for (const word of args) argv.push(await argumentFor(context, word));
+  const place = { folder: state.folder, environment: state.variables.environment() };
+  const command: CommandState = { ...context.process, ...place, sleep: sleepOf(context, name) };
+  const streams = streamsOf(context);
+  const kind = channels.get(1)?.sink instanceof Pipe ? 'pipe' : 'file';
+  const call = { name, argv, ...place, umask: 0o022, output: streams.isTerminal(1) ? 'terminal' : kind } as const;
+  try {
+    return await runWithState(command, () => session.tools.run(call, streams));
+  } finally {
+    streams.output.flush();
+  }
+}
+
+/** A tool opens its files through the host, which does not know the shell's devices. */
+async function argumentFor(context: Context, word: string): Promise<string> {
+  if (word === '/dev/stdin') return scratchFile(context, await readAll(context));
+  if (word === '/dev/null' && !fileSystem().exists(word)) return scratchFile(context, new Uint8Array());
+  return toolArgument(word);
+}
+
+/** With bash, `consumer | head` ends only at the next record. Here the consumer ends as soon as it would wait. */
+function sleepOf({ task, channels }: Context, name: string): CommandState['sleep'] {
+  if (!name.endsWith('-consumer')) return task.sleep;
+  const isUseless = () => channels.get(1)?.sink?.isReaderGone === true;
+  return async (ms, shouldWake) => {
+    const signal = await task.sleep(ms, () => isUseless() || (shouldWake?.() ?? false));
+    return signal ?? (ms > 0 && isUseless() ? brokenPipeExitCode : undefined);
+  };
+}
+
+function streamsOf(context: Context): Streams {
+  const { channels, session } = context;
+  const { progress, ...inherited } = session.own.streams;
+  const isOwn = (stream: 1 | 2) => {
+    const sink = channels.get(stream)?.sink;
+    return sink instanceof OwnOutput && sink.stream === stream;
+  };
+  const source = channels.get(0)?.source ?? nullChannel.source!;
+  // The progress line would be in the way of the other commands of a pipeline.
+  const isAlone = isOwn(1) && isOwn(2) && !(source instanceof Pipe && !source.isWriterDone);
+  return {
+    ...inherited,
+    ...(isAlone && progress && { progress }),
+    ...(source instanceof OwnInput ? { readInput: () => source.readAll() } : wholeInputOf(context)),
+    takeInput: () => source.take(),
+    output: isAlone ? inherited.output : outputTo(channels),
+    isTerminal: (stream) => isTerminal(channels.get(stream)),
+  };
+}
+
+function wholeInputOf(context: Context): Pick<Streams, 'waitForInput' | 'readInput'> {
+  let input: Uint8Array = new Uint8Array();
+  return {
+    waitForInput: async (reader) => {
+      if (reader === 'takeInput') return;
+      const source = context.channels.get(0)?.source ?? nullChannel.source!;
+      const collector = new Collector();
+      for (let chunk = source.take(); chunk !== 'end'; chunk = source.take()) {
+        if (chunk !== 'nothing') collector.write(chunk);
+        else if (await context.task.sleep(Number.POSITIVE_INFINITY, () => source.isReady()))
+          throw new InputInterrupted();
+      }
+      input = collector.bytes();
+    },
+    readInput: () => input,
+  };
+}
+
+function outputTo(channels: Channels): Output {
+  return new Output((stream, bytes) => {
+    const sink = channels.get(stream)?.sink;
+    if (!sink) throw new Error('Bad file descriptor');
+    if (sink.isReaderGone) throw Object.assign(new Error('Broken pipe'), { code: 'EPIPE' });
+    sink.write(new Uint8Array(bytes));
+  });
+}
