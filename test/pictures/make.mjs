@@ -1,11 +1,11 @@
-// npm run pictures: makes the README's pictures of kafka-lab web and of two terminals. It needs a build, chromium and
-// tmux.
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
+// npm run pictures: makes the README's pictures of the site and of two terminals. It needs a build, chromium and tmux.
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
+import { writeSite } from '../../scripts/site/writeSite.mjs';
 
 const project = resolve(import.meta.dirname, '../..');
 const folder = mkdtempSync(join(tmpdir(), 'kafka-lab-pictures-'));
@@ -25,18 +25,30 @@ run('kafka-lab broker kill 1');
 run('kafka-lab clock advance 20s');
 run('kafka-lab produce orders tofu --partition 0');
 
-const server = spawn(process.execPath, [tool('kafka-lab'), 'web', '--read-only'], { env });
-let serverOutput = '';
-while (!/http:\S+/.test(serverOutput)) serverOutput += String((await once(server.stdout, 'data'))[0]);
+await writeSite(join(folder, 'site'));
 const executablePath = execFileSync('which', ['chromium'], { encoding: 'utf8' }).trim();
 const browser = await chromium.launch({ executablePath, args: ['--no-sandbox'] });
-const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, colorScheme: 'light' });
-await page.goto(/http:\S+/.exec(serverOutput)[0]);
-await page.locator('[data-replica="orders-0@1"]').hover({ position: { x: 10, y: 10 } });
-await page.waitForTimeout(500);
-await page.screenshot({ path: join(project, 'docs/pictures/web.png') });
-server.kill('SIGINT');
-await once(server, 'exit');
+const viewport = { width: 1366, height: 768 };
+const page = await browser.newPage({ viewport, colorScheme: 'light', locale: 'en-US', reducedMotion: 'reduce' });
+await page.goto(pathToFileURL(join(folder, 'site/kafka-lab.html')).href);
+const typeIntoPage = async (line) => {
+  await page.locator('.site-terminal-screen:is([data-state="prompt"], [data-state="reading"]) textarea').focus();
+  await page.keyboard.type(`${line}\n`);
+  await page.waitForTimeout(3000);
+};
+// Step 3 of the first lab, after its question.
+await typeIntoPage('kafka-lab lab start 1');
+await typeIntoPage('kafka-lab lab skip');
+await typeIntoPage('2');
+await typeIntoPage('kafka-lab lab next');
+await page.locator('.site-choice').nth(1).click();
+await typeIntoPage('kafka-lab produce orders tea milk rice --partition 0');
+await typeIntoPage('kafka-lab produce orders salt eggs --partition 1');
+await typeIntoPage('clear');
+await typeIntoPage('kafka-lab broker stop 2');
+await typeIntoPage('kafka-topics --bootstrap-server localhost:9092 --describe --topic orders');
+await page.locator('.site-guide-text').evaluate((text) => text.scrollTo(0, 0));
+await page.screenshot({ path: join(project, 'docs/pictures/site.png') });
 
 // tmux shows a shell at the top and kafka-lab watch below.
 const tmux = (...argv) => execFileSync('tmux', ['-L', 'kafka-lab-pictures', ...argv], { env, encoding: 'utf8' });
