@@ -84,7 +84,9 @@ function useNews(guide: RefObject<HTMLElement | null>, page: string): string {
     for (const element of added) shown.current.elements.add(element);
     const news = isNewPage ? root.querySelector('h3') : added[0];
     if (!news) return;
-    if (!isNewPage) scrollToTop(news);
+    // The terminal checks a step after each command, and the learner may still be reading the rest of that step.
+    const interruptsReading = news.matches('.site-success') && !focusedBefore;
+    if (!isNewPage && !interruptsReading) scrollToTop(news);
     if (focusedBefore && !focusedBefore.isConnected) {
       news.tabIndex = -1;
       news.focus({ preventScroll: true });

@@ -57,7 +57,7 @@ export function LabView({ lab }: { readonly lab: LabLesson }) {
   );
 }
 
-function StepButtons({ step: { awaits, isDone, failedChecks } }: { readonly step: ShownStep }) {
+function StepButtons({ step: { number, awaits, isDone, failedChecks } }: { readonly step: ShownStep }) {
   return (
     <>
       {awaits === 'answer' ? (
@@ -71,6 +71,7 @@ function StepButtons({ step: { awaits, isDone, failedChecks } }: { readonly step
           look="primary"
         />
       )}
+      {isDone && <span class="site-good">✓ {translate(['Step {0} is done.', number])}</span>}
       {!isDone && <RunButton command="kafka-lab lab hint" label={['Hint']} />}
       {!isDone && <RunButton command="kafka-lab lab solution" label={['Solution']} look="quiet" />}
       {!isDone && failedChecks > 0 && (
