@@ -4,6 +4,7 @@ import type { PartitionCounts } from '../../sim/metrics/partitionCounts';
 import type { Fate } from '../../sim/model/ledger';
 import { DamagedRecords } from '../../sim/model/ledger';
 import type { StoredCluster } from '../../sim/model/storedCluster';
+import { isInternalTopic } from '../../sim/model/topicNames';
 import type { TailLine } from '../../sim/nodeLogs/logTail';
 import { type Alert, alertsOf } from '../overview/alerts';
 import { type ClusterOverview, clusterOverview } from '../overview/overview';
@@ -79,19 +80,19 @@ export function sceneOf(
     ...overview,
     partitions,
     alerts: scope.isForTimeline ? [] : alertsOf(view, scope.countCache),
-    znodes: !scope.isForTimeline && view.controller.znodes.isUp(view) ? znodesOf(view) : [],
+    znodes: !scope.isForTimeline && view.controller.znodes.isUp(view) ? znodesOf(view, scope.hasTopic) : [],
   };
 }
 
 /** The page shows only these znodes and those below them. They describe the leaders and the running brokers. */
 const shownZnodeRoots = ['/controller', '/controller_epoch', '/brokers/ids', '/brokers/topics'];
 
-function znodesOf(view: StoredCluster): Scene['znodes'] {
+function znodesOf(view: StoredCluster, hasTopic = (name: string) => !isInternalTopic(name)): Scene['znodes'] {
   const result: Scene['znodes'][number][] = [];
   const add = (path: string): void => {
     const znode = result.length < maxZnodes ? znodeAt(view, path) : undefined;
     if (!znode) return;
-    const children = [...znode.children()].sort();
+    const children = [...znode.children()].filter((name) => path !== '/brokers/topics' || hasTopic(name)).sort();
     // Parents such as /brokers/topics/T/partitions have no data, so they are left out.
     if (znode.data) result.push({ path, data: znode.data });
     for (const child of children) add(`${path}/${child}`);

@@ -17,7 +17,10 @@ function cutOffElements(): string[] {
     const { left, right, width } = element.getBoundingClientRect();
     if (width === 0 || element.matches(mayBeShortened)) return false;
     const overflows = !element.matches('.log, .description') && element.scrollWidth > element.clientWidth + 1;
-    return left < frame.left - 1 || right > frame.right + 1 || (element.clientWidth > 0 && overflows);
+    const overlapsNextRow = element.matches('th, td') && element.scrollHeight > element.clientHeight + 6;
+    return (
+      overlapsNextRow || left < frame.left - 1 || right > frame.right + 1 || (element.clientWidth > 0 && overflows)
+    );
   };
   const found = [...picture.querySelectorAll('*')].filter(isCutOff);
   if (frame.right > innerWidth + 1) found.push(picture);

@@ -93,6 +93,7 @@ export const pageSentences = {
   'The time of the cluster. It follows the wall clock.': '클러스터의 시각입니다. 실제 시계를 따릅니다.',
   'The time of the cluster. It stands still until a command or a button moves it.':
     '클러스터의 시각입니다. 명령이나 버튼으로 진행할 때까지 멈춰 있습니다.',
+  'The time of the cluster at the moment that is shown.': '표시 중인 시점의 클러스터 시각입니다.',
   'stands still': '멈춰 있음',
   'broker {0} unavailable': '브로커 {0} 사용 불가',
   'controller {0} unavailable': '컨트롤러 {0} 사용 불가',

@@ -26,7 +26,7 @@ export function Bar({ scene, isLive, onAction, children }: BarProps) {
       >
         Kafka {kafkaVersion} <small>{{ kraft: 'KRaft', zookeeper: 'ZooKeeper' }[mode]}</small>
       </p>
-      <Clock scene={scene} isRunning={isLive && clockMode === 'live'} />
+      <Clock scene={scene} mode={isLive ? clockMode : 'past'} />
       {healthOf(scene).map(({ level, text }) => (
         <span key={translate(text)} class={`chip ${level}`}>
           {translate(text)}
@@ -81,26 +81,27 @@ export function Bar({ scene, isLive, onAction, children }: BarProps) {
 
 const clockTickMs = 250;
 
+const clockHints = {
+  live: 'The time of the cluster. It follows the wall clock.',
+  manual: 'The time of the cluster. It stands still until a command or a button moves it.',
+  past: 'The time of the cluster at the moment that is shown.',
+} as const;
+
 /** The cluster's clock. A live clock keeps running between two updates. */
-function Clock({ scene, isRunning }: { readonly scene: Scene; readonly isRunning: boolean }) {
+function Clock({ scene, mode }: { readonly scene: Scene; readonly mode: keyof typeof clockHints }) {
   const translate = useTranslate();
   const [elapsedMs, setElapsedMs] = useState(0);
   useEffect(() => {
     setElapsedMs(0);
-    if (!isRunning) return undefined;
+    if (mode !== 'live') return undefined;
     const since = performance.now();
     const timer = setInterval(() => setElapsedMs(performance.now() - since), clockTickMs);
     return () => clearInterval(timer);
-  }, [scene, isRunning]);
-  const description = translate([
-    scene.clockMode === 'live'
-      ? 'The time of the cluster. It follows the wall clock.'
-      : 'The time of the cluster. It stands still until a command or a button moves it.',
-  ]);
+  }, [scene, mode]);
   return (
-    <time data-hint={description}>
+    <time data-hint={translate([clockHints[mode]])}>
       {clockText(scene.nowMs + elapsedMs)}
-      {scene.clockMode === 'manual' && <small> {translate(['stands still'])}</small>}
+      {mode === 'manual' && <small> {translate(['stands still'])}</small>}
     </time>
   );
 }

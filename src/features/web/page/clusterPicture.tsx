@@ -84,13 +84,15 @@ function Cluster(props: ClusterPictureProps & { readonly present: Scene; readonl
   const shown = { scene, story, frameIndex };
   return (
     <div class={isPast ? 'layout past' : 'layout'}>
-      <Bar scene={scene} isLive={isLive && !isPast} onAction={onAction}>
-        {children}
-      </Bar>
-      <div class="body">
-        <BrokerGrid {...shown} onAction={onAction} hasTopicOption={isWholePage} />
-        <Sidebar {...shown} onAction={onAction} />
-        <Monitor {...shown} />
+      <div class="view">
+        <Bar scene={scene} isLive={isLive && !isPast} onAction={onAction}>
+          {children}
+        </Bar>
+        <div class="body">
+          <BrokerGrid {...shown} onAction={onAction} hasTopicOption={isWholePage} />
+          <Sidebar {...shown} onAction={onAction} />
+          <Monitor {...shown} />
+        </div>
       </div>
       <Footer story={story} playback={playback} isLive={isLive} answer={answer} onClose={() => setAnswer(undefined)} />
     </div>
