@@ -74,12 +74,12 @@ describe.each([
   const partitionCounts = async () =>
     Array.from((await describeGroup(' --members')).matchAll(/^g .* (\d+) *$/gm), ([, count]) => count);
 
-  async function startConsumer(): Promise<StartedCommand> {
+  async function startConsumer(more = ''): Promise<StartedCommand> {
     await run(`kafka-lab init --profile ${profile} --seed 1`);
     await run('kafka-lab clock manual');
     await run('kafka-topics SERVER --create --topic a --partitions 2 --replication-factor 3');
     await produce('one\n');
-    const started = new StartedCommand(consumer);
+    const started = new StartedCommand(consumer + more);
     await run('kafka-lab clock advance 10s');
     await eventually(() => expect(started.output).toContain('one\n'));
     return started;
@@ -112,11 +112,14 @@ describe.each([
     expect(await partitionCounts()).toEqual(['2']);
   });
 
+  // Only in the classic protocol does a request wait for the other members.
+  if (options !== '') return;
   test('rejoins at once for a consumer that waits for it', async () => {
-    await startConsumer();
+    await startConsumer(' --consumer-property enable.auto.commit=false');
+    for (const partition of [0, 1]) await run(`kafka-lab produce a two --partition ${partition}`);
     const clock = async () => Date.parse(/\d{4}-\d\d-\d\d.[\d:]+/.exec((await run('kafka-lab clock show')).output)![0]);
     const before = await clock();
-    await run(`${consumer} --timeout-ms 5000`);
+    expect((await run(`${consumer} --timeout-ms 600000 --max-messages 1`)).output).toContain('total of 1 messages');
     // Without the first consumer, the rebalance would have to wait for its time limit of five minutes.
     expect((await clock()) - before).toBeLessThan(20_000);
   });
