@@ -2,40 +2,15 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { buildWithUsedSentences } from '../usedSentences.mjs';
 import { bundle, projectFolder } from './bundles.mjs';
+import { buildLateModules, zstdFolder } from './lateModules.mjs';
 
 /** @typedef {{ name: string, content: string | Buffer, isLate: boolean }} Part */
-
-const zstdFolder = 'node_modules/@bokuweb/zstd-wasm/dist/web';
-
-/** Big libraries that the first command does not need, with the code of their entries. */
-const lateLibraries = {
-  'just-bash': "export * from 'just-bash/browser';",
-  re2js: "export * from 're2js';",
-  zstd: `export { Module } from './${zstdFolder}/zstd.js';
-    export { compress } from './${zstdFolder}/simple/compress.js';
-    export { decompress } from './${zstdFolder}/simple/decompress.js';`,
-};
-
-/** Replaces the import of a late library by a call that loads its part. @type {import('esbuild').Plugin} */
-const loadLibrariesLate = {
-  name: 'load-libraries-late',
-  setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^(?:just-bash\/browser|re2js)$/ }, ({ path }) => ({
-      path: path.replace(/\/.*/, ''),
-      namespace: 'late',
-    }));
-    onLoad({ filter: /./, namespace: 'late' }, ({ path }) => ({
-      contents: `module.exports = require('./src/host/browser/parts').loadLibrary('${path}');`,
-      resolveDir: projectFolder,
-    }));
-  },
-};
 
 /** @param {string} path */
 const read = (path) => readFileSync(join(projectFolder, path));
 
 /** The texts of the published fixtures: for each folder, the texts by their paths in the package. */
-export function fixtureTexts() {
+function fixtureTexts() {
   /** @type {string[]} */
   const published = JSON.parse(read('package.json').toString()).files;
   return published
@@ -50,8 +25,8 @@ export function fixtureTexts() {
 
 /** Builds the parts for src/host/browser/parts.ts. Also returns the source files that they contain. */
 export async function buildParts() {
-  /** @type {string[]} */
-  const sources = [];
+  const late = await buildLateModules();
+  const sources = late.modules.flatMap((module) => module.sources);
   /** @param {import('esbuild').BuildOptions} options */
   const build = async (options) => {
     const built = await bundle(options);
@@ -63,13 +38,10 @@ export async function buildParts() {
     sources.push(path);
     return { name, content: read(path), isLate };
   };
-  const [worker, film, ...libraries] = await Promise.all([
-    build({ entryPoints: ['src/site/worker/main.ts'], plugins: [loadLibrariesLate] }),
+  const [worker, film] = await Promise.all([
+    build({ entryPoints: ['src/site/worker/main.ts'], plugins: [late.plugin] }),
     // `kafka-lab timeline` writes this page into a file.
     buildWithUsedSentences(build, { entryPoints: ['src/features/web/page/page.tsx'] }),
-    ...Object.values(lateLibraries).map((contents) =>
-      build({ stdin: { contents, resolveDir: projectFolder }, globalName: 'kafkaLabLibrary' }),
-    ),
   ]);
   const { name, version } = JSON.parse(read('package.json').toString());
   const folders = [
@@ -84,7 +56,7 @@ export async function buildParts() {
     binary('sqlite', 'node_modules/@sqlite.org/sqlite-wasm/dist/sqlite3.wasm', false),
     { name: 'package-index', content: JSON.stringify(index), isLate: false },
     ...folders.map(({ name, texts }) => ({ name, content: JSON.stringify(texts), isLate: name !== 'manifest' })),
-    ...Object.keys(lateLibraries).map((name, at) => ({ name, content: libraries[at]?.script ?? '', isLate: true })),
+    ...late.modules.map(({ name, code }) => ({ name, content: code, isLate: true })),
     binary('zstd-wasm', `${zstdFolder}/zstd.wasm`, true),
   ];
   return { parts, sources };

@@ -103,18 +103,16 @@ async function measureCommands(): Promise<void> {
   const { page } = await visit(server.address);
   console.log(`longest block of the page during the start: ${await longestBlock(page)}`);
   const everyday = ['kafka-topics SERVER --describe', 'kafka-lab status', 'kafka-lab broker stop 2'];
-  const setUp = async (partitions: number) => {
-    await compare(page, 1, [
-      'kafka-lab init --force --seed 1',
-      `kafka-topics SERVER --create --topic orders --partitions ${partitions} --replication-factor 3`,
-    ]);
-  };
+  const create = (topic: string, partitions: number) =>
+    `kafka-topics SERVER --create --topic ${topic} --partitions ${partitions} --replication-factor 3`;
+  const init = 'kafka-lab init --force --seed 1';
   console.log('3 partitions, in the page against the command line (goal for warm commands: a ratio of at most 1)');
-  await setUp(3);
+  await compare(page, 1, [init, create('orders', 3)]);
   await compare(page, 10, [...everyday, 'kafka-lab broker start 2', 'kafka-lab produce orders value']);
   await longestBlock(page);
   console.log('10,000 partitions');
-  await setUp(10_000);
+  // Kafka refuses to create them in one request.
+  await compare(page, 1, [init, create('orders', 5000), create('payments', 5000)]);
   await compare(page, 4, [...everyday, 'kafka-lab broker start 2']);
   console.log(`longest block of the page with 10,000 partitions: ${await longestBlock(page)}`);
 }

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { browserPath, openTab, runInEngine, SiteBrowser, siteAddress, siteFolder } from './browser';
@@ -42,13 +43,33 @@ test('both forms of the site have the licences of their libraries', () => {
   }
 });
 
+test('the files that come before the first command have at most 1.5 MB with gzip', () => {
+  const read = (name: string) => readFileSync(join(siteFolder(), name));
+  const scripts = Array.from(String(read('index.html')).matchAll(/(?:href|src)="(parts[^"]+)"/g), ([, name]) => name!);
+  expect(scripts.join()).toMatch(/worker.*sqlite.*page/);
+  const sizes = ['index.html', ...scripts].map((name) => gzipSync(read(name)).length);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1_500_000);
+});
+
 describe.skipIf(!browserPath)('the built site', () => {
   const browser = new SiteBrowser();
 
   test('works below any path, loads a rare part when a command needs it, and connects to nothing', async () => {
     const server = await startServer();
     const context = await browser.newContext();
+    // Keeps the page from loading the late parts in advance, so that the worker has to load them.
+    await context.addInitScript(() => {
+      const append = Element.prototype.append;
+      Element.prototype.append = function (...nodes) {
+        if (!/fixtures-explain/.test((nodes[0] as HTMLScriptElement).src)) append.apply(this, nodes);
+      };
+    });
+    await context.route(/fixtures-explain/, (route) => route.abort(), { times: 1 });
     const page = await openTab(context, server.address);
+    expect(await runInEngine(page, 'kafka-lab explain isr')).toEqual({
+      output: expect.stringMatching(/^.*\(fixtures-explain\) cannot be loaded. Check the network.*\n$/),
+      exitCode: 1,
+    });
     expect(await runInEngine(page, 'kafka-lab explain isr')).toMatchObject({
       output: expect.stringContaining('In-sync replicas'),
     });

@@ -1,17 +1,18 @@
 import { ungzip } from 'pako';
 import { toBytes } from '../../base/bytes';
+import { ClusterFileError } from '../files/fileErrors';
 
 // The build packs the program into *parts* (scripts/site/parts.mjs): gzip, in Base64. The worker may open no
 // connection, so the page hands the parts over, the rare ones only after the first command.
 
 declare function importScripts(address: string): void;
 
-const packedParts = new Map<string, string>();
+const keptParts = new Map<string, string | Uint8Array<ArrayBuffer>>();
 let scriptAddresses: Readonly<Record<string, string>> = {};
 
-/** Keeps a part until it is needed. The script of a part calls this function. */
-export function kafkaLabPart(name: string, packed: string): void {
-  packedParts.set(name, packed);
+/** Keeps a part until it is needed: its packed text, or its bytes. The script of a part calls this function. */
+export function kafkaLabPart(name: string, content: string | Uint8Array<ArrayBuffer>): void {
+  keptParts.set(name, content);
 }
 
 /** Sets the scripts from which `loadPart` takes a part that has not arrived yet. */
@@ -22,14 +23,40 @@ export function usePartScripts(addresses: Readonly<Record<string, string>>): voi
 
 /** The bytes of a part. It does not wait asynchronously, so any code can be the first to need a part. */
 export function loadPart(name: string): Uint8Array<ArrayBuffer> {
-  if (!packedParts.has(name)) importScripts(scriptAddresses[name]!);
-  return ungzip(toBytes(packedParts.get(name)!, 'base64'));
+  if (!keptParts.has(name)) runPartScript(name);
+  const content = keptParts.get(name)!;
+  return typeof content === 'string' ? ungzip(toBytes(content, 'base64')) : content;
 }
 
-/** Runs the part of a library, and returns its exports. The build replaces imports of big libraries by this call. */
+function runPartScript(name: string): void {
+  try {
+    importScripts(scriptAddresses[name]!);
+  } catch {
+    throw new ClusterFileError([
+      'A part of kafka-lab ({0}) cannot be loaded. Check the network, and load the page again',
+      name,
+    ]);
+  }
+}
+
+/** Runs the part of a library, and returns its exports. */
 export function loadLibrary(name: string): unknown {
   const address = URL.createObjectURL(new Blob([loadPart(name)], { type: 'text/javascript' }));
   importScripts(address);
   URL.revokeObjectURL(address);
   return Reflect.get(globalThis, 'kafkaLabLibrary');
+}
+
+/** The build puts this in place of a big module (scripts/site/lateModules.mjs). The first use of an export loads it. */
+export function lateExports(name: string, exportedNames: readonly string[]): object {
+  let library: Record<string, unknown> | undefined;
+  const exports = {};
+  for (const exported of exportedNames) {
+    const get = () => {
+      library ??= loadLibrary(name) as Record<string, unknown>;
+      return library[exported];
+    };
+    Object.defineProperty(exports, exported, { get, enumerable: true });
+  }
+  return exports;
 }

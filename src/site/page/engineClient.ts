@@ -4,7 +4,7 @@ import { keeper } from '../storage/keeper';
 import type { Engine } from '../worker/engine';
 import type { WorkerEntry } from '../worker/main';
 import { showNotice } from './notices';
-import { packedPart, partNames, partScripts, workerCode } from './parts';
+import { packedPart, partNames, partScripts, unpackedPart } from './parts';
 
 /** The engine as the page sees it: every method returns a promise. Wrap a callback in comlink's `proxy`. */
 export type RemoteEngine = Remote<Engine>;
@@ -53,13 +53,16 @@ function connect(): Connection {
 
 async function createWorker(): Promise<Worker> {
   // A worker from a blob inherits the page's content security policy, and it also starts from a file on disk.
-  workerAddress ??= workerCode().then(URL.createObjectURL);
+  workerAddress ??= unpackedPart('worker').then((code) =>
+    URL.createObjectURL(new Blob([code], { type: 'text/javascript' })),
+  );
   return new Worker(await workerAddress);
 }
 
 async function startEngine(worker: Worker, port: MessagePort, link: KeeperLink): Promise<void> {
   const entry = wrap<WorkerEntry>(worker);
-  const handOver = async (name: string) => entry.keepPart(name, await packedPart(name));
+  const handOver = async (name: string) =>
+    entry.keepPart(name, await (name === 'sqlite' ? unpackedPart(name) : packedPart(name)));
   const failed = new Promise((_, reject) => {
     worker.onerror = ({ message }) => reject(new Error(message ?? 'Worker'));
   });

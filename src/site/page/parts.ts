@@ -32,13 +32,13 @@ export function packedPart(name: string): Promise<string> {
   return loading.get(name)!;
 }
 
-/** The worker's code, unpacked. */
-export async function workerCode(): Promise<Blob> {
-  const characters = atob(await packedPart('worker'));
-  const bytes = new Uint8Array(characters.length);
-  for (let index = 0; index < bytes.length; index++) bytes[index] = characters.charCodeAt(index);
-  const code = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
-  return new Response(code, { headers: { 'Content-Type': 'text/javascript' } }).blob();
+/** The bytes of a part. The browser unpacks it faster than the worker would. */
+export async function unpackedPart(name: string): Promise<Uint8Array<ArrayBuffer>> {
+  const characters = atob(await packedPart(name));
+  const packed = new Uint8Array(characters.length);
+  for (let index = 0; index < packed.length; index++) packed[index] = characters.charCodeAt(index);
+  const stream = new Response(packed).body!.pipeThrough(new DecompressionStream('gzip'));
+  return new Uint8Array(await new Response(stream).arrayBuffer());
 }
 
 function loadScript(name: string, address: string): Promise<string> {

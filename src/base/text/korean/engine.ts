@@ -14,5 +14,7 @@ export const engineSentences = {
     'completion을 쓰려면 kafka-lab을 설치해야 합니다. 이 터미널에서는 이미 Tab 자동 완성이 됩니다',
   'kafka-lab could not start ({0}). Your saved work is unchanged.':
     'kafka-lab을 시작하지 못했습니다({0}). 저장된 작업은 그대로 있습니다.',
+  'A part of kafka-lab ({0}) cannot be loaded. Check the network, and load the page again':
+    'kafka-lab의 일부({0})를 불러오지 못했습니다. 네트워크를 확인하고 페이지를 새로 고침하세요',
   'Load the page again': '페이지 새로 고침',
 } as const;
