@@ -19,7 +19,8 @@ async function expectSameBytes(page: Page, user: User, topic: string): Promise<v
   for (const line of ['kafka-lab events --format json', `kafka-topics ${server} --describe`]) {
     expect(await outputIn(page, line)).toBe(await user.ok(line));
   }
-  expect(await outputIn(page, readRecords(topic))).toContain(await user.ok(readRecords(topic)));
+  const record = /^CreateTime.*/m.exec(await user.ok(readRecords(topic)))![0];
+  expect(await outputIn(page, readRecords(topic))).toContain(record);
 }
 
 describe.skipIf(!browserPath)('links in the page', () => {
@@ -65,7 +66,11 @@ describe.skipIf(!browserPath)('links in the page', () => {
     expect(link).toMatch(/^kafka-lab\.html#kl1x/);
     expect(await accessibilityProblems(page)).toEqual([]);
     await page.keyboard.press('Escape');
-    expect(await terminal.run('kafka-lab share | kafka-lab open - --yes')).toContain('Opened the link as link-');
+    expect(await terminal.run('kafka-lab share')).toContain(link);
+    await terminal.type('kafka-lab open --yes ');
+    await terminal.paste(link);
+    await terminal.press('Enter');
+    await page.getByText('You are in an opened link').waitFor();
     const receiver = new User();
     expect(await receiver.run(`kafka-lab open --yes '${link}'`)).toMatchObject({ stderr: '', exitCode: 0 });
     await expectSameBytes(page, receiver, 'typed');

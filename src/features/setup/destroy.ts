@@ -3,7 +3,7 @@ import { withFileErrors } from '../../host/files/fileErrors';
 import { dirname, join } from '../../host/paths';
 import { removeCluster, removeEmptyHome, requireRemovable } from '../../storage/files/removeCluster';
 import { removeSnapshots, snapshotsOf } from '../../storage/files/snapshots';
-import { activeLab } from '../../storage/locations/clusterPaths';
+import { activeLab, activeLink, baseHome } from '../../storage/locations/clusterPaths';
 import { confirm } from '../command/ask';
 import { requireLocalCluster } from '../command/clusterPath';
 import { type CliContext, CliRefusal } from '../command/context';
@@ -33,4 +33,6 @@ export async function destroyCluster(context: CliContext, options: { yes?: boole
   withFileErrors(path, 'written', () => removeLinks(join(dirname(path), linkFolderName), context));
   removeEmptyHome(path);
   context.out(localized(context, ['Deleted {0}', description]));
+  if (activeLink(baseHome()) !== undefined)
+    context.out(localized(context, ['Return to your own work: {0}', 'kafka-lab open --back']));
 }

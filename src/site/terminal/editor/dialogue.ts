@@ -43,6 +43,11 @@ export class Dialogue {
     return this.open?.reading.kind;
   }
 
+  /** Whether the shell's prompt is open, and the user has typed nothing yet. */
+  get isAtEmptyPrompt(): boolean {
+    return this.kind === 'command' && this.open?.editor.text === '';
+  }
+
   receive(message: DialogueMessage): void {
     if (message.type === 'completions') {
       if (message.id === this.open?.id) this.complete(this.open, message.candidates, message.replaced);

@@ -30,7 +30,7 @@ export interface TerminalEvents {
   onCommandWaits(): void;
   /** The user typed `exit` or Ctrl-D. */
   onExit(): void;
-  /** Returns true if another component takes a text that is pasted at the prompt. */
+  /** Returns true if another component takes a text that is pasted at an empty prompt. */
   takesPaste(text: string): boolean;
 }
 
@@ -214,7 +214,7 @@ export class TerminalView {
     event.preventDefault();
     event.stopPropagation();
     const text = event.clipboardData?.getData('text/plain') ?? '';
-    if (this.dialogue.kind === 'command' && this.events.takesPaste(text)) return;
+    if (this.dialogue.isAtEmptyPrompt && this.events.takesPaste(text)) return;
     forgetTextInput(this.xterm.terminal);
     this.xterm.terminal.scrollToBottom();
     this.dialogue.paste(text);
