@@ -67,12 +67,13 @@ export const isLabId = (text: string): boolean => /^[a-z0-9]+(?:-[a-z0-9]+)*$/.t
 
 /** The id of the folder's active lab. Commands use that lab's cluster. */
 export function activeLab(home: string): string | undefined {
-  return idIn(join(home, activeLabFile));
+  return idIn(home, activeLabFile);
 }
 
-function idIn(path: string): string | undefined {
+function idIn(home: string, file: string): string | undefined {
   let text: string;
   try {
+    const path = join(home, file);
     // Most folders have no lab, and the exception of a missing file would delay every command.
     if (!mayExist(path)) return undefined;
     text = fileSystem().readText(path).trim();
@@ -93,7 +94,7 @@ const activeLinkFile = 'active-link';
 
 /** The name of the opened link whose folder the commands use instead of `base`. */
 export function activeLink(base: string): string | undefined {
-  return idIn(join(base, activeLinkFile));
+  return idIn(base, activeLinkFile);
 }
 
 /** Lets commands use the folder of an opened link, or returns to the user's own work. @throws ClusterFileError */
@@ -114,7 +115,7 @@ function homeInUse(base: string): string {
 function writeId(home: string, file: string, id: string | undefined): void {
   const path = join(home, file);
   requireTrusted(clusterFileIn(home));
-  if (pathExists(path) && fileSystem().status(path).size > 0 && idIn(path) === undefined)
+  if (pathExists(path) && fileSystem().status(path).size > 0 && idIn(home, file) === undefined)
     throw new ClusterFileError(['{0} is not a file of kafka-lab. Move it away, then try again', path]);
   withFileErrors(path, 'written', () =>
     id === undefined ? fileSystem().removeIfExists(path) : replaceText(path, `${id}\n`),
