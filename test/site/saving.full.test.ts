@@ -14,7 +14,7 @@ import { Visitor } from './visitor';
 
 const oldFiles = join(projectFolder, 'test/storage/store/facts');
 const oldCluster = (name: string) => gunzipSync(readFileSync(join(oldFiles, name)));
-const waitForNotice = (page: Page, text: string) => page.locator('.site-notices').getByText(text).waitFor();
+const waitForNotice = (page: Page, text: string) => page.locator('.site-frame > header').getByText(text).waitFor();
 
 function newSandbox(): Sandbox {
   const sandbox = new Sandbox();
@@ -141,8 +141,10 @@ describe.skipIf(!browserPath)('saving in Chromium', () => {
     await createTopic(page, 'ours');
     await waitForNotice(page, "The browser's storage is full");
     const terminal = new SiteTerminal(page);
-    await terminal.enter('echo looping-$((1+1)); while :; do :; done');
-    await terminal.press('Control+c');
+    await terminal.enter('sleep 1000');
+    await terminal.waitFor('running');
+    await page.workers()[0]!.evaluate('void setTimeout(() => { for (;;); })');
+    await Promise.all([page.waitForEvent('worker'), terminal.press('Control+c')]);
     await terminal.waitFor('prompt');
     expect(await topicsIn(page)).toEqual(['orders', 'ours']);
     await createTopic(other, 'theirs');
@@ -232,7 +234,7 @@ describe.skipIf(!browserPath)('saving in Chromium', () => {
     for (const name of names) {
       writeFileSync(join(sandbox.folder, 'old.db'), oldCluster(name));
       expect(sandbox.run('kafka-lab import old.db --force'), name).toMatchObject({ exitCode: 0 });
-      const shown = ['kafka-lab ledger orders', `kafka-topics ${server} --describe`];
+      const shown = ['kafka-lab ledger orders', `kafka-topics ${server},localhost:9093,localhost:9094 --describe`];
       const onCommandLine = () => shown.map((line) => sandbox.run(line).stdout);
       const expected = onCommandLine();
       await addFile(page, `${name}.db`, oldCluster(name));
@@ -291,7 +293,7 @@ describe.skipIf(!firefoxPath)('saving in Firefox', () => {
     const names = ['a', 'b', 'c', 'd', 'e', 'f'];
     await Promise.all(names.map((name, index) => tabs[index % 2]!.topics(`--create --topic ${name}`)));
     for (const { tab } of tabs) {
-      expect(await tab.$eval('.site-notices', ({ textContent }) => textContent)).toBe('');
+      expect(await tab.$$('.site-notice')).toHaveLength(0);
       await tab.close();
     }
     expect(await (await open()).topics('--list')).toBe(`${names.join('\n')}\norders\n`);

@@ -34,7 +34,7 @@ describe.skipIf(!browserPath)('saving in the browser', () => {
     );
     const visitor = new Visitor(await openTab(context));
     await createTopic(visitor.page, 'mine');
-    const notices = visitor.page.locator('.site-notices');
+    const notices = visitor.page.locator('.site-frame > header');
     await visitor.waitForText(notices, 'The browser does not let this page save your work.');
     const { name, buffer } = await visitor.download('Download the cluster', notices);
     const sandbox = new Sandbox();

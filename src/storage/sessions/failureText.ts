@@ -1,6 +1,6 @@
 import { LimitReached } from '../../base/jvm/limit';
 import { type Message, type Phrase, phraseOf } from '../../base/text/phrase';
-import { ClusterFileError, DiskFullError, NoClusterError } from '../../host/files/fileErrors';
+import { ClusterFileError, DiskFullError, NoClusterError, TransientFileError } from '../../host/files/fileErrors';
 import { withRecentFolders } from '../locations/userFolder';
 import type { ClusterSession } from './clusterSession';
 import type { ChangeCounts } from './writer';
@@ -38,10 +38,23 @@ function reasonOf(error: unknown, sessions: readonly ClusterSession[]): Phrase |
   if (error instanceof NoClusterError) return withRecentFolders(error.phrase);
   if (error instanceof ClusterFileError) return error.phrase;
   for (const session of sessions) {
+    const transient = asTransientError(error, session);
+    if (transient) return transient.phrase;
     const damage = session.view.audit.isDamaged() ? session.store.damagedError() : undefined;
     if (damage !== undefined) return phraseOf(damage);
   }
   return undefined;
+}
+
+/** A read outside of a transaction throws SQLite's own error. A locked or replaced file must not be called damaged. */
+function asTransientError(error: unknown, { store }: ClusterSession): TransientFileError | undefined {
+  try {
+    return store.withReadableErrors(() => {
+      throw error;
+    });
+  } catch (converted) {
+    return converted instanceof TransientFileError ? converted : undefined;
+  }
 }
 
 /**

@@ -64,12 +64,7 @@ describe.each(storages)('the databases of %s', (_, create) => {
     for (const row of select.iterate()) {
       expect(row).toEqual({ v: 10 });
       expect(db.prepare(count).pluck().get()).toBe(1);
-      const refused = [
-        () => select.get(),
-        () => db.exec(''),
-        () => db.prepare('DELETE FROM t').run(),
-        () => db.close(),
-      ];
+      const refused = [() => select.get(), () => db.exec(''), () => db.prepare('DELETE FROM t').run()];
       expect(refused.map(failureOf)).toEqual(refused.map(() => 'TypeError'));
       break;
     }
@@ -154,4 +149,13 @@ test.each([
   expect(db.prepare('SELECT * FROM t').all()).toEqual([{ id: 1, v: 10 }]);
   expect(db.pragma('integrity_check', { simple: true })).toBe('ok');
   db.close();
+});
+
+test('in memory, closing a connection ends its unfinished read and releases its lock', async () => {
+  const { db, open } = withTable(await memoryStorage());
+  const rows = db.prepare('SELECT v FROM t').iterate();
+  rows.next();
+  db.close();
+  expect(failureOf(() => rows.next())).toBe('TypeError');
+  expect(failureOf(() => open().exec('PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE'))).toBe('no failure');
 });

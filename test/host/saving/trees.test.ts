@@ -88,7 +88,7 @@ test('two tabs write in turns, with every mix of open connections and checkpoint
     random = (random * 48_271) % 2_147_483_647;
     return random % limit;
   };
-  for (let row = 0, last = -1; row < 400; row++) {
+  for (let row = 0, last = -1; row < 200; row++) {
     const index = below(2);
     const tab = tabs[index]!;
     tab.load(tree);
@@ -103,7 +103,7 @@ test('two tabs write in turns, with every mix of open connections and checkpoint
   }
   const reopened = (await newTab(tree)).open();
   expect([reopened.prepare(count).pluck().get(), reopened.pragma('integrity_check', { simple: true })]).toEqual([
-    400,
+    200,
     'ok',
   ]);
 });

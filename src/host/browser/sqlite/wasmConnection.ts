@@ -86,8 +86,9 @@ export class WasmConnection implements Connection, StatementOwner {
     this.check(sqlite.withText('main', (schema) => sqlite.c.sqlite3_deserialize(db, schema, copy, size, size, flags)));
   }
 
+  /** It also ends unfinished reads. On a computer, the end of the process would release their locks. */
   close(): void {
-    this.requireIdle();
+    this.iterating.clear();
     for (const statement of this.statements) this.finalize(statement);
     this.sqlite.c.sqlite3_close_v2(this.pointer);
     this.pointer = 0;

@@ -81,8 +81,8 @@ export class WasmStatement implements Statement {
     const end = (): IteratorResult<unknown> => {
       if (!isDone) {
         isDone = true;
-        iterating.delete(this);
-        this.finish();
+        // Closing the connection has finished the statement.
+        if (iterating.delete(this)) this.finish();
       }
       return { done: true, value: undefined };
     };
@@ -91,6 +91,7 @@ export class WasmStatement implements Statement {
       return: end,
       next: () => {
         try {
+          if (!isDone) this.requireOpen();
           if (isDone || !this.step()) return end();
         } catch (error) {
           end();
