@@ -4,6 +4,7 @@ import { arrayArgument, assign } from './assignments';
 import { controlBuiltins } from './commands/control';
 import { declarationBuiltins } from './commands/declarations';
 import { launchers } from './commands/launchers';
+import { lineTools } from './commands/lineTools';
 import { pathBuiltins, pathPrograms } from './commands/paths';
 import { printBuiltins } from './commands/printing';
 import { readBuiltins } from './commands/reading';
@@ -37,7 +38,14 @@ const builtins: ReadonlyMap<string, Command> = new Map(
 
 /** The commands that are files on other systems. */
 const programs: ReadonlyMap<string, Command> = new Map(
-  Object.entries({ ...utilities, ...launchers, ...pathPrograms, ...scriptCommands, ...streamingPrograms }),
+  Object.entries({
+    ...utilities,
+    ...lineTools,
+    ...launchers,
+    ...pathPrograms,
+    ...scriptCommands,
+    ...streamingPrograms,
+  }),
 );
 
 /** The names of the builtins, and of the programs that the shell contains. */

@@ -1,5 +1,6 @@
+import { toBytes, toText } from '../../../base/bytes';
 import { OwnInput } from '../channels';
-import { type Command, type Context, chunksOf, inputOf, print, printError } from '../context';
+import { type Command, type Context, chunksOf, inputOf, print, printError, readAll } from '../context';
 import { CommandError } from '../errors';
 import { openToRead, openToWrite } from '../redirections';
 import { parseOptions } from './options';
@@ -39,6 +40,8 @@ const cat: Command = (context, args) => {
 };
 
 const head: Command = async (context, args) => {
+  const dropped = /^-n ?-([1-9]\d*)$/.exec(args.join(' '))?.[1];
+  if (dropped) return printAllButLast(context, Number(dropped));
   const [isKnown, unit = '', digits = '10'] =
     /^(?:(-n ?|-c ?|-|--lines[= ]|--bytes[= ])(\d+))?$/.exec(args.join(' ')) ?? [];
   if (isKnown === undefined) return runUtility(context, 'head', args);
@@ -55,6 +58,12 @@ const head: Command = async (context, args) => {
   }
   return 0;
 };
+
+async function printAllButLast(context: Context, count: number): Promise<number> {
+  const lines = toText(await readAll(context), 'latin1').split(/(?<=\n)/);
+  await print(context, toBytes(lines.slice(0, -count).join(''), 'latin1'));
+  return 0;
+}
 
 const tee: Command = async (context, args) => {
   const { options, operands } = parseOptions(args, 'ai', { append: 'a' });

@@ -9,16 +9,10 @@ import { runText } from '../parse';
 import { rootedPath } from '../shellPaths';
 import { runToEnd, subshellOf } from '../subshell';
 import { type Filter, filterOf } from './filters';
-import { gnuArguments } from './gnuArguments';
+import { callOf, type Outcome } from './gnu';
 import { utilityFiles } from './utilityFiles';
 
 // A program of just-bash takes its whole input as one string, and returns its whole output.
-
-interface Outcome {
-  readonly output: Uint8Array;
-  readonly errors: string;
-  readonly exitCode: number;
-}
 
 const lineFeed = 0x0a;
 
@@ -33,11 +27,11 @@ const executionLimits = {
 
 /** Runs a program of just-bash on the streams of the shell. */
 export async function runUtility(context: Context, name: string, typedArgs: readonly string[]): Promise<number> {
-  const args = gnuArguments(name, typedArgs);
+  const { args, ignoresInput, correct = (outcome: Outcome) => outcome } = callOf(name, typedArgs);
   // Only the program knows whether its arguments make it read standard input. So it first runs without one.
-  const withoutInput = await execute(context, name, args, undefined);
-  if (withoutInput) return show(context, withoutInput);
-  const run = async (input: Uint8Array) => (await execute(context, name, args, input))!;
+  const withoutInput = await execute(context, name, args, ignoresInput ? new Uint8Array() : undefined);
+  if (withoutInput) return show(context, correct(withoutInput));
+  const run = async (input: Uint8Array) => correct((await execute(context, name, args, input))!);
   const filter = filterOf(name, args);
   return filter ? runFilter(context, filter, run) : show(context, await run(await readAll(context)));
 }
@@ -56,7 +50,11 @@ async function show(context: Context, { output, errors, exitCode }: Outcome): Pr
 }
 
 /** Runs a program whenever complete lines have arrived, so that `consumer | grep x` prints as it goes. */
-async function runFilter(context: Context, filter: Filter, run: (input: Uint8Array) => Promise<Outcome>) {
+export async function runFilter(
+  context: Context,
+  filter: Filter,
+  run: (input: Uint8Array) => Promise<Outcome>,
+): Promise<number> {
   const source = inputOf(context);
   let input = new Collector();
   let shown: Outcome | undefined;
