@@ -30,7 +30,8 @@ export interface Channel {
 /** The open file descriptors by number. */
 export type Channels = Map<number, Channel>;
 
-const pipeBytes = 1 << 16;
+/** Small, so that `yes | sed ... | head -1` does little useless work. */
+const pipeBytes = 1 << 13;
 const maxCollectedMegabytes = 128;
 
 /** Bytes on their way from a writer to a reader. */

@@ -45,7 +45,10 @@ test('keeps its state from line to line', async () => {
     await shell.run(line);
   }
   await shell.run('false | true');
-  expect(await shell.run('echo $? $((a[1])); basename "$PWD"; g y')).toEqual({ output: '1 2\nd\nf x\ny\n', exitCode: 0 });
+  expect(await shell.run('echo $? $((a[1])); basename "$PWD"; g y')).toEqual({
+    output: '1 2\nd\nf x\ny\n',
+    exitCode: 0,
+  });
   expect(await shell.run('exit 3')).toEqual({ output: '', exitCode: 3 });
   expect(shell.session.hasExited).toBe(true);
 });

@@ -15,6 +15,7 @@ export interface Call {
   readonly args: readonly string[];
   /** The program would read standard input, although it does not use it. */
   readonly ignoresInput?: boolean;
+  readonly prepareInput?: (input: Uint8Array) => Uint8Array;
   readonly correct?: (outcome: Outcome) => Outcome;
 }
 
@@ -118,7 +119,15 @@ function xargs(args: readonly string[]): Call {
     options.push(...splitArguments(words.splice(0, count), 'dILnP').options);
   }
   // Only one command of a task may wait at a time, so -P runs them one after the other.
-  return { args: [...wordsOf(without(options, /^-P$|^--max-procs/)), ...words] };
+  const kept = [...wordsOf(without(options, /^-P$|^--max-procs/)), ...words];
+  if (has(options, /^-[0dIL]$|^--(?:null|delimiter|replace)/)) return { args: kept };
+  return { args: ['-0', ...kept], prepareInput: splitAtBlanks };
+}
+
+/** Separates the words by zero bytes, because the `xargs` of just-bash ignores quotes. */
+function splitAtBlanks(input: Uint8Array): Uint8Array {
+  const words = toText(input).match(/(?:"[^"\n]*"|'[^'\n]*'|\\.|\S)+/gs) ?? [];
+  return toBytes(words.map((word) => `${word.replace(/"([^"]*)"|'([^']*)'|\\(.)/gs, '$1$2$3')}\0`).join(''));
 }
 
 function ls(args: readonly string[]): Call {

@@ -1,5 +1,5 @@
 import type { ExecResult, ResolvedCommandContext } from 'just-bash/browser';
-import { concatBytes, toBytes, toText } from '../../../base/bytes';
+import { concatBytes, equalBytes, toBytes, toText } from '../../../base/bytes';
 import { shellText } from '../../../base/text/shell';
 import { Collector, nullChannel } from '../channels';
 import { type Command, type Context, chunksOf, inputOf, print, printError, readAll } from '../context';
@@ -27,11 +27,12 @@ const executionLimits = {
 
 /** Runs a program of just-bash on the streams of the shell. */
 export async function runUtility(context: Context, name: string, typedArgs: readonly string[]): Promise<number> {
-  const { args, ignoresInput, correct = (outcome: Outcome) => outcome } = callOf(name, typedArgs);
+  const { args, ignoresInput, prepareInput, correct = (outcome: Outcome) => outcome } = callOf(name, typedArgs);
   // Only the program knows whether its arguments make it read standard input. So it first runs without one.
   const withoutInput = await execute(context, name, args, ignoresInput ? new Uint8Array() : undefined);
   if (withoutInput) return show(context, correct(withoutInput));
-  const run = async (input: Uint8Array) => correct((await execute(context, name, args, input))!);
+  const run = async (input: Uint8Array) =>
+    correct((await execute(context, name, args, prepareInput?.(input) ?? input))!);
   const filter = filterOf(name, args);
   return filter ? runFilter(context, filter, run) : show(context, await run(await readAll(context)));
 }
@@ -117,11 +118,14 @@ async function execute(
   });
   let inputText: string | undefined;
   Object.defineProperty(programContext, 'stdin', { get: () => (inputText ??= toText(readInput(), 'latin1')) });
+  // If the input is no UTF-8, a program takes each byte as a character. Its arguments and output must match that.
+  const isBinary = input !== undefined && !isUtf8(input);
+  const words = args.map((word) => (isBinary ? toText(toBytes(word), 'latin1') : word));
   try {
-    const result = await program(name).execute([...args], programContext as ResolvedCommandContext);
+    const result = await program(name).execute(words, programContext as ResolvedCommandContext);
     context.task.throwIfSignalled();
     const isBytes = result.stdoutKind === 'bytes' || (!result.stdoutKind && result.stdoutEncoding === 'binary');
-    const output = toBytes(result.stdout, isBytes ? 'latin1' : 'utf8');
+    const output = toBytes(result.stdout, isBytes || isBinary ? 'latin1' : 'utf8');
     return lacksInput ? undefined : { output, errors: result.stderr, exitCode: result.exitCode };
   } catch (error) {
     if (lacksInput) return undefined;
@@ -130,6 +134,8 @@ async function execute(
       : new CommandError((error as Error).message);
   }
 }
+
+const isUtf8 = (bytes: Uint8Array): boolean => equalBytes(toBytes(toText(bytes)), bytes);
 
 /** Runs a command for `xargs`, `find -exec` or awk. Only awk uses the output, so the others print it at once. */
 async function runInner(context: Context, program: string, text: string): Promise<ExecResult> {
