@@ -85,7 +85,7 @@ export class Film {
 
   /**
    * Returns the history since the last call.
-   * @param shouldPause is called after each record. If it returns true, this call ends, and the next one continues there
+   * @param shouldPause is called after each record. If it returns true, the next call continues there
    */
   framesSinceLastCall(view: StoredCluster, shouldPause: () => boolean = () => false): FilmPart {
     // Start again at the first call, and if replayed records no longer exist, for example after an undo.

@@ -115,6 +115,11 @@ const statusTexts: Readonly<Record<SceneRecord['fate'], Phrase>> = {
   aborted: ['Its transaction was aborted.'],
 };
 
+/** What has happened to a record, in the words of `kafka-lab ledger`. */
+export function fateName({ fate }: SceneRecord): Phrase {
+  return [fate === 'never acknowledged' ? 'gone' : fate];
+}
+
 /** Describes a record: whether it is committed, acknowledged or lost. */
 export function describeRecord({ offset, value, fate, heldBy, acknowledged }: SceneRecord): Phrase {
   const name = value === null ? String(offset) : `${offset} "${value}"`;

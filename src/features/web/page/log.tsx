@@ -1,5 +1,5 @@
 import type { Scene, ScenePartition } from '../scene';
-import { describeRecord } from './descriptions';
+import { describeRecord, fateName } from './descriptions';
 import { hinted } from './hints';
 import { useTranslate } from './translation';
 
@@ -42,7 +42,7 @@ export function Log({ partition, broker, groups }: LogProps) {
             class={`record ${record.fate.replaceAll(' ', '-')} ${record.acknowledged ? '' : 'unacknowledged'}`}
             style={{ left: leftOf(record.offset), width: width(0, 1) }}
             role="img"
-            aria-label={`${record.value ?? record.offset}: ${translate([record.fate === 'never acknowledged' ? 'gone' : record.fate])}`}
+            aria-label={`${record.value ?? record.offset}: ${translate(fateName(record))}`}
             {...hinted(translate(describeRecord(record)))}
           >
             <span>{record.value ?? ''}</span>

@@ -12,6 +12,9 @@ const maxMetadataRecords = 5;
 const maxFrames = 8;
 const maxEventsPerFrame = 4;
 
+const zooKeeperHint =
+  'ZooKeeper knows which brokers are alive, which one is the controller, and which one leads each partition.';
+
 interface SidebarProps extends Shown {
   readonly onAction: ActionHandler;
 }
@@ -169,15 +172,7 @@ function Metadata({ scene: { znodes }, story, frameIndex }: Shown) {
   if (znodes.length > 0)
     return (
       <section class="tree">
-        <h2
-          {...hinted(
-            translate([
-              'ZooKeeper knows which brokers are alive, which one is the controller, and which one leads each partition.',
-            ]),
-          )}
-        >
-          ZooKeeper
-        </h2>
+        <h2 {...hinted(translate([zooKeeperHint]))}>ZooKeeper</h2>
         {znodes.slice(0, maxZnodes).map(({ path, data }) => (
           <div key={path} {...hinted(`${path} = ${data}`)}>
             {path.replace(/^\/brokers/, '')} <small>{data}</small>
