@@ -210,5 +210,12 @@ describe('output', () => {
     expect(written.join('')).toMatch(/^first<screen>.*\r\n\[gap\]\r\nx+last$/);
     expect(written.join('').length).toBeLessThan(4_000_100);
     expect(Math.max(...written.map(({ length }) => length))).toBeLessThan(17_000);
+
+    written.length = 0;
+    callbacks.length = 0;
+    queue.write(`${'x'.repeat(1_000_000)}^C`);
+    queue.skipAhead();
+    for (const done of callbacks) done();
+    expect(written.join('')).toMatch(/\[gap\]\r\nx{60000,70000}\^C$/);
   });
 });

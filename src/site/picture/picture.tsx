@@ -8,6 +8,7 @@ import { nothingReceived, withUpdate } from '../../features/web/page/story';
 import { engine, onEngineStart } from '../page/engineClient';
 import { useObservable } from '../page/observable';
 import { language } from '../page/preferences';
+import { renewPrompts } from '../terminal/page/openTerminals';
 
 /** The live picture of the cluster that commands use. It fills its parent, which must have a height. */
 export function Picture() {
@@ -37,7 +38,9 @@ function runAction(action: PageAction): Promise<ActionAnswer | undefined> {
   const restarted = new Promise<undefined>((resolve) => {
     stopListening = onEngineStart((running) => running !== asked && resolve(undefined));
   });
-  return Promise.race([asked.picture.act(action), restarted]).finally(stopListening);
+  return Promise.race([asked.picture.act(action), restarted])
+    .finally(stopListening)
+    .finally(renewPrompts);
 }
 
 /** False while the element is not displayed, or the tab is in the background. */

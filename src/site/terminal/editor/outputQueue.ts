@@ -30,7 +30,7 @@ export class OutputQueue {
     if (last && !last.onWritten && last.text.length < pieceLength) last.text += text;
     else if (text !== '') this.entries.push({ text });
     this.waiting += text.length;
-    if (this.waiting > maxWaiting) this.dropOldest();
+    this.keepNewest(maxWaiting);
     this.writeNext();
   }
 
@@ -41,10 +41,16 @@ export class OutputQueue {
     this.writeNext();
   }
 
-  private dropOldest(): void {
+  /** Drops most of the waiting text, so that the user sees the result of Ctrl-C soon. */
+  skipAhead(): void {
+    this.keepNewest(4 * pieceLength);
+  }
+
+  private keepNewest(length: number): void {
+    if (this.waiting <= length) return;
     for (const entry of this.entries) {
       if (entry.onWritten) continue;
-      const dropped = Math.min(entry.text.length, this.waiting - maxWaiting);
+      const dropped = Math.min(entry.text.length, this.waiting - length);
       entry.text = entry.text.slice(dropped);
       this.waiting -= dropped;
     }

@@ -116,7 +116,6 @@ export class TerminalView {
 
   /** Prints a line of the page itself. */
   say(text: string): void {
-    this.dialogue.stop();
     this.display.endLine();
     this.display.print(`\u001b[33m${text}\u001b[39m\n`);
   }
@@ -160,8 +159,9 @@ export class TerminalView {
 
   private send(message: ToWorker): void {
     this.port?.postMessage(message);
-    if (message.type === 'interrupt' && this.state.value !== 'starting')
-      this.restartTimer ??= setTimeout(restartEngine, noticeGraceMs);
+    if (message.type !== 'interrupt') return;
+    this.queue.skipAhead();
+    if (this.state.value !== 'starting') this.restartTimer ??= setTimeout(restartEngine, noticeGraceMs);
   }
 
   private cancelRestart(): void {
