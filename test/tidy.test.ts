@@ -158,11 +158,12 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/undo': forCommands,
   'features/verify': forCommands,
   'features/watch': [...forCommands, 'features/overview'],
-  'features/web': [...forCommands, 'features/overview', 'features/web/server'],
+  'features/web': [...forCommands, 'features/overview', 'features/web/cspHeader', 'features/web/server'],
   'features/completion': [...inBase('profiles', 'text/phrase'), ...inSim('cluster', 'coordinators', 'model')],
   'features/wire': [...inBase('profiles', 'protocol', 'text/phrase'), ...inSim('broker', 'cluster', 'model')],
   // The web server does not know the page's content, and the page runs in a browser.
-  'features/web/server': inBase('text/korean/sentences', 'text/phrase'),
+  'features/web/server': [...inBase('text/korean/sentences', 'text/phrase'), 'features/web/cspHeader'],
+  'features/web/cspHeader': [],
   'features/web/page': ['base/text', 'sim/story/basicEvents', 'features/web'],
   // The API for tests runs commands, and serves their cluster.
   'features/api': [...forCommands, 'storage/store', 'features/serve/wireServer', 'features/wire'],

@@ -22,8 +22,8 @@ const withoutNode = {
   },
 };
 
-/** @param {string} path */
-function isSocketFile(path) {
+/** @param {string} path absolute */
+export function isSocketFile(path) {
   const name = relative(join(projectFolder, 'src'), path).replaceAll(sep, '/');
   return socketFiles.some((each) => name === `${each}.ts` || name.startsWith(`${each}/`));
 }

@@ -31,6 +31,15 @@ async function buildModule(name, files) {
   return { name, code, exportedNames, sources: Object.keys(metafile.inputs) };
 }
 
+/** The code that stands for a late module in the worker. @param {string} name @param {readonly string[]} names */
+function lateExports(name, names) {
+  return `const { loadLibrary } = require('./src/host/browser/parts');
+    let library;
+    const load = () => (library ??= loadLibrary('${name}'));
+    for (const name of ${JSON.stringify(names)})
+      Object.defineProperty(exports, name, { enumerable: true, get: () => load()[name] });`;
+}
+
 /** Builds the late modules, and a plugin that makes the worker load each of them when it first uses an export. */
 export async function buildLateModules() {
   const modules = await Promise.all(Object.entries(lateModules).map(([name, { files }]) => buildModule(name, files)));
@@ -43,8 +52,7 @@ export async function buildLateModules() {
         if (!filter) continue;
         onResolve({ filter }, () => ({ path: name, namespace: name }));
         onLoad({ filter: /./, namespace: name }, () => ({
-          contents: `const { lateExports } = require('./src/host/browser/parts');
-            module.exports = lateExports('${name}', ${JSON.stringify(exportedNames)});`,
+          contents: lateExports(name, exportedNames),
           resolveDir: projectFolder,
         }));
       }

@@ -2,15 +2,25 @@ import { mkdtempSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { buildParts } from '../../scripts/site/parts.mjs';
+import { bundle, isSocketFile, projectFolder } from '../../scripts/site/bundles.mjs';
 import { answerCall } from '../../src/commands';
 import { browserPath, runInEngine, SiteBrowser } from './browser';
 
-// The build fails if any code besides commander imports one of Node's modules.
-test('the worker has the commands, but not the host for Node', async () => {
-  const { sources } = await buildParts();
-  expect(sources).toEqual(expect.arrayContaining(['src/kafka/tools/topics/run.ts', 'src/features/labs/sandbox.ts']));
-  expect(sources.filter((path) => /host\/(?:node|loader|repair)\/|better-sqlite3|inquirer/.test(path))).toEqual([]);
+test('the commands need nothing of Node, and use socket files only after requireInstalledTool', async () => {
+  // This fails if our code imports one of Node's modules.
+  const { inputs } = (await bundle({ entryPoints: ['src/commands.ts'], minify: false })).metafile;
+  expect(Object.keys(inputs)).toContain('src/kafka/tools/topics/run.ts');
+  // In the site, a socket file exports nothing. test/host/browser/scheduler.test.ts runs the refusals.
+  const importers = Object.keys(inputs).filter((file) =>
+    inputs[file]!.imports.some(({ path }) => isSocketFile(join(projectFolder, path))),
+  );
+  expect(importers.sort()).toEqual([
+    'src/features/labs/real/brokerRequests.ts',
+    'src/features/like/original.ts',
+    'src/features/serve/serve.ts',
+    'src/features/serve/wireServer.ts',
+    'src/features/web/serve.ts',
+  ]);
 });
 
 async function runWithNode(folder: string, line: string, input: string) {
@@ -44,6 +54,7 @@ describe.skipIf(!browserPath)('in a browser', () => {
       'kafka-lab log 1',
       'kafka-lab explain a-0',
       'kafka-lab rehearse lose 1',
+      'kafka-lab timeline --html film.html',
       'kafka-lab snapshot restore s',
       'kafka-lab export copy.db',
       'kafka-lab import copy.db --force',

@@ -1,7 +1,7 @@
 import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
+import { cspHeader } from './cspHeader';
 import type { FilmPart } from './film';
-import { cspHeader } from './server';
 
 /**
  * Data for the page's script when it starts. The script reads it from the element with the id "told". A `live` page

@@ -3,6 +3,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import type { Sentence } from '../../base/text/korean/sentences';
 import type { Translator } from '../../base/text/phrase';
+import { cspHeader } from './cspHeader';
 
 /** The content and the actions of the page. */
 export interface PageSource {
@@ -115,18 +116,6 @@ export class PageServer {
       return 'This address has no valid token. Open the address that kafka-lab web printed.';
     return undefined;
   }
-}
-
-/**
- * A content security policy for a page that runs only its own script and style and loads nothing else.
- * @param codeSource the CSP source expression that allows the page's script and style, such as a nonce
- * @param connectSource the CSP source expression for the servers that the page may send requests to
- */
-export function cspHeader(codeSource: string, connectSource: string): string {
-  return (
-    `default-src 'none'; script-src ${codeSource}; style-src ${codeSource}; connect-src ${connectSource}; ` +
-    `img-src data:; base-uri 'none'; form-action 'none'`
-  );
 }
 
 function respond(response: ServerResponse, status: number, text: string, type = 'text/plain'): void {

@@ -46,17 +46,3 @@ export function loadLibrary(name: string): unknown {
   URL.revokeObjectURL(address);
   return Reflect.get(globalThis, 'kafkaLabLibrary');
 }
-
-/** The build puts this in place of a big module (scripts/site/lateModules.mjs). The first use of an export loads it. */
-export function lateExports(name: string, exportedNames: readonly string[]): object {
-  let library: Record<string, unknown> | undefined;
-  const exports = {};
-  for (const exported of exportedNames) {
-    const get = () => {
-      library ??= loadLibrary(name) as Record<string, unknown>;
-      return library[exported];
-    };
-    Object.defineProperty(exports, exported, { get, enumerable: true });
-  }
-  return exports;
-}
