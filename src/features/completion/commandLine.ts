@@ -3,13 +3,12 @@ import { isPlainWord, splitShellWords } from '../../base/text/typedWords';
 import { currentHost } from '../../host/host';
 import { join } from '../../host/paths';
 import { snapshotsOf } from '../../storage/files/snapshots';
-import { baseHome } from '../../storage/locations/clusterPaths';
+import { baseHome, openedLinkNames } from '../../storage/locations/clusterPaths';
 import type { CliContext } from '../command/context';
 import { requireInstalledTool } from '../command/installedTool';
 import { userLanguage, userTranslator } from '../command/language';
 import { bundledLabsFolder, labTitles } from '../labs/labCatalog';
 import { commandNames, launcherOf } from '../path/links';
-import { placeNames } from '../share/places';
 import type { Candidate, CompletionSources, Completions } from './candidates';
 import { complete } from './complete';
 import { drillWords } from './drillWords';
@@ -97,7 +96,7 @@ function completionSources(ownHelp: OwnHelp, context: CliContext): CompletionSou
     },
     commands: commandNames,
     snapshots: () => snapshotsOf(context.path).map(({ name }) => name),
-    links: () => placeNames(baseHome()),
+    links: () => openedLinkNames(baseHome()),
     drills: drillWords(context),
     labs: () =>
       Array.from(labTitles(bundledLabsFolder(context.packageFolder), userLanguage(context)), ([number, title]) => ({

@@ -1,5 +1,5 @@
 import { toText } from '../../base/bytes';
-import { activeLink, baseHome, setActiveLink } from '../../storage/locations/clusterPaths';
+import { activeLink, baseHome, isLinkName, openedLinkNames, setActiveLink } from '../../storage/locations/clusterPaths';
 import { confirm } from '../command/ask';
 import { type CliContext, CliRefusal } from '../command/context';
 import { localized, userLanguage, userTranslator } from '../command/language';
@@ -7,7 +7,7 @@ import { printWrapped } from '../command/output';
 import type { Link } from './link';
 import { readLink } from './linkText';
 import { openLink } from './openLink';
-import { isOpened, isPlaceName, placeNameOf, placeNames, removePlace } from './places';
+import { isOpened, placeNameOf, removePlace } from './places';
 import { previewOf } from './preview';
 
 export interface OpenOptions {
@@ -26,7 +26,7 @@ export async function open(context: CliContext, pieces: readonly string[], optio
   if (options.delete !== undefined) return deletePlace(context, base, options.delete);
   if (pieces.length === 0) return listPlaces(context, base);
   const text = pieces.join('');
-  if (isPlaceName(text)) return returnTo(context, base, requirePlace(base, text));
+  if (isLinkName(text)) return returnTo(context, base, requirePlace(base, text));
   const link = readLink(text === '-' ? toText(await context.readInput()) : text);
   const name = placeNameOf(link);
   if (isOpened(base, name)) return returnTo(context, base, name);
@@ -72,7 +72,7 @@ function goBack(context: CliContext, base: string): void {
 
 function listPlaces(context: CliContext, base: string): void {
   const activeName = activeLink(base);
-  const names = placeNames(base);
+  const names = openedLinkNames(base);
   printWrapped(
     context,
     activeName === undefined ? ['No link is open. Commands use your own work.'] : ['Commands use {0}.', activeName],
@@ -87,6 +87,6 @@ function deletePlace(context: CliContext, base: string, name: string): void {
 }
 
 function requirePlace(base: string, name: string): string {
-  if (placeNames(base).includes(name)) return name;
+  if (openedLinkNames(base).includes(name)) return name;
   throw new CliRefusal(['There is no opened link {0}. See them with: kafka-lab open', name]);
 }

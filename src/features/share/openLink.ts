@@ -11,6 +11,7 @@ import {
   baseHome,
   clusterFileIn,
   linkHome,
+  openedLinkNames,
   setActiveLink,
 } from '../../storage/locations/clusterPaths';
 import { drillLabId, runningDrillFile } from '../../storage/locations/drillFolder';
@@ -19,7 +20,7 @@ import { type CliContext, CliExit } from '../command/context';
 import { hasSitting } from '../exams/sitting';
 import { drillOfLink, labOfLink } from './exercises';
 import type { ClusterLink, DrillLink, LabLink, Link } from './link';
-import { placeNameOf, placeNames, removePlace } from './places';
+import { placeNameOf, removePlace } from './places';
 import { withRebuiltCluster } from './rebuild';
 
 /**
@@ -31,7 +32,7 @@ export async function openLink(context: CliContext, link: Link): Promise<Message
   const base = baseHome();
   const name = placeNameOf(link);
   const earlierName = activeLink(base);
-  const isNewPlace = !placeNames(base).includes(name);
+  const isNewPlace = !openedLinkNames(base).includes(name);
   requireTrusted(clusterFileIn(linkHome(base, name)), base);
   try {
     if (link.kind === 'cluster') return await openCluster(context, link, base, name);

@@ -23,22 +23,10 @@ export function placeNameOf(link: Link): string {
   return `link-${shortHash(linkToJson(link), 8)}`;
 }
 
-/** Whether `placeNameOf` could have made this text. */
-export function isPlaceName(text: string): boolean {
-  return /^link-[0-9a-f]{8}$/.test(text);
-}
-
 /** Whether commands would find a cluster in this place. */
 export function isOpened(base: string, name: string): boolean {
   const home = linkHome(base, name);
   return fileSystem().exists(clusterFileIn(home)) || activeLab(home) !== undefined;
-}
-
-/** The names of all places, sorted. @throws ClusterFileError */
-export function placeNames(base: string): readonly string[] {
-  const folder = join(base, linksFolderName);
-  if (!fileSystem().exists(folder)) return [];
-  return withFileErrors(folder, 'read', () => fileSystem().list(folder).filter(isPlaceName).sort());
 }
 
 /** Deletes a place with everything in it, and the folders that are empty then. @throws ClusterFileError */

@@ -3,10 +3,10 @@ import type { Message, Phrase } from '../../base/text/phrase';
 import { NoLinkPossible } from '../../features/share/clusterLink';
 import type { Link } from '../../features/share/link';
 import { readLink } from '../../features/share/linkText';
-import { isOpened, placeNameOf, placeNames } from '../../features/share/places';
+import { isOpened, placeNameOf } from '../../features/share/places';
 import { type Preview, previewOf } from '../../features/share/preview';
 import { makeLink, pageFileName } from '../../features/share/share';
-import { activeLink, baseHome } from '../../storage/locations/clusterPaths';
+import { activeLink, baseHome, openedLinkNames } from '../../storage/locations/clusterPaths';
 import { asCommand, type Place, runUnseen } from '../worker/serviceCommand';
 import { siteVariables } from './siteVariables';
 
@@ -80,6 +80,6 @@ export class LinkService {
   }
 
   opened(place: Place): Answer<OpenedLinks> {
-    return asCommand(place, () => ({ names: placeNames(baseHome()), active: activeLink(baseHome()) }));
+    return asCommand(place, () => ({ names: openedLinkNames(baseHome()), active: activeLink(baseHome()) }));
   }
 }

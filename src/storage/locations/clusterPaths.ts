@@ -107,6 +107,16 @@ export function linkHome(base: string, name: string): string {
   return join(base, linksFolderName, name);
 }
 
+/** Whether a text has the form of the name of an opened link. */
+export const isLinkName = (text: string): boolean => /^link-[0-9a-f]{8}$/.test(text);
+
+/** The names of the opened links, sorted. @throws ClusterFileError */
+export function openedLinkNames(base: string): readonly string[] {
+  const folder = join(base, linksFolderName);
+  if (!mayExist(folder)) return [];
+  return withFileErrors(folder, 'read', () => fileSystem().list(folder).filter(isLinkName).sort());
+}
+
 function homeInUse(base: string): string {
   const name = activeLink(base);
   return name === undefined ? base : linkHome(base, name);
