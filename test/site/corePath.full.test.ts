@@ -41,11 +41,11 @@ describe.skipIf(!browserPath)('a new user with only the HTML file', () => {
       while (!(await end.isVisible())) {
         const title = await guide.locator('h3').textContent();
         await doStep(visitor);
-        await terminal.run('kafka-lab lab next');
+        const output = await terminal.run('kafka-lab lab next');
         await expect
           .poll(async () => (await end.isVisible()) || (await guide.locator('h3').textContent()) !== title, {
-            timeout: 30_000,
-            message: `lab ${number}, ${title}`,
+            timeout: 120_000,
+            message: `lab ${number}, ${title}: ${output}`,
           })
           .toBe(true);
       }

@@ -31,7 +31,7 @@ export class Visitor {
     await button.click();
     await expect.poll(() => this.terminal.lastLine(), { timeout: 120_000 }).toContain(lastWord);
     await this.page.keyboard.press('Enter');
-    await this.terminal.waitFor('prompt', 'reading');
+    await this.terminal.waitForText(/\$ ?$/);
   }
 
   async download(name: string | RegExp, scope?: Locator): Promise<{ name: string; buffer: Buffer }> {

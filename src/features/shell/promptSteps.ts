@@ -73,7 +73,8 @@ function labText(context: CliContext): string {
   return attempt ? `, ${attempt.lab.frontMatter.id} ${localized(context, ['step {0}', attempt.step.number])}` : '';
 }
 
-function activeAttempt(context: CliContext): LabAttempt | undefined {
+/** The lab that commands use here. Undefined if there is none. */
+export function activeAttempt(context: CliContext): LabAttempt | undefined {
   const id = activeLab(context.home);
   return id === undefined ? undefined : LabAttempt.find(context, context.home, id);
 }

@@ -26,7 +26,7 @@ export function Guide() {
   const element = useRef<HTMLDivElement>(null);
   const news = useNews(element, `${tab} ${page}`);
   return (
-    <div class="site-guide" ref={element}>
+    <div class="site-guide" ref={element} onClickCapture={ignoreSecondClick}>
       <nav class="site-tabs" aria-label={translate(['Guide'])}>
         {tabs.map((name) => (
           <button key={name} type="button" aria-current={name === tab} onClick={() => setTab(name)}>
@@ -43,6 +43,11 @@ export function Guide() {
       </p>
     </div>
   );
+}
+
+/** A double click must not answer two questions, or skip two tasks. */
+function ignoreSecondClick(event: MouseEvent): void {
+  if (event.detail > 1) event.stopPropagation();
 }
 
 function LessonView({ lesson }: { readonly lesson: Lesson }) {

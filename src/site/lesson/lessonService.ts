@@ -12,7 +12,7 @@ import { maxLevel } from '../../features/drills/scenario';
 import { hasSitting, loadSitting, type Sitting, sittingFile } from '../../features/exams/sitting';
 import { withLabProgress } from '../../features/labs/commands/list';
 import { type CourseLab, courseLabs, ownLabsFolder, startCommand } from '../../features/labs/course';
-import { LabAttempt } from '../../features/labs/labAttempt';
+import { activeAttempt } from '../../features/shell/promptSteps';
 import { fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
 import { progressName } from '../../storage/files/labProgress';
@@ -118,11 +118,6 @@ export class LessonService {
     if (!this.bundledCauses.has(language)) this.bundledCauses.set(language, currentCatalog(context).causes(language));
     return this.bundledCauses.get(language)!;
   }
-}
-
-function activeAttempt(context: CliContext): LabAttempt | undefined {
-  const id = activeLab(context.home);
-  return id === undefined ? undefined : LabAttempt.find(context, context.home, id);
 }
 
 function examTitle({ title, tasks, current }: Sitting): Phrase {

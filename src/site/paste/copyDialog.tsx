@@ -66,7 +66,7 @@ function CopyDialog({ firstText, onClose }: { readonly firstText: string; readon
     <Dialog title={translate(['Copy a real cluster'])} onClose={onClose}>
       <p>
         {translate([
-          'Try a failure or a restart on a simulated copy of a real cluster. Run this command there, and paste its output:',
+          'Try a failure or a restart on a simulated copy. Run this on the real cluster, and paste the output:',
         ])}
       </p>
       <pre class="site-output" lang="en">

@@ -123,7 +123,7 @@ export const siteSentences = {
 
   // The copy of a real cluster.
   'Copy a real cluster': '운영 클러스터 복사',
-  'Try a failure or a restart on a simulated copy of a real cluster. Run this command there, and paste its output:':
+  'Try a failure or a restart on a simulated copy. Run this on the real cluster, and paste the output:':
     '실제 클러스터의 사본에서 장애나 재시작을 미리 시험해 보세요. 실제 클러스터에서 이 명령을 실행하고 출력을 붙여 넣으세요:',
   'The output of the command': '명령의 출력',
   'The text stays in this browser, and your present cluster is kept.':
