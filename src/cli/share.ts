@@ -36,7 +36,7 @@ export function addOpenCommand(program: Command, context: CliContext): void {
     .option('--delete <name>', 'delete an opened link with your work in it')
     .addHelpText(
       'after',
-      example('kafka-lab share > link.txt', 'kafka-lab open - --yes < link.txt', 'kafka-lab open --back'),
+      example('kafka-lab share > link.txt', 'kafka-lab open "$(cat link.txt)" --yes', 'kafka-lab open --back'),
     )
     .action((pieces: readonly string[], options: OpenOptions) => {
       if (pieces.length > 0 && (options.back || options.delete !== undefined))

@@ -129,8 +129,8 @@ describe('kafka-lab --help', () => {
     for (const lines of name === 'init' ? examples.map((line) => [line]) : [examples]) {
       const { err, exitCode } = await run([setupLines[name] ?? '', ...lines], await withTopics(profileOf(name)));
       expect(exitCode, [...lines, ...err].join('\n')).toBe(0);
-      // An example that shows a refusal contains "||".
-      if (!lines.some((line) => line.includes('||'))) expect(err, lines.join('\n')).toEqual([]);
+      // An example that shows a refusal contains "||". `share` always warns of what its link contains.
+      if (!lines.some((line) => /\|\||kafka-lab share/.test(line))) expect(err, lines.join('\n')).toEqual([]);
     }
   });
 

@@ -23,6 +23,7 @@ export interface StartOptions extends FormatOption {
   readonly lang?: string;
 }
 
+/** A seed that kafka-lab chooses is short enough to read out to a class. */
 export const maxRandomSeed = 9999;
 const recentCount = 8;
 
