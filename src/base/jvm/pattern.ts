@@ -38,33 +38,52 @@ interface Groups {
   readonly names: Map<string, number>;
 }
 
-function readAlternatives(reader: PatternReader, groups: Groups): PatternNode {
-  const parts = [readSequence(reader, groups)];
-  while (reader.peek() === '|') {
-    reader.advanceAndPeek();
-    parts.push(readSequence(reader, groups));
-  }
-  return alternatives(parts);
+/** The whole pattern, or a group whose ')' has not been read yet. */
+interface Level {
+  readonly earlierAlternatives: PatternNode[];
+  /** The parts of the current alternative. */
+  parts: PatternNode[];
+  readonly outerFlags: PatternReader['flags'];
+  readonly wrap: Wrap;
 }
 
-function readSequence(reader: PatternReader, groups: Groups): PatternNode {
-  const parts: PatternNode[] = [];
+/** Makes the node of a group from its content. */
+type Wrap = (part: PatternNode) => PatternNode;
+
+/** It keeps the open groups in a list, because the call stack of a browser's worker is too small for them. */
+function readAlternatives(reader: PatternReader, groups: Groups): PatternNode {
+  const levels: Level[] = [{ earlierAlternatives: [], parts: [], outerFlags: reader.flags, wrap: (part) => part }];
   for (;;) {
+    const level = levels.at(-1)!;
     const character = reader.peek();
-    if (character === '|' || character === ')' || (character === '' && reader.isAtEnd)) return sequence(parts);
-    if ('?*+'.includes(character)) {
+    if (character === '|') {
+      reader.advanceAndPeek();
+      level.earlierAlternatives.push(sequence(level.parts));
+      level.parts = [];
+    } else if (character === ')' || (character === '' && reader.isAtEnd)) {
+      const node = level.wrap(alternatives([...level.earlierAlternatives, sequence(level.parts)]));
+      if (levels.length === 1) return node;
+      if (reader.read() !== ')') throw reader.error('Unclosed group');
+      reader.flags = level.outerFlags;
+      reader.leaveLevel();
+      levels.pop();
+      levels.at(-1)!.parts.push(readQuantifier(reader, node));
+    } else if ('?*+'.includes(character)) {
       reader.advanceAndPeek();
       throw reader.error(`Dangling meta character '${character}'`);
-    }
-    const atom =
-      character === '(' ? reader.withDepthLimit(() => readGroup(reader, groups)) : readAtom(reader, groups, character);
-    // A group that only sets flags cannot be repeated, so a quantifier after it is an error.
-    if (atom !== undefined) parts.push(readQuantifier(reader, atom));
+    } else if (character === '(') {
+      const outerFlags = reader.flags;
+      reader.enterLevel();
+      const wrap = readGroupStart(reader, groups);
+      // A group that only sets flags has already ended. It cannot be repeated, so a quantifier after it is an error.
+      if (wrap) levels.push({ earlierAlternatives: [], parts: [], outerFlags, wrap });
+      else reader.leaveLevel();
+    } else level.parts.push(readQuantifier(reader, readAtom(reader, groups, character)));
   }
 }
 
 function readAtom(reader: PatternReader, groups: Groups, character: string): PatternNode {
-  if (character === '[') return characterSet(reader.withDepthLimit(() => readClass(reader)));
+  if (character === '[') return characterSet(readClass(reader));
   if (character === '\\') {
     const kind = reader.peekWithoutSkipping(1);
     if (kind === 'p' || kind === 'P') return characterSet(readProperty(reader));
@@ -107,10 +126,9 @@ function readEscaped(reader: PatternReader, groups: Groups): PatternNode {
   }
 }
 
-/** Reads from '(' to ')'. Returns undefined for a group that only sets flags, such as (?i). */
-function readGroup(reader: PatternReader, groups: Groups): PatternNode | undefined {
-  const outerFlags = reader.flags;
-  let wrap = (part: PatternNode): PatternNode => part;
+/** Reads from '(' to the group's content. Returns undefined for a group that only sets flags, such as (?i). */
+function readGroupStart(reader: PatternReader, groups: Groups): Wrap | undefined {
+  let wrap: Wrap = (part) => part;
   const capture = () => {
     const number = ++groups.count;
     wrap = (part) => ({ kind: 'capture', number, part });
@@ -141,10 +159,7 @@ function readGroup(reader: PatternReader, groups: Groups): PatternNode | undefin
       if (end !== ':') throw reader.error('Unknown inline modifier');
     }
   } else capture();
-  const inner = readAlternatives(reader, groups);
-  if (reader.read() !== ')') throw reader.error('Unclosed group');
-  reader.flags = outerFlags;
-  return wrap(inner);
+  return wrap;
 }
 
 function readFlags(reader: PatternReader): void {
@@ -208,6 +223,7 @@ function readCounts(reader: PatternReader): RepeatCounts | undefined {
  * The reader is at '['.
  */
 function readClass(reader: PatternReader): string {
+  reader.enterLevel();
   const isNegated = reader.peekWithoutSkipping(1) === '^';
   reader.position += isNegated ? 2 : 1;
   // The members of each side of '&&'. The class is the intersection of the sides.
@@ -219,11 +235,12 @@ function readClass(reader: PatternReader): string {
     if (character === '&' && reader.peekWithoutSkipping(1) === '&') {
       reader.position += 2;
       sides.push(new Set());
-    } else sides.at(-1)!.add(character === '[' ? reader.withDepthLimit(() => readClass(reader)) : readMember(reader));
+    } else sides.at(-1)!.add(character === '[' ? readClass(reader) : readMember(reader));
   }
   const unions = sides.filter(({ size }) => size > 0).map((members) => [...members].join(''));
   if (unions.length === 0) throw reader.error('Bad class syntax');
   reader.position++;
+  reader.leaveLevel();
   return `[${isNegated ? '^' : ''}${unions.length === 1 ? unions[0] : `[${unions.join(']&&[')}]`}]`;
 }
 

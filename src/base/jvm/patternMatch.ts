@@ -22,12 +22,12 @@ export function createMatcher(root: PatternNode): (text: string) => boolean {
   let native: RegExp | undefined;
   let re2Pattern: ReturnType<typeof compileRe2> | undefined;
   return (text) => {
-    const isSafe = countPaths(root, text.length) <= maxSafePaths;
-    if (!isSafe && /^[\0-\x7f]*$/.test(text)) {
-      re2Pattern ??= compileRe2(toRegexSource(root, asciiClass));
-      if (re2Pattern.ok) return re2Pattern.value.matches(text);
-    }
     try {
+      const isSafe = countPaths(root, text.length) <= maxSafePaths;
+      if (!isSafe && /^[\0-\x7f]*$/.test(text)) {
+        re2Pattern ??= compileRe2(toRegexSource(root, asciiClass));
+        if (re2Pattern.ok) return re2Pattern.value.matches(text);
+      }
       native ??= new RegExp(`^${toRegexSource(root, (set) => set)}$`, 'v');
       if (isSafe) return native.test(text);
       const { algorithms } = currentPlatform();

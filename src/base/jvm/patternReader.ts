@@ -58,12 +58,13 @@ export class PatternReader {
     return this.peek();
   }
 
-  /** Runs `read` for a group or a class, and checks the limit for nesting. */
-  withDepthLimit<T>(read: () => T): T {
+  /** A group or a class begins. Checks the limit for nesting. */
+  enterLevel(): void {
     if (++this.depth > maxDepth) throw this.error('Stack overflow during pattern compilation');
-    const result = read();
+  }
+
+  leaveLevel(): void {
     this.depth--;
-    return result;
   }
 
   /** Creates an error at the last character read, as Java's parser does. */
