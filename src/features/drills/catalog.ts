@@ -6,7 +6,9 @@ import { basename, dirname, join } from '../../host/paths';
 import { absolutePath } from '../../host/process/commandState';
 import { CliRefusal } from '../command/context';
 import { readLabText } from '../labs/commands/consent';
+import { offsetOfDeepNesting } from '../labs/frontMatter';
 import { originalsIn, textIfUsable } from '../labs/labCatalog';
+import { nestingMessage } from '../labs/limits';
 import { translationOf } from '../labs/translation';
 import { causeOfDrill, type Drill, type Symptom } from './drill';
 import { randomFor } from './random';
@@ -105,9 +107,13 @@ export class DrillCatalog {
   private readSymptoms: SymptomEntries | undefined;
 
   private symptoms(): SymptomEntries {
+    if (this.readSymptoms) return this.readSymptoms;
     const path = join(this.folder, 'symptoms.yaml');
+    const text = textIfUsable(path) ?? '';
+    if (!this.isBundled && offsetOfDeepNesting(text) !== undefined)
+      throw new CliRefusal(['{0} cannot be read: {1}', path, nestingMessage]);
     try {
-      this.readSymptoms ??= parse(textIfUsable(path) ?? '', { maxAliasCount: 0, prettyErrors: false }) ?? {};
+      this.readSymptoms = parse(text, { maxAliasCount: 0, prettyErrors: false }) ?? {};
     } catch (error) {
       throw new CliRefusal(['{0} cannot be read: {1}', path, (error as Error).message]);
     }

@@ -9,8 +9,10 @@ import { CliRefusal } from '../command/context';
 import { DrillCatalog } from '../drills/catalog';
 import { maxLevel, scenarioOf } from '../drills/scenario';
 import { readLabText } from '../labs/commands/consent';
+import { offsetOfDeepNesting } from '../labs/frontMatter';
 import { type Lab, type Question, questionsOf } from '../labs/lab';
 import { bundledLabsFolder, inLanguage, type LabFile, labHeadsIn } from '../labs/labCatalog';
+import { nestingMessage } from '../labs/limits';
 import { readLab } from '../labs/readLab';
 import { labNumber } from '../labs/tracks';
 import type { DrillTask, Exam, QuestionTask, Task, Texts } from './exam';
@@ -151,6 +153,7 @@ function choicesOf({ choices }: Fields): readonly string[] {
 
 /** In the failsafe schema every value is a text, so a choice such as "1.10" or "null" stays as it was written. */
 function parseYaml(text: string): unknown {
+  if (offsetOfDeepNesting(text) !== undefined) throw new CliRefusal(nestingMessage);
   try {
     return parse(text, { schema: 'failsafe', maxAliasCount: 0, logLevel: 'error' });
   } catch (error) {

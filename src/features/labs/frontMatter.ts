@@ -151,7 +151,7 @@ export function readFields<Front>(
 }
 
 /** `parseDocument` calls itself for each level. This first stage of it does not, so it can measure any depth. */
-function offsetOfDeepNesting(yaml: string): number | undefined {
+export function offsetOfDeepNesting(yaml: string): number | undefined {
   const parser = new Parser();
   for (const lexeme of new Lexer().lex(yaml)) {
     Array.from(parser.next(lexeme));
