@@ -42,6 +42,8 @@ const cat: Command = (context, args) => {
 const head: Command = async (context, args) => {
   const dropped = /^-n ?-([1-9]\d*)$/.exec(args.join(' '))?.[1];
   if (dropped) return printAllButLast(context, Number(dropped));
+  const zeros = /^(?:-c ?|--bytes[= ])(\d+) \/dev\/zero$/.exec(args.join(' '))?.[1];
+  if (zeros) return printZeros(context, Number(zeros));
   const [isKnown, unit = '', digits = '10'] =
     /^(?:(-n ?|-c ?|-|--lines[= ]|--bytes[= ])(\d+))?$/.exec(args.join(' ')) ?? [];
   if (isKnown === undefined) return runUtility(context, 'head', args);
@@ -58,6 +60,16 @@ const head: Command = async (context, args) => {
   }
   return 0;
 };
+
+/** `head -c N /dev/zero` is the usual way to make a big record. */
+async function printZeros(context: Context, count: number): Promise<number> {
+  const blockBytes = 65_536;
+  for (let remaining = count; remaining > 0; remaining -= blockBytes) {
+    await print(context, new Uint8Array(Math.min(remaining, blockBytes)));
+    await context.task.takeBreak();
+  }
+  return 0;
+}
 
 async function printAllButLast(context: Context, count: number): Promise<number> {
   const lines = toText(await readAll(context), 'latin1').split(/(?<=\n)/);
