@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium, type Page } from 'playwright-core';
 import { browserPath } from '../site/chromium';
-import { serveFolder } from '../site/staticServer';
+import { serveFolder, withoutAdvanceLoading } from '../site/staticServer';
 
 const project = resolve(import.meta.dirname, '../..');
 const work = mkdtempSync(join(tmpdir(), 'kafka-lab-bench-'));
@@ -40,8 +40,9 @@ function timeOnCommandLine(line: string): number {
 }
 
 /** A new visitor. Returns when the page has made its first cluster, and one of Kafka's tools has described it. */
-async function visit(address: string): Promise<{ page: Page; firstCommandMs: number }> {
+async function visit(address: string, prepare = () => {}): Promise<{ page: Page; firstCommandMs: number }> {
   const page = await browser.newPage();
+  await page.addInitScript(prepare);
   await page.addInitScript(() => {
     const blocks: number[] = [];
     Object.assign(globalThis, { blocks });
@@ -70,9 +71,8 @@ async function measureStart(title: string, address: string): Promise<void> {
   console.log(`first command, ${title}: ${median(times).toFixed(0)} ms after the click (goal: under 2000)`);
 }
 
-/** On a busy machine, this also counts the late parts, which the page loads three seconds after its start. */
 async function measureSize(): Promise<void> {
-  const { page } = await visit(server.address);
+  const { page } = await visit(server.address, withoutAdvanceLoading);
   await page.close();
   const sizes = new Map(server.requests.map(({ path, bytes }) => [/([^/]*?)(?:-\w+\.js)?$/.exec(path)![1], bytes]));
   const total = [...sizes.values()].reduce((sum, bytes) => sum + bytes);

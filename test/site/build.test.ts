@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { browserPath, openTab, runInEngine, SiteBrowser, siteAddress, siteFolder } from './browser';
-import { serveFolder } from './staticServer';
+import { serveFolder, withoutAdvanceLoading } from './staticServer';
 
 async function startServer() {
   const server = await serveFolder(siteFolder());
@@ -57,13 +57,7 @@ describe.skipIf(!browserPath)('the built site', () => {
   test('works below any path, loads a rare part when a command needs it, and connects to nothing', async () => {
     const server = await startServer();
     const context = await browser.newContext();
-    // Keeps the page from loading the late parts in advance, so that the worker has to load them.
-    await context.addInitScript(() => {
-      const append = Element.prototype.append;
-      Element.prototype.append = function (...nodes) {
-        if (!/fixtures-explain/.test((nodes[0] as HTMLScriptElement).src)) append.apply(this, nodes);
-      };
-    });
+    await context.addInitScript(withoutAdvanceLoading);
     await context.route(/fixtures-explain/, (route) => route.abort(), { times: 1 });
     const page = await openTab(context, server.address);
     expect(await runInEngine(page, 'kafka-lab explain isr')).toEqual({

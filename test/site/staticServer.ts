@@ -44,3 +44,12 @@ export async function serveFolder(folder: string): Promise<StaticServer> {
     },
   };
 }
+
+/** A script for the page's start. Afterwards, a late part is loaded only when a command needs it. */
+export function withoutAdvanceLoading(): void {
+  const append = Element.prototype.append;
+  Element.prototype.append = function (...nodes) {
+    const address = nodes[0] instanceof HTMLScriptElement && nodes[0].getAttribute('src');
+    if (!address || !document.querySelector(`[data-late][data-script="${address}"]`)) append.apply(this, nodes);
+  };
+}
