@@ -235,7 +235,7 @@ describe.skipIf(!browserPath)('saving in Chromium', () => {
       writeFileSync(join(sandbox.folder, 'old.db'), oldCluster(name));
       expect(sandbox.run('kafka-lab import old.db --force'), name).toMatchObject({ exitCode: 0 });
       const shown = ['kafka-lab ledger orders', `kafka-topics ${server},localhost:9093,localhost:9094 --describe`];
-      const onCommandLine = () => shown.map((line) => sandbox.run(line).stdout);
+      const onCommandLine = () => shown.map((line) => sandbox.run(line)).map(({ stderr, stdout }) => stderr + stdout);
       const expected = onCommandLine();
       await addFile(page, `${name}.db`, oldCluster(name));
       await run(page, `kafka-lab import ${name}.db --force`);

@@ -29,7 +29,7 @@ export function EraseButton() {
         <Dialog title={translate(['Erase everything?'])} onClose={close}>
           <p>
             {translate([
-              'This removes all clusters, files and lab progress from this browser, also in other tabs. It cannot be undone.',
+              'This removes all clusters, files and lab progress from this browser, in all tabs. You cannot undo this.',
             ])}
           </p>
           <Problem

@@ -13,7 +13,7 @@ export const siteStorageSentences = {
   'Saving works again. All your work is saved.': '다시 저장할 수 있습니다. 모든 작업을 저장했습니다.',
   'Erase everything…': '모두 지우기…',
   'Erase everything?': '모두 지울까요?',
-  'This removes all clusters, files and lab progress from this browser, also in other tabs. It cannot be undone.':
+  'This removes all clusters, files and lab progress from this browser, in all tabs. You cannot undo this.':
     '이 브라우저의 모든 클러스터, 파일, 실습 진행 상황을 지웁니다. 다른 탭에도 적용되며 되돌릴 수 없습니다.',
   'Erase everything': '모두 지우기',
   'The saved work could not be erased. Remove the data of this site in the settings of the browser.':

@@ -1,5 +1,5 @@
 /** SQLite's levels of a lock on a database file. */
-export const lockLevels = { none: 0, shared: 1, reserved: 2, pending: 3, exclusive: 4 } as const;
+const lockLevels = { none: 0, shared: 1, reserved: 2, pending: 3, exclusive: 4 } as const;
 
 /** The locks of one connection. */
 export class HeldLocks {
