@@ -18,7 +18,7 @@ async function doStep(visitor: Visitor): Promise<void> {
     await answered.nth(count).waitFor();
     await terminal.waitFor('prompt', 'reading');
   }
-  const done = guide.getByText(/^Step \d+ is done\.$/).first();
+  const done = guide.getByRole('heading', { name: /^Step \d+ is done\.$/ });
   const solution = guide.locator('.site-card', { has: visitor.page.getByRole('heading', { name: 'Solution' }) });
   if (await done.isVisible()) return;
   await visitor.press('Solution');

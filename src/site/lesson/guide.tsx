@@ -92,10 +92,11 @@ function useNews(guide: RefObject<HTMLElement | null>, page: string): string {
     // The terminal checks a step after each command, and the learner may still be reading the rest of that step.
     const interruptsReading = news.matches('.site-success') && !focusedBefore;
     if (!isNewPage && !interruptsReading) scrollToTop(news);
-    if (focusedBefore && !focusedBefore.isConnected) {
-      news.tabIndex = -1;
-      news.focus({ preventScroll: true });
-    } else setText(news.textContent);
+    const hasLostFocus = focusedBefore !== null && !focusedBefore.isConnected;
+    setText(hasLostFocus ? '' : news.textContent);
+    if (!hasLostFocus) return;
+    news.tabIndex = -1;
+    news.focus({ preventScroll: true });
   });
   return text;
 }
