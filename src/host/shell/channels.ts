@@ -100,11 +100,20 @@ export class Collector implements Sink {
 /** /dev/null */
 export const nullChannel: Channel = { source: sourceOf(new Uint8Array()), sink: { write: () => undefined } };
 
-/** Reads a file. A device such as /dev/zero is refused, because it has no end. @throws SystemError */
+/** A source without an end, such as /dev/zero. */
+export function endlessSource(nextByte: () => number): Source {
+  return {
+    isReady: () => true,
+    take: () => new Uint8Array(pipeBytes).map(nextByte),
+    putBack: () => undefined,
+  };
+}
+
+/** Reads a file. A device is refused, because it may have no end. @throws SystemError */
 export function readWholeFile(path: string): Uint8Array {
   const status = fileSystem().status(path);
   if (status.isFile() || status.isDirectory()) return fileSystem().read(path);
-  throw Object.assign(new Error('this shell reads no devices'), { code: 'ENODEV' });
+  throw Object.assign(new Error('this command cannot read a device'), { code: 'ENODEV' });
 }
 
 /** Appends to a file. It keeps no handle, so that Windows can remove the file at any time. */

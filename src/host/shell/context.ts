@@ -116,6 +116,7 @@ export async function* chunksOf(
 ): AsyncIterable<Uint8Array> {
   const isUseless = () => onlyForOutput && channels.get(1)?.sink?.isReaderGone === true;
   for (;;) {
+    await task.takeBreak();
     await task.waitUntil(() => source.isReady() || isUseless());
     const chunk = source.take();
     if (chunk === 'end') return;

@@ -1,6 +1,7 @@
 import { toBytes } from '../../base/bytes';
 import { fileSystem } from '../host';
-import { type Channel, type Channels, fileSink, nullChannel, readWholeFile, sourceOf } from './channels';
+import { unseededRandom } from '../process/commandState';
+import { type Channel, type Channels, endlessSource, fileSink, nullChannel, readWholeFile, sourceOf } from './channels';
 import type { Context } from './context';
 import { CommandError, onFile } from './errors';
 import { expandText, expandWords } from './expansion';
@@ -54,6 +55,8 @@ const standardDevices: readonly string[] = ['/dev/stdin', '/dev/stdout', '/dev/s
 /** The channel for a name such as /dev/null. Browsers and Windows have no such files. */
 export function deviceOf(channels: Channels, name: string): Channel | undefined {
   if (name === '/dev/null') return nullChannel;
+  if (name === '/dev/zero') return { source: endlessSource(() => 0) };
+  if (name === '/dev/urandom' || name === '/dev/random') return { source: endlessSource(() => unseededRandom(256)) };
   if (standardDevices.includes(name)) return channelAt(channels, standardDevices.indexOf(name));
   return /^\/dev\/fd\/\d+$/.test(name) ? channelAt(channels, Number(name.slice('/dev/fd/'.length))) : undefined;
 }

@@ -1,8 +1,9 @@
 import { toBytes, toText } from '../../../base/bytes';
-import { OwnInput } from '../channels';
+import { OwnInput, type Source } from '../channels';
 import { type Command, type Context, chunksOf, inputOf, print, printError, readAll } from '../context';
 import { CommandError } from '../errors';
 import { openToRead, openToWrite } from '../redirections';
+import { splitArguments } from './gnu';
 import { parseOptions } from './options';
 import { runUtility } from './utilities';
 
@@ -30,11 +31,16 @@ async function forEachFile(
   return exitCode;
 }
 
+function sourceNamed(context: Context, name: string): Source {
+  const source = name === '-' ? inputOf(context) : openToRead(context, name).source;
+  if (!source) throw new CommandError(`${name}: Bad file descriptor`);
+  return source;
+}
+
 const cat: Command = (context, args) => {
   if (args.some((word) => /^-./.test(word))) return runUtility(context, 'cat', args);
   return forEachFile(context, 'cat', args.length > 0 ? args : ['-'], async (name) => {
-    const source = name === '-' ? inputOf(context) : openToRead(context, name).source;
-    if (!source) throw new CommandError(`${name}: Bad file descriptor`);
+    const source = sourceNamed(context, name);
     for await (const chunk of chunksOf(context, source, { onlyForOutput: true })) await print(context, chunk);
   });
 };
@@ -42,13 +48,13 @@ const cat: Command = (context, args) => {
 const head: Command = async (context, args) => {
   const dropped = /^-n ?-([1-9]\d*)$/.exec(args.join(' '))?.[1];
   if (dropped) return printAllButLast(context, Number(dropped));
-  const zeros = /^(?:-c ?|--bytes[= ])(\d+) \/dev\/zero$/.exec(args.join(' '))?.[1];
-  if (zeros) return printZeros(context, Number(zeros));
+  const { options, operands } = splitArguments(args, 'cn');
   const [isKnown, unit = '', digits = '10'] =
-    /^(?:(-n ?|-c ?|-|--lines[= ]|--bytes[= ])(\d+))?$/.exec(args.join(' ')) ?? [];
-  if (isKnown === undefined) return runUtility(context, 'head', args);
+    /^(?:(-n|-c|-|--lines=|--bytes=)(\d+))?$/.exec(options.flat().join('')) ?? [];
+  const [name = '-', ...others] = operands;
+  if (isKnown === undefined || others.length > 0) return runUtility(context, 'head', args);
   const countsBytes = /^-c|bytes/.test(unit);
-  const source = inputOf(context);
+  const source = sourceNamed(context, name);
   let remaining = Number(digits);
   if (remaining === 0) return 0;
   for await (const chunk of chunksOf(context, source, { onlyForOutput: true })) {
@@ -60,16 +66,6 @@ const head: Command = async (context, args) => {
   }
   return 0;
 };
-
-/** `head -c N /dev/zero` is the usual way to make a big record. */
-async function printZeros(context: Context, count: number): Promise<number> {
-  const blockBytes = 65_536;
-  for (let remaining = count; remaining > 0; remaining -= blockBytes) {
-    await print(context, new Uint8Array(Math.min(remaining, blockBytes)));
-    await context.task.takeBreak();
-  }
-  return 0;
-}
 
 async function printAllButLast(context: Context, count: number): Promise<number> {
   const lines = toText(await readAll(context), 'latin1').split(/(?<=\n)/);

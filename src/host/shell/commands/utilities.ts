@@ -74,12 +74,15 @@ export async function runFilter(
     else shown = outcome;
     return (errors !== '' && outcome.exitCode !== 0) || (filter.isDone?.(output, outcome.exitCode) ?? false);
   };
-  let partialLine: Uint8Array = new Uint8Array();
+  let partialLine = new Collector();
   let usedBytes = 0;
   for await (const chunk of chunksOf(context, source, { onlyForOutput: true })) {
     const end = chunk.lastIndexOf(lineFeed) + 1;
-    if (end > 0) input.write(concatBytes([partialLine, chunk.subarray(0, end)]));
-    partialLine = end > 0 ? chunk.subarray(end) : concatBytes([partialLine, chunk]);
+    if (end > 0) {
+      input.write(concatBytes([partialLine.bytes(), chunk.subarray(0, end)]));
+      partialLine = new Collector();
+    }
+    partialLine.write(chunk.subarray(end));
     // Each run repeats the earlier work. So a fast writer gets a run only when the input has doubled, or at a pause.
     if (filter.lines === 'in order' && input.size < 2 * usedBytes)
       await context.task.waitUntil(() => source.isReady(), 20);
@@ -87,7 +90,7 @@ export async function runFilter(
     if (await pass()) return exitCode!;
     usedBytes = input.size;
   }
-  input.write(partialLine);
+  input.write(partialLine.bytes());
   if (exitCode === undefined || input.size > usedBytes) await pass();
   return exitCode!;
 }
