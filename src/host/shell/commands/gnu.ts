@@ -59,6 +59,12 @@ function grep(args: readonly string[]): Call {
   const kept = without(options, ignored).map(
     (option): Option => (/^-\d/.test(option[0]) ? ['-C', option[0].slice(1)] : option),
   );
+  if (!has(options, /^-[FP]$|^--(?:fixed|perl)/)) {
+    // In the expressions of POSIX, \t and \d are only letters.
+    const plain = (pattern = '') => pattern.replace(/\\./g, (pair) => (/[dnrt]/.test(pair) ? pair.slice(1) : pair));
+    if (operands.length > files.length) operands[0] = plain(operands[0]);
+    for (const [at, [name, value]] of kept.entries()) if (name === '-e') kept[at] = [name, plain(value)];
+  }
   if (files.length === 0 && has(options, /^-[rR]$/)) operands.push('.');
   // With a second file, the output has the names of the files.
   if (files.length === 1 && has(options, /^-H$|^--with-filename/) && !has(options, /^-[cL]$/))
@@ -71,16 +77,28 @@ function grep(args: readonly string[]): Call {
   return { args: [...wordsOf(kept), '--', ...operands], correct };
 }
 
-/** just-bash gives these variables no effect if they are set with -v. */
+const awkString = String.raw`"(?:\\.|[^"\\])*"`;
+const printToFile = new RegExp(
+  String.raw`${awkString}|(\bprintf?\b(?:${awkString}|\([^()]*\)|[^;}>\n"(/])*>>?)((?:${awkString}|[^;}\n"])+)`,
+  'g',
+);
+
+/** just-bash ignores `-v OFS=,`, and in `print > name ".txt"` it takes only the first part as the file's name. */
 function awk(args: readonly string[]): Call {
   const { options, operands } = splitArguments(args, 'Ffv');
   const [program, ...files] = operands;
   const settings = options.flatMap(([name, value = '']) =>
     name === '-v' && /^(?:O?FS|O?RS)=/.test(value) ? [value] : [],
   );
-  if (settings.length === 0 || program === undefined || has(options, /^-f$/)) return { args };
+  if (program === undefined || has(options, /^-f$/)) return { args };
   const begin = settings.map((setting) => `${setting.replaceAll('"', '\\"').replace('=', '="')}"`).join('; ');
-  return { args: [...wordsOf(options), `BEGIN { ${begin} }\n${program}`, ...files] };
+  const grouped = program.replace(printToFile, (all, start, file) => (start ? `${start} (${file})` : all));
+  return { args: [...wordsOf(options), (begin && `BEGIN { ${begin} }\n`) + grouped, ...files] };
+}
+
+function tr(args: readonly string[]): Call {
+  const fromOctal = (all: string, digits?: string) => (digits ? String.fromCharCode(Number.parseInt(digits, 8)) : all);
+  return { args: args.map((word) => word.replace(/\\(?:([0-7]{1,3})|.)/g, fromOctal)) };
 }
 
 function sed(args: readonly string[]): Call {
@@ -142,11 +160,12 @@ const corrections: Readonly<Record<string, (args: readonly string[]) => Call>> =
   awk,
   base64: readingFiles('w'),
   egrep: grep,
-  fgrep: grep,
+  fgrep: (args) => grep(['-F', ...args]),
   grep,
   ls,
   paste: readingFiles('d'),
   sed,
+  tr,
   uniq,
   wc,
   xargs,
