@@ -77,7 +77,8 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
     const terminal = new SiteTerminal(await browser.open());
     await terminal.run('kafka-lab lab start 1');
     await terminal.paste(
-      `$ kafka-topics ${server} --create \\\n  --topic orders --replica-assignment 1:2:3,2:3:1,3:1:2\nCreated topic orders.\n`,
+      `$ kafka-topics ${server} --create \\\n` +
+        '  --topic orders --replica-assignment 1:2:3,2:3:1,3:1:2\nCreated topic orders.\n',
     );
     await terminal.waitForText(/step 1 \$ kafka-topics .*\n.*3:1:2$/);
     await terminal.press('Enter');

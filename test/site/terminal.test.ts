@@ -116,16 +116,14 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
     await terminal.run(`kafka-topics ${server} --create --topic kept --partitions 1 --replication-factor 1`);
     await page.getByRole('button', { name: 'Open terminal 2' }).click();
     const second = new SiteTerminal(page, 1);
-    await second.waitFor('prompt');
+    await second.run('echo earlier');
     await second.type('half typed');
-    const options = '--num-records 2000000000 --record-size 1 --throughput -1';
-    await terminal.enter(
-      `kafka-producer-perf-test --topic kept ${options} --producer-props bootstrap.servers=localhost:9092`,
-    );
-    await terminal.waitForText(/records sent|Working/);
+    // With this throughput each record is a request of its own, so the command works for many minutes.
+    await terminal.enter(`kafka-verifiable-producer ${server} --topic kept --max-messages 1000000 --throughput 1`);
+    await terminal.waitForText(/producer_send_success|Working/);
     await terminal.press('Control+c');
-    await terminal.waitForText(/Created topic kept[\s\S]*Ctrl-C had no effect.*\n.* \$$/);
-    await second.waitForText(/^[^\n]* \$ half typed$/);
+    await terminal.waitForText(/\^C\n[\s\S]*Ctrl-C had no effect.*\n.* \$$/);
+    await second.waitForText(/\nearlier\n.* \$ half typed$/);
     expect(await terminal.run(`kafka-topics ${server} --list`)).toBe('kept');
   });
 });

@@ -50,7 +50,7 @@ export function runInTerminal(command: string): void {
   freeTerminal().offer(command, { runs: true });
 }
 
-/** Answers the open question of a terminal with a text, or with the choice that has this value. False if none is open. */
+/** Answers a terminal's open question with a text, or with the choice that has this value. False if none is open. */
 export function answerInTerminal(value: string): boolean {
   return [currentTerminal(), ...openTerminals.value].some((view) => view.dialogue.answer(value));
 }
