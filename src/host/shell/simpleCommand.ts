@@ -1,6 +1,7 @@
 import { shellText } from '../../base/text/shell';
 import { notFoundExitCode } from '../process/exitCodes';
 import { arrayArgument, assign } from './assignments';
+import { utilities } from './commands/borrowedPrograms';
 import { controlBuiltins } from './commands/control';
 import { declarationBuiltins } from './commands/declarations';
 import { launchers } from './commands/launchers';
@@ -11,7 +12,6 @@ import { readBuiltins } from './commands/reading';
 import { findScript, runScriptFile, scriptCommands } from './commands/scripts';
 import { settingBuiltins } from './commands/settings';
 import { streamingPrograms } from './commands/streaming';
-import { utilities } from './commands/utilities';
 import { testBuiltins } from './conditions';
 import { type Command, type Context, calledContext, complain, printError } from './context';
 import { CommandError, FatalError, Leave, usageExitCode } from './errors';

@@ -14,6 +14,7 @@ export const namePattern = '[A-Za-z_]\\w*';
 
 const wholeName = new RegExp(`^${namePattern}$`);
 
+/** Whether a variable may have this name. */
 export const isVariableName = (text: string): boolean => wholeName.test(text);
 
 /** The global variables, and those of the running functions. */

@@ -2,9 +2,9 @@ import { toBytes, toText } from '../../../base/bytes';
 import { type Command, type Context, print, readAll } from '../context';
 import { CommandError, usageExitCode } from '../errors';
 import { openToRead, openToWrite } from '../redirections';
+import { captureUtility, runFilter, runUtility } from './borrowedPrograms';
 import { splitArguments } from './gnu';
 import { printBuiltins } from './printing';
-import { captureUtility, runFilter, runUtility } from './utilities';
 
 // These programs replace those of just-bash, whose results differ from GNU's. A line has one character for each byte.
 

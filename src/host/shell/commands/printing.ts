@@ -3,7 +3,7 @@ import { shellText } from '../../../base/text/shell';
 import { assignText } from '../assignments';
 import { type Command, type Context, complain, print } from '../context';
 import { CommandError, usageExitCode } from '../errors';
-import { captureUtility } from './utilities';
+import { captureUtility } from './borrowedPrograms';
 
 // An escape such as \xff gives a byte that is no text. So this file works with strings that have one character for
 // each byte.
@@ -113,7 +113,8 @@ class Formatter {
     }
     if (Object.hasOwn(radixes, letter)) return pad(integerText(this.integer(), letter, flags, width, precision));
     if (!/^[eEfFgG]$|T$/.test(letter)) throw new CommandError(`\`${letter}': invalid format character`);
-    const conversion = `%${flags.replace("'", '')}${width || ''}${precision === undefined ? '' : `.${precision}`}${letter}`;
+    const decimals = precision === undefined ? '' : `.${precision}`;
+    const conversion = `%${flags.replace("'", '')}${width || ''}${decimals}${letter}`;
     const args = [toText(toBytes(conversion, 'latin1')), this.next() || (letter.endsWith('T') ? '-1' : '0')];
     return toText(await captureUtility(this.context, 'printf', args), 'latin1');
   }

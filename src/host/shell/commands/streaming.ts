@@ -3,9 +3,9 @@ import { OwnInput, type Source } from '../channels';
 import { type Command, type Context, chunksOf, inputOf, print, printError, readAll } from '../context';
 import { CommandError } from '../errors';
 import { openToRead, openToWrite } from '../redirections';
+import { runUtility } from './borrowedPrograms';
 import { splitArguments } from './gnu';
 import { parseOptions } from './options';
-import { runUtility } from './utilities';
 
 // These programs pass their input on as it arrives, and keep every byte. Unusual options are left to just-bash.
 

@@ -10,7 +10,7 @@ import { rootedPath } from '../shellPaths';
 import { runToEnd, subshellOf } from '../subshell';
 import { type Filter, filterOf } from './filters';
 import { callOf, type Outcome } from './gnu';
-import { utilityFiles } from './utilityFiles';
+import { programFiles } from './programFiles';
 
 // A program of just-bash takes its whole input as one string, and returns its whole output.
 
@@ -112,7 +112,7 @@ async function execute(
   };
   const environment = variables.environment();
   const programContext = createCommandContext({
-    fs: utilityFiles(folder, readInput),
+    fs: programFiles(folder, readInput),
     cwd: rootedPath(folder),
     env: new Map(Object.entries(environment)),
     exportedEnv: environment,

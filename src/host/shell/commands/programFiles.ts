@@ -49,7 +49,7 @@ function copyTree(from: string, to: string): void {
  * The host's files, as the programs of just-bash use them.
  * @param readInput gives the content of /dev/stdin
  */
-export function utilityFiles(folder: string, readInput: () => Uint8Array): IFileSystem {
+export function programFiles(folder: string, readInput: () => Uint8Array): IFileSystem {
   const files = fileSystem();
   const at = (path: string) => hostPath(folder, path);
   const entry = (path: string) => files.entryIfExists(at(path)) ?? files.status(at(path));
