@@ -80,11 +80,9 @@ export function linkFolder(context: CliContext): string {
   throw new CliRefusal(['Cannot make a folder of links: {0}. Set KAFKA_LAB_HOME to a writable folder', problem]);
 }
 
-const launcherPath = join('bin', 'kafka-lab.cjs');
-
 /** The file that starts kafka-lab, and every tool. */
 export function launcherOf(context: CliContext): string {
-  return join(context.packageFolder, launcherPath);
+  return join(context.packageFolder, 'bin', 'kafka-lab.cjs');
 }
 
 /** Removes the links to this installation from a folder, and the folder if it is then empty. */
@@ -118,7 +116,8 @@ function pointsTo(link: string, target: string): boolean {
 
 /** Whether the path is a link to kafka-lab: to this installation, to its former path, or to another one. */
 function isOwnLink(path: string): boolean {
-  return isLink(path) && fileSystem().readLink(path).endsWith(join('/', launcherPath));
+  const ending = join('/', 'bin', 'kafka-lab.cjs');
+  return isLink(path) && fileSystem().readLink(path).endsWith(ending);
 }
 
 function isLink(path: string): boolean {
