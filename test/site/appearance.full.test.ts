@@ -31,10 +31,10 @@ describe.skipIf(!browserPath)('the page in Chromium', () => {
 
   test('works with the keyboard alone', async () => {
     const visitor = new Visitor(await browser.open());
-    const { page, guide, terminal } = visitor;
+    const { page, terminal } = visitor;
     const focusedText = () => page.evaluate(() => document.activeElement!.textContent);
     const pressButton = async (text: RegExp, key: string) => {
-      await guide.or(page.locator('header')).getByRole('button', { name: text }).first().waitFor();
+      await page.getByRole('button', { name: text }).first().waitFor();
       for (let count = 0; !text.test(await focusedText()); count++) {
         expect(count, `presses of ${key} until ${text}`).toBeLessThan(80);
         await page.keyboard.press(key);
