@@ -1,9 +1,9 @@
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
+import { tryToLock } from '../../host/files/processLock';
 import { replaceText } from '../../host/files/wholeText';
-import { currentHost, fileSystem } from '../../host/host';
-import type { SystemError } from '../../host/interfaces/files';
-import { currentCommand } from '../../host/process/commandState';
+import { fileSystem } from '../../host/host';
+import type { FileLock } from '../../host/interfaces/files';
 import { pollUntil } from '../../host/process/pollUntil';
 import { makeFolder } from '../../storage/files/createCluster';
 import { activeLab, clusterFileIn, setActiveLab } from '../../storage/locations/clusterPaths';
@@ -117,6 +117,7 @@ const lockWaitMs = 60_000;
 /** Lets one command at a time make a move, so that the recorded order is the order in which the moves ran. */
 export class MoveLock {
   private readonly path: string;
+  private lock: FileLock | undefined;
 
   constructor(private readonly context: CliContext) {
     this.path = `${runningDrillFile(context.home)}.lock`;
@@ -129,28 +130,12 @@ export class MoveLock {
   }
 
   release(): void {
-    fileSystem().removeIfExists(this.path);
+    this.lock?.release();
+    this.lock = undefined;
   }
 
   private tryToTake(): boolean {
-    return withFileErrors(this.path, 'written', () => {
-      try {
-        // A link gets its content in the same step as its name.
-        fileSystem().makeLink(currentCommand().identity, this.path);
-        return true;
-      } catch (error) {
-        if ((error as SystemError).code !== 'EEXIST') throw error;
-        if (!this.isOwnerRunning()) this.release();
-        return false;
-      }
-    });
-  }
-
-  private isOwnerRunning(): boolean {
-    try {
-      return currentHost().processes.isRunning(fileSystem().readLink(this.path));
-    } catch {
-      return true; // The owner has just released the lock.
-    }
+    this.lock = withFileErrors(this.path, 'written', () => tryToLock(this.path));
+    return this.lock !== undefined;
   }
 }

@@ -42,6 +42,11 @@ export function fileReplacedError(path: string): TransientFileError {
   return new TransientFileError(['{0} was replaced by another kafka-lab command just now: try again', path]);
 }
 
+/** The error after a long wait for another command's lock. */
+export function fileLockedError(path: string): TransientFileError {
+  return new TransientFileError(['{0} is still locked by another kafka-lab command: try again', path]);
+}
+
 /** The error if another process keeps the file open for longer than a short command would. */
 export function fileInUseError(path: string): TransientFileError {
   return new TransientFileError([
@@ -77,8 +82,7 @@ function fromSqliteError(path: string, error: unknown): ClusterFileError | undef
   if (code === 'SQLITE_NOTADB' || code.startsWith('SQLITE_CORRUPT') || code === 'SQLITE_IOERR_SHORT_READ')
     return damagedFileError(path);
   if (code === 'SQLITE_READONLY_DBMOVED') return fileReplacedError(path);
-  if (code.startsWith('SQLITE_BUSY') || code.startsWith('SQLITE_LOCKED'))
-    return new TransientFileError(['{0} is still locked by another kafka-lab command: try again', path]);
+  if (code.startsWith('SQLITE_BUSY') || code.startsWith('SQLITE_LOCKED')) return fileLockedError(path);
   if (code.startsWith('SQLITE_READONLY') || code === 'SQLITE_PERM') return permissionError('written', path);
   // SQLite does not report which permission is missing.
   if (code.startsWith('SQLITE_CANTOPEN')) return checkPermissions(path) ?? permissionError('written', path);
@@ -112,10 +116,15 @@ function checkPermissions(path: string): ClusterFileError | undefined {
   }
 }
 
+/** The `code` of a SystemError for a name that Windows cannot store. */
+export const invalidNameCode = 'EBADNAME';
+
 function fromSystemError(path: string, access: 'read' | 'written', error: unknown): ClusterFileError | undefined {
   const code = codeOf(error);
   if (code === undefined || (error as SystemError).syscall === undefined) return undefined;
   if (access === 'read' && (code === 'ENOENT' || code === 'ENOTDIR')) return new NoClusterError(path);
+  if (code === 'EBUSY' && !fileSystem().canRemoveOpenFiles)
+    return new TransientFileError(['{0} is open in another command or program. Close it, then try again', path]);
   switch (code) {
     case 'EACCES':
     case 'EPERM':
@@ -124,6 +133,11 @@ function fromSystemError(path: string, access: 'read' | 'written', error: unknow
     case 'EDQUOT':
     case 'EFBIG':
       return diskFullError(path);
+    case invalidNameCode:
+      return accessError(access, path, [
+        'Windows does not allow names such as CON or NUL, the characters {0}, or a dot or space at the end of a name',
+        '< > : " | ? *',
+      ]);
     case 'EROFS':
       return accessError(access, path, ['it is on a read-only disk']);
     case 'ELOOP':

@@ -20,7 +20,7 @@ export async function inScratchFolder<T>(
   const { processes } = currentHost();
   let folder: string;
   const releaseSignals = currentCommand().ownsProcess
-    ? processes.beforeSignalEnd(() => folder && fileSystem().removeTree(folder))
+    ? processes.beforeSignalEnd(() => folder && removeScratchFolder(folder))
     : async () => undefined;
   try {
     folder = makeScratchFolder(`${purpose}-${processes.ownId}`);
@@ -37,8 +37,17 @@ export async function inScratchFolder<T>(
       currentHost().user.tempFolder,
     ]);
   } finally {
-    fileSystem().removeTree(folder);
+    removeScratchFolder(folder);
     await releaseSignals();
+  }
+}
+
+/** On Windows, another program may keep a file open. Then the folder stays, and the next such command deletes it. */
+function removeScratchFolder(folder: string): void {
+  try {
+    fileSystem().removeTree(folder);
+  } catch (error) {
+    if (fileSystem().canRemoveOpenFiles) throw error;
   }
 }
 

@@ -35,6 +35,11 @@ export interface OpenFile {
   close(): void;
 }
 
+/** A lock that one process holds. */
+export interface FileLock {
+  release(): void;
+}
+
 export interface WriteOptions {
   /** The permissions of a new file. The umask may remove some of them. */
   readonly mode?: number;
@@ -67,6 +72,8 @@ export interface FileSystem {
   placeNew(draft: string, path: string): void;
   remove(path: string): void;
   removeIfExists(path: string): void;
+  /** Only on a system that has its own locks, and may refuse symbolic links. Use `tryToLock` of host/files. */
+  tryToLock?(path: string): FileLock | undefined;
 
   /** The names in a folder. With `recursive`, also the relative paths of everything below it. */
   list(folder: string, options?: { readonly recursive: true }): readonly string[];
@@ -84,8 +91,13 @@ export interface FileSystem {
   /** The absolute path without symbolic links. */
   realPath(path: string): string;
 
-  /** A removed file stays usable for those who have it open. */
+  /**
+   * A removed file stays usable for those who have it open. If this is false, removing or replacing an open database
+   * throws EBUSY, also in the process that has opened it.
+   */
   readonly canRemoveOpenFiles: boolean;
+  /** Names that differ only in upper and lower case are known to mean the same file. */
+  readonly ignoresCase?: true;
   /** False if `mode` may show permissions that other users do not really have. */
   readonly showsTrueModes: boolean;
 }

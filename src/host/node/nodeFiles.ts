@@ -5,7 +5,7 @@ const fs = process.getBuiltinModule('node:fs');
 const writeFlags = { replace: 'w', append: 'a', fail: 'wx' } as const;
 const openFlags = { read: 'r', change: 'r+', create: 'wx' } as const;
 
-/** The files of this computer. */
+/** The files of a computer with Linux or macOS. */
 export const nodeFiles: FileSystem = {
   status: (path) => fs.statSync(path),
   statusIfExists: (path) => fs.statSync(path, { throwIfNoEntry: false }),
@@ -39,7 +39,7 @@ export const nodeFiles: FileSystem = {
   readLink: (path) => fs.readlinkSync(path),
   realPath: (path) => fs.realpathSync(path),
 
-  canRemoveOpenFiles: process.platform !== 'win32',
+  canRemoveOpenFiles: true,
   // WSL shows Windows drives with all permissions for everyone, although only one person uses them.
   get showsTrueModes() {
     return !/microsoft/i.test(release());

@@ -14,6 +14,11 @@ import { LabBash } from './shell/labBash';
 import { isOpenInBash, PromptBash, runBashScript } from './shell/userBash';
 import { beforeSignalEnd, sleepUntilSignal } from './signals';
 import { nodeTerminal } from './terminal/nodeTerminal';
+import { closeAllConnections, rememberConnection } from './windows/openConnections';
+import { windowsFiles } from './windows/windowsFiles';
+import { isRunningOnWindows, onSuddenEndOnWindows, windowsIdentity } from './windows/windowsProcesses';
+
+const isWindows = process.platform === 'win32';
 
 // A module is loaded when one of its exports is first used. The getters and small functions here delay that.
 
@@ -22,7 +27,7 @@ export function nodeHost(packageFolder: string): Host {
   return {
     isInstalled: true,
     packageFolder,
-    files: nodeFiles,
+    files: isWindows ? windowsFiles : nodeFiles,
     paths: process.getBuiltinModule('node:path'),
     databases,
     processes,
@@ -40,14 +45,22 @@ export function nodeHost(packageFolder: string): Host {
       return nodeTerminal;
     },
     get programs() {
-      return { run: runProgram, onSuddenEnd, ensureCompanion, runCompanion };
+      return {
+        run: runProgram,
+        onSuddenEnd: isWindows ? onSuddenEndOnWindows : onSuddenEnd,
+        ensureCompanion,
+        runCompanion,
+      };
     },
   };
 }
 
 const databases: Databases = {
-  open: (path, { timeoutMs = 5000, isReadOnly = false } = {}) =>
-    new Database(path, { fileMustExist: true, timeout: timeoutMs, readonly: isReadOnly }),
+  open: (path, { timeoutMs = 5000, isReadOnly = false } = {}) => {
+    const connection = new Database(path, { fileMustExist: true, timeout: timeoutMs, readonly: isReadOnly });
+    if (isWindows) rememberConnection(connection);
+    return connection;
+  },
   inMemory: (file, options) =>
     new Database(file ? Buffer.from(file.buffer, file.byteOffset, file.length) : ':memory:', {
       readonly: options?.isReadOnly === true,
@@ -66,7 +79,7 @@ const ownCommand: CommandState = {
     return process.env;
   },
   get identity() {
-    return processIdentity(process.pid);
+    return isWindows ? windowsIdentity() : processIdentity(process.pid);
   },
   ownsProcess: true,
   sleep: (ms, shouldWake) => sleepUntilSignal(ms, shouldWake),
@@ -78,7 +91,7 @@ let innerCommands: AsyncLocalStorage<CommandState> | undefined;
 const processes: Processes = {
   ownId: process.pid,
   exists: (id) => processExists(id),
-  isRunning: (identity) => isRunning(identity),
+  isRunning: (identity) => (isWindows ? isRunningOnWindows(identity) : isRunning(identity)),
   ownCommand,
   innerCommand: () => innerCommands?.getStore(),
   runWithState: (state, action) => {
@@ -87,7 +100,11 @@ const processes: Processes = {
   },
   sleepSync: (ms) => sleepSync(ms),
   handleSignals: () => process.getBuiltinModule('node:timers/promises').setImmediate(),
-  beforeSignalEnd: (cleanUp) => beforeSignalEnd(cleanUp),
+  beforeSignalEnd: (cleanUp) =>
+    beforeSignalEnd(() => {
+      if (isWindows) closeAllConnections();
+      cleanUp();
+    }),
   limitHeapGrowth: (percent) =>
     process.getBuiltinModule('node:v8').setFlagsFromString(`--heap-growing-percent=${percent}`),
 };

@@ -1,4 +1,7 @@
-import { signalExitCodes } from '../process/exitCodes';
+import { interruptedExitCode, signalExitCodes } from '../process/exitCodes';
+
+/** On Windows, Ctrl-Break sends SIGBREAK, and closing the console sends SIGHUP. Other systems have no SIGBREAK. */
+const exitCodes: Readonly<Record<string, number>> = { ...signalExitCodes, SIGBREAK: interruptedExitCode };
 
 /**
  * Handles the signals that end a long-running command. After `listen` they no longer kill the process, so that it can
@@ -17,7 +20,7 @@ class Signals {
   listen(): void {
     if (this.isListening) return;
     this.isListening = true;
-    for (const [signal, exitCode] of Object.entries(signalExitCodes))
+    for (const [signal, exitCode] of Object.entries(exitCodes))
       process.on(signal, () => {
         this.firstExitCode ??= exitCode;
         this.wake();
@@ -56,7 +59,7 @@ export async function sleepUntilSignal(ms: number, shouldWake?: () => boolean): 
 
 /** See `Processes.beforeSignalEnd`. */
 export function beforeSignalEnd(cleanUp: () => void): () => Promise<void> {
-  const names = Object.keys(signalExitCodes);
+  const names = Object.keys(exitCodes);
   let isListening = true;
   const stopListening = () => {
     for (const signal of names) process.removeListener(signal, onSignal);
@@ -65,6 +68,8 @@ export function beforeSignalEnd(cleanUp: () => void): () => Promise<void> {
   const onSignal = (signal: NodeJS.Signals) => {
     cleanUp();
     stopListening();
+    // Windows cannot send signals. There, `kill` would throw, or end the process with exit code 1.
+    if (process.platform === 'win32') process.exit(exitCodes[signal]);
     process.kill(process.pid, signal);
   };
   for (const signal of names) process.once(signal, onSignal);

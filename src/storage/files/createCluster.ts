@@ -16,7 +16,7 @@ import { ClusterSession } from '../sessions/clusterSession';
 import { SeededRandom } from '../sessions/seededRandom';
 import { noStepsYet, stepsMetaName } from '../sessions/steps';
 import { journalsOf, pathExists, requireReplaceableCluster } from '../store/clusterFile';
-import { mergeJournal, withExclusiveLock } from '../store/database';
+import { mergeJournal, withRemovableFile } from '../store/database';
 import { newStoreBytes } from '../store/sqliteStore';
 import { draftName, removeAbandonedDrafts } from './drafts';
 
@@ -158,11 +158,9 @@ function writeAndSync(path: string, bytes: Uint8Array): void {
 
 function moveIntoPlace(draft: string, path: string, mayReplace: boolean, forceCommand: string): void {
   if (mayReplace && pathExists(path)) {
-    withExclusiveLock(path, (db) => {
-      // If the command is killed before the rename, the existing cluster must keep all of its changes.
-      // `db` is undefined if the existing file is damaged.
-      if (db) mergeJournal(db);
-      for (const journal of journalsOf(path)) fileSystem().remove(journal);
+    // The journal is merged first, so the existing cluster keeps all changes if the command is killed before the rename.
+    withRemovableFile(path, mergeJournal, () => {
+      for (const journal of journalsOf(path)) fileSystem().removeIfExists(journal);
       fileSystem().rename(draft, path);
     });
     return;
@@ -170,7 +168,7 @@ function moveIntoPlace(draft: string, path: string, mayReplace: boolean, forceCo
   // Delete journals that an earlier cluster has left. They are listed before the check for the file, so that they
   // cannot belong to a cluster that another process has just created.
   const journals = journalsOf(path);
-  if (!pathExists(path)) for (const journal of journals) fileSystem().remove(journal);
+  if (!pathExists(path)) for (const journal of journals) fileSystem().removeIfExists(journal);
   try {
     fileSystem().placeNew(draft, path);
   } catch (error) {

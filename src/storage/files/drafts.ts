@@ -25,8 +25,14 @@ export function removeAbandonedDrafts(folder: string): void {
     if (Number.isNaN(pid)) continue;
     const path = join(folder, name);
     const stats = fileSystem().entryIfExists(path);
-    if (!stats?.isFile() || (currentHost().processes.exists(pid) && Date.now() - stats.mtimeMs < maxDraftAgeMs))
-      continue;
+    if (!stats?.isFile() || mayBeInUse(pid, stats.mtimeMs)) continue;
     if (stats.size === 0 || isClusterFile(path) || isJournal(path)) fileSystem().remove(path);
   }
+}
+
+function mayBeInUse(pid: number, writtenMs: number): boolean {
+  const { processes } = currentHost();
+  // On Windows, the next command often gets the id of a killed one.
+  if (pid === processes.ownId && writtenMs < performance.timeOrigin) return false;
+  return processes.exists(pid) && Date.now() - writtenMs < maxDraftAgeMs;
 }

@@ -4,7 +4,7 @@ import { fileSystem } from '../../host/host';
 import { basename, dirname } from '../../host/paths';
 import { homeFolderName } from '../locations/clusterPaths';
 import { journalsOf, requireReplaceableCluster } from '../store/clusterFile';
-import { withExclusiveLock } from '../store/database';
+import { withRemovableFile } from '../store/database';
 import { removeEmptyFolder } from './createCluster';
 import { removeAbandonedDrafts } from './drafts';
 
@@ -18,9 +18,9 @@ export function removeCluster(path: string): void {
   const home = dirname(path);
   requireRemovable(path);
   withFileErrors(path, 'written', () => {
-    withExclusiveLock(path, () => {
+    withRemovableFile(path, /* prepare */ undefined, () => {
       const journals = journalsOf(path);
-      for (const each of [path, ...journals]) fileSystem().remove(each);
+      for (const each of [path, ...journals]) fileSystem().removeIfExists(each);
     });
     removeAbandonedDrafts(home);
   });

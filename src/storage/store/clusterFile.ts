@@ -2,7 +2,7 @@ import { dataView, toText } from '../../base/bytes';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { fileSystem } from '../../host/host';
 import { journalSuffixes } from '../../host/interfaces/databases';
-import type { OpenFile } from '../../host/interfaces/files';
+import type { OpenFile, SystemError } from '../../host/interfaces/files';
 import { applicationId } from './schema';
 
 /** The byte offsets of the application id and of the schema version (user_version) in SQLite's file header. */
@@ -78,19 +78,23 @@ const journalHeaders: Readonly<Record<string, RegExp>> = {
  * @throws ClusterFileError when a file with such a name is not a journal
  */
 export function journalsOf(path: string): readonly string[] {
-  const found = journalSuffixes.filter((suffix) => pathExists(path + suffix));
-  for (const suffix of found)
-    if (
-      !fileSystem()
-        .entryIfExists(path + suffix)
-        ?.isFile() ||
-      !isJournal(path + suffix)
-    )
-      throw new ClusterFileError([
-        '{0} has the name of a SQLite journal, but other content. Move it away, then try again',
-        path + suffix,
-      ]);
-  return found.map((suffix) => path + suffix);
+  return journalSuffixes.map((suffix) => path + suffix).filter(journalExists);
+}
+
+function journalExists(path: string): boolean {
+  const entry = fileSystem().entryIfExists(path);
+  if (!entry) return false;
+  try {
+    if (entry.isFile() && isJournal(path)) return true;
+  } catch (error) {
+    // Another process has just closed the cluster's file.
+    if ((error as SystemError).code === 'ENOENT') return false;
+    throw error;
+  }
+  throw new ClusterFileError([
+    '{0} has the name of a SQLite journal, but other content. Move it away, then try again',
+    path,
+  ]);
 }
 
 /** Whether a file starts like the kind of SQLite journal that its suffix names, such as "-wal". */

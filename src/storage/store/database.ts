@@ -3,15 +3,18 @@ import {
   DamagedFileError,
   damagedFileError,
   fileInUseError,
+  fileLockedError,
   fileReplacedError,
   NoSharedMemoryError,
   TransientFileError,
   withFileErrors,
   withSqliteErrors,
 } from '../../host/files/fileErrors';
+import { replacementLockOf, tryToLock } from '../../host/files/processLock';
 import { currentHost, fileSystem } from '../../host/host';
 import type { Connection } from '../../host/interfaces/databases';
-import { journalMode, journalsOf } from './clusterFile';
+import type { FileLock } from '../../host/interfaces/files';
+import { journalMode, journalsOf, pathExists } from './clusterFile';
 import { migrate } from './migrations';
 import { schemaVersion } from './schema';
 
@@ -31,6 +34,7 @@ const maxReplacements = 10;
 export function openDatabase(path: string): Connection {
   return withJournalFallback(path, () => {
     for (let attempt = 1; ; attempt++) {
+      waitForReplacement(path);
       const fileId = fileIdAt(path);
       const db = currentHost().databases.open(path, { timeoutMs: busyTimeoutMs });
       let hasBestJournal: boolean;
@@ -39,7 +43,7 @@ export function openDatabase(path: string): Connection {
         hasBestJournal = db.pragma('journal_mode', { simple: true }) === 'wal' || lacksSharedMemory(db);
         // With a write-ahead log, this connection now holds a lock. Until it closes, no process can replace the file.
         // The first attempt requires a write-ahead log. After `switchToWal` was tried, any journal mode is accepted.
-        if (fileIdAt(path) === fileId && (hasBestJournal || attempt > 1)) {
+        if (isStillInPlace(path, fileId) && (hasBestJournal || attempt > 1)) {
           setPragmas(db);
           return migrated(db);
         }
@@ -139,7 +143,57 @@ export function withExclusiveLock(
   }
 }
 
+/**
+ * Runs an action that removes or replaces the cluster's file. No other process uses the file or writes a journal from
+ * the start of `prepare` to the end of `action`.
+ * @param prepare gets the open database. It is not called if the file is damaged
+ * @throws ClusterFileError when it is in use for too long, or not writable
+ */
+export function withRemovableFile(
+  path: string,
+  prepare: ((db: Connection) => void) | undefined,
+  action: () => void,
+): void {
+  let lock: FileLock | undefined;
+  try {
+    withExclusiveLock(path, (db) => {
+      if (db) prepare?.(db);
+      if (fileSystem().canRemoveOpenFiles) return action();
+      // Windows needs the file closed, and that ends SQLite's lock. The replacement lock takes over before that.
+      lock = tryToLock(replacementLockOf(path));
+      if (!lock) throw fileReplacedError(path);
+    });
+    if (lock) action();
+  } finally {
+    lock?.release();
+  }
+}
+
+/** Whether a process holds the replacement lock. Then no process may keep the file open, or write to it. */
+function isBeingReplaced(path: string): boolean {
+  if (fileSystem().canRemoveOpenFiles) return false;
+  const lockPath = replacementLockOf(path);
+  if (!withFileErrors(path, 'read', () => pathExists(lockPath))) return false;
+  // The file of a lock can remain after a power failure.
+  const lock = withFileErrors(path, 'written', () => tryToLock(lockPath));
+  lock?.release();
+  return !lock;
+}
+
+function waitForReplacement(path: string): void {
+  for (let waitedMs = 0; isBeingReplaced(path); waitedMs += retryMs) {
+    if (waitedMs >= busyTimeoutMs) throw fileLockedError(path);
+    currentHost().processes.sleepSync(retryMs);
+  }
+}
+
+/** Whether an opened file is at its path and stays there. The connection must already hold a lock. */
+function isStillInPlace(path: string, fileId: string): boolean {
+  return fileIdAt(path) === fileId && !isBeingReplaced(path);
+}
+
 function tryExclusiveLock(path: string, action: (db: Connection | undefined) => void): void {
+  if (isBeingReplaced(path)) throw fileReplacedError(path);
   const fileId = fileIdAt(path);
   const db = currentHost().databases.open(path, { timeoutMs: 0 });
   try {
@@ -154,7 +208,7 @@ function tryExclusiveLock(path: string, action: (db: Connection | undefined) => 
       action(undefined);
       return;
     }
-    if (fileIdAt(path) !== fileId) throw fileReplacedError(path);
+    if (!isStillInPlace(path, fileId)) throw fileReplacedError(path);
     withSqliteErrors(path, () => action(db));
   } finally {
     db.close();
@@ -182,7 +236,8 @@ export function mergeJournal(db: Connection): void {
 /** Identifies the file at a path, so that a replacement is noticed. */
 function fileIdAt(path: string): string {
   const { dev, ino } = withFileErrors(path, 'read', () => fileSystem().status(path));
-  return `${dev}:${ino}`;
+  // Windows never replaces an open file, and the numbers of some network drives change.
+  return fileSystem().canRemoveOpenFiles ? `${dev}:${ino}` : '';
 }
 
 /**

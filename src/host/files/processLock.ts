@@ -1,0 +1,37 @@
+import { currentHost, fileSystem } from '../host';
+import type { FileLock, SystemError } from '../interfaces/files';
+import { currentCommand } from '../process/commandState';
+
+/**
+ * Takes a lock that ends with its process, also if the process is killed.
+ * @param path a name that nothing else uses
+ * @returns undefined if the lock is not free. A later attempt may work
+ * @throws SystemError
+ */
+export function tryToLock(path: string): FileLock | undefined {
+  const files = fileSystem();
+  if (files.tryToLock) return files.tryToLock(path);
+  const release = (): void => files.removeIfExists(path);
+  try {
+    // A link gets its content in the same step as its name.
+    files.makeLink(currentCommand().identity, path);
+    return { release };
+  } catch (error) {
+    if ((error as SystemError).code !== 'EEXIST') throw error;
+    if (!isOwnerRunning(path)) release();
+    return undefined;
+  }
+}
+
+function isOwnerRunning(link: string): boolean {
+  try {
+    return currentHost().processes.isRunning(fileSystem().readLink(link));
+  } catch {
+    return true; // The owner has just released the lock.
+  }
+}
+
+/** The lock that a process holds while it puts another file at `path`, on a host that cannot remove open files. */
+export function replacementLockOf(path: string): string {
+  return `${path}.kafka-lab-lock`;
+}

@@ -1,0 +1,58 @@
+import { closeSync, constants, openSync, realpathSync, renameSync } from 'node:fs';
+import type { FileLock, FileSystem, SystemError } from '../../interfaces/files';
+import { nodeFiles } from '../nodeFiles';
+import { sleepSync } from '../runningProcess';
+import { withWindowsRules } from './windowsRules';
+
+// libuv's flags UV_FS_O_EXLOCK and UV_FS_O_TEMPORARY. Node passes them on, but Node 20 and 22 have no names for them.
+const shareWithNoProcess = 0x1000_0000;
+const removeOnClose = 0x40;
+
+/** The files of a computer with Windows. */
+export const windowsFiles: FileSystem = withWindowsRules(
+  {
+    ...nodeFiles,
+    rename,
+    tryToLock,
+    // Only the native function expands short names such as C:\Users\RUNNER~1, which TEMP often contains.
+    realPath: (path) => {
+      try {
+        return realpathSync.native(path);
+      } catch {
+        // It fails on some RAM disks and virtual drives.
+        return realpathSync(path);
+      }
+    },
+  },
+  sleepSync,
+);
+
+/** Windows closes the files of a process that ends, and then removes this one. */
+function tryToLock(path: string): FileLock | undefined {
+  try {
+    const descriptor = openSync(path, constants.O_RDWR | constants.O_CREAT | shareWithNoProcess | removeOnClose);
+    return { release: () => closeSync(descriptor) };
+  } catch (error) {
+    if ((error as SystemError).code === 'EBUSY') return undefined;
+    throw error;
+  }
+}
+
+/** Windows reports an open target as EPERM, like a missing permission. This function throws EBUSY for it. */
+function rename(from: string, to: string): void {
+  try {
+    renameSync(from, to);
+  } catch (error) {
+    if ((error as SystemError).code === 'EPERM' && isOpen(to)) Object.assign(error as Error, { code: 'EBUSY' });
+    throw error;
+  }
+}
+
+function isOpen(path: string): boolean {
+  try {
+    closeSync(openSync(path, constants.O_RDONLY | shareWithNoProcess));
+    return false;
+  } catch (error) {
+    return (error as SystemError).code === 'EBUSY';
+  }
+}
