@@ -1,6 +1,7 @@
 import { concatBytes, toBytes } from '../../base/bytes';
 import type { InputChunk, Streams } from '../../host/terminal/streams';
 import type { ClusterStore } from '../../sim/model/store';
+import { withHiddenLogins } from './hiddenLogins';
 import { contentOf, maxStepsSize, type StoredStep, stepsMetaName, stepTotals, tooManySteps } from './steps';
 
 /** After this many times in one step, a replay lets the live clock stand still until the next step. */
@@ -76,7 +77,7 @@ export class StepRecorder {
   }
 
   noteFile(path: string, bytes: Uint8Array): void {
-    if (this.hasRoomFor(bytes)) this.draft.files.set(path, bytes);
+    if (this.hasRoomFor(bytes)) this.draft.files.set(path, withHiddenLogins(bytes));
     this.draft.isRowOutdated = true;
   }
 

@@ -49,6 +49,19 @@ describe('a link gives the same cluster', () => {
     },
   );
 
+  test("without the login in a client's file", async () => {
+    const sender = new User();
+    const login = ['sasl.jaas.config=Module required \\', '  password="one-s3cret";', 'ssl.key.password : two-s3cret'];
+    sender.write('client.properties', [...login, 'client.id=kept', ''].join('\r\n'));
+    await sender.ok('kafka-lab init', `${createOrders} --command-config client.properties`);
+    const stored = readFileSync(sender.file, 'latin1');
+    expect(stored).toContain('client.id=kept');
+    expect(stored).not.toContain('s3cret');
+    const receiver = new User();
+    await receiver.ok(`kafka-lab open --yes ${await sender.link()}`);
+    expect(await receiver.ok(events)).toBe(await sender.ok(events));
+  });
+
   test('after undo, redo, snapshot restore, compact and import', async () => {
     const sender = new User();
     await sender.ok('kafka-lab init', createOrders, 'kafka-lab produce orders gone', 'kafka-lab undo');
