@@ -3,7 +3,7 @@
 ':' //; [ -z "$NODE_EXTRA_CA_CERTS" ] || export KAFKA_LAB_CA_CERTS="$NODE_EXTRA_CA_CERTS" NODE_EXTRA_CA_CERTS=
 ':' //; exec node "$0" "$@"
 
-// Every command starts here: through a tool's launcher in dist/bin, or through a link with the command's name.
+// Every command starts here: through a copy of this file in dist/bin, or through a link with the command's name.
 // The shell runs the three lines above, and Node ignores them.
 // 1. Node would replace a closed standard output by /dev/null. The shell opens it read-only, so that writes fail.
 // 2. Node would read the user's extra certificates first, which takes longer than most commands. The shell hides them.

@@ -432,7 +432,7 @@ describe('every command', () => {
     bin: Record<string, string>;
   };
   test.each(['kafka-lab', ...toolNames])('%s is an executable, also with .sh', (name) => {
-    const launcher = name === 'kafka-lab' ? 'bin/kafka-lab.cjs' : `dist/bin/${name}.cjs`;
+    const launcher = `dist/bin/${name}.cjs`;
     expect(manifest.bin[name]).toBe(launcher);
     expect(manifest.bin[`${name}.sh`]).toBe(launcher);
   });

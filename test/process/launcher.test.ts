@@ -14,9 +14,10 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { writeToolLaunchers } from '../../scripts/toolLaunchers.mjs';
 import { addonName } from '../../src/host/loader/addonFile';
 import { isLong, printFigure } from '../long';
-import { type Answer, projectFolder, Sandbox } from './sandbox';
+import { type Answer, Sandbox } from './sandbox';
 
 const isRoot = process.getuid?.() === 0;
 const stranger = 4321;
@@ -250,25 +251,55 @@ describe('code is not run', () => {
   });
 });
 
-describe("a tool's launcher runs its tool", () => {
-  const launcher = join(projectFolder, 'dist', 'bin', 'kafka-topics.cjs');
+describe("a tool's launcher", () => {
   const create = '--bootstrap-server localhost:9092 --create --topic orders';
+  const created = { stdout: 'Created topic orders.\n', stderr: '', exitCode: 0 };
+  const launcherOf = (name: string) => join(installed, 'dist', 'bin', `${name}.cjs`);
+  const firstLine = (name: string) => readFileSync(launcherOf(name), 'utf8').split('\n')[0];
   beforeEach(() => {
+    writeToolLaunchers(installed);
     sandbox.run('kafka-lab init');
   });
 
-  test.each([
-    ["if a shell reads it, as in pnpm's shim", `/bin/sh '${launcher}'`],
-    ["if Node reads it, as in Yarn's shim", `'${process.execPath}' '${launcher}'`],
-    ['through a link with any name', `ln -s '${launcher}' kt && ./kt`],
-  ])('%s', (_, start) => {
-    expect(sandbox.shell(`${start} ${create}`)).toEqual({ stdout: 'Created topic orders.\n', stderr: '', exitCode: 0 });
+  test('is packed with the first line that shims on Windows can start', () => {
+    for (const name of ['kafka-lab', 'kafka-topics']) expect(firstLine(name)).toBe('#!/usr/bin/env node');
+    expect(sandbox.shell(`'${launcherOf('kafka-topics')}' ${create}`)).toEqual(created);
   });
 
-  test('without reading extra certificates, and notices a closed standard output', () => {
-    const { stderr, exitCode } = sandbox.shell(`'${launcher}' ${create} >&-`, { NODE_EXTRA_CA_CERTS: '/no/such.pem' });
-    expect(stderr).toMatch(/^kafka-lab: standard output cannot be written[^\n]*\n$/);
-    expect(exitCode).toBe(1);
+  test('is complete after several first commands at once', () => {
+    const names = readdirSync(join(installed, 'dist', 'bin'));
+    const { stdout, stderr } = sandbox.shell(`for _ in 1 2 3; do '${launcherOf('kafka-lab')}' --version & done; wait`);
+    expect([stdout, stderr]).toEqual([expect.stringMatching(/^(?:[\d.]+\n){3}$/), '']);
+    expect(readdirSync(join(installed, 'dist', 'bin'))).toEqual(names);
+    expect(sandbox.shell(`'${launcherOf('kafka-topics')}' ${create}`)).toEqual(created);
+  });
+
+  test.runIf(isRoot)('stays as it is if it belongs to another user', () => {
+    for (const path of [launcherOf('kafka-topics'), join(installed, 'bin/kafka-lab.cjs')])
+      chownSync(path, stranger, stranger);
+    expect(sandbox.shell(`'${launcherOf('kafka-topics')}' ${create}`)).toEqual(created);
+    expect(firstLine('kafka-topics')).toBe('#!/usr/bin/env node');
+  });
+
+  describe('after the first command', () => {
+    beforeEach(() => {
+      sandbox.shell(`'${launcherOf('kafka-lab')}' --version`);
+    });
+
+    test.each([
+      ["runs if a shell reads it, as in pnpm's shim", '/bin/sh PATH'],
+      ["runs if Node reads it, as in Yarn's shim", `'${process.execPath}' PATH`],
+      ['runs through a link with any name', 'ln -s PATH kt && ./kt'],
+    ])('%s', (_, start) => {
+      expect(sandbox.shell(`${start.replace(' PATH', ` '${launcherOf('kafka-topics')}'`)} ${create}`)).toEqual(created);
+    });
+
+    test('reads no extra certificates, and notices a closed standard output', () => {
+      const line = `'${launcherOf('kafka-topics')}' ${create} >&-`;
+      const { stderr, exitCode } = sandbox.shell(line, { NODE_EXTRA_CA_CERTS: '/no/such.pem' });
+      expect(stderr).toMatch(/^kafka-lab: standard output cannot be written[^\n]*\n$/);
+      expect(exitCode).toBe(1);
+    });
   });
 });
 

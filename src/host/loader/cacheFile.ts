@@ -20,6 +20,8 @@ export interface CacheFile {
   /** The modules and command-line options used so far. If a run uses a new one, the code is saved again. */
   readonly uses: readonly string[];
   readonly groups: readonly StoredGroup[];
+  /** Afterwards, no group can be read. */
+  readonly close: () => void;
 }
 
 type GroupEntry = readonly [modules: readonly number[], sourceBytes: number, codeBytes: number];
@@ -64,7 +66,7 @@ export function openCacheFile(path: string, buildId: string): CacheFile | undefi
     };
     return { modules, read };
   });
-  if (id === buildId && end === fstatSync(file).size) return { uses, groups };
+  if (id === buildId && end === fstatSync(file).size) return { uses, groups, close: () => closeSync(file) };
   closeSync(file);
   return undefined;
 }

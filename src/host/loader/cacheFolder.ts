@@ -1,16 +1,23 @@
-import { accessSync, chmodSync, constants, existsSync, lstatSync, mkdirSync, statSync } from 'node:fs';
+import { accessSync, chmodSync, constants, existsSync, lstatSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 
 /** File systems allow 255 bytes in a name. */
 const maxNameLength = 200;
+
+/** The folder for all caches of the user. It is a relative path if the environment names none. */
+export function userCacheFolder(): string {
+  const { HOME = '', XDG_CACHE_HOME } = process.env;
+  // WSL can inherit the variables of Windows.
+  const windowsFolder = process.platform === 'win32' && process.env.LOCALAPPDATA;
+  return XDG_CACHE_HOME || windowsFolder || join(HOME, '.cache');
+}
 
 /**
  * The places for the caches of the installation in `dist`: a folder in ~/.cache/kafka-lab, and dist/cache. A cache is
  * created in the first only if the second cannot be written. So if both have a cache, the first is the current one.
  */
 export function cacheFolders(dist: string): readonly string[] {
-  const { HOME = '', XDG_CACHE_HOME = '' } = process.env;
-  const userCaches = XDG_CACHE_HOME || join(HOME, '.cache');
+  const userCaches = userCacheFolder();
   const inPackage = join(dist, 'cache');
   if (!isAbsolute(userCaches)) return [inPackage];
   return [join(userCaches, 'kafka-lab', encodeURIComponent(dist).slice(-maxNameLength)), inPackage];
@@ -21,9 +28,15 @@ export function cacheFolders(dist: string): readonly string[] {
  * existing parent belongs to another user, as the home folder may under sudo. Throws if the user cannot write there.
  */
 export function prepareCacheFolder(folder: string): boolean {
+  const user = process.geteuid?.();
+  if (user === undefined) {
+    // Windows has no user ids, and accessSync ignores its permissions. Only creating a file shows them.
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, 'writable'), '');
+    return true;
+  }
   let existing = folder;
   while (!existsSync(existing)) existing = dirname(existing);
-  const user = process.geteuid?.();
   if (statSync(existing).uid !== user) return false;
   accessSync(existing, constants.W_OK);
   mkdirSync(folder, { recursive: true, mode: 0o755 });

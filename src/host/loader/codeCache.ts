@@ -92,6 +92,8 @@ export function openCodeCache(launcher: Launcher, commandName: string): CodeCach
     if (folder === undefined) return;
     unlessFailed(() => {
       const otherGroups = unopened.map(({ read }) => read()).filter((group) => group !== undefined);
+      // Windows does not replace an open file.
+      file?.close();
       writeCacheFile(join(folder, commandName), buildId, uses, [...changedGroups(), ...otherGroups]);
     });
   };

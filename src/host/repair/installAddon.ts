@@ -54,14 +54,14 @@ function downloadOrCompile(version: string, target: string): void {
 /** Runs npm with this process's Node, so that the addon is built for that Node. */
 function npm(folder: string, args: readonly string[], log: string): void {
   const PATH = `${dirname(process.execPath)}${delimiter}${process.env.PATH ?? ''}`;
-  const { status, error, stdout, stderr } = spawnSync('npm', [...args, '--global=false', '--prefix=.'], {
+  const { status, error, stdout, stderr } = spawnSync(`npm ${args.join(' ')} --global=false --prefix=.`, {
     cwd: folder,
     // JOBS=max makes node-gyp use all cores.
     env: { JOBS: 'max', ...process.env, PATH },
     encoding: 'utf8',
     maxBuffer: Number.POSITIVE_INFINITY,
     // On Windows, npm is a batch file.
-    shell: process.platform === 'win32',
+    shell: true,
   });
   appendFileSync(log, error ? `${error.message}\n` : stdout + stderr);
   if (status !== 0) throw new PhraseError(['"npm {0}" failed (see {1})', args.join(' '), log]);

@@ -1,12 +1,13 @@
 // The program dist/repair.cjs. The loader uses it if the package's SQLite addon does not load, and users can run it.
 // It is not in the module table, because it must work without SQLite.
-import { accessSync, constants, existsSync, writeSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmdirSync, writeSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 import { repairSentences } from '../../base/text/korean/repair';
 import { createTranslator, english, type Message, phraseOf } from '../../base/text/phrase';
 import { shellQuote } from '../../base/text/shell';
 import { addonName, openAddon, runsVersion13 } from '../loader/addonFile';
+import { userCacheFolder } from '../loader/cacheFolder';
 import type { AddonLauncher } from '../loader/launcher';
 import { installAddon } from './installAddon';
 
@@ -15,11 +16,14 @@ declare const BETTER_SQLITE3_VERSIONS: { readonly 12: string; readonly 13: strin
 
 const version = BETTER_SQLITE3_VERSIONS[runsVersion13 ? 13 : 12];
 const packageAddon = join(__dirname, 'sqlite', addonName());
-const repairCommand = `node ${shellQuote(__filename)}`;
+const isWindows = process.platform === 'win32';
+// cmd knows only double quotes.
+const repairCommand = isWindows ? `node "${__filename}"` : `node ${shellQuote(__filename)}`;
 
-const { LC_ALL, LC_MESSAGES, LANG, XDG_CACHE_HOME = '' } = process.env;
+const { LC_ALL, LC_MESSAGES, LANG } = process.env;
+const locale = LC_ALL || LC_MESSAGES || LANG || (isWindows ? Intl.DateTimeFormat().resolvedOptions().locale : '');
 const koreanTable: Readonly<Record<string, string>> = repairSentences;
-const translate = (LC_ALL || LC_MESSAGES || LANG)?.match(/^ko(?:[_.@]|$)/)
+const translate = /^ko(?:[_.@-]|$)/.test(locale)
   ? createTranslator((sentence) => koreanTable[sentence] ?? sentence)
   : english;
 
@@ -76,13 +80,14 @@ function install(fail: (message: string) => never): string {
 }
 
 function cachedAddon(): string {
-  const cacheFolder = isAbsolute(XDG_CACHE_HOME) ? XDG_CACHE_HOME : join(homedir(), '.cache');
+  const cacheFolder = isAbsolute(userCacheFolder()) ? userCacheFolder() : join(homedir(), '.cache');
   return join(cacheFolder, 'kafka-lab', `better-sqlite3-${version}`, addonName());
 }
 
 function canWrite(folder: string): boolean {
   try {
-    accessSync(folder, constants.W_OK);
+    // On Windows, accessSync ignores the permissions of a folder.
+    rmdirSync(mkdtempSync(join(folder, 'writable-')));
     return true;
   } catch {
     return false;
