@@ -25,10 +25,10 @@ describe('sentences in two languages', () => {
   });
 
   test('are all used', () => {
-    const code = ['base/text', 'cli', 'features', 'host', 'kafka', 'sim', 'storage']
+    const code = ['base/text', 'cli', 'features', 'host', 'kafka', 'sim', 'site', 'storage']
       .map((room) => join(projectFolder, 'src', room))
       .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path) => join(folder, path)))
-      .filter((path) => path.endsWith('.ts') && !path.includes('korean'))
+      .filter((path) => /\.tsx?$/.test(path) && !path.includes('korean'))
       .map((path) => readFileSync(path, 'utf8'))
       .join('\n')
       // The code builds some sentences with a template literal, such as `{0} is ${node.process}`. Mark each inserted
