@@ -1,6 +1,7 @@
 import { concatBytes, toText } from '../../base/bytes';
 import type { Message } from '../../base/text/phrase';
 import { readFileFromDisk } from '../../host/files/wholeText';
+import { currentHost } from '../../host/host';
 import { currentCommand } from '../../host/process/commandState';
 import { type Streams, wholeInputReader } from '../../host/terminal/streams';
 import type { CliContext } from '../command/context';
@@ -31,7 +32,7 @@ export async function runInDrill(
     const files: Record<string, string> = {};
     let input: Uint8Array = concatBytes([]);
     const waitForInput = async () => {
-      if (streams.isTerminal(0)) context.err(localized(context, ['Type all lines, then press Ctrl-D.']));
+      if (streams.isTerminal(0)) context.err(localized(context, howToEndInput()));
       context.flush();
       // In a pipeline, the command that writes the input needs the lock too.
       lock.release();
@@ -67,6 +68,12 @@ export async function runInDrill(
   } finally {
     lock.release();
   }
+}
+
+function howToEndInput(): Message {
+  return currentHost().terminal.endsInputWithCtrlZ
+    ? ['Type all lines, then press Ctrl-Z and Enter.']
+    : ['Type all lines, then press Ctrl-D.'];
 }
 
 function refusalOf(words: readonly string[]): Message | undefined {

@@ -55,6 +55,8 @@ export interface RepeatedWork {
 export interface Terminal {
   /** Undefined if the terminal does not report its width. */
   readonly columns: number | undefined;
+  /** A typed input ends with Ctrl-Z and Enter, not with Ctrl-D. */
+  readonly endsInputWithCtrlZ?: boolean;
   /** Shows the prompt and reads a line; undefined at the end of input. */
   readLine(prompt: string, meanwhile?: RepeatedWork): Promise<string | undefined>;
   /** Waits for a key. Returns 'end' for q, Escape, Ctrl-C and Ctrl-D, and 'on' (continue) for other keys. */

@@ -46,8 +46,12 @@ export function unseededRandom(bound: number): number {
   return Math.floor(Math.random() * bound);
 }
 
-/** The language of the command's locale, such as "ko". */
-export function localeLanguage(): string | undefined {
+/**
+ * The language of the command's locale, such as "ko".
+ * @param systemLanguage applies if no variable names a locale
+ */
+export function localeLanguage(systemLanguage?: () => string | undefined): string | undefined {
   const { LC_ALL, LC_MESSAGES, LANG } = currentCommand().environment;
-  return /^([a-z]{2})(?:[_.@]|$)/.exec(LC_ALL || LC_MESSAGES || LANG || '')?.[1];
+  const locale = LC_ALL || LC_MESSAGES || LANG;
+  return locale ? /^([a-z]{2})(?:[_.@]|$)/.exec(locale)?.[1] : systemLanguage?.();
 }

@@ -31,6 +31,7 @@ import { storySentences } from './story';
 import { terminalSentences } from './terminal';
 import { tourSentences } from './tour';
 import { verdictSentences } from './verdicts';
+import { windowsShellSentences } from './windowsShell';
 
 /** Every sentence that exists in two languages: the English one is the key, the Korean one the value. */
 export const korean = {
@@ -47,6 +48,7 @@ export const korean = {
   ...copySentences,
   ...tourSentences,
   ...terminalSentences,
+  ...windowsShellSentences,
   ...statusSentences,
   ...recordSentences,
   ...pageSentences,

@@ -9,8 +9,8 @@ const chunkBytes = 1 << 16;
  */
 export function nonBlockingInputReader(readAll: () => Uint8Array): () => InputChunk {
   const status = fstatSync(0);
-  if (status.isFIFO() || status.isCharacterDevice()) return pollingReader() ?? eventReader();
-  return status.isSocket() ? eventReader() : wholeInputReader(readAll);
+  if (status.isFIFO() || status.isCharacterDevice()) return pollingReader() ?? pipeReader();
+  return status.isSocket() ? pipeReader() : wholeInputReader(readAll);
 }
 
 /**
@@ -37,7 +37,7 @@ function pollingReader(): (() => InputChunk) | undefined {
 }
 
 /** Reads through `process.stdin`. This works on every system, but takes some milliseconds to start. */
-function eventReader(): () => InputChunk {
+export function pipeReader(): () => InputChunk {
   const chunks: InputChunk[] = [];
   const end = () => chunks.push('end');
   process.stdin

@@ -4,20 +4,45 @@ import { isTerminal } from './processStreams';
 import { ShellPrompt } from './shellPrompt';
 import { readTerminalKey, readTerminalLine } from './terminalLines';
 import { TerminalScreen } from './terminalScreen';
+import { releaseConsole } from './windowsConsole';
+
+const isWindows = process.platform === 'win32';
+
+/** On Windows, an earlier command of this process may still read lines from the console. */
+function takeKeyboard(): void {
+  if (isWindows) releaseConsole();
+}
 
 /** The terminal of this process. */
 export const nodeTerminal: Terminal = {
   get columns() {
     return (isTerminal(1) && process.stdout.columns) || undefined;
   },
+  endsInputWithCtrlZ: isWindows,
   readLine: (prompt, meanwhile) => {
+    takeKeyboard();
     const timer = meanwhile && setInterval(meanwhile.run, meanwhile.intervalMs);
     return readTerminalLine(prompt).finally(() => clearInterval(timer));
   },
-  readKey: () => readTerminalKey(),
-  ask: async (questions) => (await import('inquirer')).default.prompt(questions),
-  openPrompt: (history, completer) => new ShellPrompt(history, completer),
+  readKey: () => {
+    takeKeyboard();
+    return readTerminalKey();
+  },
+  ask: async (questions) => {
+    takeKeyboard();
+    return (await import('inquirer')).default.prompt(questions);
+  },
+  openPrompt: (history, completer) => {
+    const prompt = new ShellPrompt(history, completer);
+    return {
+      ask: (text) => {
+        takeKeyboard();
+        return prompt.ask(text);
+      },
+    };
+  },
   openScreen: (onEvent) => {
+    takeKeyboard();
     const screen = new TerminalScreen(onEvent);
     screen.open();
     return screen;

@@ -16,8 +16,12 @@ function show(chunks: readonly string[], pager: string, write: (text: string) =>
   const isLong = height > (process.stdout.rows ?? Number.POSITIVE_INFINITY);
   // Options for the pager `less`. R shows colours, F ends it if the text fits, and X keeps the text on the screen.
   const env = { ...process.env, LESS: process.env.LESS ?? 'FRX' };
+  // The `more` of Windows reads its input in the console's code page, and prints colour codes as text.
+  const wouldGarble = process.platform === 'win32' && /\bmore(?:\.com)?\b/i.test(pager) && /[^\n\t -~]/.test(text);
   const isShown =
-    isLong && spawnSync(pager, { shell: true, input: text, stdio: ['pipe', 'inherit', 'inherit'], env }).status === 0;
+    isLong &&
+    !wouldGarble &&
+    spawnSync(pager, { shell: true, input: text, stdio: ['pipe', 'inherit', 'inherit'], env }).status === 0;
   if (!isShown) write(text);
 }
 

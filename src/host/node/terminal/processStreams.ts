@@ -4,9 +4,12 @@ import { ChunkCollector } from '../../files/wholeText';
 import { localeLanguage } from '../../process/commandState';
 import { Output, shortErrorMessage } from '../../terminal/output';
 import { Progress, type ProgressScreen } from '../../terminal/progress';
-import type { InputChunk, Streams } from '../../terminal/streams';
+import { type InputChunk, type Streams, wholeInputReader } from '../../terminal/streams';
 import { sleepSync } from '../runningProcess';
-import { nonBlockingInputReader } from './incomingInput';
+import { nonBlockingInputReader, pipeReader } from './incomingInput';
+import { consoleInput, isConsole, systemLanguage, windowsStreamKind, writeOnWindows } from './windowsConsole';
+
+const isWindows = process.platform === 'win32';
 
 /** The pause before the next attempt if a non-blocking pipe is not ready, ms. */
 const pipeWaitMs = 5;
@@ -56,46 +59,68 @@ function readInput(maxBytes?: number): Uint8Array {
 
 const processScreen: ProgressScreen = {
   columns: () => {
-    if (process.env.TERM === 'dumb' || !fstatSync(2).isCharacterDevice() || !process.stderr.isTTY) return undefined;
+    if (process.env.TERM === 'dumb' || streamKind(2) !== 'device' || !process.stderr.isTTY) return undefined;
     return process.stderr.columns || 80;
   },
-  standardOutput: () => {
-    const stats = fstatSync(1);
-    if (stats.isFile()) return 'file';
-    return stats.isCharacterDevice() ? 'device' : 'pipe';
-  },
+  standardOutput: () => streamKind(1),
   nowMs: () => process.uptime() * 1000,
 };
 
 let takeInput: (() => InputChunk) | undefined;
 
-const processOutput = new Output(writeAll, mayHaveReader);
+const processOutput = new Output(isWindows ? writeOnWindows : writeAll, mayHaveReader);
 
 /** The streams of this process. */
 export const processStreams: Streams = {
   output: processOutput,
   progress: new Progress(processOutput, processScreen),
-  readInput: () => readInput(),
+  readInput: () => typedInput()?.takeCollected() ?? readInput(),
   takeInput: () => {
-    // If standard input is a file, it is read at once, without a size limit.
-    takeInput ??= nonBlockingInputReader(() => readInput(Number.POSITIVE_INFINITY));
+    takeInput ??= inputReader();
     return takeInput();
   },
+  ...(isWindows && {
+    waitForInput: async (reader: 'readInput' | 'takeInput') => {
+      if (reader === 'readInput') await typedInput()?.collect();
+    },
+  }),
   isTerminal,
   belongsToUser: true,
   get language() {
-    return localeLanguage();
+    return localeLanguage(isWindows ? systemLanguage : undefined);
   },
 };
 
+/** Undefined unless standard input is a console of Windows. */
+function typedInput(): ReturnType<typeof consoleInput> {
+  return isWindows ? consoleInput() : undefined;
+}
+
+function inputReader(): () => InputChunk {
+  // If standard input is a file, it is read at once, without a size limit.
+  const readAll = () => readInput(Number.POSITIVE_INFINITY);
+  if (!isWindows) return nonBlockingInputReader(readAll);
+  const typed = consoleInput();
+  if (typed) return () => typed.take();
+  return streamKind(0) === 'pipe' ? pipeReader() : wholeInputReader(readAll);
+}
+
+function streamKind(stream: 0 | 1 | 2): 'file' | 'pipe' | 'device' {
+  if (isWindows) return windowsStreamKind(stream);
+  const status = fstatSync(stream);
+  if (status.isFile()) return 'file';
+  return status.isCharacterDevice() ? 'device' : 'pipe';
+}
+
 /** Whether a program may read standard output while it is written. False for a device that is not a terminal. */
 export function mayHaveReader(): boolean {
-  return !fstatSync(1).isCharacterDevice() || isTerminal(1);
+  return streamKind(1) !== 'device' || isTerminal(1);
 }
 
 /** Whether standard input (0) or output (1) is a terminal. `isTTY` is slow, so it is checked only for devices. */
 export function isTerminal(stream: 0 | 1): boolean {
-  return fstatSync(stream).isCharacterDevice() && (stream === 0 ? process.stdin : process.stdout).isTTY === true;
+  if (isWindows) return isConsole(stream);
+  return streamKind(stream) === 'device' && (stream === 0 ? process.stdin : process.stdout).isTTY === true;
 }
 
 /** The C library's error messages for reading, as a JVM prints them. */

@@ -1,6 +1,7 @@
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import type { Completer, LineHistory, Prompt } from '../../interfaces/terminal';
+import { endAtCtrlZ } from './windowsConsole';
 
 /** The prompt of kafka-lab's own shell. */
 export class ShellPrompt implements Prompt {
@@ -29,6 +30,7 @@ export class ShellPrompt implements Prompt {
         );
       },
     });
+    if (process.platform === 'win32') endAtCtrlZ(lines, lineInput.input);
     return new Promise((resolve) => {
       const end = (answer: { readonly line: string } | 'interrupted' | undefined) => {
         resolve(answer);

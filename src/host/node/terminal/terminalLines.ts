@@ -1,4 +1,5 @@
 import { createInterface } from 'node:readline';
+import { endAtCtrlZ } from './windowsConsole';
 
 /** Lines entered so far, for the arrow keys. */
 let typedLines: string[] = [];
@@ -11,6 +12,7 @@ export function readTerminalLine(prompt: string): Promise<string | undefined> {
     history: [...typedLines],
     historySize: 1000,
   });
+  if (process.platform === 'win32') endAtCtrlZ(lines, process.stdin);
   lines.on('history', (entries: string[]) => (typedLines = [...entries]));
   return new Promise((resolve) => {
     lines.once('close', () => resolve(undefined));
