@@ -1,6 +1,7 @@
 // npm run build: writes the program and the web page into dist. bin/kafka-lab.cjs starts the program.
 import { chmodSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'esbuild';
+import { writeJustBash } from './justBash.mjs';
 import { writeKafkaClient } from './kafkaClient.mjs';
 import { writeLibrary } from './library.mjs';
 import { writeLicenses } from './licenses.mjs';
@@ -10,7 +11,7 @@ import { writeToolLaunchers } from './toolLaunchers.mjs';
 import { buildWithUsedSentences } from './usedSentences.mjs';
 
 mkdirSync('dist', { recursive: true });
-const [modules, page, clientPaths] = await Promise.all([
+const [modules, page, clientPaths, shellPaths] = await Promise.all([
   // Compiles the program into the text of one file, from which the loader takes single modules.
   moduleTable('src/host/loader/loader.ts', 'src/main.ts'),
   buildWithUsedSentences(build, {
@@ -25,9 +26,10 @@ const [modules, page, clientPaths] = await Promise.all([
     metafile: true,
   }),
   writeKafkaClient(),
+  writeJustBash(),
 ]);
 await writeSqlite();
-writeLicenses([...libraryPaths, ...clientPaths, ...Object.keys(page.metafile?.inputs ?? {})]);
+writeLicenses([...libraryPaths, ...clientPaths, ...shellPaths, ...Object.keys(page.metafile?.inputs ?? {})]);
 // Replace the file instead of overwriting it, because a running command may still load modules from the old file.
 writeFileSync('dist/modules.new', modules);
 renameSync('dist/modules.new', 'dist/modules.js');

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { build, transform } from 'esbuild';
+import { justBashFile, justBashImport } from './justBash.mjs';
 import { kafkaClientFile } from './kafkaClient.mjs';
 import { importedPath, withLazyImports } from './lazyImports.mjs';
 import { sqliteModuleSource } from './sqlite.mjs';
@@ -53,6 +54,7 @@ async function linkAndMinify(code, path, names) {
   const linked = code.replace(/(?<![.\w])require\("([^"]+)"\)/g, (call, imported) => {
     if (imported.startsWith('node:') || external.includes(imported)) return call;
     if (imported === '@platformatic/kafka') return `require(__dirname + "/${kafkaClientFile}")`;
+    if (imported === justBashImport) return `require(__dirname + "/${justBashFile}")`;
     const name = imported.startsWith('.') ? importedPath(path, imported) : imported;
     if (!names.includes(name)) names.push(name);
     // Add 1, because the table begins with the loader, which is not in `names`.

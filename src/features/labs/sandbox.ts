@@ -42,6 +42,19 @@ const commands = new Map(
 /** Output shows this path instead of the scratch folder's path, so that the output is the same in each run. */
 const shownFolder = '/lab';
 
+/** Replaces the scratch folder's path in an output. The rest of such a path gets slashes, also on Windows. */
+export function withShownFolder(output: string, folder: string): string {
+  const { sep } = currentHost().paths;
+  const hide = (text: string, separator: string) => {
+    const path = folder.replaceAll(sep, separator);
+    return text.replaceAll(`${path}${separator}work`, shownFolder).replaceAll(path, shownFolder);
+  };
+  if (sep === '/') return hide(output, sep);
+  // The shell prints slashes, and JSON doubles each backslash.
+  const hidden = [sep, '/', sep + sep].reduce(hide, output);
+  return hidden.replace(new RegExp(`${shownFolder}[\\\\/][^\\s"']*`, 'g'), (path) => path.replace(/\\+/g, '/'));
+}
+
 /** A shell in a scratch folder, and the cluster that its commands use. */
 export class Sandbox {
   private startedShell: LabShell | undefined;
@@ -57,11 +70,12 @@ export class Sandbox {
   }
 
   private get shell(): LabShell {
-    this.startedShell ??= currentHost().shell.startForLab(
+    const { shell } = currentHost();
+    this.startedShell ??= shell.startForLab(
       this.folder,
       commands,
       this.host.runCall,
-      this.createToolLinks(),
+      shell.startsPrograms ? this.createToolLinks() : '',
     );
     return this.startedShell;
   }
@@ -104,8 +118,7 @@ export class Sandbox {
    */
   async run(command: string): Promise<{ readonly output: string; readonly exitCode: number }> {
     const { output, exitCode } = await this.shell.run(command);
-    const answer = output.replaceAll(join(this.folder, 'work'), shownFolder).replaceAll(this.folder, shownFolder);
-    return { output: withLineEnd(answer), exitCode };
+    return { output: withLineEnd(withShownFolder(output, this.folder)), exitCode };
   }
 
   /**

@@ -32,13 +32,14 @@ export async function checkFinishedStep(context: CliContext): Promise<void> {
 
 /** Reads the further lines of an incomplete command. Returns the whole command, or '' if the user cancels. */
 async function readFullCommand(firstLine: string, prompt: Prompt): Promise<string> {
+  const inBash = (text: string) => currentHost().shell.fromTyped?.(text) ?? text;
   let line = firstLine;
-  while (isIncomplete(line)) {
+  while (isIncomplete(inBash(line))) {
     const more = await prompt.ask(continuationPrompt);
     if (more === undefined || more === 'interrupted') return '';
     line += `\n${more.line}`;
   }
-  return line;
+  return inBash(line);
 }
 
 function isIncomplete(command: string): boolean {

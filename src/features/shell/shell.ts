@@ -32,7 +32,7 @@ async function promptLoop(ownHelp: OwnHelp, context: CliContext, bash: PromptShe
     if (exitCommand) throw new CliExit(Number(givenCode) % 256);
     if (line === '') continue;
     const call = toolCall(line);
-    if (call && runsAtPrompt(call)) exitCode = await context.runAttached(call.name, call.argv);
+    if (call && !bash.runsEveryTool && runsAtPrompt(call)) exitCode = await context.runAttached(call.name, call.argv);
     else exitCode = await bash.run(line, exitCode);
     await checkFinishedStep(context);
   }

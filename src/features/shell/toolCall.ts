@@ -40,7 +40,7 @@ export function needsOwnProcess({ name, argv }: Call): boolean {
 /** The tools for the bash of `kafka-lab shell`. */
 export function shellTools(context: CliContext): ShellTools {
   return {
-    folder: linkFolder(context),
+    makeFolder: () => linkFolder(context),
     names: commandNames,
     streams: context.streams,
     // A pager needs the terminal.

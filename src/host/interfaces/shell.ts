@@ -55,8 +55,8 @@ export interface StubCall {
 
 /** The tools of a shell. */
 export interface ShellTools {
-  /** The folder with the real tools. */
-  readonly folder: string;
+  /** Creates the folder with the real tools, and returns its path. */
+  readonly makeFolder: () => string;
   readonly names: readonly string[];
   /** The streams of the command that starts the shell. */
   readonly streams: Streams;
@@ -74,16 +74,23 @@ export interface Script {
 
 /** The shell behind the prompt of `kafka-lab shell`. */
 export interface PromptShell {
+  /** `run` gives a tool the terminal in this process, so the prompt need not run any tool itself. */
+  readonly runsEveryTool?: true;
   /** Runs a line on the terminal. Later commands have the folder and the environment that the line leaves. */
   run(line: string, lastExitCode: number): Promise<number>;
 }
 
 /** A shell with the language of bash. The tools that it calls run in this process. */
 export interface Shell {
+  /** The shell in which the user types commands at this moment. 'windows' stands for cmd and PowerShell. */
+  readonly userShell: 'bash' | 'windows';
+  /** Whether it starts the programs of the computer. Otherwise it has only the tools and its own commands. */
+  readonly startsPrograms: boolean;
   /**
    * @param folder a folder for the shell's files. The shell starts in its subfolder `work`
    * @param tools names of the commands that `runTool` handles, and whether each reads its standard input
-   * @param linksFolder a folder for PATH with links to these commands, for programs that the shell starts
+   * @param linksFolder a folder for PATH with links to these commands, for programs that the shell starts. It is
+   * used only with `startsPrograms`
    * @param timeoutMs time limit of a command, real time
    */
   startForLab(
@@ -99,4 +106,6 @@ export interface Shell {
   withPromptShell<T>(tools: ShellTools, action: (shell: PromptShell) => Promise<T>): Promise<T>;
   /** Whether a loop, a quote or a here-document is open at the end of a text. */
   needsMoreInput(text: string): boolean;
+  /** Turns a command that was typed at the prompt into the language of bash. Default: it is in that language. */
+  fromTyped?(text: string): string;
 }

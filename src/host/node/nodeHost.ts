@@ -5,6 +5,7 @@ import { ClusterFileError } from '../files/fileErrors';
 import type { Host } from '../host';
 import type { Databases } from '../interfaces/databases';
 import type { CommandState, Processes, User } from '../interfaces/processes';
+import type { Shell } from '../interfaces/shell';
 import { ensureCompanion, runCompanion } from './companion';
 import { nodeAlgorithms } from './nodeAlgorithms';
 import { nodeFiles } from './nodeFiles';
@@ -12,6 +13,7 @@ import { onSuddenEnd, runProgram } from './programs';
 import { isRunning, processExists, processIdentity, sleepSync } from './runningProcess';
 import { LabBash } from './shell/labBash';
 import { isOpenInBash, PromptBash, runBashScript } from './shell/userBash';
+import { windowsShell } from './shell/windowsShell';
 import { beforeSignalEnd, sleepUntilSignal } from './signals';
 import { nodeTerminal } from './terminal/nodeTerminal';
 import { closeAllConnections, rememberConnection } from './windows/openConnections';
@@ -22,7 +24,7 @@ const isWindows = process.platform === 'win32';
 
 // A module is loaded when one of its exports is first used. The getters and small functions here delay that.
 
-/** The host of the installed program: Node on Linux or macOS, with bash. */
+/** The host of the installed program: Node on Linux, macOS or Windows. */
 export function nodeHost(packageFolder: string): Host {
   return {
     isInstalled: true,
@@ -32,11 +34,8 @@ export function nodeHost(packageFolder: string): Host {
     databases,
     processes,
     user,
-    shell: {
-      startForLab: (...settings) => new LabBash(...settings),
-      runScript: (script, tools) => runBashScript(script, tools),
-      withPromptShell: (tools, action) => PromptBash.use(tools, action),
-      needsMoreInput: (text) => isOpenInBash(text),
+    get shell() {
+      return process.platform === 'win32' ? windowsShell : bash;
     },
     get algorithms() {
       return nodeAlgorithms;
@@ -54,6 +53,15 @@ export function nodeHost(packageFolder: string): Host {
     },
   };
 }
+
+const bash: Shell = {
+  userShell: 'bash',
+  startsPrograms: true,
+  startForLab: (...settings) => new LabBash(...settings),
+  runScript: (script, tools) => runBashScript(script, tools),
+  withPromptShell: (tools, action) => PromptBash.use(tools, action),
+  needsMoreInput: (text) => isOpenInBash(text),
+};
 
 const databases: Databases = {
   open: (path, { timeoutMs = 5000, isReadOnly = false } = {}) => {

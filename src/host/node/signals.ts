@@ -17,6 +17,10 @@ class Signals {
     return this.firstExitCode;
   }
 
+  forgetInterrupt(): void {
+    if (this.firstExitCode === signalExitCodes.SIGINT) this.firstExitCode = undefined;
+  }
+
   listen(): void {
     if (this.isListening) return;
     this.isListening = true;
@@ -57,9 +61,28 @@ export async function sleepUntilSignal(ms: number, shouldWake?: () => boolean): 
   }
 }
 
+let survivesInterrupts = false;
+
+/** While `action` runs, Ctrl-C does not end the process. It only ends every sleep, until `forgetInterrupt`. */
+export async function survivingInterrupts<T>(action: () => Promise<T>): Promise<T> {
+  const survivedBefore = survivesInterrupts;
+  signals.listen();
+  survivesInterrupts = true;
+  try {
+    return await action();
+  } finally {
+    survivesInterrupts = survivedBefore;
+  }
+}
+
+/** Lets later commands of this process sleep again after Ctrl-C. */
+export function forgetInterrupt(): void {
+  signals.forgetInterrupt();
+}
+
 /** See `Processes.beforeSignalEnd`. */
 export function beforeSignalEnd(cleanUp: () => void): () => Promise<void> {
-  const names = Object.keys(exitCodes);
+  const names = Object.keys(exitCodes).filter((name) => !(survivesInterrupts && name === 'SIGINT'));
   let isListening = true;
   const stopListening = () => {
     for (const signal of names) process.removeListener(signal, onSignal);

@@ -2,6 +2,7 @@ import { toText } from '../../base/bytes';
 import type { CommandState } from '../interfaces/processes';
 import type { Shell, ShellTools } from '../interfaces/shell';
 import { currentCommand, runWithState } from '../process/commandState';
+import type { Streams } from '../terminal/streams';
 import type { StartProcess } from './context';
 import { PortableLabShell } from './labShell';
 import { needsMoreInput } from './needsMoreInput';
@@ -18,11 +19,13 @@ export interface PromptSupport {
 /** A `Shell` that needs no bash, only the `Host`. */
 export function portableShell({ withOwnInterrupt, startProcess }: PromptSupport = {}): Shell {
   return {
+    userShell: 'bash',
+    startsPrograms: false,
     needsMoreInput,
     startForLab: (folder, tools, runTool, _linksFolder, timeoutMs) =>
       new PortableLabShell(folder, tools, runTool, timeoutMs),
     runScript: ({ bytes }, tools) =>
-      sessionOf(tools, { isInteractive: false }).runScript('script', toText(bytes), tools.streams),
+      sessionOf(tools, { isInteractive: false }).runScript('script', toText(bytes), withoutInput(tools.streams)),
     withPromptShell: async (tools, action) => {
       const session = sessionOf(tools, { startProcess });
       const run = (line: string, lastExitCode: number) => {
@@ -31,11 +34,22 @@ export function portableShell({ withOwnInterrupt, startProcess }: PromptSupport 
         return withOwnInterrupt((sleep) => session.run(line, tools.streams, sleep));
       };
       try {
-        return await runWithState(stateIn(session), () => action({ run }));
+        return await runWithState(stateIn(session), () => action({ run, runsEveryTool: true }));
       } finally {
         session.close();
       }
     },
+  };
+}
+
+/** The script was the whole input. */
+function withoutInput(streams: Streams): Streams {
+  return {
+    ...streams,
+    readInput: () => new Uint8Array(),
+    takeInput: () => 'end',
+    waitForInput: undefined,
+    isTerminal: (stream) => stream === 1 && streams.isTerminal(1),
   };
 }
 

@@ -9,11 +9,11 @@ import { brokenPipeExitCode } from './errors';
 import { scratchFile } from './scratchFiles';
 import { shellPath, toolArgument } from './shellPaths';
 
-/** The tool that a command calls, also with a folder and with .sh or .bat; undefined if it calls none. */
+/** The tool that a command calls, also with a folder and with .sh, .bat or .cmd; undefined if it calls none. */
 export function toolNamed({ session }: Context, command: string): string | undefined {
   const name = shellPath(command)
     .replace(/^.*\//s, '')
-    .replace(/\.(?:sh|bat)$/, '');
+    .replace(/\.(?:sh|bat|cmd)$/, '');
   return session.tools.names.includes(name) ? name : undefined;
 }
 

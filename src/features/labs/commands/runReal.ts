@@ -48,6 +48,11 @@ export async function runReal(
   file: string,
   options: Required<Pick<RealOptions, 'real' | 'kafkaHome'>> & RealOptions & ConsentOptions & FormatOption,
 ): Promise<void> {
+  if (!currentHost().shell.startsPrograms) {
+    throw new CliRefusal([
+      '--real needs bash, which starts the official tools. On Windows, install kafka-lab in WSL and run it there',
+    ]);
+  }
   const { lab } = readRunnableFile(file);
   if (!lab) throw new CliRefusal(['{0} is not a lab: it has no front matter that describes its cluster', file]);
   const commands = commandsOf(lab);

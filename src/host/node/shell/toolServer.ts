@@ -26,10 +26,11 @@ const lastCallMs = 200;
  * one call at a time. Meanwhile other stubs start the real tool, so no call waits for another one.
  */
 export async function withToolServer<T>(tools: ShellTools, action: (server: ToolServer) => Promise<T>): Promise<T> {
+  const toolsFolder = tools.makeFolder();
   const folder = makeFolder();
   const busyFile = join(folder, 'busy');
   try {
-    const stubs = writeStubs(folder, tools);
+    const stubs = writeStubs(folder, tools, toolsFolder);
     execFileSync('mkfifo', [join(folder, 'calls')]);
     const calls = await open(join(folder, 'calls'), 'r+');
     const serving = (async () => {
@@ -50,7 +51,7 @@ export async function withToolServer<T>(tools: ShellTools, action: (server: Tool
     process.once('exit', leave);
     try {
       // The real tools follow the stubs. So `kafka-lab env` finds them on the PATH, and does not put them first.
-      return await action({ folder, path: `${stubs}:${tools.folder}` });
+      return await action({ folder, path: `${stubs}:${toolsFolder}` });
     } finally {
       for (let waitedMs = 0; !createdFile(busyFile) && waitedMs < lastCallMs; waitedMs += 10) await delay(10);
       await calls.write('end\n');
@@ -71,10 +72,10 @@ function makeFolder(): string {
   }
 }
 
-function writeStubs(folder: string, tools: ShellTools): string {
+function writeStubs(folder: string, tools: ShellTools, toolsFolder: string): string {
   const stubs = join(folder, 'path');
   for (const each of [stubs, join(folder, 'call')]) mkdirSync(each);
-  writeFileSync(join(folder, 'stub'), stubScript(folder, tools.folder), { mode: 0o700 });
+  writeFileSync(join(folder, 'stub'), stubScript(folder, toolsFolder), { mode: 0o700 });
   for (const name of tools.names) for (const link of [name, `${name}.sh`]) symlinkSync('../stub', join(stubs, link));
   return stubs;
 }

@@ -1,0 +1,67 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { currentHost } from '../../host';
+import type { CommandState, Environment } from '../../interfaces/processes';
+import type { Shell } from '../../interfaces/shell';
+import { currentCommand, runWithState } from '../../process/commandState';
+import { portableShell } from '../../shell/portableShell';
+import { shellPath } from '../../shell/shellPaths';
+import type { Sleep } from '../../shell/tasks';
+import { withTypedPaths } from '../../shell/typedPaths';
+import { forgetInterrupt, sleepUntilSignal, survivingInterrupts } from '../signals';
+
+/** How often a waiting job checks whether it can continue, ms. */
+const jobPollMs = 20;
+
+const portable = portableShell({
+  withOwnInterrupt: (runLine) => {
+    forgetInterrupt();
+    return runLine(sleepUntilSignal).finally(forgetInterrupt);
+  },
+  startProcess: (job) => void runWithState({ ...currentCommand(), sleep: sleepWithoutSignals }, job),
+});
+
+/** The number of scripts and prompts that run. Their tools run in this process. */
+let openShells = 0;
+
+/** Windows has no bash, so the portable shell runs labs, scripts and the prompt. */
+export const windowsShell: Shell = {
+  ...portable,
+  get userShell() {
+    return openShells > 0 ? 'bash' : 'windows';
+  },
+  startForLab: (...settings) => runWithState(bashLikeState(), () => portable.startForLab(...settings)),
+  runScript: (script, tools) => asUserShell(() => portable.runScript(script, tools)),
+  withPromptShell: (tools, action) =>
+    survivingInterrupts(() => asUserShell(() => portable.withPromptShell(tools, action))),
+  fromTyped: (text) => withTypedPaths(text),
+};
+
+async function asUserShell<T>(action: () => Promise<T>): Promise<T> {
+  openShells++;
+  try {
+    return await runWithState(bashLikeState(), action);
+  } finally {
+    openShells--;
+  }
+}
+
+function bashLikeState(): CommandState {
+  const command = currentCommand();
+  const { homeFolder } = currentHost().user;
+  const isProcessEnvironment = command.environment === process.env;
+  const variables = isProcessEnvironment ? withCapitalNames(command.environment) : command.environment;
+  return { ...command, environment: { ...variables, HOME: shellPath(variables.HOME ?? homeFolder) } };
+}
+
+/** Windows ignores the case of a variable's name, and writes Path. Scripts expect PATH. */
+function withCapitalNames(environment: Environment): Environment {
+  return Object.fromEntries(Object.entries(environment).map(([name, value]) => [name.toUpperCase(), value]));
+}
+
+/** Ctrl-C does not reach a job in the background. */
+const sleepWithoutSignals: Sleep = async (ms, shouldWake) => {
+  const untilMs = performance.now() + ms;
+  do await delay(Math.max(0, Math.min(jobPollMs, untilMs - performance.now())));
+  while (performance.now() < untilMs && !shouldWake?.());
+  return undefined;
+};
