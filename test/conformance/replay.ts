@@ -1,6 +1,6 @@
 import { faultCommands, initCommands } from './clusterCommands';
 import { Comparison, type Difference, isSkipped } from './compare';
-import { ReplayShell } from './replayShell';
+import { type Answer, ReplayShell } from './replayShell';
 import { type Recording, readTranscript } from './transcript';
 
 export interface Replayed {
@@ -10,36 +10,44 @@ export interface Replayed {
 }
 
 /** Runs the commands of a recording on a new simulated cluster. Returns the differences from the recorded answers. */
-export async function replay({ profile, name, path }: Recording): Promise<Replayed> {
+export async function replay(recording: Recording): Promise<Replayed> {
   const shell = new ReplayShell();
   try {
-    const transcript = readTranscript(path);
-    const comparison = new Comparison(transcript, `${profile}/${name}`);
-    const differences: Difference[] = [];
-    // The recorder continues if a full disk stops a broker. So the replay also ignores that it cannot start or stop
-    // such a broker. The next recorded answers show whether the broker must be running.
-    const fillsDisk = transcript.steps.some((step) => step.kind === 'fault' && step.verb === 'fill-disk');
-    const runLabCommand = async (command: string) => {
-      const { out, err, exitCode } = await shell.run(command);
-      const simulator = `${exitCode}: ${[...out, ...err].join('\n')}`;
-      if (fillsDisk && /cannot start: \S+ is full|is not running/.test(simulator)) return;
-      if (exitCode !== 0) differences.push({ command, stream: 'exit code', real: '0', simulator });
-    };
-    for (const command of initCommands(profile, transcript)) await runLabCommand(command);
-    let commands = 0;
-    for (const step of transcript.steps) {
-      if (step.kind === 'fault') {
-        // After some faults, more parts of the real answers are random. The comparison must ignore those parts.
-        comparison.fault(step.verb, step.words);
-        for (const command of faultCommands(profile, step.verb, step.words)) await runLabCommand(command);
-      } else if (!isSkipped(step)) {
-        commands++;
-        const answer = await shell.run(step.text, step.stdin.map((line) => `${line}\n`).join(''));
-        differences.push(...comparison.compare(step, answer));
-      }
-    }
-    return { commands, differences };
+    return await replayWith(recording, (command, stdin) => shell.run(command, stdin));
   } finally {
     shell.remove();
   }
+}
+
+/** Like `replay`. `run` runs a command line in a shell whose folder has no cluster yet. */
+export async function replayWith(
+  { profile, name, path }: Recording,
+  run: (command: string, stdin?: string) => Promise<Answer>,
+): Promise<Replayed> {
+  const transcript = readTranscript(path);
+  const comparison = new Comparison(transcript, `${profile}/${name}`);
+  const differences: Difference[] = [];
+  // The recorder continues if a full disk stops a broker. So the replay also ignores that it cannot start or stop
+  // such a broker. The next recorded answers show whether the broker must be running.
+  const fillsDisk = transcript.steps.some((step) => step.kind === 'fault' && step.verb === 'fill-disk');
+  const runLabCommand = async (command: string) => {
+    const { out, err, exitCode } = await run(command);
+    const simulator = `${exitCode}: ${[...out, ...err].join('\n')}`;
+    if (fillsDisk && /cannot start: \S+ is full|is not running/.test(simulator)) return;
+    if (exitCode !== 0) differences.push({ command, stream: 'exit code', real: '0', simulator });
+  };
+  for (const command of initCommands(profile, transcript)) await runLabCommand(command);
+  let commands = 0;
+  for (const step of transcript.steps) {
+    if (step.kind === 'fault') {
+      // After some faults, more parts of the real answers are random. The comparison must ignore those parts.
+      comparison.fault(step.verb, step.words);
+      for (const command of faultCommands(profile, step.verb, step.words)) await runLabCommand(command);
+    } else if (!isSkipped(step)) {
+      commands++;
+      const answer = await run(step.text, step.stdin.map((line) => `${line}\n`).join(''));
+      differences.push(...comparison.compare(step, answer));
+    }
+  }
+  return { commands, differences };
 }

@@ -11,6 +11,13 @@ import { answerLines, type Command } from './transcript';
 /** The answer to a command line. */
 export type Answer = Pick<Command, 'out' | 'err' | 'endsLine'> & { readonly exitCode: number };
 
+/** The exact texts of a command line, and its exit code. */
+export interface Printed {
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly exitCode: number;
+}
+
 /** Tools that read standard input. Within a loop, other tools must not read the loop's input. */
 const readers: readonly string[] = ['kafka-acls', 'kafka-console-producer', 'kafka-metadata-shell', 'zookeeper-shell'];
 
@@ -30,12 +37,17 @@ export class ReplayShell {
 
   /** Runs a command line with a standard input. @throws ShellEndedError if bash has ended */
   async run(command: string, stdin = ''): Promise<Answer> {
+    return answerOf(await this.print(command, stdin));
+  }
+
+  /** Like `run`, with the exact texts. */
+  async print(command: string, stdin = ''): Promise<Printed> {
     const [input, out, err] = ['in', 'out', 'err'].map((name) => join(this.folder, name));
     writeFileSync(input!, stdin);
     const { exitCode } = await this.shell.run(
       `{ ${command}\n} <${shellQuote(input!)} >${shellQuote(out!)} 2>${shellQuote(err!)}`,
     );
-    return { ...answerLines(readFileSync(out!, 'utf8'), readFileSync(err!, 'utf8')), exitCode };
+    return { stdout: readFileSync(out!, 'utf8'), stderr: readFileSync(err!, 'utf8'), exitCode };
   }
 
   /** Creates a folder with a link to each command. Programs such as `timeout` cannot call a shell function. */
@@ -53,4 +65,9 @@ export class ReplayShell {
     this.shell.close();
     rmSync(this.folder, { recursive: true, force: true });
   }
+}
+
+/** Formats the texts like a recording. */
+export function answerOf({ stdout, stderr, exitCode }: Printed): Answer {
+  return { ...answerLines(stdout, stderr), exitCode };
 }

@@ -1,0 +1,77 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { replayWith } from '../../conformance/replay';
+import { answerOf } from '../../conformance/replayShell';
+import { recordings } from '../../conformance/transcript';
+import { isLong } from '../../long';
+import { projectFolder } from '../../process/sandbox';
+import type { Tab } from './browserShell';
+import { engineTraps } from './engineTraps';
+import { playDrill, takeExam, takeLab } from './learner';
+import { outputOf, Twins } from './twins';
+
+/** One recording of each profile. */
+const sampleRecordings = [
+  '2.8-zk/unclean',
+  '3.9-kraft/transactions',
+  '3.9-zk/zookeeper-order',
+  '4.1-kraft/elr',
+  '4.3-kraft/unusual-names',
+];
+
+const languages = ['en', 'ko'];
+
+function originalsIn(folder: 'labs' | 'drills'): readonly string[] {
+  return readdirSync(join(projectFolder, 'fixtures', folder)).filter((name) => /^\d+-[^.]+\.md$/.test(name));
+}
+
+function inEachLanguage(files: readonly string[]): readonly (readonly [file: string, language: string])[] {
+  return files.flatMap((file) => languages.map((language) => [file, language] as const));
+}
+
+/** Defines the tests for one browser: a sample, or with KAFKA_LAB_LONG=1 every recording, lab and drill. */
+export function testSameBytes(tab: () => Tab): void {
+  const options = { timeout: 600_000 };
+  const open = () => Twins.open(tab());
+
+  describe('a recording answers as real Kafka did, and exactly as on the command line', options, () => {
+    const all = new Map(recordings().map((each) => [`${each.profile}/${each.name}`, each]));
+    test.each(isLong ? [...all.keys()] : sampleRecordings)('%s', async (name) => {
+      const twins = await open();
+      const { commands, differences } = await replayWith(all.get(name)!, async (command, stdin) =>
+        answerOf(await twins.print(command, stdin)),
+      );
+      expect(commands).toBeGreaterThan(0);
+      expect(differences).toEqual([]);
+    });
+  });
+
+  describe('a lab', options, () => {
+    const labs = isLong ? inEachLanguage(originalsIn('labs')) : [['04-a-broker-stops.md', 'ko'] as const];
+    test.each(labs)('%s shows the real output in %s', async (file, language) => {
+      const path = `/package/fixtures/labs/${file}`;
+      const command = language === 'en' ? `run ${path}` : `lint ${path.replace(/md$/, `${language}.md`)}`;
+      outputOf(await (await open()).browser.print(`kafka-lab lab ${command}`));
+    });
+    test.each(labs)('%s can be taken and handed in, in %s', async (file, language) =>
+      takeLab(await open(), file, language),
+    );
+  });
+
+  describe('a drill', options, () => {
+    const drills = isLong ? inEachLanguage(originalsIn('drills')) : [['11-forgotten-throttle.md', 'en'] as const];
+    test.each(drills)('%s gives 100 points for its solution, in %s', async (file, language) =>
+      playDrill(await open(), file, language),
+    );
+  });
+
+  test.runIf(isLong)('an exam gets the same score on the command line', options, async () => takeExam(await open()));
+
+  describe('the JavaScript engine does not show in', options, () => {
+    test.each(Object.entries(engineTraps))('%s', async (_, commands) => {
+      const twins = await open();
+      for (const command of commands) await twins.succeed(command);
+    });
+  });
+}
