@@ -1,5 +1,6 @@
 import { english, type Translator } from './base/text/phrase';
 import { ColourCodes } from './base/text/visible';
+import { hintAtByteOrderMark } from './features/command/byteOrderHint';
 import { reachableCluster } from './features/command/commandEnvironment';
 import type { CliContext } from './features/command/context';
 import { userTranslator } from './features/command/language';
@@ -31,6 +32,9 @@ import { pathExists } from './storage/store/clusterFile';
 
 // The numbers in `isTerminal` and `output.write` are file descriptors: 0 is stdin, 1 is stdout and 2 is stderr.
 
+/** Every byte order mark begins with this byte or a higher one. */
+const lowestMarkByte = 0xef;
+
 /** Runs one of Kafka's tools, such as kafka-topics. */
 async function runTool(name: string, argv: readonly string[], streams: Streams): Promise<number> {
   const { output, isTerminal } = streams;
@@ -46,6 +50,7 @@ async function runTool(name: string, argv: readonly string[], streams: Streams):
   // terminal, so that scripts get exactly what the tool prints.
   const hint = runClassHint(name, profile);
   if (hint !== undefined && isTerminal(1)) output.printMessage(hint);
+  let hasReadInput = false;
   const context: ToolContext = {
     argv,
     // The tool's access to the cluster: Kafka's clients, the nodes' disks, ZooKeeper and JMX.
@@ -87,10 +92,20 @@ async function runTool(name: string, argv: readonly string[], streams: Streams):
       session.waitsInRealTime = waitsInRealTime;
     },
     isClockManual: session.clock().mode === 'manual',
-    readFile: readTextIfReadable,
+    readFile: (path, encoding) => {
+      const text = readTextIfReadable(path, encoding);
+      if (text && text.charCodeAt(0) >= lowestMarkByte) hintAtByteOrderMark(streams, text, path);
+      return text;
+    },
     readInput: () => wholeInput(streams),
     prepareToPoll: async () => streams.waitForInput?.('takeInput'),
-    pollInput: streams.takeInput,
+    pollInput: () => {
+      const chunk = streams.takeInput();
+      if (typeof chunk === 'string' || hasReadInput) return chunk;
+      hasReadInput = true;
+      if (chunk[0]! >= lowestMarkByte) hintAtByteOrderMark(streams, chunk);
+      return chunk;
+    },
     checkError: () => output.checkError(),
     get isTerminal() {
       return isTerminal(0) && isTerminal(1);

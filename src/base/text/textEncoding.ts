@@ -32,3 +32,12 @@ export function encodeWithLineEndsOf(original: Uint8Array, text: string): Uint8A
   const lines = includesText(original, '\r\n') ? text.replaceAll('\n', '\r\n') : text;
   return toBytes(hasUtf8Mark ? `\ufeff${lines}` : lines);
 }
+
+/**
+ * Whether a text has a byte order mark, or all its lines end with CR LF. bash cannot run such a file. In any other file
+ * a CR may be data.
+ */
+export function isWindowsText(bytes: Uint8Array): boolean {
+  const text = toText(bytes, 'latin1');
+  return /^(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)/.test(text) || (text.includes('\r') && !/(?<!\r)\n/.test(text));
+}

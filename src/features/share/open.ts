@@ -1,4 +1,4 @@
-import { toText } from '../../base/bytes';
+import { decodedText } from '../../base/text/textEncoding';
 import { activeLink, baseHome, isLinkName, openedLinkNames, setActiveLink } from '../../storage/locations/clusterPaths';
 import { confirm } from '../command/ask';
 import { type CliContext, CliRefusal } from '../command/context';
@@ -27,7 +27,7 @@ export async function open(context: CliContext, pieces: readonly string[], optio
   if (pieces.length === 0) return listPlaces(context, base);
   const text = pieces.join('');
   if (isLinkName(text)) return returnTo(context, base, requirePlace(base, text));
-  const link = readLink(text === '-' ? toText(await context.readInput()) : text);
+  const link = readLink(text === '-' ? decodedText(await context.readInput()) : text);
   const name = placeNameOf(link);
   if (isOpened(base, name)) return returnTo(context, base, name);
   await requireConsent(context, link, options);

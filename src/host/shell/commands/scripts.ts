@@ -1,4 +1,5 @@
 import { toText } from '../../../base/bytes';
+import { decodedText, isWindowsText } from '../../../base/text/textEncoding';
 import { fileSystem } from '../../host';
 import { notFoundExitCode } from '../../process/exitCodes';
 import { isTerminal, readWholeFile } from '../channels';
@@ -27,7 +28,7 @@ function isScript(path: string): boolean {
   try {
     const file = fileSystem().open(path, 'read');
     try {
-      return isScriptText(toText(start.subarray(0, file.read(start))));
+      return isScriptText(decodedText(start.subarray(0, file.read(start))));
     } finally {
       file.close();
     }
@@ -38,14 +39,13 @@ function isScript(path: string): boolean {
 
 const isScriptText = (text: string): boolean => !text.includes('\0') && (!text.startsWith('#!') || bashLine.test(text));
 
-/** Editors on Windows write a byte order mark and CR LF. */
+/** Windows writes byte order marks, UTF-16 and CR LF. */
 async function readScript(context: Context, name: string): Promise<string> {
   const device = deviceOf(context.channels, name);
   const bytes = device
     ? await readAll({ ...context, channels: new Map([[0, device]]) })
     : onFile(name, () => readWholeFile(hostPath(context.state.folder, name)));
-  const text = toText(bytes).replace(/^\ufeff/, '');
-  return /(?<!\r)\n/.test(text) ? text : text.replaceAll('\r\n', '\n');
+  return isWindowsText(bytes) ? decodedText(bytes) : toText(bytes);
 }
 
 /** The context of a new bash: it has only the exported variables and functions. */
