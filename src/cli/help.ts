@@ -4,6 +4,7 @@ import type { Sentence } from '../base/text/korean/sentences';
 import type { Translator } from '../base/text/phrase';
 import type { CliContext } from '../features/command/context';
 import { userTranslator } from '../features/command/language';
+import { ShownCommands, usesWindowsShell } from '../features/command/shownCommands';
 
 /** Matches a description, and the note that commander adds to it: `(choices: "a", "b", default: "a")`. */
 const descriptionWithNote = /^(.*?)( ?\((?:choices|default): [^()]*\))?$/;
@@ -42,8 +43,17 @@ export function commandSection(title: Sentence, lines: readonly string[]): (help
   return ({ command }) => {
     const help = command.createHelp();
     const translated = lines.map((line) => line.replace(/(?<= # ).*/, (text) => help.styleDescriptionText(text)));
-    return `\n${[help.styleTitle(title), ...translated].join('\n  ')}`;
+    const shown = new ShownCommands();
+    const typable = usesWindowsShell() ? translated.flatMap((line) => linesForWindows(line, shown)) : translated;
+    const notes = shown.takeNote().map(([sentence]) => help.styleTitle(sentence));
+    return `\n${[help.styleTitle(title), ...typable, ...notes].join('\n  ')}`;
   };
+}
+
+/** cmd would pass a comment to the command, so it gets its own line. */
+function linesForWindows(line: string, shown: ShownCommands): readonly string[] {
+  const [command = '', comment] = line.split(/ +(?=# )/, 2);
+  return comment === undefined ? [shown.text(command)] : [comment, shown.text(command)];
 }
 
 /** The section with examples at the end of a command's help. */

@@ -1,4 +1,4 @@
-import { displayWidth, wrapCommand, wrapWords } from '../../base/text/columns';
+import { displayWidth, wrapWords } from '../../base/text/columns';
 import { translatorFor } from '../../base/text/language';
 import { markdownLines } from '../../base/text/markdownLines';
 import { loadPaint, type Paint } from '../../base/text/paint';
@@ -9,6 +9,7 @@ import type { ClusterEvent } from '../../sim/model/event';
 import { causePhrase } from '../../sim/story/causeText';
 import type { CliContext } from '../command/context';
 import { userLanguage } from '../command/language';
+import { ShownCommands } from '../command/shownCommands';
 
 /** The maximum width of a line, because wider text is hard to read. */
 const maxColumns = 100;
@@ -24,6 +25,8 @@ export interface Row {
 
 /** Prints explanations for people, in lines that fit the terminal. */
 export class ExplainPrinter {
+  private readonly shown = new ShownCommands();
+
   private constructor(
     private readonly context: CliContext,
     readonly paint: Paint,
@@ -46,8 +49,10 @@ export class ExplainPrinter {
 
   /** Each line is indented by `indent` blanks. */
   printMarkdown(markdown: Phrase, indent = 0): void {
-    for (const line of markdownLines(this.translate(markdown), this.columns - indent, this.paint))
+    const text = this.shown.inMarkdown(this.translate(markdown));
+    for (const line of markdownLines(text, this.columns - indent, this.paint))
       this.context.out(' '.repeat(indent) + line);
+    this.printNote(indent);
   }
 
   /** Prints plain text. Each line is indented by `indent` blanks, and continuation lines by two more. */
@@ -84,18 +89,24 @@ export class ExplainPrinter {
     for (const { label, text, isPlainText } of translatedRows)
       for (const [index, line] of (isPlainText
         ? wrapWords(text, columns)
-        : markdownLines(text, columns, this.paint)
+        : markdownLines(this.shown.inMarkdown(text), columns, this.paint)
       ).entries()) {
         const prefix = index === 0 ? label : '';
         this.context.out(this.paint.faint(prefix) + ' '.repeat(width - displayWidth(prefix)) + line);
       }
+    this.printNote(0);
   }
 
   /** Prints commands so that the user can copy them. */
   printCommands(commands: readonly string[], indent = 2): void {
     const prefix = ' '.repeat(indent);
     for (const command of commands)
-      for (const [index, line] of wrapCommand(command, this.columns - indent - 2).entries())
+      for (const [index, line] of this.shown.lines(command, this.columns - indent - 2).entries())
         this.context.out(`${prefix}${index === 0 ? this.paint.good('$') : ' '} ${line}`);
+    this.printNote(indent);
+  }
+
+  private printNote(indent: number): void {
+    for (const note of this.shown.takeNote()) this.context.out(' '.repeat(indent) + this.translate(note));
   }
 }

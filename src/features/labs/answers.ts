@@ -29,8 +29,11 @@ export function parseAnswer(question: Question | undefined, text: string): strin
   const choice = choices[Number(input) - 1] ?? choices.find((each) => each.text === input);
   if (choices.length > 0 && !choice) throw new LabError(['Answer with a number from 1 to {0}', choices.length]);
   const formatError = question.query && answerFormatError(question.query, input);
-  if (formatError) throw new LabError(formatError);
-  return choice?.text ?? input;
+  if (!formatError) return choice?.text ?? input;
+  // PowerShell passes 1,2,3 as three words.
+  const list = input.replaceAll(' ', ',');
+  if (!/^\d+(?: \d+)+$/.test(input) || answerFormatError(question.query, list)) throw new LabError(formatError);
+  return list;
 }
 
 /** Whether the chosen answer is right. Undefined if it is not a choice, as for a question that the cluster answers. */

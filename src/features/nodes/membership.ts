@@ -1,4 +1,6 @@
+import { toBytes } from '../../base/bytes';
 import { parseProperties } from '../../base/jvm/properties';
+import { decodedText } from '../../base/text/textEncoding';
 import { readTextIfReadable } from '../../host/files/wholeText';
 import { removeBroker } from '../../sim/cluster/membership';
 import { addBroker, addBrokerFromProperties } from '../../sim/cluster/newBroker';
@@ -9,6 +11,7 @@ import { changeNodes, waitForJoin } from '../../sim/operations/nodes';
 import type { Role } from '../../sim/operations/operation';
 import { type CliContext, CliRefusal, causeOf } from '../command/context';
 import { localized } from '../command/language';
+import { needsShellNote, usesWindowsShell } from '../command/shownCommands';
 
 export interface AddOptions {
   readonly rack?: string;
@@ -63,6 +66,7 @@ export function addNewController(context: CliContext): void {
       `kafka-metadata-quorum --bootstrap-server ${server} --command-config ${file} add-controller`,
     ]),
   );
+  if (usesWindowsShell()) context.out(localized(context, needsShellNote));
 }
 
 /** `kafka-lab broker config` and `controller config` */
@@ -80,9 +84,9 @@ export function printNodeConfig(context: CliContext, role: Role, id: number): vo
 
 /** @throws CliRefusal if the file can't be read */
 function readProperties(path: string): ReadonlyMap<string, string> {
-  const text = readTextIfReadable(path);
+  const text = readTextIfReadable(path, 'latin1');
   if (text === undefined) throw new CliRefusal(["{0} can't be read", path]);
-  const parsed = parseProperties(text);
+  const parsed = parseProperties(decodedText(toBytes(text, 'latin1')));
   if (!parsed.ok) throw new CliRefusal(['{0}: {1}', path, parsed.error.message]);
   return parsed.value;
 }

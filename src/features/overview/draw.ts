@@ -6,6 +6,7 @@ import { tableLines } from '../../base/text/table';
 import { timeText } from '../../base/text/timeText';
 import { copyTexts } from '../../sim/story/knowledgeText';
 import type { Canvas } from '../command/canvas';
+import { usesWindowsShell } from '../command/shownCommands';
 import type { BrokerOverview } from './brokers';
 import { eventLines } from './events';
 import type { GroupOverview } from './groups';
@@ -227,8 +228,9 @@ function* partitionLines(overview: ClusterOverview, canvas: Canvas, onlyProblems
   }
   if (partitionCount === 0) {
     yield translate(['No topics yet. Create one with:']);
-    yield '  kafka-topics --bootstrap-server localhost:9092 --create --topic orders --partitions 3 \\';
-    yield '    --replication-factor 3';
+    const create = '  kafka-topics --bootstrap-server localhost:9092 --create --topic orders --partitions 3';
+    if (usesWindowsShell()) yield `${create} --replication-factor 3`;
+    else yield* [`${create} \\`, '    --replication-factor 3'];
     return;
   }
   if (partitions.length > 0) yield* partitionTable(partitions, brokers, canvas);

@@ -1,12 +1,13 @@
 import type { Profile, ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
-import { wrapCommand, wrapLine } from '../../base/text/columns';
+import { wrapLine } from '../../base/text/columns';
 import type { Phrase } from '../../base/text/phrase';
 import { withoutTabs } from '../../base/text/tabs';
 import { inScratchFolder } from '../../host/files/scratchFolder';
 import { terminalCanvas } from '../command/canvas';
 import { type CliContext, CliRefusal } from '../command/context';
 import { userLanguage } from '../command/language';
+import { ShownCommands } from '../command/shownCommands';
 import { pathCommand } from '../path/links';
 
 const maxColumns = 100;
@@ -150,7 +151,7 @@ async function runCommand(
   paintPrompt: (text: string) => string,
 ): Promise<void> {
   context.out('');
-  for (const [index, line] of wrapCommand(command, maxColumns - continuationColumns).entries())
+  for (const [index, line] of new ShownCommands().lines(command, maxColumns - continuationColumns).entries())
     context.out(`${index === 0 ? paintPrompt('$') : '   '} ${line}`);
   const [name, ...argv] = command.split(' ');
   const call = { folder, home: folder, name: name!, argv, input: new Uint8Array(), language: userLanguage(context) };

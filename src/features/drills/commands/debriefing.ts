@@ -53,10 +53,8 @@ export function printDebriefing(context: CliContext, printer: DrillPrinter, resu
     printer.lines('');
     for (const { command, expectedOutput } of drill.evidence) {
       const lines = expectedOutput.split('\n').filter((line) => line.trim() !== '');
-      printer.lines(
-        `  $ ${filled(command)}`,
-        ...lines.map((line) => printer.paint.faint(`    ... ${filled(line.trim())}`)),
-      );
+      printer.commands([filled(command)]);
+      printer.lines(...lines.map((line) => printer.paint.faint(`    ... ${filled(line.trim())}`)));
     }
   }
 
@@ -64,7 +62,8 @@ export function printDebriefing(context: CliContext, printer: DrillPrinter, resu
   for (const [index, { drill, filled }] of [...incidents].reverse().entries()) {
     if (index > 0) printer.lines('');
     printer.markdown(filled(drill.texts.solution));
-    printer.lines('', ...drill.solution.map((command) => `  $ ${filled(command)}`));
+    printer.lines('');
+    printer.commands(drill.solution.map((command) => filled(command)));
   }
 
   printer.heading(['What your commands did']);

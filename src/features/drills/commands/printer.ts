@@ -5,6 +5,7 @@ import { loadPaint, type Paint } from '../../../base/text/paint';
 import type { Phrase, Translator } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
 import type { CliContext } from '../../command/context';
+import { ShownCommands } from '../../command/shownCommands';
 
 /** Longest line of prose, in columns: wider text is hard to read. */
 const maxColumns = 100;
@@ -13,6 +14,7 @@ const maxColumns = 100;
 export class DrillPrinter {
   readonly translate: Translator;
   private readonly columns: number;
+  private readonly shown = new ShownCommands();
 
   private constructor(
     private readonly context: CliContext,
@@ -41,7 +43,13 @@ export class DrillPrinter {
   }
 
   markdown(text: string): void {
-    this.lines(...markdownLines(text, this.columns, this.paint));
+    this.lines(...markdownLines(this.shown.inMarkdown(text), this.columns, this.paint), ...this.shown.takeNote());
+  }
+
+  /** Prints commands that the learner can type. */
+  commands(commands: readonly string[]): void {
+    const lines = commands.map((command) => `  $ ${this.shown.text(command)}`);
+    this.lines(...this.shown.takeNote(), ...lines);
   }
 
   table(head: readonly Phrase[], rows: readonly (readonly Phrase[])[]): void {

@@ -9,6 +9,7 @@ import { drillLabId, isDrillRunning } from '../../../storage/locations/drillFold
 import { type CliContext, CliRefusal } from '../../command/context';
 import { localized, userLanguage } from '../../command/language';
 import type { FormatOption } from '../../command/output';
+import { usesWindowsShell } from '../../command/shownCommands';
 import { DrillCatalog, type DrillFile } from '../catalog';
 import { commandCostMs, repairCostMs } from '../play';
 import { pastResults } from '../results';
@@ -152,6 +153,7 @@ export async function printBriefing(context: CliContext, drill: RunningDrill, { 
     profile,
     bootstrapServers,
   ]);
+  if (usesWindowsShell()) printer.lines(['In PowerShell, a value with commas needs double quotes: "1,2,3"']);
   if (levelNote) printer.prose(levelNote);
   printer.lines('');
   for (const [command, purpose] of commands) printer.lines(`  ${command.padEnd(38)}${printer.translate(purpose)}`);

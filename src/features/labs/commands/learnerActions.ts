@@ -105,7 +105,7 @@ export function skip(context: CliContext, options: FormatOption & ConsentOptions
     );
     const fileCommands = commands.filter((command) => writesFileFor(command, laterCommands));
     const others = commands.filter((command) => !fileCommands.includes(command));
-    printer.printCommands(['kafka-lab ran this for you:'], others);
+    printer.printPastCommands(['kafka-lab ran this for you:'], others);
     printer.printCommands(['Later steps need files that are not in your folder yet. Create them with:'], fileCommands);
     if (attempt.isFinished) return printer.printEnd();
     printer.printStep();

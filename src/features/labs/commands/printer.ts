@@ -6,6 +6,7 @@ import type { Paint } from '../../../base/text/paint';
 import type { Phrase, Translator } from '../../../base/text/phrase';
 import { withoutTabs } from '../../../base/text/tabs';
 import type { CliContext } from '../../command/context';
+import { ShownCommands } from '../../command/shownCommands';
 import { isRightChoice } from '../answers';
 import { checkResultText } from '../checks/check';
 import { courseLabs, labAfter, startCommand } from '../course';
@@ -25,6 +26,7 @@ export class LabPrinter {
   /** Uses the lab's language. */
   readonly translate: Translator;
   private readonly columns: number;
+  private readonly shown = new ShownCommands();
 
   constructor(
     private readonly context: CliContext,
@@ -55,6 +57,7 @@ export class LabPrinter {
   printStep(): void {
     const { attempt, translate, paint } = this;
     const { step, lab } = attempt;
+    this.shown.allowNoteAgain();
     this.print(
       '',
       paint.heading(`${step.number}. ${step.title}`) +
@@ -94,7 +97,7 @@ export class LabPrinter {
     const before = step.parts.slice(0, step.parts.indexOf(questionsOf(step)[place.index]!));
     this.print(this.paint.heading(lab.frontMatter.title), this.paint.faint(`${step.number}. ${step.title}`));
     this.printParagraph(before.filter(({ kind }) => kind !== 'question'));
-    this.print('', ...this.questionLines(question));
+    this.print('', ...this.questionLines(question), ...this.noteLines());
   }
 
   /** Prints the text after an answered question. If the step has nothing left to do, checks the step too. */
@@ -189,9 +192,16 @@ export class LabPrinter {
     this.print('');
   }
 
+  /** Prints commands that kafka-lab has run. The learner does not type them. */
+  printPastCommands(title: Phrase, commands: readonly string[]): void {
+    if (commands.length === 0) return;
+    this.print(title, ...commands.flatMap((command) => bashLines(command, this.columns, this.paint)));
+  }
+
   printCommands(title: Phrase, commands: readonly string[]): void {
-    if (commands.length > 0)
-      this.print(title, ...commands.flatMap((command) => commandLines(command, this.columns, this.paint)));
+    if (commands.length === 0) return;
+    const lines = commands.flatMap((command) => this.commandLines(command));
+    this.print(title, ...lines, ...this.noteLines());
   }
 
   printEnd(): void {
@@ -241,17 +251,34 @@ export class LabPrinter {
   private printParts(parts: readonly Part[]): void {
     for (const [index, part] of parts.entries()) {
       if (index > 0) this.print('');
-      this.print(...this.linesOf(part));
+      const lines = this.linesOf(part);
+      const note = this.noteLines();
+      // The learner should read the note before typing a block.
+      this.print(...(part.kind === 'console' ? [...note, ...lines] : [...lines, ...note]));
     }
+  }
+
+  private noteLines(): readonly string[] {
+    return this.shown.takeNote().map((note) => this.paint.warning(this.translate(note)));
+  }
+
+  private markdownLines(markdown: string): readonly string[] {
+    return markdownLines(this.shown.inMarkdown(markdown), this.columns, this.paint);
+  }
+
+  private commandLines(command: string): readonly string[] {
+    const line = this.shown.forWindows(command);
+    if (line === undefined) return bashLines(command, this.columns, this.paint);
+    return [`${codeIndent}${this.paint.good('$')} ${line}`];
   }
 
   private linesOf(part: Part): readonly string[] {
     const { paint, columns } = this;
-    if (part.kind === 'prose') return markdownLines(part.markdown, columns, paint);
+    if (part.kind === 'prose') return this.markdownLines(part.markdown);
     if (part.kind === 'console') {
       const block = blockFor(part, this.attempt.progress); // The commands for this attempt's profile and variant.
       return (block?.entries ?? []).flatMap(({ command, expectedOutput }) => [
-        ...commandLines(command, this.columns, this.paint),
+        ...this.commandLines(command),
         ...expectedOutput
           .split('\n')
           .slice(0, -1)
@@ -262,7 +289,7 @@ export class LabPrinter {
     const given = this.attempt.stepProgress.answers[questionsOf(this.attempt.step).indexOf(part)];
     if (given)
       return [
-        ...markdownLines(part.markdown, columns, paint),
+        ...this.markdownLines(part.markdown),
         this.translate(['You said "{0}".', withoutBackticksAndFullStop(given.text)]),
       ];
     return [paint.warning(this.translate(['Before you go on:'])), ...this.questionLines(part)];
@@ -271,7 +298,7 @@ export class LabPrinter {
   private questionLines(part: Question): readonly string[] {
     const { paint, columns } = this;
     return [
-      ...markdownLines(part.markdown, columns, paint),
+      ...this.markdownLines(part.markdown),
       // On a terminal, the learner sees the choices in a menu.
       ...(this.context.isInteractive ? [] : part.choices).flatMap(({ text }, index) =>
         markdownLines(`${index + 1}. ${text}`, columns, paint),
@@ -295,10 +322,10 @@ export class LabPrinter {
 const codeIndent = '    ';
 
 /**
- * Formats a command so that the learner can copy it into any shell. A here-document or a quote of several lines is not
+ * Formats a command so that the learner can copy it into bash. A here-document or a quote of several lines is not
  * indented, because the indent would become part of its text.
  */
-function commandLines(command: string, columns: number, paint: Paint): readonly string[] {
+function bashLines(command: string, columns: number, paint: Paint): readonly string[] {
   const hasLineBreakInText = /(?<! \\)\n/.test(command);
   if (hasLineBreakInText) return command.split('\n');
   const width = columns - codeIndent.length - '$ '.length;
