@@ -7,6 +7,9 @@ const mayFail = (command: string) => `${command}; echo $?`;
 const nested = (open: string, inner: string, close: string, depth: number) =>
   `${open.repeat(depth)}${inner}${close.repeat(depth)}`;
 const listTopics = (pattern: string) => mayFail(`kafka-topics ${server} --list --topic '${pattern}'`);
+const readMetrics = (port: number, type: string, options: string) =>
+  `kafka-jmx --one-time true --jmx-url service:jmx:rmi:///jndi/rmi://localhost:${port}/jmxrmi ` +
+  `--object-name 'kafka.server:type=${type}' ${options}`;
 const reassign = (json: string) =>
   mayFail(`echo '${json}' > r.json; kafka-reassign-partitions ${server} --execute --reassignment-json-file r.json`);
 
@@ -27,7 +30,7 @@ export const engineTraps: Readonly<Record<string, readonly string[]>> = {
     'kafka-lab broker stop 1',
     'kafka-lab events',
     'kafka-lab log 2 | tail -n 3',
-    `kafka-jmx --one-time true --jmx-url service:jmx:rmi:///jndi/rmi://localhost:10000/jmxrmi --object-name 'kafka.server:type=ReplicaManager,name=LeaderCount' --date-format 'EEEE d MMM yyyy HH:mm'`,
+    readMetrics(10000, 'ReplicaManager,name=LeaderCount', "--date-format 'EEEE d MMM yyyy HH:mm'"),
   ]),
   'moving averages': [
     init,
@@ -35,7 +38,7 @@ export const engineTraps: Readonly<Record<string, readonly string[]>> = {
     ...[7, 61, 333, 1234, 5000].flatMap((seconds) => [
       'kafka-lab produce a x y z',
       `kafka-lab clock advance ${seconds}s`,
-      `kafka-jmx --one-time true --jmx-url service:jmx:rmi:///jndi/rmi://localhost:9999/jmxrmi --object-name 'kafka.server:type=BrokerTopicMetrics,*' --report-format properties`,
+      readMetrics(9999, 'BrokerTopicMetrics,*', '--report-format properties'),
     ]),
   ],
   'the order of equal keys': [
