@@ -35,3 +35,26 @@ jobs:
         run: |
           npx vitest run $(find test -name '*.test.ts' | grep -vE '^test/(process|features/completion)/')
           npx vitest run test/process/package.test.ts test/process/sqliteAddon.test.ts
+  windows:
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 24]
+    runs-on: windows-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      # The shell "powershell" is Windows PowerShell 5. Each command has its own step, because both shells report only
+      # the exit code of a step's last command.
+      - shell: powershell
+        run: npm ci
+      - shell: powershell
+        run: npm start
+      - shell: cmd
+        run: npm start
+      - shell: cmd
+        run: npm run test:windows
