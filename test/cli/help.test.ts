@@ -6,59 +6,20 @@ import { shellQuote } from '../../src/base/text/shell';
 import { tools } from '../../src/kafka/tools/registry';
 import { type Answer, ReplayShell } from '../conformance/replayShell';
 import { projectFolder, Sandbox } from '../process/sandbox';
+import { clusterLines, longRunning, profileOf, setupLines } from './exampleSetups';
 import { commands, help, helps, sections } from './helpTexts';
 
 const readme = readFileSync(join(projectFolder, 'README.md'), 'utf8');
 const docs = readdirSync(join(projectFolder, 'docs')).filter((name) => name.endsWith('.md') && name !== 'commands.md');
 const texts = [readme, ...docs.map((name) => readFileSync(join(projectFolder, 'docs', name), 'utf8'))];
 
-/** The command that solves the first step of lab 1. */
-const makeOrders =
-  'kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replica-assignment 1:2:3,2:3:1,3:1:2';
-/** The command line that prepares the cluster for the examples of a command, by the command's name. */
-const setupLines: Readonly<Record<string, string>> = {
-  'broker start': 'kafka-lab broker kill 1',
-  'controller start': 'kafka-lab controller kill 101',
-  'fault resume': 'kafka-lab fault pause 2',
-  'broker remove': 'kafka-topics --bootstrap-server localhost:9092 --delete --topic orders,payments',
-  'migrate rollback': 'kafka-lab migrate next',
-  init: [
-    'kafka-topics --bootstrap-server localhost:9092 --describe > topics.txt',
-    'kafka-consumer-groups --bootstrap-server localhost:9092 --describe --all-groups > groups.txt',
-    'kafka-lab destroy --yes',
-  ].join('; '),
-  ...Object.fromEntries(
-    ['rehearse', 'rehearse reassign'].map((name) => [
-      name,
-      `echo '{"partitions":[{"topic":"orders","partition":0,"replicas":[3,2,1]}]}' > plan.json`,
-    ]),
-  ),
+/** The examples of `env` also need a checkout and an installed package. */
+const allSetupLines: Readonly<Record<string, string>> = {
+  ...setupLines,
   env: ['bin/kafka-lab.cjs', 'node_modules/.bin/kafka-lab']
     .map((path) => `mkdir -p ${dirname(path)}; ln -s ${shellQuote(join(projectFolder, 'bin/kafka-lab.cjs'))} ${path}`)
     .join('; '),
-  ...Object.fromEntries(
-    ['apps', 'app', 'repair', 'diagnose', 'quit'].map((name) => [`drill ${name}`, 'kafka-lab drill start 1 --seed 1']),
-  ),
-  'drill finish': 'kafka-lab drill start 1 --seed 1; kafka-lab drill diagnose slow-follower',
-  'lab lint': 'kafka-lab lab new my-lab',
-  ...Object.fromEntries(
-    ['status', 'hint', 'solution', 'reset', 'quit', 'hand-in'].map((name) => [`lab ${name}`, 'kafka-lab lab start 1']),
-  ),
-  'lab answer': `kafka-lab lab start 1; ${makeOrders}; kafka-lab lab next`,
-  'lab next': `kafka-lab lab start 1; ${makeOrders}`,
-  'lab back': `kafka-lab lab start 1; ${makeOrders}; kafka-lab lab next`,
-  'lab goto': 'kafka-lab lab start 1',
-  'lab check': `kafka-lab lab start 1; ${makeOrders}`,
-  'lab report': 'kafka-lab lab start 1; kafka-lab lab hand-in --name kim',
-  'lab run': 'kafka-lab lab new my-lab',
-  'exam answer': 'kafka-lab exam start example',
-  'exam next': 'kafka-lab exam start example; kafka-lab exam answer 1',
-  'exam hand-in': 'kafka-lab exam start example',
-  'drill hand-in': 'kafka-lab drill start 1 --seed 1; kafka-lab drill finish --give-up',
 };
-/** Commands that run until the user stops them, or need a terminal. Other tests run their examples. */
-const longRunning: readonly string[] = ['serve', 'shell', 'watch', 'web'];
-const profileOf = (name: string) => (name.startsWith('migrate') ? '3.9-zk' : '4.3-kraft');
 
 describe('kafka-lab --help', () => {
   const sandboxes: Sandbox[] = [];
@@ -86,9 +47,7 @@ describe('kafka-lab --help', () => {
   const withTopics = async (profile: string): Promise<Sandbox> => {
     if (!templates.has(profile)) {
       const first = sandbox();
-      const create = 'kafka-topics --bootstrap-server localhost:9092 --create --replica-assignment 1:2:3 --topic';
-      const lines = [`kafka-lab init --seed 7 --profile ${profile}`, `${create} orders`, `${create} payments`];
-      expect(await run(lines, first)).toMatchObject({ err: [], exitCode: 0 });
+      expect(await run(clusterLines(profile), first)).toMatchObject({ err: [], exitCode: 0 });
       templates.set(profile, first);
     }
     const copy = sandbox();
@@ -127,7 +86,7 @@ describe('kafka-lab --help', () => {
     expect(examples.filter((line) => line.includes(`kafka-lab ${name}`) || name === 'env')).not.toEqual([]);
     // Each example of init needs its own folder.
     for (const lines of name === 'init' ? examples.map((line) => [line]) : [examples]) {
-      const { err, exitCode } = await run([setupLines[name] ?? '', ...lines], await withTopics(profileOf(name)));
+      const { err, exitCode } = await run([allSetupLines[name] ?? '', ...lines], await withTopics(profileOf(name)));
       expect(exitCode, [...lines, ...err].join('\n')).toBe(0);
       // An example that shows a refusal contains "||". `share` always warns of what its link contains.
       if (!lines.some((line) => /\|\||kafka-lab share/.test(line))) expect(err, lines.join('\n')).toEqual([]);

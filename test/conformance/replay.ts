@@ -1,6 +1,6 @@
 import { faultCommands, initCommands } from './clusterCommands';
 import { Comparison, type Difference, isSkipped } from './compare';
-import { type Answer, ReplayShell } from './replayShell';
+import type { Answer } from './replayShell';
 import { type Recording, readTranscript } from './transcript';
 
 export interface Replayed {
@@ -9,17 +9,10 @@ export interface Replayed {
   readonly differences: readonly Difference[];
 }
 
-/** Runs the commands of a recording on a new simulated cluster. Returns the differences from the recorded answers. */
-export async function replay(recording: Recording): Promise<Replayed> {
-  const shell = new ReplayShell();
-  try {
-    return await replayWith(recording, (command, stdin) => shell.run(command, stdin));
-  } finally {
-    shell.remove();
-  }
-}
-
-/** Like `replay`. `run` runs a command line in a shell whose folder has no cluster yet. */
+/**
+ * Runs the commands of a recording on a new simulated cluster. Returns the differences from the recorded answers.
+ * @param run runs a command line in a shell whose folder has no cluster yet
+ */
 export async function replayWith(
   { profile, name, path }: Recording,
   run: (command: string, stdin?: string) => Promise<Answer>,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ProfileId } from '../../src/base/profiles/profile';
-import { replay } from './replay';
+import { type Replayed, replayWith } from './replay';
+import { ReplayShell } from './replayShell';
 import { dividedRecordings } from './sample';
 import type { Recording } from './transcript';
 
@@ -27,4 +28,13 @@ export function testOtherRecordings(profile: ProfileId): void {
     'outside the sample',
     dividedRecordings().others.filter((each) => each.profile === profile),
   );
+}
+
+async function replay(recording: Recording): Promise<Replayed> {
+  const shell = new ReplayShell();
+  try {
+    return await replayWith(recording, (command, stdin) => shell.run(command, stdin));
+  } finally {
+    shell.remove();
+  }
 }

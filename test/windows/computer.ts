@@ -1,5 +1,14 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, readSync, writeFileSync, writeSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { type Answer, Program } from './program';
 import { settings } from './settings';
@@ -46,6 +55,11 @@ export class Computer {
     return this.startInCmd(line, options).answer;
   }
 
+  /** Like `cmd`, but the line must succeed. Returns its standard output. */
+  async type(line: string, options: RunOptions = {}): Promise<string> {
+    return outputOf(line, await this.cmd(line, options));
+  }
+
   /** Like `cmd`, but returns at once. */
   startInCmd(line: string, options: RunOptions = {}): Program {
     return this.startProgram(this.environment.ComSpec!, ['/d', '/s', '/c', `"${line}"`], options, { isVerbatim: true });
@@ -58,9 +72,7 @@ export class Computer {
 
   /** Like `run`, but the command must succeed. Returns its standard output. */
   async output(command: string | readonly string[], options: RunOptions = {}): Promise<string> {
-    const { stdout, stderr, exitCode } = await this.run(command, options);
-    assert.equal(exitCode, 0, `${command} ended with ${exitCode}:\n${stdout}${stderr}`);
-    return stdout;
+    return outputOf(String(command), await this.run(command, options));
   }
 
   /** Like `run`, but returns at once. The program is the Node process of the command itself. */
@@ -127,10 +139,27 @@ export class Computer {
   }
 }
 
+function outputOf(command: string, { stdout, stderr, exitCode }: Answer): string {
+  assert.equal(exitCode, 0, `${command} ended with ${exitCode}:\n${stdout}${stderr}`);
+  return stdout;
+}
+
 /** Installs the package as the README says, with npm for Windows. */
 export async function installPackage(computer: Computer): Promise<void> {
   const options = [`--prefix=${shimFolder}`, ...settings.npmOptions].map((option) => `"${option}"`).join(' ');
   const line = `npm install --global ${options} "${settings.packageFile}"`;
   const { stdout, stderr, exitCode } = await computer.cmd(line, { environment: npmEnvironment });
   assert.ok(exitCode === 0 && existsSync(join(shimFolder, 'kafka-lab.cmd')), `${stdout}${stderr}`);
+  if (settings.isWine) adaptShimsToWine(shimFolder);
+}
+
+/**
+ * npm's shims leave their script with a `goto` that fails, before they start Node in the same line. The cmd of wine
+ * drops the rest of that line, so this removes the `goto`. The program and its arguments stay as npm wrote them.
+ */
+export function adaptShimsToWine(folder: string): void {
+  for (const name of readdirSync(folder).filter((each) => each.endsWith('.cmd'))) {
+    const path = join(folder, name);
+    writeFileSync(path, readFileSync(path, 'utf8').replace('goto #_undefined_# 2>NUL || title %COMSPEC% & ', ''));
+  }
 }
