@@ -1,4 +1,4 @@
-import { writeSync } from 'node:fs';
+import { createWriteStream, writeSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { Computer, installPackage } from './computer';
 import { settings } from './settings';
@@ -25,6 +25,12 @@ const caseTimeoutMs = 15 * 60_000;
 const cases: Case[] = [];
 const counts = { passed: 0, failed: 0 };
 let loadedFile = '';
+
+// Under wine, Node cannot open its streams on a pipe of Linux. It needs them also when a socket closes.
+if (settings.isWine) {
+  Object.defineProperty(process, 'stdout', { value: createWriteStream('', { fd: 1 }) });
+  Object.defineProperty(process, 'stderr', { value: createWriteStream('', { fd: 2 }) });
+}
 
 /** Defines a case. It gets a new computer, and fails if it throws. */
 export function test(title: string, action: Action, options: Options = {}): void {
@@ -55,7 +61,7 @@ export async function runCases(): Promise<never> {
   process.exit(counts.failed === 0 && counts.passed > 0 ? 0 : 1);
 }
 
-/** Prints a line. Under wine, `console.log` fails, because Node cannot examine a pipe of Linux. */
+/** Prints a line at once, so that it cannot mix with a request of `runOnLinux`. */
 export function print(line: string): void {
   writeSync(1, `${line}\n`);
 }
