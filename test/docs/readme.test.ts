@@ -17,7 +17,7 @@ const excluded = files.filter((path) => path.startsWith('!')).map((path) => `--e
 /** Commands that wait for the user, or need a real cluster. Other tests run them. */
 const notRunHere = /^kafka-lab (?:shell|watch|serve|init --like)/;
 
-/** The shell lines that a reader of a README types, from top to bottom. */
+/** The shell lines that a reader of a README types on Linux, from top to bottom. */
 function linesOf(readme) {
   const tokens = marked.lexer(read(readme)).filter(({ type }) => type !== 'space');
   return tokens.flatMap((token, index) => {
@@ -25,7 +25,7 @@ function linesOf(readme) {
       const commands = token.rows.map(([cell]) => /^`(kafka-lab .*?)`/.exec(cell.text)?.[1]);
       return commands.filter((command) => command && !notRunHere.test(command));
     }
-    if (token.type !== 'code') return [];
+    if (token.type !== 'code' || token.lang === 'bat') return [];
     if (token.lang === 'console') return token.text.match(/(?<=^\$ ).*/gm);
     if (token.lang !== 'js') return token.text.split('\n');
     const [, file] = /`(.*?)`/.exec(tokens[index - 1].text);
@@ -92,8 +92,8 @@ test.each([
 
 test('the Korean README has the same commands and output', () => {
   expect(linesOf('README.ko.md').map((line) => line.replace(' --lang ko', ''))).toEqual(linesOf('README.md'));
-  const consoleBlocks = (readme) => read(readme).match(/```console[^`]*```/g);
-  expect(consoleBlocks('README.ko.md')).toEqual(consoleBlocks('README.md'));
+  const fencedBlocks = (readme) => read(readme).match(/```(?:console|bat)[^`]*```/g);
+  expect(fencedBlocks('README.ko.md')).toEqual(fencedBlocks('README.md'));
 });
 
 test('nothing recommends npx for kafka-lab, which would rebuild a checkout or ask the registry for it', () => {

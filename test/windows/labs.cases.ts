@@ -37,26 +37,33 @@ async function runLab(computer: Computer, file: string): Promise<void> {
   await computer.output(['kafka-lab', 'lab', 'run', join(packageFolder, 'fixtures', 'labs', file), '--yes', '--shell']);
 }
 
-/** Types the solution of each step into cmd, or into `kafka-lab shell` if the step says that it needs that shell. */
 async function takeLab(computer: Computer, number: number): Promise<void> {
-  const dataOf = async (command: string) => JSON.parse(await computer.output(`${command} --format json`)).data;
-  let shown = await computer.type(`kafka-lab lab start ${number}`);
-  for (let isFirst = true; ; isFirst = false) {
-    let status = await dataOf('kafka-lab lab status');
-    while (status.step.question) {
-      shown += await computer.type('kafka-lab lab answer 1');
-      status = await dataOf('kafka-lab lab status');
-    }
-    if (isFirst) await computer.type('kafka-lab lab reset');
-    const { commands } = await dataOf('kafka-lab lab solution');
-    // Some commands of a lab show a refusal, so only the check decides.
-    if (shown.includes('kafka-lab shell')) await computer.run('kafka-lab shell', { input: `${commands.join('\n')}\n` });
-    else for (const command of commands) await computer.cmd(command);
+  const readStatus = () => dataOf(computer, 'kafka-lab lab status');
+  await computer.type(`kafka-lab lab start ${number}`);
+  await computer.type('kafka-lab lab reset');
+  const { steps } = await readStatus();
+  for (let step = 1; step <= steps; step++) {
+    while ((await readStatus()).step.question) await computer.type('kafka-lab lab answer 1');
+    await typeSolution(computer);
     await computer.type('kafka-lab lab check');
-    if (status.step.number === status.steps) break;
-    shown = await computer.type('kafka-lab lab next');
+    if (step < steps) await computer.type('kafka-lab lab next');
   }
-  const { finished, stepsSkipped } = await dataOf('kafka-lab lab status');
+  const { finished, stepsSkipped } = await readStatus();
   assert.deepEqual({ finished, stepsSkipped }, { finished: true, stepsSkipped: 0 });
   await computer.type('kafka-lab lab quit');
+}
+
+/** Types the shown commands into cmd, unless the lab asks for `kafka-lab shell`. Some of them show a refusal. */
+async function typeSolution(computer: Computer): Promise<void> {
+  const shown = await computer.type('kafka-lab lab solution');
+  if (shown.includes('kafka-lab shell')) {
+    const { commands } = await dataOf(computer, 'kafka-lab lab solution');
+    await computer.run('kafka-lab shell', { input: `${commands.join('\n')}\n` });
+  } else {
+    for (const line of shown.match(/(?<=^ +\$ ).*/gm) ?? []) await computer.cmd(line);
+  }
+}
+
+async function dataOf(computer: Computer, command: string) {
+  return JSON.parse(await computer.output(`${command} --format json`)).data;
 }
