@@ -23,7 +23,7 @@ export function bundledLabsFolder(packageFolder: string): string {
 
 /** Whether a file is one of the package's labs. Their commands run without asking the user. */
 export function isBundledLab(path: string, packageFolder: string): boolean {
-  return absolutePath(path).startsWith(`${bundledLabsFolder(packageFolder)}/`);
+  return absolutePath(path).startsWith(join(bundledLabsFolder(packageFolder), '/'));
 }
 
 /**
