@@ -1,6 +1,7 @@
 import { basename, dirname } from 'node:path';
 import { runAsProgram, runCaptured } from './commands';
 import { type Api, createTestCluster } from './features/api/testCluster';
+import { withCommasRestored } from './features/path/powerShellLists';
 import { useHost } from './host/host';
 import { nodeHost } from './host/node/nodeHost';
 import { processStreams } from './host/node/terminal/processStreams';
@@ -8,8 +9,9 @@ import { processStreams } from './host/node/terminal/processStreams';
 /** The entry point. The name of the started file selects the tool. That file is a launcher or a link to one. */
 export function main(): void {
   useHost(nodeHost(dirname(__dirname)));
-  const name = basename(process.argv[1] ?? '').replace(/\.(?:c?js|sh)$/, '');
-  const argv = process.argv.slice(2);
+  const name = basename(process.argv[1] ?? '').replace(/\.(?:c?js|sh|bat)$/, '');
+  const words = process.argv.slice(2);
+  const argv = process.platform === 'win32' ? withCommasRestored(words) : words;
   runAsProgram(name, argv, processStreams).then((exitCode) => process.exit(exitCode));
 }
 

@@ -269,7 +269,7 @@ describe("a tool's launcher", () => {
   test('is complete after several first commands at once', () => {
     const names = readdirSync(join(installed, 'dist', 'bin'));
     const { stdout, stderr } = sandbox.shell(`for _ in 1 2 3; do '${launcherOf('kafka-lab')}' --version & done; wait`);
-    expect([stdout, stderr]).toEqual([expect.stringMatching(/^(?:[\d.]+\n){3}$/), '']);
+    expect([stdout, stderr]).toEqual([expect.stringMatching(/^(?:kafka-lab .*\n){3}$/), '']);
     expect(readdirSync(join(installed, 'dist', 'bin'))).toEqual(names);
     expect(sandbox.shell(`'${launcherOf('kafka-topics')}' ${create}`)).toEqual(created);
   });

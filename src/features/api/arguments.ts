@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { inspect } from 'node:util';
+import { commandNameIn } from '../../base/text/commandNames';
 import { type Message, PhraseError } from '../../base/text/phrase';
 import { splitShellWords } from '../../base/text/typedWords';
 import { toolNames } from '../../kafka/tools/registry';
@@ -100,7 +101,7 @@ export function parseCommand(command: unknown): Call {
   const words = [...wordsOf(command)];
   const from = words[0]?.startsWith(fromPrefix) ? words.shift()?.slice(fromPrefix.length) : undefined;
   const [program = '', ...argv] = words;
-  const name = basename(program, '.sh');
+  const name = commandNameIn(program);
   if (name !== 'kafka-lab' && !toolNames.includes(name))
     throw new PhraseError([
       "A command must begin with kafka-lab or one of Kafka's tools, such as kafka-topics, not with {0}",

@@ -1,3 +1,4 @@
+import { commandNameIn } from '../../base/text/commandNames';
 import { hasProcess } from '../../sim/model/liveness';
 import type { ClusterView } from '../../sim/model/turn';
 import { type Candidate, type CompletionSources, type Completions, candidatesOf, completeList } from './candidates';
@@ -24,7 +25,7 @@ export async function complete(line: TypedLine, sources: CompletionSources): Pro
 async function allCompletions({ before, current }: TypedLine, sources: CompletionSources): Promise<Completions> {
   const [first, ...rest] = before;
   if (first === undefined) return candidatesOf(sources.commands);
-  const command = [first.replace(/^.*\//, '').replace(/\.sh$/, '')];
+  const command = [commandNameIn(first)];
   if (/^(?:kafka|zookeeper)-server-/.test(command[0]!))
     return completeServerScript(command[0]!, { before, current }, sources);
   let help = await sources.help(command);

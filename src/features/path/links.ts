@@ -1,77 +1,49 @@
 import { type Phrase, phraseOf } from '../../base/text/phrase';
-import { shellQuote, shellText } from '../../base/text/shell';
 import { escapeControls } from '../../base/text/visible';
 import { currentUser, whyCommandsUntrusted } from '../../host/files/ownership';
 import { fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
-import { absolutePath } from '../../host/process/commandState';
 import { toolNames, tools } from '../../kafka/tools/registry';
 import { makeFolder, removeEmptyFolder } from '../../storage/files/createCluster';
 import { pathExists } from '../../storage/store/clusterFile';
 import { type CliContext, CliRefusal } from '../command/context';
-import { requireInstalledTool } from '../command/installedTool';
-import { localized } from '../command/language';
+import { pathShells, usesScripts } from './userShell';
+import { removeScripts } from './windowsScripts';
 
 const linkNames = ['kafka-lab', ...toolNames].flatMap((name) => [name, `${name}.sh`]);
-
-/** `kafka-lab env` */
-export function printEnv(context: CliContext, { bin }: { readonly bin?: string }): void {
-  requireInstalledTool('env');
-  if (bin !== undefined) {
-    createBinFolder(bin, context);
-    return;
-  }
-  const folder = shellQuote(linkFolder(context));
-  context.out(`case ":$PATH:" in *:${folder}:*) ;; *) PATH=${folder}:"$PATH"; export PATH ;; esac`);
-  const commands = [pathCommand(context), 'eval "$(kafka-lab completion bash)"'];
-  context.out(localized(context, ['# Run it with: {0}    Tab for all commands: {1}', ...commands]));
-}
-
-/** The shell line that puts the commands on the PATH. It works in every folder, however kafka-lab was installed. */
-export function pathCommand(context: CliContext): string {
-  return `eval "$(${shellText([launcherOf(context), 'env'])})"`;
-}
-
-/** `env --bin`. Other files in the folder are kept. */
-function createBinFolder(folder: string, context: CliContext): void {
-  writeLinks(absolutePath(folder), launcherOf(context));
-  context.out(
-    localized(context, [
-      "{0} has all commands now, like Kafka's bin folder. Try: cd {1} && ./kafka-topics.sh",
-      folder,
-      shellQuote(folder),
-    ]),
-  );
-}
 
 /** Name of the folder with the links. It is in `userFolder` (~/.local/share/kafka-lab) or beside the cluster's file. */
 export const linkFolderName = 'path';
 
-/**
- * Creates a folder for the PATH with two links for each tool, NAME and NAME.sh, and returns its path. It tries three
- * places in order: the package, `userFolder`, and the folder of the cluster's file.
- */
+/** Creates a folder for the PATH with two links for each tool, NAME and NAME.sh, and returns its path. */
 export function linkFolder(context: CliContext): string {
-  const launcher = launcherOf(context);
-  const user = currentUser();
-  // Users who can change the launcher could already run any code. So they may also own the links in the package.
-  // If `programFile` is set, `whyCommandsUntrusted` trusts the users who can change that file.
-  const packageUser = () => user && { ...user, programFile: fileSystem().status(launcher) };
-  const candidates = [
-    { folder: join(context.packageFolder, 'dist', 'path'), trustedUser: packageUser },
-    ...(context.userFolder === undefined
-      ? []
-      : [{ folder: join(context.userFolder, linkFolderName), trustedUser: () => user }]),
-    { folder: join(dirname(context.path), linkFolderName), trustedUser: () => user },
-  ];
+  return fillFirstFolder(folderCandidates(context), (folder) => {
+    if (folder.includes(':')) throw new CliRefusal(['{0} contains a colon, so it cannot be on the PATH', folder]);
+    const user = currentUser();
+    // Users who can change the launcher could already run any code. So they may also own the links in the package.
+    // If `programFile` is set, `whyCommandsUntrusted` trusts the users who can change that file.
+    const isInPackage = folder === folderCandidates(context)[0];
+    const trustedUser = user && isInPackage ? { ...user, programFile: fileSystem().status(launcherOf(context)) } : user;
+    const reason = whyCommandsUntrusted(folder, trustedUser);
+    if (reason !== undefined) throw new CliRefusal(reason);
+    writeLinks(folder, context);
+  });
+}
+
+/** The places for the commands, best first: in the package, in `userFolder`, and beside the cluster's file. */
+export function folderCandidates(context: CliContext): readonly string[] {
+  return [join(context.packageFolder, 'dist'), context.userFolder, dirname(context.path)]
+    .filter((parent) => parent !== undefined)
+    .map((parent) => join(parent, linkFolderName));
+}
+
+/** Returns the first folder for which `fill` does not throw. */
+export function fillFirstFolder(candidates: readonly string[], fill: (folder: string) => void): string {
   let problem: Phrase = '';
-  for (const { folder, trustedUser } of candidates) {
+  for (const folder of candidates) {
     try {
-      if (folder.includes(':')) throw new CliRefusal(['{0} contains a colon, so it cannot be on the PATH', folder]);
       if (escapeControls(folder) !== folder) throw new CliRefusal(['{0} contains control characters', folder]);
-      const reason = whyCommandsUntrusted(folder, trustedUser());
-      if (reason !== undefined) throw new CliRefusal(reason);
-      writeLinks(folder, launcher);
+      fill(folder);
       return folder;
     } catch (error) {
       problem = phraseOf(error);
@@ -82,18 +54,29 @@ export function linkFolder(context: CliContext): string {
 
 /** The file that starts kafka-lab, and every tool. */
 export function launcherOf(context: CliContext): string {
-  return join(context.packageFolder, 'bin', 'kafka-lab.cjs');
+  const launcher = join(context.packageFolder, 'bin', 'kafka-lab.cjs');
+  if (usesScripts() || !fileSystem().exists(launcher)) return launcher;
+  // In a package that was packed on Windows, only the launchers in dist are executable.
+  const isExecutable = (fileSystem().status(launcher).mode & 0o111) !== 0;
+  return isExecutable ? launcher : join(context.packageFolder, 'dist', 'bin', 'kafka-lab.cjs');
 }
 
 /** Removes the links to this installation from a folder, and the folder if it is then empty. */
 export function removeLinks(folder: string, context: CliContext): void {
-  const ownLinks = linkNames.filter((name) => pointsTo(join(folder, name), launcherOf(context)));
+  const launcher = launcherOf(context);
+  if (usesScripts()) {
+    for (const shell of pathShells) removeScripts(join(folder, shell), shell, launcher);
+    removeEmptyFolder(folder);
+    return;
+  }
+  const ownLinks = linkNames.filter((name) => pointsTo(join(folder, name), launcher));
   for (const name of ownLinks) fileSystem().removeIfExists(join(folder, name));
   if (ownLinks.length > 0) removeEmptyFolder(folder);
 }
 
 /** Creates or updates the links. Another process may create the same link at the same time, which is not an error. */
-function writeLinks(folder: string, target: string): void {
+export function writeLinks(folder: string, context: CliContext): void {
+  const target = launcherOf(context);
   makeFolder(folder);
   const foreignFile = linkNames.map((name) => join(folder, name)).find((path) => pathExists(path) && !isOwnLink(path));
   if (foreignFile !== undefined)

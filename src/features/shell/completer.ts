@@ -1,3 +1,4 @@
+import { commandNameIn } from '../../base/text/commandNames';
 import { isPlainWord, splitShellWords } from '../../base/text/typedWords';
 import { fileSystem } from '../../host/host';
 import type { Completer } from '../../host/interfaces/terminal';
@@ -27,7 +28,7 @@ export function completer(ownHelp: OwnHelp, context: CliContext, otherCommands: 
 
 /** Whether the next word follows a redirection, or is an argument of a program that kafka-lab does not know. */
 function expectsFile(before: readonly string[]): boolean {
-  const name = before[0]?.replace(/^.*\//, '').replace(/\.sh$/, '');
+  const name = before[0] && commandNameIn(before[0]);
   return name !== undefined && (!commandNames.includes(name) || /^(?:<|2?>>?)$/.test(before.at(-1)!));
 }
 

@@ -8,7 +8,7 @@ import { terminalCanvas } from '../command/canvas';
 import { type CliContext, CliRefusal } from '../command/context';
 import { userLanguage } from '../command/language';
 import { ShownCommands } from '../command/shownCommands';
-import { pathCommand } from '../path/links';
+import { pathCommand } from '../path/env';
 
 const maxColumns = 100;
 

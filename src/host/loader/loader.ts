@@ -22,7 +22,7 @@ export function runProgram(launcher: Launcher): void {
 /** The name of the cache, such as "kafka-topics-list" or "kafka-lab-status". */
 function commandName(): string {
   const [, calledAs = '', firstWord = ''] = process.argv;
-  const name = basename(calledAs).replace(/\.(?:cjs|sh)$/, '');
+  const name = basename(calledAs).replace(/\.(?:cjs|sh|bat)$/, '');
   if (name === 'kafka-lab') return /^[a-z]+$/.test(firstWord) ? `${name}-${firstWord}` : name;
   const action = process.argv.find((word) => commonActions.includes(word));
   return name + (action?.slice(1) ?? '');

@@ -31,6 +31,7 @@ import { storySentences } from './story';
 import { terminalSentences } from './terminal';
 import { tourSentences } from './tour';
 import { verdictSentences } from './verdicts';
+import { windowsPathSentences } from './windowsPath';
 import { windowsShellSentences } from './windowsShell';
 
 /** Every sentence that exists in two languages: the English one is the key, the Korean one the value. */
@@ -48,6 +49,7 @@ export const korean = {
   ...copySentences,
   ...tourSentences,
   ...terminalSentences,
+  ...windowsPathSentences,
   ...windowsShellSentences,
   ...statusSentences,
   ...recordSentences,
