@@ -60,13 +60,11 @@ test('env prints only ASCII for PowerShell, and names folders that have its scri
   assert.match(lines.filter((line) => !line.startsWith('#')).join(''), /^\$env:PATH = [ -~]+$/);
   for (const script of ['cmd/kafka-topics.bat', 'powershell/kafka-topics.bat.ps1'])
     assert.ok(existsSync(join(packageFolder, 'dist', 'path', script)), script);
-  const created = await computer
-    .run(['kafka-lab', 'init'])
-    .then(() =>
-      computer.run(['kafka-topics', ...server.split(' '), '--create', '--topic', 'a', '--replica-assignment', '1 2'], {
-        environment,
-      }),
-    );
+  const created = await computer.run(['kafka-lab', 'init']).then(() =>
+    computer.run(['kafka-topics', ...server.split(' '), '--create', '--topic', 'a', '--replica-assignment', '1 2'], {
+      environment,
+    }),
+  );
   assert.equal(created.stdout, 'Created topic a.\n');
 });
 
@@ -110,7 +108,7 @@ test(
   'PowerShell passes lists and JSON, and completes a topic',
   async (computer) => {
     await computer.output('kafka-lab init --seed 1');
-    const script = String.raw`kafka-topics ${server} --create --topic orders --replica-assignment 1:2,2:3
+    const script = `kafka-topics ${server} --create --topic orders --replica-assignment 1:2,2:3
       kafka-lab env | Invoke-Expression
       kafka-lab completion powershell | Out-String | Invoke-Expression
       '{"a": 1}=주문' | kafka-console-producer.bat ${server} --topic orders --property parse.key=true --property 'key.separator=}='

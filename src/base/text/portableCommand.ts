@@ -1,3 +1,4 @@
+import { withoutScriptEnding } from './commandNames';
 import { type ShellPiece, scanShell, splitShellWords } from './typedWords';
 
 // What bash, cmd and PowerShell read in the same way. The lists allow only what is known to be safe. For example,
@@ -16,7 +17,7 @@ export function portableCommand(command: string): string | undefined {
   if (splitShellWords(command).needsShell) return undefined;
   const [first, ...args] = wordsOf(command);
   // Windows would open a name with .sh as a document.
-  const name = first?.value.replace(/\.sh$/, '') ?? '';
+  const name = withoutScriptEnding(first?.value ?? '');
   if (!programName.test(name)) return undefined;
   const words = [name];
   for (const { value, isQuoted } of args) {

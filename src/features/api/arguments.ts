@@ -1,4 +1,3 @@
-import { basename } from 'node:path';
 import { inspect } from 'node:util';
 import { commandNameIn } from '../../base/text/commandNames';
 import { type Message, PhraseError } from '../../base/text/phrase';

@@ -9,6 +9,7 @@ import { requireInstalledTool } from '../command/installedTool';
 import { userLanguage, userTranslator } from '../command/language';
 import { bundledLabsFolder, labTitles } from '../labs/labCatalog';
 import { commandNames, launcherOf } from '../path/links';
+import { usesScripts } from '../path/userShell';
 import type { Candidate, CompletionSources, Completions } from './candidates';
 import { complete } from './complete';
 import { drillWords } from './drillWords';
@@ -21,7 +22,7 @@ export type OwnHelp = (names: readonly string[]) => ToolHelp;
 /** `kafka-lab completion` */
 export function printCompletionScript(context: CliContext, shell: ShellName): void {
   requireInstalledTool('completion');
-  context.print(completionScript(shell, commandNames));
+  context.print(completionScript(shell, commandNames, launcherOf(context)));
 }
 
 /** `kafka-lab complete`, which the completion script calls. */
@@ -33,7 +34,8 @@ export async function printCompletions(
   const completions = await completeLine(line, ownHelp, context);
   // The "companion" is the background process of --shell. It runs `accompany`. `ensureCompanion` adds the argument
   // <folder>, through which the shell talks to the companion.
-  if (shell !== undefined)
+  // Windows lacks the named pipes of Unix, which a companion needs.
+  if (shell !== undefined && !usesScripts())
     currentHost().programs.ensureCompanion(shell, [launcherOf(context), 'accompany', shell], line);
   // "*" tells the shell's script to complete file names.
   if (completions === 'files') return context.print('*');

@@ -1,5 +1,7 @@
+import { powerShellScript } from './powerShellScript';
+
 /** Shells that have a completion script. */
-export const shells = ['bash', 'zsh', 'fish'] as const;
+export const shells = ['bash', 'zsh', 'fish', 'powershell'] as const;
 export type ShellName = (typeof shells)[number];
 
 /**
@@ -8,7 +10,8 @@ export type ShellName = (typeof shells)[number];
  * starts the shell's companion (runtime/companion), a process that answers the next completions. The script starts the
  * companion immediately, so that the first Tab is fast too.
  */
-export function completionScript(shell: ShellName, commands: readonly string[]): string {
+export function completionScript(shell: ShellName, commands: readonly string[], launcher: string): string {
+  if (shell === 'powershell') return powerShellScript(commands, launcher);
   const names = commands.flatMap((name) => [name, `${name}.sh`]).join(' ');
   return { bash: bashScript, zsh: zshScript, fish: fishScript }[shell](names);
 }

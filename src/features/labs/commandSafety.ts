@@ -1,4 +1,5 @@
 import { err, ok, type Result } from '../../base/result';
+import { withoutScriptEnding } from '../../base/text/commandNames';
 import type { Message } from '../../base/text/phrase';
 import { type ShellPiece, scanShell } from '../../base/text/typedWords';
 import { tools } from '../../kafka/tools/registry';
@@ -52,7 +53,7 @@ export function whyUnsafe(command: string): UnsafeReason | undefined {
 function whyCallIsUnsafe([name = '', ...args]: readonly string[]): UnsafeReason | undefined {
   // KAFKA_LAB_FROM only selects where the simulated client runs, so it is safe.
   if (/^KAFKA_LAB_FROM=[a-z]+$/.test(name) && args.length > 0) return whyCallIsUnsafe(args);
-  const tool = name.replace(/\.sh$/, '');
+  const tool = withoutScriptEnding(name);
   // `printf -v NAME` and the format %n set a shell variable. That could change PATH. It could also run a program,
   // because bash evaluates the array index in a name such as 'a[$(program)]'.
   if (name === 'printf' && (args[0]?.startsWith('-v') || args.some((each) => /%[-+ #'\d.*hjlLtz]*n/.test(each))))

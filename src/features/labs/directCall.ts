@@ -1,3 +1,4 @@
+import { withoutScriptEnding } from '../../base/text/commandNames';
 import { type Token, tokensOf } from './commandSafety';
 
 /**
@@ -34,7 +35,7 @@ export function parseDirectCall(command: string): DirectCall | undefined {
 }
 
 function callOf([name = '', ...argv]: readonly string[], input: string): DirectCall | undefined {
-  return /^(?:kafka|zookeeper)-/.test(name) ? { name: name.replace(/\.sh$/, ''), argv, input } : undefined;
+  return /^(?:kafka|zookeeper)-/.test(name) ? { name: withoutScriptEnding(name), argv, input } : undefined;
 }
 
 /** The output of `echo` or `printf`; undefined if only a shell can compute it. */

@@ -1,5 +1,6 @@
 import { toBytes } from '../../base/bytes';
 import type { ProfileId } from '../../base/profiles/profile';
+import { spellingsOf } from '../../base/text/commandNames';
 import { inScratchFolder } from '../../host/files/scratchFolder';
 import { currentHost, fileSystem } from '../../host/host';
 import type { LabShell, ToolCall, ToolResult } from '../../host/interfaces/shell';
@@ -84,7 +85,7 @@ export class Sandbox {
   private createToolLinks(): string {
     const path = join(this.folder, 'path');
     fileSystem().makeFolder(path, { recursive: true, mode: 0o700 });
-    for (const name of [...commands.keys()].flatMap((each) => [each, `${each}.sh`]))
+    for (const name of [...commands.keys()].flatMap(spellingsOf))
       fileSystem().makeLink(join(this.host.packageFolder, 'bin', 'kafka-lab.cjs'), join(path, name));
     return path;
   }

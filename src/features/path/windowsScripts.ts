@@ -43,7 +43,7 @@ const batchFile = (name: string): string =>
 
 /** PowerShell turns `a,b` into an array. Before 7.3, it also drops the quotes inside the arguments of a program. */
 const powerShellScript = (name: string): string => `# ${mark}
-$words = @('${name}') + @(foreach ($word in $args) { if ($word -is [array]) { $word -join ',' } else { "$word" } })
+$words = @('${name}') + @(foreach ($word in $args) { @($word) -join ',' })
 $encoded = [Convert]::ToBase64String([Text.Encoding]::UTF8.GetBytes($words -join [char]0))
 $starter = Join-Path $PSScriptRoot '${starterName}'
 if ($MyInvocation.ExpectingInput) { $input | node $starter --base64 $encoded } else { node $starter --base64 $encoded }

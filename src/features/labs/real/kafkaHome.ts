@@ -1,3 +1,4 @@
+import { spellingsOf, withoutScriptEnding } from '../../../base/text/commandNames';
 import { shellQuote } from '../../../base/text/shell';
 import { currentHost, fileSystem } from '../../../host/host';
 import { join } from '../../../host/paths';
@@ -40,13 +41,13 @@ export async function writeRecords(
     throw new RealClusterError(['The console producer for {0} exited with code {1}', topic, exitCode]);
 }
 
-/** Writes a wrapper script for each official tool into a folder, with and without `.sh`. */
+/** Writes a wrapper script for each official tool into a folder, with each spelling of its name. */
 export function writeToolWrappers({ bin }: KafkaHome, folder: string): void {
   fileSystem().makeFolder(folder, { recursive: true, mode: 0o700 });
   for (const name of fileSystem()
     .list(bin)
     .filter((each) => each.endsWith('.sh')))
-    for (const wrapperName of [name, name.slice(0, -'.sh'.length)]) {
+    for (const wrapperName of spellingsOf(withoutScriptEnding(name))) {
       // Symlinks do not work: the tools look for each other in the folder of $0, which would be the link's folder.
       fileSystem().write(join(folder, wrapperName), `#!/bin/sh\nexec ${shellQuote(join(bin, name))} "$@"\n`, {
         mode: 0o700,

@@ -3,6 +3,7 @@ import { constants, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Duplex, Writable } from 'node:stream';
+import { spellingsOf } from '../../../base/text/commandNames';
 import { shellQuote } from '../../../base/text/shell';
 import {
   type LabShell,
@@ -153,7 +154,7 @@ export class LabBash implements LabShell {
  */
 function script(tools: ReadonlyMap<string, { readonly readsInput: boolean }>): string {
   const functions = [...tools].flatMap(([name, { readsInput }]) =>
-    [name, `${name}.sh`].map((each) => `${each}() { kafka_lab_call ${readsInput} ${name} "$@"; }`),
+    spellingsOf(name).map((each) => `${each}() { kafka_lab_call ${readsInput} ${name} "$@"; }`),
   );
   return `
 kafka_lab_call() {
