@@ -15,6 +15,8 @@ export class ConsoleInput {
   private chunks: InputChunk[] = [];
   private collected: Uint8Array = new Uint8Array();
   private isReading = false;
+  private nextRead: NodeJS.Immediate | undefined;
+  private isCollecting = false;
 
   constructor(private readonly stream: NodeJS.ReadableStream) {}
 
@@ -22,7 +24,10 @@ export class ConsoleInput {
   take(): InputChunk {
     if (this.chunks.length === 0 && !this.isReading) {
       this.isReading = true;
-      this.stream.on('data', this.onData).on('end', this.onEnd).on('error', this.onEnd).resume();
+      // A console edits a line from the column at which the read began. So the command first prints its prompt.
+      this.nextRead = setImmediate(() => {
+        this.stream.on('data', this.onData).on('end', this.onEnd).on('error', this.onEnd).resume();
+      });
     }
     return this.chunks.shift() ?? 'nothing';
   }
@@ -30,10 +35,12 @@ export class ConsoleInput {
   /** Waits for the end of the input. `takeCollected` then returns it. @throws InputInterrupted */
   async collect(): Promise<void> {
     const pieces = new ChunkCollector(['Standard input']);
+    this.isCollecting = true;
     for (let chunk = this.take(); chunk !== 'end'; chunk = this.take()) {
       if (chunk !== 'nothing') pieces.add(chunk);
       else if (await currentCommand().sleep(longestSleepMs, () => this.chunks.length > 0)) throw new InputInterrupted();
     }
+    this.isCollecting = false;
     this.collected = pieces.bytes();
   }
 
@@ -47,11 +54,13 @@ export class ConsoleInput {
   release(): void {
     this.stopReading();
     this.chunks = [];
+    this.isCollecting = false;
   }
 
   private stopReading(): void {
     if (!this.isReading) return;
     this.isReading = false;
+    clearImmediate(this.nextRead);
     this.stream.off('data', this.onData).off('end', this.onEnd).off('error', this.onEnd).pause();
   }
 
@@ -61,6 +70,7 @@ export class ConsoleInput {
     const lines = endAt < 0 ? text : text.slice(0, endAt);
     if (lines !== '') this.chunks.push(Buffer.from(lines));
     if (endAt >= 0) this.onEnd();
+    else if (!this.isCollecting) this.stopReading();
   };
 
   private readonly onEnd = (): void => {
