@@ -87,11 +87,26 @@ const quickAsciiWidth = {
     })),
 };
 
+/**
+ * Gives an `import` of node:process the global object. esbuild's wrapper would read all its properties, and reading the
+ * title crashes Node in a console of Windows whose title is empty.
+ * @type {import('esbuild').Plugin}
+ */
+const globalProcess = {
+  name: 'global-process',
+  setup: ({ onResolve, onLoad }) => {
+    onResolve({ filter: /^node:process$/ }, ({ path, kind }) =>
+      kind === 'import-statement' ? { path, namespace: 'process' } : undefined,
+    );
+    onLoad({ filter: /^/, namespace: 'process' }, () => ({ contents: 'export default process;' }));
+  },
+};
+
 /** A library with its own dependencies, as one module. @param {string} name */
 async function libraryCode(name) {
   const contents =
     name === 'better-sqlite3' ? sqliteModuleSource : `module.exports = require(${JSON.stringify(name)});`;
-  const code = await bundle(contents, { plugins: name === 'cli-table3' ? [quickAsciiWidth] : [] });
+  const code = await bundle(contents, { plugins: name === 'cli-table3' ? [quickAsciiWidth] : [globalProcess] });
   // Loading child_process takes 3 ms. Commander needs it only for subcommands in other programs, and we have none.
   return name === 'commander' ? code.replace('require("node:child_process")', '{}') : code;
 }
