@@ -11,10 +11,36 @@ import type { Task } from './tasks';
 /** Runs an action as a new process of the host, which Ctrl-C does not reach. */
 export type StartProcess = (action: () => Promise<void>) => void;
 
+type Place = Pick<CommandState, 'folder' | 'environment'>;
+
+/** A running program of the computer. No method waits. */
+export interface StartedProgram {
+  /** It is set when the program has ended and all of its output has arrived. */
+  readonly exitCode: number | undefined;
+  readonly wantsInput: boolean;
+  readonly hasOutput: boolean;
+  giveInput(chunk: Uint8Array | 'end'): void;
+  takeOutput(): readonly { readonly stream: 1 | 2; readonly bytes: Uint8Array }[];
+  /** It does nothing if the program has ended. */
+  kill(): void;
+}
+
+/** The programs that are installed on the computer. */
+export interface ComputerPrograms {
+  /** The host's path of the program for a command's name; undefined if there is none. */
+  find(name: string, place: Place): string | undefined;
+  /**
+   * @param shared for each standard stream, whether the program gets that of this process instead of a pipe
+   * @throws CommandError
+   */
+  start(path: string, args: readonly string[], place: Place, shared: readonly boolean[]): StartedProgram;
+}
+
 /** What all subshells of a session share. */
 export interface Session {
   readonly tools: Pick<ShellTools, 'names' | 'run'>;
   readonly startProcess: StartProcess | undefined;
+  readonly programs: ComputerPrograms | undefined;
   /** Has the streams of the running line, or of the last one. */
   readonly own: { readonly streams: Streams };
   /** All jobs that run, also those of subshells. */

@@ -3,10 +3,10 @@ import type { CommandState } from '../interfaces/processes';
 import type { Shell, ShellTools } from '../interfaces/shell';
 import { currentCommand, runWithState } from '../process/commandState';
 import type { Streams } from '../terminal/streams';
-import type { StartProcess } from './context';
+import type { ComputerPrograms, StartProcess } from './context';
 import { PortableLabShell } from './labShell';
 import { needsMoreInput } from './needsMoreInput';
-import { ShellSession } from './shellSession';
+import { type SessionOptions, ShellSession } from './shellSession';
 import type { Sleep } from './tasks';
 
 /** What the prompt of `kafka-lab shell` needs beyond the `Host`. */
@@ -14,10 +14,12 @@ export interface PromptSupport {
   /** Runs one line with a `sleep` that reports only a Ctrl-C during this line. Default: the command's own sleep. */
   readonly withOwnInterrupt?: (runLine: (sleep: Sleep) => Promise<number>) => Promise<number>;
   readonly startProcess?: StartProcess;
+  /** Scripts get them too. Labs do not. */
+  readonly programs?: ComputerPrograms;
 }
 
 /** A `Shell` that needs no bash, only the `Host`. */
-export function portableShell({ withOwnInterrupt, startProcess }: PromptSupport = {}): Shell {
+export function portableShell({ withOwnInterrupt, startProcess, programs }: PromptSupport = {}): Shell {
   return {
     userShell: 'bash',
     startsPrograms: false,
@@ -25,9 +27,13 @@ export function portableShell({ withOwnInterrupt, startProcess }: PromptSupport 
     startForLab: (folder, tools, runTool, _linksFolder, timeoutMs) =>
       new PortableLabShell(folder, tools, runTool, timeoutMs),
     runScript: ({ bytes }, tools) =>
-      sessionOf(tools, { isInteractive: false }).runScript('script', toText(bytes), withoutInput(tools.streams)),
+      sessionOf(tools, { isInteractive: false, programs }).runScript(
+        'script',
+        toText(bytes),
+        withoutInput(tools.streams),
+      ),
     withPromptShell: async (tools, action) => {
-      const session = sessionOf(tools, { startProcess });
+      const session = sessionOf(tools, { startProcess, programs });
       const run = (line: string, lastExitCode: number) => {
         session.exitCode = lastExitCode;
         if (!withOwnInterrupt) return session.run(line, tools.streams);
@@ -55,7 +61,7 @@ function withoutInput(streams: Streams): Streams {
 
 function sessionOf(
   tools: ShellTools,
-  options: { isInteractive?: false; startProcess?: StartProcess | undefined },
+  options: Pick<SessionOptions, 'isInteractive' | 'startProcess' | 'programs'>,
 ): ShellSession {
   const { folder, environment } = currentCommand();
   return new ShellSession({ folder, environment, tools, ...options });

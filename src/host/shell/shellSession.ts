@@ -20,6 +20,8 @@ export interface SessionOptions {
   readonly tools: Session['tools'];
   /** With it, a job of `&` also runs between two lines. Without it, the job runs only while a line does. */
   readonly startProcess?: StartProcess | undefined;
+  /** Without it, the shell runs only the tools, its own commands and scripts. */
+  readonly programs?: Session['programs'];
   /** Whether a user types the lines. Then aliases work, and jobs are reported. Default: true. */
   readonly isInteractive?: boolean;
 }
@@ -110,8 +112,8 @@ export class ShellSession {
   private runInTask(streams: Streams, sleep: Sleep, action: (context: Context) => Promise<number>): Promise<number> {
     const { state, channels, scheduler, jobTasks } = this;
     const input = this.connect(streams);
-    const { tools, startProcess } = this.options;
-    const session: Session = { tools, startProcess, jobTasks, own: input };
+    const { tools, startProcess, programs } = this.options;
+    const session: Session = { tools, startProcess, programs, jobTasks, own: input };
     const shared = { state, channels, session, process: currentCommand(), runner: interpreter };
     const main = scheduler.start((task) => action({ ...shared, task, scratchFiles: [], loopDepth: 0, callDepth: 0 }));
     return scheduler.runUntilEnd(main, sleep);

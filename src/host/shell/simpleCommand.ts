@@ -2,6 +2,7 @@ import { shellText } from '../../base/text/shell';
 import { notFoundExitCode } from '../process/exitCodes';
 import { arrayArgument, assign } from './assignments';
 import { utilities } from './commands/borrowedPrograms';
+import { computerProgram } from './commands/computerPrograms';
 import { controlBuiltins } from './commands/control';
 import { declarationBuiltins } from './commands/declarations';
 import { launchers } from './commands/launchers';
@@ -170,6 +171,8 @@ export async function runWords(context: Context, [name = '', ...args]: readonly 
   const command = builtin ?? programs.get(ownName);
   try {
     if (command) return await command(context, args);
+    const program = computerProgram(context, name);
+    if (program) return await program(context, args);
     const script = findScript(context.state, name);
     if (script === undefined && !hasFolder(name))
       throw new CommandError(`${name}: command not found`, notFoundExitCode);
@@ -190,6 +193,10 @@ function withoutSystemFolder(name: string): string {
 /** See `Runner`. */
 export function kindOf(context: Context, name: string): 'builtin' | 'file' | undefined {
   if (builtins.has(name)) return 'builtin';
-  const exists = programs.has(withoutSystemFolder(name)) || toolNamed(context, name) || findScript(context.state, name);
+  const exists =
+    programs.has(withoutSystemFolder(name)) ||
+    toolNamed(context, name) ||
+    computerProgram(context, name) ||
+    findScript(context.state, name);
   return exists ? 'file' : undefined;
 }

@@ -8,6 +8,7 @@ import { shellPath } from '../../shell/shellPaths';
 import type { Sleep } from '../../shell/tasks';
 import { withTypedPaths } from '../../shell/typedPaths';
 import { forgetInterrupt, sleepUntilSignal, survivingInterrupts } from '../signals';
+import { windowsPrograms } from './windowsPrograms';
 
 /** How often a waiting job checks whether it can continue, ms. */
 const jobPollMs = 20;
@@ -17,6 +18,7 @@ const portable = portableShell({
     forgetInterrupt();
     return runLine(sleepUntilSignal).finally(forgetInterrupt);
   },
+  programs: windowsPrograms,
   startProcess: (job) => void runWithState({ ...currentCommand(), sleep: sleepWithoutSignals }, job),
 });
 

@@ -1,7 +1,7 @@
 import { toText } from '../../../base/bytes';
 import { decodedText, isWindowsText } from '../../../base/text/textEncoding';
 import { fileSystem } from '../../host';
-import { notFoundExitCode } from '../../process/exitCodes';
+import { cannotExecuteExitCode, notFoundExitCode } from '../../process/exitCodes';
 import { isTerminal, readWholeFile } from '../channels';
 import { type Command, type Context, calledContext, readAll } from '../context';
 import { CommandError, Leave, onFile, usageExitCode } from '../errors';
@@ -12,10 +12,9 @@ import { newState, type ShellState } from '../shellState';
 import { runToEnd } from '../subshell';
 import { applyOptions } from './settings';
 
-const cannotExecuteExitCode = 126;
 const bashLine = /^#!.*\b(?:ba|da)?sh\b/;
 
-/** The path of the script that a command's name stands for. The other programs in PATH cannot be run. */
+/** The path of the script that a command's name stands for. */
 export function findScript({ folder, variables }: ShellState, name: string): string | undefined {
   if (hasFolder(name)) return fileSystem().exists(hostPath(folder, name)) ? name : undefined;
   return searchFolders(variables.get('PATH') ?? '')
