@@ -157,7 +157,12 @@ export function withRemovableFile(
   let lock: FileLock | undefined;
   try {
     withExclusiveLock(path, (db) => {
-      if (db) prepare?.(db);
+      try {
+        if (db) withSqliteErrors(path, () => prepare?.(db));
+      } catch (error) {
+        // Some damage shows only after the lock was taken.
+        if (!(error instanceof DamagedFileError)) throw error;
+      }
       if (fileSystem().canRemoveOpenFiles) return action();
       // Windows needs the file closed, and that ends SQLite's lock. The replacement lock takes over before that.
       lock = tryToLock(replacementLockOf(path));
