@@ -22,3 +22,16 @@ function shellWord(word: string): string {
   });
   return `$'${escaped.join('')}'`;
 }
+
+/**
+ * Quotes a text as one word for cmd and PowerShell. If they would expand it or end it early, it gets PowerShell's
+ * single quotes, which cmd does not know.
+ */
+export function windowsQuote(word: string): string {
+  return /["$%`]|\\$/.test(word) ? `'${word.replaceAll("'", "''")}'` : `"${word}"`;
+}
+
+/** Joins words into a command line for cmd and PowerShell. */
+export function windowsText(words: readonly string[]): string {
+  return words.map((word) => (/^[\p{L}\p{N}_+=:./\\-]+$/u.test(word) ? word : windowsQuote(word))).join(' ');
+}

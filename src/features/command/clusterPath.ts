@@ -4,6 +4,7 @@ import { activeLab } from '../../storage/locations/clusterPaths';
 import { isDrillRunning } from '../../storage/locations/drillFolder';
 import { pathExists } from '../../storage/store/clusterFile';
 import { type CliContext, CliRefusal } from './context';
+import { usesWindowsShell } from './shownCommands';
 
 /**
  * Returns the path for a new cluster. Commands can use a cluster of a parent folder, but they must not replace it.
@@ -16,6 +17,11 @@ import { type CliContext, CliRefusal } from './context';
 export function newClusterPath({ path, ownPath, home }: CliContext): string {
   if (path === ownPath || activeLab(home) !== undefined || whyClusterUntrusted(path, home) !== undefined)
     return ownPath;
+  if (usesWindowsShell())
+    throw new CliRefusal([
+      '{0}. Replace it from there, or set the variable KAFKA_LAB_HOME to .kafka-lab to create another one here',
+      inParentFolder(path),
+    ]);
   throw new CliRefusal([
     '{0}. Replace it from there, or make another one here: KAFKA_LAB_HOME=.kafka-lab kafka-lab init',
     inParentFolder(path),

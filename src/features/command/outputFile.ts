@@ -1,4 +1,6 @@
 import { includesText } from '../../base/bytes';
+import type { Phrase } from '../../base/text/phrase';
+import { whyNameIsInvalid } from '../../host/files/fileErrors';
 import { fileSystem } from '../../host/host';
 import type { SystemError } from '../../host/interfaces/files';
 import { pathToOpen } from '../../host/process/commandState';
@@ -24,7 +26,8 @@ export function writeOutput(path: string, text: string, marker: string): void {
   } catch (error) {
     if (error instanceof CliRefusal) throw error;
     const code = String((error as SystemError).code);
-    throw new CliRefusal(["{0} can't be written: {1}", path, code === 'ENOENT' ? ['its folder does not exist'] : code]);
+    const reason: Phrase = code === 'ENOENT' ? ['its folder does not exist'] : (whyNameIsInvalid(error) ?? code);
+    throw new CliRefusal(["{0} can't be written: {1}", path, reason]);
   }
 }
 

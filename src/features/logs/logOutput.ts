@@ -1,5 +1,6 @@
 import { logTime } from '../../base/jvm/dates';
 import { printEnvelope } from '../../base/text/envelope';
+import { whyNameIsInvalid } from '../../host/files/fileErrors';
 import { WakeUp } from '../../host/files/wakeUp';
 import { currentHost, fileSystem } from '../../host/host';
 import type { SystemError } from '../../host/interfaces/files';
@@ -146,7 +147,9 @@ function withWriteErrors(folder: string, write: () => void): void {
     write();
   } catch (error) {
     const { code } = error as SystemError;
-    throw code === undefined ? error : new CliRefusal(["{0} can't be written: {1}", folder, code]);
+    throw code === undefined
+      ? error
+      : new CliRefusal(["{0} can't be written: {1}", folder, whyNameIsInvalid(error) ?? code]);
   }
 }
 

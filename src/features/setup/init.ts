@@ -3,7 +3,6 @@ import { isReadByBroker } from '../../base/profiles/configs/pluginConfigs';
 import type { Profile, ProfileId } from '../../base/profiles/profile';
 import { modeNames, profiles } from '../../base/profiles/profiles';
 import { countPhrase, type Phrase } from '../../base/text/phrase';
-import { shellText } from '../../base/text/shell';
 import { unseededRandom } from '../../host/process/commandState';
 import { checkServerProperties } from '../../sim/cluster/configs/checkServerProperties';
 import { controllerOf } from '../../sim/cluster/controllers';
@@ -15,6 +14,7 @@ import { newClusterPath, requireNoLabHere } from '../command/clusterPath';
 import { type CliContext, CliUsageError, causeOf } from '../command/context';
 import { localized } from '../command/language';
 import { printWrapped } from '../command/output';
+import { suggestedCommand } from '../command/suggestedCommand';
 import { anonymize } from '../like/anonymous';
 import { planCopy, saveCopy } from '../like/copy';
 import { likelyProfile } from '../like/likelyProfile';
@@ -54,7 +54,7 @@ export async function initCluster(context: CliContext, options: InitOptions): Pr
     throw new CliUsageError(["option '{0}' needs '{1}'", '--command-config', '--like']);
   if (!options.force) requireNoLabHere(context);
   // Reading a big cluster takes a while, so check first that the copy can be saved.
-  const forceCommand = shellText(['kafka-lab', ...context.argv, '--force']);
+  const forceCommand = suggestedCommand(['kafka-lab', ...context.argv, '--force']);
   if (options.like) requireUsablePath(newClusterPath(context), options.force === true, forceCommand);
   const original = options.like && (await readOriginal(context, options.like, options.commandConfig));
   const toCopy = original && options.anonymous ? anonymize(original) : original;

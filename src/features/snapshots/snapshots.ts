@@ -4,6 +4,7 @@ import { shellText } from '../../base/text/shell';
 import { tableLines } from '../../base/text/table';
 import { timeText } from '../../base/text/timeText';
 import { DamagedFileError } from '../../host/files/fileErrors';
+import { fileSystem } from '../../host/host';
 import {
   deleteSnapshot,
   importedSnapshotName,
@@ -22,14 +23,19 @@ import type { FormatOption } from '../command/output';
 /** `kafka-lab snapshot save` */
 export function takeSnapshot(context: CliContext, name: string, { force }: { readonly force?: boolean }): void {
   // `kafka-lab import` saves the first state under this name, so that `kafka-lab reset` can return to it.
-  if (name === importedSnapshotName)
+  if (isSameName(name, importedSnapshotName))
     throw new CliRefusal(['The name {0} is reserved for kafka-lab reset. Choose another name', name]);
   const forceCommand = `kafka-lab snapshot save --force ${name}`;
-  if (!force && snapshotsOf(context.path).some((each) => each.name === name))
-    throw new CliRefusal(['Snapshot {0} already exists. Replace it with: {1}', name, forceCommand]);
+  const existing = force ? undefined : snapshotsOf(context.path).find((each) => isSameName(each.name, name));
+  if (existing)
+    throw new CliRefusal(['Snapshot {0} already exists. Replace it with: {1}', existing.name, forceCommand]);
   // The last argument is the command to suggest if the snapshot exists. Undefined allows replacing the snapshot.
   saveSnapshot(context.path, name, context.wallClock, force ? undefined : forceCommand);
   context.out(localized(context, ['Saved snapshot {0}. To return to it: kafka-lab snapshot restore {0}', name]));
+}
+
+function isSameName(one: string, other: string): boolean {
+  return fileSystem().ignoresCase ? one.toLowerCase() === other.toLowerCase() : one === other;
 }
 
 /** `kafka-lab snapshot restore` */

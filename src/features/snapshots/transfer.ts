@@ -1,4 +1,3 @@
-import { shellText } from '../../base/text/shell';
 import { fileSystem } from '../../host/host';
 import { absolutePath } from '../../host/process/commandState';
 import { restoreCluster, saveCluster } from '../../storage/files/savedClusters';
@@ -9,6 +8,7 @@ import { isClusterFile, pathExists, requireCluster } from '../../storage/store/c
 import { newClusterPath, requireNoLabHere } from '../command/clusterPath';
 import { type CliContext, CliRefusal } from '../command/context';
 import { printWrapped } from '../command/output';
+import { suggestedCommand } from '../command/suggestedCommand';
 import { mayBePackedLab, packLab, unpackLab } from '../labs/packedLab';
 
 export interface ForceOption {
@@ -19,7 +19,7 @@ export interface ForceOption {
 export function exportToFile(context: CliContext, file: string, options: ForceOption): void {
   const path = absolutePath(file);
   const lab = activeLab(context.home);
-  const importCommand = shellText(['kafka-lab', 'import', file]);
+  const importCommand = suggestedCommand(['kafka-lab', 'import', file]);
   if (lab !== undefined && lab !== drillLabId) {
     packLab(context.home, lab, path, forceHint(['export'], file, options));
     return printWrapped(context, [
@@ -68,5 +68,5 @@ export function importCluster(
  * --force. A function that gets undefined as its hint replaces the target.
  */
 function forceHint(command: readonly string[], file: string, { force }: ForceOption): string | undefined {
-  return force ? undefined : shellText(['kafka-lab', ...command, file, '--force']);
+  return force ? undefined : suggestedCommand(['kafka-lab', ...command, file, '--force']);
 }

@@ -119,6 +119,16 @@ function checkPermissions(path: string): ClusterFileError | undefined {
 /** The `code` of a SystemError for a name that Windows cannot store. */
 export const invalidNameCode = 'EBADNAME';
 
+const invalidNameReason: Message = [
+  'Windows does not allow names such as CON or NUL, the characters {0}, or a dot or space at the end of a name',
+  '< > : " | ? *',
+];
+
+/** The reason if an error is about a name that Windows cannot store; otherwise undefined. */
+export function whyNameIsInvalid(error: unknown): Message | undefined {
+  return codeOf(error) === invalidNameCode ? invalidNameReason : undefined;
+}
+
 function fromSystemError(path: string, access: 'read' | 'written', error: unknown): ClusterFileError | undefined {
   const code = codeOf(error);
   if (code === undefined || (error as SystemError).syscall === undefined) return undefined;
@@ -134,10 +144,7 @@ function fromSystemError(path: string, access: 'read' | 'written', error: unknow
     case 'EFBIG':
       return diskFullError(path);
     case invalidNameCode:
-      return accessError(access, path, [
-        'Windows does not allow names such as CON or NUL, the characters {0}, or a dot or space at the end of a name',
-        '< > : " | ? *',
-      ]);
+      return accessError(access, path, invalidNameReason);
     case 'EROFS':
       return accessError(access, path, ['it is on a read-only disk']);
     case 'ELOOP':

@@ -33,8 +33,9 @@ export async function inScratchFolder<T>(
   } catch (error) {
     if (!isDiskFull(error, folder)) throw error;
     throw new ClusterFileError([
-      'The temporary folder {0} is full. Free some space, or set TMPDIR to another folder',
+      'The temporary folder {0} is full. Free some space, or set {1} to another folder',
       currentHost().user.tempFolder,
+      tempVariable(),
     ]);
   } finally {
     removeScratchFolder(folder);
@@ -88,9 +89,14 @@ export function makeScratchFolder(purpose: string): string {
   } catch (error) {
     const reason = (error as Error).message.replace(/, mkdtemp.*/, '');
     throw new ClusterFileError([
-      'No folder for a temporary cluster can be created in {0} ({1}). Set TMPDIR to a writable folder',
+      'No folder for a temporary cluster can be created in {0} ({1}). Set {2} to a writable folder',
       currentHost().user.tempFolder,
       reason,
+      tempVariable(),
     ]);
   }
+}
+
+function tempVariable(): string {
+  return currentHost().user.tempVariable ?? 'TMPDIR';
 }

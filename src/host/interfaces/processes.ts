@@ -59,7 +59,11 @@ export interface User {
   /** @throws Error if the account has no name */
   readonly name: string;
   readonly homeFolder: string;
+  /** The folder for the data of programs, if the system has another one than ~/.local/share. */
+  readonly dataFolder?: string | undefined;
   readonly tempFolder: string;
+  /** The environment variable that selects `tempFolder`. Default: TMPDIR. */
+  readonly tempVariable?: string;
 }
 
 /** A shell asks for the completions of a line. */

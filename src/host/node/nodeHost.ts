@@ -127,7 +127,11 @@ const user: User = {
   get homeFolder() {
     return homedir();
   },
+  get dataFolder() {
+    return isWindows ? process.env.LOCALAPPDATA : undefined;
+  },
   get tempFolder() {
     return tmpdir();
   },
+  tempVariable: isWindows ? 'TEMP' : 'TMPDIR',
 };

@@ -1,5 +1,5 @@
 import type { Message } from '../../base/text/phrase';
-import { shellQuote } from '../../base/text/shell';
+import { shellQuote, windowsQuote } from '../../base/text/shell';
 import { replaceText } from '../../host/files/wholeText';
 import { currentHost, fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
@@ -8,12 +8,11 @@ import { clusterFileIn, homeFolderName, labsFolderName } from './clusterPaths';
 
 const maxRecentFolders = 10;
 
-/** The user's folder for kafka-lab (XDG base directory specification). */
+/** The user's folder for kafka-lab (XDG base directory specification, or LOCALAPPDATA on Windows). */
 export function userFolder(): string {
-  return join(
-    currentCommand().environment.XDG_DATA_HOME || join(currentHost().user.homeFolder, '.local', 'share'),
-    'kafka-lab',
-  );
+  const { user } = currentHost();
+  const { XDG_DATA_HOME } = currentCommand().environment;
+  return join(XDG_DATA_HOME || user.dataFolder || join(user.homeFolder, '.local', 'share'), 'kafka-lab');
 }
 
 const listFile = (): string => join(userFolder(), 'clusters');
@@ -40,12 +39,17 @@ export function withRecentFolders(message: Message): Message {
   const folders = recentFolders();
   const [lastCluster, ...otherClusters] = folders.filter(hasCluster);
   const [lastLab, ...otherLabs] = folders.filter(hasLabs);
+  const isForWindows = currentHost().shell.userShell === 'windows';
+  const quote = isForWindows ? windowsQuote : shellQuote;
   let text = message;
   if (lastCluster)
-    text = ['{0}. Your last cluster is in {1}. Open it with: cd {2}', text, lastCluster, shellQuote(lastCluster)];
+    text = ['{0}. Your last cluster is in {1}. Open it with: cd {2}', text, lastCluster, quote(lastCluster)];
   if (otherClusters.length > 0) text = ['{0}. Others are in: {1}', text, otherClusters.join(', ')];
-  if (lastLab)
-    text = ['{0}. Your last lab is in {1}. Open it with: cd {2} && kafka-lab lab', text, lastLab, shellQuote(lastLab)];
+  // PowerShell 5 has no &&.
+  const labSentence = isForWindows
+    ? '{0}. Your last lab is in {1}. Open it with cd {2}, and then run: kafka-lab lab'
+    : '{0}. Your last lab is in {1}. Open it with: cd {2} && kafka-lab lab';
+  if (lastLab) text = [labSentence, text, lastLab, quote(lastLab)];
   if (otherLabs.length > 0) text = ['{0}. Other labs are in: {1}', text, otherLabs.join(', ')];
   return text;
 }

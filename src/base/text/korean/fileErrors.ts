@@ -17,8 +17,8 @@ export const fileErrorSentences = {
     '다른 명령이나 프로그램이 {0}{을/를} 사용 중입니다. 종료한 뒤 다시 시도하세요',
   'Windows does not allow names such as CON or NUL, the characters {0}, or a dot or space at the end of a name':
     'Windows에서는 CON, NUL 같은 이름, {0} 문자가 들어간 이름, 마침표나 공백으로 끝나는 이름을 쓸 수 없습니다',
-  'No folder for a temporary cluster can be created in {0} ({1}). Set TMPDIR to a writable folder':
-    '{0}에 임시 클러스터용 폴더를 만들 수 없습니다({1}). TMPDIR을 쓰기 가능한 폴더로 지정하세요',
+  'No folder for a temporary cluster can be created in {0} ({1}). Set {2} to a writable folder':
+    '{0}에 임시 클러스터용 폴더를 만들 수 없습니다({1}). {2}{을/를} 쓰기 가능한 폴더로 지정하세요',
   '{0} was imported, and the snapshot {1} no longer exists. Import it again with: kafka-lab import FILE --force':
     '{0}{은/는} 불러온 클러스터인데 스냅샷 {1}{이/가} 없어졌습니다. 다시 불러오기: kafka-lab import FILE --force',
   '{0} was created by an old kafka-lab that did not store its options. Replace it with: kafka-lab init --force':

@@ -24,6 +24,8 @@ export const refusalSentences = {
   '{0}. Your last cluster is in {1}. Open it with: cd {2}':
     '{0}. 마지막으로 사용한 클러스터는 {1}에 있습니다. 이동하기: cd {2}',
   '{0}. Others are in: {1}': '{0}. 다른 클러스터: {1}',
+  '{0}. Your last lab is in {1}. Open it with cd {2}, and then run: kafka-lab lab':
+    '{0}. 마지막으로 진행한 실습은 {1}에 있습니다. cd {2} 명령으로 이동한 뒤 실행하세요: kafka-lab lab',
   '{0}. Your last lab is in {1}. Open it with: cd {2} && kafka-lab lab':
     '{0}. 마지막으로 진행한 실습은 {1}에 있습니다. 이어서 하기: cd {2} && kafka-lab lab',
   '{0}. Other labs are in: {1}': '{0}. 다른 실습: {1}',

@@ -82,8 +82,8 @@ export const verdictSentences = {
   '"killed" is an assumption for broker {0}. The source shows only its absence.':
     '브로커 {0}의 프로세스 상태는 가정한 것입니다. 원본에서는 클러스터에 없다는 것만 알 수 있습니다.',
   'Restarting brokers': '브로커 재시작 중',
-  'The temporary folder {0} is full. Free some space, or set TMPDIR to another folder':
-    '임시 폴더 {0}의 공간이 부족합니다. 공간을 확보하거나 TMPDIR을 다른 폴더로 지정하세요',
+  'The temporary folder {0} is full. Free some space, or set {1} to another folder':
+    '임시 폴더 {0}의 공간이 부족합니다. 공간을 확보하거나 {1}{을/를} 다른 폴더로 지정하세요',
   'This is a copy. Its addresses and links are not those of the real cluster.':
     '이 클러스터는 사본입니다. 주소와 네트워크 연결은 실제 클러스터와 다릅니다.',
   'This is a copy. It has no members of the real group, and its offsets may be incomplete.':

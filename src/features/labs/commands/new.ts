@@ -1,3 +1,4 @@
+import { whyNameIsInvalid } from '../../../host/files/fileErrors';
 import { fileSystem } from '../../../host/host';
 import type { SystemError } from '../../../host/interfaces/files';
 import { pathToOpen } from '../../../host/process/commandState';
@@ -19,7 +20,9 @@ export function createLab(context: CliContext, name: string): void {
   } catch (error) {
     const { code, message } = error as SystemError;
     throw new CliRefusal(
-      code === 'EEXIST' ? ['There is a file {0} already', file] : ["{0} can't be written: {1}", file, message],
+      code === 'EEXIST'
+        ? ['There is a file {0} already', file]
+        : ["{0} can't be written: {1}", file, whyNameIsInvalid(error) ?? message],
     );
   }
   context.out(localized(context, ['Wrote {0}. Change it, then check it: kafka-lab lab lint {0} --yes', file]));
