@@ -49,6 +49,13 @@ test('commands replace and remove the cluster', async (computer) => {
   assert.deepEqual(readdirSync(computer.environment.TEMP!), []);
 });
 
+test('a path may have more than 260 characters', async (computer) => {
+  const environment = { KAFKA_LAB_HOME: computer.path(`${'a'.repeat(150)}/${'b'.repeat(150)}`) };
+  for (const command of [init, create('a'), 'kafka-lab snapshot save one', create('b'), 'kafka-lab snapshot restore one'])
+    await computer.output(command, { environment });
+  assert.equal(await computer.output(listTopics, { environment }), 'a\n');
+});
+
 test('impossible names get a message', async (computer) => {
   await play(computer, init);
   for (const command of ['kafka-lab snapshot save con', 'kafka-lab export at10:30.klab', 'kafka-lab export what?']) {

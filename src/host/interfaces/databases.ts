@@ -30,6 +30,8 @@ export interface Databases {
   open(path: string, options?: { readonly timeoutMs?: number; readonly isReadOnly?: true }): Connection;
   /** A database in memory: empty, or a copy of a file that has no write-ahead log. */
   inMemory(file?: Uint8Array, options?: { readonly isReadOnly: true }): Connection;
+  /** The form of a path for SQL statements that name a file. Default: the path itself. */
+  nameInSql?(path: string): string;
   /** All connections are in one thread, so none can release a lock while a command blocks that thread. */
   readonly isWaitingUseless?: true;
 }

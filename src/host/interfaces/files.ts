@@ -83,7 +83,10 @@ export interface FileSystem {
   removeEmptyFolder(path: string): void;
   /** Removes a folder with its content, if it exists. */
   removeTree(path: string): void;
-  /** Reports changes in a folder until `close` or an error. It does not keep the process alive. */
+  /**
+   * Reports changes in a folder until `close` or an error. It does not keep the process alive. It throws on a system
+   * that does not report changes reliably.
+   */
   watch(folder: string, onChange: () => void, onError: () => void): { close(): void };
 
   makeLink(target: string, path: string): void;

@@ -17,7 +17,7 @@ import { windowsShell } from './shell/windowsShell';
 import { beforeSignalEnd, sleepUntilSignal } from './signals';
 import { nodeTerminal } from './terminal/nodeTerminal';
 import { closeAllConnections, rememberConnection } from './windows/openConnections';
-import { windowsFiles } from './windows/windowsFiles';
+import { nameForSqlite, windowsFiles } from './windows/windowsFiles';
 import { isRunningOnWindows, onSuddenEndOnWindows, windowsIdentity } from './windows/windowsProcesses';
 
 const isWindows = process.platform === 'win32';
@@ -63,9 +63,12 @@ const bash: Shell = {
   needsMoreInput: (text) => isOpenInBash(text),
 };
 
+const nameInSql = (path: string): string => (isWindows ? nameForSqlite(path) : path);
+
 const databases: Databases = {
+  nameInSql,
   open: (path, { timeoutMs = 5000, isReadOnly = false } = {}) => {
-    const connection = new Database(path, { fileMustExist: true, timeout: timeoutMs, readonly: isReadOnly });
+    const connection = new Database(nameInSql(path), { fileMustExist: true, timeout: timeoutMs, readonly: isReadOnly });
     if (isWindows) rememberConnection(connection);
     return connection;
   },

@@ -23,7 +23,7 @@ const sealBytes = 20;
  * The copy is a single file, without a write-ahead log (`-wal`).
  */
 export function copyInto(db: Connection, path: string): void {
-  db.prepare('VACUUM INTO ?').run(path);
+  db.prepare('VACUUM INTO ?').run(currentHost().databases.nameInSql?.(path) ?? path);
   withFileErrors(path, 'written', () =>
     withFile(path, 'change', (file) => {
       const digest = currentHost().algorithms.hash('sha256');

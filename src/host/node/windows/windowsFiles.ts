@@ -1,4 +1,5 @@
 import { closeSync, constants, openSync, realpathSync, renameSync } from 'node:fs';
+import { toNamespacedPath } from 'node:path';
 import type { FileLock, FileSystem, SystemError } from '../../interfaces/files';
 import { nodeFiles } from '../nodeFiles';
 import { sleepSync } from '../runningProcess';
@@ -26,6 +27,14 @@ export const windowsFiles: FileSystem = withWindowsRules(
   },
   sleepSync,
 );
+
+/** Windows allows 259 characters in an ordinary path. SQLite adds a suffix for its journals. */
+const maxOrdinaryLength = 259 - '-journal'.length;
+
+/** Gives a long path the prefix that lifts this limit. Node adds the prefix itself, but SQLite does not. */
+export function nameForSqlite(path: string): string {
+  return path.length > maxOrdinaryLength ? toNamespacedPath(path) : path;
+}
 
 /** Windows closes the files of a process that ends, and then removes this one. */
 function tryToLock(path: string): FileLock | undefined {
