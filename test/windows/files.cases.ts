@@ -51,7 +51,13 @@ test('commands replace and remove the cluster', async (computer) => {
 
 test('a path may have more than 260 characters', async (computer) => {
   const environment = { KAFKA_LAB_HOME: computer.path(`${'a'.repeat(150)}/${'b'.repeat(150)}`) };
-  for (const command of [init, create('a'), 'kafka-lab snapshot save one', create('b'), 'kafka-lab snapshot restore one'])
+  for (const command of [
+    init,
+    create('a'),
+    'kafka-lab snapshot save one',
+    create('b'),
+    'kafka-lab snapshot restore one',
+  ])
     await computer.output(command, { environment });
   assert.equal(await computer.output(listTopics, { environment }), 'a\n');
 });
@@ -174,7 +180,7 @@ test('messages suggest commands that cmd can run', async (computer) => {
   const file = computer.path('내 파일.klab');
   await computer.output(['kafka-lab', 'export', file]);
   const { stderr } = await computer.run(['kafka-lab', 'export', file]);
-  assert.equal((await computer.cmd(/Replace it with: (.*)/.exec(stderr)![1]!)).exitCode, 0, stderr);
+  assert.match(await computer.type(/Replace it with: (.*)/.exec(stderr)![1]!), /Wrote the cluster/);
   const elsewhere = await computer.run('kafka-lab status', { folder: '..' });
   assert.ok(elsewhere.stderr.includes(`Open it with: cd "${computer.folder}"`), elsewhere.stderr);
   assert.ok(existsSync(join(computer.environment.LOCALAPPDATA!, 'kafka-lab', 'clusters')));

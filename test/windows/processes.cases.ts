@@ -79,6 +79,17 @@ test('a consumer stays in its group while it runs, and not after it was killed',
   assert.deepEqual(readdirSync(computer.environment.TEMP!), []);
 });
 
+test('a producer that waits for input ends after Ctrl-C, and keeps its records', async (computer) => {
+  await createOrders(computer);
+  const consumer = computer.start(consume);
+  const [producer, sendSignal] = startWithSignal(computer, `kafka-console-producer ${server} --topic orders`, 'SIGINT');
+  producer.child.stdin.write('second\n');
+  await consumer.waitFor(/second/);
+  sendSignal();
+  assert.equal((await producer.answer).exitCode, 130);
+  assert.equal(await computer.output(`kafka-get-offsets ${server} --topic orders`), 'orders:0:2\n');
+});
+
 test('log --follow notices the changes of a command that keeps the file open', async (computer) => {
   await createOrders(computer);
   const [log, sendSignal] = startWithSignal(computer, 'kafka-lab log 1 --follow', 'SIGINT');
