@@ -158,7 +158,7 @@ function writeAndSync(path: string, bytes: Uint8Array): void {
 
 function moveIntoPlace(draft: string, path: string, mayReplace: boolean, forceCommand: string): void {
   if (mayReplace && pathExists(path)) {
-    // The journal is merged first, so the existing cluster keeps all changes if the command is killed before the rename.
+    // The merge comes first, so the existing cluster keeps all changes if the command is killed before the rename.
     withRemovableFile(path, mergeJournal, () => {
       for (const journal of journalsOf(path)) fileSystem().removeIfExists(journal);
       fileSystem().rename(draft, path);
