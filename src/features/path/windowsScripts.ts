@@ -22,24 +22,17 @@ process.argv = [process.argv[0], ...command];
 require(${JSON.stringify(launcher)});
 `;
 
-/**
- * If the command's name was typed in quotes, %~dp0 is right only in a subroutine. The failing `goto` ends the batch
- * file before Node starts, so that cmd asks no question after Ctrl-C.
- */
+/** If the command's name was typed in quotes, %~dp0 is right only in a subroutine. */
 const batchFile = (name: string): string =>
-  [
-    '@echo off',
-    `rem ${mark}`,
-    'goto run',
-    ':locate',
-    'set "kafka_lab_folder=%~dp0"',
-    'exit /b',
-    ':run',
-    'setlocal',
-    'call :locate',
-    `endlocal & goto missing 2>nul || ver >nul & node "%kafka_lab_folder%${starterName}" ${name} %*`,
-    '',
-  ].join('\r\n');
+  `@echo off
+rem ${mark}
+setlocal DisableDelayedExpansion
+call :locate
+node "%kafka_lab_folder%${starterName}" ${name} %*
+exit /b %errorlevel%
+:locate
+set "kafka_lab_folder=%~dp0"
+`.replaceAll('\n', '\r\n');
 
 /** PowerShell turns `a,b` into an array. Before 7.3, it also drops the quotes inside the arguments of a program. */
 const powerShellScript = (name: string): string => `# ${mark}
