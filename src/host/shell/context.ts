@@ -39,6 +39,8 @@ export interface ComputerPrograms {
 /** What all subshells of a session share. */
 export interface Session {
   readonly tools: Pick<ShellTools, 'names' | 'run'>;
+  /** Further programs. They replace the shell's programs of the same name. */
+  readonly extraPrograms: ReadonlyMap<string, Command>;
   readonly startProcess: StartProcess | undefined;
   readonly programs: ComputerPrograms | undefined;
   /** Has the streams of the running line, or of the last one. */

@@ -18,6 +18,7 @@ export interface SessionOptions {
   readonly folder: string;
   readonly environment: Environment;
   readonly tools: Session['tools'];
+  readonly extraPrograms?: Session['extraPrograms'];
   /** With it, a job of `&` also runs between two lines. Without it, the job runs only while a line does. */
   readonly startProcess?: StartProcess | undefined;
   /** Without it, the shell runs only the tools, its own commands and scripts. */
@@ -73,7 +74,9 @@ export class ShellSession {
   /** The names of all commands, for the Tab key. */
   commandNames(): readonly string[] {
     const { functions, aliases } = this.state;
-    return [...new Set([...this.options.tools.names, ...ownCommandNames, ...functions.keys(), ...aliases.keys()])];
+    const { tools, extraPrograms } = this.options;
+    const names = [...tools.names, ...ownCommandNames, ...(extraPrograms?.keys() ?? [])];
+    return [...new Set([...names, ...functions.keys(), ...aliases.keys()])];
   }
 
   /**
@@ -112,8 +115,8 @@ export class ShellSession {
   private runInTask(streams: Streams, sleep: Sleep, action: (context: Context) => Promise<number>): Promise<number> {
     const { state, channels, scheduler, jobTasks } = this;
     const input = this.connect(streams);
-    const { tools, startProcess, programs } = this.options;
-    const session: Session = { tools, startProcess, programs, jobTasks, own: input };
+    const { tools, startProcess, programs, extraPrograms = new Map() } = this.options;
+    const session: Session = { tools, startProcess, programs, extraPrograms, jobTasks, own: input };
     const shared = { state, channels, session, process: currentCommand(), runner: interpreter };
     const main = scheduler.start((task) => action({ ...shared, task, scratchFiles: [], loopDepth: 0, callDepth: 0 }));
     return scheduler.runUntilEnd(main, sleep);

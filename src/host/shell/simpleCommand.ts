@@ -168,7 +168,7 @@ export async function runWords(context: Context, [name = '', ...args]: readonly 
   if (tool !== undefined) return runTool(context, tool, args);
   const ownName = withoutSystemFolder(name);
   const builtin = builtins.get(ownName);
-  const command = builtin ?? programs.get(ownName);
+  const command = builtin ?? context.session.extraPrograms.get(ownName) ?? programs.get(ownName);
   try {
     if (command) return await command(context, args);
     const program = computerProgram(context, name);
@@ -195,6 +195,7 @@ export function kindOf(context: Context, name: string): 'builtin' | 'file' | und
   if (builtins.has(name)) return 'builtin';
   const exists =
     programs.has(withoutSystemFolder(name)) ||
+    context.session.extraPrograms.has(name) ||
     toolNamed(context, name) ||
     computerProgram(context, name) ||
     findScript(context.state, name);

@@ -2,20 +2,29 @@ import { useState } from 'preact/hooks';
 import type { Phrase } from '../../base/text/phrase';
 import { Dialog } from '../page/dialog';
 import { engine } from '../page/engineClient';
+import { useObservable } from '../page/observable';
 import { translate } from '../page/preferences';
 import { Problem } from '../page/problem';
-import { activePlace } from '../terminal/page/openTerminals';
+import { activePlace, editRequests } from '../terminal/page/openTerminals';
 import type { UserFile } from './fileService';
 import { addFile } from './transfers';
 
 interface EditorProps {
   /** Undefined for a new file. */
-  readonly file: UserFile | undefined;
+  readonly file: Pick<UserFile, 'name' | 'path'> | undefined;
   readonly savedText: string;
   readonly onClose: () => void;
 }
 
-/** A plain text editor, because the terminal has none. */
+/** The editor for the file that a command such as `nano` has opened. */
+export function RequestedEditor() {
+  const [request] = useObservable(editRequests);
+  if (!request) return null;
+  const { file, close } = request;
+  return <EditorDialog key={file} file={file} savedText={file.text} onClose={close} />;
+}
+
+/** A plain text editor. */
 export function EditorDialog({ file, savedText, onClose }: EditorProps) {
   const [name, setName] = useState('');
   const [text, setText] = useState(savedText);

@@ -10,6 +10,7 @@ import { Problem } from '../page/problem';
 import { useEngineAnswer } from '../page/useEngineAnswer';
 import { EraseButton } from '../storage/eraseButton';
 import { activePlace, focusTerminal, runInTerminal } from '../terminal/page/openTerminals';
+import { isEditable } from './editable';
 import { EditorDialog } from './editorDialog';
 import type { FileKind } from './fileKinds';
 import type { UserFile } from './fileService';
@@ -34,7 +35,6 @@ const uses: Readonly<Partial<Record<FileKind, FileUse>>> = {
   handIn: { label: ['Show the results'], command: 'kafka-lab lab report' },
 };
 
-const maxEditedBytes = 2 ** 20;
 const maxListedFiles = 200;
 
 /** The header's button for the files. Dropping files anywhere on the page opens the same dialog. */
@@ -169,7 +169,6 @@ function FilesDialog({ dropped, onClose }: { readonly dropped: readonly File[]; 
       <ul class="site-files">
         {files.slice(0, maxListedFiles).map((file) => {
           const use = uses[file.kind];
-          const isEditable = !['cluster', 'startedLab', 'other'].includes(file.kind) && file.size <= maxEditedBytes;
           return (
             <li key={file.path}>
               <span>
@@ -177,7 +176,7 @@ function FilesDialog({ dropped, onClose }: { readonly dropped: readonly File[]; 
               </span>
               <span class="site-actions">
                 {use && <FileButton file={file} label={use.label} isMain onClick={() => open(file, use)} />}
-                {isEditable && <FileButton file={file} label={['Edit']} onClick={() => edit(file)} />}
+                {isEditable(file) && <FileButton file={file} label={['Edit']} onClick={() => edit(file)} />}
                 <FileButton file={file} label={['Download']} onClick={() => settle(downloadFile(file))} />
                 <FileButton file={file} label={['Delete']} onClick={() => askToDelete(file)} />
               </span>
@@ -234,6 +233,7 @@ function ConfirmationDialog({ confirmation, onClose }: { confirmation: Confirmat
 }
 
 function sizeText(bytes: number): string {
+  if (bytes < 1e3) return `${bytes} B`;
   const [unit, size] = bytes < 1e6 ? ['kilobyte', bytes / 1e3] : ['megabyte', bytes / 1e6];
   return new Intl.NumberFormat(language.value, { style: 'unit', unit, maximumSignificantDigits: 2 }).format(size);
 }

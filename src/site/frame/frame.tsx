@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { RequestedEditor } from '../files/editorDialog';
 import { FilesButton } from '../files/filesDialog';
 import { currentLesson } from '../lesson/currentLesson';
 import { Guide } from '../lesson/guide';
@@ -74,6 +75,7 @@ export function Frame() {
           {translate(['Go to the guide'])}
         </button>
       </main>
+      <RequestedEditor />
     </div>
   );
 }

@@ -41,6 +41,13 @@ export interface CommandEnd {
   readonly exitCode: number;
 }
 
+/** A file that a command opens in the page's editor. It may not exist yet. */
+export interface EditedFile {
+  readonly name: string;
+  readonly path: string;
+  readonly text: string;
+}
+
 /** A message from the worker to a terminal in the page. */
 export type ToPage =
   | { readonly type: 'output'; readonly text: string }
@@ -49,7 +56,8 @@ export type ToPage =
   | { readonly type: 'completions'; readonly id: number; readonly candidates: string[]; readonly replaced: string }
   | { readonly type: 'draw'; readonly lines: readonly string[] }
   | { readonly type: 'closeScreen' }
-  | { readonly type: 'clear' }
+  | { readonly type: 'clear'; readonly keepsScrollback: boolean }
+  | { readonly type: 'edit'; readonly file: EditedFile }
   | { readonly type: 'interruptSeen' }
   /** The command has been running for a while, and it waits, like a consumer. */
   | { readonly type: 'commandWaits' }
@@ -64,6 +72,7 @@ export type ToWorker =
   | { readonly type: 'complete'; readonly id: number; readonly line: string }
   | { readonly type: 'key'; readonly name: string }
   | { readonly type: 'interrupt' }
+  | { readonly type: 'editorClosed' }
   | { readonly type: 'close' };
 
 /** One end of a terminal's own MessageChannel. Its messages keep their order, and need no answers. */

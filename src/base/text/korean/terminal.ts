@@ -21,4 +21,20 @@ export const terminalSentences = {
   'Ctrl-C had no effect, so all running commands were killed. What earlier commands did is kept.':
     'Ctrl-C에 반응하지 않아 실행 중인 명령을 모두 강제 종료했습니다. 이전 명령의 결과는 그대로 있습니다.',
   'All running commands were killed, also this one.': '실행 중인 명령을 모두 강제 종료하면서 이 명령도 종료되었습니다.',
+  "This terminal has kafka-lab, Kafka's tools, and a shell like bash.":
+    '이 터미널에는 kafka-lab, Kafka 도구, bash와 비슷한 셸이 있습니다.',
+  'show the state of the cluster': '클러스터 상태 보기',
+  'start the first lab': '첫 실습 시작',
+  "list all commands of kafka-lab, and Kafka's tools": 'kafka-lab의 모든 명령과 Kafka 도구 보기',
+  'show the options of a tool': '도구의 옵션 보기',
+  "edit a file in the page's editor": '페이지의 편집기로 파일 편집',
+  'list your earlier commands': '이전에 입력한 명령 보기',
+  'Pipes, loops, grep, sed, awk and jq work. Tab completes, and Ctrl-C ends a command.':
+    '파이프, 반복문, grep, sed, awk, jq를 쓸 수 있습니다. Tab은 자동 완성, Ctrl-C는 명령 중단입니다.',
+  "There is no such manual. Try one of Kafka's tools: man kafka-topics":
+    '해당 설명서가 없습니다. Kafka 도구를 지정해 보세요. 예: man kafka-topics',
+  'Name one file, such as plan.json': '파일을 하나 지정하세요. 예: plan.json',
+  '{0} is not a text file of at most 1 MB': '{0}: 1 MB 이하의 텍스트 파일이 아닙니다',
+  'Did you mean {0}?': '혹시 {0}인가요?',
+  'To see what this terminal has, type: help': '이 터미널에서 쓸 수 있는 명령 보기: help',
 } as const;

@@ -73,7 +73,8 @@ const watch: Command = async (context, args) => {
   const text = operands.join(' ');
   const title = options.has('t') ? '' : `Every ${(intervalMs / 1000).toFixed(1)}s: ${text}\n\n`;
   for (;;) {
-    await print(context, (isTerminal(context.channels.get(1)) ? clearScreen : '') + title);
+    if (isTerminal(context.channels.get(1))) await context.runner.runWords(context, ['clear', '-x']);
+    await print(context, title);
     await runToEnd(subshellOf(context), (subshell) => runText(subshell, text));
     await context.task.waitUntil(() => false, intervalMs);
   }

@@ -1,6 +1,6 @@
 import { Observable } from '../../page/observable';
 import { translate, withStorage } from '../../page/preferences';
-import type { CommandEnd, TerminalPlace } from '../messages';
+import type { CommandEnd, EditedFile, TerminalPlace } from '../messages';
 import { TerminalView } from './terminalView';
 
 const folderKey = 'kafka-lab.folder';
@@ -15,6 +15,16 @@ export const activeTerminal = new Observable<TerminalView | undefined>(undefined
 
 /** The folder and the environment of the active terminal. Undefined until its first prompt. */
 export const activePlace = new Observable<TerminalPlace | undefined>(undefined);
+
+/** A command that waits for the editor. */
+export interface EditRequest {
+  readonly file: EditedFile;
+  /** Removes the request, and lets the command end. */
+  readonly close: () => void;
+}
+
+/** The requests of all terminals, oldest first. */
+export const editRequests = new Observable<readonly EditRequest[]>([]);
 
 /** The active terminal. The first call opens it, in the folder of the last visit. */
 export function currentTerminal(): TerminalView {
@@ -103,6 +113,14 @@ function publishPlace(view: TerminalView): void {
   withStorage((storage) => storage.setItem(folderKey, place.folder));
 }
 
+function requestEditor(file: EditedFile, finish: () => void): void {
+  const close = () => {
+    editRequests.set(editRequests.value.filter((request) => request.file !== file));
+    finish();
+  };
+  editRequests.set([...editRequests.value, { file, close }]);
+}
+
 function openTerminal(place: TerminalPlace | undefined): TerminalView {
   const view: TerminalView = new TerminalView(place, {
     onFocus: () => void activate(view),
@@ -113,6 +131,7 @@ function openTerminal(place: TerminalPlace | undefined): TerminalView {
     onCommandWaits: () => {
       for (const { text, runs } of view.dialogue.takeOffered()) freeTerminal().offer(text, { runs });
     },
+    onEdit: requestEditor,
     onExit: () => {
       if (view === openTerminals.value[1]) closeSecondTerminal();
       else view.say(translate(['The first terminal stays open.']));

@@ -5,7 +5,7 @@ import { isDark, language, rememberedChoice, translate } from '../../page/prefer
 import { Dialogue } from '../editor/dialogue';
 import { Display } from '../editor/display';
 import { OutputQueue } from '../editor/outputQueue';
-import type { CommandEnd, TerminalPlace, TerminalSettings, ToPage, ToWorker } from '../messages';
+import type { CommandEnd, EditedFile, TerminalPlace, TerminalSettings, ToPage, ToWorker } from '../messages';
 import { scrollByTouch, shareKeysWithBrowser } from './browserKeys';
 import { forgetTextInput, forwardTextInput } from './textInput';
 import { createXterm, pageTheme, textOf } from './xterm';
@@ -28,6 +28,8 @@ export interface TerminalEvents {
   onCommandEnd(end: CommandEnd): void;
   /** A command has been waiting for a while, like a consumer. */
   onCommandWaits(): void;
+  /** A command opens a file in the editor, and waits until `finish` is called. */
+  onEdit(file: EditedFile, finish: () => void): void;
   /** The user typed `exit` or Ctrl-D. */
   onExit(): void;
   /** Returns true if another component takes a text that is pasted at an empty prompt. */
@@ -185,7 +187,9 @@ export class TerminalView {
       case 'closeScreen':
         return this.display.closeScreen();
       case 'clear':
-        return this.display.clear({ keepsScrollback: false });
+        return this.display.clear(message);
+      case 'edit':
+        return this.events.onEdit(message.file, () => this.send({ type: 'editorClosed' }));
       case 'interruptSeen':
         if (this.restartTimer === undefined) return;
         this.cancelRestart();

@@ -1,6 +1,6 @@
 import { giveWay, wakeSleepers } from '../../../host/browser/scheduler';
 import type { Completer, RepeatedWork } from '../../../host/interfaces/terminal';
-import type { Reading, Reply, TerminalPort, TerminalSettings, ToPage, ToWorker } from '../messages';
+import type { EditedFile, Reading, Reply, TerminalPort, TerminalSettings, ToPage, ToWorker } from '../messages';
 
 /** Output is sent at once, but at most this often in `burstMs`. More messages would keep the page busy. */
 const burstMessages = 20;
@@ -13,6 +13,7 @@ type ReadingEvent = Extract<ToWorker, { type: 'reply' | 'complete' }>;
 /** The worker's connection to one terminal of the page. */
 export class PageLink {
   isClosed = false;
+  isEditorOpen = false;
   /** Called at each key of a full screen, and when the size changes. */
   onScreenEvent: ((key?: string) => void) | undefined;
   private interruption = new AbortController();
@@ -98,6 +99,11 @@ export class PageLink {
     else this.send({ type: 'read', id: ++this.lastReadingId, reading });
   }
 
+  openEditor(file: EditedFile): void {
+    this.isEditorOpen = true;
+    this.send({ type: 'edit', file });
+  }
+
   stopReading(): void {
     if (this.isReading) this.send({ type: 'stopReading' });
     this.endReading('interrupted');
@@ -129,6 +135,9 @@ export class PageLink {
         this.send({ type: 'interruptSeen' });
         // The command may have ended while Ctrl-C was on its way.
         if (!this.isAtPrompt) this.interrupt();
+        break;
+      case 'editorClosed':
+        this.isEditorOpen = false;
         break;
       case 'close':
         this.isClosed = true;

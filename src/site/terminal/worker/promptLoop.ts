@@ -3,18 +3,18 @@ import { phraseOf } from '../../../base/text/phrase';
 import { cliContext, runAsProgram } from '../../../commands';
 import { commandNames } from '../../../features/path/links';
 import { checkFinishedStep, readCommand } from '../../../features/shell/promptSteps';
-import { ShellHistory } from '../../../features/shell/shellHistory';
 import { homeFolder } from '../../../host/browser/browserHost';
 import { ProcessInterrupted, type ProcessPlace, runProcess } from '../../../host/browser/scheduler';
 import { fileSystem } from '../../../host/host';
-import { join } from '../../../host/paths';
-import { interruptedExitCode } from '../../../host/process/exitCodes';
+import { interruptedExitCode, notFoundExitCode } from '../../../host/process/exitCodes';
 import { ShellSession } from '../../../host/shell/shellSession';
 import type { Streams } from '../../../host/terminal/streams';
 import { closeSessions } from '../../../storage/sessions/openSessions';
 import { siteVariables } from '../../link/siteVariables';
 import type { TerminalPlace } from '../messages';
+import { CommandHistory } from './commandHistory';
 import type { PageLink } from './pageLink';
+import { pagePrograms, unknownCommandAdvice } from './pagePrograms';
 import { PageTerminal } from './pageTerminal';
 import { TypedInput, terminalStreams } from './terminalStreams';
 
@@ -37,6 +37,7 @@ export class PromptLoop {
       folder,
       environment: { HOME: homeFolder, TERM: 'xterm-256color', ...siteVariables, ...environment },
       tools: { names: commandNames, run: ({ name, argv }, streams) => runAsProgram(name, argv, streams) },
+      extraPrograms: pagePrograms(link),
       startProcess: (action) => void runProcess(this.place(), action),
     });
   }
@@ -48,8 +49,7 @@ export class PromptLoop {
       const line =
         (await this.inProcess((streams) => this.readLine(streams))) ??
         (await this.inProcess(() => this.readPlainLine()));
-      if (line === 'clear') link.send({ type: 'clear' });
-      else if (line === 'exit') link.send({ type: 'exit' });
+      if (line === 'exit') link.send({ type: 'exit' });
       else if (line) await this.runLine(line);
     }
     await runProcess(this.place(), () => this.session.close());
@@ -104,6 +104,7 @@ export class PromptLoop {
     const isDone = await this.inProcess(async (streams) => {
       const timer = setTimeout(() => link.send({ type: 'commandWaits' }), longCommandMs);
       await session.run(line, streams).finally(() => clearTimeout(timer));
+      if (session.exitCode === notFoundExitCode) await this.printAdvice(line, streams);
       return true;
     });
     if (!isDone) session.exitCode = link.signal.aborted ? interruptedExitCode : 1;
@@ -113,6 +114,11 @@ export class PromptLoop {
     link.send({ type: 'commandEnd', end: { line, exitCode: session.exitCode } });
     if (session.hasExited) link.send({ type: 'exit' });
     session.hasExited = false;
+  }
+
+  private async printAdvice(line: string, { output }: Streams): Promise<void> {
+    const advice = await unknownCommandAdvice(line, this.session.commandNames());
+    if (advice) output.printMessage(translatorFor(this.link.settings.language)(advice));
   }
 
   /** Runs an action as a process with the terminal's streams. Returns undefined if it fails or is killed. */
@@ -142,19 +148,5 @@ export class PromptLoop {
 
   private sendPlace(): void {
     this.link.send({ type: 'place', place: this.place() });
-  }
-}
-
-/** Whole commands of all terminals. The file has one line for each, so a carriage return stands for a line feed. */
-class CommandHistory {
-  private readonly folder = join(homeFolder, '.local', 'share', 'kafka-lab');
-
-  get lines(): readonly string[] {
-    return new ShellHistory(this.folder).lines.map((line) => line.replaceAll('\r', '\n'));
-  }
-
-  add(command: string): void {
-    fileSystem().makeFolder(this.folder, { recursive: true });
-    new ShellHistory(this.folder).add(command.replaceAll('\n', '\r'));
   }
 }

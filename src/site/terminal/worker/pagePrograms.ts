@@ -1,0 +1,100 @@
+import { translatorFor } from '../../../base/text/language';
+import type { Message, Phrase } from '../../../base/text/phrase';
+import { decodedText } from '../../../base/text/textEncoding';
+import { commandNames } from '../../../features/path/links';
+import { fileSystem } from '../../../host/host';
+import { dirname } from '../../../host/paths';
+import { isTerminal } from '../../../host/shell/channels';
+import { type Command, type Context, printLines } from '../../../host/shell/context';
+import { CommandError, onFile, usageExitCode } from '../../../host/shell/errors';
+import { hostPath } from '../../../host/shell/shellPaths';
+import { isEditable } from '../../files/editable';
+import { fileKindOf } from '../../files/fileKinds';
+import { CommandHistory } from './commandHistory';
+import type { PageLink } from './pageLink';
+
+const helpIntro: Message = ["This terminal has kafka-lab, Kafka's tools, and a shell like bash."];
+
+const helpRows: readonly (readonly [command: string, purpose: Message])[] = [
+  ['kafka-lab status', ['show the state of the cluster']],
+  ['kafka-lab lab start 1', ['start the first lab']],
+  ['kafka-lab --help', ["list all commands of kafka-lab, and Kafka's tools"]],
+  ['man kafka-topics', ['show the options of a tool']],
+  ['nano FILE', ["edit a file in the page's editor"]],
+  ['history', ['list your earlier commands']],
+];
+
+const helpEnd: Message = ['Pipes, loops, grep, sed, awk and jq work. Tab completes, and Ctrl-C ends a command.'];
+
+/** The programs that users expect in a terminal, and that need the page. */
+export function pagePrograms(link: PageLink): ReadonlyMap<string, Command> {
+  const translate = (phrase: Phrase): string => translatorFor(link.settings.language)(phrase);
+
+  const help: Command = (context) => {
+    const width = Math.max(...helpRows.map(([command]) => command.length));
+    const rows = helpRows.map(([command, purpose]) => `  ${command.padEnd(width)}  ${translate(purpose)}`);
+    return printLines(context, [translate(helpIntro), '', ...rows, '', translate(helpEnd)]);
+  };
+
+  const man: Command = (context, [word = '']) => {
+    const name = word.replace(/\.sh$/, '');
+    // The scripts for servers have no --help. Some of them would ignore it, and stop the servers.
+    if (!commandNames.includes(name) || name.includes('-server-'))
+      throw new CommandError(translate(["There is no such manual. Try one of Kafka's tools: man kafka-topics"]));
+    return context.runner.runWords(context, [name, '--help']);
+  };
+
+  const clear: Command = (context, args) => {
+    if (!isTerminal(context.channels.get(1))) return 0;
+    flushOutput(context);
+    link.send({ type: 'clear', keepsScrollback: args.includes('-x') });
+    return 0;
+  };
+
+  const edit: Command = async (context, [name, ...others]) => {
+    if (name === undefined || name.startsWith('-') || others.length > 0)
+      throw new CommandError(translate(['Name one file, such as plan.json']), usageExitCode);
+    const path = hostPath(context.state.folder, name);
+    const text = onFile(name, () => editableText(path));
+    if (text === undefined) throw new CommandError(translate(['{0} is not a text file of at most 1 MB', name]));
+    flushOutput(context);
+    link.openEditor({ name, path, text });
+    await context.task.waitUntil(() => !link.isEditorOpen);
+    return 0;
+  };
+
+  return new Map(Object.entries({ help, man, history, clear, nano: edit, vi: edit, vim: edit }));
+}
+
+const history: Command = (context, [count]) => {
+  if (count !== undefined && !/^\d+$/.test(count)) throw new CommandError('usage: history [n]', usageExitCode);
+  const lines = new CommandHistory().lines.map((line, index) => `${String(index + 1).padStart(5)}  ${line}`);
+  return printLines(context, lines.slice(Math.max(0, lines.length - Number(count ?? lines.length))));
+};
+
+function flushOutput({ session }: Context): void {
+  session.own.streams.output.flush();
+}
+
+/** Returns '' for a new file, and undefined if the editor cannot show the file. */
+function editableText(path: string): string | undefined {
+  const files = fileSystem();
+  if (!files.exists(path)) {
+    // A missing folder must fail now, before the user has typed a text.
+    files.list(dirname(path));
+    return '';
+  }
+  const status = files.status(path);
+  if (!status.isFile() || !isEditable({ kind: fileKindOf(path), size: status.size })) return undefined;
+  return decodedText(files.read(path));
+}
+
+/** What the user can do about a line that begins with an unknown command. Undefined for any other line. */
+export async function unknownCommandAdvice(line: string, knownNames: readonly string[]): Promise<Message | undefined> {
+  const name = /^([\p{L}\d-]+)(?:\.sh)?(?:\s|$)/u.exec(line)?.[1];
+  if (name === undefined || knownNames.includes(name)) return undefined;
+  const { similarNames } = await import('../../../features/explain/entries');
+  // Each short word is a part of some tool's name.
+  const [similar] = name.length > 'kafka'.length ? similarNames([], commandNames, name) : [];
+  return similar ? ['Did you mean {0}?', similar] : ['To see what this terminal has, type: help'];
+}
