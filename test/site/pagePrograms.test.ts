@@ -24,6 +24,10 @@ describe.skipIf(!browserPath)('what a newcomer types in the terminal', () => {
     expect(await run('echo a | docker')).toBe('bash: docker: command not found');
   });
 
+  test('--like HOST names the installed tool before it asks for --force', async () => {
+    expect(await run('kafka-lab init --like localhost:9092')).toContain('needs the installed kafka-lab');
+  });
+
   test('vi opens the editor, and the line continues when it closes', async () => {
     const { terminal, dialog } = visitor;
     await terminal.enter('vi plan.json && rev plan.json');

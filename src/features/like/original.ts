@@ -20,13 +20,8 @@ export async function readOriginal(
   sources: readonly string[],
   configFile: string | undefined,
 ): Promise<SavedCluster> {
-  // A source can be a list of addresses with commas, and it may end with a comma. An existing file gives undefined, and
-  // so does any text that is not an address.
-  const addresses = sources.flatMap((each) =>
-    fileSystem().exists(pathToOpen(each)) ? [undefined] : each.split(/,(?=.)/).map(parseAddress),
-  );
+  const addresses = addressesIn(sources);
   if (addresses.every((each) => each !== undefined)) {
-    requireInstalledTool('likeRunning');
     return (await import('./running/readRunning')).readRunningCluster(addresses, configFile);
   }
   if (addresses.some(Boolean)) throw new CliRefusal(['--like takes either addresses (HOST:PORT) or files, not both']);
@@ -44,6 +39,21 @@ export async function readOriginal(
   }
   recordMissingTopics(cluster);
   return cluster;
+}
+
+/** @throws CliRefusal if the sources name a running cluster, and this host cannot connect to one */
+export function requireReachableSources(sources: readonly string[]): void {
+  if (addressesIn(sources).every(Boolean)) requireInstalledTool('likeRunning');
+}
+
+/**
+ * A source can be a list of addresses with commas, and it may end with a comma. An existing file gives undefined, and
+ * so does any text that is not an address.
+ */
+function addressesIn(sources: readonly string[]): readonly (Address | undefined)[] {
+  return sources.flatMap((each) =>
+    fileSystem().exists(pathToOpen(each)) ? [undefined] : each.split(/,(?=.)/).map(parseAddress),
+  );
 }
 
 const noTopics: Message = [

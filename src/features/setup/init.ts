@@ -18,7 +18,7 @@ import { suggestedCommand } from '../command/suggestedCommand';
 import { anonymize } from '../like/anonymous';
 import { planCopy, saveCopy } from '../like/copy';
 import { likelyProfile } from '../like/likelyProfile';
-import { readOriginal } from '../like/original';
+import { readOriginal, requireReachableSources } from '../like/original';
 import type { SavedCluster } from '../like/savedCluster';
 import { importCluster } from '../snapshots/transfer';
 import { askForCluster } from './askForCluster';
@@ -52,6 +52,7 @@ export async function initCluster(context: CliContext, options: InitOptions): Pr
     throw new CliUsageError(["option '{0}' needs '{1}'", '--anonymous', '--like']);
   if (options.commandConfig && !options.like)
     throw new CliUsageError(["option '{0}' needs '{1}'", '--command-config', '--like']);
+  if (options.like) requireReachableSources(options.like);
   if (!options.force) requireNoLabHere(context);
   // Reading a big cluster takes a while, so check first that the copy can be saved.
   const forceCommand = suggestedCommand(['kafka-lab', ...context.argv, '--force']);
