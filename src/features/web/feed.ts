@@ -42,6 +42,7 @@ const sliceMs = 25;
 /** After a slice, the feed rests this many times as long as the slice took. That leaves the processor to commands. */
 const restFactor = 2;
 const maxRestMs = 1000;
+const noPast: FilmPart = { isFirst: true, partitions: [], frames: [], isLast: false };
 
 /**
  * Sends the present of a cluster after each change, and its past in parts. The cluster's file is open only during a
@@ -123,6 +124,8 @@ export class PictureFeed {
     const endMs = wallClock() + sliceMs;
     const isLate = () => wallClock() > endMs;
     if (!this.replay) {
+      // The new past may take several slices. Until then, the picture must not show the past of another cluster.
+      if (this.present?.kind === 'cluster') this.owner.send({ name: 'past', data: noPast });
       const logs = new LogTail(packageFolder, maxLogRecords);
       this.replay = { logs, film: new Film(hasTopic, translate, logs) };
     }

@@ -77,6 +77,16 @@ test('the feed changes to the cluster of a lab, and back', async () => {
   await soon(() => expect(topics()).toEqual(['own', 'own']));
 });
 
+test("the picture never has a lab's present together with the past of the user's own cluster", async () => {
+  startFeed({ wallClock: slowClock() });
+  await soon(() => expect(lastCause()).toContain('--topic own'));
+  const before = updates.length;
+  sandbox.run('kafka-lab lab start 1');
+  await soon(() => expect(present()?.partitions).toEqual([]));
+  const change = updates.findIndex(({ name }, index) => index >= before && name === 'present');
+  expect(updates.slice(0, change + 1).reduce(withUpdate, nothingReceived).story.frames).toEqual([]);
+});
+
 test('the feed sends nothing about the cluster of a drill until the drill ends', async () => {
   startFeed();
   await soon(() => expect(lastCause()).toContain('--topic own'));
