@@ -34,6 +34,7 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.press(/^Start lab 1:/);
     await visitor.waitForText(guide, '1. Create a topic');
     expect(await guide.textContent()).not.toContain('One command creates the topic');
+    await visitor.waitForText(page.locator('.cluster-picture .note'), /^No topics yet\.$/);
     await visitor.press('Hint');
     await visitor.waitForText(guide, 'One command creates the topic');
     await visitor.runCommand(guide.locator('.site-command').first());
@@ -57,6 +58,21 @@ describe.skipIf(!browserPath)('the page', () => {
     await page.reload();
     await visitor.waitForText(guide, /3\. 브로커/);
     expect(await page.getAttribute('html', 'lang')).toBe('ko');
+  });
+
+  test('never suggests the address of a broker that a button or a link has stopped', async () => {
+    const sender = new Visitor(await browser.open());
+    const suggestion = ({ guide }: Visitor) => guide.locator('.site-command');
+    await sender.terminal.run('help');
+    expect(await suggestion(sender).textContent()).toContain('localhost:9092');
+    await sender.press('broker 1 stop');
+    await sender.waitForText(suggestion(sender), 'kafka-lab status');
+    const [fragment] = /#kl\w+/.exec(await sender.terminal.run('kafka-lab share'))!;
+
+    const receiver = new Visitor(await browser.open({ fragment }));
+    await receiver.press('Open the link');
+    await receiver.waitForText(receiver.guide, 'This cluster came with a link');
+    expect(await suggestion(receiver).textContent()).toBe('kafka-lab status');
   });
 
   test('copies a pasted cluster and imports an export, and keeps the previous cluster each time', async () => {

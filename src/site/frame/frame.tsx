@@ -4,6 +4,7 @@ import { RequestedEditor } from '../files/editorDialog';
 import { FilesButton } from '../files/filesDialog';
 import { currentLesson } from '../lesson/currentLesson';
 import { Guide } from '../lesson/guide';
+import { endFirstSuggestions } from '../lesson/welcome';
 import { LinkDialog } from '../link/linkDialog';
 import { LinkBar } from '../link/openedLinks';
 import { ShareButton } from '../link/shareButton';
@@ -27,6 +28,7 @@ export function Frame() {
   useObservable(language);
   const percent = useObservable(upperPercent);
   const lesson = useObservable(currentLesson);
+  const kind = lesson?.ok ? lesson.value.kind : undefined;
   const [view, setView] = useState<PaneName>('guide');
   const focusGuide = () => {
     setView('guide');
@@ -51,7 +53,7 @@ export function Frame() {
       <main
         class="site-panes"
         data-view={view}
-        data-drill={lesson?.ok && lesson.value.kind === 'drill'}
+        data-drill={kind === 'drill'}
         style={{ '--upper-share': `${percent}fr`, '--lower-share': `${100 - percent}fr` }}
       >
         <div class="site-views">
@@ -65,7 +67,7 @@ export function Frame() {
           <Guide />
         </Pane>
         <Pane name="picture">
-          <Picture />
+          <Picture isBesideLab={kind === 'lab'} onAction={endFirstSuggestions} />
         </Pane>
         <Divider />
         <Pane name="terminal">

@@ -2,6 +2,7 @@ import type { ComponentChildren, TargetedSubmitEvent } from 'preact';
 import type { Message } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import { translate } from '../page/preferences';
+import { unbrokenWords } from '../page/unbrokenWords';
 import { runInTerminal, typeIntoTerminal } from '../terminal/page/openTerminals';
 
 interface CommandProps {
@@ -25,22 +26,17 @@ export function Command({ command, typed = command }: CommandProps) {
   );
 }
 
-/** A browser would end a line at each hyphen, also inside an option. */
-function unbrokenWords(command: string): ComponentChildren {
-  return command.split(/(\s+|,)/).map((word, index) => (index % 2 === 0 ? <span key={index}>{word}</span> : word));
-}
-
 interface RunButtonProps {
   readonly command: string;
   readonly label: Message;
-  readonly look?: 'primary' | 'quiet';
+  readonly look?: 'primary' | 'quiet' | undefined;
 }
 
 /** A button that runs a command in the terminal, where the user sees it. */
 export function RunButton({ command, label, look }: RunButtonProps) {
   return (
     <button type="button" class={look && `site-${look}`} title={command} onClick={() => runInTerminal(command)}>
-      {translate(label)}
+      {unbrokenWords(translate(label))}
     </button>
   );
 }

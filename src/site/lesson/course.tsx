@@ -8,24 +8,55 @@ import { activePlace, runInTerminal } from '../terminal/page/openTerminals';
 import { RunButton } from './commands';
 import { currentLesson } from './currentLesson';
 import type { CourseEntry } from './lesson';
+import { isCorePathDone, nextInCourse } from './nextInCourse';
 
 function useCourse() {
   const lesson = useObservable(currentLesson);
   return useEngineAnswer(({ lessons }) => lessons.course(activePlace.value, language.value), [lesson, language.value]);
 }
 
-/** The button that starts the next lab. It follows the core path, unless the learner has left that path. */
-export function NextLab({ after }: { readonly after?: string }) {
+/** The way from the user's own cluster into the course. */
+export function CourseCard() {
   const course = useCourse();
-  if (!course?.ok) return null;
-  const index = course.value.findIndex(({ id }) => id === after);
-  const open = course.value.slice(index + 1).filter(({ state }) => state !== 'done');
-  const staysOnCorePath = course.value[index]?.isCore ?? true;
-  const next = open.find(({ isCore }) => isCore && staysOnCorePath) ?? open[0];
-  if (!next) return <RunButton command="kafka-lab drill start" label={['Start a random drill']} look="primary" />;
-  const sentence = next.state === 'begun' ? 'Continue lab {0}: {1}' : 'Start lab {0}: {1}';
+  const labs = course?.ok ? course.value : [];
   return (
-    <RunButton command={next.startCommand} label={[sentence, next.number ?? next.id, next.title]} look="primary" />
+    <div class="site-card site-stack">
+      <h4>{translate(['Learn how Kafka keeps data safe'])}</h4>
+      {!isCorePathDone(labs) && (
+        <p>{translate(['The labs of the core path guide you step by step, and check your work.'])}</p>
+      )}
+      <div class="site-actions">{course?.ok && <NextButtons labs={labs} />}</div>
+    </div>
+  );
+}
+
+/** What the learner can do at the end of a lab. */
+export function AfterLab({ id }: { readonly id: string }) {
+  const course = useCourse();
+  return course?.ok ? <NextButtons labs={course.value} after={id} /> : null;
+}
+
+function NextButtons({ labs, after }: { readonly labs: readonly CourseEntry[]; readonly after?: string }) {
+  const { lab, endsCorePath } = nextInCourse(labs, after);
+  const sentence = lab?.state === 'begun' ? 'Continue lab {0}: {1}' : 'Start lab {0}: {1}';
+  return (
+    <>
+      {endsCorePath && (
+        <p class="site-good site-whole-line">
+          ✓ {translate(['You have finished the core path. Try a drill now, or take more labs.'])}
+        </p>
+      )}
+      {(endsCorePath || !lab) && (
+        <RunButton command="kafka-lab drill start" label={['Start a random drill']} look="primary" />
+      )}
+      {lab && (
+        <RunButton
+          command={lab.startCommand}
+          label={[sentence, lab.number ?? lab.id, lab.title]}
+          look={endsCorePath ? undefined : 'primary'}
+        />
+      )}
+    </>
   );
 }
 

@@ -1,5 +1,6 @@
 import { shellText } from '../../base/text/shell';
 import { translate } from '../page/preferences';
+import { unbrokenWords } from '../page/unbrokenWords';
 import { runInTerminal } from '../terminal/page/openTerminals';
 import { Command, Folded, HandInForm, RunButton, withFields } from './commands';
 import type { DrillLesson, FinishedDrill } from './lesson';
@@ -18,7 +19,14 @@ export function DrillView({ drill }: { readonly drill: DrillLesson }) {
         </div>
         {levelNote && <p>{translate(levelNote)}</p>}
         <p class="site-faint">
-          {translate(['Kafka {0} ({1}): --bootstrap-server {2}', kafkaVersion, profile, bootstrapServers])}
+          {unbrokenWords(
+            translate(['Kafka {0} ({1}): --bootstrap-server {2}', kafkaVersion, profile, bootstrapServers]),
+          )}
+        </p>
+        <p>
+          {translate([
+            "A drill is running. The picture would show the cause, so it is closed. Find the cause with Kafka's tools.",
+          ])}
         </p>
         <Command command={`kafka-topics --bootstrap-server ${bootstrapServers} --describe`} />
         <Command command="kafka-lab drill apps" />

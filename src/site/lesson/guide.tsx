@@ -18,7 +18,7 @@ const tabs = ['Now', 'Labs', 'Drills'] as const;
 export function Guide() {
   const answer = useObservable(currentLesson);
   // The welcome needs no engine, so a first visitor can read it while the engine starts.
-  const lesson: Lesson = answer?.ok ? answer.value : { kind: 'own', hasCluster: true };
+  const lesson: Lesson = answer?.ok ? answer.value : { kind: 'own', hasCluster: true, isFromLink: false };
   const [tab, setTab] = useState<(typeof tabs)[number]>('Now');
   const showLesson = () => setTab('Now');
   const page = pageOf(lesson);
@@ -53,7 +53,7 @@ function ignoreSecondClick(event: MouseEvent): void {
 function LessonView({ lesson }: { readonly lesson: Lesson }) {
   switch (lesson.kind) {
     case 'own':
-      return <Welcome hasCluster={lesson.hasCluster} />;
+      return <Welcome cluster={lesson} />;
     case 'lab':
       return <LabView lab={lesson} />;
     case 'drill':

@@ -3,7 +3,7 @@ import { shellText } from '../../base/text/shell';
 import { translate } from '../page/preferences';
 import { answerInTerminal, runInTerminal } from '../terminal/page/openTerminals';
 import { Command, Folded, HandInForm, RunButton, withFields } from './commands';
-import { NextLab } from './course';
+import { AfterLab } from './course';
 import type { LabLesson, QuestionPart, ShownPart, ShownStep } from './lesson';
 import { InlineText, Prose } from './text';
 
@@ -52,7 +52,7 @@ export function LabView({ lab }: { readonly lab: LabLesson }) {
           {!isFirstStep && <Parts parts={lab.intro} />}
         </Folded>
       </div>
-      <div class="site-guide-foot site-actions">{end ? <NextLab after={lab.id} /> : <StepButtons step={step} />}</div>
+      <div class="site-guide-foot site-actions">{end ? <AfterLab id={lab.id} /> : <StepButtons step={step} />}</div>
     </>
   );
 }

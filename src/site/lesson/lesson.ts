@@ -14,6 +14,7 @@ export type Lesson = OwnCluster | LabLesson | DrillLesson | FinishedDrill | Exam
 export interface OwnCluster {
   readonly kind: 'own';
   readonly hasCluster: boolean;
+  readonly isFromLink: boolean;
 }
 
 export interface QuestionPart {

@@ -16,7 +16,7 @@ import { activeAttempt } from '../../features/shell/promptSteps';
 import { fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
 import { progressName } from '../../storage/files/labProgress';
-import { activeLab } from '../../storage/locations/clusterPaths';
+import { activeLab, baseHome } from '../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning, runningDrillFile } from '../../storage/locations/drillFolder';
 import { asCommand, type Place } from '../worker/serviceCommand';
 import { labLesson, needsInstalledTool } from './labLesson';
@@ -48,7 +48,7 @@ export class LessonService {
       if (attempt) return labLesson(attempt, context.wallClock());
       const sitting = hasSitting(home) ? loadSitting(home) : undefined;
       if (sitting && !sitting.isHandedIn) return examLesson(sitting);
-      return { kind: 'own', hasCluster: fileSystem().exists(context.path) };
+      return { kind: 'own', hasCluster: fileSystem().exists(context.path), isFromLink: home !== baseHome() };
     });
   }
 

@@ -3,7 +3,8 @@ import { useObservable } from '../page/observable';
 import { rememberedChoice, translate } from '../page/preferences';
 import { onCommandEnd } from '../terminal/page/openTerminals';
 import { Command } from './commands';
-import { NextLab } from './course';
+import { CourseCard } from './course';
+import type { OwnCluster } from './lesson';
 
 type Suggestion = readonly [text: Message, command: string];
 
@@ -18,23 +19,35 @@ const suggestions: readonly Suggestion[] = [
 
 const withoutCluster: Suggestion = [['You have no cluster of your own. Create one:'], 'kafka-lab init'];
 
+const inLink: Suggestion = [
+  ['This cluster came with a link. This command shows its state and its problems:'],
+  'kafka-lab status',
+];
+
 const suggestionIndex = rememberedChoice('suggestion', [...suggestions.keys()], 0);
 
-onCommandEnd(({ line }) => {
-  // After a command of kafka-lab, the cluster may have no running broker 2. The last suggestion fits every cluster.
-  if (line.includes('kafka-lab')) suggestionIndex.set(suggestions.length - 1);
+onCommandEnd(({ line, exitCode }) => {
+  // A typing error, `help` or `ls` must not take the suggestion away.
+  if (exitCode !== 0 || !line.includes('kafka-')) return;
+  if (/kafka-(?:lab|server-stop)/.test(line)) endFirstSuggestions();
   else if (suggestionIndex.value === 0) suggestionIndex.set(1);
 });
 
-/** Whether the user has never run a command. */
+/** The first suggestions need running brokers 1 and 2. The last one fits every cluster. */
+export function endFirstSuggestions(): void {
+  suggestionIndex.set(suggestions.length - 1);
+}
+
+/** Whether the user has never run a command on a cluster. */
 export function isNewcomer(): boolean {
   return suggestionIndex.value === 0;
 }
 
 /** One thing to type. After the first command, the way into the labs follows. */
-export function Welcome({ hasCluster }: { readonly hasCluster: boolean }) {
+export function Welcome({ cluster: { hasCluster, isFromLink } }: { readonly cluster: OwnCluster }) {
   const index = useObservable(suggestionIndex);
-  const [text, command] = hasCluster ? suggestions[index]! : withoutCluster;
+  const forCluster = isFromLink ? inLink : suggestions[index]!;
+  const [text, command] = hasCluster ? forCluster : withoutCluster;
   return (
     <div class="site-guide-text site-stack site-welcome">
       <h3 tabIndex={-1}>{translate(['A Kafka cluster that you may break'])}</h3>
@@ -47,15 +60,7 @@ export function Welcome({ hasCluster }: { readonly hasCluster: boolean }) {
       )}
       <p>{translate(text)}</p>
       <Command command={command} />
-      {index > 0 && (
-        <div class="site-card site-stack">
-          <h4>{translate(['Learn how Kafka keeps data safe'])}</h4>
-          <p>{translate(['The labs of the core path guide you step by step, and check your work.'])}</p>
-          <div class="site-actions">
-            <NextLab />
-          </div>
-        </div>
-      )}
+      {(index > 0 || isFromLink) && <CourseCard />}
     </div>
   );
 }

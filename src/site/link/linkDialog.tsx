@@ -6,6 +6,7 @@ import { removeNotice, showNotice } from '../page/notices';
 import { useObservable } from '../page/observable';
 import { language, translate } from '../page/preferences';
 import { Problem } from '../page/problem';
+import { unbrokenWords } from '../page/unbrokenWords';
 import { activePlace, focusTerminal, interceptPaste, runInTerminal } from '../terminal/page/openTerminals';
 import './link.css';
 import type { Received } from './linkService';
@@ -179,7 +180,7 @@ function Commands({ received: { summary, lines, isOpened } }: { readonly receive
       {lines.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the commands
         <pre class="site-output site-link-commands" tabIndex={0}>
-          {lines.map((line) => translate(line)).join('\n')}
+          {unbrokenWords(lines.map((line) => translate(line)).join('\n'))}
         </pre>
       )}
     </>

@@ -10,8 +10,14 @@ import { useObservable } from '../page/observable';
 import { language } from '../page/preferences';
 import { renewPrompts } from '../terminal/page/openTerminals';
 
+interface PictureProps {
+  readonly isBesideLab: boolean;
+  /** Called after a button of the picture has run its command. */
+  readonly onAction: () => void;
+}
+
 /** The live picture of the cluster that commands use. It fills its parent, which must have a height. */
-export function Picture() {
+export function Picture({ isBesideLab, onAction }: PictureProps) {
   const code = useObservable(language);
   const [received, receive] = useReducer(withUpdate, nothingReceived);
   const pane = useRef<HTMLDivElement>(null);
@@ -23,7 +29,8 @@ export function Picture() {
       <ClusterPicture
         received={received}
         translate={translatorFor(code)}
-        runAction={runAction}
+        runAction={(action) => runAction(action).finally(onAction)}
+        isBesideLab={isBesideLab}
         isLive
         isWholePage={false}
       />

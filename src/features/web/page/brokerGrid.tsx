@@ -23,6 +23,7 @@ interface BrokerGridProps extends Shown {
   readonly onAction: ActionHandler;
   /** The user can select topics with --topic. */
   readonly hasTopicOption: boolean;
+  readonly suggestsTopic: boolean;
 }
 
 const maxLostRecordsShown = 6;
@@ -54,7 +55,7 @@ function useWidthInEm(element: RefObject<HTMLElement | null>): number {
  * A table with a column for each broker, and a row for each partition. A broker is drawn as a house. If the columns do
  * not fit side by side, each row wraps, and each replica names its broker.
  */
-export function BrokerGrid({ onAction, hasTopicOption, ...shown }: BrokerGridProps) {
+export function BrokerGrid({ onAction, hasTopicOption, suggestsTopic, ...shown }: BrokerGridProps) {
   const translate = useTranslate();
   const { brokers, partitions, partitionCount } = shown.scene;
   const section = useRef<HTMLElement>(null);
@@ -88,7 +89,8 @@ export function BrokerGrid({ onAction, hasTopicOption, ...shown }: BrokerGridPro
           ))}
         </tbody>
       </table>
-      {partitionCount === 0 && (
+      {partitionCount === 0 && !suggestsTopic && <p class="note">{translate(['No topics yet.'])}</p>}
+      {partitionCount === 0 && suggestsTopic && (
         <p class="note">
           {translate(['No topics yet. Create one:'])}
           <code>

@@ -24,6 +24,8 @@ interface ClusterPictureProps {
   readonly isLive: boolean;
   /** A command of kafka-lab made a page for the picture alone. So it may use all keys, and name the option --topic. */
   readonly isWholePage: boolean;
+  /** A lab says which topic to create, so the picture must not suggest another one. */
+  readonly isBesideLab?: boolean;
   /** Further elements for the bar at the top. */
   readonly children?: ComponentChildren;
 }
@@ -62,7 +64,7 @@ function whyNoCluster(present: Exclude<Present, { kind: 'cluster' }> | undefined
 }
 
 function Cluster(props: ClusterPictureProps & { readonly present: Scene; readonly story: Story }) {
-  const { present, story, runAction, isLive, isWholePage, children } = props;
+  const { present, story, runAction, isLive, isWholePage, isBesideLab, children } = props;
   const playback = usePlayback(story);
   usePlaybackKeys(playback, isWholePage);
   const { frameIndex, isPast } = playback;
@@ -89,7 +91,7 @@ function Cluster(props: ClusterPictureProps & { readonly present: Scene; readonl
           {children}
         </Bar>
         <div class="body">
-          <BrokerGrid {...shown} onAction={onAction} hasTopicOption={isWholePage} />
+          <BrokerGrid {...shown} onAction={onAction} hasTopicOption={isWholePage} suggestsTopic={!isBesideLab} />
           <Sidebar {...shown} onAction={onAction} />
           <Monitor {...shown} />
         </div>
