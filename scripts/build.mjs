@@ -1,5 +1,6 @@
 // npm run build: writes the program and the web page into dist. bin/kafka-lab.cjs starts the program.
-import { chmodSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { build } from 'esbuild';
 import { writeJustBash } from './justBash.mjs';
 import { writeKafkaClient } from './kafkaClient.mjs';
@@ -36,7 +37,7 @@ renameSync('dist/modules.new', 'dist/modules.js');
 writeToolLaunchers();
 await writeLibrary();
 // The loader's cache of compiled code belongs to the old file.
-rmSync('dist/cache', { recursive: true, force: true });
+await rm('dist/cache', { recursive: true, force: true });
 // bin/kafka-lab.cjs refuses code that other users can change.
 chmodSync('dist', 0o755);
 for (const name of ['modules.js', 'page.js', 'page.css']) chmodSync(`dist/${name}`, 0o644);

@@ -1,6 +1,6 @@
 // Puts SQLite into dist, so that the package needs no install script. See "The package" in docs/ARCHITECTURE.md.
 import { spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
 import { replaceFile } from './replaceFile.mjs';
@@ -34,7 +34,7 @@ export async function writeSqlite() {
   for (const [name, source] of addons) replaceFile(join('dist/sqlite', name), readFileSync(source));
   // An addon that was built for another Node may belong to another version of better-sqlite3.
   for (const name of readdirSync('dist/sqlite')) {
-    if (!addons.has(name)) rmSync(join('dist/sqlite', name));
+    if (!addons.has(name)) unlinkSync(join('dist/sqlite', name));
   }
 
   const versions = { 12: versionIn(folder12), 13: versionIn(folder13) };

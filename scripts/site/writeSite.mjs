@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { licensesOf } from '../licenses.mjs';
@@ -56,7 +56,7 @@ function writeStaticSite(folder, { script, styles }, parts) {
 /** The user may have named a folder with other files. @param {string} folder */
 function removeOldScripts(folder) {
   if (!existsSync(folder)) return;
-  for (const name of readdirSync(folder)) if (/-[0-9a-f]{10}\.js$/.test(name)) rmSync(join(folder, name));
+  for (const name of readdirSync(folder)) if (/-[0-9a-f]{10}\.js$/.test(name)) unlinkSync(join(folder, name));
 }
 
 /** @param {PageCode} page @param {readonly PackedPart[]} parts @param {string} licenses */

@@ -1,4 +1,4 @@
-import { closeSync, fstatSync, openSync, readSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readSync, renameSync, unlinkSync, writeFileSync } from 'node:fs';
 
 /** Modules that a command usually needs together. A run reads only the groups that it needs. */
 export interface ModuleGroup {
@@ -89,7 +89,9 @@ export function writeCacheFile(
   try {
     writeFileSync(tempPath, Buffer.concat(parts), { mode: 0o644, flag: 'wx' });
     renameSync(tempPath, path);
-  } finally {
-    rmSync(tempPath, { force: true });
+  } catch (error) {
+    // This also removes a file that a killed command has left.
+    unlinkSync(tempPath);
+    throw error;
   }
 }

@@ -8,7 +8,7 @@ import {
   mkdtempSync,
   readFileSync,
   renameSync,
-  rmSync,
+  unlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -30,7 +30,7 @@ export function installAddon(version: string, target: string): void {
   try {
     if (!loads(target)) downloadOrCompile(version, target);
   } finally {
-    rmSync(lock, { force: true });
+    removeLock(lock);
   }
 }
 
@@ -48,7 +48,9 @@ function downloadOrCompile(version: string, target: string): void {
     npm(library, ['run', 'build-release'], log);
     if (!copyIfLoads(compiled, target)) throw new PhraseError(['the compiled file does not load (see {0})', log]);
   }
-  rmSync(folder, { recursive: true, force: true });
+  // On Windows, rmSync of Node 23 and 24 fails for paths with letters outside ASCII. The asynchronous form works.
+  const removal = "require('node:fs/promises').rm(process.argv[1], { recursive: true, force: true })";
+  spawnSync(process.execPath, ['-e', removal, folder]);
 }
 
 /** Runs npm with this process's Node, so that the addon is built for that Node. */
@@ -75,7 +77,7 @@ function copyIfLoads(source: string, target: string): boolean {
   chmodSync(copy, 0o644);
   const works = loads(copy);
   if (works) renameSync(copy, target);
-  else rmSync(copy);
+  else unlinkSync(copy);
   return works;
 }
 
@@ -91,7 +93,7 @@ function tryLock(lock: string): boolean {
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    if (isAbandoned(lock)) rmSync(lock, { force: true });
+    if (isAbandoned(lock)) removeLock(lock);
     return false;
   }
 }
@@ -102,5 +104,13 @@ function isAbandoned(lock: string): boolean {
   } catch {
     // The owner has just removed the lock.
     return false;
+  }
+}
+
+function removeLock(lock: string): void {
+  try {
+    unlinkSync(lock);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
   }
 }
