@@ -183,8 +183,9 @@ test('the list of measured commands is complete', () => {
   const steps = [...kraft, ...zooKeeper].map((step) => (typeof step === 'string' ? step : step[0]));
   // Labs, drills and exams have their own small clusters. Endless commands cannot be measured like this.
   const endless = ['serve', 'shell', 'watch', 'web'];
+  const withOwnTest = ['share', 'open'];
   const leafCommands = commands
-    .filter((name) => !endless.includes(name))
+    .filter((name) => !endless.includes(name) && !withOwnTest.includes(name))
     .filter((name) => !commands.some((other) => other.startsWith(`${name} `)))
     .filter((name) => !/^(?:lab|drill|exam) /.test(name));
   expect(leafCommands.length).toBeGreaterThan(25);
@@ -204,6 +205,19 @@ describe.each([
     writeFileSync(join(sandbox.folder, 'plan.json'), JSON.stringify({ version: 1, partitions }));
   }, 600_000);
   afterAll(() => sandbox.remove());
+
+  test('kafka-lab share and open', () => {
+    const outputOf = (command: string) => {
+      const [{ stdout, exitCode }, used] = measure(sandbox, command);
+      expect(exitCode).toBe(0);
+      printFigure(`${used.seconds.toFixed(2)} s ${used.megabytes.toFixed(0)} MB ${command.slice(0, 20)} (${profile})`);
+      expectWithinTimeLimit(used.seconds * 1000, limitsOfSlowest.seconds * 1000);
+      expect(used.megabytes, 'megabytes').toBeLessThan(limits.megabytes);
+      return stdout.trim();
+    };
+    outputOf(`kafka-lab open --yes ${outputOf('kafka-lab share')}`);
+    expect(sandbox.run('kafka-lab open --back').exitCode).toBe(0);
+  }, 600_000);
 
   test.each(steps.map((step) => (typeof step === 'string' ? ([step, {}] as const) : step)))(
     '%s',
