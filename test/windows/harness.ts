@@ -45,6 +45,10 @@ export async function loadCases(name: string, load: () => Promise<unknown>): Pro
 
 /** Installs the package, runs the selected cases, prints "N passed, N failed", and ends the process. */
 export async function runCases(): Promise<never> {
+  process.on('uncaughtException', (error) => {
+    print(`FAILED  outside a case: ${error.stack}`);
+    counts.failed++;
+  });
   const selection = new RegExp(settings.pattern);
   const selected = cases.filter(({ name, isOptional }) => selection.test(name) && !(isOptional && !settings.pattern));
   if (selected.length === 0) print(`No case matches ${settings.pattern}`);

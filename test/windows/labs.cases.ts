@@ -29,7 +29,7 @@ test('a learner plays a drill in cmd, and a trainer replays it', async (computer
   await computer.type('kafka-lab drill diagnose slow-follower:1');
   assert.match(await computer.type('kafka-lab drill finish'), /100 of 100 points, passed/);
   await computer.type('kafka-lab drill hand-in --name "김 민수" --out "제출 1.json"');
-  assert.match(await computer.type('kafka-lab lab report --drills "제출 1.json"'), /김 민수.*\b100\b/);
+  assert.match(await computer.type('kafka-lab lab report "제출 1.json"'), /김 민수.*\b100\b/);
   await computer.type('kafka-lab drill quit');
 });
 

@@ -42,7 +42,7 @@ test('the commands of the snapshot test print what the story shows', async (comp
   const library = pathToFileURL(join(packageFolder, 'dist', 'api.mjs'));
   // Vitest needs programs for Windows from the registry, so these lines take its place.
   const runner = `const test = (_, action) => action();
-    const expect = (value) => ({ toMatchSnapshot: () => console.log(value) });`;
+    const expect = (value) => ({ toMatchSnapshot: () => console.log(value.stdout) });`;
   const source = blocksIn('js')[0]!.replace("'kafka-lab'", `"${library}"`);
   computer.write('failover.mjs', source.replace(/^import .* from 'vitest';$/m, runner));
   const afterFailover = story.find(({ output }) => output.includes('Leader: 2'))!;

@@ -42,6 +42,7 @@ const exitCode = await windows.runScript(await bundleCases(), {
   shimFolder: windows.pathOf(shimFolder),
   isInstalled,
 });
+if (exitCode !== 0 && exitCode !== 1) console.log(`The cases were interrupted (exit code ${exitCode}).`);
 if (exitCode === 0) rmSync(work, { recursive: true, force: true, maxRetries: 5 });
 process.exitCode = exitCode ?? 1;
 

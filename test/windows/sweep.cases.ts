@@ -7,6 +7,16 @@ import { Computer } from './computer';
 import { test } from './harness';
 import { settings } from './settings';
 
+/** Examples that run one after the other. */
+interface Trial {
+  /** A line for bash that prepares the cluster. */
+  readonly setup: string | undefined;
+  readonly lines: readonly string[];
+  /** The help asks the user to type the lines into `kafka-lab shell`. */
+  readonly needsShell: boolean;
+}
+
+const needsShellNote = 'Type them in: kafka-lab shell';
 /** These commands print lines for the user's shell. launch.cases.ts runs them. */
 const shellCommands = ['env', 'completion'];
 
@@ -14,13 +24,15 @@ const commandsPage = readFileSync(join(settings.projectFolder, 'docs', 'commands
 const names = commandsPage.split("\n## Kafka's tools")[0]!.match(/(?<=^\| `)[a-z -]+(?=`)/gm)!;
 const profiles = [...new Set(names.map(profileOf))];
 
-let prepared: Promise<Computer> | undefined;
+let clusters: Promise<Computer> | undefined;
 
 for (const name of names.filter((each) => ![...longRunning, ...shellCommands].includes(each))) {
   test(name, async (computer) => {
-    prepared ??= prepare();
-    const source = await prepared;
-    const examples = examplesIn(source.read(`${name}.txt`));
+    clusters ??= createClusters();
+    const source = await clusters;
+    const shown = (await computer.output(`kafka-lab help ${name}`)).split(/^Examples?:$/m)[1]!;
+    const needsShell = shown.includes(needsShellNote);
+    const examples = examplesIn(shown);
     assert.ok(examples.length > 0);
     // Each example of init needs its own folder.
     const groups = name === 'init' ? examples.map((line) => [line]) : [examples];
@@ -29,9 +41,10 @@ for (const name of names.filter((each) => ![...longRunning, ...shellCommands].in
         cpSync(source.path(profileOf(name)), computer.path(`${system}-${index}`), { recursive: true });
         return `${system}-${index}`;
       };
-      const onWindows = await runOnWindows(computer, newFolder('windows'), setupLines[name], lines);
+      const trial = { setup: setupLines[name], lines, needsShell };
+      const onWindows = await runOnWindows(computer, newFolder('windows'), trial);
       if (!settings.isWine) continue;
-      const onLinux = (run: number) => runOnLinux(computer, newFolder(`linux${run}`), setupLines[name], lines);
+      const onLinux = (run: number) => runOnLinux(computer, newFolder(`linux${run}`), trial);
       const expected = onLinux(1);
       // Some examples choose a random seed. Then two runs on Linux differ, too.
       if (onWindows !== expected && onLinux(2) === expected) assert.equal(onWindows, expected);
@@ -39,39 +52,36 @@ for (const name of names.filter((each) => ![...longRunning, ...shellCommands].in
   });
 }
 
-/** Writes the help of each command into a file, and creates a cluster of each profile. */
-async function prepare(): Promise<Computer> {
+/** Creates a cluster of each profile, in a folder with the profile's name. */
+async function createClusters(): Promise<Computer> {
   const computer = new Computer();
-  const helps = names.map((name) => `kafka-lab help ${name} > '${name}.txt'`);
-  const clusters = profiles.flatMap((profile) => [
-    `mkdir ${profile}`,
-    `cd ${profile}`,
-    ...clusterLines(profile),
-    'cd ..',
-  ]);
-  await computer.output('kafka-lab shell', { input: ['set -e', ...helps, ...clusters].join('\n') });
+  const lines = profiles.flatMap((profile) => [`mkdir ${profile}`, `cd ${profile}`, ...clusterLines(profile), 'cd ..']);
+  await computer.output('kafka-lab shell', { input: ['set -e', ...lines].join('\n') });
   return computer;
 }
 
-/** The examples at the end of a help text, without their comments. Those with --real need a real Kafka. */
-function examplesIn(help: string): string[] {
-  const lines = help.split(/^Examples?:$/m)[1]!.match(/(?<=^ {2})\S.*/gm)!;
-  return lines.filter((line) => !line.includes(' --real ')).map((line) => line.replace(/ +# .*/, ''));
+/** The commands among the examples of a help text. Those with --real need a real Kafka. */
+function examplesIn(shown: string): string[] {
+  const isCommand = (line: string) => !line.startsWith('#') && !line.includes(needsShellNote);
+  return shown.match(/(?<=^ {2})\S.*/gm)!.filter((line) => isCommand(line) && !line.includes(' --real '));
 }
 
 /** Returns the output of all lines. Each line must succeed. */
-async function runOnWindows(computer: Computer, folder: string, setup: string | undefined, lines: string[]) {
+async function runOnWindows(computer: Computer, folder: string, { setup, lines, needsShell }: Trial): Promise<string> {
   if (setup) await computer.output('kafka-lab shell', { folder, input: `set -e\n${setup}\n` });
   let output = '';
   for (const line of lines) {
-    const { stdout, stderr, exitCode } = await computer.cmd(line, { folder });
+    const typed = needsShell
+      ? computer.cmd('kafka-lab shell', { folder, input: line })
+      : computer.cmd(line, { folder });
+    const { stdout, stderr, exitCode } = await typed;
     assert.equal(exitCode, 0, `${line} ended with ${exitCode}:\n${stdout}${stderr}`);
     output += `$ ${line}\n${stdout}${stderr}`;
   }
   return withPlainPaths(output, computer.path(folder));
 }
 
-function runOnLinux(computer: Computer, folder: string, setup: string | undefined, lines: string[]): string {
+function runOnLinux(computer: Computer, folder: string, { setup, lines }: Trial): string {
   // Each run has its own progress in the labs.
   const run = (line: string) => computer.runOnLinux(`export HOME="$PWD-home"; ${line}`, { folder });
   if (setup) run(setup);
