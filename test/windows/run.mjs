@@ -2,7 +2,9 @@
 // NAME.cases.ts in this folder with a Node for Windows. Other systems need wine. The pattern is a regular expression
 // that selects cases by their full name, "NAME: title".
 import { execSync, spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
+// On Windows, some versions of Node 24 cannot remove a path with Korean letters with rmSync.
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { build } from 'esbuild';
@@ -31,7 +33,7 @@ const npmOptions = windows.prepareInstallation(packageFile);
 const shimFolder = join(windows.tempFolder, 'kafka-lab 설치', 'npm');
 // A run of all cases always tests npm's installation, too.
 const isInstalled = pattern !== '' && windows.updateInstallation(shimFolder);
-if (!isInstalled) rmSync(shimFolder, { recursive: true, force: true });
+if (!isInstalled) await rm(shimFolder, { recursive: true, force: true });
 const exitCode = await windows.runScript(await bundleCases(), {
   pattern,
   isWine: windows !== nativeWindows,
@@ -43,7 +45,7 @@ const exitCode = await windows.runScript(await bundleCases(), {
   isInstalled,
 });
 if (exitCode !== 0 && exitCode !== 1) console.log(`The cases were interrupted (exit code ${exitCode}).`);
-if (exitCode === 0) rmSync(work, { recursive: true, force: true, maxRetries: 5 });
+if (exitCode === 0) await rm(work, { recursive: true, force: true, maxRetries: 5 });
 process.exitCode = exitCode ?? 1;
 
 /** Builds and packs the checkout. Returns the path of the package. */

@@ -1,6 +1,6 @@
 // Types the examples of every command's help into cmd. Under wine, the output must be that of Linux.
 import assert from 'node:assert/strict';
-import { cpSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { clusterLines, longRunning, profileOf, setupLines } from '../cli/exampleSetups';
 import { Computer } from './computer';
@@ -16,6 +16,7 @@ interface Trial {
   readonly needsShell: boolean;
 }
 
+const clusterFile = join('.kafka-lab', 'cluster.db');
 const needsShellNote = 'Type them in: kafka-lab shell';
 /** These commands print lines for the user's shell. launch.cases.ts runs them. */
 const shellCommands = ['env', 'completion'];
@@ -38,7 +39,10 @@ for (const name of names.filter((each) => ![...longRunning, ...shellCommands].in
     const groups = name === 'init' ? examples.map((line) => [line]) : [examples];
     for (const [index, lines] of groups.entries()) {
       const newFolder = (system: string) => {
-        cpSync(source.path(profileOf(name)), computer.path(`${system}-${index}`), { recursive: true });
+        computer.write(
+          join(`${system}-${index}`, clusterFile),
+          readFileSync(source.path(join(profileOf(name), clusterFile))),
+        );
         return `${system}-${index}`;
       };
       const trial = { setup: setupLines[name], lines, needsShell };
@@ -78,7 +82,7 @@ async function runOnWindows(computer: Computer, folder: string, { setup, lines, 
     assert.equal(exitCode, 0, `${line} ended with ${exitCode}:\n${stdout}${stderr}`);
     output += `$ ${line}\n${stdout}${stderr}`;
   }
-  return withPlainPaths(output, computer.path(folder));
+  return comparable(output, computer.path(folder));
 }
 
 function runOnLinux(computer: Computer, folder: string, { setup, lines }: Trial): string {
@@ -89,10 +93,14 @@ function runOnLinux(computer: Computer, folder: string, { setup, lines }: Trial)
     const { stdout, stderr } = run(line);
     return `$ ${line}\n${stdout}${stderr}`;
   });
-  return withPlainPaths(outputs.join(''), run('pwd').stdout.trimEnd());
+  return comparable(outputs.join(''), run('pwd').stdout.trimEnd());
 }
 
-/** Replaces the working folder by a dot, and the backslashes between names by slashes. */
-function withPlainPaths(output: string, folder: string): string {
-  return output.replaceAll(folder, '.').replaceAll(/(?<=[\w.])\\(?=[\w.])/g, '/');
+/** Removes what must differ: the working folder, the slashes in paths, and the quotes and line breaks of commands. */
+function comparable(output: string, folder: string): string {
+  return output
+    .replaceAll(folder, '.')
+    .replaceAll(/(?<=[\w.])\\(?=[\w.])/g, '/')
+    .replaceAll(/ \\\n +/g, ' ')
+    .replaceAll(/(?:kafka|zookeeper)-[a-z-]+ .*/g, (command) => command.replaceAll(/['"]/g, ''));
 }
