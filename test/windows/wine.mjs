@@ -94,7 +94,8 @@ export class Wine {
     const [cwd, HOME] = [folder, environment.USERPROFILE].map((path) =>
       join(this.drive, path.slice('C:'.length).replaceAll('\\', '/')),
     );
-    const env = { HOME, PATH: `${this.linuxPrefix}/bin:${process.env.PATH}`, LC_ALL: 'C.UTF-8' };
+    const { WINEPREFIX, WINEDEBUG, LC_ALL } = this.environment;
+    const env = { HOME, PATH: `${this.linuxPrefix}/bin:${process.env.PATH}`, LC_ALL, WINEPREFIX, WINEDEBUG };
     const options = { cwd, env, input, encoding: 'utf8', maxBuffer: 2 ** 28, timeout: 300_000 };
     const { stdout, stderr, status } = spawnSync('bash', ['--norc', '-c', line], options);
     return { stdout, stderr, exitCode: status };
