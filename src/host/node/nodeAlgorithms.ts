@@ -20,7 +20,7 @@ export const nodeAlgorithms: Algorithms = {
   hmac: (name, key) => createHmac(name, key),
   pbkdf2: (name, password, salt, iterations, length) => pbkdf2Sync(password, salt, iterations, length, name),
   gzip: () => ({
-    compress: (bytes) => gzipSync(bytes),
+    compress: gzip,
     decompress: (bytes, maxBytes) => gunzipSync(bytes, { maxOutputLength: maxBytes }),
   }),
   zstd: (level) => {
@@ -40,4 +40,12 @@ function loadZstd(): ZstdLibrary {
   const { Module } = load(join(dirname(main), 'zstd.js')) as { Module: ZstdModule };
   startZstd(Module, readFileSync(join(dirname(main), 'zstd.wasm')));
   return load(main) as ZstdLibrary;
+}
+
+/** zlib writes the operating system into the header. With the value for Unix, every system gives the same bytes. */
+function gzip(bytes: Uint8Array): Uint8Array {
+  const [systemOffset, unix] = [9, 3];
+  const packed = gzipSync(bytes);
+  packed[systemOffset] = unix;
+  return packed;
 }
