@@ -69,9 +69,9 @@ async function runScript(computer: Computer, lines: readonly string[]): Promise<
   assert.deepEqual({ stderr, exitCode }, { stderr: '', exitCode: 0 });
 }
 
-/** The output of a trial, with a dot for its folder and with the slashes of Linux in paths. */
+/** The output of a trial, with a dot for its folder and with the slashes of Linux in paths, also in JSON. */
 function outputOf(computer: Computer, place: string, { folder }: Trial): string {
-  const output = computer.read(`${place}/${folder}.txt`).replaceAll(/(?<=[\p{L}\d.:])\\(?=[\p{L}\d.])/gu, '/');
+  const output = computer.read(`${place}/${folder}.txt`).replaceAll(/(?<=[\p{L}\d.:])\\{1,2}(?=[\p{L}\d.])/gu, '/');
   return output.replaceAll(computer.read(`${place}/${folder}.pwd`).trimEnd(), '.');
 }
 
