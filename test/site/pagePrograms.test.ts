@@ -34,7 +34,8 @@ describe.skipIf(!browserPath)('what a newcomer types in the terminal', () => {
     await dialog.getByRole('textbox').fill('abc\n');
     await visitor.press('Save');
     await terminal.waitForText(/\ncba\n.*\$$/);
-    await terminal.enter('nano plan.json');
+    // The user types on without a click.
+    await visitor.page.keyboard.type('nano plan.json\n');
     expect(await dialog.getByRole('textbox').inputValue()).toBe('abc\n');
     await visitor.press('Cancel');
     expect(await run('vi .kafka-lab/cluster.db')).toContain('is not a text file');

@@ -19,7 +19,10 @@ export function Dialog({ title, onClose, children }: DialogProps) {
   useLayoutEffect(() => {
     const dialog = element.current!;
     dialog.showModal();
-    return () => dialog.close();
+    return () => {
+      dialog.close();
+      restoreCaret();
+    };
   }, []);
   const cancel = (event: Event) => {
     // A file input sends this event too, when the user closes its picker.
@@ -40,6 +43,14 @@ export function Dialog({ title, onClose, children }: DialogProps) {
       <div class="site-dialog-body">{children}</div>
     </dialog>
   );
+}
+
+/** Chromium gives the focus back to a terminal's field, but not the caret. The field would ignore typed letters. */
+function restoreCaret(): void {
+  const field = document.activeElement;
+  if (!(field instanceof HTMLTextAreaElement)) return;
+  field.blur();
+  field.focus();
 }
 
 /** A cross that closes a dialog or a notice. */
