@@ -24,6 +24,9 @@ const helpRows: readonly (readonly [command: string, purpose: Message])[] = [
   ['history', ['list your earlier commands']],
 ];
 
+/** In a narrower terminal, each purpose gets a line of its own. */
+const helpColumns = 76;
+
 const helpEnd: Message = ['Pipes, loops, grep, sed, awk and jq work. Tab completes, and Ctrl-C ends a command.'];
 
 /** The programs that users expect in a terminal, and that need the page. */
@@ -32,14 +35,17 @@ export function pagePrograms(link: PageLink): ReadonlyMap<string, Command> {
 
   const help: Command = (context) => {
     const width = Math.max(...helpRows.map(([command]) => command.length));
-    const rows = helpRows.map(([command, purpose]) => `  ${command.padEnd(width)}  ${translate(purpose)}`);
+    const isNarrow = link.settings.columns < helpColumns;
+    const rows = helpRows.map(([command, purpose]) =>
+      isNarrow ? `${command}\n  ${translate(purpose)}` : `  ${command.padEnd(width)}  ${translate(purpose)}`,
+    );
     return printLines(context, [translate(helpIntro), '', ...rows, '', translate(helpEnd)]);
   };
 
   const man: Command = (context, [word = '']) => {
     const name = word.replace(/\.sh$/, '');
-    // The scripts for servers have no --help. Some of them would ignore it, and stop the servers.
-    if (!commandNames.includes(name) || name.includes('-server-'))
+    // These scripts have no --help. Some of them would ignore it, and stop the servers.
+    if (!commandNames.includes(name) || /-server-|-run-class/.test(name))
       throw new CommandError(translate(["There is no such manual. Try one of Kafka's tools: man kafka-topics"]));
     return context.runner.runWords(context, [name, '--help']);
   };
