@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { closeSync, constants, existsSync, openSync, readdirSync, statSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
@@ -24,7 +25,7 @@ async function play(computer: Computer, ...commands: string[]): Promise<string> 
 /** Opens a file as a virus scanner does: no other process may use it. Returns a function that closes it. */
 function scan(path: string): () => void {
   const shareWithNoProcess = 0x1000_0000;
-  const descriptor = openSync(path, constants.O_RDONLY | shareWithNoProcess);
+  const descriptor = openSync(path, constants.O_RDONLY | constants.O_CREAT | shareWithNoProcess);
   return () => closeSync(descriptor);
 }
 
@@ -99,6 +100,19 @@ test('a command waits for a virus scanner', async (computer) => {
   assert.equal(await play(computer, listTopics), 'a\n');
 });
 
+test("a command waits for a scanner that holds SQLite's index", async (computer) => {
+  await play(computer, init);
+  const endScan = scan(computer.path(`${clusterFile}-shm`));
+  const command = computer.start(create('a'));
+  // SQLite creates the write-ahead log just before it opens the index.
+  const watcher = watch(computer.path('.kafka-lab'));
+  await Promise.race([once(watcher, 'change'), command.answer]);
+  watcher.close();
+  await setTimeout(200);
+  endScan();
+  assert.deepEqual(await command.answer, { stdout: 'Created topic a.\n', stderr: '', exitCode: 0 });
+});
+
 test('commands at the same time lose no change', async (computer) => {
   const inits = await Promise.all([1, 2, 3].map(() => computer.run(init)));
   assert.deepEqual(inits.map(({ exitCode }) => exitCode).sort(), [0, 1, 1]);
@@ -109,7 +123,7 @@ test('commands at the same time lose no change', async (computer) => {
 
 test('commands work while others replace the cluster', async (computer) => {
   await play(computer, init, create('orders'), 'kafka-lab snapshot save one');
-  const repeat = (command: string) => play(computer, ...Array<string>(6).fill(command));
+  const repeat = (command: string) => play(computer, ...Array<string>(10).fill(command));
   const [restore, produce] = ['kafka-lab snapshot restore one', 'kafka-lab produce orders x'];
   await Promise.all([restore, restore, produce, produce].map(repeat));
   await play(computer, 'kafka-lab verify');

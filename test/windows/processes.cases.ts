@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { get } from 'node:http';
 import { connect } from 'node:net';
+import { basename } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import type { Computer } from './computer';
 import { test } from './harness';
@@ -40,8 +41,8 @@ function startWithSignal(computer: Computer, command: string, signal: string): [
 
 /** Finds the process of Linux by its folder and its arguments, because wine has its own process ids. */
 function pressCtrlC(computer: Computer, { child }: Program): void {
-  const words = child.spawnargs.slice(2).join(' ');
-  const isProgram = `[ "$entry/cwd" -ef . ] && [[ "$(tr '\\0' ' ' < $entry/cmdline)" == *'.cjs ${words} '* ]]`;
+  const words = [basename(child.spawnargs[1]!), ...child.spawnargs.slice(2)].join(' ');
+  const isProgram = `[ "$entry/cwd" -ef . ] && [[ "$(tr '\\0' ' ' < $entry/cmdline)" == *'${words} '* ]]`;
   const send = `[ $entry != /proc/$$ ] && ${isProgram} && kill -INT \${entry#/proc/} && exit`;
   assert.equal(computer.runOnLinux(`for entry in /proc/[0-9]*; do ${send}; done; exit 1`).exitCode, 0);
 }

@@ -13,7 +13,7 @@ import {
 import { replacementLockOf, tryToLock } from '../../host/files/processLock';
 import { currentHost, fileSystem } from '../../host/host';
 import type { Connection } from '../../host/interfaces/databases';
-import type { FileLock } from '../../host/interfaces/files';
+import type { FileLock, SystemError } from '../../host/interfaces/files';
 import { journalMode, journalsOf, pathExists } from './clusterFile';
 import { migrate } from './migrations';
 import { schemaVersion } from './schema';
@@ -32,7 +32,7 @@ const maxReplacements = 10;
  * @throws ClusterFileError when it is missing, damaged, made by a newer release, or not readable
  */
 export function openDatabase(path: string): Connection {
-  return withJournalFallback(path, () => {
+  return withJournalFallback(path, (mayRetry) => {
     for (let attempt = 1; ; attempt++) {
       waitForReplacement(path);
       const fileId = fileIdAt(path);
@@ -44,6 +44,7 @@ export function openDatabase(path: string): Connection {
         // With a write-ahead log, this connection now holds a lock. Until it closes, no process can replace the file.
         // The first attempt requires a write-ahead log. After `switchToWal` was tried, any journal mode is accepted.
         if (isStillInPlace(path, fileId) && (hasBestJournal || attempt > 1)) {
+          if (mayRetry) requireWritable(db);
           setPragmas(db);
           return migrated(db);
         }
@@ -66,9 +67,9 @@ const noSharedMemoryRow = 'noSharedMemory';
  * into shared memory. If the file system cannot do that, the cluster's file gets a rollback journal instead, and the
  * action runs again.
  */
-export function withJournalFallback<T>(path: string, open: () => T): T {
+export function withJournalFallback<T>(path: string, open: (mayRetry: boolean) => T): T {
   try {
-    return withSqliteErrors(path, open);
+    return withSqliteErrors(path, () => withSharingRetries(path, open));
   } catch (error) {
     if (!(error instanceof NoSharedMemoryError)) throw error;
   }
@@ -78,7 +79,48 @@ export function withJournalFallback<T>(path: string, open: () => T): T {
     db.prepare("INSERT OR REPLACE INTO meta (name, value) VALUES (?, '1')").run(noSharedMemoryRow);
     for (const journal of journalsOf(path)) if (journal.endsWith('-shm')) fileSystem().remove(journal);
   });
-  return withSqliteErrors(path, open);
+  return withSqliteErrors(path, () => withSharingRetries(path, open));
+}
+
+/** The pauses between the attempts of `withSharingRetries`, ms. */
+const sharingPausesMs = [20, 50, 100, 200, 400, 800, 1600];
+
+/**
+ * On Windows, a virus scanner or a removal can hold a journal for a moment. SQLite does not wait for the `-shm` file.
+ * It fails, or silently opens the cluster only for reading. So this function repeats `open` after such errors.
+ */
+function withSharingRetries<T>(path: string, open: (mayRetry: boolean) => T): T {
+  if (fileSystem().canRemoveOpenFiles) return open(false);
+  for (const pauseMs of sharingPausesMs) {
+    try {
+      return open(true);
+    } catch (error) {
+      if (!/^SQLITE_(?:CANTOPEN|READONLY)/.test((error as SystemError).code ?? '')) throw error;
+    }
+    if (isMarkedReadOnly(path)) break;
+    currentHost().processes.sleepSync(pauseMs);
+  }
+  return open(false);
+}
+
+function isMarkedReadOnly(path: string): boolean {
+  try {
+    fileSystem().requireAccess(path, 'write');
+    return false;
+  } catch {
+    return true;
+  }
+}
+
+/** Throws SQLITE_READONLY for a connection that cannot write. It changes nothing, and waits for no other writer. */
+function requireWritable(db: Connection): void {
+  db.pragma('busy_timeout = 0');
+  try {
+    db.exec('DELETE FROM meta WHERE 0');
+  } catch (error) {
+    if ((error as SystemError).code?.startsWith('SQLITE_READONLY')) throw error;
+  }
+  db.pragma(`busy_timeout = ${busyTimeoutMs}`);
 }
 
 function lacksSharedMemory(db: Connection): boolean {

@@ -147,6 +147,16 @@ describe('a file that another program has open', () => {
     expect((await windows.run(`${topics} --list`)).output).toBe('\n');
   });
 
+  test('is opened again if SQLite could open it only for reading', async () => {
+    const windows = new LikeWindows();
+    await play(windows, init);
+    const { databases } = currentHost();
+    const { open } = databases;
+    databases.open = (path, options) => open(path, { ...options, isReadOnly: true });
+    windows.onSleep = () => (databases.open = open);
+    expect(await play(windows, create('a'))).toBe('Created topic a.\n');
+  });
+
   test.each([`${init} --force`, 'kafka-lab destroy --yes'])('stays after %s', async (command) => {
     const windows = new LikeWindows();
     await play(windows, init, create('a'));

@@ -1,5 +1,5 @@
-import { closeSync, constants, openSync, realpathSync, renameSync } from 'node:fs';
-import { toNamespacedPath } from 'node:path';
+import { closeSync, constants, openSync, readdirSync, realpathSync, renameSync, rmdirSync, unlinkSync } from 'node:fs';
+import { join, toNamespacedPath } from 'node:path';
 import type { FileLock, FileSystem, SystemError } from '../../interfaces/files';
 import { nodeFiles } from '../nodeFiles';
 import { sleepSync } from '../runningProcess';
@@ -14,6 +14,9 @@ export const windowsFiles: FileSystem = withWindowsRules(
   {
     ...nodeFiles,
     rename,
+    // In some versions of Node 23 and 24, rmSync removes nothing if the path has letters such as Korean ones.
+    removeIfExists: (path) => unlessMissing(() => unlinkSync(path)),
+    removeTree,
     tryToLock,
     // Only the native function expands short names such as C:\Users\RUNNER~1, which TEMP often contains.
     realPath: (path) => {
@@ -54,6 +57,22 @@ function rename(from: string, to: string): void {
   } catch (error) {
     if ((error as SystemError).code === 'EPERM' && isOpen(to)) Object.assign(error as Error, { code: 'EBUSY' });
     throw error;
+  }
+}
+
+function removeTree(path: string): void {
+  unlessMissing(() => {
+    if (!nodeFiles.entryIfExists(path)?.isDirectory()) return unlinkSync(path);
+    for (const name of readdirSync(path)) removeTree(join(path, name));
+    rmdirSync(path);
+  });
+}
+
+function unlessMissing(remove: () => void): void {
+  try {
+    remove();
+  } catch (error) {
+    if ((error as SystemError).code !== 'ENOENT') throw error;
   }
 }
 
