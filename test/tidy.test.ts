@@ -297,6 +297,10 @@ describe('the folders of src', () => {
     ).toEqual([]);
   });
 
+  test('code for Windows avoids rmSync and cpSync, which fail there for paths with Korean letters', () => {
+    expect(offenders(({ path }) => isIn(path, ['host/node/windows', 'host/repair']), /\b(?:rm|cp)Sync\b/)).toEqual([]);
+  });
+
   test('only store contains SQL', () => {
     const inQuotes = /['"`]\s*(?:SELECT|INSERT|UPDATE|DELETE|CREATE|PRAGMA|WITH)\s/;
     expect(
