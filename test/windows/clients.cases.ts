@@ -16,7 +16,7 @@ test(
   'serve lets KafkaJS write and read while the leader stops',
   async (computer) => {
     await createCluster(computer);
-    await computer.start('kafka-lab serve', { input: null }).waitFor(/localhost:9092/);
+    await computer.start('kafka-lab serve', { input: null }).waitFor(/listens on port 9094/);
     const retry = { initialRetryTime: 50, maxRetryTime: 500, retries: 60 };
     const kafka = new Kafka({ brokers: ['localhost:9092'], logLevel: logLevel.NOTHING, retry });
     const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
