@@ -118,5 +118,5 @@ test(
     const { stdout } = await computer.cmd('powershell -NoProfile -ExecutionPolicy RemoteSigned -File test.ps1');
     assert.equal(stdout.replaceAll('\r\n', '\n'), 'Created topic orders.\n{"a": 1", "주문\norders\n');
   },
-  { skipBecause: settings.isWine ? 'PowerShell does not run under wine' : undefined },
+  { skipBecause: settings.isWine ? 'PowerShell needs a console under wine' : undefined },
 );
