@@ -18,7 +18,8 @@ async function batch(computer: Computer, lines: readonly string[]): Promise<stri
 test("npm's shims pass commas, = and quotes, and return the exit code", async (computer) => {
   await computer.output('kafka-lab init --seed 1');
   await computer.output(`kafka-topics ${server} --create --topic orders`);
-  const alter = `kafka-configs ${server} --topic orders --alter --add-config retention.ms=5,cleanup.policy=[compact,delete]`;
+  const configs = 'retention.ms=5,cleanup.policy=[compact,delete]';
+  const alter = `kafka-configs ${server} --topic orders --alter --add-config ${configs}`;
   assert.equal((await computer.cmd(alter)).stdout, 'Completed updating config for topic orders.\n');
   assert.match(
     await computer.output(`kafka-topics ${server} --describe`),
@@ -60,12 +61,9 @@ test('env prints only ASCII for PowerShell, and names folders that have its scri
   assert.match(lines.filter((line) => !line.startsWith('#')).join(''), /^\$env:PATH = [ -~]+$/);
   for (const script of ['cmd/kafka-topics.bat', 'powershell/kafka-topics.bat.ps1'])
     assert.ok(existsSync(join(packageFolder, 'dist', 'path', script)), script);
-  const created = await computer.run(['kafka-lab', 'init']).then(() =>
-    computer.run(['kafka-topics', ...server.split(' '), '--create', '--topic', 'a', '--replica-assignment', '1 2'], {
-      environment,
-    }),
-  );
-  assert.equal(created.stdout, 'Created topic a.\n');
+  await computer.output('kafka-lab init --seed 1');
+  const create = ['kafka-topics', ...server.split(' '), '--create', '--topic', 'a', '--replica-assignment', '1 2'];
+  assert.equal(await computer.output(create, { environment }), 'Created topic a.\n');
 });
 
 test('the code cache is created and then renewed', async (computer) => {
@@ -108,11 +106,13 @@ test(
   'PowerShell passes lists and JSON, and completes a topic',
   async (computer) => {
     await computer.output('kafka-lab init --seed 1');
+    const orders = `${server} --topic orders`;
+    const first = '--from-beginning --max-messages 1';
     const script = `kafka-topics ${server} --create --topic orders --replica-assignment 1:2,2:3
       kafka-lab env | Invoke-Expression
       kafka-lab completion powershell | Out-String | Invoke-Expression
-      '{"a": 1}=주문' | kafka-console-producer.bat ${server} --topic orders --property parse.key=true --property 'key.separator=}='
-      kafka-console-consumer ${server} --topic orders --from-beginning --max-messages 1 --property print.key=true --property 'key.separator=", "'
+      '{"a": 1}=주문' | kafka-console-producer.bat ${orders} --property parse.key=true --property 'key.separator=}='
+      kafka-console-consumer ${orders} ${first} --property print.key=true --property 'key.separator=", "'
       (TabExpansion2 'kafka-topics --topic or' 23).CompletionMatches.CompletionText`;
     computer.write('test.ps1', `\ufeff${script}`);
     const { stdout } = await computer.cmd('powershell -NoProfile -ExecutionPolicy RemoteSigned -File test.ps1');

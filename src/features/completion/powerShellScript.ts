@@ -31,9 +31,9 @@ export function powerShellScript(commands: readonly string[], launcher: string):
   $start.RedirectStandardOutput = $true
   $start.RedirectStandardError = $true
   $start.StandardOutputEncoding = [Text.Encoding]::UTF8
-  $process = [Diagnostics.Process]::Start($start)
-  $lines = $process.StandardOutput.ReadToEnd() -split '\r?\n'
-  $process.Dispose()
+  $node = [Diagnostics.Process]::Start($start)
+  $lines = $node.StandardOutput.ReadToEnd() -split '\r?\n'
+  $node.Dispose()
   # In a list with commas, PowerShell replaces only the last item.
   $kept = [Math]::Max(0, $current.Length - "$replaced".Length)
   foreach ($line in $lines) {

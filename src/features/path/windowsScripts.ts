@@ -16,9 +16,10 @@ const starterName = 'kafka-lab-start.cjs';
 
 /** The scripts start this file. Only it contains a path, because cmd reads a script in the console's code page. */
 const starter = (launcher: string): string => `// ${mark}
-const words = process.argv.slice(2);
+const { argv } = process;
+const words = argv.splice(1).slice(1);
 const command = words[0] === '--base64' ? Buffer.from(words[1], 'base64').toString().split('\\0') : words;
-process.argv = [process.argv[0], ...command];
+argv.push(...command);
 require(${JSON.stringify(launcher)});
 `;
 

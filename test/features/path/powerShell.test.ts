@@ -77,7 +77,7 @@ describe('the scripts for Windows', () => {
 });
 
 describe("a list that has passed through npm's shim for PowerShell", () => {
-  const systemModules = String.raw`C:\Program Files\WindowsPowerShell\Modules;C:\Windows\system32\WindowsPowerShell\v1.0\Modules`;
+  const systemModules = String.raw`C:\Program Files\WindowsPowerShell\Modules;C:\WindowsPowerShell\v1.0\Modules`;
   const usePowerShell = () =>
     vi.stubEnv('PSModulePath', String.raw`C:\Users\민수\문서\WindowsPowerShell\Modules;${systemModules}`);
 
