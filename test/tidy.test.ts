@@ -159,7 +159,10 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/verify': forCommands,
   'features/watch': [...forCommands, 'features/overview'],
   'features/web': [...forCommands, 'features/overview', 'features/web/cspHeader', 'features/web/server'],
-  'features/completion': [...inBase('profiles', 'text/phrase'), ...inSim('cluster', 'coordinators', 'model')],
+  'features/completion': [
+    ...inBase('profiles', 'text/commandNames', 'text/phrase', 'text/powerShell'),
+    ...inSim('cluster', 'coordinators', 'model'),
+  ],
   'features/wire': [...inBase('profiles', 'protocol', 'text/phrase'), ...inSim('broker', 'cluster', 'model')],
   // The web server does not know the page's content, and the page runs in a browser.
   'features/web/server': [...inBase('text/korean/sentences', 'text/phrase'), 'features/web/cspHeader'],

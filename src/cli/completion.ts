@@ -3,6 +3,7 @@ import type { CliContext } from '../features/command/context';
 import { accompanyShell, printCompletionScript, printCompletions } from '../features/completion/commandLine';
 import { type ShellName, shells } from '../features/completion/scripts';
 import { readToolHelp, type ToolHelp } from '../features/completion/toolHelp';
+import { usesScripts } from '../features/path/userShell';
 import { example, translatedHelp } from './help';
 
 /** `kafka-lab completion SHELL`, and `kafka-lab complete`, which the completion script calls. */
@@ -11,7 +12,10 @@ export function addCompletionCommand(program: Command, context: CliContext): voi
     .command('completion')
     .addArgument(new Argument('<shell>', 'your shell').choices(shells))
     .description('print shell lines that let Tab complete commands, topics, brokers and options')
-    .addHelpText('after', example('eval "$(kafka-lab completion bash)"'))
+    .addHelpText(
+      'after',
+      example(usesScripts() ? 'kafka-lab completion powershell' : 'eval "$(kafka-lab completion bash)"'),
+    )
     .action((shell: ShellName) => printCompletionScript(context, shell));
   program
     .command('complete', { hidden: true })

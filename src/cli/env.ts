@@ -1,8 +1,16 @@
 import { type Command, Option } from 'commander';
 import type { CliContext } from '../features/command/context';
 import { type EnvOptions, printEnv } from '../features/path/env';
-import { pathShells } from '../features/path/userShell';
+import { pathShells, usesScripts } from '../features/path/userShell';
 import { example } from './help';
+
+const unixExamples = [
+  'eval "$(bin/kafka-lab.cjs env)"            # in a checkout of kafka-lab',
+  'eval "$(node_modules/.bin/kafka-lab env)"  # in a project that installed kafka-lab',
+  'kafka-lab env --bin kafka/bin',
+];
+/** The output says how to run it, which differs between PowerShell and cmd. */
+const windowsExamples = ['kafka-lab env', 'kafka-lab env --shell cmd', 'kafka-lab env --bin bin'];
 
 /** `kafka-lab env`: shell lines that put every tool on the PATH. */
 export function addEnvCommand(program: Command, context: CliContext): void {
@@ -15,14 +23,6 @@ export function addEnvCommand(program: Command, context: CliContext): void {
         pathShells,
       ),
     )
-    .addHelpText(
-      'after',
-      example(
-        'eval "$(bin/kafka-lab.cjs env)"            # in a checkout of kafka-lab',
-        'eval "$(node_modules/.bin/kafka-lab env)"  # in a project that installed kafka-lab',
-        'kafka-lab env --shell powershell           # in PowerShell, add: | Invoke-Expression',
-        'kafka-lab env --bin kafka/bin',
-      ),
-    )
+    .addHelpText('after', example(...(usesScripts() ? windowsExamples : unixExamples)))
     .action((options: EnvOptions) => printEnv(context, options));
 }

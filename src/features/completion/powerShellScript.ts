@@ -8,7 +8,8 @@ import { powerShellQuote } from '../../base/text/powerShell';
  */
 export function powerShellScript(commands: readonly string[], launcher: string): string {
   const names = commands.flatMap((name) => [...spellingsOf(name), `${name}.cmd`]).map(powerShellQuote);
-  return String.raw`Register-ArgumentCompleter -Native -CommandName (${names.join(',')} | ForEach-Object {
+  return String.raw`# kafka-lab completion powershell | Out-String | Invoke-Expression
+Register-ArgumentCompleter -Native -CommandName (${names.join(',')} | ForEach-Object {
   $_; ".\$_"; "bin\windows\$_"; ".\bin\windows\$_"
 }) -ScriptBlock {
   param($replaced, $command, $cursor)
