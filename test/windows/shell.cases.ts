@@ -77,7 +77,7 @@ test(
     const onLinux = computer.runOnLinux(script);
     assert.equal(onLinux.exitCode, 0, onLinux.stderr);
     computer.write('linux.json', utf16(computer.read('linux.json')));
-    const report = 'kafka-lab lab report --drills windows.json linux.json';
+    const report = 'kafka-lab lab report windows.json linux.json';
     const table = await computer.output(report);
     assert.equal(computer.runOnLinux(report).stdout, table);
     const [first, second] = ['windows', 'linux'].map((name) => new RegExp(`^${name} +(.*)`, 'm').exec(table)?.[1]);

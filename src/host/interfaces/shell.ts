@@ -84,7 +84,7 @@ export interface PromptShell {
 export interface Shell {
   /** The shell in which the user types commands at this moment. 'windows' stands for cmd and PowerShell. */
   readonly userShell: 'bash' | 'windows';
-  /** Whether a lab's shell starts the programs of the computer. Otherwise it has only the tools and its own commands. */
+  /** Whether a lab's shell starts other programs. Otherwise it has only the tools and its own commands. */
   readonly startsPrograms: boolean;
   /**
    * @param folder a folder for the shell's files. The shell starts in its subfolder `work`
