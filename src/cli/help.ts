@@ -53,6 +53,8 @@ export function commandSection(title: Sentence, lines: readonly string[]): (help
 /** cmd would pass a comment to the command, so it gets its own line. */
 function linesForWindows(line: string, shown: ShownCommands): readonly string[] {
   const [command = '', comment] = line.split(/ +(?=# )/, 2);
+  // Such a line sets up one kind of shell, so kafka-lab shell would not help.
+  if (/^eval |Invoke-Expression/.test(command)) return [line];
   return comment === undefined ? [shown.text(command)] : [comment, shown.text(command)];
 }
 

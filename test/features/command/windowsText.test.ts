@@ -69,6 +69,7 @@ describe('for cmd and PowerShell', () => {
     }
     expect(await run('kafka-lab help explain')).toContain('--line "Leader: 2 Replicas: 1,2,3 Isr: 2,3"');
     expect(await run('kafka-lab help shell')).toContain(note);
+    expect(await run('kafka-lab help env')).not.toContain(note);
   });
 
   test('commands in Markdown change, and other code does not', () => {
