@@ -1,11 +1,15 @@
 // Clients that keep running while other commands change the cluster.
 import assert from 'node:assert/strict';
+import { connect } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import { Kafka, logLevel, Partitioners } from 'kafkajs';
+import { type ISocketFactory, Kafka, logLevel, Partitioners } from 'kafkajs';
 import type { Computer } from './computer';
 import { test } from './harness';
 
 const server = '--bootstrap-server localhost:9092';
+
+/** KafkaJS would turn on TCP's keep-alive before it connects, and wine refuses such a socket. */
+const socketFactory: ISocketFactory = ({ host, port, onConnect }) => connect({ host, port }, onConnect);
 
 async function createCluster(computer: Computer): Promise<void> {
   await computer.output('kafka-lab init --seed 7 --broker-config group.initial.rebalance.delay.ms=0');
@@ -18,7 +22,7 @@ test(
     await createCluster(computer);
     await computer.start('kafka-lab serve', { input: null }).waitFor(/listens on port 9094/);
     const retry = { initialRetryTime: 50, maxRetryTime: 500, retries: 60 };
-    const kafka = new Kafka({ brokers: ['localhost:9092'], logLevel: logLevel.NOTHING, retry });
+    const kafka = new Kafka({ brokers: ['localhost:9092'], logLevel: logLevel.NOTHING, retry, socketFactory });
     const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
     const consumer = kafka.consumer({ groupId: 'billing', maxWaitTimeInMs: 100 });
     try {
