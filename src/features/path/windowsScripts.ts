@@ -18,7 +18,8 @@ const starterName = 'kafka-lab-start.cjs';
 const starter = (launcher: string): string => `// ${mark}
 const { argv } = process;
 const words = argv.splice(1).slice(1);
-const command = words[0] === '--base64' ? Buffer.from(words[1], 'base64').toString().split('\\0') : words;
+const decode = (text) => new TextDecoder().decode(Uint8Array.from(atob(text), (byte) => byte.charCodeAt(0)));
+const command = words[0] === '--base64' ? decode(words[1]).split('\\0') : words;
 argv.push(...command);
 require(${JSON.stringify(launcher)});
 `;
