@@ -10,7 +10,7 @@ interface Options {
   readonly skipBecause?: string | undefined;
   /** No other case runs at the same time. A case that opens the brokers' ports needs that. */
   readonly runsAlone?: boolean;
-  /** The case runs only if the pattern names it, because it takes long. */
+  /** The case takes long, so it runs only if the pattern has the word "every". */
   readonly isOptional?: boolean;
 }
 
@@ -50,7 +50,8 @@ export async function runCases(): Promise<never> {
     counts.failed++;
   });
   const selection = new RegExp(settings.pattern);
-  const selected = cases.filter(({ name, isOptional }) => selection.test(name) && !(isOptional && !settings.pattern));
+  const wantsOptional = settings.pattern.includes('every');
+  const selected = cases.filter(({ name, isOptional }) => selection.test(name) && (!isOptional || wantsOptional));
   if (selected.length === 0) print(`No case matches ${settings.pattern}`);
   else if (settings.isInstalled || (await runCase({ name: 'npm installs the package', action: installPackage }))) {
     const waiting = selected.filter(({ runsAlone }) => !runsAlone);
