@@ -6,6 +6,9 @@ import { sqlitePackage } from './test/sqlitePackage.mjs';
 /** The recordings and labs that `npm test` leaves to `npm run test:full`. */
 const fullTests = ['test/**/*.full.test.ts'];
 
+/** The page's long tests in Chromium and Firefox. They would take `.ci/run` beyond its time limit. */
+const pageTests = ['test/site/**/*.full.test.ts'];
+
 /** These files replace a module or measure the peak memory of a process, so they share no process with others. */
 const isolatedTests = ['test/storage/sessions/runaway.test.ts', 'test/process/scale.test.ts'];
 
@@ -48,7 +51,8 @@ export default defineConfig({
       project('unit', { include: unitTests, exclude: [...fullTests, ...isolatedTests], globalSetup: [] }),
       project('program', { include: ['test/**/*.test.ts'], exclude: [...unitTests, ...fullTests, ...isolatedTests] }),
       project('isolated', { include: isolatedTests, isolate: true }),
-      project('full', { include: fullTests }),
+      project('full', { include: fullTests, exclude: pageTests }),
+      project('page', { include: pageTests }),
     ],
   },
 });
