@@ -35,8 +35,8 @@ const processorMs = () => process.cpuUsage().user / 1000;
 const begunMs = new Float64Array(new SharedArrayBuffer(8));
 /** The code of a second thread, which kills the process if a command exceeds `longestMs`. */
 const watchdog = `const { workerData: [begunMs, longestMs] } = require('node:worker_threads');
-const isEndless = () => begunMs[0] > 0 && process.cpuUsage().user / 1000 - begunMs[0] > longestMs;
-setInterval(() => isEndless() && process.kill(process.pid, 'SIGKILL'), 1000);`;
+const isEndless = (sinceMs) => sinceMs > 0 && process.cpuUsage().user / 1000 - sinceMs > longestMs;
+setInterval(() => isEndless(begunMs[0]) && process.kill(process.pid, 'SIGKILL'), 1000);`;
 new Worker(watchdog, { eval: true, workerData: [begunMs, longestMs] });
 
 // If STEPS_FOLDER is set, `lab lint` leaves a copy of the cluster after each step in that folder.

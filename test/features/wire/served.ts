@@ -18,16 +18,17 @@ import { ClusterSession } from '../../../src/storage/sessions/clusterSession';
 import { openStore } from '../../../src/storage/store/sqliteStore';
 
 /**
- * The last port offset that this process gave to a cluster. A served cluster adds its offset to Kafka's usual ports.
+ * The first port offset of this process. A served cluster adds its offset to Kafka's usual ports.
  * - The controllers' ports are 10,000 above the brokers' ports, so two offsets must differ by less than 10,000.
  * - The highest port must be below the range that the operating system uses for clients.
- * - Each test process starts at its own offset. The workers of one vitest run differ in VITEST_POOL_ID. Two runs
+ * - Each test process has its own range. The workers of one vitest run differ in VITEST_POOL_ID. Two runs
  *   usually differ in the id of the parent process.
  */
-let lastOffset = 1000 + ((process.ppid % 4) * 4 + (Number(process.env.VITEST_POOL_ID ?? 0) % 4)) * 600;
+const firstOffset = 1000 + ((process.ppid % 4) * 4 + (Number(process.env.VITEST_POOL_ID ?? 0) % 4)) * 600;
+let servedCount = 0;
 
-/** Returns a new port offset for a served cluster. It does not check that the ports are free. */
-export const freePortOffset = (): number => (lastOffset += 20);
+/** Returns the next port offset in this process's range, in a circle. It does not check that the ports are free. */
+export const freePortOffset = (): number => firstOffset + ((servedCount++ * 20) % 600);
 
 /** A simulated cluster with a live clock and open TCP ports. */
 export class Served {
