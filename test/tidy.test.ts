@@ -113,7 +113,6 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'features/completion',
     'features/labs/labCatalog',
     'features/path',
-    'features/share/places',
   ],
   'features/completion/drillWords': [...forCommands, 'features/completion', 'features/drills'],
   'features/drills': [...forCommands, 'features/labs', 'features/overview', 'kafka/clients'],
