@@ -10,7 +10,11 @@ const fullTests = ['test/**/*.full.test.ts'];
 const pageTests = ['test/site/**/*.full.test.ts'];
 
 /** These files replace a module or measure the peak memory of a process, so they share no process with others. */
-const isolatedTests = ['test/storage/sessions/runaway.test.ts', 'test/process/scale.test.ts'];
+export const isolatedTests = [
+  'test/storage/sessions/runaway.test.ts',
+  'test/process/scale.test.ts',
+  'test/property/oddArguments.test.ts',
+];
 
 /** A file is no unit test if it imports something that runs programs, measures time or makes random input. */
 const slowImport = /from '(?:node:child_process|fast-check|.*\/(?:sandbox|replayShell|console|soon))';/;

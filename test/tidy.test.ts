@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { socketFiles } from '../scripts/site/socketFiles.mjs';
 import { profiles } from '../src/base/profiles/profiles';
 import { toolNames } from '../src/kafka/tools/registry';
+import { isolatedTests } from '../vitest.config.mts';
 import { projectFolder } from './process/sandbox';
 
 /** The groups of src. A group may import only from groups on earlier lines. */
@@ -431,6 +432,18 @@ describe('the folders of src', () => {
     );
     expect(wrong).toEqual([]);
   });
+});
+
+test('a test that measures the peak memory of its own process shares that process with no other file', () => {
+  const measuring = readdirSync(join(projectFolder, 'test'), { recursive: true, encoding: 'utf8' })
+    .map((path) => `test/${path}`)
+    .filter((path) => path.endsWith('.test.ts'))
+    .filter((path) => {
+      const code = withoutCommentsAndStrings(readFileSync(join(projectFolder, path), 'utf8'));
+      return /\b(?:maxRSS|peakMegabytes|memoryUsage)\b/.test(code) && path !== 'test/tidy.test.ts';
+    });
+  expect(measuring).toContain('test/property/oddArguments.test.ts');
+  expect(isolatedTests).toEqual(expect.arrayContaining(measuring));
 });
 
 describe('every command', () => {

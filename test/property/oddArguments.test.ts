@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { clusterViolations } from '../../src/sim/cluster/invariants';
 import { tablesThatDifferFromReplay } from '../../src/storage/store/rebuild';
 import { isLong } from '../long';
+import { peakMegabytes } from '../process/peakMemory.cjs';
 import { expectWithinTimeLimit } from '../soon';
 import { testedProfiles } from '../testedProfiles';
 import { createSampleData, oddCommand, optionsOf, runHere, seededRandom } from './oddArguments';
@@ -12,6 +13,8 @@ const commandsPerCluster = 40;
 
 /** Maximum processor time of a command, ms. Most take a few milliseconds. */
 const maxCpuMs = 2_000;
+/** The test needs about 170 MB. The limit applies to the whole process, so this file is one of the `isolatedTests`. */
+const maxMegabytes = 500;
 /** Text that appears only if kafka-lab prints an internal error or an undefined value. */
 const internalErrorText =
   /bug in kafka-lab|SQLITE|constraint failed|Cannot read prop|is not a function|\[object |\bat .*\.ts:\d/;
@@ -37,7 +40,6 @@ describe.each(testedProfiles)('%s', (profile) => {
         expect(session.read(tablesThatDifferFromReplay)).toEqual([]);
       });
     }
-    // maxRSS is in kilobytes. The test itself needs 200,000.
-    expect(process.resourceUsage().maxRSS).toBeLessThan(600_000);
+    expect(peakMegabytes()).toBeLessThan(maxMegabytes);
   }, 600_000);
 });
