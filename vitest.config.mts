@@ -33,7 +33,7 @@ function project(name: string, settings: object) {
     test: {
       name,
       globalSetup: ['test/build.ts'],
-      setupFiles: ['test/useNodeHost.ts'],
+      setupFiles: ['test/useNodeHost.ts', 'test/seed.ts'],
       // Test files share a process, because loading the sources takes longer than most files' tests.
       isolate: false,
       // These timeouts are long, so that they stop only tests that hang, and not tests on a slow machine.

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clusterViolations } from '../../src/sim/cluster/invariants';
 import { isLong, printFigure } from '../long';
+import { seed } from '../seed';
 import { hasFailedToShow, showingCommands, statusCommand } from '../showing';
 import { expectWithinTimeLimit } from '../soon';
 import { planText, type Walk, walks } from './commands';
@@ -12,10 +13,6 @@ import { Console } from './console';
  * cluster. `npm run test:long` generates about 20,000 commands, and runs each of them twice.
  */
 const [numRuns, length] = isLong ? [534, 50] : [16, 40];
-
-const defaultSeed = isLong ? undefined : 7;
-/** `npm test` always uses the same seed. KAFKA_LAB_SEED=n repeats a run, and prints a failure without shrinking it. */
-const seed = process.env.KAFKA_LAB_SEED === undefined ? defaultSeed : Number(process.env.KAFKA_LAB_SEED);
 
 /** Maximum time of a command, ms. Other processes may slow it down. */
 const longestMs = isLong ? 10_000 : 5_000;
@@ -88,7 +85,7 @@ describe('random commands', () => {
         commands += walk.steps.length;
         expect(await runWalk(walk)).toBe(first);
       }),
-      { numRuns, ...(seed !== undefined && { seed, endOnFailure: true }) },
+      { numRuns, endOnFailure: seed !== undefined },
     );
     printFigure(`${commands} random commands, each done twice: the invariants after each, the same bytes again`);
   }, 7_200_000);

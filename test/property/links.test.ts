@@ -47,5 +47,5 @@ test('after any broken and slow links the replicas agree again, and no write wit
       console.remove();
     }
   });
-  await fc.assert(property, isLong ? { numRuns: 300 } : { numRuns: 15, seed: 7 });
+  await fc.assert(property, { numRuns: isLong ? 300 : 15 });
 }, 1_200_000);

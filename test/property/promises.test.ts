@@ -8,8 +8,6 @@ import { PromisedWorld } from './promisesWorld';
 // A walk is a random list of steps: actions of clients, faults and elections. PromisedWorld runs the steps on a
 // cluster. Its `heal` ends all faults. Its `check` returns the broken promises, such as a lost acknowledged record.
 
-/** `npm test` uses a fixed seed, and `npm run test:long` a random one. KAFKA_LAB_SEED=n repeats a run with seed n. */
-const seed = process.env.KAFKA_LAB_SEED ?? (isLong ? undefined : '7');
 const [numRuns, maxSteps] = isLong ? [1000, 40] : [12, 25];
 
 test.each(testedProfiles)(
@@ -27,7 +25,7 @@ test.each(testedProfiles)(
           world.remove();
         }
       }),
-      { numRuns, ...(seed !== undefined && { seed: Number(seed) }) },
+      { numRuns },
     );
     printFigure(`${profile}: ${numRuns} walks of clients, faults and elections: every promise was kept`);
   },

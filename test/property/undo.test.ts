@@ -1,13 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isLong, printFigure } from '../long';
+import { seed } from '../seed';
 import { planText, walks as randomCommandLists, type Step } from './commands';
 import { Console } from './console';
 import { dumpOf } from './dump';
 
 const [numRuns, length] = isLong ? [100, 50] : [8, 30];
-const defaultSeed = isLong ? undefined : 7;
-const seed = process.env.KAFKA_LAB_SEED === undefined ? defaultSeed : Number(process.env.KAFKA_LAB_SEED);
 
 /**
  * The real-time clock moves by this time (ms) whenever a command reads it. A command that waits one real second for
@@ -108,7 +107,7 @@ describe('random commands', () => {
           walker.console.remove();
         }
       }),
-      { numRuns, ...(seed !== undefined && { seed, endOnFailure: true }) },
+      { numRuns, endOnFailure: seed !== undefined },
     );
     printFigure(`${numRuns} walks of ${length} random commands at most: taken back, brought back and done again`);
   }, 7_200_000);

@@ -192,8 +192,7 @@ test('a copy is never more hopeful than its original, and what is called safe do
       copy.remove();
     }
   });
-  const runs = isLong ? { numRuns: 250 } : { numRuns: 26, seed: 7 };
-  await fc.assert(property, { ...runs, examples: [[unreachableBroker]], endOnFailure: true });
+  await fc.assert(property, { numRuns: isLong ? 250 : 26, examples: [[unreachableBroker]], endOnFailure: true });
   printFigure(`verdicts: ${JSON.stringify(counts)}`);
   // A program that never says "safe" would satisfy the property too.
   expect(counts.safeCopies).toBeGreaterThan(0);
