@@ -7,8 +7,8 @@ export type ShellName = (typeof shells)[number];
 /**
  * The completion script of a shell. It runs `kafka-lab complete`, which prints one candidate per line, with a tab
  * before its description. A single "*" means that the shell should offer file names. With --shell, the command also
- * starts the shell's companion (runtime/companion), a process that answers the next completions. The script starts the
- * companion immediately, so that the first Tab is fast too.
+ * starts the shell's companion (host/node/companion), a process that answers the next completions. The script starts
+ * the companion immediately, so that the first Tab is fast too.
  */
 export function completionScript(shell: ShellName, commands: readonly string[], launcher: string): string {
   if (shell === 'powershell') return powerShellScript(commands, launcher);

@@ -1,7 +1,7 @@
 import type { CommandCause } from '../model/causes';
 import type { ClusterView, Turn } from '../model/turn';
 
-/** Access to the cluster's SQLite transactions and to its clock. Implemented by runtime/clusterSession. */
+/** Access to the cluster's SQLite transactions and to its clock. Implemented by storage/sessions/clusterSession. */
 export interface ClusterHost {
   /** The values that can be read without a transaction. `delays` are the slow links of `kafka-lab fault delay`. */
   readonly view: Pick<ClusterView, 'profile' | 'clusterId' | 'nowMs' | 'delays'>;

@@ -5,7 +5,7 @@ import type { BatchStorage } from './logView';
 import type { ClusterRecord } from './records';
 import type { StoredCluster } from './storedCluster';
 
-/** The storage of one cluster, as `runtime` uses it. `store/sqliteStore` implements it. */
+/** The storage of one cluster, as `storage/sessions` uses it. `storage/store/sqliteStore` implements it. */
 export interface ClusterStore {
   /** The caller sets `nowMs` before it reads. */
   readonly view: StoredCluster & { nowMs: number };
