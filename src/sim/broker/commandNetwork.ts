@@ -9,6 +9,7 @@ import type {
   NodeConnection,
   SendOptions,
 } from '../../base/protocol/network';
+import { handOverTo } from '../coordinators/consumerGroupRequests';
 import { Addresses, type ClientPlace } from '../model/addresses';
 import type { CommandCause } from '../model/causes';
 import { roundTripMs } from '../model/linkedNodes';
@@ -77,6 +78,9 @@ const states = {
 export class CommandNetwork implements Network, ClientClock {
   private readonly brokers: Brokers;
   private readonly versions = new Map<string, number>();
+  /** The tool's consumer, as of its last heartbeat. */
+  private member: { readonly groupId: string; readonly memberId: string; readonly epoch: number } | undefined;
+  private lastAwaitedEpoch: number | undefined;
 
   constructor(
     private readonly host: ClusterHost,
@@ -97,7 +101,20 @@ export class CommandNetwork implements Network, ClientClock {
   }
 
   sleepUntilChange(limitMs: number): void {
-    this.host.advanceUntilChange(limitMs);
+    if (!this.waitForHandOver()) this.host.advanceUntilChange(limitMs);
+  }
+
+  /**
+   * With the consumer protocol, no request waits for the other members. So they get real time here, once in each epoch,
+   * to release partitions before the clock jumps. Returns whether they have released them.
+   */
+  private waitForHandOver(): boolean {
+    const { member } = this;
+    if (!member || member.epoch === this.lastAwaitedEpoch) return false;
+    this.lastAwaitedEpoch = member.epoch;
+    const handOver = (view: ClusterView) => handOverTo(view, member.groupId, member.memberId);
+    if (this.host.read(handOver) === 'none') return false;
+    return this.host.waitForOtherProcesses((view) => handOver(view) !== 'held', waitForClientsMs);
   }
 
   connect(address: Address): NodeConnection | undefined {
@@ -150,13 +167,14 @@ export class CommandNetwork implements Network, ClientClock {
    * because a real client sends heartbeats from a separate thread (HeartbeatThread).
    */
   private trackMember(apiKey: ApiName, request: Request<ApiName>): void {
-    if (apiKey === 'SyncGroup' || apiKey === 'Heartbeat')
-      this.host.runningMembers.trackMember(
-        (request as Request<'SyncGroup' | 'Heartbeat'>).memberId,
-        /* isInThisProcess */ true,
-      );
+    if (apiKey === 'SyncGroup' || apiKey === 'Heartbeat') {
+      const { groupId, memberId, generationId } = request as Request<'SyncGroup' | 'Heartbeat'>;
+      this.member = { groupId, memberId, epoch: generationId };
+      this.host.runningMembers.trackMember(memberId, /* isInThisProcess */ true);
+    }
     if (apiKey === 'ConsumerGroupHeartbeat') {
-      const { memberId, memberEpoch } = request as Request<'ConsumerGroupHeartbeat'>;
+      const { groupId, memberId, memberEpoch } = request as Request<'ConsumerGroupHeartbeat'>;
+      this.member = { groupId, memberId, epoch: memberEpoch };
       // A negative epoch means that the member leaves the group.
       this.host.runningMembers.trackMember(memberId, /* isInThisProcess */ memberEpoch >= 0);
     }

@@ -211,14 +211,28 @@ export function answerClassicHeartbeat(view: ClusterView, request: HeartbeatRequ
   const found = classicMember(view, request);
   if (isFailure(found)) return found;
   const { group, member } = found;
-  const target = group.targets.get(member.memberId) ?? [];
-  const waitsForOthers = target.some(
-    (each) => !member.assigned.some((other) => isSamePartition(other, each)) && group.isOwned(each),
-  );
   // `unreleased`: the member waits for partitions of other members. `unrevoked`: it must still give up partitions.
-  const canGetMore = member.state === memberStates.unreleased && !waitsForOthers;
+  const canGetMore = member.state === memberStates.unreleased && !waitsForOthers(group, member);
   const mustJoin = member.epoch < group.assignmentEpoch || member.state === memberStates.unrevoked || canGetMore;
   return mustJoin ? failure('REBALANCE_IN_PROGRESS') : noError;
+}
+
+/** Whether other members still own partitions that the member is to get. */
+function waitsForOthers(group: ConsumerGroup, member: ConsumerMember): boolean {
+  return (group.targets.get(member.memberId) ?? []).some(
+    (each) => !member.assigned.some((other) => isSamePartition(other, each)) && group.isOwned(each),
+  );
+}
+
+/**
+ * The state of the partitions that a member of a consumer protocol group is to get from other members. `released` means
+ * that its next heartbeat gets them.
+ */
+export function handOverTo(view: ClusterView, groupId: string, memberId: string): 'none' | 'held' | 'released' {
+  const group = findGroup(view, groupId)?.consumer;
+  const member = group?.members.get(memberId);
+  if (!group || member?.state !== memberStates.unreleased) return 'none';
+  return waitsForOthers(group, member) ? 'held' : 'released';
 }
 
 /** The partitions of a classic member, for its SyncGroup request. */

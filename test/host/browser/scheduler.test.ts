@@ -63,9 +63,9 @@ describe('a process', () => {
 });
 
 describe.each([
-  ['2.8-zk', ''],
-  ['4.3-kraft', ' --command-property group.protocol=consumer'],
-])('a consumer in a second terminal of %s', (profile, options) => {
+  ['2.8-zk', '--consumer-property', ''],
+  ['4.3-kraft', '--command-property', ' --command-property group.protocol=consumer'],
+])('a consumer in a second terminal of %s', (profile, propertyOption, options) => {
   const consumer = `kafka-console-consumer SERVER,localhost:9093 --topic a --group g --from-beginning${options}`;
   const produce = (input: string) => run('kafka-console-producer SERVER,localhost:9093 --topic a', { input });
   const describeGroup = async (more = '') =>
@@ -112,10 +112,8 @@ describe.each([
     expect(await partitionCounts()).toEqual(['2']);
   });
 
-  // Only in the classic protocol does a request wait for the other members.
-  if (options !== '') return;
   test('rejoins at once for a consumer that waits for it', async () => {
-    await startConsumer(' --consumer-property enable.auto.commit=false');
+    await startConsumer(` ${propertyOption} enable.auto.commit=false`);
     for (const partition of [0, 1]) await run(`kafka-lab produce a two --partition ${partition}`);
     const clock = async () => Date.parse(/\d{4}-\d\d-\d\d.[\d:]+/.exec((await run('kafka-lab clock show')).output)![0]);
     const before = await clock();
@@ -123,6 +121,23 @@ describe.each([
     // Without the first consumer, the rebalance would have to wait for its time limit of five minutes.
     expect((await clock()) - before).toBeLessThan(20_000);
   });
+});
+
+test.each([
+  ['consumer', 'consumer'],
+  ['consumer', 'classic'],
+  ['classic', 'consumer'],
+])('a running %s member releases a partition before a new %s member times out', async (first, second) => {
+  const consumer = (protocol: string) =>
+    'kafka-console-consumer SERVER --topic a --group g --from-beginning ' +
+    `--command-property enable.auto.commit=false --command-property group.protocol=${protocol}`;
+  await run('kafka-lab init --profile 4.3-kraft --seed 1');
+  await run('kafka-topics SERVER --create --topic a --partitions 2 --replication-factor 3');
+  for (const partition of [0, 1]) await run(`kafka-lab produce a one --partition ${partition}`);
+  const running = new StartedCommand(consumer(first));
+  await run('kafka-lab clock advance 10s');
+  await eventually(() => expect(running.output).toContain('one\none\n'));
+  expect((await run(`${consumer(second)} --timeout-ms 20000`)).output).toContain('total of 1 messages');
 });
 
 test.each([
