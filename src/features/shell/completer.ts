@@ -1,6 +1,6 @@
 import { commandNameIn } from '../../base/text/commandNames';
 import { isPlainWord, splitShellWords } from '../../base/text/typedWords';
-import { fileSystem } from '../../host/host';
+import { currentHost, fileSystem } from '../../host/host';
 import type { Completer } from '../../host/interfaces/terminal';
 import { join } from '../../host/paths';
 import { absolutePath } from '../../host/process/commandState';
@@ -16,11 +16,13 @@ import { commandNames } from '../path/links';
 export function completer(ownHelp: OwnHelp, context: CliContext, otherCommands: readonly string[] = []): Completer {
   return async (line) => {
     const { words, isOpen: isTypingLastWord } = splitShellWords(line.split(/[|;]|&&/).at(-1)!);
-    const current = isTypingLastWord ? words.at(-1)! : '';
+    const windowsPath = windowsPathAtEnd(line);
+    const current = windowsPath ?? (isTypingLastWord ? words.at(-1)! : '');
     const before = isTypingLastWord ? words.slice(0, -1) : words;
     const completions = expectsFile(before) ? 'files' : await completeLine(line, ownHelp, context);
     const others = before.length === 0 ? otherCommands.filter((name) => name.startsWith(current)) : [];
-    const candidates = completions === 'files' ? fileCandidates(current) : completions;
+    const files = () => (windowsPath ? windowsFileCandidates(windowsPath) : fileCandidates(current));
+    const candidates = completions === 'files' ? files() : completions;
     const texts = [...new Set([...candidates.map(({ text }) => text), ...others])];
     return [texts.length === 1 && !candidates[0]?.isPartial ? [`${texts[0]} `] : texts, current];
   };
@@ -30,6 +32,19 @@ export function completer(ownHelp: OwnHelp, context: CliContext, otherCommands: 
 function expectsFile(before: readonly string[]): boolean {
   const name = before[0] && commandNameIn(before[0]);
   return name !== undefined && (!commandNames.includes(name) || /^(?:<|2?>>?)$/.test(before.at(-1)!));
+}
+
+/** The last word as typed, if it has a backslash and the prompt reads that as a part of a path. */
+function windowsPathAtEnd(line: string): string | undefined {
+  return currentHost().shell.fromTyped && /(?:^|\s)([^\s'"\\]*\\[^\s'"]*)$/.exec(line)?.[1];
+}
+
+/** A candidate must begin with the typed text, so it keeps the backslashes. */
+function windowsFileCandidates(typed: string): readonly Candidate[] {
+  return fileCandidates(typed.replaceAll('\\', '/')).map((candidate) => ({
+    ...candidate,
+    text: typed + candidate.text.slice(typed.length),
+  }));
 }
 
 /** The files and folders whose path begins with `typed`. Hidden ones are offered only after a dot. */
