@@ -60,6 +60,22 @@ describe.skipIf(!browserPath)('the page', () => {
     expect(await page.getAttribute('html', 'lang')).toBe('ko');
   });
 
+  test("shows a drill's debriefing in the guide, also after a reload", async () => {
+    const visitor = new Visitor(await browser.open());
+    const { guide, terminal, page } = visitor;
+    await terminal.run('kafka-lab drill start 1 --seed 3');
+    await visitor.waitForText(guide, 'Your diagnosis');
+    expect(await guide.textContent()).not.toContain('The shortest safe repair');
+    await terminal.run("kafka-lab drill diagnose 'slow-follower:1'");
+    await terminal.run('kafka-lab drill finish');
+    await visitor.waitForText(guide, 'The shortest safe repair');
+    await page.reload();
+    await visitor.waitForText(guide, 'The shortest safe repair');
+    expect(await guide.locator('tr').nth(1).textContent()).toMatch(/^Diagnosis(\d+)\/\1slow-follower:1$/);
+    expect(await guide.getByRole('button', { name: 'kafka-lab drill repair disk 1' }).count()).toBe(1);
+    expect(await accessibilityProblems(page)).toEqual([]);
+  });
+
   test('never suggests the address of a broker that a button or a link has stopped', async () => {
     const sender = new Visitor(await browser.open());
     const suggestion = ({ guide }: Visitor) => guide.locator('.site-command');

@@ -46,10 +46,15 @@ function finishedDrillFile(home: string): string {
   return join(drillFolder(home), 'finished.json');
 }
 
-/** Keeps the commands of a finished drill for `drill hand-in`. @throws ClusterFileError */
-export function saveFinishedDrill(home: string, { file, seed, level, moves }: Attempt): void {
+export interface Debriefing {
+  readonly language: string;
+  readonly markdown: string;
+}
+
+/** Keeps a finished drill's commands for `drill hand-in`, and its debriefing for the site. @throws ClusterFileError */
+export function saveFinishedDrill(home: string, { file, seed, level, moves }: Attempt, debriefing: Debriefing): void {
   const path = finishedDrillFile(home);
-  const text = JSON.stringify({ drill: file.drill.id, number: file.name, seed, level, moves });
+  const text = JSON.stringify({ drill: file.drill.id, number: file.name, seed, level, moves, debriefing });
   withFileErrors(path, 'written', () => replaceText(path, text));
 }
 
@@ -60,4 +65,10 @@ export function lastFinishedDrill(home: string): Readonly<Record<string, unknown
   } catch {
     return {};
   }
+}
+
+/** The debriefing that `saveFinishedDrill` wrote, unless the file is missing or damaged. */
+export function lastDebriefing(home: string): Debriefing | undefined {
+  const { language, markdown } = Object(lastFinishedDrill(home).debriefing) as Readonly<Record<string, unknown>>;
+  return typeof language === 'string' && typeof markdown === 'string' ? { language, markdown } : undefined;
 }

@@ -107,8 +107,8 @@ function DiagnosisForm({ drill: { causes, faultCount, diagnoses } }: { readonly 
   );
 }
 
-/** What follows the debriefing. */
-export function FinishedDrillView({ drill: { result } }: { readonly drill: FinishedDrill }) {
+/** The score and the debriefing. */
+export function FinishedDrillView({ drill: { result, debriefing } }: { readonly drill: FinishedDrill }) {
   return (
     <>
       <div class="site-guide-text site-stack">
@@ -118,11 +118,15 @@ export function FinishedDrillView({ drill: { result } }: { readonly drill: Finis
             {translate([result.passed ? 'You passed with {0} points.' : 'You did not pass. Points: {0}', result.total])}
           </p>
         )}
-        <p>{translate(["The debriefing is in the terminal. All commands are open again on the drill's cluster."])}</p>
-        <Command command="kafka-lab events" />
         <Folded title={['Hand in']}>
           <HandInForm subject="drill" />
         </Folded>
+        {debriefing && (
+          <div class="site-debriefing" lang={debriefing.language}>
+            <Prose text={debriefing.text} />
+          </div>
+        )}
+        <Command command="kafka-lab events" />
       </div>
       <div class="site-guide-foot site-actions">
         <RunButton command="kafka-lab drill start" label={['Start a random drill']} look="primary" />

@@ -80,6 +80,7 @@ export interface DrillLesson extends Briefing {
 export interface FinishedDrill {
   readonly kind: 'finishedDrill';
   readonly result: PastResult | undefined;
+  readonly debriefing: { readonly language: string; readonly text: RichText } | undefined;
 }
 
 /** An exam while none of its drills runs. */

@@ -6,7 +6,7 @@ import { DrillCatalog } from '../../features/drills/catalog';
 import { currentCatalog, type ListedDrill, listedDrills } from '../../features/drills/commands/list';
 import { minutesText } from '../../features/drills/commands/printer';
 import { briefingOf } from '../../features/drills/commands/start';
-import { pastResults } from '../../features/drills/results';
+import { lastDebriefing, pastResults } from '../../features/drills/results';
 import { RunningDrill } from '../../features/drills/runningDrill';
 import { maxLevel } from '../../features/drills/scenario';
 import { hasSitting, loadSitting, type Sitting, sittingFile } from '../../features/exams/sitting';
@@ -20,7 +20,7 @@ import { activeLab, baseHome } from '../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning, runningDrillFile } from '../../storage/locations/drillFolder';
 import { asCommand, type Place } from '../worker/serviceCommand';
 import { labLesson, needsInstalledTool } from './labLesson';
-import type { CourseEntry, DrillLesson, ExamLesson, Lesson } from './lesson';
+import type { CourseEntry, DrillLesson, ExamLesson, FinishedDrill, Lesson } from './lesson';
 import { inlineRichText, richText, visibleText } from './richText';
 
 /** The engine's service `lessons`: the data of the guide. */
@@ -43,7 +43,7 @@ export class LessonService {
       const { home } = context;
       if (isDrillRunning()) return this.drillLesson(context);
       const id = activeLab(home);
-      if (id === drillLabId) return { kind: 'finishedDrill', result: pastResults(context).at(-1) };
+      if (id === drillLabId) return finishedDrill(context);
       const attempt = activeAttempt(context);
       if (attempt) return labLesson(attempt, context.wallClock());
       const sitting = hasSitting(home) ? loadSitting(home) : undefined;
@@ -118,6 +118,12 @@ export class LessonService {
     if (!this.bundledCauses.has(language)) this.bundledCauses.set(language, currentCatalog(context).causes(language));
     return this.bundledCauses.get(language)!;
   }
+}
+
+function finishedDrill(context: CliContext): FinishedDrill {
+  const saved = lastDebriefing(context.home);
+  const debriefing = saved && { language: saved.language, text: richText(saved.markdown) };
+  return { kind: 'finishedDrill', result: pastResults(context).at(-1), debriefing };
 }
 
 function examTitle({ title, tasks, current }: Sitting): Phrase {

@@ -1,5 +1,6 @@
 import { type ComponentChild, h } from 'preact';
 import { translate } from '../page/preferences';
+import { unbrokenWords } from '../page/unbrokenWords';
 import { typeIntoTerminal } from '../terminal/page/openTerminals';
 import type { RichNode, RichText } from './richText';
 
@@ -26,7 +27,7 @@ function elementOf(node: RichNode, hasButtons: boolean): ComponentChild {
         title={translate(['Put this command at the prompt'])}
         onClick={() => typeIntoTerminal(first)}
       >
-        <code>{first}</code>
+        <code>{unbrokenWords(first)}</code>
       </button>
     );
   }

@@ -81,8 +81,6 @@ export const siteSentences = {
   'The drill has ended': '훈련이 끝났습니다',
   'You passed with {0} points.': '{0}점으로 통과했습니다.',
   'You did not pass. Points: {0}': '통과하지 못했습니다. 점수: {0}점',
-  "The debriefing is in the terminal. All commands are open again on the drill's cluster.":
-    '해설은 터미널에 있습니다. 이제 훈련 클러스터에서 모든 명령을 쓸 수 있습니다.',
   'Next task': '다음 문항',
   'Skip the task': '문항 건너뛰기',
   'That was the last task. Hand the exam in, and give the file to your trainer.':

@@ -9,7 +9,7 @@ import { moveText } from '../moves';
 import { countedChanges, type Outcome, type Step } from '../replay';
 import { fill } from '../scenario';
 import { maxPoints, type Result, searchTimeMs } from '../score';
-import { type DrillPrinter, minutesText } from './printer';
+import { type DrillOutput, minutesText } from './printer';
 
 const maxFaultEvents = 10;
 const maxStepEvents = 3;
@@ -26,7 +26,7 @@ const eventRanks: Readonly<Partial<Record<EventKind, number>>> = {
 const internalTopicRank = 4;
 
 /** Prints the score, and explains the incident and the learner's commands. */
-export function printDebriefing(context: CliContext, printer: DrillPrinter, result: Result): void {
+export function printDebriefing(context: CliContext, printer: DrillOutput, result: Result): void {
   const { scenario, outcome } = result;
   const incidents = scenario.incidents.map(({ file, values }) => ({
     drill: inLanguage(file, printer.language),
@@ -82,7 +82,7 @@ export function printDebriefing(context: CliContext, printer: DrillPrinter, resu
   ]);
 }
 
-function printScore(printer: DrillPrinter, { score, outcome, best, scenario }: Result): void {
+function printScore(printer: DrillOutput, { score, outcome, best, scenario }: Result): void {
   const { paint, translate } = printer;
   const verdict = score.passed ? paint.good(translate(['passed'])) : paint.bad(translate(['not passed']));
   printer.lines(
@@ -135,7 +135,7 @@ function durationPhrase(ms: number): Phrase {
 }
 
 /** Shows the commands that changed something, or during which something happened. */
-function printSteps(printer: DrillPrinter, { steps }: Outcome, best: Outcome): void {
+function printSteps(printer: DrillOutput, { steps }: Outcome, best: Outcome): void {
   const { paint, translate } = printer;
   const isNotable = ({ changes, events, restored }: Step) => changes + events.length + restored.length > 0;
   for (const step of steps.filter(isNotable)) {
@@ -161,7 +161,7 @@ function printSteps(printer: DrillPrinter, { steps }: Outcome, best: Outcome): v
   ]);
 }
 
-function printEvents(printer: DrillPrinter, groups: readonly EventGroup[], limit: number, indent: string): void {
+function printEvents(printer: DrillOutput, groups: readonly EventGroup[], limit: number, indent: string): void {
   const { faint } = printer.paint;
   const rankOf = ({ first }: EventGroup) =>
     first.kind !== 'offline' && /(^| )__/.test(first.subject) ? internalTopicRank : (eventRanks[first.kind] ?? 0);

@@ -10,6 +10,7 @@ import { endDrill, RunningDrill } from '../runningDrill';
 import { fill } from '../scenario';
 import { type Result, scoreAttempt } from '../score';
 import { printDebriefing } from './debriefing';
+import { MarkdownPrinter } from './markdownPrinter';
 import { DrillPrinter } from './printer';
 
 export interface FinishOptions extends FormatOption {
@@ -28,7 +29,9 @@ export async function finishDrill(context: CliContext, { format, giveUp }: Finis
   const result = await scoreAttempt(context, catalog, { file, seed, level, moves }, translatorFor(language));
   if (format === 'json') printEnvelope(context.print, 'drill-result', resultData(result));
   else printDebriefing(context, await DrillPrinter.create(context, language), result);
-  saveFinishedDrill(context.home, { file, seed, level, moves });
+  const markdown = await MarkdownPrinter.create(language);
+  printDebriefing(context, markdown, result);
+  saveFinishedDrill(context.home, { file, seed, level, moves }, { language, markdown: markdown.text() });
   endDrill(context.home);
   addResult(context, { id: file.drill.id, seed, level, total: result.score.total, passed: result.score.passed });
 }

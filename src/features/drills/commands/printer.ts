@@ -10,6 +10,9 @@ import { ShownCommands } from '../../command/shownCommands';
 /** Longest line of prose, in columns: wider text is hard to read. */
 const maxColumns = 100;
 
+/** Where the text of a drill goes. `DrillPrinter` describes the members. */
+export type DrillOutput = Pick<DrillPrinter, keyof DrillPrinter>;
+
 /** Prints the texts of drills in one language. */
 export class DrillPrinter {
   readonly translate: Translator;
