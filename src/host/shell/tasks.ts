@@ -23,6 +23,7 @@ interface Wait {
   /** The state of a waiting tool. */
   readonly command?: CommandState;
   isOver?: boolean;
+  failure?: { readonly error: unknown };
 }
 
 /** Runs tasks one after the other. */
@@ -87,12 +88,14 @@ export class Scheduler {
     return performance.now() >= this.sliceEndMs;
   }
 
-  /** Ends the turn of the running task, and returns at its next turn. */
+  /** Ends the turn of the running task, and returns at its next turn. An error of the condition goes to that task. */
   wait(condition: () => boolean, ms: number, command?: CommandState): Promise<void> {
     // A tool expects that each of its sleeps notices a signal.
     if (command) this.sliceEndMs = 0;
-    return new Promise((resume) => {
-      this.waits.push({ condition, untilMs: performance.now() + ms, resume, ...(command && { command }) });
+    return new Promise((resolve, reject) => {
+      const resume = () => (wait.failure ? reject(wait.failure.error) : resolve());
+      const wait: Wait = { condition, untilMs: performance.now() + ms, resume, ...(command && { command }) };
+      this.waits.push(wait);
       this.endTurn();
     });
   }
@@ -119,7 +122,12 @@ export class Scheduler {
 /** A tool's condition may be true only once, so the result is kept. */
 function isOver(wait: Wait): boolean {
   const { untilMs, command, condition } = wait;
-  wait.isOver ||= performance.now() >= untilMs || (command ? runWithState(command, condition) : condition());
+  try {
+    wait.isOver ||= performance.now() >= untilMs || (command ? runWithState(command, condition) : condition());
+  } catch (error) {
+    wait.failure = { error };
+    wait.isOver = true;
+  }
   return wait.isOver;
 }
 

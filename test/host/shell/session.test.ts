@@ -105,6 +105,20 @@ test.each(['while :; do :; done', 'for ((;;)); do x=$(echo); done', 'yes > /dev/
   },
 );
 
+test("an error in a tool's wake-up condition goes to that tool, and the line continues", async () => {
+  const run = async (_, { output }) => {
+    const failingCheck = () => {
+      throw new Error('replaced');
+    };
+    await currentCommand()
+      .sleep(60_000, failingCheck)
+      .catch(({ message }) => output.write(2, `the tool reports: ${message}\n`));
+    return 1;
+  };
+  const shell = new TestSession({ tools: { names: ['waiter'], run } });
+  expect(await shell.run('waiter; echo $?')).toEqual({ output: 'the tool reports: replaced\n1\n', exitCode: 0 });
+});
+
 test('a script cleans up after Ctrl-C', async () => {
   const shell = new TestSession();
   const running = shell.run(`bash -c 'trap "echo cleaned" EXIT; echo started; sleep 1h'`);
