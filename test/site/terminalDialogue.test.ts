@@ -133,6 +133,15 @@ describe('a line at the prompt', () => {
     expect(await session.rows()).toEqual(['1$ orders x|']);
   });
 
+  test.each(['renewPrompt', 'stop'])('repeats a Tab that %s has left without an answer', async (method) => {
+    const session = new Session(20).read(prompt);
+    session.dialogue.type('or\tx');
+    session.dialogue[method]();
+    expect(session.read(prompt).sent.at(-1)).toEqual({ type: 'complete', id: 2, line: 'or' });
+    session.dialogue.receive({ type: 'completions', id: 2, candidates: ['orders '], replaced: 'or' });
+    expect(await session.rows()).toEqual(['1$ orders x|']);
+  });
+
   test('returns after a command of the page, and after a restart', async () => {
     const session = new Session().read(prompt);
     session.dialogue.type('mine');

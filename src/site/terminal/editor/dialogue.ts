@@ -61,7 +61,7 @@ export class Dialogue {
   /** Ends the reading without a reply. What the user has typed waits for the next one. */
   stop(): void {
     const text = this.open?.editor.text ?? '';
-    if (this.kind === 'command') this.draft = text;
+    if (this.open?.reading.kind === 'command') this.keepDraft(this.open);
     else if (text !== '') this.typedAhead.unshift({ name: 'text', text });
     this.close();
   }
@@ -114,8 +114,14 @@ export class Dialogue {
   /** Asks for a new prompt in place of the present one, whose text may be out of date. */
   renewPrompt(): void {
     if (this.open?.reading.kind !== 'command') return;
-    this.draft = this.open.editor.text;
+    this.keepDraft(this.open);
     this.reply({ line: '' });
+  }
+
+  /** The answer to a Tab would come too late for this prompt, so the next prompt asks again. */
+  private keepDraft({ editor, isCompleting }: OpenReading): void {
+    this.draft = editor.text;
+    if (isCompleting) this.typedAhead.unshift({ name: 'tab' });
   }
 
   private begin(id: number, reading: Reading): void {
