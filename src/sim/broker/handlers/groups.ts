@@ -192,7 +192,7 @@ export const syncGroupHandler: Handler<'SyncGroup'> = {
       };
       const isReady = (view: ClusterView) =>
         isSyncAnswerReady(view, request) || coordinatorProblem(view, groupId, connection.nodeId) !== 'NONE';
-      return new DelayedAnswer(isReady, untilMs, finish, /* waitsFor */ 'clients');
+      return new DelayedAnswer(isReady, untilMs, finish, /* waitsFor */ state?.written ? 'cluster' : 'clients');
     };
     return answer(turn, syncGroup(turn, request));
   },
