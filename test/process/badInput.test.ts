@@ -265,7 +265,7 @@ describe('kafka-lab init', () => {
   test.each(['kafka-lab init', 'kafka-lab init --force'])('can run several times at once: %s', async (command) => {
     const answers = await Promise.all(Array.from({ length: 4 }, () => sandbox.start(command).answer));
     const successCount = answers.filter(({ exitCode }) => exitCode === 0).length;
-    if (command.endsWith('--force')) expect(successCount).toBe(4);
+    if (command.endsWith('--force')) expect(successCount, answers.map(({ stderr }) => stderr).join('')).toBe(4);
     else expect(successCount).toBe(1);
     for (const answer of answers) if (answer.exitCode !== 0) expectRefusal(answer, /already/);
     expect(sandbox.run('kafka-lab verify').exitCode).toBe(0);

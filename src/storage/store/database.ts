@@ -251,6 +251,8 @@ function tryExclusiveLock(path: string, action: (db: Connection | undefined) => 
       });
     } catch (error) {
       if (error instanceof TransientFileError) throw fileInUseError(path);
+      // SQLite finds the journal by its name, so a file that was just replaced can give any error.
+      if (!isStillInPlace(path, fileId)) throw fileReplacedError(path);
       if (!(error instanceof DamagedFileError)) throw error;
       action(undefined);
       return;
