@@ -69,6 +69,15 @@ export interface ShellDisks {
   removal(paths: readonly string[]): readonly string[];
 }
 
+/** The time for `date` and `sleep`. */
+export interface ShellClock {
+  readonly nowMs: number;
+  /** It applies if the variable TZ is not set. Default: the computer's. */
+  readonly timeZone?: string | undefined;
+  /** The words of the command that moves the clock. A clock that moves by itself has none. */
+  readonly advance?: (ms: number) => readonly string[];
+}
+
 /** The tools of a shell. */
 export interface ShellTools {
   /** Creates the folder with the real tools, and returns its path. */
@@ -81,6 +90,8 @@ export interface ShellTools {
   readonly run: (call: StubCall, streams: Streams) => Promise<number>;
   /** Only a shell that contains `ls`, `cat` and `rm` can show the disks. `output` gets the cluster's notices. */
   readonly disks?: (output: Output) => ShellDisks;
+  /** The cluster's clock, if the shell should use it instead of the computer's. */
+  readonly clock?: (output: Output) => ShellClock | undefined;
   /** Whether `run` handles the `dockerNames` for the current command. Otherwise they are the computer's programs. */
   readonly simulatesDocker?: (output: Output) => boolean;
 }
