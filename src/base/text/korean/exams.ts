@@ -63,6 +63,11 @@ export const examSentences = {
     '다음 파일에서 명령이 사용한 내용도 들어 있습니다: {0}. 설정의 비밀번호와 주석은 저장하지 않습니다.',
   'It also contains the input of your commands. Records are stored as you wrote them.':
     '명령에 입력한 내용도 들어 있습니다. 레코드는 입력한 그대로 저장됩니다.',
+  'kafka-lab {0} is closed during the questions of an exam. Go on with: kafka-lab exam. To end the exam: kafka-lab exam hand-in':
+    '시험 문제를 푸는 동안에는 kafka-lab {0} 명령을 쓸 수 없습니다. 계속하려면: kafka-lab exam. 시험을 끝내려면: kafka-lab exam hand-in',
+
+  // The start screen and the texts of a drill.
+  'the original has no passage with the condition {0}': '원문에는 조건이 {0}인 구절이 없습니다',
 
   // The report.
   'Task {1} of {0} has no answer. Name the file that has the answers':
