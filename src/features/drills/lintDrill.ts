@@ -11,6 +11,7 @@ import { blindStrategies, blindStrategyErrors, type StrategyName } from './blind
 import { DrillCatalog, type DrillFile } from './catalog';
 import { distractions } from './distractions';
 import { kindOf, type Move, movesOf, moveText } from './moves';
+import { conditionErrors, translatedConditionErrors } from './passages';
 import type { Play } from './play';
 import { isDrillText, readDrill, readTranslation } from './readDrill';
 import { failedChecks, Stage } from './replay';
@@ -105,6 +106,7 @@ async function playErrors(
       const [incident] = scenario.incidents;
       const errors = [...placeholderErrors(incident), ...symptomErrors(stage.copy(), catalog, incident)];
       for (const each of scenario.incidents) errors.push(...(await evidenceErrors(stage.copy(), each)));
+      errors.push(...conditionErrors(stage.copy(), incident).map((message) => finding(message)));
       errors.push(...closedCommandErrors(movesOf(stage.solution)));
       const best = await stage.playSolution();
       for (const { move } of best.steps.filter(({ hasFailed }) => hasFailed))
@@ -208,6 +210,8 @@ function translationErrors(path: string, text: string): readonly Finding[] {
   const original = readDrill(readLabText(originalOf(path))).drill;
   if (original?.id !== translation.id)
     return [finding(['its original, {0}, is not a drill with this id', originalOf(path)])];
+  const [strange] = translatedConditionErrors(original.texts, translation.texts);
+  if (strange) return [finding(strange)];
   const known = placeholdersIn([JSON.stringify(original)]);
   return [...placeholdersIn(Object.values(translation.texts))]
     .filter((name) => !known.has(name))

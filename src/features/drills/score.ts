@@ -3,6 +3,7 @@ import type { EventGroup } from '../../sim/model/event';
 import type { DrillCatalog, DrillFile } from './catalog';
 import { causeOfDrill } from './drill';
 import type { Move } from './moves';
+import { trueConditions } from './passages';
 import type { DrillHost } from './play';
 import { countedChanges, isHarmful, type Outcome, Stage, type Step } from './replay';
 import type { Diagnosis } from './requests';
@@ -42,6 +43,8 @@ export interface Result {
   readonly best: Outcome;
   readonly solution: readonly string[];
   readonly eventsOfFault: readonly EventGroup[];
+  /** The conditions in the drills' texts that were true at the alert. */
+  readonly conditions: ReadonlySet<string>;
 }
 
 /** A learner may search for this time without losing points. After `timeToZeroMs` more, none are left. */
@@ -66,7 +69,9 @@ export function scoreAttempt(
     const best = await stage.playSolution();
     const outcome = await stage.play(moves, translate);
     const score = scoreOf(scenario, outcome, best);
-    return { score, scenario, outcome, best, solution: stage.solution, eventsOfFault: stage.eventsOfFault(translate) };
+    const conditions = trueConditions(stage.copy(), scenario.incidents);
+    const eventsOfFault = stage.eventsOfFault(translate);
+    return { score, scenario, outcome, best, solution: stage.solution, eventsOfFault, conditions };
   });
 }
 

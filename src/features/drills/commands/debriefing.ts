@@ -6,6 +6,7 @@ import { bundledLabsFolder, frontMattersIn } from '../../labs/labCatalog';
 import { inLanguage } from '../catalog';
 import { causeOfDrill } from '../drill';
 import { moveText } from '../moves';
+import { withTruePassages } from '../passages';
 import { countedChanges, type Outcome, type Step } from '../replay';
 import { fill } from '../scenario';
 import { maxPoints, type Result, searchTimeMs } from '../score';
@@ -30,7 +31,7 @@ export function printDebriefing(context: CliContext, printer: DrillOutput, resul
   const { scenario, outcome } = result;
   const incidents = scenario.incidents.map(({ file, values }) => ({
     drill: inLanguage(file, printer.language),
-    filled: (text: string) => fill(text, values),
+    filled: (text: string) => withTruePassages(fill(text, values), result.conditions),
   }));
   printScore(printer, result);
 
