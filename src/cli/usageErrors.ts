@@ -84,13 +84,28 @@ function suggestCommands(word: string, rest: readonly string[], program: Command
     const [name, subcommands] = [parent.name(), subcommandNames(parent)];
     if (word === 'restart' && subcommands.includes('stop')) return [`${line(name, 'stop')} && ${line(name, 'start')}`];
     if (word === 'restart' && subcommands.includes('reset')) return [line(name, 'reset')];
+    if (subcommands.includes(word)) return [line(name, word)];
     // The user swapped two words, as in "broker 1 stop".
     if (subcommands.includes(rest[0] ?? '')) return [[program.name(), name, rest[0], word, ...rest.slice(1)].join(' ')];
     const completions = subcommands.filter((each) => word !== '' && each.startsWith(word));
     if (completions.length > 0) return completions.map((each) => line(name, each));
     if (subcommandNames(program).includes(word)) return [line(word)];
   }
-  const tool = toolNames.find((each) => each === word || each === `kafka-${word}`);
+  const object = parent ? undefined : program.commands.find((each) => each.name() === rest[0]?.replace(/s$/, ''));
+  // The user put the verb first, as in "stop broker 1".
+  const swapped = object && (subcommandNames(object).includes(word) || word === 'restart');
+  if (swapped) return suggestCommands(word, rest.slice(1), program, object);
+  if (/^(?:elect|election|elect-leaders?|preferred|unclean)$/.test(word)) return [electionCommand([word, ...rest])];
+  const names = [word, `kafka-${word}`, `kafka-${word}s`];
+  const tool = toolNames.find((each) => names.includes(each));
   if (tool !== undefined) return [[tool, ...rest].join(' ')];
   return program.commands.filter((each) => subcommandNames(each).includes(word)).map((each) => line(each.name(), word));
+}
+
+/** An unclean election can lose records, so its suggestion does not name all partitions. */
+function electionCommand(words: readonly string[]): string {
+  const options = words.some((word) => /unclean/i.test(word))
+    ? 'unclean --topic TOPIC --partition 0'
+    : 'preferred --all-topic-partitions';
+  return `kafka-leader-election --bootstrap-server localhost:9092 --election-type ${options}`;
 }
