@@ -229,8 +229,8 @@ async function wholeInput(streams: Streams): Promise<Uint8Array> {
   return streams.readInput();
 }
 
-function terminalColumns({ isTerminal }: Streams): number | undefined {
-  return isTerminal(1) && currentCommand().ownsProcess ? currentHost().terminal.columns : undefined;
+function terminalColumns({ isTerminal, shownColumns }: Streams): number | undefined {
+  return isTerminal(1) && currentCommand().ownsProcess ? currentHost().terminal.columns : shownColumns;
 }
 
 function flushBeforeWait({ output, progress }: Streams): void {
@@ -365,11 +365,11 @@ export function answerCall(call: ToolCall): Promise<ToolResult> {
 /** Runs a command with its own state, and collects its output. */
 export async function runCaptured(
   state: CommandState,
-  { name, argv, input, language }: Pick<ToolCall, 'name' | 'argv' | 'input' | 'language'>,
+  { name, argv, input, language, shownColumns }: Omit<ToolCall, 'folder' | 'home' | 'from'>,
 ): Promise<ToolResult> {
   const texts: { stream: 1 | 2; text: string }[] = [];
   const streams = capturingStreams(input, (stream, text) => texts.push({ stream, text }));
-  const exitCode = await runWithState(state, () => runCommand(name, argv, { ...streams, language }));
+  const exitCode = await runWithState(state, () => runCommand(name, argv, { ...streams, language, shownColumns }));
   streams.output.flush();
   return { texts, exitCode };
 }

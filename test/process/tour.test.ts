@@ -16,7 +16,7 @@ test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('the tour runs to its 
   expect(text).toContain('unclean election: leader none -> 2');
   expect(text).toContain('broker 1 truncates its log to match the leader: it deletes 1 record, starting at offset 2');
   expect(text.includes('the eligible leader replicas')).toBe(profile === '4.3-kraft');
-  expect(text).toContain('Your turn. Put the commands on your PATH and start the first lab: eval');
+  expect(text).toMatch(/produce orders careful --acks all .*NOT_ENOUGH_REPLICAS/);
   expect(text).toContain('Completed updating config for topic orders.');
   // The path of the installation can have any length.
   expect(answer.stdout.split('\n').filter((line) => line.length > 100 && !line.includes('eval'))).toEqual([]);
@@ -24,9 +24,16 @@ test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('the tour runs to its 
 });
 
 test('the line at the end of the tour puts the tools on the PATH in any folder', () => {
-  const [line] = /eval .*/.exec(sandbox.run('kafka-lab tour', { TMPDIR: sandbox.folder }).stdout);
+  const { stdout: tour } = sandbox.shell(`${projectFolder}/bin/kafka-lab.cjs tour`, { PATH: process.env.PATH });
+  const [line] = /eval .*/.exec(tour);
   const { stdout } = sandbox.shell(`cd / && ${line} && type -p kafka-configs`, { PATH: process.env.PATH });
   expect(stdout).toBe(`${join(projectFolder, 'dist/path/kafka-configs')}\n`);
+});
+
+test('the tour ends without that line if the tools are on the PATH', () => {
+  expect(sandbox.shell('type kafka-topics; kafka-lab tour').stdout).toContain(
+    'Your turn. Start the first lab:\n\n    kafka-lab lab start 1\n',
+  );
 });
 
 test('with a Korean locale, the output of kafka-lab inside the tour is Korean too', () => {
@@ -44,11 +51,11 @@ test('the same seed and commands print the same bytes', () => {
 test.runIf(hasScript)('on a terminal each step waits for a key, and q quits', async () => {
   // Pairs of a text to wait for and the key to press then.
   const keys = [
-    ['(Step 1 of 10', 'x'],
-    ['(Step 2 of 10', 'q'],
+    ['(Step 1 of 11', 'x'],
+    ['(Step 2 of 11', 'q'],
   ] as const;
   const output = await sandbox.onTerminal('kafka-lab tour', keys, { TMPDIR: sandbox.folder });
-  expect(output).toContain('(Step 2 of 10. Press any key to go on, q to quit)');
-  expect(output).not.toContain('(Step 3 of 10');
+  expect(output).toContain('(Step 2 of 11. Press any key to go on, q to quit)');
+  expect(output).not.toContain('(Step 3 of 11');
   expect(output).toContain('kafka-lab lab start 1');
 });

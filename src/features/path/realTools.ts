@@ -25,6 +25,16 @@ export function realToolInFront(): string | undefined {
   return undefined;
 }
 
+/** Whether the user's shell finds kafka-lab and the simulated tools. */
+export function areOwnCommandsOnPath(): boolean {
+  // A package manager adds such folders only while it runs a command.
+  const folders = searchedFolders().filter((folder) => !/node_modules[/\\]\.bin$/.test(folder));
+  return ['kafka-lab', 'kafka-topics'].every((name) => {
+    const started = folders.flatMap((folder) => fileNamesFor(name).map((each) => join(folder, each))).find(isProgram);
+    return started !== undefined && isOwnProgram(started);
+  });
+}
+
 /** A real tool with this name anywhere on the PATH, also behind a simulated one. */
 export function realToolOnPath(name: string): string | undefined {
   return realToolIn(searchedFolders(), name);

@@ -1,16 +1,19 @@
 import type { Profile, ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
-import { wrapLine } from '../../base/text/columns';
+import { wrapWords } from '../../base/text/columns';
 import type { Phrase } from '../../base/text/phrase';
-import { withoutTabs } from '../../base/text/tabs';
+import { fittedOutput } from '../../base/text/tabs';
 import { inScratchFolder } from '../../host/files/scratchFolder';
+import { currentHost } from '../../host/host';
 import { terminalCanvas } from '../command/canvas';
 import { type CliContext, CliRefusal } from '../command/context';
 import { userLanguage } from '../command/language';
 import { ShownCommands } from '../command/shownCommands';
 import { pathCommand } from '../path/env';
+import { areOwnCommandsOnPath } from '../path/realTools';
 
 const maxColumns = 100;
+const minColumns = 30;
 
 /** The indentation of a long command's further lines. */
 const continuationColumns = 4;
@@ -21,13 +24,16 @@ interface Step {
   readonly commands: readonly string[];
 }
 
+/** The one command that must fail. */
+const refusedWrite = 'kafka-lab produce orders careful --acks all';
+
 const describeCommand = (port: number) => `kafka-topics --bootstrap-server localhost:${port} --describe --topic orders`;
 
 function stepsOf({ id, hasElr }: Profile): readonly Step[] {
   return [
     {
       notes: [['A cluster of three brokers. It is one file, and no server runs.']],
-      commands: [`kafka-lab init --seed 7 --profile ${id}`],
+      commands: [`kafka-lab init --seed 7 --profile ${id} --quiet`],
     },
     {
       notes: [
@@ -86,13 +92,21 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
     {
       notes: [
         ['The leader now refuses writes with acks=all. With acks=1 it still accepts them.'],
-        ['Such a record is on one disk only. Then broker 1 dies, too.'],
+        ['The record "late" is acknowledged, but it is on one disk only.'],
       ],
-      commands: ['kafka-lab produce orders late --acks 1', 'kafka-lab broker kill 1', 'kafka-lab clock advance 20s'],
+      commands: [refusedWrite, 'kafka-lab produce orders late --acks 1'],
     },
     {
-      notes: [['Broker 2 comes back. It may lack records that broker 1 has, so it cannot become the leader.']],
-      commands: ['kafka-lab broker start 2', describeCommand(9093)],
+      notes: [
+        ['Then broker 1 dies, too.'],
+        ['Broker 2 comes back. It may lack records that broker 1 has, so it cannot become the leader.'],
+      ],
+      commands: [
+        'kafka-lab broker kill 1',
+        'kafka-lab clock advance 20s',
+        'kafka-lab broker start 2',
+        describeCommand(9093),
+      ],
     },
     {
       notes: [
@@ -106,8 +120,12 @@ function stepsOf({ id, hasElr }: Profile): readonly Step[] {
       ],
     },
     {
-      notes: [['kafka-lab remembers what happened to every record and to the cluster, and why.']],
-      commands: ['kafka-lab ledger orders', 'kafka-lab events --topic orders --last 6'],
+      notes: [['kafka-lab remembers what happened to the cluster, and why.']],
+      commands: ['kafka-lab events --topic orders --last 5'],
+    },
+    {
+      notes: [['It also knows what happened to every record. "late" was acknowledged, and now it is lost.']],
+      commands: ['kafka-lab ledger orders'],
     },
   ];
 }
@@ -118,15 +136,21 @@ export async function runTour(
   { profile, wait }: { profile: ProfileId; wait: boolean },
 ): Promise<void> {
   const { paint, translate } = await terminalCanvas(context);
+  const columns = Math.max(minColumns, Math.min(maxColumns, context.columns || maxColumns));
   const isStepwise = wait && context.isInteractive;
   const steps = stepsOf(profiles[profile]);
   await inScratchFolder('tour', async (folder) => {
     for (const [index, step] of steps.entries()) {
       if (index > 0) context.out('');
-      for (const [line, phrase] of step.notes.entries())
-        context.out(paint.heading(line === 0 ? `${index + 1}. ${translate(phrase)}` : translate(phrase)));
-      for (const command of step.commands) await runCommand(context, folder, command, /* paintPrompt */ paint.good);
-      if (!isStepwise || index === steps.length - 1) continue;
+      const notes = `${index + 1}. ${step.notes.map(translate).join(' ')}`;
+      for (const line of wrapWords(notes, columns)) context.out(paint.heading(line));
+      for (const command of step.commands) {
+        context.out('');
+        for (const [at, line] of new ShownCommands().lines(command, columns - continuationColumns).entries())
+          context.out(`${at === 0 ? paint.good('$') : '   '} ${line}`);
+        for (const line of await outputOf(context, command, { folder, columns })) context.out(line);
+      }
+      if (!isStepwise) continue;
       context.out('');
       context.out(
         paint.faint(translate(['(Step {0} of {1}. Press any key to go on, q to quit)', index + 1, steps.length])),
@@ -134,36 +158,39 @@ export async function runTour(
       if ((await context.nextKey()) === /* the user quits */ 'end') return;
     }
   });
+  const needsPath = currentHost().isInstalled && !areOwnCommandsOnPath();
   context.out('');
-  context.out(translate(['Your turn. Put the commands on your PATH and start the first lab:']));
+  context.out(
+    translate([
+      needsPath
+        ? 'Your turn. Put the commands on your PATH and start the first lab:'
+        : 'Your turn. Start the first lab:',
+    ]),
+  );
   context.out('');
-  context.out(`    ${pathCommand(context)}`);
+  if (needsPath) context.out(`    ${pathCommand(context)}`);
   context.out('    kafka-lab lab start 1');
   context.out('');
   context.out(translate(['Or create your own cluster: kafka-lab init']));
 }
 
-/** Prints a command, runs it on the cluster in `folder`, and prints its output. */
-async function runCommand(
+/** Runs a command on the cluster in `folder`, and returns the lines of its output. */
+async function outputOf(
   context: CliContext,
-  folder: string,
   command: string,
-  paintPrompt: (text: string) => string,
-): Promise<void> {
-  context.out('');
-  for (const [index, line] of new ShownCommands().lines(command, maxColumns - continuationColumns).entries())
-    context.out(`${index === 0 ? paintPrompt('$') : '   '} ${line}`);
+  { folder, columns }: { readonly folder: string; readonly columns: number },
+): Promise<readonly string[]> {
   const [name, ...argv] = command.split(' ');
-  const call = { folder, home: folder, name: name!, argv, input: new Uint8Array(), language: userLanguage(context) };
+  const display = { language: userLanguage(context), shownColumns: columns };
+  const call = { folder, home: folder, name: name!, argv, input: new Uint8Array(), ...display };
   const { texts, exitCode } = await context.runCall(call);
-  const printed = texts.map(({ text }) => text).join('');
-  if (printed !== '')
-    for (const line of printed.replace(/\n$/, '').split('\n'))
-      for (const each of wrapLine(withoutTabs(line), maxColumns)) context.out(each);
-  if (exitCode !== 0)
+  if (exitCode !== (command === refusedWrite ? 1 : 0))
     throw new CliRefusal([
       'The tour stops here: {0} ended with exit code {1}. This is a bug. Please report it',
       name!,
       exitCode,
     ]);
+  const printed = texts.map(({ text }) => text).join('');
+  const lines = printed === '' ? [] : printed.replace(/\n$/, '').split('\n');
+  return lines.flatMap((line) => fittedOutput(line, columns));
 }

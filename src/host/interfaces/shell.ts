@@ -19,6 +19,8 @@ export interface ToolCall {
   readonly input: Uint8Array;
   /** The language of kafka-lab's own output; English if it is not set. */
   readonly language?: string;
+  /** The width for kafka-lab's own output; no limit if it is not set. */
+  readonly shownColumns?: number;
 }
 
 /** A tool's output in order, and its exit code. Stream 1 is standard output, and stream 2 is standard error. */
@@ -103,8 +105,16 @@ export interface LabTool {
   readonly mayBeReal?: boolean;
 }
 
-/** A script that was read from standard input. */
+/** A script as the user named it. */
+export interface ScriptFile {
+  readonly path: string;
+  readonly args: readonly string[];
+}
+
+/** The user's script. */
 export interface Script {
+  /** Undefined if the script was read from standard input. Its commands then get an empty input. */
+  readonly file?: ScriptFile | undefined;
   readonly bytes: Uint8Array;
   /** Whether `bytes` differs from what was read. */
   readonly isConverted: boolean;

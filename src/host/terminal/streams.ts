@@ -28,6 +28,8 @@ export interface Streams {
   readonly isTerminal: (stream: 0 | 1 | 2) => boolean;
   /** The language of the locale, such as "ko". Undefined if there is none, or if the output must not depend on it. */
   readonly language: string | undefined;
+  /** The width for kafka-lab's own output, if the caller shows it on a terminal. */
+  readonly shownColumns?: number | undefined;
   /** Sentences of kafka-lab that this command replaces by others. */
   readonly replacedSentences?: ReplacedSentences;
   /** The user or the user's script started the command, and not a lab or the web page. */

@@ -23,18 +23,22 @@ export const tourSentences = {
     'Elr은 리더 자격이 있는 레플리카 목록입니다. ISR에서 빠졌지만 커밋된 레코드를 모두 가지고 있습니다.',
   'The leader now refuses writes with acks=all. With acks=1 it still accepts them.':
     '이제 리더는 acks=all 쓰기를 거부합니다. acks=1 쓰기는 아직 받습니다.',
-  'Such a record is on one disk only. Then broker 1 dies, too.':
-    '이렇게 쓴 레코드는 디스크 하나에만 있습니다. 이어서 브로커 1도 죽습니다.',
+  'The record "late" is acknowledged, but it is on one disk only.':
+    '레코드 "late"는 성공 응답을 받았지만 디스크 하나에만 있습니다.',
+  'Then broker 1 dies, too.': '이어서 브로커 1도 죽습니다.',
   'Broker 2 comes back. It may lack records that broker 1 has, so it cannot become the leader.':
     '브로커 2가 돌아옵니다. 브로커 1에 있는 레코드가 브로커 2에는 없을 수 있으므로 리더가 될 수 없습니다.',
   'If you cannot wait for broker 1, an unclean election repairs the topic. It can lose records.':
     '브로커 1을 기다릴 수 없다면 언클린 선출을 실행합니다. 토픽은 다시 동작하지만 레코드가 유실됩니다.',
   'Records that only broker 1 had are lost. The other brokers now follow broker 2.':
     '브로커 1에만 있던 레코드는 유실됩니다. 다른 브로커는 이제 브로커 2의 팔로워가 됩니다.',
-  'kafka-lab remembers what happened to every record and to the cluster, and why.':
-    'kafka-lab은 모든 레코드가 어떻게 되었는지, 무슨 일이 왜 일어났는지 기록합니다.',
+  'kafka-lab remembers what happened to the cluster, and why.':
+    'kafka-lab은 클러스터에 무슨 일이 왜 일어났는지 기록합니다.',
+  'It also knows what happened to every record. "late" was acknowledged, and now it is lost.':
+    '레코드마다 어떻게 되었는지도 알 수 있습니다. "late"는 성공 응답을 받고도 유실되었습니다.',
   '(Step {0} of {1}. Press any key to go on, q to quit)': '({1}단계 중 {0}단계. 아무 키나 누르면 계속, q는 종료)',
   'Your turn. Put the commands on your PATH and start the first lab:':
     '이제 직접 해 보세요. 명령을 PATH에 넣고 첫 실습을 시작하세요:',
+  'Your turn. Start the first lab:': '이제 직접 해 보세요. 첫 실습을 시작하세요:',
   'Or create your own cluster: kafka-lab init': '직접 클러스터를 만들 수도 있습니다: kafka-lab init',
 } as const;
