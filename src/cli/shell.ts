@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../features/command/context';
-import { runShell } from '../features/shell/shell';
+import { runScriptFile, runShell } from '../features/shell/shell';
 import { cliHelp } from './completion';
 import { example } from './help';
 
@@ -9,6 +9,13 @@ export function addShellCommand(program: Command, context: CliContext): void {
   program
     .command('shell')
     .description('open a prompt with all tools, or run the commands of a file in one process')
-    .addHelpText('after', example('kafka-lab shell', 'kafka-lab shell < script.sh'))
-    .action(() => runShell(context, (names) => cliHelp(program, names, context)));
+    .argument('[file]', 'a script for bash')
+    .argument('[argument...]', 'arguments of the script')
+    .passThroughOptions()
+    .addHelpText('after', example('kafka-lab shell', 'kafka-lab shell script.sh'))
+    .action((path: string | undefined, args: readonly string[]) =>
+      path === undefined
+        ? runShell(context, (names) => cliHelp(program, names, context))
+        : runScriptFile(context, { path, args }),
+    );
 }

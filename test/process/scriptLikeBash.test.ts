@@ -62,6 +62,25 @@ async function expectLikeBash(
   expect(await run(inShell, script, onReady)).toEqual(expected);
 }
 
+describe('kafka-lab shell script.sh', () => {
+  const script = `read -r line; echo "$0 $1 $2 $line"\n${topics} --list\nexit 3\n`;
+
+  test('gives the script its name, its arguments and standard input, as bash does', async () => {
+    const expected = await run('echo typed | bash script.sh --help two', script);
+    expect(expected).toMatchObject({ stdout: 'script.sh --help two typed\na\nb\n', ending: 3 });
+    expect(await run('echo typed | kafka-lab shell script.sh --help two', script)).toEqual(expected);
+  });
+
+  test('converts Windows line ends', async () => {
+    const answer = await run('echo typed | kafka-lab shell script.sh one two', script.replaceAll('\n', '\r\n'));
+    expect(answer).toMatchObject({ stdout: 'script one two typed\na\nb\n', ending: 3 });
+  });
+
+  test('names a missing file', async () => {
+    expect(await run('kafka-lab shell no.sh', '')).toMatchObject({ stderr: 'There is no file no.sh\n', ending: 1 });
+  });
+});
+
 describe('kafka-lab shell < script.sh gives the output and exit code of bash script.sh', () => {
   test.each<[name: string, script: string, stdout: RegExp, exitCode: number]>([
     [

@@ -1,9 +1,10 @@
 import { toBytes } from '../../base/bytes';
 import { decodedText, isWindowsText } from '../../base/text/textEncoding';
 import { currentHost } from '../../host/host';
-import type { PromptShell } from '../../host/interfaces/shell';
+import type { PromptShell, ScriptFile } from '../../host/interfaces/shell';
 import { activeLab } from '../../storage/locations/clusterPaths';
 import { type CliContext, CliExit } from '../command/context';
+import { fileBytes } from '../command/fileBytes';
 import { localized } from '../command/language';
 import { printOtherFolders } from '../command/noCluster';
 import type { OwnHelp } from '../completion/commandLine';
@@ -13,10 +14,15 @@ import { ShellHistory } from './shellHistory';
 import { type Call, needsOwnProcess, shellTools, toolCall } from './toolCall';
 
 /** `kafka-lab shell` */
-export function runShell(context: CliContext, ownHelp: OwnHelp): Promise<void> {
+export async function runShell(context: CliContext, ownHelp: OwnHelp): Promise<void> {
   return context.isInteractive
     ? currentHost().shell.withPromptShell(shellTools(context), (bash) => promptLoop(ownHelp, context, bash))
-    : runScript(context);
+    : runScript(context, await context.readInput());
+}
+
+/** `kafka-lab shell FILE` */
+export function runScriptFile(context: CliContext, file: ScriptFile): Promise<void> {
+  return runScript(context, fileBytes(file.path), file);
 }
 
 async function promptLoop(ownHelp: OwnHelp, context: CliContext, bash: PromptShell): Promise<void> {
@@ -47,13 +53,12 @@ function runsAtPrompt(call: Call): boolean {
 }
 
 /**
- * `kafka-lab shell < FILE`: bash runs the script, and this process runs most of its tools.
+ * bash runs the script, and this process runs most of its tools.
  * @throws CliExit with the script's exit code, unless it is 0
  */
-async function runScript(context: CliContext): Promise<void> {
-  const input = await context.readInput();
+async function runScript(context: CliContext, input: Uint8Array, file?: ScriptFile): Promise<void> {
   const isConverted = isWindowsText(input);
   const bytes = isConverted ? toBytes(decodedText(input)) : input;
-  const exitCode = await currentHost().shell.runScript({ bytes, isConverted }, shellTools(context));
+  const exitCode = await currentHost().shell.runScript({ bytes, isConverted, file }, shellTools(context));
   if (exitCode !== 0) throw new CliExit(exitCode);
 }

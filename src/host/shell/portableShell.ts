@@ -1,4 +1,5 @@
 import { toText } from '../../base/bytes';
+import { shellText } from '../../base/text/shell';
 import type { CommandState } from '../interfaces/processes';
 import type { Shell, ShellTools } from '../interfaces/shell';
 import { currentCommand, runWithState } from '../process/commandState';
@@ -26,12 +27,12 @@ export function portableShell({ withOwnInterrupt, startProcess, programs }: Prom
     needsMoreInput,
     startForLab: (folder, tools, runTool, _linksFolder, timeoutMs) =>
       new PortableLabShell(folder, tools, runTool, timeoutMs),
-    runScript: ({ bytes }, tools) =>
-      sessionOf(tools, { isInteractive: false, programs }).runScript(
-        'script',
-        toText(bytes),
-        withoutInput(tools.streams),
-      ),
+    runScript: ({ bytes, file }, tools) => {
+      const session = sessionOf(tools, { isInteractive: false, programs });
+      return file
+        ? session.runScript('script', shellText(['bash', '--', file.path, ...file.args]), tools.streams)
+        : session.runScript('script', toText(bytes), withoutInput(tools.streams));
+    },
     withPromptShell: async (tools, action) => {
       const session = sessionOf(tools, { startProcess, programs });
       const run = (line: string, lastExitCode: number) => {

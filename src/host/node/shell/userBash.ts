@@ -30,10 +30,10 @@ export async function runBashScript(script: Script, tools: ShellTools): Promise<
     const setUpFile = join(server.folder, 'set-up');
     writeFileSync(setUpFile, setUp.join('\n'));
     return waitAndForwardSignals(() =>
-      spawn('bash', ['--', file], {
+      spawn('bash', ['--', file, ...(script.file?.args ?? [])], {
         cwd: folder,
         env: { ...process.env, PATH: pathWith(server), BASH_ENV: setUpFile },
-        stdio: ['ignore', 'inherit', 'inherit'],
+        stdio: [script.file ? 'inherit' : 'ignore', 'inherit', 'inherit'],
       }),
     );
   });
@@ -46,8 +46,8 @@ export async function runBashScript(script: Script, tools: ShellTools): Promise<
 const exitCodeOf = (signal: NodeJS.Signals): number => 128 + constants.signals[signal];
 
 /** The file that bash runs, and the folder in which it starts. The file's name is in `$0` and in bash's messages. */
-function scriptFile({ bytes, isConverted }: Script, server: ToolServer): { file: string; folder?: string } {
-  const original = isConverted ? undefined : inputFile(bytes.length);
+function scriptFile({ bytes, isConverted, file }: Script, server: ToolServer): { file: string; folder?: string } {
+  const original = isConverted ? undefined : originalFile(bytes.length, file);
   if (original !== undefined) return { file: original };
   // bash starts beside the copy, so that its messages do not contain the random name of the folder.
   const folder = join(server.folder, 'copy');
@@ -55,6 +55,12 @@ function scriptFile({ bytes, isConverted }: Script, server: ToolServer): { file:
   const goBack = `cd ${shellQuote(process.cwd())} || exit; unset OLDPWD; `;
   writeFileSync(join(folder, 'script'), Buffer.concat([Buffer.from(goBack), bytes]));
   return { file: 'script', folder };
+}
+
+function originalFile(size: number, file: Script['file']): string | undefined {
+  if (!file) return inputFile(size);
+  // A pipe, such as /dev/stdin, cannot be read again.
+  return statSync(file.path).isFile() ? file.path : undefined;
 }
 
 /** The path of standard input, if it is a file of this size. Without /proc, it must be in the working directory. */
