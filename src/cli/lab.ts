@@ -103,6 +103,7 @@ function addLearnerCommands(lab: Command, context: CliContext): void {
       return text;
     });
   add('list', 'list all labs, and your progress')
+    .option('--all', 'on a terminal, list the labs of every track')
     .addOption(language())
     .action(async (options) => (await import('../features/labs/commands/list')).list(context, options));
   add('start', "begin or continue a lab; all commands then use the lab's cluster", 'kafka-lab lab start 1')

@@ -6,6 +6,13 @@ export const courseSentences = {
   '{0} ({1} minutes)': '{0} ({1}분)',
   '* The core path for one evening ({0} minutes): {1}': '* 하루 저녁에 끝내는 핵심 코스({0}분): {1}',
   'Next on the core path: {0}': '핵심 코스의 다음 실습: {0}',
+  'Your next lab: {0}': '다음 실습: {0}',
+  'Your current lab: {0}': '진행 중인 실습: {0}',
+  'Other tracks': '다른 트랙',
+  Labs: '실습',
+  '{0} of {1} done': '{1}개 중 {0}개 완료',
+  '* The core path. All titles: kafka-lab lab list --all':
+    '* 핵심 코스입니다. 전체 제목 보기: kafka-lab lab list --all',
   'Begin with: {0}': '시작하기: {0}',
   'KAFKA_LAB_LABS is {0}, but this is not a folder with labs of your own':
     'KAFKA_LAB_LABS({0})에서 직접 만든 실습을 찾지 못했습니다',
