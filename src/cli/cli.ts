@@ -1,4 +1,4 @@
-import { Command, CommanderError } from 'commander';
+import { Command, CommanderError, Help, type HelpConfiguration } from 'commander';
 import { profiles } from '../base/profiles/profiles';
 import { wrapWords } from '../base/text/columns';
 import type { Phrase } from '../base/text/phrase';
@@ -21,6 +21,7 @@ import { addEventsCommand } from './events';
 import { addExamCommand } from './exam';
 import { addExplainCommand } from './explain';
 import { addFaultCommand } from './fault';
+import { frontDoorLines, mainToolLines, startHeading } from './frontDoor';
 import { commandSection, translatedHelp } from './help';
 import { addInitCommand } from './init';
 import { addLabCommand } from './lab';
@@ -55,15 +56,20 @@ type AddCommand = (program: Command, context: CliContext) => void;
  * imports lazy: a command's module runs only when its entry is called.
  */
 const commandGroups: Readonly<Record<string, Readonly<Record<string, () => AddCommand>>>> = {
-  'Learning:': {
+  [startHeading]: {
+    tour: () => addTourCommand,
     lab: () => addLabCommand,
+    init: () => addInitCommand,
+    broker: () => addBrokerCommand,
+    status: () => addStatusCommand,
+    explain: () => addExplainCommand,
+  },
+  'Learning:': {
     drill: () => addDrillCommand,
     exam: () => addExamCommand,
-    tour: () => addTourCommand,
     shell: () => addShellCommand,
   },
   'Set-up:': {
-    init: () => addInitCommand,
     env: () => addEnvCommand,
     completion: () => addCompletionCommand,
     compact: () => addCompactCommand,
@@ -80,7 +86,6 @@ const commandGroups: Readonly<Record<string, Readonly<Record<string, () => AddCo
     open: () => addOpenCommand,
   },
   'Change the cluster:': {
-    broker: () => addBrokerCommand,
     controller: () => addControllerCommand,
     produce: () => addProduceCommand,
     fault: () => addFaultCommand,
@@ -89,7 +94,6 @@ const commandGroups: Readonly<Record<string, Readonly<Record<string, () => AddCo
     serve: () => addServeCommand,
   },
   'Look at the cluster:': {
-    status: () => addStatusCommand,
     watch: () => addWatchCommand,
     web: () => addWebCommand,
     metrics: () => addMetricsCommand,
@@ -98,7 +102,6 @@ const commandGroups: Readonly<Record<string, Readonly<Record<string, () => AddCo
     replication: () => addReplicationCommand,
     ledger: () => addLedgerCommand,
     events: () => addEventsCommand,
-    explain: () => addExplainCommand,
     rehearse: () => addRehearseCommand,
     metadata: () => addMetadataCommand,
     verify: () => addVerifyCommand,
@@ -108,12 +111,21 @@ const commandGroups: Readonly<Record<string, Readonly<Record<string, () => AddCo
 
 const helpColumns = 80;
 
-/** The help's section with the names of Kafka's tools. */
+/** The help's section with the names of all of Kafka's tools. */
 function toolsSection(context: CliContext): string {
-  const translate = userTranslator(context);
   const names = wrapWords(Object.keys(tools).join(', '), helpColumns - 2).map((line) => `  ${line}`);
-  const advice = translate(['If your shell does not find them: kafka-lab help env']);
-  return ['', translate(["Kafka's tools, which are commands of their own:"]), ...names, advice].join('\n');
+  return ['', localized(context, ["Kafka's tools, which are commands of their own:"]), ...names].join('\n');
+}
+
+/** The main tools of Kafka are no subcommands, but the help shows them directly after the first commands. */
+function helpWithMainTools(context: CliContext): HelpConfiguration {
+  return {
+    ...translatedHelp(context),
+    formatItemList: (heading, items, help) => {
+      const lines = new Help().formatItemList(heading, items, help);
+      return heading === startHeading ? [...lines, ...mainToolLines(userTranslator(context)), ''] : lines;
+    },
+  };
 }
 
 const firstLesson = [
@@ -140,6 +152,10 @@ function linesOf(text: string): string[] {
   return text.trimEnd().split('\n');
 }
 
+function emptyProgram(): Command {
+  return new Command('kafka-lab').enablePositionalOptions().helpCommand(false);
+}
+
 /** Adds only the command named `wanted`, so that kafka-lab starts faster. Adds all commands if none has that name. */
 function addCommands(program: Command, context: CliContext, wanted = ''): Command {
   const isKnown = Object.values(commandGroups).some((group) => Object.hasOwn(group, wanted));
@@ -152,8 +168,7 @@ function addCommands(program: Command, context: CliContext, wanted = ''): Comman
 
 /** The options and subcommands of every command, for a prompt that is no command of kafka-lab itself. */
 export function helpOfAllCommands(context: CliContext): OwnHelp {
-  return (names) =>
-    cliHelp(addCommands(new Command('kafka-lab').helpCommand(false), context, names[0]), names, context);
+  return (names) => cliHelp(addCommands(emptyProgram(), context, names[0]), names, context);
 }
 
 const usageExitCode = 2;
@@ -164,12 +179,16 @@ const defaultHelpWidth = 80;
  * A command can choose another code with CliExit.
  */
 export async function cli(context: CliContext): Promise<number> {
+  if (context.argv.length === 0) {
+    for (const line of frontDoorLines(userTranslator(context))) context.err(line);
+    return usageExitCode;
+  }
   const fail = (message: Phrase, exitCode = 1): number => {
     context.err(localized(context, message));
     return exitCode;
   };
   const failUsage = (problem: Phrase) => fail(['error: {0} (see --help)', problem], usageExitCode);
-  const program = new Command('kafka-lab')
+  const program = emptyProgram()
     .description("Learn how Kafka keeps data safe, on a simulated cluster with Kafka's own commands.")
     .exitOverride()
     .configureOutput({
@@ -179,11 +198,9 @@ export async function cli(context: CliContext): Promise<number> {
       getOutHelpWidth: () => context.columns ?? defaultHelpWidth,
       getErrHelpWidth: () => context.columns ?? defaultHelpWidth,
       // The error message can suggest any command, so `usageError` gets a second program with all commands.
-      outputError: (text) => failUsage(usageError(text, addCommands(new Command('kafka-lab'), context), context.argv)),
+      outputError: (text) => failUsage(usageError(text, addCommands(emptyProgram(), context), context.argv)),
     })
-    .configureHelp(translatedHelp(context))
-    .enablePositionalOptions()
-    .helpCommand(false)
+    .configureHelp(helpWithMainTools(context))
     .addHelpText('after', () => toolsSection(context))
     .addHelpText('after', commandSection('A first lesson:', firstLesson))
     .addHelpText('after', () => nextSteps.map(userTranslator(context)).join('\n'));

@@ -62,10 +62,18 @@ describe('kafka-lab --help', () => {
     expect(where.run('kafka-lab --version').stdout).toMatch(/^kafka-lab \d+\.\d+\.\d+, which simulates Kafka .*4\.3/);
   });
 
-  test.each(['', ' broker'])('is what "kafka-lab%s" without arguments prints as an error', (name) => {
+  test('is what a command without its subcommand prints as an error', () => {
     const where = sandbox();
-    const text = where.run(`kafka-lab help${name}`).stdout;
-    expect(where.run(`kafka-lab${name}`)).toEqual({ stdout: '', stderr: text, exitCode: 2 });
+    const text = where.run('kafka-lab help broker').stdout;
+    expect(where.run('kafka-lab broker')).toEqual({ stdout: '', stderr: text, exitCode: 2 });
+    expect(where.run('kafka-lab')).toEqual({ stdout: '', stderr: expect.stringContaining('--help'), exitCode: 2 });
+  });
+
+  test('begins with the commands for newcomers', () => {
+    const names = helps.get('')!.match(/(?<=^ {2})[a-z][a-z-]+/gm)!;
+    expect(names.slice(0, 9).join(' ')).toBe(
+      'tour lab init broker status explain kafka-topics kafka-configs kafka-leader-election',
+    );
   });
 
   test('has a first lesson that works', async () => {

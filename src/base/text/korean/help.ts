@@ -14,6 +14,22 @@ export const helpSentences = {
   // Headings, and the first lesson.
   "Learn how Kafka keeps data safe, on a simulated cluster with Kafka's own commands.":
     '시뮬레이션 클러스터에서 Kafka의 실제 명령으로 Kafka가 데이터를 지키는 원리를 배웁니다.',
+  'Learn how Kafka keeps data safe, on a simulated cluster.':
+    '시뮬레이션 클러스터에서 Kafka가 데이터를 지키는 원리를 배웁니다.',
+  'Start here:': '처음이라면:',
+  'watch how a record gets lost (five minutes)': '레코드가 유실되는 과정을 봅니다(5분)',
+  'take the first lab (ten minutes)': '첫 실습을 시작합니다(10분)',
+  'Your own cluster:': '내 클러스터:',
+  'create a cluster of three brokers in this folder': '이 폴더에 브로커 3개로 된 클러스터를 만듭니다',
+  'stop a broker; also: start, kill': '브로커를 종료합니다. 시작은 start, 강제 종료는 kill',
+  'show problems, brokers and leaders': '문제, 브로커, 리더를 보여 줍니다',
+  'explain a term, a partition or a message': '용어, 파티션, 메시지를 설명합니다',
+  "Kafka's tools, with --bootstrap-server localhost:9092:": 'Kafka 도구(--bootstrap-server localhost:9092를 붙입니다):',
+  'create topics, and show their leaders: --describe': '토픽을 만들고 리더를 조회합니다: --describe',
+  'change settings: --alter': '설정을 바꿉니다: --alter',
+  'run a preferred or an unclean election': '선호 리더 선출이나 언클린 선출을 실행합니다',
+  'All commands: kafka-lab --help    One command: kafka-lab help COMMAND':
+    '전체 명령: kafka-lab --help    명령별 도움말: kafka-lab help 명령',
   'Learning:': '배우기:',
   'Set-up:': '준비와 정리:',
   'Going back:': '되돌리기:',
@@ -35,6 +51,7 @@ export const helpSentences = {
   'take a lab or write one; without a subcommand: show your current step':
     '실습을 하거나 만듭니다. 하위 명령이 없으면 현재 단계를 보여 줍니다',
   'text for people, json for scripts': 'text는 사람이 읽는 용도, json은 스크립트용',
+  'on a terminal, list the labs of every track': '터미널에서도 모든 트랙의 실습을 보여 줍니다',
   'list all labs, and your progress': '모든 실습과 내 진행 상황을 보여 줍니다',
   'language of the text, such as ko; default: the locale': '실습 언어(예: ko). 생략하면 로케일을 따릅니다',
   "begin or continue a lab; all commands then use the lab's cluster":
@@ -95,6 +112,8 @@ export const helpSentences = {
   'show all steps at once': '모든 단계를 한 번에 보여 줍니다',
   'open a prompt with all tools, or run the commands of a file in one process':
     '모든 도구를 쓸 수 있는 프롬프트를 열거나, 파일의 명령을 한 프로세스에서 실행합니다',
+  'a script for bash': 'bash 스크립트',
+  'arguments of the script': '스크립트에 넘길 인자',
 
   // init, env, completion, compact and destroy.
   'create a new cluster': '새 클러스터를 만듭니다',

@@ -1,0 +1,55 @@
+import { padEnd } from '../base/text/columns';
+import type { Message, Translator } from '../base/text/phrase';
+
+type Row = readonly [command: string, purpose: Message];
+
+/** The heading of the commands that a newcomer needs. */
+export const startHeading = 'Start here:';
+
+const learningRows: readonly Row[] = [
+  ['kafka-lab tour', ['watch how a record gets lost (five minutes)']],
+  ['kafka-lab lab start 1', ['take the first lab (ten minutes)']],
+];
+
+const clusterRows: readonly Row[] = [
+  ['kafka-lab init', ['create a cluster of three brokers in this folder']],
+  ['kafka-lab broker stop 1', ['stop a broker; also: start, kill']],
+  ['kafka-lab status', ['show problems, brokers and leaders']],
+  ['kafka-lab explain isr', ['explain a term, a partition or a message']],
+];
+
+const toolRows: readonly Row[] = [
+  ['kafka-topics', ['create topics, and show their leaders: --describe']],
+  ['kafka-configs', ['change settings: --alter']],
+  ['kafka-leader-election', ['run a preferred or an unclean election']],
+];
+
+const commandColumns = Math.max(...[...learningRows, ...clusterRows, ...toolRows].map(([{ length }]) => length));
+
+function section(heading: Message, rows: readonly Row[], translate: Translator): readonly string[] {
+  const lines = rows.map(([command, purpose]) => `  ${padEnd(command, commandColumns)}  ${translate(purpose)}`);
+  return [translate(heading), ...lines];
+}
+
+/** The section of the help with the three tools of Kafka that a newcomer needs. */
+export function mainToolLines(translate: Translator): readonly string[] {
+  return [
+    ...section(["Kafka's tools, with --bootstrap-server localhost:9092:"], toolRows, translate),
+    translate(['If your shell does not find them: kafka-lab help env']),
+  ];
+}
+
+/** What `kafka-lab` prints without arguments. It fits a terminal of 80 × 24. */
+export function frontDoorLines(translate: Translator): readonly string[] {
+  return [
+    translate(['Learn how Kafka keeps data safe, on a simulated cluster.']),
+    '',
+    ...section([startHeading], learningRows, translate),
+    '',
+    ...section(['Your own cluster:'], clusterRows, translate),
+    '',
+    ...mainToolLines(translate),
+    '',
+    translate(['All commands: kafka-lab --help    One command: kafka-lab help COMMAND']),
+  ];
+}

@@ -1,0 +1,76 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { afterAll, describe, expect, test } from 'vitest';
+import { displayWidth } from '../../src/base/text/columns';
+import { markdownLines } from '../../src/base/text/markdownLines';
+import { loadPaint } from '../../src/base/text/paint';
+import { fittedOutput } from '../../src/base/text/tabs';
+import { labsFolder } from '../features/labs/builtInLabs';
+import { hasScript } from '../machine';
+import { Sandbox } from '../process/sandbox';
+
+const sandbox = new Sandbox();
+afterAll(() => sandbox.remove());
+
+const tooWide = (lines) => lines.filter((line) => displayWidth(line) > 80);
+
+describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of 80 × 24, with %s', (locale) => {
+  const show = async (command) => {
+    const output = await sandbox.onTerminal(`stty cols 80 rows 24; LC_ALL=${locale} ${command}`, []);
+    return stripVTControlCharacters(output).trimEnd();
+  };
+  const expectOneScreen = (text) => {
+    const lines = text.split('\n');
+    expect(tooWide(lines)).toEqual([]);
+    // The next prompt needs a row.
+    expect(lines.length, text).toBeLessThan(24);
+  };
+
+  test('kafka-lab alone names the first commands on one screen', async () => {
+    const text = await show('kafka-lab');
+    expectOneScreen(text);
+    expect(text.match(/(?<=^ {2}(?:kafka-lab )?)[a-z-]+(?<!kafka-lab)(?= )/gm)).toEqual([
+      ...['tour', 'lab', 'init', 'broker', 'status', 'explain'],
+      ...['kafka-topics', 'kafka-configs', 'kafka-leader-election'],
+    ]);
+  });
+
+  test('each step of the tour fits, and no list of brokers is split', async () => {
+    const text = await show('kafka-lab tour --no-wait');
+    const steps = text.split(/\n\n(?=\d+\. |Your turn|이제 직접)/);
+    expect(steps).toHaveLength(12);
+    for (const step of steps.slice(0, -1)) expectOneScreen(step);
+    expect(text).toContain('Leader: 1  Replicas: 1,2,3  Isr: 1,2,3');
+  });
+
+  test('the list of labs begins with the next lab, and lab 1 begins on one screen', async () => {
+    const list = await show('kafka-lab lab list');
+    expectOneScreen(list);
+    expect(list.split('\n')[1]).toMatch(/: kafka-lab lab(?: start 1)?$/);
+    expect(list).toContain('9*, 21, 19*, 15, 10, 37');
+    const all = (await show('kafka-lab lab list --all')).split('\n');
+    expect(tooWide(all)).toEqual([]);
+    expect(all.filter((line) => /^(?:Lab .*Progress|실습 .*진행 상황)$/.test(line))).toHaveLength(7);
+    expectOneScreen(await show('kafka-lab lab start 1 --again'));
+  });
+});
+
+test('the diagrams and tables of the built-in labs fit 80 columns', async () => {
+  const paint = await loadPaint(undefined);
+  const lines = readdirSync(labsFolder)
+    .filter((name) => name.endsWith('.md'))
+    .flatMap((name) => readFileSync(join(labsFolder, name), 'utf8').match(/^```[\s\S]*?^```$|^(?:\|.*\n)+/gm) ?? [])
+    .filter((block) => /^(?:```\n|\|)/.test(block))
+    .flatMap((block) => markdownLines(block, 80, paint));
+  expect(lines.length).toBeGreaterThan(20);
+  expect(tooWide(lines)).toEqual([]);
+});
+
+test.each([
+  [40, ['        Leader: 1       Isr: 1,2,3']],
+  [30, ['  Leader: 1  Isr: 1,2,3']],
+  [20, ['  Leader: 1', '      Isr: 1,2,3']],
+])('a line with tabs is fitted into %i columns', (columns, lines) => {
+  expect(fittedOutput('\tLeader: 1\tIsr: 1,2,3', columns)).toEqual(lines);
+});
