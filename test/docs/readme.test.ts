@@ -14,8 +14,8 @@ const { name, version, bin, files, scripts } = JSON.parse(read('package.json'));
 const included = files.filter((path) => !path.startsWith('!'));
 const excluded = files.filter((path) => path.startsWith('!')).map((path) => `--exclude=${path.slice(1)}`);
 
-/** Commands that wait for the user, or need a real cluster or a file of the user. Other tests run them. */
-const notRunHere = /^kafka-lab (?:shell|watch|serve|init --like|init --compose)/;
+/** It waits for the user. Other tests run it. */
+const notRunHere = /^kafka-lab watch/;
 
 /** The shell lines that a reader of a README types on Linux, from top to bottom. */
 function linesOf(readme) {
@@ -76,6 +76,12 @@ test('the first screen has the commands that start and test the project', () => 
   expect(Object.keys(scripts)).toEqual(expect.arrayContaining(['start', 'test']));
 });
 
+test('the README is short, and has the tour and the story before the browser', () => {
+  const text = read('README.md');
+  expect(text.trim().split(/\s+/).length).toBeLessThan(1500);
+  expect(text).toMatch(/npm test.*kafka-lab tour.*Leader: none.*--election-type unclean.*npm run site/s);
+});
+
 test.each([
   ['checkout', /^npm install --global|kafka-lab-app/],
   ['package', /^eval|kafka-lab-app/],
@@ -83,7 +89,10 @@ test.each([
 ])('the README works from top to bottom with the commands of the %s', (way, otherWays) => {
   const home = join(sandbox.folder, way);
   const lines = linesOf('README.md').filter((line) => !otherWays.test(line));
-  const script = ['set -e', 'mkdir ~', offlineNpm, ...lines].join('\n');
+  // A reader who installs the package does so first.
+  const isInstallation = (line) => /^npm (?:pack|install --global)|kafka-lab-app/.test(line);
+  const ordered = [...lines.filter(isInstallation), ...lines.filter((line) => !isInstallation(line))];
+  const script = ['set -e', 'mkdir ~', offlineNpm, ...ordered].join('\n');
   const { stdout, stderr, status } = spawnSync('bash', ['--norc', '-c', script], {
     cwd: projectFolder,
     env: { HOME: home, PATH: `${home}/bin:${process.env.PATH}`, NO_COLOR: '1' },

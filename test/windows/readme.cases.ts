@@ -9,8 +9,8 @@ import { test } from './harness';
 import type { Answer } from './program';
 import { settings } from './settings';
 
-/** Commands that wait for the user, or need a real cluster. Other cases run them. */
-const notRunHere = /^kafka-lab (?:shell|watch|serve|init --like)/;
+/** It waits for the user. Other cases run it. */
+const notRunHere = /^kafka-lab watch/;
 
 const tokens = marked.lexer(readFileSync(join(settings.projectFolder, 'README.md'), 'utf8'));
 const blocksIn = (language: string): string[] =>
