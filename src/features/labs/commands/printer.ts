@@ -4,7 +4,7 @@ import { translatorFor } from '../../../base/text/language';
 import { markdownLines } from '../../../base/text/markdownLines';
 import type { Paint } from '../../../base/text/paint';
 import type { Phrase, Translator } from '../../../base/text/phrase';
-import { withoutTabs } from '../../../base/text/tabs';
+import { fittedOutput } from '../../../base/text/tabs';
 import type { CliContext } from '../../command/context';
 import { ShownCommands } from '../../command/shownCommands';
 import { isRightChoice } from '../answers';
@@ -282,7 +282,7 @@ export class LabPrinter {
         ...expectedOutput
           .split('\n')
           .slice(0, -1)
-          .flatMap((line) => wrapLine(withoutTabs(line), columns - codeIndent.length))
+          .flatMap((line) => fittedOutput(line, columns - codeIndent.length))
           .map((line) => codeIndent + line),
       ]);
     }
