@@ -90,13 +90,12 @@ export class LabPrinter {
     return this.translate([choices.length > 0 ? 'Your answer' : 'Your answer (press Enter to answer later)']);
   }
 
-  /** Prints a question for the review, after the text that introduces it in its step. */
-  printMissedQuestion(place: QuestionPlace, question: Question): void {
+  /** Prints a question for the review, after the text that describes its situation. */
+  printMissedQuestion(place: QuestionPlace, question: Question, situation: readonly Part[] = []): void {
     const { lab } = this.attempt;
     const step = lab.steps.find(({ number }) => number === place.step)!;
-    const before = step.parts.slice(0, step.parts.indexOf(questionsOf(step)[place.index]!));
     this.print(this.paint.heading(lab.frontMatter.title), this.paint.faint(`${step.number}. ${step.title}`));
-    this.printParagraph(before.filter(({ kind }) => kind !== 'question'));
+    this.printParagraph(situation);
     this.print('', ...this.questionLines(question), ...this.noteLines());
   }
 
