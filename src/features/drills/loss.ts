@@ -1,6 +1,7 @@
 import { toText } from '../../base/bytes';
 import type { RecordWithFate } from '../../sim/model/ledger';
 import type { StoredCluster } from '../../sim/model/storedCluster';
+import { isInternalTopic } from '../../sim/model/topicNames';
 import { groupOverviews } from '../overview/groups';
 import type { Application } from './applications';
 
@@ -30,4 +31,25 @@ export function lostRecordCount(view: StoredCluster, applications: readonly Appl
     count += producer.values.filter((value) => !safeValues.has(value)).length;
   }
   return count;
+}
+
+/** A record that Kafka has removed on purpose. */
+export interface Removal {
+  readonly topic: string;
+  readonly by: 'command' | 'retention' | 'compaction';
+  /** The age of the record when it was removed. */
+  readonly ageMs: number;
+}
+
+/** The records of users' topics that were removed from this offset of the history on. */
+export function removalsSince(view: StoredCluster, offset: number): readonly Removal[] {
+  const removals: Removal[] = [];
+  for (const topic of view.topics().filter(({ name }) => !isInternalTopic(name)))
+    for (const { fate, record, removedBy } of view.ledger.fates(topic)) {
+      if (!removedBy || removedBy.record < offset) continue;
+      const deletedBy = removedBy.cause.kind === 'command' ? 'command' : 'retention';
+      const by = fate === 'compacted' ? 'compaction' : deletedBy;
+      removals.push({ topic: topic.name, by, ageMs: removedBy.timeMs - record.timestampMs });
+    }
+  return removals;
 }

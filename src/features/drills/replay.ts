@@ -5,15 +5,18 @@ import { join } from '../../host/paths';
 import type { EventGroup } from '../../sim/model/event';
 import { clusterFileIn } from '../../storage/locations/clusterPaths';
 import { evaluateCheck, parseCheck } from '../labs/checks/check';
-import { lostRecordCount } from './loss';
+import { type Condition, conditionBefore, conditionOf } from './condition';
+import { type Effect, effectOf, type FreeReason, freeReasonsOf, momentOf } from './freeChanges';
+import { lostRecordCount, removalsSince } from './loss';
 import { kindOf, type Move, movesOf } from './moves';
 import { type DrillHost, Play } from './play';
 import type { Diagnosis } from './requests';
 import { fill, type Scenario } from './scenario';
 import { type PreparedPlay, setUp } from './setUp';
+import { type Ending, type Weakness, weaknessesOf } from './weaknesses';
 
 /** What a move did. */
-export interface Step {
+export interface Step extends Effect {
   readonly move: Move;
   /** The cluster time since the alert at which the move began, ms. */
   readonly atMs: number;
@@ -23,6 +26,8 @@ export interface Step {
   readonly changes: number;
   /** The repair does not need this change, but a careful operator may make it. */
   readonly isSensible: boolean;
+  /** Set if the change goes beyond the solution, and costs no points for this reason. */
+  readonly freeReason?: FreeReason;
   readonly lostRecords: number;
   /** The applications that worked before a change, and not after it. */
   readonly broken: readonly string[];
@@ -38,7 +43,12 @@ export function isHarmful({ lostRecords, broken }: Step): boolean {
 
 /** The changes of a step that the score compares with those of the solution. */
 export function countedChanges(step: Step): number {
-  return step.isSensible && !isHarmful(step) ? 0 : step.changes;
+  return step.freeReason || (step.isSensible && !isHarmful(step)) ? 0 : step.changes;
+}
+
+/** The sum of the counted changes. */
+export function countedSum(steps: readonly Step[]): number {
+  return steps.reduce((sum, step) => sum + countedChanges(step), 0);
 }
 
 /** How a list of moves ends. */
@@ -47,6 +57,9 @@ export interface Outcome {
   readonly diagnoses: readonly Diagnosis[];
   /** What is still wrong. Empty if the cluster is repaired. */
   readonly problems: readonly Phrase[];
+  /** What is worse than in the healthy cluster. These are the problems, once the alerts have ended. */
+  readonly weaknesses: readonly Weakness[];
+  readonly ending: Ending;
   readonly lostRecords: number;
   readonly downtimeMs: number;
 }
@@ -57,6 +70,8 @@ const recoveryMs = 60_000;
 /** A scenario at the time of its alert. Each list of moves is played on a copy of it. */
 export class Stage {
   private copyCount = 0;
+  private best: Promise<Outcome> | undefined;
+  private healthy: Condition | undefined;
 
   private constructor(
     private readonly host: DrillHost,
@@ -93,25 +108,48 @@ export class Stage {
   }
 
   playSolution(): Promise<Outcome> {
-    return this.play(movesOf(this.solution));
+    this.best ??= this.run(movesOf(this.solution), english);
+    return this.best;
   }
 
-  /** Plays moves. It runs only open commands of the simulation, and they read no file of this computer. */
+  /** Plays moves, and compares their end with the healthy cluster and with the solution. */
   async play(moves: readonly Move[], translate: Translator = english): Promise<Outcome> {
+    const best = await this.playSolution();
+    const outcome = await this.run(moves, translate);
+    const { play, faultOffset } = this.start;
+    this.healthy ??= play.read((view) => conditionBefore(view, faultOffset));
+    const weaknesses = weaknessesOf(outcome.ending, {
+      healthy: this.healthy,
+      atAlert: play.read(conditionOf),
+      solved: best.ending,
+      affectedTopics: this.scenario.incidents.map(({ values }) => values.topic!),
+    });
+    const problems = outcome.problems.length > 0 ? outcome.problems : weaknesses.map(({ problem }) => problem);
+    return { ...outcome, steps: withFreeSteps(outcome, best), problems, weaknesses };
+  }
+
+  /** It runs only open commands of the simulation, and they read no file of this computer. */
+  private async run(moves: readonly Move[], translate: Translator): Promise<Outcome> {
     const play = this.copy();
     const { state } = play;
+    const alertOffset = play.read((view) => view.past.nextOffset());
+    const readMoment = () => play.read((view) => momentOf(view, state.applications));
+    let moment = readMoment();
     const steps: Step[] = [];
-    for (const move of moves)
-      if (!['closed', 'free'].includes(kindOf(move.words)))
-        steps.push({
-          ...(await takeStep(play, move, state.lastRoundMs - this.start.play.state.lastRoundMs, translate)),
-          isSensible: this.isSensible(move),
-        });
+    for (const move of moves) {
+      if (['closed', 'free'].includes(kindOf(move.words))) continue;
+      const step = await takeStep(play, move, state.lastRoundMs - this.start.play.state.lastRoundMs, translate);
+      const before = moment;
+      if (step.changes > 0) moment = readMoment();
+      steps.push({ ...step, ...effectOf(before, moment), isSensible: this.isSensible(move) });
+    }
     play.pass(recoveryMs, 2);
     return {
       steps,
       diagnoses: state.diagnoses,
       problems: this.problemsOf(play),
+      weaknesses: [],
+      ending: play.read((view) => ({ ...conditionOf(view), removals: removalsSince(view, alertOffset) })),
       lostRecords: play.read((view) => lostRecordCount(view, state.applications)),
       downtimeMs: state.downtimeMs,
     };
@@ -148,6 +186,34 @@ export class Stage {
   }
 }
 
+/** The counted steps that have a reason to be free. */
+function freeCandidates({ steps, ending }: Outcome): ReadonlyMap<Step, FreeReason> {
+  const changing = steps.filter(({ changes }) => changes > 0);
+  const changes = changing.map((step) => ({ ...step, isHarmful: isHarmful(step) }));
+  const candidates = new Map<Step, FreeReason>();
+  for (const [index, reason] of freeReasonsOf(changes, ending.usedBrokers).entries())
+    if (reason && countedChanges(changing[index]!) > 0) candidates.set(changing[index]!, reason);
+  return candidates;
+}
+
+/**
+ * Marks the steps that cost nothing. The solution's own changes of that kind are counted, so as many of the learner's
+ * are counted too. Otherwise each of them would pay for a needless change.
+ */
+function withFreeSteps(outcome: Outcome, best: Outcome): readonly Step[] {
+  if (countedSum(outcome.steps) <= countedSum(best.steps)) return outcome.steps;
+  const candidates = new Map(freeCandidates(outcome));
+  const ofSolution = new Set(best.steps.flatMap(({ edits }) => edits.map(({ name }) => name)));
+  const isLikeSolution = ({ edits }: Step) => Number(edits.some(({ name }) => ofSolution.has(name)));
+  let remaining = countedSum([...freeCandidates(best).keys()]);
+  for (const step of [...candidates.keys()].sort((one, other) => isLikeSolution(other) - isLikeSolution(one))) {
+    if (step.changes > remaining) continue;
+    remaining -= step.changes;
+    candidates.delete(step);
+  }
+  return outcome.steps.map((step) => (candidates.has(step) ? { ...step, freeReason: candidates.get(step)! } : step));
+}
+
 /** The messages of the checks that fail or cannot be parsed. */
 export function failedChecks(play: Play, checks: readonly string[]): readonly Phrase[] {
   return play.read((view) =>
@@ -165,7 +231,7 @@ async function takeStep(
   move: Move,
   atMs: number,
   translate: Translator,
-): Promise<Omit<Step, 'isSensible'>> {
+): Promise<Omit<Step, 'isSensible' | keyof Effect>> {
   const { applications } = play.state;
   const working = () => applications.filter(({ state }) => state === 'working').map(({ name }) => name);
   const lostCount = () => play.read((view) => lostRecordCount(view, applications));

@@ -76,7 +76,7 @@ export function scoreAttempt(
 }
 
 /** Loss, time and steps are measured against the solution. They give points only if the cluster is repaired. */
-function scoreOf({ incidents }: Pick<Scenario, 'incidents'>, outcome: Outcome, best: Outcome): Score {
+export function scoreOf({ incidents }: Pick<Scenario, 'incidents'>, outcome: Outcome, best: Outcome): Score {
   const repaired = outcome.problems.length === 0;
   const avoidableLoss = Math.max(0, outcome.lostRecords - best.lostRecords);
   const excess = (count: (step: Step) => number) => {

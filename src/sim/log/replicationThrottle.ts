@@ -83,7 +83,7 @@ export function throttledFetchRate(view: ClusterView, partition: Partition, foll
 }
 
 /** A broker's throttle only applies to replicas that the topic lists, as "partition:broker" or "*". */
-function throttleRate(
+export function throttleRate(
   view: ClusterView,
   { topic, partition }: Partition,
   broker: number,

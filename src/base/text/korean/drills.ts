@@ -164,6 +164,10 @@ export const drillSentences = {
   '✓ Working again: {0}': '✓ 다시 동작함: {0}',
   'Counted as changes: {0}': '변경 {0}건으로 계산',
   'A sensible change, which is not counted.': '타당한 조치이므로 변경 횟수에 넣지 않습니다.',
+  'It makes the cluster stronger, so it is not counted.':
+    '클러스터를 더 안전하게 만드는 조치이므로 변경 횟수에 넣지 않습니다.',
+  'Part of a temporary measure, which is not counted.': '원래대로 되돌린 임시 조치이므로 변경 횟수에 넣지 않습니다.',
+  'Part of replacing a broker, which is not counted.': '브로커를 교체하는 과정이므로 변경 횟수에 넣지 않습니다.',
   'Meanwhile:': '그사이에 일어난 일:',
   'Counted changes: {0}. The solution needs {1}.': '계산된 변경: {0}건. 모범 답안은 {1}건입니다.',
   '{0} and {1} more like it': '{0} 외 {1}개',
@@ -172,6 +176,76 @@ export const drillSentences = {
   'The lab "{0}" teaches this: kafka-lab lab start {1}': '관련 실습 "{0}": kafka-lab lab start {1}',
   'All commands are open again, such as kafka-lab events. Back to your own cluster: kafka-lab drill quit':
     '이제 kafka-lab events 등 모든 명령을 쓸 수 있습니다. 내 클러스터로 돌아가기: kafka-lab drill quit',
+
+  // What a repair leaves behind.
+  'the link between node {0} and {1} is not repaired': '{0}번 노드와 {1} 사이의 링크가 복구되지 않았습니다',
+  'broker {0} has replicas, and advertises a wrong address':
+    '레플리카를 가진 {0}번 브로커가 잘못된 주소를 알리고 있습니다',
+  'broker {0} has replicas, and its disk is not repaired':
+    '레플리카를 가진 {0}번 브로커의 디스크가 복구되지 않았습니다',
+  'the topic {0} was deleted': '{0} 토픽이 삭제되었습니다',
+  '{0} lost {1} before the end of their retention': '{0} 토픽에서 보존 기간이 끝나기 전에 삭제됨: {1}',
+  '{0} of {1} is {2} instead of {3}': '{1}의 {0} 값이 {2}입니다(기준: {3})',
+  'cleanup.policy of {0} is {1} instead of {2}': '{0}의 cleanup.policy 값이 {1}입니다(기준: {2})',
+  'partitions of {0} have too few replicas: {1} instead of {2}':
+    '{0} 토픽에 레플리카가 {1}개뿐인 파티션이 있습니다(기준: {2}개)',
+  'partitions of {0} are in too few racks: {1} instead of {2}':
+    '{0} 토픽에 랙 {1}개에만 배치된 파티션이 있습니다(기준: {2}개)',
+  'partitions of {0} have replicas that are not in sync': '{0} 토픽에 동기화되지 않은 레플리카가 있습니다',
+  'the replication of {0} is throttled to {1} bytes/s': '{0} 토픽의 복제에 초당 {1}바이트의 스로틀이 걸려 있습니다',
+  'too few voting controllers run in {0}: {1} instead of {2}':
+    '{0}에서 실행 중인 투표 노드가 {1}개뿐입니다(기준: {2}개)',
+  'min.insync.replicas of {0} is {1}, so it needs all of its {2} replicas':
+    '{0} 토픽의 min.insync.replicas 값이 {1}이므로 레플리카 {2}개가 모두 필요합니다',
+  'What the next failure would do': '다음 장애가 나면',
+  'The trouble returns as soon as a leader or the controller needs this link.':
+    '리더나 컨트롤러가 이 링크를 쓰게 되면 같은 문제가 다시 생깁니다.',
+  'If this broker becomes the leader of a partition, connections to that leader fail.':
+    '이 브로커가 파티션의 리더가 되면 리더에 연결할 수 없습니다.',
+  'If another broker fails, the cluster cannot rely on the replicas of this disk.':
+    '다른 브로커가 죽었을 때 이 디스크의 레플리카에 의존할 수 없습니다.',
+  'If a consumer has to read these records again, they are gone.':
+    '컨슈머가 이 레코드를 다시 읽어야 해도 남아 있지 않습니다.',
+  'If one of these brokers fails or restarts, writes with acks=all fail.':
+    '이 중 브로커 한 대만 죽거나 재시작해도 acks=all 쓰기가 실패합니다.',
+  'The cluster notices the next slow or dead broker later, and producers wait for it until then.':
+    '느려지거나 죽은 브로커를 더 늦게 감지하고, 그때까지 프로듀서가 기다립니다.',
+  'A topic that is created later survives fewer failures.': '나중에 만드는 토픽이 장애에 더 취약해집니다.',
+  'If a consumer stops, Kafka deletes its unread records sooner.':
+    '컨슈머가 멈추면 아직 읽지 않은 레코드가 더 일찍 삭제됩니다.',
+  'Fewer failed brokers are enough to stop these partitions, and fewer lost disks to lose their records.':
+    '더 적은 수의 브로커 장애로도 파티션이 멈추고, 더 적은 수의 디스크 장애로도 레코드가 유실됩니다.',
+  'The next failure of a rack takes more replicas of one partition with it.':
+    '랙 하나에 장애가 나면 같은 파티션의 레플리카가 더 많이 함께 멈춥니다.',
+  'If the leader fails, these replicas cannot take over without a loss of records.':
+    '리더가 죽었을 때 이 레플리카가 리더가 되면 레코드가 유실될 수 있습니다.',
+  'After the next restart of a broker, its replicas catch up only at that rate.':
+    '다음에 브로커를 재시작하면 레플리카가 이 속도로만 리더를 따라잡습니다.',
+  'Fewer failed controllers are enough to end the majority, and then no partition gets a new leader.':
+    '더 적은 수의 컨트롤러 장애로도 과반수가 깨지고, 그러면 새 리더를 선출할 수 없습니다.',
+  'If followers fail, the leader acknowledges records with fewer copies, and one more failure can lose them.':
+    '팔로워가 죽으면 리더는 사본이 더 적은 레코드에도 성공 응답을 보냅니다. 장애가 한 번 더 나면 그 레코드는 유실될 수 있습니다.',
+  'If the last replica in sync fails, one that is behind becomes the leader, and records are lost.':
+    'ISR의 마지막 레플리카가 죽으면 뒤처진 레플리카가 리더가 되고, 응답까지 받은 레코드가 유실됩니다.',
+  'Kafka deletes old records, even the last one of a key.': '키의 마지막 레코드라도 오래되면 삭제됩니다.',
+  'Kafka keeps only the last record of each key, and refuses records without a key.':
+    '키마다 마지막 레코드만 남고, 키가 없는 레코드는 거부됩니다.',
+  'The leader refuses the next big record.': '큰 레코드가 오면 리더가 거부합니다.',
+  'If a consumer stops, its group loses its offsets sooner.': '컨슈머가 멈추면 그룹의 오프셋이 더 일찍 삭제됩니다.',
+  'The next broker that stops does not hand over its partitions first, so they are offline for a while.':
+    '브로커가 리더를 넘기지 않고 종료하므로 파티션이 한동안 오프라인이 됩니다.',
+  'After the next restart, a broker does not get its partitions back, and the other brokers keep its load.':
+    '재시작한 브로커가 리더를 돌려받지 못해서 다른 브로커에 부하가 계속 몰립니다.',
+  'If the last replica in sync fails, the controller does not know which other replica has all records.':
+    'ISR의 마지막 레플리카가 죽으면 어느 레플리카에 레코드가 모두 있는지 컨트롤러가 알 수 없습니다.',
+  'If one broker fails now:': '지금 브로커 한 대가 죽는다면:',
+  '{0}: a partition on that broker goes offline, and no other copy exists.':
+    '{0}: 그 브로커의 파티션이 오프라인이 되고, 다른 사본은 없습니다.',
+  '{0}: a partition on that broker refuses writes with acks=all.':
+    '{0}: 그 브로커에 레플리카가 있는 파티션이 acks=all 쓰기를 거부합니다.',
+  '{0}: writes go on, but a new record may have only one copy.':
+    '{0}: 쓰기는 계속되지만, 새 레코드의 사본이 하나뿐일 수 있습니다.',
+  '{0}: writes go on, and {1} replicas stay in sync.': '{0}: 쓰기가 계속되고, 레플리카 {1}개가 ISR에 남습니다.',
 
   // Mistakes in a drill's file.
   'a list of texts in quotes': '따옴표로 감싼 문자열의 목록',

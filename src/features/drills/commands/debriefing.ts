@@ -1,3 +1,4 @@
+import type { Sentence } from '../../../base/text/korean/sentences';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { timeText } from '../../../base/text/timeText';
 import type { EventGroup, EventKind } from '../../../sim/model/event';
@@ -5,11 +6,14 @@ import type { CliContext } from '../../command/context';
 import { bundledLabsFolder, frontMattersIn } from '../../labs/labCatalog';
 import { inLanguage } from '../catalog';
 import { causeOfDrill } from '../drill';
+import type { FreeReason } from '../freeChanges';
 import { moveText } from '../moves';
 import { withTruePassages } from '../passages';
-import { countedChanges, type Outcome, type Step } from '../replay';
+import { countedChanges, countedSum, type Outcome, type Step } from '../replay';
 import { fill } from '../scenario';
 import { maxPoints, type Result, searchTimeMs } from '../score';
+import { nextFailureOf, type Weakness } from '../weaknesses';
+import { MarkdownPrinter } from './markdownPrinter';
 import { type DrillOutput, minutesText } from './printer';
 
 const maxFaultEvents = 10;
@@ -34,6 +38,7 @@ export function printDebriefing(context: CliContext, printer: DrillOutput, resul
     filled: (text: string) => withTruePassages(fill(text, values), result.conditions),
   }));
   printScore(printer, result);
+  printNextFailure(context, printer, result);
 
   printer.heading(['What happened in the cluster']);
   for (const { drill, filled } of incidents) {
@@ -130,6 +135,42 @@ function printScore(printer: DrillOutput, { score, outcome, best, scenario }: Re
   for (const problem of outcome.problems) printer.prose(`${paint.bad('✗')} ${translate(problem)}`);
 }
 
+/** A pipe gets this section only if it explains why a cluster without alerts does not count as repaired. */
+function printNextFailure(context: CliContext, printer: DrillOutput, result: Result): void {
+  const { score, outcome } = result;
+  const isReported = ({ problem }: Weakness) => outcome.problems.includes(problem);
+  const isForReader = context.isInteractive || printer instanceof MarkdownPrinter;
+  const weaknesses = outcome.weaknesses.filter((each) => isForReader || isReported(each));
+  if (weaknesses.length === 0 && !(score.repaired && isForReader)) return;
+  printer.heading(['What the next failure would do']);
+  for (const [risk, same] of groupedByRisk(weaknesses)) {
+    for (const { problem } of same.filter((each) => !isReported(each)))
+      printer.prose(`${printer.paint.bad('✗')} ${printer.translate(problem)}`);
+    printer.prose([risk]);
+  }
+  if (!score.repaired) return;
+  printer.prose(['If one broker fails now:']);
+  for (const forecast of nextFailures(result)) printer.prose(forecast);
+}
+
+function groupedByRisk(weaknesses: readonly Weakness[]): ReadonlyMap<Sentence, readonly Weakness[]> {
+  const groups = new Map<Sentence, readonly Weakness[]>();
+  for (const each of weaknesses) groups.set(each.risk, [...(groups.get(each.risk) ?? []), each]);
+  return groups;
+}
+
+/** What the failure of one broker would do to each topic of the applications. Empty without a complete repair. */
+export function nextFailures({ score, scenario, outcome }: Result): readonly Phrase[] {
+  const { topic, 'other.topic': otherTopic } = scenario.incidents[0].values;
+  return score.repaired ? [topic!, otherTopic!].map((each) => nextFailureOf(outcome.ending, each)) : [];
+}
+
+const freeNotes: Readonly<Record<FreeReason, Phrase>> = {
+  stronger: ['It makes the cluster stronger, so it is not counted.'],
+  temporary: ['Part of a temporary measure, which is not counted.'],
+  evacuation: ['Part of replacing a broker, which is not counted.'],
+};
+
 function durationPhrase(ms: number): Phrase {
   const seconds = Math.round(ms / 1000);
   return ['{0} min {1} s', Math.floor(seconds / 60), seconds % 60];
@@ -144,6 +185,7 @@ function printSteps(printer: DrillOutput, { steps }: Outcome, best: Outcome): vo
     printer.lines(`${minutesText(step.atMs).padStart(7)}  ${moveText(step.move)}`);
     const note = (phrase: Phrase, style: (text: string) => string) => printer.lines(indent + style(translate(phrase)));
     if (countedChanges(step) > 0) note(['Counted as changes: {0}', step.changes], paint.faint);
+    else if (step.freeReason) note(freeNotes[step.freeReason], paint.faint);
     else if (step.changes > 0) note(['A sensible change, which is not counted.'], paint.faint);
     const own = step.events.filter(({ first }) => step.changes > 0 && first.cause.kind === 'command');
     const others = step.events.filter((group) => !own.includes(group));
@@ -154,8 +196,7 @@ function printSteps(printer: DrillOutput, { steps }: Outcome, best: Outcome): vo
     if (step.broken.length > 0) note(['✗ Stopped working: {0}', step.broken.join(', ')], paint.bad);
     if (step.restored.length > 0) note(['✓ Working again: {0}', step.restored.join(', ')], paint.good);
   }
-  const sumOf = (list: readonly Step[]) => list.reduce((sum, step) => sum + countedChanges(step), 0);
-  printer.lines(['Counted changes: {0}. The solution needs {1}.', sumOf(steps), sumOf(best.steps)]);
+  printer.lines(['Counted changes: {0}. The solution needs {1}.', countedSum(steps), countedSum(best.steps)]);
   printer.lines([
     'Commands that changed nothing: {0}',
     steps.filter((step) => step.changes === 0 && step.move.words[2] !== 'diagnose').length,

@@ -1,0 +1,133 @@
+import { hasProcess } from '../../sim/model/liveness';
+import type { ClusterView } from '../../sim/model/turn';
+import type { Application } from './applications';
+import { type Condition, conditionOf, targetReplicas } from './condition';
+import { type Reading, strengthOf } from './safeguards';
+
+/** Something that a learner can set, with its value. */
+export interface Control {
+  /** A `process` is a node or an application, and its value is "runs" or "down". */
+  readonly kind: 'setting' | 'replicas' | 'process';
+  readonly value: string;
+  /** The brokers of the replicas, or the node of the process. */
+  readonly nodes: readonly number[];
+}
+
+/** The cluster and its applications between two moves. */
+export interface Moment {
+  /** By a name that stays the same. */
+  readonly controls: ReadonlyMap<string, Control>;
+  readonly condition: Condition;
+}
+
+/** A control that a move has changed. It is undefined while it does not exist. */
+export interface Edit {
+  readonly name: string;
+  readonly before: Control | undefined;
+  readonly after: Control | undefined;
+}
+
+/** What a move has changed. */
+export interface Effect {
+  readonly edits: readonly Edit[];
+  /** A safeguard became stronger, and none weaker. */
+  readonly strengthens: boolean;
+}
+
+/** A move that has changed something. */
+export interface Change extends Effect {
+  readonly isHarmful: boolean;
+}
+
+/** Why a change costs no points. */
+export type FreeReason = 'stronger' | 'temporary' | 'evacuation';
+
+/** Reads everything that a move can change. */
+export function momentOf(view: ClusterView, applications: readonly Application[]): Moment {
+  const controls = new Map<string, Control>();
+  const addSettings = (owner: string, settings: Iterable<readonly [string, string]>) => {
+    for (const [name, value] of settings) controls.set(`${owner} ${name}`, { kind: 'setting', value, nodes: [] });
+  };
+  const addProcess = (name: string, runs: boolean, nodes: readonly number[]) =>
+    controls.set(name, { kind: 'process', value: runs ? 'runs' : 'down', nodes });
+  for (const type of ['topic', 'broker'] as const)
+    for (const name of view.configuredResources(type)) addSettings(`${type} ${name}`, view.configs(type, name));
+  for (const { entity, values } of view.clientQuotas())
+    addSettings(JSON.stringify(entity), [['', JSON.stringify(values)]]);
+  for (const node of view.nodes()) {
+    addProcess(`node ${node.id}`, hasProcess(node), [node.id]);
+    const value = JSON.stringify(Object.entries(node.properties).sort());
+    controls.set(`properties ${node.id}`, { kind: 'setting', value, nodes: [node.id] });
+  }
+  for (const partition of view.topics().flatMap((topic) => (topic.deleting ? [] : view.partitions(topic)))) {
+    const nodes = targetReplicas(partition);
+    const value = nodes.toSorted().join();
+    controls.set(`replicas ${partition.topicId} ${partition.partition}`, { kind: 'replicas', value, nodes });
+  }
+  for (const { name, state } of applications) addProcess(`application ${name}`, state !== 'stopped', []);
+  return { controls, condition: conditionOf(view) };
+}
+
+/** The difference between two moments. */
+export function effectOf(before: Moment, after: Moment): Effect {
+  const edits = [...new Set([...before.controls.keys(), ...after.controls.keys()])]
+    .map((name) => ({ name, before: before.controls.get(name), after: after.controls.get(name) }))
+    .filter((edit) => edit.before?.value !== edit.after?.value);
+  const strengthBefore = (reading: Reading) => strengthOf(before.condition.readings.like(reading) ?? reading);
+  // New replicas begin out of sync, and a careful operator throttles them.
+  const readings = after.condition.readings.all.filter(({ name }) => name !== 'replicas out of sync');
+  const strengthens =
+    readings.some((each) => strengthOf(each) > strengthBefore(each)) &&
+    readings.every((each) => strengthOf(each) >= strengthBefore(each) || each.name === 'throttle');
+  return { edits, strengthens };
+}
+
+/**
+ * For each change, why it costs no points. Undefined if it does.
+ * @param usedBrokers the brokers that have replicas at the end
+ */
+export function freeReasonsOf(
+  changes: readonly Change[],
+  usedBrokers: ReadonlySet<number>,
+): readonly (FreeReason | undefined)[] {
+  const temporary = temporaryEdits(changes);
+  return changes.map(({ edits, strengthens, isHarmful }) => {
+    if (isHarmful) return undefined;
+    if (strengthens) return 'stronger';
+    if (edits.length === 0) return undefined;
+    const lasting = edits.filter((edit) => !temporary.has(edit));
+    if (lasting.length === 0) return 'temporary';
+    return lasting.some((edit) => isEvacuation(edit, usedBrokers)) ? 'evacuation' : undefined;
+  });
+}
+
+/** The edits between two moments at which a control has the same value. */
+function temporaryEdits(changes: readonly Change[]): ReadonlySet<Edit> {
+  const temporary = new Set<Edit>();
+  const histories = new Map<string, { readonly edit: Edit; readonly index: number }[]>();
+  for (const [index, { edits, isHarmful }] of changes.entries())
+    for (const edit of edits) {
+      // Taking back a harmful change corrects a mistake, and is no part of a measure.
+      const history = isHarmful ? [] : [...(histories.get(edit.name) ?? []), { edit, index }];
+      histories.set(edit.name, history);
+      const run = history.slice(history.findLastIndex((each) => each.edit.before?.value === edit.after?.value));
+      if (run.length < 2) continue;
+      const isMereRestart =
+        edit.after?.kind === 'process' && changes.slice(run[0]!.index, index + 1).every(isStopOrStart);
+      if (!isMereRestart) for (const each of run) temporary.add(each.edit);
+    }
+  return temporary;
+}
+
+function isStopOrStart({ edits }: Change): boolean {
+  return edits.length > 0 && edits.every(({ after }) => after?.kind === 'process');
+}
+
+/** The edit adds a broker that takes over replicas, or it empties, stops or removes a broker that ends without any. */
+function isEvacuation({ before, after }: Edit, usedBrokers: ReadonlySet<number>): boolean {
+  if (before?.kind === 'replicas')
+    return after !== undefined && before.nodes.some((id) => !usedBrokers.has(id) && !after.nodes.includes(id));
+  const [node] = (before ?? after)!.nodes;
+  if ((before ?? after)!.kind !== 'process' || node === undefined) return false;
+  return before ? after?.value !== 'runs' && !usedBrokers.has(node) : usedBrokers.has(node);
+}

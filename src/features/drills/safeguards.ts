@@ -1,0 +1,142 @@
+import type { Sentence } from '../../base/text/korean/sentences';
+
+/** Something that protects a cluster's data or its service, and that can be measured as a number. */
+export interface Safeguard {
+  readonly isLowerStronger?: true;
+  /** Values from this one on count as equally strong. */
+  readonly enough?: number;
+  /** Reports a weak value. It gets the places, the value and the expected value. Settings share one sentence. */
+  readonly report?: Sentence;
+  /** What a weak value does in the next failure. */
+  readonly risk: Sentence;
+}
+
+const lateDetection: Safeguard = {
+  isLowerStronger: true,
+  risk: 'The cluster notices the next slow or dead broker later, and producers wait for it until then.',
+};
+const weakNewTopics: Safeguard = { risk: 'A topic that is created later survives fewer failures.' };
+const shortRetention: Safeguard = {
+  risk: 'If a consumer stops, Kafka deletes its unread records sooner.',
+};
+
+/** What the score compares between the healthy cluster and the end of a drill. A name with dots is Kafka's own. */
+export const safeguards = {
+  replicas: {
+    report: 'partitions of {0} have too few replicas: {1} instead of {2}',
+    risk: 'Fewer failed brokers are enough to stop these partitions, and fewer lost disks to lose their records.',
+  },
+  racks: {
+    report: 'partitions of {0} are in too few racks: {1} instead of {2}',
+    risk: 'The next failure of a rack takes more replicas of one partition with it.',
+  },
+  'replicas out of sync': {
+    isLowerStronger: true,
+    report: 'partitions of {0} have replicas that are not in sync',
+    risk: 'If the leader fails, these replicas cannot take over without a loss of records.',
+  },
+  throttle: {
+    report: 'the replication of {0} is throttled to {1} bytes/s',
+    risk: 'After the next restart of a broker, its replicas catch up only at that rate.',
+  },
+  controllers: {
+    report: 'too few voting controllers run in {0}: {1} instead of {2}',
+    risk: 'Fewer failed controllers are enough to end the majority, and then no partition gets a new leader.',
+  },
+  'min.insync.replicas': {
+    risk: 'If followers fail, the leader acknowledges records with fewer copies, and one more failure can lose them.',
+  },
+  'unclean.leader.election.enable': {
+    isLowerStronger: true,
+    risk: 'If the last replica in sync fails, one that is behind becomes the leader, and records are lost.',
+  },
+  'retention.ms': shortRetention,
+  'retention.bytes': shortRetention,
+  'deletion of old segments': {
+    isLowerStronger: true,
+    report: 'cleanup.policy of {0} is {1} instead of {2}',
+    risk: 'Kafka deletes old records, even the last one of a key.',
+  },
+  compaction: {
+    isLowerStronger: true,
+    report: 'cleanup.policy of {0} is {1} instead of {2}',
+    risk: 'Kafka keeps only the last record of each key, and refuses records without a key.',
+  },
+  // Operators write "1 MB" in several ways, and Kafka's default is none of them.
+  'max.message.bytes': { enough: 1_000_000, risk: 'The leader refuses the next big record.' },
+  'offsets.retention.minutes': { risk: 'If a consumer stops, its group loses its offsets sooner.' },
+  'replica.lag.time.max.ms': lateDetection,
+  'broker.session.timeout.ms': lateDetection,
+  'zookeeper.session.timeout.ms': lateDetection,
+  'controlled.shutdown.enable': {
+    risk: 'The next broker that stops does not hand over its partitions first, so they are offline for a while.',
+  },
+  'auto.leader.rebalance.enable': {
+    risk: 'After the next restart, a broker does not get its partitions back, and the other brokers keep its load.',
+  },
+  'eligible.leader.replicas.version': {
+    risk: 'If the last replica in sync fails, the controller does not know which other replica has all records.',
+  },
+  'default.replication.factor': weakNewTopics,
+  'offsets.topic.replication.factor': weakNewTopics,
+  'transaction.state.log.replication.factor': weakNewTopics,
+  'transaction.state.log.min.isr': weakNewTopics,
+} as const satisfies Readonly<Record<string, Safeguard>>;
+
+export type SafeguardName = keyof typeof safeguards;
+
+/** The value of a safeguard in one place. */
+export interface Reading {
+  readonly name: SafeguardName;
+  /** Missing for a node's own setting, and for the whole cluster. */
+  readonly topic?: string;
+  /** The number of a partition of `topic`, or the id of a node. Missing for a whole topic or cluster. */
+  readonly id?: number;
+  /** True is 1, false is 0, and "no limit" is infinite. */
+  readonly value: number;
+  /** The value as Kafka writes it. */
+  readonly text: string;
+}
+
+/** A number that is higher for the stronger of two readings of a safeguard. */
+export function strengthOf({ name, value }: Reading): number {
+  const { isLowerStronger, enough = Number.POSITIVE_INFINITY }: Safeguard = safeguards[name];
+  return isLowerStronger ? -value : Math.min(value, enough);
+}
+
+/** Undefined for an empty list. */
+export function weakestOf(readings: readonly Reading[]): Reading | undefined {
+  return readings.toSorted(byStrength)[0];
+}
+
+/** Undefined for an empty list. */
+export function strongestOf(readings: readonly Reading[]): Reading | undefined {
+  return readings.toSorted(byStrength).at(-1);
+}
+
+function byStrength(one: Reading, other: Reading): number {
+  return Number(strengthOf(one) > strengthOf(other)) - Number(strengthOf(one) < strengthOf(other));
+}
+
+/** The readings of a cluster at one moment. */
+export class Readings {
+  private readonly byPlace = new Map<string, Reading>();
+  private readonly weakest = new Map<string, Reading>();
+
+  constructor(readonly all: readonly Reading[]) {
+    for (const reading of all) {
+      const key = keyOf(reading);
+      this.byPlace.set(`${key} ${reading.id}`, reading);
+      this.weakest.set(key, weakestOf([this.weakest.get(key) ?? reading, reading])!);
+    }
+  }
+
+  /** The reading of the same place. A partition or node that is not here gets the weakest reading of its kind. */
+  like(place: Pick<Reading, 'name' | 'topic' | 'id'>): Reading | undefined {
+    return this.byPlace.get(`${keyOf(place)} ${place.id}`) ?? this.weakest.get(keyOf(place));
+  }
+}
+
+function keyOf({ name, topic = '' }: Pick<Reading, 'name' | 'topic'>): string {
+  return `${name} ${topic}`;
+}
