@@ -9,7 +9,7 @@ import { addResult, saveFinishedDrill } from '../results';
 import { endDrill, RunningDrill } from '../runningDrill';
 import { fill } from '../scenario';
 import { type Result, scoreAttempt } from '../score';
-import { printDebriefing } from './debriefing';
+import { nextFailures, printDebriefing } from './debriefing';
 import { MarkdownPrinter } from './markdownPrinter';
 import { DrillPrinter } from './printer';
 
@@ -36,7 +36,8 @@ export async function finishDrill(context: CliContext, { format, giveUp }: Finis
   addResult(context, { id: file.drill.id, seed, level, total: result.score.total, passed: result.score.passed });
 }
 
-function resultData({ score, scenario, outcome, solution }: Result) {
+function resultData(result: Result) {
+  const { score, scenario, outcome, solution } = result;
   const { seed, level, profile, incidents } = scenario;
   return {
     drill: incidents[0].file.name,
@@ -51,14 +52,17 @@ function resultData({ score, scenario, outcome, solution }: Result) {
     })),
     diagnoses: outcome.diagnoses,
     problems: outcome.problems.map((problem) => english(problem)),
+    weaknesses: outcome.weaknesses.map(({ problem, risk }) => ({ problem: english(problem), risk })),
+    nextFailure: nextFailures(result).map((forecast) => english(forecast)),
     solution,
-    steps: outcome.steps.map(({ move, atMs, changes, lostRecords, broken, restored }) => ({
+    steps: outcome.steps.map(({ move, atMs, changes, lostRecords, broken, restored, freeReason }) => ({
       words: move.words,
       atMs,
       changes,
       lostRecords,
       broken,
       restored,
+      freeReason,
     })),
   };
 }
