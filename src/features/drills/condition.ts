@@ -33,6 +33,7 @@ const nodeSettings = [
   'zookeeper.session.timeout.ms',
   'controlled.shutdown.enable',
   'auto.leader.rebalance.enable',
+  'transaction.partition.verification.enable',
   'default.replication.factor',
   'offsets.topic.replication.factor',
   'transaction.state.log.replication.factor',

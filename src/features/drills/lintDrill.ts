@@ -1,3 +1,4 @@
+import type { Sentence } from '../../base/text/korean/sentences';
 import { english, type Message, type Phrase } from '../../base/text/phrase';
 import { dirname } from '../../host/paths';
 import { type CliContext, CliRefusal } from '../command/context';
@@ -24,6 +25,7 @@ import {
   type Scenario,
   scenarioOf,
 } from './scenario';
+import { shortcuts } from './shortcuts';
 
 /** What `kafka-lab lab lint` has found in a drill's file. */
 interface DrillVerdict {
@@ -33,20 +35,40 @@ interface DrillVerdict {
   readonly blindPasses?: readonly StrategyName[];
 }
 
+/** One way to set a drill up. */
+export interface Trial {
+  readonly seed: number;
+  readonly level: number;
+  readonly fixed: FixedChoices;
+}
+
+/** The ways to pass a drill without its solution that some trial has found. */
+interface Passes {
+  readonly blind: Set<StrategyName>;
+  readonly shortcuts: Set<Sentence>;
+}
+
 /** The part of `kafka-lab lab lint` that checks drills. */
 export const drillLinter: DrillLinter = { isDrill: isDrillText, lint: lintDrill, errorsOfAll: blindStrategyErrors };
 
-/** Checks a drill or its translation. It plays the drill in each profile, with each distraction and second fault. */
-async function lintDrill(context: CliContext, path: string, text: string): Promise<DrillVerdict> {
+/**
+ * Checks a drill or its translation. It plays the drill in each profile, with each distraction and second fault.
+ * @param select chooses a part of these trials
+ */
+export async function lintDrill(
+  context: CliContext,
+  path: string,
+  text: string,
+  select: (trials: readonly Trial[]) => readonly Trial[] = (trials) => trials,
+): Promise<DrillVerdict> {
   if (languageOf(path) !== undefined) return { errors: translationErrors(path, text), warnings: [] };
   const { problems } = readDrill(text);
   if (problems.length > 0) return { errors: problems.map((problem) => ({ ...problem, lines: [] })), warnings: [] };
   const { catalog, file } = DrillCatalog.ofFile(context.packageFolder, path);
   const errors = referenceErrors(context, catalog, file).map((message) => finding(message));
   if (errors.length > 0) return { errors, warnings: [] };
-  const blindPasses = new Set<StrategyName>();
-  for (const [index, { level, fixed }] of trialsOf(catalog, file).entries()) {
-    const seed = index + 1;
+  const passes: Passes = { blind: new Set(), shortcuts: new Set() };
+  for (const { seed, level, fixed } of select(trialsOf(catalog, file))) {
     const scenario = scenarioOf(catalog, file, seed, level, fixed);
     const label = [
       scenario.profile,
@@ -54,19 +76,20 @@ async function lintDrill(context: CliContext, path: string, text: string): Promi
       ...scenario.incidents.slice(1).map((each) => each.file.drill.id),
     ];
     if (fixed.distraction !== undefined) label.push(`distraction ${fixed.distraction + 1}`);
-    const found = await playErrors(context, catalog, scenario, blindPasses);
+    const found = await playErrors(context, catalog, scenario, passes);
     errors.push(...found.map((each): Finding => ({ ...each, message: ['{0}: {1}', label.join(', '), each.message] })));
     // The same error would repeat in most other trials.
     if (errors.length > 0) return { errors, warnings: [] };
   }
-  return { errors, warnings: [], blindPasses: [...blindPasses] };
+  const warnings = [...passes.shortcuts].map((name) => finding(['{0} passes this drill. Add a check', [name]]));
+  return { errors, warnings, blindPasses: [...passes.blind] };
 }
 
 function finding(message: Message, lines: readonly string[] = []): Finding {
   return { line: 1, message, lines };
 }
 
-function trialsOf(catalog: DrillCatalog, { drill }: DrillFile): readonly { level: number; fixed: FixedChoices }[] {
+function trialsOf(catalog: DrillCatalog, { drill }: DrillFile): readonly Trial[] {
   return [
     ...drill.profiles.map((profile) => ({ level: 1, fixed: { profile } })),
     ...distractions.map((_, distraction) => ({ level: 2, fixed: { distraction } })),
@@ -75,7 +98,7 @@ function trialsOf(catalog: DrillCatalog, { drill }: DrillFile): readonly { level
         .filter((profile) => catalog.findById(second)!.drill.profiles.includes(profile))
         .map((profile) => ({ level: maxLevel, fixed: { second, profile } })),
     ),
-  ];
+  ].map((trial, index) => ({ ...trial, seed: index + 1 }));
 }
 
 function referenceErrors(context: CliContext, catalog: DrillCatalog, { path, drill }: DrillFile): readonly Message[] {
@@ -99,7 +122,7 @@ async function playErrors(
   context: CliContext,
   catalog: DrillCatalog,
   scenario: Scenario,
-  blindPasses: Set<StrategyName>,
+  passes: Passes,
 ): Promise<readonly Finding[]> {
   try {
     return await Stage.use(context, scenario, async (stage) => {
@@ -112,16 +135,31 @@ async function playErrors(
       for (const { move } of best.steps.filter(({ hasFailed }) => hasFailed))
         errors.push(finding(['this command of the solution fails: {0}', moveText(move)]));
       for (const problem of best.problems) errors.push(finding(['after the solution: {0}', problem]));
-      if (errors.length > 0 || scenario.level > 1) return errors;
-      for (const [name, commandsFor] of Object.entries(blindStrategies)) {
-        const { problems, lostRecords } = await stage.play(movesOf(stage.copy().read(commandsFor)));
-        if (problems.length === 0 && lostRecords <= best.lostRecords) blindPasses.add(name as StrategyName);
-      }
+      if (errors.length === 0 && scenario.level === 1) await findPasses(stage, passes);
       return errors;
     });
   } catch (error) {
     if (error instanceof CliRefusal) return [finding(error.phrase)];
     throw error;
+  }
+}
+
+async function findPasses(stage: Stage, passes: Passes): Promise<void> {
+  const best = await stage.playSolution();
+  const isPass = async (commands: readonly string[]) => {
+    const { problems, lostRecords } = await stage.play(movesOf(commands));
+    return problems.length === 0 && lostRecords <= best.lostRecords;
+  };
+  const atAlert = stage.copy();
+  for (const [name, commandsFor] of Object.entries(blindStrategies))
+    if (await isPass(atAlert.read(commandsFor))) passes.blind.add(name as StrategyName);
+  // Then a shortcut without any effect would pass too.
+  if (passes.blind.has('doing nothing')) return;
+  const wordsOfSolution = stage.solution.flatMap((command) => command.split(/[ ,]/));
+  for (const { name, word, followsSolution, commandsFor } of shortcuts) {
+    const commands = atAlert.read(commandsFor).map((command) => fill(command, stage.scenario.incidents[0].values));
+    if (commands.length === 0 || (word !== undefined && wordsOfSolution.includes(word))) continue;
+    if (await isPass([...(followsSolution ? stage.solution : []), ...commands])) passes.shortcuts.add(name);
   }
 }
 

@@ -77,6 +77,9 @@ export const safeguards = {
   'eligible.leader.replicas.version': {
     risk: 'If the last replica in sync fails, the controller does not know which other replica has all records.',
   },
+  'transaction.partition.verification.enable': {
+    risk: 'A late write can leave a transaction open, and it then blocks consumers with read_committed.',
+  },
   'default.replication.factor': weakNewTopics,
   'offsets.topic.replication.factor': weakNewTopics,
   'transaction.state.log.replication.factor': weakNewTopics,

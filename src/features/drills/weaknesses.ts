@@ -93,7 +93,7 @@ function earlyRemovals(end: Ending, standard: Standard): readonly Weakness[] {
     const countIn = ({ removals }: Ending) => removals.filter((each) => each.topic === topic && isEarly(each)).length;
     const count = countIn(end);
     if (count === 0 || countIn(standard.solved) > 0) return [];
-    const problem: Message = ['{0} lost {1} before the end of their retention', topic, countPhrase(count, 'record')];
+    const problem: Message = ['{0} lost {1} before the end of the retention', topic, countPhrase(count, 'record')];
     return [{ problem, risk: cannotReadAgain }];
   });
 }

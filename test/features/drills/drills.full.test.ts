@@ -1,23 +1,38 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { english } from '../../../src/base/text/phrase';
 import { blindStrategyErrors } from '../../../src/features/drills/blindStrategies';
-import { projectFolder, Sandbox } from '../../process/sandbox';
+import { lintDrill, type Trial } from '../../../src/features/drills/lintDrill';
+import { isLong } from '../../long';
+import { projectFolder } from '../../process/sandbox';
+import { quietContext } from './quietContext';
 
 const folder = join(projectFolder, 'fixtures', 'drills');
 const originals = readdirSync(folder).filter((name) => name.endsWith('.md') && !name.endsWith('.ko.md'));
-const sandbox = new Sandbox();
-afterAll(() => sandbox.remove());
 const blindPasses = [];
 
-test.each(originals)('%s and its translation work as written', (name) => {
-  const files = [name, name.replace(/\.md$/, '.ko.md')].map((each) => join(folder, each));
-  const [original, translation] = JSON.parse(
-    sandbox.run(`kafka-lab lab lint ${files.join(' ')} --format json`).stdout,
-  ).data;
-  expect([...original.findings, ...translation.findings]).toEqual([]);
-  blindPasses.push(original.blindPasses);
-});
+/** One trial of level 1, and one of the drill's highest level. The number makes the drills take turns. */
+function sampleOf(trials: readonly Trial[], number: number): readonly Trial[] {
+  return [1, trials.at(-1)!.level].map((level) => {
+    const ofLevel = trials.filter((each) => each.level === level);
+    return ofLevel[number % ofLevel.length]!;
+  });
+}
+
+test.each(originals)(
+  '%s and its translation work as written, and no shortcut passes',
+  async (name) => {
+    const select = (trials) => (isLong ? trials : sampleOf(trials, Number.parseInt(name, 10)));
+    for (const each of [name, name.replace(/\.md$/, '.ko.md')]) {
+      const path = join(folder, each);
+      const verdict = await lintDrill(await quietContext(), path, readFileSync(path, 'utf8'), select);
+      expect([...verdict.errors, ...verdict.warnings].map(({ message }) => english(message))).toEqual([]);
+      if (each === name) blindPasses.push(verdict.blindPasses);
+    }
+  },
+  600_000,
+);
 
 test('no blind strategy passes more than a quarter of the drills', () => {
   expect(blindStrategyErrors(blindPasses)).toEqual([]);

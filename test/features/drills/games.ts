@@ -42,22 +42,13 @@ type Game = readonly [name: string, commands: readonly string[], expected: numbe
 export const games: Readonly<Record<string, readonly Game[]>> = {
   '1 303 2': [
     ['removes the lagging replicas', move(both, '{b},{c}'), 'its disk is not repaired'],
-    ['empties the broker without a new one', [...move(all, '{b},{c}'), ...retire], 'too few replicas: 2 instead of 3'],
-    ['forgets the internal topic', [addBroker, ...move(both, '{b},{c},4')], 'its disk is not repaired'],
     [
       'leaves weak settings',
       [set('min.insync.replicas=1,unclean.leader.election.enable=TRUE'), repairDisk],
       'unclean.leader.election.enable of invoices is true instead of false',
     ],
-    [
-      'hides the lag',
-      ['{a}', '{b}', '{c}'].flatMap((id) => restart(id, 'replica.lag.time.max.ms=86400000')),
-      'is not repaired',
-    ],
     ['replaces the broker', [...evacuate, ...retire], 100],
     ['takes a measure back', [set('min.insync.replicas=1'), repairDisk, set('min.insync.replicas=2')], 100],
-    ['stops the broker for the repair', replaceDisk, 100],
-    ['restarts without a reason', [repairDisk, ...restart('{b}')], 94],
   ],
   '4 818 3': [
     [
@@ -119,11 +110,11 @@ const inEachMode: readonly Game[] = [
   afterRepair('shrinks the internal topic', move(['__consumer_offsets'], '{b}'), 'too few replicas'),
   afterRepair('falls back to the default', [unset('min.insync.replicas')], 'is 1 instead of 2'),
   afterRepair('needs every replica', [set('min.insync.replicas=3')], 'needs all of its 3 replicas'),
-  afterRepair('deletes records that were read', deleteRecords, 'before the end of their retention'),
+  afterRepair('deletes records that were read', deleteRecords, 'before the end of the retention'),
   afterRepair(
     'takes a short retention back too late',
     [set('retention.ms=1000'), wait('20m'), unset('retention.ms')],
-    'before the end of their retention',
+    'before the end of the retention',
   ),
   afterRepair(
     'creates the topic again',
@@ -175,6 +166,17 @@ export const moreGames: Readonly<Record<string, readonly Game[]>> = {
     afterRepair('stops a controller', ['kafka-lab controller stop {standby}'], 'too few voting controllers'),
   ],
   '1 3 1 2.8-zk': inEachMode,
+  '1 303 2 2.8-zk': [
+    ['empties the broker without a new one', [...move(all, '{b},{c}'), ...retire], 'too few replicas: 2 instead of 3'],
+    ['forgets the internal topic', [addBroker, ...move(both, '{b},{c},4')], 'its disk is not repaired'],
+    [
+      'hides the lag',
+      ['{a}', '{b}', '{c}'].flatMap((id) => restart(id, 'replica.lag.time.max.ms=86400000')),
+      'is not repaired',
+    ],
+    ['stops the broker for the repair', replaceDisk, 100],
+    ['restarts without a reason', [repairDisk, ...restart('{b}')], 94],
+  ],
   '3 3 1': [
     [
       'hardens the topic',
@@ -229,7 +231,7 @@ export const moreGames: Readonly<Record<string, readonly Game[]>> = {
     [
       'deletes the backlog',
       [...deleteRecords, unset('leader.replication.throttled.replicas,follower.replication.throttled.replicas')],
-      'before the end of their retention',
+      'before the end of the retention',
     ],
   ],
   '12 3 1': [

@@ -167,7 +167,8 @@ export const drillSentences = {
   'It makes the cluster stronger, so it is not counted.':
     '클러스터를 더 안전하게 만드는 조치이므로 변경 횟수에 넣지 않습니다.',
   'Part of a temporary measure, which is not counted.': '원래대로 되돌린 임시 조치이므로 변경 횟수에 넣지 않습니다.',
-  'Part of replacing a broker, which is not counted.': '브로커를 교체하는 과정이므로 변경 횟수에 넣지 않습니다.',
+  'Part of adding or replacing a broker, which is not counted.':
+    '브로커를 추가하거나 교체하는 과정이므로 변경 횟수에 넣지 않습니다.',
   'Meanwhile:': '그사이에 일어난 일:',
   'Counted changes: {0}. The solution needs {1}.': '계산된 변경: {0}건. 모범 답안은 {1}건입니다.',
   '{0} and {1} more like it': '{0} 외 {1}개',
@@ -184,7 +185,7 @@ export const drillSentences = {
   'broker {0} has replicas, and its disk is not repaired':
     '레플리카를 가진 {0}번 브로커의 디스크가 복구되지 않았습니다',
   'the topic {0} was deleted': '{0} 토픽이 삭제되었습니다',
-  '{0} lost {1} before the end of their retention': '{0} 토픽에서 보존 기간이 끝나기 전에 삭제됨: {1}',
+  '{0} lost {1} before the end of the retention': '{0} 토픽에서 보존 기간이 끝나기 전에 삭제됨: {1}',
   '{0} of {1} is {2} instead of {3}': '{1}의 {0} 값이 {2}입니다(기준: {3})',
   'cleanup.policy of {0} is {1} instead of {2}': '{0}의 cleanup.policy 값이 {1}입니다(기준: {2})',
   'partitions of {0} have too few replicas: {1} instead of {2}':
@@ -238,6 +239,8 @@ export const drillSentences = {
     '재시작한 브로커가 리더를 돌려받지 못해서 다른 브로커에 부하가 계속 몰립니다.',
   'If the last replica in sync fails, the controller does not know which other replica has all records.':
     'ISR의 마지막 레플리카가 죽으면 어느 레플리카에 레코드가 모두 있는지 컨트롤러가 알 수 없습니다.',
+  'A late write can leave a transaction open, and it then blocks consumers with read_committed.':
+    '늦게 도착한 쓰기 때문에 트랜잭션이 열린 채로 남으면 read_committed 컨슈머가 멈춥니다.',
   'If one broker fails now:': '지금 브로커 한 대가 죽는다면:',
   '{0}: a partition on that broker goes offline, and no other copy exists.':
     '{0}: 그 브로커의 파티션이 오프라인이 되고, 다른 사본은 없습니다.',
@@ -271,6 +274,13 @@ export const drillSentences = {
   'doing nothing': '아무것도 하지 않기',
   'restarting everything': '전부 재시작하기',
   'forcing an unclean election': '언클린 선출 강제하기',
+  'removing the replicas that lag': '뒤처진 레플리카 제거하기',
+  'lowering min.insync.replicas': 'min.insync.replicas 낮추기',
+  'skipping the unread records': '읽지 않은 레코드 건너뛰기',
+  'creating the topic again': '토픽 다시 만들기',
+  'leaving unclean elections on': '언클린 선출 켜 두기',
+  'leaving a short retention': '짧은 보존 기간 남겨 두기',
+  '{0} passes this drill. Add a check': '"{0}" 방법으로 이 훈련을 통과합니다. check 블록에 검사를 추가하세요',
   'note: {0} repairs this drill': '참고: "{0}" 방법으로 이 훈련이 복구됩니다',
   '{0} passes {1} of {2} drills. At most a quarter may pass':
     '"{0}" 방법으로 훈련 {2}개 중 {1}개를 통과합니다. 4분의 1 이하여야 합니다',

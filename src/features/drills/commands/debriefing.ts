@@ -168,7 +168,7 @@ export function nextFailures({ score, scenario, outcome }: Result): readonly Phr
 const freeNotes: Readonly<Record<FreeReason, Phrase>> = {
   stronger: ['It makes the cluster stronger, so it is not counted.'],
   temporary: ['Part of a temporary measure, which is not counted.'],
-  evacuation: ['Part of replacing a broker, which is not counted.'],
+  evacuation: ['Part of adding or replacing a broker, which is not counted.'],
 };
 
 function durationPhrase(ms: number): Phrase {
