@@ -1,8 +1,10 @@
 import { describeQuorum, type QuorumDescription } from '../cluster/kraft/describeQuorum';
 import { checkQuorumTimeoutMs } from '../cluster/kraft/quorumTimeouts';
 import { lastControllerEpoch } from '../cluster/zookeeper/sessions';
+import { producersOn } from '../log/producers';
 import { hasActiveLeader, isFetching } from '../log/replication';
 import type { ClusterNode, Partition } from '../model/cluster';
+import { brokerConfigMs } from '../model/effectiveConfig';
 import { hasStaleMetadata, knowsEpoch } from '../model/linkedNodes';
 import { isBroker, isConsideredAlive, isController } from '../model/liveness';
 import { emptyLog } from '../model/log';
@@ -12,6 +14,9 @@ import { type ClusterTotals, cutOffSinceMs, lastNewsMs, totalsAfter, totalsAt } 
 import { type Mark, Meter } from './meter';
 import { NodeHistory, type NodeMarks } from './nodeMarks';
 import { type BrokerPartitions, noPartitions, PartitionCounts } from './partitionCounts';
+
+/** A transaction is late if it stays open this long after the longest allowed timeout. */
+const lateTransactionBufferMs = 5 * 60_000;
 
 /**
  * The data from which metrics are computed, at one moment of the cluster. Each part is read when a metric first needs
@@ -134,6 +139,30 @@ export class Measurements {
       largestLag = Math.max(largestLag, highWatermark - (logs.get(id) ?? emptyLog(id)).endOffset);
     }
     return largestLag;
+  }
+
+  /** Partitions that the broker leads, and whose oldest transaction is late (ProducerStateManager). */
+  lateTransactionCount(node: ClusterNode): number {
+    const { view } = this;
+    if (view.hasNoLogs() || !node.incarnationRegistered) return 0;
+    const limitMs = brokerConfigMs(view, node, 'transaction.max.timeout.ms') + lateTransactionBufferMs;
+    let count = 0;
+    for (const partition of view.partitionsWithLogsOn(node.id)) {
+      if (view.partitionKnownTo(node.id, partition)?.leader !== node.id || view.isOffline(partition, node.id)) continue;
+      const lastWriteMs = this.lastWriteOfOldestTransaction(partition, node.id);
+      if (lastWriteMs > 0 && view.nowMs - lastWriteMs > limitMs) count++;
+    }
+    return count;
+  }
+
+  /** The timestamp of the last batch in a replica's oldest open transaction. -1 if no transaction is open. */
+  private lastWriteOfOldestTransaction(partition: Partition, brokerId: number): number {
+    // Reading the state of all producers is slow, and most partitions have no transactions.
+    if (this.view.transactionalBatches(partition).length === 0) return -1;
+    const [oldest] = producersOn(this.view, partition, brokerId)
+      .filter(({ transactionStartOffset }) => transactionStartOffset !== undefined)
+      .sort((one, other) => one.transactionStartOffset! - other.transactionStartOffset!);
+    return oldest?.lastTimestampMs ?? -1;
   }
 
   private hearsFromLeader(partition: Partition, followerId: number): boolean {

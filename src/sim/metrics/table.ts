@@ -57,6 +57,15 @@ export const metrics: readonly Metric[] = [
     read: ({ view }, { id }) => view.failedDirs(id).size,
   },
   {
+    ...replicaManager,
+    name: 'PartitionsWithLateTransactionsCount',
+    description: 'partitions with a transaction that should have timed out: it blocks read_committed consumers',
+    profiles: since39,
+    healthyUpTo: 0,
+    isListedOnlyAsProblem: true,
+    read: (cluster, node) => cluster.lateTransactionCount(node),
+  },
+  {
     domain: 'kafka.controller',
     type: 'ControllerStats',
     name: 'UncleanLeaderElectionsPerSec',

@@ -14,6 +14,8 @@ export const metricSentences = {
     'ISR이 min.insync.replicas보다 작아 acks=all 쓰기가 실패하는 파티션',
   'partitions with a replica outside the ISR': 'ISR에서 빠진 레플리카가 있는 파티션',
   'replicas in log directories that have failed': '고장 난 로그 디렉터리에 있는 레플리카',
+  'partitions with a transaction that should have timed out: it blocks read_committed consumers':
+    '타임아웃이 지나도 트랜잭션이 열려 있는 파티션: read_committed 컨슈머가 멈춥니다',
   'log directories that have failed': '고장 난 로그 디렉터리',
   'elections of a replica outside the ISR: records may be lost':
     'ISR 밖의 레플리카를 리더로 선출한 횟수(레코드가 유실될 수 있음)',
