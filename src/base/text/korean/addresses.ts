@@ -41,6 +41,9 @@ export const addressSentences = {
     '{0}{이/가} 리더에 접속할 수 없습니다: {2} (kafka-lab explain broker {1})',
   'Writes that arrive at the leader:': '쓰기가 리더에 도착하면:',
   'brokers that can be reached from {0}': '{0}에서 접속할 수 있는 브로커',
+  'brokers that can be reached from here': '이 컴퓨터에서 접속할 수 있는 브로커',
+  'brokers that can be reached from inside': '브로커들의 네트워크 안에서 접속할 수 있는 브로커',
+  'brokers that can be reached from outside': '다른 컴퓨터에서 접속할 수 있는 브로커',
   'broker {0}: {1}': '브로커 {0}: {1}',
   '{0} is not a known place. Use here, inside or outside': '{0}: here, inside, outside 중 하나여야 합니다',
 } as const;

@@ -1,4 +1,4 @@
-import type { Phrase } from '../../../base/text/phrase';
+import type { Message, Phrase } from '../../../base/text/phrase';
 import { describeBrokerConfigs } from '../../../sim/cluster/configs/describeBrokerConfigs';
 import { brokerConfigState, catalogOf } from '../../../sim/cluster/nodeConfigs';
 import { clientPlaces } from '../../../sim/model/addresses';
@@ -41,6 +41,11 @@ function whyUnreachable(view: StoredCluster, placeName: string, broker: ClusterN
   const place = clientPlaces.find((each) => each === placeName);
   if (!place) throw new NotFoundError(['{0} is not a known place. Use here, inside or outside', placeName]);
   return new Reachability(view).whyUnreachable(place, broker);
+}
+
+function reachableBrokersLabel(placeName: string): Message {
+  const place = clientPlaces.find((each) => each === placeName);
+  return place ? [`brokers that can be reached from ${place}`] : ['brokers that can be reached from {0}', placeName];
 }
 
 const processStates = Object.fromEntries(
@@ -141,7 +146,7 @@ export const brokersChecks: SubjectKind<undefined> = {
       kind: 'ids',
       isPlural: true,
       argument: 'required',
-      label: (_, place) => ['brokers that can be reached from {0}', place],
+      label: (_, place) => reachableBrokersLabel(place),
       read: (view, _, place) => brokerIdsWhere(view, (broker) => !whyUnreachable(view, place, broker)),
       explainFailure: (view, _, _pattern, place) =>
         view.nodes().flatMap((node): Phrase[] => {
