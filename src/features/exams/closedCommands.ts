@@ -1,6 +1,6 @@
-import type { Message } from '../../base/text/phrase';
 import { ClusterFileError } from '../../host/files/fileErrors';
 import { baseHome, clusterHome } from '../../storage/locations/clusterPaths';
+import { CliRefusal } from '../command/context';
 import { hasSitting, loadSitting } from './sitting';
 
 /** These commands teach, show the answers of labs and drills, or grade a hand-in. */
@@ -8,17 +8,16 @@ const closedCommands: readonly string[] = ['explain', 'lab', 'tour', 'rehearse',
 const exceptions: readonly string[] = ['lab list', 'lab hand-in', 'lab quit'];
 
 /**
- * Why a command of kafka-lab must not run now. Undefined if it may run, or if no question of an exam is open.
- * @param argv the words after `kafka-lab`
+ * @param names the names of a command of kafka-lab and of its subcommand
+ * @throws CliRefusal if the command could give away the answer to the open question of an exam
  */
-export function refusalInExam(argv: readonly string[]): Message | undefined {
-  const isCommand = (command: string) => command.split(' ').every((word, index) => argv[index] === word);
-  const command = closedCommands.find(isCommand);
-  if (command === undefined || exceptions.some(isCommand) || !isQuestionOpen()) return undefined;
-  return [
-    'kafka-lab {0} is closed during the questions of an exam. Go on with: kafka-lab exam. To end the exam: kafka-lab exam hand-in',
-    command,
-  ];
+export function refuseIfClosedByExam(names: readonly string[]): void {
+  const isCommand = (command: string) => command.split(' ').every((name, index) => names[index] === name);
+  if (!closedCommands.some(isCommand) || exceptions.some(isCommand) || !isQuestionOpen()) return;
+  throw new CliRefusal([
+    "{0} is closed during an exam's questions. Go on with: kafka-lab exam. To end it: kafka-lab exam hand-in",
+    ['kafka-lab', ...names].join(' '),
+  ]);
 }
 
 /** An opened link has a folder of its own, and must not hide an exam in the user's folder. */

@@ -1,5 +1,5 @@
 import type { Translations } from '../../base/text/language';
-import { translationOf } from '../../base/text/language';
+import { languageCodes, translationOf } from '../../base/text/language';
 import type { DrillCatalog, DrillFile } from '../drills/catalog';
 
 /** A text of the exam's file (`en`), and its translations. */
@@ -14,9 +14,25 @@ export interface QuestionTask {
   readonly kind: 'question';
   readonly points: number;
   readonly text: Texts;
+  /** What the learner reads before a question of a lab. It may be empty. */
+  readonly situation?: Texts;
+  /** `exam`: the exam's own question. `note`: a lab's question with a written situation. `step`: one without. */
+  readonly source: 'exam' | 'note' | 'step';
   readonly choices: readonly Texts[];
   /** The original texts of the right choices. Empty in a copy for learners. */
   readonly rightChoices: readonly string[];
+}
+
+/** The whole text that the learner gets. */
+export function askedText({ text, situation }: QuestionTask): Texts {
+  if (!situation) return text;
+  const joined = (language: string) => `${textIn(situation, language)}\n\n${textIn(text, language)}`.trim();
+  return textsFrom(joined);
+}
+
+/** Makes a text in each language. */
+export function textsFrom(textOf: (language: string) => string): Texts {
+  return { en: textOf('en'), ...Object.fromEntries(languageCodes.map((code) => [code, textOf(code)])) };
 }
 
 export interface DrillTask {

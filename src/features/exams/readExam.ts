@@ -10,12 +10,13 @@ import { DrillCatalog } from '../drills/catalog';
 import { maxLevel, scenarioOf } from '../drills/scenario';
 import { readLabText } from '../labs/commands/consent';
 import { offsetOfDeepNesting } from '../labs/frontMatter';
-import { type Lab, type Question, questionsOf } from '../labs/lab';
-import { bundledLabsFolder, inLanguage, type LabFile, labHeadsIn } from '../labs/labCatalog';
+import { type Lab, type Question, questionsOf, type Step } from '../labs/lab';
+import { bundledLabsFolder, inLanguage, isBundledLab, type LabFile, labHeadsIn } from '../labs/labCatalog';
 import { nestingMessage } from '../labs/limits';
+import { BundledNotes, markdownOf, noteOfStep } from '../labs/questionNotes';
 import { readLab } from '../labs/readLab';
 import { labNumber } from '../labs/tracks';
-import type { DrillTask, Exam, QuestionTask, Task, Texts } from './exam';
+import { type DrillTask, type Exam, type QuestionTask, type Task, type Texts, textsFrom } from './exam';
 
 const maxTasks = 100;
 const maxPoints = 100;
@@ -41,32 +42,47 @@ export function readExam(packageFolder: string, name: string): Exam {
     throw new CliRefusal(['There is no exam {0}. Name a file, or try: kafka-lab exam start example', name]);
   const text = readLabText(path);
   return withPlace(path, () => {
-    const fields = fieldsOf(parseYaml(text), ['id', 'title', 'seed', 'tasks', ...languageCodes]);
-    const id = textOf(fields, 'id');
-    if (!isLabId(id)) throw invalid('id', ['lower-case letters, digits and -']);
-    const title = textsOf(fields, ['title'], (each) => textOf(each, 'title'));
-    const seed = numberOf(fields, 'seed', maxSeed);
-    const { tasks } = fields;
-    if (!Array.isArray(tasks) || tasks.length === 0 || tasks.length > maxTasks)
-      throw invalid('tasks', ['a list of {0} to {1} entries', 1, maxTasks]);
-    const reader = new TaskReader(packageFolder, dirname(absolutePath(path)));
-    const read = (task: unknown, index: number) =>
-      withPlace(['task {0}', index + 1], () => reader.task(task, seed + index));
-    return { id, title, tasks: tasks.map(read) };
+    const { id, title, taskReaders } = readExamHead(packageFolder, path, text);
+    return { id, title, tasks: taskReaders.map((read) => read()) };
   });
 }
 
+/** An exam whose tasks are not read yet. Each reader throws a CliRefusal if its task has a problem. */
+export interface ExamHead extends Omit<Exam, 'tasks'> {
+  readonly taskReaders: readonly (() => Task)[];
+}
+
+/** @throws CliRefusal with the first problem outside the tasks */
+export function readExamHead(packageFolder: string, path: string, text: string): ExamHead {
+  const fields = fieldsOf(parseYaml(text), ['id', 'title', 'seed', 'tasks', ...languageCodes]);
+  const id = textOf(fields, 'id');
+  if (!isLabId(id)) throw invalid('id', ['lower-case letters, digits and -']);
+  const title = textsOf(fields, ['title'], (each) => textOf(each, 'title'));
+  const seed = numberOf(fields, 'seed', maxSeed);
+  const { tasks } = fields;
+  if (!Array.isArray(tasks) || tasks.length === 0 || tasks.length > maxTasks)
+    throw invalid('tasks', ['a list of {0} to {1} entries', 1, maxTasks]);
+  const reader = new TaskReader(packageFolder, dirname(absolutePath(path)));
+  const readerOf = (task: unknown, index: number) => () =>
+    withPlace(['task {0}', index + 1], () => reader.task(task, seed + index));
+  return { id, title, taskReaders: tasks.map(readerOf) };
+}
+
 class TaskReader {
+  private readonly notes: BundledNotes;
+
   /** @param folder has the exam's file. Paths in the file begin here */
   constructor(
     private readonly packageFolder: string,
     private readonly folder: string,
-  ) {}
+  ) {
+    this.notes = new BundledNotes(packageFolder);
+  }
 
   task(value: unknown, seed: number): Task {
     const has = (name: string) => value instanceof Object && name in value;
     if (has('drill')) return this.drill(fieldsOf(value, ['drill', 'level', 'points']), seed);
-    if (has('lab')) return this.labQuestion(fieldsOf(value, ['lab', 'step', 'points']));
+    if (has('lab')) return this.labQuestion(fieldsOf(value, ['lab', 'step', 'points', 'situation', ...languageCodes]));
     if (has('question'))
       return ownQuestion(fieldsOf(value, ['question', 'choices', 'answer', 'points', ...languageCodes]));
     throw new CliRefusal(['a task needs one of the fields drill, lab and question']);
@@ -94,22 +110,31 @@ class TaskReader {
     const name = textOf(fields, 'lab');
     const step = numberOf(fields, 'step', maxTasks);
     const file = this.findLab(name);
-    const questionIn = ({ steps }: Lab) =>
-      steps
-        .filter(({ number }) => number === step)
-        .flatMap(questionsOf)
-        .find(({ choices }) => choices.length > 0);
-    const original = questionIn(file.lab);
+    const original = choiceQuestionIn(file.lab, step);
     if (!original) throw new CliRefusal(['step {1} of the lab {0} has no question with choices', name, step]);
-    const versions = languageCodes.map((code) => [code, questionIn(inLanguage(file, code)) ?? original] as const);
-    const texts = (pick: (question: Question) => string | undefined) =>
-      Object.fromEntries([['en', original] as const, ...versions].map(([code, each]) => [code, pick(each)])) as Texts;
+    const versions = new Map<string, StepQuestion | undefined>(
+      languageCodes.map((code) => [code, choiceQuestionIn(inLanguage(file, code), step)]),
+    );
+    const versionIn = (language: string) => versions.get(language) ?? original;
+    const { id, profiles } = file.lab.frontMatter;
+    const isBundled = isBundledLab(file.path, this.packageFolder);
+    const situationIn = (language: string) => {
+      const version = versionIn(language);
+      const note = (isBundled && this.notes.find(id, step, language)) || noteOfStep(version.step, version.question);
+      return markdownOf(note.situation, { profile: profiles[0]!, variant: 0 });
+    };
+    const hasSituation = ['situation', ...languageCodes].some((each) => each in fields);
+    const { choices } = original.question;
     return {
       kind: 'question',
       points: numberOf(fields, 'points', maxPoints, defaultPoints.question),
-      text: texts(({ markdown }) => markdown.trim()),
-      choices: original.choices.map((_, index) => texts(({ choices }) => choices[index]?.text)),
-      rightChoices: original.choices.filter(({ isRight }) => isRight).map(({ text }) => text),
+      text: textsFrom((language) => versionIn(language).question.markdown.trim()),
+      situation: hasSituation
+        ? textsOf(fields, ['situation'], (each) => textOf(each, 'situation'))
+        : textsFrom(situationIn),
+      source: hasSituation || isBundled ? 'note' : 'step',
+      choices: choices.map((_, index) => textsFrom((language) => versionIn(language).question.choices[index]!.text)),
+      rightChoices: choices.filter(({ isRight }) => isRight).map(({ text }) => text),
     };
   }
 
@@ -126,6 +151,17 @@ class TaskReader {
   }
 }
 
+interface StepQuestion {
+  readonly step: Step;
+  readonly question: Question;
+}
+
+function choiceQuestionIn({ steps }: Lab, stepNumber: number): StepQuestion | undefined {
+  const step = steps.find(({ number }) => number === stepNumber);
+  const question = step && questionsOf(step).find(({ choices }) => choices.length > 0);
+  return step && question && { step, question };
+}
+
 function ownQuestion(fields: Fields): QuestionTask {
   const translated = ['question', 'choices'];
   const originals = choicesOf(fields);
@@ -139,6 +175,7 @@ function ownQuestion(fields: Fields): QuestionTask {
     kind: 'question',
     points: numberOf(fields, 'points', maxPoints, defaultPoints.question),
     text: textsOf(fields, translated, (each) => textOf(each, 'question')),
+    source: 'exam',
     choices: originals.map((_, index) => textsOf(fields, translated, (each) => choiceAt(each, index))),
     rightChoices: 'answer' in fields ? [originals[numberOf(fields, 'answer', originals.length) - 1]!] : [],
   };

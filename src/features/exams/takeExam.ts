@@ -9,6 +9,7 @@ import { DrillCatalog } from '../drills/catalog';
 import { DrillPrinter } from '../drills/commands/printer';
 import { printBriefing } from '../drills/commands/start';
 import { endDrill, RunningDrill } from '../drills/runningDrill';
+import { askedText } from './exam';
 import { readExam } from './readExam';
 import { type AskedDrill, hasSitting, loadSitting, newSitting, type Sitting, saveSitting } from './sitting';
 
@@ -32,7 +33,8 @@ export function startExam(context: CliContext, name: string, options: StartOptio
     if (RunningDrill.load(context).record.exam === undefined) throw otherDrillRuns();
     leaveDrill(home);
   }
-  saveSitting(home, newSitting(exam, language));
+  const tasks = exam.tasks.map((task) => (task.kind === 'question' ? { ...task, text: askedText(task) } : task));
+  saveSitting(home, newSitting({ ...exam, tasks }, language));
   return showTask(context, options);
 }
 
@@ -43,6 +45,8 @@ export async function showTask(context: CliContext, { format }: FormatOption): P
   const task = tasks[current];
   const drill =
     task?.kind === 'drill' ? (drillOf(context, sitting) ?? (await beginDrill(context, sitting, task))) : undefined;
+  // The page and the shell's prompt show the active lab or the last debriefing, which may have the answer.
+  if (task?.kind === 'question' && !sitting.isHandedIn && !isDrillRunning()) setActiveLab(context.home, undefined);
   if (format === 'json') return printJson(context, sitting, drill);
   const printer = await DrillPrinter.create(context, language);
   if (!task) return printer.lines(['That was the last task. Hand the exam in: kafka-lab exam hand-in --name NAME']);

@@ -2,6 +2,7 @@ import type { Message } from '../../base/text/phrase';
 import { type Lab, type Question, questionsOf } from './lab';
 
 type Choices = Question['choices'];
+type Questions = readonly Pick<Question, 'choices'>[];
 
 /** A way to answer without reading. If it selects several choices, the learner takes one of them at random. */
 interface Strategy {
@@ -9,15 +10,19 @@ interface Strategy {
   readonly select: (choices: Choices) => Choices;
 }
 
-const strategies: readonly Strategy[] = [
+const positionStrategies: readonly Strategy[] = [
   { name: ['the first choice'], select: (choices) => choices.slice(0, 1) },
   { name: ['the second choice'], select: (choices) => choices.slice(1, 2) },
   { name: ['the third choice'], select: (choices) => choices.slice(2, 3) },
   { name: ['the last choice'], select: (choices) => choices.slice(-1) },
+];
+const lengthStrategies: readonly Strategy[] = [
   { name: ['the longest choice'], select: (choices) => withExtremeLength(choices, Math.max) },
   { name: ['the shortest choice'], select: (choices) => withExtremeLength(choices, Math.min) },
   { name: ['a choice of medium length'], select: withMediumLength },
 ];
+
+const allStrategies: readonly Strategy[] = [...positionStrategies, ...lengthStrategies];
 
 const maxPercent = 40;
 
@@ -36,28 +41,40 @@ export function choiceQuestionsOf(lab: Lab): readonly Question[] {
 }
 
 /** How many of the questions each strategy answers correctly. */
-export function guessingScores(questions: readonly Question[]): readonly GuessingScore[] {
+export function guessingScores(questions: Questions, strategies = allStrategies): readonly GuessingScore[] {
   return strategies.map(({ name, select }) => ({ strategy: name, rightAnswers: expectedScore(questions, select) }));
 }
 
-/**
- * A warning for each strategy that succeeds too often. A strategy may always beat random guessing by one answer,
- * because questions with two choices could never meet `maxPercent`.
- */
-export function guessingWarnings(questions: readonly Question[]): readonly Message[] {
-  const randomScore = expectedScore(questions, (choices) => choices);
-  const limit = Math.max((questions.length * maxPercent) / 100, randomScore + 1);
-  return guessingScores(questions)
-    .filter(({ rightAnswers }) => rightAnswers > limit && rightAnswers >= minRightGuesses)
-    .map(({ strategy, rightAnswers }) => [
-      '{0} is right in {1} of {2} questions, so a learner can guess. Change the order or the length of the choices',
-      strategy,
-      Math.round(rightAnswers),
-      questions.length,
-    ]);
+/** A warning for each strategy that succeeds too often. */
+export function guessingWarnings(questions: Questions): readonly Message[] {
+  return tooSuccessful(questions, allStrategies).map(({ strategy, rightAnswers }) => [
+    '{0} is right in {1} of {2} questions, so a learner can guess. Change the order or the length of the choices',
+    strategy,
+    Math.round(rightAnswers),
+    questions.length,
+  ]);
 }
 
-function expectedScore(questions: readonly Question[], select: Strategy['select']): number {
+/** Like `guessingWarnings`, for choices that each learner gets in another order. */
+export function lengthGuessingWarnings(questions: Questions): readonly Message[] {
+  return tooSuccessful(questions, lengthStrategies).map(({ strategy, rightAnswers }) => [
+    '{0} is right in {1} of {2} questions, so a learner can guess. Change the length of the choices',
+    strategy,
+    Math.round(rightAnswers),
+    questions.length,
+  ]);
+}
+
+/** A strategy may beat random guessing by one answer, because two choices could never meet `maxPercent`. */
+function tooSuccessful(questions: Questions, strategies: readonly Strategy[]): readonly GuessingScore[] {
+  const randomScore = expectedScore(questions, (choices) => choices);
+  const limit = Math.max((questions.length * maxPercent) / 100, randomScore + 1);
+  return guessingScores(questions, strategies).filter(
+    ({ rightAnswers }) => rightAnswers > limit && rightAnswers >= minRightGuesses,
+  );
+}
+
+function expectedScore(questions: Questions, select: Strategy['select']): number {
   let score = 0;
   for (const { choices } of questions) {
     const selected = select(choices);

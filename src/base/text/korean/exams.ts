@@ -33,6 +33,22 @@ export const examSentences = {
   'these fields are expected: {0}': '다음 필드가 있어야 합니다: {0}',
   'there is no field {0}. The fields: {1}': '{0} 필드는 없습니다. 사용할 수 있는 필드: {1}',
 
+  // The lint of an exam.
+  'it has no answer, so lab report cannot grade with this file':
+    '정답이 없어서 이 파일로는 lab report가 채점할 수 없습니다',
+  'it repeats task {0}': '{0}번 문항과 같습니다',
+  'the learner does not see the earlier steps of its lab. Add the field situation':
+    '학습자에게는 실습의 앞 단계가 보이지 않습니다. situation 필드를 추가하세요',
+  'the title has a translation into {0}, but the question has none': '제목에는 {0} 번역이 있지만 문제에는 없습니다',
+  '"{0}" refers to a text that the learner does not see': '"{0}": 학습자에게 보이지 않는 내용을 가리킵니다',
+  '"{0}" refers to other choices, but their order is random':
+    '"{0}": 다른 보기를 가리키지만 보기의 순서는 무작위입니다',
+  '{0} is right in {1} of {2} questions, so a learner can guess. Change the length of the choices':
+    '{2}문제 중 {1}문제에서 {0}{이/가} 정답이어서 찍어서 맞힐 수 있습니다. 보기의 길이를 바꾸세요',
+
+  // The review of a lab's question.
+  'The reason': '해설',
+
   // Taking an exam.
   'No exam was started in this folder. Start one: kafka-lab exam start FILE':
     '이 폴더에서 시작한 시험이 없습니다. 시작하려면: kafka-lab exam start FILE',
@@ -63,10 +79,12 @@ export const examSentences = {
     '다음 파일에서 명령이 사용한 내용도 들어 있습니다: {0}. 설정의 비밀번호와 주석은 저장하지 않습니다.',
   'It also contains the input of your commands. Records are stored as you wrote them.':
     '명령에 입력한 내용도 들어 있습니다. 레코드는 입력한 그대로 저장됩니다.',
-  'kafka-lab {0} is closed during the questions of an exam. Go on with: kafka-lab exam. To end the exam: kafka-lab exam hand-in':
-    '시험 문제를 푸는 동안에는 kafka-lab {0} 명령을 쓸 수 없습니다. 계속하려면: kafka-lab exam. 시험을 끝내려면: kafka-lab exam hand-in',
+  "{0} is closed during an exam's questions. Go on with: kafka-lab exam. To end it: kafka-lab exam hand-in":
+    '시험 문제를 푸는 동안에는 {0} 명령을 쓸 수 없습니다. 계속하려면: kafka-lab exam. 시험을 끝내려면: kafka-lab exam hand-in',
 
   // The start screen and the texts of a drill.
+  'broker config only shows settings. To change one: kafka-lab broker start ID --broker-config NAME=VALUE':
+    'broker config는 설정을 보여 주기만 합니다. 바꾸려면: kafka-lab broker start ID --broker-config NAME=VALUE',
   'the original has no passage with the condition {0}': '원문에는 조건이 {0}인 구절이 없습니다',
 
   // The report.

@@ -118,6 +118,7 @@ export function briefingOf({ record, play }: RunningDrill): Briefing {
     levelNote: levelNotes[record.level],
     commands: [...openCommands, record.exam === undefined ? endOfDrill : endInExam],
     rules: [
+      ['broker config only shows settings. To change one: kafka-lab broker start ID --broker-config NAME=VALUE'],
       ['PEER is the id of a node, or controllers, zookeeper or clients.'],
       ['In WHERE, write a link or several nodes with commas, such as cut-link:2,3.'],
       ['Other commands are closed until the end.'],

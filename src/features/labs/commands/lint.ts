@@ -33,7 +33,8 @@ interface Verdict {
   readonly warnings: readonly Finding[];
   /** The questions with choices. Undefined if the lab cannot be read. */
   readonly questions?: readonly Question[];
-  readonly isDrill?: true;
+  /** The file is a drill or an exam. */
+  readonly isNoLab?: true;
   /** The blind strategies that pass, if the file is a drill that works. */
   readonly blindPasses?: readonly Sentence[];
 }
@@ -44,6 +45,12 @@ export interface DrillLinter {
   lint(context: CliContext, file: string, text: string): Promise<Verdict>;
   /** The errors of several drills together. It gets the `blindPasses` of each. */
   errorsOfAll(passes: readonly (readonly Sentence[])[]): readonly Message[];
+}
+
+/** Checks exams. They are built on labs, so the caller provides this. */
+export interface ExamLinter {
+  isExam(file: string): boolean;
+  lint(context: CliContext, file: string, text: string): Verdict;
 }
 
 interface Report extends Verdict {
@@ -59,11 +66,12 @@ export async function lint(
   files: readonly string[],
   options: LintOptions,
   drills: DrillLinter,
+  exams?: ExamLinter,
 ): Promise<void> {
   const verdicts: Report[] = [];
   for (const [done, file] of files.entries()) {
     context.reportProgress({ task: file, ...(files.length > 1 && { done, total: files.length }) });
-    const verdict = await verdictOn(context, file, options, drills).catch((error: unknown): Verdict => {
+    const verdict = await verdictOn(context, file, options, drills, exams).catch((error: unknown): Verdict => {
       if (!(error instanceof UnreadableLab) || files.length === 1) throw error;
       return { errors: [asFinding({ line: 1, message: error.phrase })], warnings: [] };
     });
@@ -84,7 +92,7 @@ export async function lint(
     for (const report of reports) printReport(context, paint, report);
   }
   const failedReports = reports.filter(({ errors }) => errors.length > 0);
-  if (failedReports.length > 0 && failedReports.every(({ isDrill }) => isDrill))
+  if (failedReports.length > 0 && failedReports.every(({ isNoLab }) => isNoLab))
     throw new CliRefusal(['{0} of {1} files have problems', failedReports.length, files.length]);
   if (failedReports.length > 0)
     throw new CliRefusal([
@@ -138,9 +146,11 @@ async function verdictOn(
   file: string,
   options: ConsentOptions,
   drills: DrillLinter,
+  exams?: ExamLinter,
 ): Promise<Verdict> {
   const text = readLabText(file);
-  if (drills.isDrill(text)) return { ...(await drills.lint(context, file, text)), isDrill: true };
+  if (drills.isDrill(text)) return { ...(await drills.lint(context, file, text)), isNoLab: true };
+  if (exams?.isExam(file)) return { ...exams.lint(context, file, text), isNoLab: true };
   const { lab, problems } = readLab(text);
   if (!lab || problems.length > 0) return { errors: problems.map(asFinding), warnings: [] };
   const questions = choiceQuestionsOf(lab);

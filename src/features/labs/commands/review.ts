@@ -11,9 +11,13 @@ import { isRightChoice, parseAnswer } from '../answers';
 import { equalsStoredValue } from '../checks/check';
 import type { Question } from '../lab';
 import { LabAttempt } from '../labAttempt';
+import { bundledLabsFolder, inLanguage, labHeadsIn } from '../labCatalog';
 import { LabError } from '../preparation';
+import { BundledNotes, markdownOf, noteOfStep, type QuestionNote } from '../questionNotes';
+import { readLab } from '../readLab';
 import { questionAt, withMovedChoices } from '../review';
 import { answerPlaceholder, askQuestion, withoutBackticksAndFullStop } from './askLearner';
+import { readLabText } from './consent';
 import { LabPrinter } from './printer';
 
 /** A missed question, with its choices in the order of this review. */
@@ -21,6 +25,8 @@ interface Missed {
   readonly attempt: LabAttempt;
   readonly card: ReviewCard;
   readonly question: Question;
+  /** Reading it takes time, so only the question that is asked gets one. */
+  readonly note: () => QuestionNote;
 }
 
 interface ReviewResult {
@@ -28,6 +34,8 @@ interface ReviewResult {
   readonly isRight: boolean;
   /** The right answer. */
   readonly value: string;
+  /** Why it is right, in Markdown. Empty if the lab does not say. */
+  readonly reason: string;
   /** When the question is due again. Null if the learner has learned it. */
   readonly dueMs: number | null;
 }
@@ -45,9 +53,10 @@ export async function review(context: CliContext, words: readonly string[], { fo
   const paint = await loadPaint(context.colour);
   while (missed) {
     const { attempt, card, question } = missed;
+    const { situation, reason } = missed.note();
     const printer = new LabPrinter(context, paint, attempt);
     if (input === undefined) {
-      printer.printMissedQuestion(card, question);
+      printer.printMissedQuestion(card, question, situation);
       if (!context.isInteractive)
         return printer.print('', ['Answer: kafka-lab lab review {0}', answerPlaceholder(question)]);
       input = await askQuestion(context, question, printer.answerPrompt(question), printer.translate);
@@ -56,6 +65,11 @@ export async function review(context: CliContext, words: readonly string[], { fo
     const { said, isRight, value, dueMs } = grade(missed, input);
     printer.printVerdict(isRight, said);
     if (!isRight) printer.print(['The right answer is "{0}".', withoutBackticksAndFullStop(value)]);
+    if (reason.length > 0) {
+      printer.print('');
+      printer.printSection(['The reason'], reason);
+      printer.print('');
+    }
     if (dueMs === null) printer.print(['You know this question now. It will not come again.'], '');
     else printer.print(['This question comes again in {0}.', waitText(dueMs - context.wallClock())], '');
     input = undefined;
@@ -67,15 +81,31 @@ export async function review(context: CliContext, words: readonly string[], { fo
 /** The missed questions of all started labs. The one that is due first comes first. */
 function missedQuestions(context: CliContext): readonly Missed[] {
   const missed: Missed[] = [];
+  const notes = new BundledNotes(context.packageFolder);
   for (const id of startedLabIds(context.home)) {
     const attempt = LabAttempt.find(context, context.home, id);
     if (!attempt) continue;
     for (const card of attempt.progress.review ?? []) {
       const question = questionAt(attempt.lab, card);
-      if (question) missed.push({ attempt, card, question: withMovedChoices(question, card) });
+      if (!question) continue;
+      const step = attempt.lab.steps.find(({ number }) => number === card.step)!;
+      const { id, language } = attempt.progress;
+      const note = () =>
+        (isBundledQuestion(context, attempt, card) && notes.find(id, card.step, language)) ||
+        noteOfStep(step, question);
+      missed.push({ attempt, card, question: withMovedChoices(question, card), note });
     }
   }
   return missed.sort((one, other) => one.card.dueMs - other.card.dueMs);
+}
+
+/** An attempt has its own copy of the lab. That may be a user's lab with the same id, or the lab of another release. */
+function isBundledQuestion({ packageFolder }: CliContext, { lab, progress }: LabAttempt, card: ReviewCard): boolean {
+  const path = labHeadsIn(bundledLabsFolder(packageFolder), 'en').find(({ front }) => front.id === progress.id)?.path;
+  const original = path === undefined ? undefined : readLab(readLabText(path)).lab;
+  if (path === undefined || !original || card.index > 0) return false;
+  const bundled = inLanguage({ path, lab: original }, progress.language);
+  return questionAt(bundled, card)?.markdown === questionAt(lab, card)?.markdown;
 }
 
 function dueQuestions(context: CliContext): readonly Missed[] {
@@ -83,7 +113,7 @@ function dueQuestions(context: CliContext): readonly Missed[] {
 }
 
 /** Grades an answer, and stores when the question is due again. */
-function grade({ attempt, card, question }: Missed, input: string): ReviewResult {
+function grade({ attempt, card, question, note }: Missed, input: string): ReviewResult {
   let said: string;
   try {
     said = parseAnswer(question, input);
@@ -95,7 +125,8 @@ function grade({ attempt, card, question }: Missed, input: string): ReviewResult
   const isRight = question.query
     ? equalsStoredValue(question.query, said, value)
     : isRightChoice(question, said) === true;
-  return { said, isRight, value, dueMs: attempt.recordReview(card, isRight)?.dueMs ?? null };
+  const dueMs = attempt.recordReview(card, isRight)?.dueMs ?? null;
+  return { said, isRight, value, dueMs, reason: markdownOf(note().reason, attempt.progress) };
 }
 
 function printJson(context: CliContext, answer: ReviewResult | null): void {
@@ -113,6 +144,7 @@ function printJson(context: CliContext, answer: ReviewResult | null): void {
           step: first.card.step,
           text: first.question.markdown.trim(),
           choices: first.question.choices.map(({ text }) => text),
+          situation: markdownOf(first.note().situation, first.attempt.progress),
         }
       : null,
   });
