@@ -4,7 +4,7 @@ import { type GroupState, groupStateOf } from '../../sim/coordinators/groups';
 import { type Group, groupsIn } from '../../sim/coordinators/loadedGroups';
 import { leaderLog } from '../../sim/log/read';
 import { hasActiveLeader } from '../../sim/log/replication';
-import type { Partition } from '../../sim/model/cluster';
+import { noLeader, type Partition } from '../../sim/model/cluster';
 import { findPartition } from '../../sim/model/findPartition';
 import { emptyLog, type ReplicaLog } from '../../sim/model/log';
 import { offsetsTopic } from '../../sim/model/topicNames';
@@ -21,6 +21,8 @@ export interface GroupOverview {
   readonly place: string;
   /** Records up to the high watermarks that the group has not committed, summed over all its partitions. */
   readonly lag: number;
+  /** `lag` may be too low: the group has no committed offset, or one of its partitions has no leader. */
+  readonly hasUnknownLag?: true;
   /** The committed offsets by topic and partition. */
   readonly offsets: readonly {
     readonly topic: string;
@@ -51,12 +53,14 @@ export function groupOverviews(view: ClusterView): readonly GroupOverview[] {
 
 function overviewOf(view: ClusterView, group: Group): Omit<GroupOverview, 'coordinator' | 'place'> {
   const offsets = offsetsOf(view, group);
+  const hasUnknownLag = offsets.length === 0 || offsets.some((each) => findPartition(view, each)?.leader === noLeader);
   return {
     group: group.id,
     state: groupStateOf(view, group),
     // A classic group has `metadata`. A group of the consumer protocol (KIP-848) has `consumer`.
     members: group.metadata?.members.length ?? group.consumer?.members.size ?? 0,
     lag: offsets.reduce((sum, { lag }) => sum + lag, 0),
+    ...(hasUnknownLag && { hasUnknownLag }),
     offsets,
   };
 }
