@@ -18,7 +18,8 @@ const tooWide = (lines) => lines.filter((line) => displayWidth(line) > 80);
 describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of 80 × 24, with %s', (locale) => {
   const show = async (command) => {
     const output = await sandbox.onTerminal(`stty cols 80 rows 24; LC_ALL=${locale} ${command}`, []);
-    return stripVTControlCharacters(output).trimEnd();
+    // A slow machine shows a line of progress, and erases it.
+    return stripVTControlCharacters(output.replace(/^.*\u001b\[2?K/gm, '')).trimEnd();
   };
   const expectOneScreen = (text) => {
     const lines = text.split('\n');

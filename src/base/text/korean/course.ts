@@ -9,8 +9,6 @@ export const courseSentences = {
   'Your next lab: {0}': '다음 실습: {0}',
   'Your current lab: {0}': '진행 중인 실습: {0}',
   'Other tracks': '다른 트랙',
-  Labs: '실습',
-  '{0} of {1} done': '{1}개 중 {0}개 완료',
   '* The core path. All titles: kafka-lab lab list --all':
     '* 핵심 코스입니다. 전체 제목 보기: kafka-lab lab list --all',
   'Begin with: {0}': '시작하기: {0}',
