@@ -213,13 +213,15 @@ function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, translate,
   }
 }
 
+const zeroLagText = (isUnknown = false) => (isUnknown ? '-' : '0');
+
 /** Consumer groups as a table. */
 export function groupTable(groups: readonly GroupOverview[], { paint, translate, columns }: Canvas): Iterable<string> {
-  const rows = groups.map(({ group, state, coordinator, members, lag }) => [
+  const rows = groups.map(({ group, state, coordinator, members, lag, hasUnknownLag }) => [
     group,
     coordinator === null ? paint.bad(translate(['no coordinator'])) : state,
     String(members),
-    lag === 0 ? '0' : paint.warning(String(lag)),
+    lag > 0 ? paint.warning(String(lag)) : zeroLagText(hasUnknownLag),
   ]);
   const head: readonly Phrase[] = [['Group'], ['State'], ['Members'], ['Lag']];
   return tableLines(paint, head.map(translate), () => rows, columns);
