@@ -56,6 +56,8 @@ export class PictureFeed {
   private isPresentSent = true;
   private isPastSent = true;
   private isPastNext = false;
+  /** The last part that was sent reached the present. The picture plays new frames only after such a part. */
+  private isEndSent = false;
   /** Real time at which the cluster's next timer is due, such as the end of a session. */
   private dueMs = Number.POSITIVE_INFINITY;
   private restUntilMs = 0;
@@ -139,7 +141,10 @@ export class PictureFeed {
     }
     this.isPastNext = false;
     const part = film.framesSinceLastCall(view, isLate);
-    if (part.frames.length > 0 || part.isFirst) this.owner.send({ name: 'past', data: part });
+    if (part.frames.length > 0 || part.isFirst || (part.isLast && !this.isEndSent)) {
+      this.owner.send({ name: 'past', data: part });
+      this.isEndSent = part.isLast;
+    }
     this.isPastSent = part.isLast;
     // If the history was too long to read its log lines at once, the film has now read them in parts.
     const scene = this.present?.kind === 'cluster' ? this.present.scene : undefined;
@@ -147,8 +152,8 @@ export class PictureFeed {
   }
 
   private sendPresent(view: StoredCluster, logs: LogTail): void {
-    const { hasTopic, wallClock } = this.owner;
-    const scene = { ...sceneOf(view, hasTopic && { hasTopic }), logLines: logs.linesAt(view) };
+    const { hasTopic, wallClock, translate } = this.owner;
+    const scene = { ...sceneOf(view, { translate, ...(hasTopic && { hasTopic }) }), logLines: logs.linesAt(view) };
     const next = scene.clockMode === 'live' ? dueEvents(view)[0] : undefined;
     this.dueMs = next ? wallClock() + Math.max(0, next.atMs - view.nowMs) : Number.POSITIVE_INFINITY;
     this.show({ kind: 'cluster', scene });

@@ -3,14 +3,19 @@ import { type MetadataEntry, MetadataLogReader } from '../../sim/cluster/kraft/r
 import type { PartitionCounts } from '../../sim/metrics/partitionCounts';
 import type { EventGroup } from '../../sim/model/event';
 import type { HistoryEntry } from '../../sim/model/history';
+import type { RecordWithFate } from '../../sim/model/ledger';
 import type { NodeProcessRecord } from '../../sim/model/records';
 import type { PastCluster, StoredCluster } from '../../sim/model/storedCluster';
+import { isInternalTopic } from '../../sim/model/topicNames';
 import type { LogTail, TailLine } from '../../sim/nodeLogs/logTail';
 import { causePhrase, causeText } from '../../sim/story/causeText';
 import { type EventOverview, eventOverview, isProblem } from '../overview/events';
 import type { TopicPartitions } from '../overview/partitions';
 import { TopicCache } from '../overview/topicCache';
+import { PastLosses } from './pastLosses';
 import { type Scene, type ScenePartition, sceneOf } from './scene';
+import type { Beat, TruncationStep } from './step';
+import { StepRecorder } from './stepRecorder';
 
 /** The cluster after one command or timer has changed it. The web page plays frames like a film. */
 export interface Frame {
@@ -18,7 +23,13 @@ export interface Frame {
   readonly timeMs: number;
   /** The cause of the change, such as "by kafka-lab broker kill 1". */
   readonly why: string;
+  /** The id of the cause, if it is a command. */
+  readonly commandId?: number;
   readonly events: readonly EventOverview[];
+  /** What happened to the partitions since the previous frame, step by step. */
+  readonly beats: readonly Beat[];
+  /** The latest truncation of each replica, up to this frame. */
+  readonly truncations: readonly TruncationStep[];
   /** How serious the events are. It selects the colour of the frame on the page's timeline. */
   readonly weight: 'trouble' | 'change' | 'quiet';
   /** The latest records that the change added to the KRaft quorum's log. */
@@ -64,6 +75,8 @@ export class Film {
   private lastEventRow = 0;
   /** The nodes whose process has ended itself. The replayed cluster has no history from which to read that. */
   private readonly exitedIds = new Set<number>();
+  /** Undefined for the text or SVG of `kafka-lab timeline`. */
+  private steps: StepRecorder | undefined;
   private metadataLog = new MetadataLogReader();
   /** The latest records of the metadata log since the previous frame. */
   private metadata: readonly MetadataEntry[] = [];
@@ -75,7 +88,7 @@ export class Film {
   /**
    * @param hasTopic selects the topics that are shown; by default all except Kafka's own
    * @param logs provides the nodes' log lines. Without it, the film is for the text or SVG of `kafka-lab timeline`:
-   * its frames have no log lines, alerts, znodes or metadata records
+   * its frames have no steps, log lines, alerts, znodes or metadata records
    */
   constructor(
     private readonly hasTopic?: (name: string) => boolean,
@@ -98,6 +111,7 @@ export class Film {
       this.events.clear();
       this.exitedIds.clear();
       this.lastEventRow = 0;
+      this.steps = this.logs && new StepRecorder(this.hasTopic ?? ((name) => !isInternalTopic(name)));
       this.metadataLog = new MetadataLogReader();
       this.metadata = [];
       this.overviewCache = new TopicCache();
@@ -109,7 +123,9 @@ export class Film {
     const past = this.past!;
     const partitions: ScenePartition[] = [];
     const frames: Frame[] = [];
+    const losses = new PastLosses(view);
     const scope = {
+      translate: this.translate,
       overviewCache: this.overviewCache,
       countCache: this.countCache,
       isForTimeline: this.logs === undefined,
@@ -119,6 +135,7 @@ export class Film {
       this.overviewCache.invalidate(entry.record);
       this.countCache.invalidate(entry.record);
       if (entry.record.type === 'NodeProcessRecord') this.noteProcess(entry.record);
+      this.steps?.add(entry.record);
       const newMetadata = scope.isForTimeline ? [] : this.metadataLog.read(entry);
       if (newMetadata.length > 0) this.metadata = [...this.metadata, ...newMetadata].slice(-maxMetadataPerFrame);
     };
@@ -129,7 +146,10 @@ export class Film {
     };
     // A moment is the state after the last record of one cause.
     for (const { offset, timeMs, cause } of past.moments(view, onRecord, pauses)) {
-      const { partitions: scenePartitions, ...scene } = this.withExits(sceneOf(past.view, scope));
+      const causeOfLoss = (lost: RecordWithFate) => (scope.isForTimeline ? undefined : losses.causeOf(lost, offset));
+      const moment = sceneOf(past.view, { ...scope, replay: { causeOfLoss } });
+      const { partitions: scenePartitions, ...scene } = this.withExits(moment);
+      const beats = this.steps?.finish(scenePartitions) ?? [];
       const events = (this.events.get(cause.id) ?? []).map((group) => eventOverview(group, this.translate));
       this.events.delete(cause.id);
       const indices = scenePartitions.map((partition) => this.indexOf(partition, partitions));
@@ -142,7 +162,10 @@ export class Film {
         frames.push({
           timeMs,
           why: this.translate === english ? causeText(cause) : this.translate(causePhrase(cause)),
+          ...(cause.kind === 'command' && { commandId: cause.id }),
           events,
+          beats,
+          truncations: this.steps?.truncations ?? [],
           weight: weightOf(events),
           metadata: this.metadata,
           logLines,

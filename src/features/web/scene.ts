@@ -1,22 +1,27 @@
+import type { Acks } from '../../base/protocol/fields';
 import { byTopicPartition } from '../../base/protocol/topicPartition';
+import { english, type Translator } from '../../base/text/phrase';
 import { znodeAt } from '../../sim/cluster/zookeeper/znodeTree';
 import type { PartitionCounts } from '../../sim/metrics/partitionCounts';
-import type { Fate } from '../../sim/model/ledger';
+import type { Fate, LossEvent, RecordWithFate } from '../../sim/model/ledger';
 import { DamagedRecords } from '../../sim/model/ledger';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { isInternalTopic } from '../../sim/model/topicNames';
 import type { TailLine } from '../../sim/nodeLogs/logTail';
+import { minIsrForWrites } from '../../sim/rules/writes';
 import { type Alert, alertsOf } from '../overview/alerts';
 import { type ClusterOverview, clusterOverview } from '../overview/overview';
 import type { PartitionOverview, PartitionScope } from '../overview/partitions';
 import type { TopicCache } from '../overview/topicCache';
+import { type FollowerLag, followerLags } from './lags';
 
 /** A record as the page draws it. */
 export interface SceneRecord {
   readonly offset: number;
   /** The leader epoch of its batch. */
   readonly epoch: number;
-  /** The beginning of its value; null if it has none. */
+  /** The beginnings of its key and its value; null if it has none. */
+  readonly key: string | null;
   readonly value: string | null;
   /** The record's status, such as "committed" or "lost". */
   readonly fate: Fate;
@@ -24,11 +29,17 @@ export interface SceneRecord {
   readonly heldBy: readonly number[];
   /** The producer got an acknowledgement for it. */
   readonly acknowledged: boolean;
+  readonly acks: Acks;
+  /** The cause of its loss, such as "unclean election of broker 3". */
+  readonly lostBy?: string;
 }
 
 /** A partition with its records, if they are few enough to draw each one. */
 export interface ScenePartition extends PartitionOverview {
   readonly records: readonly SceneRecord[];
+  readonly lags: readonly FollowerLag[];
+  /** The size of the ISR that a write with acks=all needs. Newer releases never need more than all replicas. */
+  readonly requiredIsr: number;
 }
 
 /** The cluster at one moment as the page shows it. */
@@ -53,27 +64,29 @@ const maxZnodes = 24;
 
 const utf8 = new TextDecoder();
 
-/**
- * Collects the data that the web page draws for one moment.
- * @param scope the topics that are shown (by default all except Kafka's own), and cached results for them
- */
-export function sceneOf(
-  view: StoredCluster,
-  scope: Pick<PartitionScope, 'hasTopic' | 'overviewCache'> & {
-    readonly countCache?: TopicCache<PartitionCounts>;
-    /** Leaves out alerts and znodes, which the text and SVG of `kafka-lab timeline` do not show. */
-    readonly isForTimeline?: boolean;
-  } = {},
-): Scene {
+/** Selects what a scene contains. By default, it has all topics except Kafka's own. */
+interface SceneScope extends Pick<PartitionScope, 'hasTopic' | 'overviewCache'> {
+  readonly countCache?: TopicCache<PartitionCounts>;
+  readonly translate?: Translator;
+  /** Leaves out alerts, znodes and lags, which the text and SVG of `kafka-lab timeline` do not show. */
+  readonly isForTimeline?: boolean;
+  /** Set if the view is a replayed past. Such a view has no history in which to find the cause of a loss. */
+  readonly replay?: { readonly causeOfLoss: (lost: RecordWithFate) => LossEvent | undefined };
+}
+
+/** Collects the data that the web page draws for one moment. */
+export function sceneOf(view: StoredCluster, scope: SceneScope = {}): Scene {
   const overview = clusterOverview(view, { maxPartitions, ...scope });
   const offsetSums = new Map<string, number>();
   for (const { topic, logs } of overview.partitions)
     offsetSums.set(topic, (offsetSums.get(topic) ?? 0) + Math.max(0, ...logs.map(({ endOffset }) => endOffset)));
   const records = new Map<string, SceneRecord[]>();
-  for (const [topic, sum] of offsetSums) if (sum > 0 && sum <= maxRecords) addRecords(view, topic, records);
+  for (const [topic, sum] of offsetSums) if (sum > 0 && sum <= maxRecords) addRecords(view, topic, scope, records);
   const partitions = overview.partitions.map((partition) => ({
     ...partition,
     records: records.get(`${partition.topic}-${partition.partition}`) ?? [],
+    lags: scope.isForTimeline ? [] : followerLags(view, partition, scope.replay !== undefined),
+    requiredIsr: minIsrForWrites(partition.minIsr, partition.replicas.length, view.profile.strictMinIsr),
   }));
   partitions.sort(byTopicPartition);
   return {
@@ -102,20 +115,30 @@ function znodesOf(view: StoredCluster, hasTopic = (name: string) => !isInternalT
 }
 
 /** Adds the log records of the topic `name` to `result`, whose keys are partitions such as "orders-0". */
-function addRecords(view: StoredCluster, name: string, result: Map<string, SceneRecord[]>): void {
+function addRecords(
+  view: StoredCluster,
+  name: string,
+  { replay, translate = english }: SceneScope,
+  result: Map<string, SceneRecord[]>,
+): void {
   const topic = view.topic(name);
   if (!topic) return;
   try {
-    for (const { partition, batch, record, heldBy, fate } of view.ledger.fates(topic)) {
+    for (const written of view.ledger.fates(topic)) {
+      const { partition, batch, record, heldBy, fate } = written;
+      const loss = fate === 'lost' && replay ? replay.causeOfLoss(written) : written.lostBy;
       const key = `${name}-${partition.partition}`;
       const list = result.get(key);
       const sceneRecord = {
         offset: record.offset,
         epoch: batch.leaderEpoch,
+        key: record.key && utf8.decode(record.key.subarray(0, maxValueBytes)),
         value: record.value && utf8.decode(record.value.subarray(0, maxValueBytes)),
         fate,
         heldBy,
         acknowledged: batch.isAcknowledged,
+        acks: batch.acks,
+        ...(loss && { lostBy: translate(loss.what) }),
       };
       if (list) list.push(sceneRecord);
       else result.set(key, [sceneRecord]);

@@ -69,7 +69,9 @@ export function timelineSvg({ moments, partitions }: Timeline, translate: Transl
     parts.push(text(margin, y, `${at + 1}`, 'name'), text(margin + 45, y, `${timeText(timeMs)}  ${cause}`));
     y += lineHeight;
   }
-  const legend = translate(['Dark: leader. Light: in sync. Grey: out of sync. Red: a leader that does not answer.']);
+  const legend = translate([
+    'Dark: leader. Light: in the ISR. Grey: not in the ISR. Red: a leader that does not answer.',
+  ]);
   parts.push(text(margin, y, legend, 'small'));
   y += lineHeight;
   return (

@@ -92,6 +92,12 @@ export function nextLagShrink(view: ClusterView, brokerId: number): IsrCheck | u
   return earliestCheck(shrinkTimes(view, brokerId));
 }
 
+/** Like `nextLagShrink`, for the ISR of one partition. Returns the cluster time, ms. */
+export function lagShrinkMs(view: ClusterView, partition: Partition, brokerId: number): number | undefined {
+  const checks = shrinkTimes(view, brokerId, [partition]);
+  return earliestCheck(checks.filter((check) => partitionText(check.partition) === partitionText(partition)))?.atMs;
+}
+
 /** Removes the follower from the ISRs in which it has lagged for too long (Partition.maybeShrinkIsr). */
 export function dropSlowFollower(turn: Turn, brokerId: number): void {
   const write = turn.controller.partitions.isrWriter(turn);
@@ -105,9 +111,13 @@ export function dropSlowFollower(turn: Turn, brokerId: number): void {
 }
 
 /** The check at which the follower leaves each ISR. */
-function shrinkTimes(view: ClusterView, brokerId: number): (IsrCheck & { readonly partition: Partition })[] {
+function shrinkTimes(
+  view: ClusterView,
+  brokerId: number,
+  withLogs = view.partitionsWithLogsOn(brokerId),
+): (IsrCheck & { readonly partition: Partition })[] {
   const checks = [];
-  for (const [partition, lags] of lagsByPartition(view, brokerId)) {
+  for (const [partition, lags] of lagsByPartition(view, brokerId, withLogs)) {
     if (!hasActiveLeader(view, partition)) continue;
     // A leader that cannot reach its controller cannot change the ISR.
     if (view.node(partition.leader)?.controllerCutSinceMs !== undefined) continue;
@@ -119,9 +129,12 @@ function shrinkTimes(view: ClusterView, brokerId: number): (IsrCheck & { readonl
 }
 
 /** The partitions in whose ISR a running follower may lag. A partition can appear twice. */
-function* lagsByPartition(view: ClusterView, id: number): Iterable<readonly [Partition, Iterable<Lag>]> {
-  for (const partition of view.partitionsWithLogsOn(id))
-    if (isInSyncFollower(partition, id)) yield [partition, lagsOf(view, partition, id)];
+function* lagsByPartition(
+  view: ClusterView,
+  id: number,
+  withLogs: readonly Partition[],
+): Iterable<readonly [Partition, Iterable<Lag>]> {
+  for (const partition of withLogs) if (isInSyncFollower(partition, id)) yield [partition, lagsOf(view, partition, id)];
   const cuts = view.cuts();
   if (cuts.length === 0) return;
   for (const [partition, election] of electedPartitions(view, id, Math.min(...cuts.map(({ sinceMs }) => sinceMs))))

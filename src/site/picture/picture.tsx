@@ -5,6 +5,8 @@ import { translatorFor } from '../../base/text/language';
 import type { ActionAnswer, PageAction } from '../../features/web/actions';
 import { ClusterPicture } from '../../features/web/page/clusterPicture';
 import { nothingReceived, withUpdate } from '../../features/web/page/story';
+import { currentLesson } from '../lesson/currentLesson';
+import type { Lesson } from '../lesson/lesson';
 import { engine, onEngineStart } from '../page/engineClient';
 import { useObservable } from '../page/observable';
 import { language } from '../page/preferences';
@@ -19,6 +21,7 @@ interface PictureProps {
 /** The live picture of the cluster that commands use. It fills its parent, which must have a height. */
 export function Picture({ isBesideLab, onAction }: PictureProps) {
   const code = useObservable(language);
+  const lesson = useObservable(currentLesson);
   const [received, receive] = useReducer(withUpdate, nothingReceived);
   const pane = useRef<HTMLDivElement>(null);
   const isVisible = useIsVisible(pane);
@@ -31,10 +34,21 @@ export function Picture({ isBesideLab, onAction }: PictureProps) {
         translate={translatorFor(code)}
         runAction={(action) => runAction(action).finally(onAction)}
         isBesideLab={isBesideLab}
+        opensMetadata={lesson?.ok === true && isAboutMetadata(lesson.value)}
         isLive
         isWholePage={false}
       />
     </div>
+  );
+}
+
+const metadataTools = /zookeeper-shell|kafka-metadata-(?:shell|quorum)|kafka-lab metadata|--cluster-metadata-decoder/;
+
+/** Whether the current step of a lab has a command that reads ZooKeeper or the metadata log. */
+function isAboutMetadata(lesson: Lesson): boolean {
+  if (lesson.kind !== 'lab') return false;
+  return lesson.step.parts.some(
+    (part) => part.kind === 'console' && part.entries.some(({ command }) => metadataTools.test(command)),
   );
 }
 

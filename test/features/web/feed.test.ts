@@ -124,7 +124,7 @@ test('slices of one record give the same past as one slice', async () => {
   const whole = received().story;
   updates = [];
   startFeed({ wallClock: slowClock() });
-  await soon(() => expect(received().story.frames).toHaveLength(whole.frames.length));
+  await soon(() => expect(received().story.isComplete).toBe(true));
   expect(received().story).toEqual(whole);
   expect(updates.length).toBeGreaterThan(whole.frames.length);
 });

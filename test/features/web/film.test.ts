@@ -4,7 +4,8 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Film } from '../../../src/features/web/film';
 import { type Scene, type ScenePartition, sceneOf } from '../../../src/features/web/scene';
-import { Sandbox } from '../../process/sandbox';
+import { LogTail } from '../../../src/sim/nodeLogs/logTail';
+import { projectFolder, Sandbox } from '../../process/sandbox';
 import { actions, clusters, runAction, withCluster } from '../../property/walk';
 
 // A scene is the data that the web page draws for one state of the cluster. The film has a scene for each change.
@@ -18,7 +19,8 @@ const timeIndependentParts = ({
   faults,
   brokers,
 }: Omit<Scene, 'nowMs'>) => ({
-  partitions,
+  // With a cut or a slow link, the past does not know when a follower leaves the ISR.
+  partitions: partitions.map((each) => ({ ...each, lags: each.lags.map(({ broker, records }) => [broker, records]) })),
   problems,
   lostRecords,
   controller,
@@ -30,7 +32,7 @@ test('the last frame of the film shows the current state, no matter how often th
   fc.assert(
     fc.property(clusters, actions, fc.nat(5), (cluster, steps, stepsWithoutUpdate) => {
       withCluster(cluster, (session) => {
-        const film = new Film();
+        const film = new Film(undefined, undefined, new LogTail(projectFolder));
         // The film sends each state of a partition only once. Frames refer to the states by index.
         const partitionStates: ScenePartition[] = [];
         let last: Scene | undefined;

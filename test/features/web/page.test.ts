@@ -97,7 +97,7 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     expect(await leader('orders-0').getAttribute('data-replica')).toBe('orders-0@1');
     // A `.roof` is the header of a broker's column.
     expect(await page.locator('.roof').count()).toBe(3);
-    expect(await page.locator('[data-replica="orders-0@3"] .record').allTextContents()).toEqual(['tea', 'milk']);
+    expect(await page.locator('[data-replica="orders-0@3"] .record .value').allTextContents()).toEqual(['tea', 'milk']);
   });
 
   test('describes the element under the pointer, with the reason for its state', async () => {
@@ -105,12 +105,33 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     const description = page.locator('output');
     await description.filter({ hasText: 'Broker 1 leads orders-0' }).waitFor();
     await page.locator('[data-replica="orders-0@1"] .record').first().hover();
-    await description.filter({ hasText: 'Record 0 "tea", acknowledged: It is on all in-sync replicas' }).waitFor();
+    await description.filter({ hasText: 'Record 0 "tea", acknowledged: It is committed' }).waitFor();
     await page.locator('.voter.active').hover();
     await description.filter({ hasText: 'Last: is the active controller (epoch 1)' }).waitFor();
   });
 
+  test('plays the steps of a new command, which the user can pause and repeat', async () => {
+    const caption = page.locator('.caption');
+    const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+    const copies = () => page.locator('[data-replica^="orders-1@"] .record').count();
+    await page.mouse.move(0, 0);
+    sandbox.run('kafka-lab produce orders rice --partition 1 --acks all');
+    await caption.filter({ hasText: '1/5 orders-1: The leader, broker 2, writes "rice"' }).waitFor();
+    await press('Pause');
+    await press('back to live');
+    expect(await caption.textContent()).toContain('5/5 orders-1: The producer gets its acknowledgement');
+    for (const expected of [3, 3, 2, 1]) {
+      await press('One step back');
+      await expect.poll(copies).toBe(expected);
+    }
+    await press('One step forward');
+    await caption.filter({ hasText: '2/5 orders-1: The follower on broker' }).waitFor();
+  });
+
   test('shows changes of another process within a second: a new leader and a smaller ISR', async () => {
+    // A playback would show the result later.
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.getByRole('button', { name: 'back to live' }).click();
     sandbox.run('kafka-lab broker kill 1');
     sandbox.run('kafka-lab clock advance 20s');
     const movedMs = performance.now();
@@ -120,6 +141,7 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
   });
 
   test('can be dragged back to any moment, and returns to the present', async () => {
+    await page.getByRole('button', { name: '● live' }).waitFor();
     const line = page.getByRole('slider', { name: 'Moment' });
     const box = (await line.boundingBox())!;
     await page.mouse.move(box.x + box.width - 4, box.y + box.height / 2);
@@ -139,6 +161,24 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
 
   test('shows the command of a button while the pointer is still on the broker', async () => {
     expect(await page.locator('.answer code').textContent()).toBe('$ kafka-lab broker start 1');
+  });
+
+  test('removes the command of a button after the next command, and keeps the buttons in place', async () => {
+    const places = () =>
+      Promise.all(['Undo', 'broker 3 kill'].map((name) => page.getByRole('button', { name }).boundingBox()));
+    const before = await places();
+    sandbox.run('kafka-lab fault slow-follower 3');
+    await page.locator('.answer code').waitFor({ state: 'detached' });
+    await page.locator('.chip', { hasText: 'a fault is active' }).waitFor();
+    expect(await places()).toEqual(before);
+    sandbox.run('kafka-lab fault clear');
+  });
+
+  test('keeps the metadata log closed until the user opens it', async () => {
+    const record = page.locator('.records div').first();
+    expect(await record.isVisible()).toBe(false);
+    await page.getByText('Metadata log', { exact: true }).click();
+    expect(await record.isVisible()).toBe(true);
   });
 
   test('works with the keyboard alone', async () => {
@@ -167,9 +207,9 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
   });
 
   test('gives a screen reader the partitions as a table', async () => {
-    const row = page.getByRole('row', { name: /^orders-0 3 of 3 in sync/ });
+    const row = page.getByRole('row', { name: /^orders-0 ISR \d,\d,\d min.insync.replicas=1/ });
     expect(await row.getByRole('cell').nth(1).ariaSnapshot()).toContain(
-      '★ leader log end offset 2, high watermark 2 tea: committed milk: committed',
+      '★ leader log end offset 2, high watermark 2 tea: committed, 3 copies milk: committed, 3 copies',
     );
   });
 
@@ -191,6 +231,7 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
           [...document.querySelectorAll('*')].filter((each) => getComputedStyle(each).transitionDuration !== '0s')
             .length,
       );
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
     expect(await movingCount()).toBeGreaterThan(0);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     expect(await movingCount()).toBe(0);

@@ -8,11 +8,12 @@ interface ScriptablePage {
 
 const axeScript = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** Runs in the page. Only the values of records and single lines of logs may be shortened: their hints are complete. */
+/** Runs in the page. Only the bar's problems, records and log lines may be shortened: their hints are complete. */
 function cutOffElements(): string[] {
   const picture = document.querySelector('.cluster-picture')!;
   const frame = picture.getBoundingClientRect();
-  const mayBeShortened = '.unseen, .corner, .vacant, .log *, .node-logs *, .records *, .tree *, svg *';
+  const mayBeShortened =
+    '.unseen, .corner, .vacant, .health, .health *, .log *, .node-logs *, .records *, .tree *, svg *';
   const isCutOff = (element: Element) => {
     const { left, right, width } = element.getBoundingClientRect();
     if (width === 0 || element.matches(mayBeShortened)) return false;

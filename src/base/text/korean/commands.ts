@@ -50,8 +50,8 @@ export const commandSentences = {
   From: '시작',
   Why: '원인',
   'Leaders and ISRs over time': '시간에 따른 리더와 ISR의 변화',
-  'Dark: leader. Light: in sync. Grey: out of sync. Red: a leader that does not answer.':
-    '진한 파랑: 리더. 연한 파랑: 동기화됨. 회색: 동기화 안 됨. 빨강: 응답하지 않는 리더.',
+  'Dark: leader. Light: in the ISR. Grey: not in the ISR. Red: a leader that does not answer.':
+    '진한 파랑: 리더. 연한 파랑: ISR에 있음. 회색: ISR에 없음. 빨강: 응답하지 않는 리더.',
   '{0}, gone': '{0}, 없음',
   'Wrote {0}': '{0}{을/를} 저장했습니다',
   // The progress of slow commands.

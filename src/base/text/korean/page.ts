@@ -34,47 +34,109 @@ export const pageSentences = {
   // Replicas and partitions.
   'Broker {0} leads {1}. Producers write here, and the followers copy from it.':
     '브로커 {0}{이/가} {1}의 리더입니다. 프로듀서는 여기에 쓰고 팔로워는 여기서 복제합니다.',
-  'An in-sync follower of {0}. It can become the leader without losing committed records.':
-    '{0}의 동기화된 팔로워입니다. 커밋된 레코드를 잃지 않고 리더가 될 수 있습니다.',
+  'A follower of {0} in the ISR. It can become the leader without losing committed records.':
+    '{0}의 ISR에 있는 팔로워입니다. 커밋된 레코드를 잃지 않고 리더가 될 수 있습니다.',
   'An eligible leader replica of {0}. It left the ISR, but it has every record up to the high watermark.':
     '{0}의 레플리카이며 리더 자격이 있습니다(ELR). ISR에서 빠졌지만 하이 워터마크까지의 레코드를 모두 가지고 있습니다.',
-  'An out-of-sync follower of {0}. If it became the leader, acknowledged records could be lost.':
-    '{0}의 동기화되지 않은 팔로워입니다. 리더가 되면 성공 응답을 받은 레코드가 유실될 수 있습니다.',
+  'A follower of {0} outside the ISR. If it became the leader, acknowledged records could be lost.':
+    '{0}의 ISR에 없는 팔로워입니다. 리더가 되면 성공 응답을 받은 레코드가 유실될 수 있습니다.',
   '{0} Its log ends at offset {1}. The high watermark that it knows is {2}.':
     '{0} 로그는 오프셋 {1}에서 끝납니다. 알고 있는 하이 워터마크는 {2}입니다.',
   '{0} is offline: no replica can lead it. Clients can neither write nor read.':
     '{0}{은/는} 오프라인입니다. 리더가 될 수 있는 레플리카가 없습니다. 클라이언트는 쓰지도 읽지도 못합니다.',
   '{0} is offline: its leader {1} is gone. Clients can neither write nor read.':
     '{0}{은/는} 오프라인입니다. 리더인 브로커 {1}{이/가} 없습니다. 클라이언트는 쓰지도 읽지도 못합니다.',
-  'Broker {1} leads {0}. {2} of {3} replicas are in sync.':
-    '브로커 {1}{이/가} {0}의 리더입니다. 레플리카 {3}개 중 {2}개가 동기화되어 있습니다.',
+  'Broker {1} leads {0}. {2} of {3} replicas are in the ISR.':
+    '브로커 {1}{이/가} {0}의 리더입니다. 레플리카 {3}개 중 {2}개가 ISR에 있습니다.',
   '{0} That is fewer than min.insync.replicas ({1}), so writes with acks=all are refused.':
     '{0} min.insync.replicas({1})보다 적어서 acks=all 쓰기는 거부됩니다.',
   '{0} Acknowledged records lost: {1}.': '{0} 성공 응답 후 유실된 레코드: {1}개.',
   'Brokers and partitions': '브로커와 파티션',
   'The arrow keys move between the cells. Enter moves through the records of a cell.':
     '화살표 키로 셀 사이를 이동합니다. Enter를 누르면 셀 안의 레코드를 차례로 봅니다.',
-  'below min ISR {0}': '최소 ISR({0}) 미달',
   'log end offset {0}, high watermark {1}': '로그 끝 오프셋 {0}, 하이 워터마크 {1}',
   'group {0} at offset {1}': '그룹 {0}, 오프셋 {1}',
-  '{0} lost': '유실 {0}개',
+  '{0} lost': '{0} 유실',
   '★ still leads': '★ 아직 리더로 동작',
   'cut off': '연결 끊김',
   '★ leader': '★ 리더',
-  eligible: '리더 자격 있음',
+  'follower, in ISR': '팔로워, ISR에 있음',
+  'follower, not in ISR': '팔로워, ISR에 없음',
+  'not in ISR, eligible': 'ISR에 없음, 리더 자격 있음',
+  'in ISR': 'ISR에 있음',
+  'not in ISR': 'ISR에 없음',
+  'log end {0}': '로그 끝 {0}',
+  'high watermark {0}': '하이 워터마크 {0}',
+  '{0} behind': '{0} 뒤처짐',
+  '{0} It lacks {1} of the leader.': '{0} 리더보다 {1} 뒤처져 있습니다.',
+  'leaves the ISR in {0} s unless it catches up': '따라잡지 못하면 {0}초 뒤 ISR에서 빠짐',
+  'truncated at offset {0}': '오프셋 {0}부터 잘라 냄',
+  'The ISR is smaller than min.insync.replicas ({0}), so writes with acks=all are refused.':
+    'ISR이 min.insync.replicas({0})보다 작아서 acks=all 쓰기는 거부됩니다.',
+  'Acknowledged, but with only one copy: {0} on {1}.': '성공 응답을 받은 {0}의 사본이 {1}에 하나뿐입니다.',
+  'Acknowledged{0}, but missing on the leader.': '성공 응답을 받았지만{0} 리더에 없습니다.',
+  'Acknowledged{0}, but missing on every possible leader.':
+    '성공 응답을 받았지만{0} 리더가 될 수 있는 어느 레플리카에도 없습니다.',
+  '{0} Cause: {1}.': '{0} 원인: {1}.',
+  '{0} Find the cause with kafka-lab ledger.': '{0} 원인은 kafka-lab ledger로 확인하세요.',
+
+  // The steps of a command.
+  'offset {0}': '오프셋 {0}',
+  'offsets {0} to {1}': '오프셋 {0}~{1}',
+  'The leader, broker {0}, writes {1} at {2} ({3}).': '리더인 브로커 {0}{이/가} {2}에 씁니다({3}): {1}',
+  'The follower on broker {0} fetches {1} from the leader.':
+    '팔로워인 브로커 {0}{이/가} 리더에서 {1}{을/를} 가져옵니다.',
+  'The whole ISR has {0}, so the high watermark moves to {1}. Committed.':
+    'ISR 전체에 {0}{이/가} 복제되어 하이 워터마크가 {1}{으로/로} 올라갑니다. 커밋되었습니다.',
+  'The producer gets its acknowledgement, because the whole ISR has the write (acks=all).':
+    'ISR 전체에 복제되었으므로 프로듀서가 성공 응답을 받습니다(acks=all).',
+  'The producer gets its acknowledgement at once. The leader waits for no follower (acks=1).':
+    '프로듀서가 바로 성공 응답을 받습니다. 리더는 팔로워를 기다리지 않습니다(acks=1).',
+  'The leader refuses a write with acks=all. It needs {0} replicas in the ISR, but has {1}.':
+    '리더가 acks=all 쓰기를 거부합니다. ISR에 레플리카 {0}개가 필요한데 {1}개뿐입니다.',
+  'The leader refuses a write: {0}.': '리더가 쓰기를 거부합니다: {0}.',
+  'Election: the controller makes broker {0} the leader. It was in the ISR.':
+    '선출: 컨트롤러가 ISR에 있던 브로커 {0}{을/를} 리더로 정합니다.',
+  'Election: the controller makes broker {0} the leader. It was an eligible leader replica (ELR).':
+    '선출: 컨트롤러가 ELR에 있던 브로커 {0}{을/를} 리더로 정합니다.',
+  'Unclean election: broker {0} becomes the leader, although it was not in the ISR.':
+    '언클린 선출: ISR에 없던 브로커 {0}{이/가} 리더가 됩니다.',
+  'Broker {0} no longer leads, and no other replica may take over. The partition is offline.':
+    '브로커 {0}{이/가} 리더에서 물러났고 이어받을 수 있는 레플리카가 없습니다. 파티션은 오프라인입니다.',
+  'Broker {0} leaves the ISR. The ISR is now {1}.': '브로커 {0}{이/가} ISR에서 빠집니다. 현재 ISR: {1}',
+  'Broker {0} has caught up, and joins the ISR. The ISR is now {1}.':
+    '브로커 {0}{이/가} 리더를 따라잡아 ISR에 들어갑니다. 현재 ISR: {1}',
+  'Broker {0} truncates its log at offset {1}. It removes {2}, which the leader does not have.':
+    '브로커 {0}{이/가} 오프셋 {1}부터 로그를 잘라 냅니다. 리더에 없어서 삭제: {2}',
+  '{0} Similar steps in other partitions: {1}.': '{0} (다른 파티션 {1}개도 비슷함)',
+  writes: '쓰기',
+  fetches: '복제',
+  commits: '커밋',
+  acknowledges: '성공 응답',
+  refuses: '쓰기 거부',
+  elected: '선출됨',
+  'no longer leads': '리더에서 물러남',
+  'leaves the ISR': 'ISR에서 빠짐',
+  'joins the ISR': 'ISR에 들어감',
+  truncates: '잘라 냄',
+  acknowledged: '성공 응답',
+  'One step back': '한 단계 뒤로',
+  'One step forward': '한 단계 앞으로',
+  skip: '건너뛰기',
 
   // Records.
   'Record {0}, acknowledged: {1}': '레코드 {0}, 성공 응답 받음: {1}',
   'Record {0}, not acknowledged: {1}': '레코드 {0}, 성공 응답 못 받음: {1}',
   '{0} It is on {1}.': '{0} 위치: {1}.',
-  'It is on all in-sync replicas, so consumers can read it.':
-    'ISR의 모든 레플리카에 복제되어 컨슈머가 읽을 수 있습니다.',
-  'It is not yet on all in-sync replicas, so consumers do not see it.':
-    'ISR의 일부 레플리카에 아직 복제되지 않아 컨슈머에 보이지 않습니다.',
+  'It is committed, so consumers can read it.': '커밋되어 컨슈머가 읽을 수 있습니다.',
+  'It is not committed yet, so consumers do not see it.': '아직 커밋되지 않아 컨슈머에 보이지 않습니다.',
   'It is gone. Its producer got no acknowledgement.': '사라진 레코드입니다. 프로듀서는 성공 응답을 받지 못했습니다.',
   'It is LOST, although its producer got an acknowledgement.': '프로듀서가 성공 응답을 받았는데도 유실되었습니다.',
   'It was deleted by retention, or by kafka-delete-records.': '보존 정책이나 kafka-delete-records로 삭제되었습니다.',
   'It is gone, because a later record has the same key.': '같은 키의 새 레코드가 있어서 삭제되었습니다.',
+  '1 copy': '사본 1개',
+  '{0} copies': '사본 {0}개',
+  '{0}: {1}, {2}': '{0}: {1}, {2}',
   'Its transaction was aborted.': '트랜잭션이 중단되었습니다.',
 
   // The head of the page.
@@ -98,6 +160,11 @@ export const pageSentences = {
   'broker {0} unavailable': '브로커 {0} 사용 불가',
   'controller {0} unavailable': '컨트롤러 {0} 사용 불가',
   'no controller': '컨트롤러 없음',
+  'broker {0} is behind': '브로커 {0} 뒤처짐',
+  'broker {0} unreachable': '브로커 {0} 접속 불가',
+  'internal topics: {0}': '내부 토픽: {0}',
+  'a fault is active': '장애 주입 중',
+  'Problems of the cluster': '클러스터의 문제',
   'all is well': '문제없음',
   'Colours: {0}. Next: {1}.': '색: {0}. 다음: {1}.',
   auto: '자동',
@@ -130,10 +197,12 @@ export const pageSentences = {
     '그룹 {0}에 코디네이터가 없습니다. {1}에 응답하는 리더가 없습니다.',
   '{0} It continues at {1}.': '{0} 이어서 읽을 위치: {1}.',
   'offset {0} of {1}': '{1}의 오프셋 {0}',
-  'has read all': '모두 읽음',
-  '{0} behind': '{0}개 남음',
-  'Group {0} continues here, at offset {1}. It has {2} records to read.':
-    '그룹 {0}{이/가} 여기(오프셋 {1})부터 이어서 읽습니다. 읽을 레코드는 {2}개입니다.',
+  'no committed offset': '커밋한 오프셋 없음',
+  'lag {0}': 'Lag {0}',
+  'lag unknown': 'Lag 알 수 없음',
+  '{0}, no committed offset in {1}': '{0}, {1}에는 커밋한 오프셋 없음',
+  'Group {0} has committed offset {1}, and continues there. Its lag is {2}.':
+    '그룹 {0}{이/가} 오프셋 {1}{을/를} 커밋했고 여기부터 이어서 읽습니다. Lag은 {2}입니다.',
   'ZooKeeper knows which brokers are alive, which one is the controller, and which one leads each partition.':
     'ZooKeeper에는 살아 있는 브로커, 컨트롤러, 파티션별 리더가 기록됩니다.',
   'Metadata log': '메타데이터 로그',
@@ -142,15 +211,19 @@ export const pageSentences = {
   'Record {0} of the metadata log, {1}: {2}': '메타데이터 로그의 레코드 {0}, {1}: {2}',
   'What happened': '이벤트',
   'and {0} more': '그 밖에 {0}건',
-  safe: '커밋됨',
-  'on its way': '커밋 대기',
+  'not committed': '커밋 안 됨',
   'not acknowledged': '성공 응답 못 받음',
   'a group': '그룹',
+  'offset of a group': '그룹의 오프셋',
   'high watermark': '하이 워터마크',
-  'The record is committed: all in-sync replicas have it, and consumers can read it.':
-    '커밋된 레코드입니다. ISR의 모든 레플리카에 복제되어 컨슈머가 읽을 수 있습니다.',
-  'The leader has the record, but some in-sync replicas do not.':
-    '리더에는 있지만 ISR의 일부 레플리카에는 아직 복제되지 않았습니다.',
+  offset: '오프셋',
+  copies: '사본 수',
+  'The position of a record in its partition.': '파티션 안에서 레코드의 위치입니다.',
+  'The number of brokers that have the record on disk.': '이 레코드를 디스크에 가진 브로커의 수입니다.',
+  'A committed record is below the high watermark, so consumers can read it. It may still have only one copy.':
+    '커밋된 레코드는 하이 워터마크 앞에 있어 컨슈머가 읽을 수 있습니다. 그래도 사본은 하나뿐일 수 있습니다.',
+  'The record is above the high watermark, so consumers do not see it.':
+    '하이 워터마크 이후의 레코드라서 컨슈머에 보이지 않습니다.',
   'The producer got an acknowledgement, but the record is lost.':
     '프로듀서는 성공 응답을 받았지만 레코드가 유실되었습니다.',
   'Outlined: the producer got no acknowledgement, or did not ask for one (acks=0).':

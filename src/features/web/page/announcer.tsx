@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Scene } from '../scene';
-import { healthOf } from './descriptions';
+import { healthOf } from './health';
 import { eventsText, type Story } from './story';
 import { useTranslate } from './translation';
 

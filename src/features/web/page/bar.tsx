@@ -1,23 +1,29 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
 import type { Scene } from '../scene';
-import { healthOf } from './descriptions';
+import { useClusterTime } from './clusterTime';
+import { healthOf } from './health';
 import type { ActionHandler } from './nodeButtons';
 import { clockText } from './story';
 import { useTranslate } from './translation';
 
-interface BarProps {
+interface ClockProps {
   readonly scene: Scene;
-  /** False for a past state, and for a saved film. */
-  readonly isLive: boolean;
+  /** 'past' for a past state, and for a saved film. */
+  readonly clockMode: keyof typeof clockHints;
+  readonly isClockRunning: boolean;
+}
+
+interface BarProps extends ClockProps {
   readonly onAction: ActionHandler;
   readonly children: ComponentChildren;
 }
 
 /** The top of the picture: the Kafka release, the clock, the problems, and the buttons for the whole cluster. */
-export function Bar({ scene, isLive, onAction, children }: BarProps) {
+export function Bar({ onAction, children, ...clock }: BarProps) {
   const translate = useTranslate();
-  const { kafkaVersion, mode, clockMode } = scene;
+  const { scene } = clock;
+  const { kafkaVersion, mode } = scene;
+  const health = healthOf(scene);
   return (
     <div class="bar">
       <p
@@ -26,13 +32,20 @@ export function Bar({ scene, isLive, onAction, children }: BarProps) {
       >
         Kafka {kafkaVersion} <small>{{ kraft: 'KRaft', zookeeper: 'ZooKeeper' }[mode]}</small>
       </p>
-      <Clock scene={scene} mode={isLive ? clockMode : 'past'} />
-      {healthOf(scene).map(({ level, text }) => (
-        <span key={translate(text)} class={`chip ${level}`}>
-          {translate(text)}
-        </span>
-      ))}
-      <span class="spacer" />
+      <Clock {...clock} />
+      {/* The problems scroll in one line, so that a new one moves no button. */}
+      <section
+        class="health"
+        tabIndex={0}
+        data-hint={health.map(({ text }) => translate(text)).join(', ')}
+        aria-label={translate(['Problems of the cluster'])}
+      >
+        {health.map(({ level, text }) => (
+          <span key={translate(text)} class={`chip ${level}`}>
+            {translate(text)}
+          </span>
+        ))}
+      </section>
       {onAction && (
         <span class="buttons">
           {/* For the action 'advance', `id` is the number of seconds. */}
@@ -74,12 +87,10 @@ export function Bar({ scene, isLive, onAction, children }: BarProps) {
           </button>
         </span>
       )}
-      {children}
+      {children && <span class="extras">{children}</span>}
     </div>
   );
 }
-
-const clockTickMs = 250;
 
 const clockHints = {
   live: 'The time of the cluster. It follows the wall clock.',
@@ -87,21 +98,12 @@ const clockHints = {
   past: 'The time of the cluster at the moment that is shown.',
 } as const;
 
-/** The cluster's clock. A live clock keeps running between two updates. */
-function Clock({ scene, mode }: { readonly scene: Scene; readonly mode: keyof typeof clockHints }) {
+function Clock({ scene, clockMode, isClockRunning }: ClockProps) {
   const translate = useTranslate();
-  const [elapsedMs, setElapsedMs] = useState(0);
-  useEffect(() => {
-    setElapsedMs(0);
-    if (mode !== 'live') return undefined;
-    const since = performance.now();
-    const timer = setInterval(() => setElapsedMs(performance.now() - since), clockTickMs);
-    return () => clearInterval(timer);
-  }, [scene, mode]);
+  const [time, zone] = clockText(useClusterTime(scene, isClockRunning)).split(' ');
   return (
-    <time data-hint={translate([clockHints[mode]])}>
-      {clockText(scene.nowMs + elapsedMs)}
-      {mode === 'manual' && <small> {translate(['stands still'])}</small>}
+    <time data-hint={translate([clockHints[clockMode]])}>
+      {time} <small>{clockMode === 'manual' ? translate(['stands still']) : zone}</small>
     </time>
   );
 }

@@ -1,35 +1,32 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Phrase } from '../../../base/text/phrase';
-import type { Scene, ScenePartition } from '../scene';
-import {
-  describeBroker,
-  describePartition,
-  describeRecord,
-  describeReplica,
-  isCutOff,
-  processName,
-  replicaRole,
-} from './descriptions';
+import type { Scene } from '../scene';
+import { type Beat, nameOf } from '../step';
+import { acksText } from './captions';
+import { describeBroker, houseStatus, isCutOff, processName } from './descriptions';
 import { hinted, moveThroughCells } from './hints';
-import { Log } from './log';
+import { useFlights } from './motion';
 import { type ActionHandler, NodeButtons } from './nodeButtons';
+import { PartitionRow } from './partitionRow';
 import { type Shown, withLastEvent } from './story';
 import { useTranslate } from './translation';
 
 type Broker = Scene['brokers'][number];
 
-interface BrokerGridProps extends Shown {
+interface BrokerGridProps {
+  readonly shown: Shown;
+  readonly isClockRunning: boolean;
   readonly onAction: ActionHandler;
   /** The user can select topics with --topic. */
   readonly hasTopicOption: boolean;
   readonly suggestsTopic: boolean;
 }
 
-const maxLostRecordsShown = 6;
-/** The width that the partitions' names need, and the width that a broker's column needs. */
-const namesEm = 10;
-const brokerEm = 6;
+/** The width that the partitions' names need, and the widths that a broker's column needs and likes. */
+const namesEm = 13;
+const brokerEm = 9;
+const roomyBrokerEm = 17;
 
 /** The CSS class for the size of the rows. Fewer rows are drawn larger. */
 function density(rows: number): 'few' | 'some' | 'many' {
@@ -55,13 +52,15 @@ function useWidthInEm(element: RefObject<HTMLElement | null>): number {
  * A table with a column for each broker, and a row for each partition. A broker is drawn as a house. If the columns do
  * not fit side by side, each row wraps, and each replica names its broker.
  */
-export function BrokerGrid({ onAction, hasTopicOption, suggestsTopic, ...shown }: BrokerGridProps) {
+export function BrokerGrid({ shown, isClockRunning, onAction, hasTopicOption, suggestsTopic }: BrokerGridProps) {
   const translate = useTranslate();
-  const { brokers, partitions, partitionCount } = shown.scene;
+  const { partitions, beat } = shown;
+  const { brokers, partitionCount } = shown.scene;
   const section = useRef<HTMLElement>(null);
-  const spareEm = useWidthInEm(section) - namesEm - brokers.length * brokerEm;
-  const arrangement = spareEm >= 0 ? 'columns' : 'wrapped';
-  const isRoomy = spareEm >= brokers.length * brokerEm;
+  useFlights(section, beat);
+  const columnEm = (useWidthInEm(section) - namesEm) / Math.max(1, brokers.length);
+  const arrangement = columnEm >= brokerEm ? 'columns' : 'wrapped';
+  const isRoomy = columnEm >= roomyBrokerEm;
   const hiddenCount = partitionCount - partitions.length;
   return (
     <section
@@ -77,6 +76,7 @@ export function BrokerGrid({ onAction, hasTopicOption, suggestsTopic, ...shown }
           <tr>
             <th scope="col" class="corner">
               <span class="unseen">{translate(['Partition'])}</span>
+              <Producer beat={beat} />
             </th>
             {brokers.map((broker) => (
               <BrokerHeader key={broker.id} broker={broker} shown={shown} onAction={onAction} />
@@ -85,7 +85,7 @@ export function BrokerGrid({ onAction, hasTopicOption, suggestsTopic, ...shown }
         </thead>
         <tbody>
           {partitions.map((partition) => (
-            <Row key={`${partition.topic}-${partition.partition}`} partition={partition} shown={shown} />
+            <PartitionRow key={nameOf(partition)} partition={partition} shown={shown} isClockRunning={isClockRunning} />
           ))}
         </tbody>
       </table>
@@ -113,10 +113,22 @@ export function BrokerGrid({ onAction, hasTopicOption, suggestsTopic, ...shown }
   );
 }
 
-/** The CSS class of a broker's house. 'joining': the process runs, but the cluster does not count it as alive. */
-function houseStatus({ process, state }: Broker): Exclude<Broker['process'], 'running'> | 'alive' | 'joining' {
-  if (process !== 'running') return process;
-  return state === 'alive' ? 'alive' : 'joining';
+/** The producer appears while it writes, and while it gets its answer. */
+function Producer({ beat: [step] }: { readonly beat: Beat }) {
+  const translate = useTranslate();
+  if (step?.kind !== 'write' && step?.kind !== 'acknowledgement' && step?.kind !== 'refusal') return null;
+  return (
+    <div class={`producer ${step.kind}`} aria-hidden="true">
+      {translate(['producer'])}
+      {step.kind === 'write' ? (
+        <b>{acksText(step.acks)}</b>
+      ) : (
+        <b data-from="leader">
+          {step.kind === 'refusal' ? `✗ ${translate(['refused'])}` : `✓ ${translate(['acknowledged'])}`}
+        </b>
+      )}
+    </div>
+  );
 }
 
 function brokerLabel(broker: Broker): Phrase {
@@ -154,10 +166,11 @@ function BrokerHeader({ broker, shown, onAction }: BrokerHeaderProps) {
       aria-label={[translate(name), label, ...(isController ? [translate(['controller'])] : [])].join(', ')}
       {...hinted(translate(withLastEvent(describeBroker(broker), shown, ({ node }) => node === id)))}
     >
-      <strong>{id}</strong>
+      <strong>{translate(name)}</strong>
       <div class="front">
-        <span class="state">{label}</span>
-        {isController && <b class="controller-label">{translate(['controller'])}</b>}
+        <span class="state">
+          {label} {isController && <b class="controller-label">{translate(['controller'])}</b>}
+        </span>
         {onAction && <NodeButtons node={name} buttons={buttons} onAction={onAction} />}
       </div>
     </th>
@@ -176,56 +189,3 @@ function buttonsFor(process: Broker['process']): readonly (keyof typeof actionHi
   if (process === 'running') return ['stop', 'kill', 'pause'];
   return process === 'paused' ? ['resume', 'kill'] : ['start'];
 }
-
-function Row({ partition, shown }: { readonly partition: ScenePartition; readonly shown: Shown }) {
-  const translate = useTranslate();
-  const { brokers, groups, staleLeaders = [] } = shown.scene;
-  const { topic, leader, replicas, isr, offline, underMinIsr, records, lostRecords } = partition;
-  const name = `${topic}-${partition.partition}`;
-  const hintOf = (description: Phrase) =>
-    hinted(translate(withLastEvent(description, shown, ({ subject }) => subject === name)));
-  const lost = records.filter(({ fate }) => fate === 'lost');
-  const stale = staleLeaders.filter((each) => each.topic === topic && each.partition === partition.partition);
-  return (
-    <tr>
-      <th scope="row" class="name" {...hintOf(describePartition(partition))}>
-        <strong>{name}</strong>{' '}
-        <span class={offline ? 'bad' : ''}>
-          {translate(offline ? ['offline'] : ['{0} of {1} in sync', isr.length, replicas.length])}
-        </span>{' '}
-        {underMinIsr && !offline && <span class="bad">{translate(['below min ISR {0}', partition.minIsr])} </span>}
-        {lostRecords > 0 && (
-          <span class="bad lost">
-            {translate(['{0} lost', lostRecords])}{' '}
-            {lost.slice(0, maxLostRecordsShown).map((record) => (
-              <i key={`${record.epoch}-${record.offset}`} {...hinted(translate(describeRecord(record)))}>
-                {record.value ?? record.offset}
-              </i>
-            ))}
-          </span>
-        )}
-      </th>
-      {brokers.map((broker) => {
-        const walls = `walls ${houseStatus(broker)}`;
-        if (!replicas.includes(broker.id)) return <td key={broker.id} class={`${walls} vacant`} />;
-        const role = replicaRole(partition, broker.id);
-        const isStale = stale.some((each) => each.broker === broker.id);
-        return (
-          <td key={broker.id} class={walls} {...hintOf(describeReplica(partition, broker))}>
-            <div data-replica={`${name}@${broker.id}`} class={`replica ${role}`}>
-              <span class="role">
-                <b class="owner" aria-hidden="true">
-                  {broker.id}
-                </b>
-                {translate([isStale ? '★ still leads' : roleLabels[role]])}
-              </span>
-              <Log partition={partition} broker={broker.id} groups={leader === broker.id ? groups : []} />
-            </div>
-          </td>
-        );
-      })}
-    </tr>
-  );
-}
-
-const roleLabels = { leader: '★ leader', 'in-sync': 'in sync', eligible: 'eligible', out: 'out of sync' } as const;

@@ -1,39 +1,42 @@
 import type { ComponentChildren } from 'preact';
-import { useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Phrase, Translator } from '../../../base/text/phrase';
-import type { ActionAnswer, PageAction } from '../actions';
 import type { Present } from '../feed';
 import type { Scene } from '../scene';
 import { Announcer } from './announcer';
 import { Bar } from './bar';
 import { BrokerGrid } from './brokerGrid';
+import { type ActionRunner, useButtonAnswer } from './buttonAnswer';
 import { Footer } from './footer';
 import { Monitor } from './monitor';
+import { shownAt, shownPresent } from './position';
 import './picture.css';
 import { usePlayback, usePlaybackKeys } from './playback';
 import { Sidebar } from './sidebar';
-import { type Received, type Story, sceneAt } from './story';
+import type { Received, Story } from './story';
 import { Translation } from './translation';
 
 interface ClusterPictureProps {
   readonly received: Received;
   readonly translate: Translator;
   /** Runs a button's command. Without it, the picture has no buttons that change the cluster. */
-  readonly runAction?: ((action: PageAction) => Promise<ActionAnswer | undefined>) | undefined;
+  readonly runAction?: ActionRunner | undefined;
   /** False for a saved film. */
   readonly isLive: boolean;
   /** A command of kafka-lab made a page for the picture alone. So it may use all keys, and name the option --topic. */
   readonly isWholePage: boolean;
   /** A lab says which topic to create, so the picture must not suggest another one. */
   readonly isBesideLab?: boolean;
+  /** Opens the metadata log or ZooKeeper's znodes. The user can close them again. */
+  readonly opensMetadata?: boolean;
   /** Further elements for the bar at the top. */
   readonly children?: ComponentChildren;
 }
 
 /** The picture of a cluster and its past. It fills its parent element, which must have a height. */
 export function ClusterPicture(props: ClusterPictureProps) {
-  const { received, translate } = props;
-  const { present, story } = received;
+  const { translate } = props;
+  const { present, story } = useWithFrames(props.received);
   return (
     <Translation.Provider value={translate}>
       <div class="cluster-picture">
@@ -46,6 +49,28 @@ export function ClusterPicture(props: ClusterPictureProps) {
       </div>
     </Translation.Provider>
   );
+}
+
+/** The time that a new present waits for its frames. */
+const framesWaitMs = 200;
+
+/** A new present arrives just before its frames. Without a wait, the result would flash up before its first step. */
+function useWithFrames(received: Received): Received {
+  const [settled, setSettled] = useState(received);
+  const isWaiting =
+    received.story === settled.story && received.present?.kind === 'cluster' && received.story.isComplete;
+  const latest = useRef(received);
+  latest.current = received;
+  useLayoutEffect(() => {
+    if (!isWaiting) setSettled(received);
+  }, [received]);
+  const hasUpdate = received !== settled;
+  useEffect(() => {
+    if (!hasUpdate) return undefined;
+    const timer = setTimeout(() => setSettled(latest.current), framesWaitMs);
+    return () => clearTimeout(timer);
+  }, [hasUpdate, settled]);
+  return isWaiting ? settled : received;
 }
 
 function whyNoCluster(present: Exclude<Present, { kind: 'cluster' }> | undefined): Phrase {
@@ -64,39 +89,37 @@ function whyNoCluster(present: Exclude<Present, { kind: 'cluster' }> | undefined
 }
 
 function Cluster(props: ClusterPictureProps & { readonly present: Scene; readonly story: Story }) {
-  const { present, story, runAction, isLive, isWholePage, isBesideLab, children } = props;
+  const { present, story, runAction, isLive, isWholePage, isBesideLab, opensMetadata = false, children } = props;
   const playback = usePlayback(story);
   usePlaybackKeys(playback, isWholePage);
-  const { frameIndex, isPast } = playback;
-  const scene = useMemo(() => (isPast ? sceneAt(story, frameIndex)! : present), [isPast, story, frameIndex, present]);
-
-  const [answer, setAnswer] = useState<ActionAnswer>();
-  const isBusy = useRef(false);
-  const act = async (action: PageAction) => {
-    if (isBusy.current) return;
-    isBusy.current = true;
-    try {
-      setAnswer(await runAction?.(action));
-    } finally {
-      isBusy.current = false;
-    }
-  };
-  // The buttons change the present, so the past has none.
-  const onAction = runAction && !isPast ? act : undefined;
-  const shown = { scene, story, frameIndex };
+  const { position, isPast } = playback;
+  const shown = useMemo(
+    () => (position ? shownAt(story, position) : shownPresent(story, present)),
+    [story, position, present],
+  );
+  const { answer, act, close } = useButtonAnswer(story, runAction);
+  const onAction = runAction && act;
+  const clockMode = isLive && !isPast ? present.clockMode : 'past';
+  const isClockRunning = clockMode === 'live' && !position;
   return (
     <div class={isPast ? 'layout past' : 'layout'}>
       <div class="view">
-        <Bar scene={scene} isLive={isLive && !isPast} onAction={onAction}>
+        <Bar scene={shown.scene} clockMode={clockMode} isClockRunning={isClockRunning} onAction={onAction}>
           {children}
         </Bar>
         <div class="body">
-          <BrokerGrid {...shown} onAction={onAction} hasTopicOption={isWholePage} suggestsTopic={!isBesideLab} />
-          <Sidebar {...shown} onAction={onAction} />
+          <BrokerGrid
+            shown={shown}
+            isClockRunning={isClockRunning}
+            onAction={onAction}
+            hasTopicOption={isWholePage}
+            suggestsTopic={!isBesideLab}
+          />
+          <Sidebar {...shown} onAction={onAction} opensMetadata={opensMetadata} />
           <Monitor {...shown} />
         </div>
       </div>
-      <Footer story={story} playback={playback} isLive={isLive} answer={answer} onClose={() => setAnswer(undefined)} />
+      <Footer shown={shown} playback={playback} isLive={isLive} answer={answer} onClose={close} />
     </div>
   );
 }

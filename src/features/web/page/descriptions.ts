@@ -1,6 +1,8 @@
-import type { Phrase } from '../../../base/text/phrase';
+import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { brokersPhrase } from '../../../sim/story/basicEvents';
 import type { Scene, ScenePartition, SceneRecord } from '../scene';
+import { nameOf } from '../step';
+import { acksText, recordText } from './captions';
 
 type Broker = Scene['brokers'][number];
 
@@ -10,6 +12,12 @@ type Broker = Scene['brokers'][number];
  */
 export function isCutOff({ process, state }: Broker): boolean {
   return process === 'running' && (state === 'fenced' || state === 'gone');
+}
+
+/** The CSS class of a broker's house. 'joining': the process runs, but the cluster does not count it as alive. */
+export function houseStatus({ process, state }: Broker): Exclude<Broker['process'], 'running'> | 'alive' | 'joining' {
+  if (process !== 'running') return process;
+  return state === 'alive' ? 'alive' : 'joining';
 }
 
 /** The state of a node's process, in the words of `kafka-lab status`. */
@@ -59,14 +67,18 @@ export function describeReplica(partition: ScenePartition, broker: Broker): Phra
   const log = logs.find((each) => each.broker === broker.id);
   const roles: Readonly<Record<ReplicaRole, Phrase>> = {
     leader: ['Broker {0} leads {1}. Producers write here, and the followers copy from it.', broker.id, name],
-    'in-sync': ['An in-sync follower of {0}. It can become the leader without losing committed records.', name],
+    'in-sync': ['A follower of {0} in the ISR. It can become the leader without losing committed records.', name],
     eligible: [
       'An eligible leader replica of {0}. It left the ISR, but it has every record up to the high watermark.',
       name,
     ],
-    out: ['An out-of-sync follower of {0}. If it became the leader, acknowledged records could be lost.', name],
+    out: ['A follower of {0} outside the ISR. If it became the leader, acknowledged records could be lost.', name],
   };
-  const role = roles[replicaRole(partition, broker.id)];
+  const lag = partition.lags.find((each) => each.broker === broker.id);
+  const plainRole = roles[replicaRole(partition, broker.id)];
+  const role: Phrase = lag
+    ? ['{0} It lacks {1} of the leader.', plainRole, countPhrase(lag.records, 'record')]
+    : plainRole;
   if (!log) return role;
   return [
     '{0} Its log ends at offset {1}. The high watermark that it knows is {2}.',
@@ -90,24 +102,22 @@ export function describePartition({
   let state: Phrase;
   if (!health.offline) {
     state = [
-      'Broker {1} leads {0}. {2} of {3} replicas are in sync.',
+      'Broker {1} leads {0}. {2} of {3} replicas are in the ISR.',
       name,
       leader ?? ['none'],
       isr.length,
       replicas.length,
     ];
-    if (isr.length < minIsr)
+    if (isr.length < health.requiredIsr)
       state = ['{0} That is fewer than min.insync.replicas ({1}), so writes with acks=all are refused.', state, minIsr];
-  } else if (leader === null)
-    state = ['{0} is offline: no replica can lead it. Clients can neither write nor read.', name];
-  else state = ['{0} is offline: its leader {1} is gone. Clients can neither write nor read.', name, leader];
+  } else state = describeOffline(name, leader);
   return health.lostRecords > 0 ? ['{0} Acknowledged records lost: {1}.', state, health.lostRecords] : state;
 }
 
 /** The text for each `fate`, which says what has happened to a record. */
 const statusTexts: Readonly<Record<SceneRecord['fate'], Phrase>> = {
-  committed: ['It is on all in-sync replicas, so consumers can read it.'],
-  waiting: ['It is not yet on all in-sync replicas, so consumers do not see it.'],
+  committed: ['It is committed, so consumers can read it.'],
+  waiting: ['It is not committed yet, so consumers do not see it.'],
   'never acknowledged': ['It is gone. Its producer got no acknowledgement.'],
   lost: ['It is LOST, although its producer got an acknowledgement.'],
   deleted: ['It was deleted by retention, or by kafka-delete-records.'],
@@ -121,14 +131,74 @@ export function fateName({ fate }: SceneRecord): Phrase {
 }
 
 /** Describes a record: whether it is committed, acknowledged or lost. */
-export function describeRecord({ offset, value, fate, heldBy, acknowledged }: SceneRecord): Phrase {
-  const name = value === null ? String(offset) : `${offset} "${value}"`;
+export function describeRecord(record: SceneRecord): Phrase {
+  const { offset, key, value, fate, heldBy, acknowledged } = record;
+  const name = (key ?? value) === null ? String(offset) : `${offset} "${recordText(record)}"`;
   const state: Phrase = [
     acknowledged ? 'Record {0}, acknowledged: {1}' : 'Record {0}, not acknowledged: {1}',
     name,
     statusTexts[fate],
   ];
   return heldBy.length > 0 ? ['{0} It is on {1}.', state, brokersPhrase(heldBy)] : state;
+}
+
+/** The number of brokers that have a record. */
+export function copiesPhrase({ heldBy }: SceneRecord): Phrase {
+  return heldBy.length === 1 ? ['1 copy'] : ['{0} copies', heldBy.length];
+}
+
+/** A sentence below a partition. `level` is also the name of a CSS class. */
+export interface PartitionNote {
+  readonly level: 'lost' | 'bad' | 'warning';
+  readonly text: Phrase;
+  readonly lost?: readonly SceneRecord[];
+}
+
+/** What a reader must know about a partition: lost records and their cause, refused writes, and single copies. */
+export function partitionNotes(partition: ScenePartition): readonly PartitionNote[] {
+  const { records, lostRecords, offline, leader, isr, minIsr, requiredIsr, replicas } = partition;
+  const notes: PartitionNote[] = [];
+  if (lostRecords > 0) {
+    const lost = records.filter(({ fate }) => fate === 'lost');
+    notes.push({ level: 'lost', lost, text: describeLoss(lost, offline) });
+  }
+  if (offline) notes.push({ level: 'bad', text: describeOffline(nameOf(partition), leader) });
+  else if (isr.length < requiredIsr)
+    notes.push({
+      level: 'bad',
+      text: ['The ISR is smaller than min.insync.replicas ({0}), so writes with acks=all are refused.', minIsr],
+    });
+  const single = records.filter(
+    ({ fate, heldBy, acknowledged }) =>
+      acknowledged && heldBy.length === 1 && (fate === 'committed' || fate === 'waiting'),
+  );
+  if (single.length > 0 && replicas.length > 1) {
+    const holders = brokersPhrase([...new Set(single.flatMap(({ heldBy }) => heldBy))]);
+    notes.push({
+      level: 'warning',
+      text: ['Acknowledged, but with only one copy: {0} on {1}.', countPhrase(single.length, 'record'), holders],
+    });
+  }
+  return notes;
+}
+
+function describeLoss(lost: readonly SceneRecord[], isOffline: boolean): Phrase {
+  const distinct = (texts: readonly string[]) => [...new Set(texts)].join(', ');
+  const acks = distinct(lost.map((record) => acksText(record.acks)));
+  const loss: Phrase = [
+    isOffline
+      ? 'Acknowledged{0}, but missing on every possible leader.'
+      : 'Acknowledged{0}, but missing on the leader.',
+    acks && ` (${acks})`,
+  ];
+  const causes = distinct(lost.flatMap(({ lostBy }) => lostBy ?? []));
+  return causes === '' ? ['{0} Find the cause with kafka-lab ledger.', loss] : ['{0} Cause: {1}.', loss, causes];
+}
+
+function describeOffline(name: string, leader: number | null): Phrase {
+  return leader === null
+    ? ['{0} is offline: no replica can lead it. Clients can neither write nor read.', name]
+    : ['{0} is offline: its leader {1} is gone. Clients can neither write nor read.', name, leader];
 }
 
 type ReplicaRole = 'leader' | 'in-sync' | 'eligible' | 'out';
@@ -138,6 +208,21 @@ export function replicaRole({ leader, isr, elr }: ScenePartition, id: number): R
   if (leader === id) return 'leader';
   if (isr.includes(id)) return 'in-sync';
   return elr.includes(id) ? 'eligible' : 'out';
+}
+
+/** How far a group is behind. The cluster knows only what the group has committed, not what it has read. */
+export function describeGroupLag(
+  { lag, offsets, hasUnknownLag }: Scene['groups'][number],
+  partitions: readonly ScenePartition[],
+): Phrase {
+  if (offsets.length === 0) return ['no committed offset'];
+  const lacksOffset = ({ topic, partition, logs }: ScenePartition) =>
+    logs.some(({ startOffset, endOffset }) => endOffset > startOffset) &&
+    offsets.some((each) => each.topic === topic) &&
+    !offsets.some((each) => each.topic === topic && each.partition === partition);
+  const known: Phrase = hasUnknownLag && lag === 0 ? ['lag unknown'] : ['lag {0}', lag];
+  const count = partitions.filter(lacksOffset).length;
+  return count === 0 ? known : ['{0}, no committed offset in {1}', known, countPhrase(count, 'partition')];
 }
 
 /** Describes a KRaft controller. */
@@ -152,36 +237,4 @@ export function describeController(node: Scene['controllers'][number], isActive:
   return votes
     ? ['Controller {0} is a voter. It copies the metadata log.', id]
     : ['Controller {0} is an observer. It copies the metadata log.', id];
-}
-
-/** A short statement about the cluster's health. `level` is also the name of a CSS class. */
-export interface Finding {
-  readonly level: 'good' | 'warning' | 'bad';
-  readonly text: Phrase;
-}
-
-/** The cluster's problems, or the statement that it has none. */
-export function healthOf(scene: Scene): readonly Finding[] {
-  const { problems, lostRecords, brokers, controller, controllers, staleLeaders = [] } = scene;
-  const { offline, underMinIsr, underReplicated } = problems;
-  const findings: Finding[] = [];
-  const add = (level: Finding['level'], text: Phrase) => findings.push({ level, text });
-  const idList = (nodes: readonly { readonly id: number }[]) => nodes.map(({ id }) => id).join(', ');
-
-  const lostBrokers = brokers.filter(({ state }) => state !== 'alive');
-  if (lostBrokers.length > 0) add('warning', ['broker {0} unavailable', idList(lostBrokers)]);
-  const lostControllers = controllers.filter(
-    ({ id, process }) => process !== 'running' && !lostBrokers.some((broker) => broker.id === id),
-  );
-  if (lostControllers.length > 0) add('warning', ['controller {0} unavailable', idList(lostControllers)]);
-  if (!controller.available) add('bad', ['no controller']);
-  if (offline > 0) add('bad', ['{0} offline', offline]);
-  // A stale leader still acts as the leader, although another broker was elected.
-  const withTwoLeaders = [...new Set(staleLeaders.map(({ topic, partition }) => `${topic}-${partition}`))];
-  if (withTwoLeaders.length > 0) add('bad', ['two leaders of {0}', withTwoLeaders.slice(0, 3).join(', ')]);
-  if (lostRecords > 0) add('bad', ['{0} lost', lostRecords]);
-  // The count `underMinIsr` includes the offline partitions.
-  if (underMinIsr > offline) add('bad', ['{0} under min ISR', underMinIsr - offline]);
-  if (underReplicated > 0) add('warning', ['{0} under-replicated', underReplicated]);
-  return findings.length > 0 ? findings : [{ level: 'good', text: ['all is well'] }];
 }

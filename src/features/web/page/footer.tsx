@@ -1,12 +1,13 @@
 import { useRef } from 'preact/hooks';
 import type { ActionAnswer } from '../actions';
+import { describeBeat } from './captions';
 import { useHint } from './hints';
 import type { Playback } from './playback';
-import { clockText, eventsText, type Story } from './story';
+import { clockText, eventsText, type Shown } from './story';
 import { useTranslate } from './translation';
 
 interface TimelineProps {
-  readonly story: Story;
+  readonly shown: Shown;
   readonly playback: Playback;
   /** False for a saved film. */
   readonly isLive: boolean;
@@ -19,14 +20,11 @@ interface FooterProps extends TimelineProps {
   readonly onClose: () => void;
 }
 
-/** The last button's command, a line that explains things, and a timeline to drag or play. */
+/** The last button's command, a caption or a hint, and a timeline to drag or play. */
 export function Footer({ answer, onClose, ...timeline }: FooterProps) {
   const translate = useTranslate();
   const footer = useRef<HTMLDivElement>(null);
   const hint = useHint(footer);
-  const { story, playback } = timeline;
-  const frame = playback.isPast ? story.frames[playback.frameIndex] : undefined;
-  const pastText = frame ? `${eventsText(frame) || translate(['Nothing visible happened'])}, ${frame.why}.` : '';
   const closeAnswer = () => {
     footer.current?.querySelector<HTMLElement>('.play')?.focus();
     onClose();
@@ -46,26 +44,69 @@ export function Footer({ answer, onClose, ...timeline }: FooterProps) {
         )}
       </div>
       <div class="description">
-        <p>{translate(['Point at anything to read what it is and why. Drag the timeline to go back in time.'])}</p>
-        <output>{hint || pastText}</output>
+        <Caption {...timeline} />
+        <output>{hint}</output>
       </div>
       <Timeline {...timeline} />
     </div>
   );
 }
 
-function Timeline({ story: { frames }, playback, isLive }: TimelineProps) {
+/** What happens in the shown step. In the present, it is the last step of the latest command. */
+function Caption({ shown: { story, partitions, frameIndex }, playback: { position, hasNews, isPast } }: TimelineProps) {
   const translate = useTranslate();
-  const { frameIndex, isPast, seek, isPlaying, togglePlay } = playback;
+  const frame = position
+    ? story.frames[frameIndex]
+    : story.frames.findLast(({ beats, events }) => beats.length + events.length > 0);
+  if (!frame || !(position || hasNews))
+    return <p>{translate(['Point at anything to read what it is and why. Drag the timeline to go back in time.'])}</p>;
+  const { beats, why } = frame;
+  const index = position?.beat ?? beats.length - 1;
+  const beat = beats[index];
+  const text = beat
+    ? translate(describeBeat(beat, partitions))
+    : eventsText(frame) || translate(['Nothing visible happened']);
+  // The user knows the command that has just run. A timer explains a change of the leader or the ISR.
+  const needsCause = !beat || ['election', 'offline', 'leave'].includes(beat[0]!.kind);
+  const showsCause = needsCause && (frame.commandId === undefined || isPast);
+  return (
+    <p class={position ? 'caption playing' : 'caption'}>
+      {beats.length > 1 && <b>{`${index + 1}/${beats.length}`}</b>} {text} {showsCause && <small>({why})</small>}
+    </p>
+  );
+}
+
+function Timeline({
+  shown: {
+    story: { frames },
+  },
+  playback,
+  isLive,
+}: TimelineProps) {
+  const translate = useTranslate();
+  const { position, frameIndex, isPast, seek, step, isPlaying, togglePlay } = playback;
   const last = frames.length - 1;
   const frame = frames[frameIndex];
   const [presentLabel, returnLabel] = isLive
     ? (['● live', 'back to live'] as const)
     : (['the end', 'to the end'] as const);
+  const skipLabel = isPast ? returnLabel : 'skip';
   return (
     <div class="timeline">
+      <button type="button" class="back" onClick={() => step(-1)} aria-label={translate(['One step back'])}>
+        <Icon path="M2 1h2v10H2zM11 1v10L4 6z" />
+      </button>
       <button type="button" class="play" onClick={togglePlay} aria-label={translate([isPlaying ? 'Pause' : 'Play'])}>
-        {isPlaying ? '❚❚' : '▶'}
+        <Icon path={isPlaying ? 'M2 1h3v10H2zM7 1h3v10H7z' : 'M2 1v10l9-5z'} />
+      </button>
+      <button
+        type="button"
+        class="forward"
+        aria-disabled={!position}
+        onClick={() => step(1)}
+        aria-label={translate(['One step forward'])}
+      >
+        <Icon path="M8 1h2v10H8zM1 1v10l7-5z" />
       </button>
       <div class="track">
         <svg viewBox={`0 0 ${Math.max(1, last)} 10`} preserveAspectRatio="none" aria-hidden="true">
@@ -92,9 +133,17 @@ function Timeline({ story: { frames }, playback, isLive }: TimelineProps) {
         {frame && translate(['event at {0}', clockText(frame.timeMs)])}
       </span>
       {/* A disabled button would lose the focus. */}
-      <button type="button" class="now" aria-disabled={!isPast} onClick={() => seek(undefined)}>
-        {translate([isPast ? returnLabel : presentLabel])}
+      <button type="button" class="now" aria-disabled={!position} onClick={() => seek(undefined)}>
+        {translate([position ? skipLabel : presentLabel])}
       </button>
     </div>
+  );
+}
+
+function Icon({ path }: { readonly path: string }) {
+  return (
+    <svg class="icon" viewBox="0 0 12 12" aria-hidden="true">
+      <path d={path} />
+    </svg>
   );
 }

@@ -39,7 +39,7 @@ export function useHint(part: RefObject<HTMLElement | null>): string {
 const rowSteps: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowDown: 1 };
 const columnSteps: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
-const hintedIn = (parent: Element, selector = '[data-hint]:not(button)') => [
+const hintedIn = (parent: Element, selector = '[data-hint]:not(button, details:not([open]) > div)') => [
   ...parent.querySelectorAll<HTMLElement>(selector),
 ];
 
@@ -83,7 +83,8 @@ function neighbourOf(cell: HTMLTableCellElement, key: string): HTMLElement | und
     const cells = cellsIn(row);
     return cells[cells.indexOf(cell) + columnSteps[key]!];
   }
-  const nextRow = row.closest('table')!.rows[row.rowIndex + rowStep];
+  const rows = [...row.closest('table')!.rows].filter((each) => each.querySelector('[data-hint]'));
+  const nextRow = rows[rows.indexOf(row) + rowStep];
   const distance = ({ cellIndex }: HTMLTableCellElement) => Math.abs(cellIndex - cell.cellIndex);
   return nextRow && cellsIn(nextRow).sort((one, other) => distance(one) - distance(other))[0];
 }

@@ -1,7 +1,8 @@
 import { countPhrase, joinPhrases, type Phrase } from '../../../base/text/phrase';
 import type { Scene } from '../scene';
-import { describeController, processName } from './descriptions';
+import { describeController, describeGroupLag, processName } from './descriptions';
 import { hinted, moveThroughHints } from './hints';
+import { Legend } from './legend';
 import { type ActionHandler, type NodeButton, NodeButtons } from './nodeButtons';
 import { type Shown, type Story, withLastEvent } from './story';
 import { useTranslate } from './translation';
@@ -20,7 +21,7 @@ interface SidebarProps extends Shown {
 }
 
 /** The details beside or below the brokers: controllers, consumer groups, metadata, and the latest events. */
-export function Sidebar({ onAction, ...shown }: SidebarProps) {
+export function Sidebar({ onAction, opensMetadata, ...shown }: SidebarProps & { readonly opensMetadata: boolean }) {
   const translate = useTranslate();
   return (
     <section
@@ -33,47 +34,8 @@ export function Sidebar({ onAction, ...shown }: SidebarProps) {
       <Quorum {...shown} onAction={onAction} />
       <Groups scene={shown.scene} />
       <Events {...shown} />
-      <Metadata {...shown} />
+      <Metadata {...shown} isOpen={opensMetadata} />
     </section>
-  );
-}
-
-/** CSS draws each `<i />` as a sample of the record that it explains. */
-function Legend({ scene }: { readonly scene: Scene }) {
-  const translate = useTranslate();
-  return (
-    <p class="legend">
-      <span
-        {...hinted(translate(['The record is committed: all in-sync replicas have it, and consumers can read it.']))}
-      >
-        <i />
-        {translate(['safe'])}
-      </span>
-      <span class="waiting" {...hinted(translate(['The leader has the record, but some in-sync replicas do not.']))}>
-        <i />
-        {translate(['on its way'])}
-      </span>
-      <span class="lost" {...hinted(translate(['The producer got an acknowledgement, but the record is lost.']))}>
-        <i />
-        {translate(['lost'])}
-      </span>
-      <span
-        class="unacknowledged"
-        {...hinted(translate(['Outlined: the producer got no acknowledgement, or did not ask for one (acks=0).']))}
-      >
-        <i />
-        {translate(['not acknowledged'])}
-      </span>
-      {scene.groups.length > 0 && (
-        <span class="group-offset" {...hinted(translate(['The place where a consumer group continues to read.']))}>
-          <b aria-hidden="true">▲</b> {translate(['a group'])}
-        </span>
-      )}
-      <span class="watermark" {...hinted(translate(['The high watermark: consumers can read up to here.']))}>
-        <i />
-        {translate(['high watermark'])}
-      </span>
-    </p>
   );
 }
 
@@ -131,7 +93,7 @@ function controllerButton({ id, process }: Scene['controllers'][number]): NodeBu
   return { label: [verb], action: { name: `${verb}-controller`, id }, hint: `kafka-lab controller ${verb} ${id}` };
 }
 
-function Groups({ scene: { groups } }: { readonly scene: Scene }) {
+function Groups({ scene: { groups, partitions } }: { readonly scene: Scene }) {
   const translate = useTranslate();
   if (groups.length === 0) return null;
   return (
@@ -140,9 +102,7 @@ function Groups({ scene: { groups } }: { readonly scene: Scene }) {
       {groups.slice(0, maxGroups).map((each) => (
         <p key={each.group} {...hinted(translate(groupPhrase(each)))}>
           <strong>{each.group}</strong> {each.state},{' '}
-          <span class={each.lag > 0 ? 'lag' : ''}>
-            {translate(each.lag === 0 ? ['has read all'] : ['{0} behind', each.lag])}
-          </span>
+          <span class={each.lag > 0 ? 'lag' : ''}>{translate(describeGroupLag(each, partitions))}</span>
         </p>
       ))}
     </section>
@@ -167,34 +127,32 @@ function groupPhrase({ group, state, members, coordinator, place, offsets }: Sce
 }
 
 /** The stored metadata: ZooKeeper's znodes, or the log of the KRaft quorum. */
-function Metadata({ scene: { znodes }, story, frameIndex }: Shown) {
+function Metadata({ scene: { znodes }, story, frameIndex, isOpen }: Shown & { readonly isOpen: boolean }) {
   const translate = useTranslate();
   if (znodes.length > 0)
     return (
-      <section class="tree">
-        <h2 {...hinted(translate([zooKeeperHint]))}>ZooKeeper</h2>
+      <details class="tree" open={isOpen}>
+        <summary data-hint={translate([zooKeeperHint])}>ZooKeeper</summary>
         {znodes.slice(0, maxZnodes).map(({ path, data }) => (
           <div key={path} {...hinted(`${path} = ${data}`)}>
             {path.replace(/^\/brokers/, '')} <small>{data}</small>
           </div>
         ))}
-      </section>
+      </details>
     );
   const records: Story['frames'][number]['metadata'][number][] = [];
   for (let index = frameIndex; index >= 0 && records.length < maxMetadataRecords; index--)
     records.unshift(...(story.frames[index]?.metadata ?? []));
   if (records.length === 0) return null;
   return (
-    <section class="records">
-      <h2
-        {...hinted(
-          translate([
-            'The controllers write every decision into this log, and the brokers read it (__cluster_metadata).',
-          ]),
-        )}
+    <details class="records" open={isOpen}>
+      <summary
+        data-hint={translate([
+          'The controllers write every decision into this log, and the brokers read it (__cluster_metadata).',
+        ])}
       >
         {translate(['Metadata log'])}
-      </h2>
+      </summary>
       {records.slice(-maxMetadataRecords).map(({ offset, type, fields }) => {
         const text = Object.entries(fields)
           .map(([name, value]) => `${name}=${Array.isArray(value) ? `[${value.join()}]` : value}`)
@@ -205,7 +163,7 @@ function Metadata({ scene: { znodes }, story, frameIndex }: Shown) {
           </div>
         );
       })}
-    </section>
+    </details>
   );
 }
 

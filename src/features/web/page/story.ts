@@ -2,6 +2,7 @@ import type { Phrase } from '../../../base/text/phrase';
 import type { PictureUpdate, Present } from '../feed';
 import type { FilmPart, Frame } from '../film';
 import type { Scene, ScenePartition } from '../scene';
+import type { Beat, TruncationStep } from '../step';
 
 /** The history of the cluster, as far as the picture has received it. */
 export interface Story {
@@ -11,6 +12,10 @@ export interface Story {
   readonly frames: readonly Frame[];
   /** Grows whenever the history begins again, as after an undo or in another lab. */
   readonly generation: number;
+  /** The number of old frames that are no longer in `frames`. */
+  readonly droppedFrames: number;
+  /** The frames have reached the present. False while the history is loading. */
+  readonly isComplete: boolean;
 }
 
 /** All that the picture knows about the cluster. `present` is undefined until the first update. */
@@ -25,6 +30,11 @@ export interface Shown {
   readonly story: Story;
   /** The index of the scene's frame in `story.frames`. */
   readonly frameIndex: number;
+  /** The partitions after `beat`. Those of `scene` are the result of all beats of the frame. */
+  readonly partitions: readonly ScenePartition[];
+  /** The steps that happen now. Empty in the present. */
+  readonly beat: Beat;
+  readonly truncations: readonly TruncationStep[];
 }
 
 /** Maximum number of frames. The picture drops older ones. */
@@ -32,7 +42,7 @@ const maxFrames = 3000;
 const maxEventsInText = 2;
 
 /** The state before the first update. */
-export const nothingReceived: Received = { present: undefined, story: { partitions: [], frames: [], generation: 0 } };
+export const nothingReceived: Received = { present: undefined, story: emptied({ generation: -1 }) };
 
 /** Adds an update of the feed. */
 export function withUpdate({ present, story }: Received, { name, data }: PictureUpdate): Received {
@@ -40,16 +50,18 @@ export function withUpdate({ present, story }: Received, { name, data }: Picture
   return { present: data, story: data.kind === 'cluster' ? story : emptied(story) };
 }
 
-function emptied({ generation }: Story): Story {
-  return { partitions: [], frames: [], generation: generation + 1 };
+function emptied({ generation }: Pick<Story, 'generation'>): Story {
+  return { partitions: [], frames: [], generation: generation + 1, droppedFrames: 0, isComplete: false };
 }
 
 function withNextPart(story: Story, part: FilmPart): Story {
-  const { partitions, frames, generation } = part.isFirst ? emptied(story) : story;
+  const { partitions, frames, generation, droppedFrames } = part.isFirst ? emptied(story) : story;
   return {
     partitions: [...partitions, ...part.partitions],
     frames: [...frames, ...part.frames].slice(-maxFrames),
     generation,
+    droppedFrames: droppedFrames + Math.max(0, frames.length + part.frames.length - maxFrames),
+    isComplete: part.isLast,
   };
 }
 

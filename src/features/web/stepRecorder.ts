@@ -1,0 +1,55 @@
+import type { ClusterRecord } from '../../sim/model/records';
+import { beatsOf, isStepRecord, type StepRecord, stepsOf } from './historySteps';
+import type { ScenePartition } from './scene';
+import { type Beat, nameOf, type TruncationStep, withTruncations } from './step';
+
+/** A command or timer with more records or beats is too long to watch. The picture shows only its result. */
+const maxRecords = 1000;
+const maxBeats = 24;
+const maxTruncations = 24;
+
+/** Collects the records of one command or timer while the history is replayed, and turns them into steps. */
+export class StepRecorder {
+  /** The latest truncation of each replica so far. */
+  truncations: readonly TruncationStep[] = [];
+  /** The names of the shown topics, by topic id. */
+  private readonly topicNames = new Map<string, string>();
+  private readonly recordsByPartition = new Map<string, StepRecord[]>();
+  private recordCount = 0;
+  private previous: readonly ScenePartition[] = [];
+
+  constructor(private readonly hasTopic: (name: string) => boolean) {}
+
+  add(record: ClusterRecord): void {
+    if (record.type === 'TopicRecord' && this.hasTopic(record.name)) this.topicNames.set(record.topicId, record.name);
+    if (record.type === 'RemoveTopicRecord') {
+      this.topicNames.delete(record.topicId);
+      this.truncations = this.truncations.filter(({ partition }) => partition.replace(/-\d+$/, '') !== record.name);
+    }
+    if (!isStepRecord(record)) return;
+    const topic = this.topicNames.get(record.topicId);
+    if (topic === undefined || ++this.recordCount > maxRecords) return;
+    const name = `${topic}-${record.partitionId}`;
+    const records = this.recordsByPartition.get(name);
+    if (records) records.push(record);
+    else this.recordsByPartition.set(name, [record]);
+  }
+
+  /** Ends a command or timer, and returns what it did. @param partitions the shown partitions after it */
+  finish(partitions: readonly ScenePartition[]): readonly Beat[] {
+    const steps = this.recordCount > 0 && this.recordCount <= maxRecords ? this.stepsByPartition(partitions) : [];
+    this.previous = partitions;
+    this.recordsByPartition.clear();
+    this.recordCount = 0;
+    this.truncations = withTruncations(this.truncations, steps.flat()).slice(-maxTruncations);
+    const beats = beatsOf(steps);
+    return beats.length <= maxBeats ? beats : [];
+  }
+
+  private stepsByPartition(partitions: readonly ScenePartition[]) {
+    const before = new Map(this.previous.map((partition) => [nameOf(partition), partition]));
+    return partitions.map((after) =>
+      stepsOf(before.get(nameOf(after)), this.recordsByPartition.get(nameOf(after)) ?? [], after),
+    );
+  }
+}

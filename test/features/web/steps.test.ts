@@ -1,0 +1,190 @@
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { english } from '../../../src/base/text/phrase';
+import { Film } from '../../../src/features/web/film';
+import { beatsOf } from '../../../src/features/web/historySteps';
+import { describeBeat } from '../../../src/features/web/page/captions';
+import { describeGroupLag, describeRecord, partitionNotes } from '../../../src/features/web/page/descriptions';
+import { healthOf } from '../../../src/features/web/page/health';
+import { beatsToPlay, neighbourOf, shownAt } from '../../../src/features/web/page/position';
+import { nothingReceived, type Shown, sceneAt, withUpdate } from '../../../src/features/web/page/story';
+import { sceneOf } from '../../../src/features/web/scene';
+import type { Step } from '../../../src/features/web/step';
+import { LogTail } from '../../../src/sim/nodeLogs/logTail';
+import { projectFolder } from '../../process/sandbox';
+import { Console } from '../../property/console';
+
+const servers = '--bootstrap-server localhost:9092';
+let console: Console;
+
+async function run(...commands: readonly string[]): Promise<void> {
+  for (const command of commands) expect((await console.run(command)).exitCode, command).toBe(0);
+}
+
+const create = (options: string) =>
+  run(`kafka-topics ${servers} --create --topic orders --replica-assignment ${options}`);
+const present = () => console.withSession((session) => session.read((view) => sceneOf(view)));
+const notes = () => partitionNotes(present().partitions[0]!).map(({ text }) => english(text));
+const health = () => healthOf(present()).map(({ text }) => english(text));
+
+function readStory() {
+  const film = new Film(undefined, english, new LogTail(projectFolder));
+  const data = console.withSession((session) => session.read((view) => film.framesSinceLastCall(view)));
+  film.close();
+  return withUpdate(nothingReceived, { name: 'past', data }).story;
+}
+
+/** Runs commands, and returns what the picture draws for each of their beats. */
+async function played(...commands: readonly string[]): Promise<readonly Shown[]> {
+  const firstNewFrame = readStory().frames.length;
+  for (const command of commands) await console.run(command);
+  const story = readStory();
+  const shown: Shown[] = [];
+  for (let at = beatsToPlay(story, firstNewFrame); at; at = neighbourOf(story, at, 1)) shown.push(shownAt(story, at));
+  return shown.filter(({ beat }) => beat.length > 0);
+}
+
+const kinds = (shown: readonly Shown[]) => shown.map(({ beat }) => `${beat[0]!.kind} ${beat[0]!.broker}`);
+const caption = ({ beat, partitions }: Shown) => english(describeBeat(beat, partitions));
+
+beforeEach(async () => {
+  console = new Console();
+  await run('kafka-lab init --seed 7 --profile 4.3-kraft');
+});
+afterEach(() => console.remove());
+
+describe('the steps of a command', () => {
+  test('show a write with acks=all: the fetches, the high watermark, and then the acknowledgement', async () => {
+    await create('1:2:3');
+    const shown = await played('kafka-lab produce orders tea --acks all');
+    expect(kinds(shown)).toEqual(['write 1', 'fetch 2', 'fetch 3', 'watermark 1', 'acknowledgement 1']);
+    const states = shown.map(({ partitions: [partition] }) => {
+      const { heldBy, fate, acknowledged } = partition!.records[0]!;
+      return [heldBy.join(), fate, acknowledged, partition!.logs[0]!.highWatermark];
+    });
+    expect(states).toEqual([
+      ['1', 'waiting', false, 0],
+      ['1,2', 'waiting', false, 0],
+      ['1,2,3', 'waiting', false, 0],
+      ['1,2,3', 'committed', false, 1],
+      ['1,2,3', 'committed', true, 1],
+    ]);
+    expect(caption(shown[0]!)).toBe('The leader, broker 1, writes "tea" at offset 0 (acks=all).');
+  });
+
+  test('show that acks=1 waits for no follower, and that acks=0 gets no acknowledgement', async () => {
+    await create('1:2');
+    expect(kinds(await played('kafka-lab produce orders a --acks 1', 'kafka-lab produce orders b --acks 0'))).toEqual([
+      ...['write 1', 'acknowledgement 1', 'fetch 2', 'watermark 1'],
+      ...['write 1', 'fetch 2', 'watermark 1'],
+    ]);
+  });
+
+  test('show that acks=all waits until a slow follower has left the ISR, and a refused write', async () => {
+    await create('1:2:3 --config min.insync.replicas=2');
+    await run('kafka-lab fault slow-follower 3');
+    const waited = await played('kafka-lab produce orders one --acks all');
+    expect(kinds(waited)).toEqual(['write 1', 'fetch 2', 'leave 3', 'watermark 1', 'acknowledgement 1']);
+    const refused = await played('kafka-lab broker stop 2', 'kafka-lab produce orders two --acks all');
+    expect(kinds(refused)).toEqual(['leave 2', 'refusal 1']);
+    expect(notes()).toEqual(['The ISR is smaller than min.insync.replicas (2), so writes with acks=all are refused.']);
+  });
+
+  test('show an unclean election and the truncation, and the result names the lost record and its cause', async () => {
+    await create('2:3');
+    await run('kafka-lab produce orders one', 'kafka-lab broker stop 3', 'kafka-lab produce orders two --acks all');
+    expect(notes()).toEqual(['Acknowledged, but with only one copy: 1 record on broker 2.']);
+    const shown = await played(
+      'kafka-lab broker stop 2',
+      'kafka-lab broker start 3',
+      `kafka-leader-election ${servers} --election-type unclean --topic orders --partition 0`,
+      'kafka-lab broker start 2',
+    );
+    expect(kinds(shown)).toEqual(['offline 2', 'election 3', 'truncation 2', 'join 2']);
+    expect(caption(shown[1]!)).toMatch(/^Unclean election: broker 3/);
+    expect(caption(shown[2]!)).toContain('truncates its log at offset 1. It removes "two"');
+    expect(shown.map(({ truncations }) => truncations.map(({ from }) => from))).toEqual([[], [], [1], [1]]);
+    expect(notes()).toEqual([
+      'Acknowledged (acks=all), but missing on the leader. Cause: unclean election of broker 3.',
+    ]);
+    // A saved film has only frames.
+    const story = readStory();
+    expect(sceneAt(story, story.frames.length - 1)!.partitions).toEqual(present().partitions);
+  });
+
+  test('show the elections of several partitions together', async () => {
+    await create('1:2,1:3,2:1');
+    const shown = await played('kafka-lab broker stop 1');
+    expect(shown.map(({ beat }) => beat.map(({ kind, partition }) => `${kind} ${partition}`))).toEqual([
+      ['election orders-0', 'election orders-1'],
+      ['leave orders-2'],
+    ]);
+  });
+
+  test('keep the order within each partition when they are combined', () => {
+    const steps = (partition: string, ...names: string[]) => names.map((kind) => ({ partition, kind }) as Step);
+    const beats = beatsOf([steps('a', 'write', 'watermark'), [], steps('b', 'write', 'fetch', 'watermark')]);
+    expect(beats.map((beat) => beat.map(({ partition, kind }) => `${partition} ${kind}`))).toEqual([
+      ['a write', 'b write'],
+      ['b fetch'],
+      ['a watermark', 'b watermark'],
+    ]);
+  });
+
+  test('are played only for the last commands if many arrive at once', async () => {
+    await create('1:2:3');
+    const shown = await played(
+      ...Array.from({ length: 8 }, (_, index) => `kafka-lab produce orders r${index} --acks all`),
+    );
+    expect(shown).toHaveLength(20);
+    expect(caption(shown[0]!)).toContain('"r4"');
+  });
+});
+
+describe('the picture of the present', () => {
+  test.each([
+    ['kafka-lab fault slow-follower 3', 'broker 3 is behind'],
+    ['kafka-lab broker kill 3', 'broker 3 unavailable'],
+    ['kafka-lab fault cut 1 3', 'broker 3 is behind'],
+  ])('says how far a follower is behind after %s, and when it leaves the ISR', async (fault, problem) => {
+    await create('1:2:3');
+    await run(fault, 'kafka-lab produce orders one --acks 1', 'kafka-lab produce orders two --acks 1');
+    const { nowMs, partitions } = present();
+    expect(partitions[0]!.lags).toMatchObject([{ broker: 3, records: 2 }]);
+    expect(health()).toEqual([problem]);
+    await run(`kafka-lab clock advance ${partitions[0]!.lags[0]!.leavesIsrAtMs! - nowMs - 1}ms`);
+    expect(present().partitions[0]!.isr).toContain(3);
+    await run('kafka-lab clock advance 1ms');
+    expect(present().partitions[0]).toMatchObject({ isr: [1, 2], lags: [{ broker: 3, records: 2 }] });
+    expect(present().partitions[0]!.lags[0]).not.toHaveProperty('leavesIsrAtMs');
+  });
+
+  test('does not say that all is well while a fault waits for the next write', async () => {
+    await create('1:2:3');
+    expect(health()).toEqual(['all is well']);
+    await run('kafka-lab fault slow-follower 3');
+    expect(health()).toEqual(['a fault is active']);
+  });
+
+  test('names a record by its key and value', async () => {
+    await create('1');
+    await console.run(`kafka-console-producer ${servers} --topic orders --reader-property parse.key=true`, 'ann\t1\n');
+    expect(english(describeRecord(present().partitions[0]!.records[0]!))).toMatch(/^Record 0 "ann:1", acknowledged/);
+  });
+
+  test('reports a lag only if it knows the lag, as status does', async () => {
+    await create('2');
+    const consume = `kafka-console-consumer ${servers} --topic orders --from-beginning --max-messages 2 --group`;
+    await run(
+      'kafka-lab produce orders a b c',
+      `${consume} g`,
+      `${consume} h --command-property enable.auto.commit=false`,
+    );
+    const lags = () => present().groups.map((group) => english(describeGroupLag(group, present().partitions)));
+    const statusLags = async () => (await console.run('kafka-lab status')).out.match(/(?<=^[gh] .* )\S+$/gm);
+    expect(lags()).toEqual(['lag 1', 'no committed offset']);
+    expect(await statusLags()).toEqual(['1', '-']);
+    await run('kafka-lab broker stop 2');
+    expect(lags()).toEqual(['lag unknown', 'no committed offset']);
+    expect(await statusLags()).toEqual(['-', '-']);
+  });
+});
