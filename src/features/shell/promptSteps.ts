@@ -8,6 +8,7 @@ import { pathExists } from '../../storage/store/clusterFile';
 import type { CliContext } from '../command/context';
 import { localized } from '../command/language';
 import { evaluateCheck } from '../labs/checks/check';
+import { hasCommandsAfter } from '../labs/endOfStep';
 import { LabAttempt } from '../labs/labAttempt';
 import { toolCall } from './toolCall';
 
@@ -25,9 +26,9 @@ export async function readCommand(context: CliContext, prompt: Prompt): Promise<
   return readFullCommand(answer.line.trim().replace(/^\$ +/, ''), prompt);
 }
 
-/** Runs `kafka-lab lab check` if the last command has finished the lab's step. */
-export async function checkFinishedStep(context: CliContext): Promise<void> {
-  if (isStepJustDone(context)) await context.runAttached('kafka-lab', ['lab', 'check']);
+/** Runs `kafka-lab lab check` if the typed line has finished the lab's step. */
+export async function checkFinishedStep(context: CliContext, line = ''): Promise<void> {
+  if (isStepJustDone(context, line)) await context.runAttached('kafka-lab', ['lab', 'check']);
 }
 
 /** Reads the further lines of an incomplete command. Returns the whole command, or '' if the user cancels. */
@@ -81,9 +82,10 @@ export function activeAttempt(context: CliContext): LabAttempt | undefined {
 }
 
 /** Whether the lab's current step has checks that all pass and no open question, but is not marked as done yet. */
-function isStepJustDone(context: CliContext): boolean {
+function isStepJustDone(context: CliContext, line: string): boolean {
   const attempt = activeAttempt(context);
   if (!attempt || attempt.unansweredQuestion || attempt.stepProgress.doneMs !== null) return false;
+  if (hasCommandsAfter(line, attempt.step, attempt.progress)) return false;
   const { checks } = attempt.step;
   return checks.length > 0 && attempt.read((view) => checks.every((check) => evaluateCheck(view, check).passed));
 }

@@ -118,7 +118,7 @@ export class PromptLoop {
     if (!isDone) session.exitCode = link.signal.aborted ? interruptedExitCode : 1;
     this.sendPlace();
     link.forgetInterrupt();
-    await this.inProcess(async (streams) => checkFinishedStep(await cliContext([], streams, [])));
+    await this.inProcess(async (streams) => checkFinishedStep(await cliContext([], streams, []), line));
     link.send({ type: 'commandEnd', end: { line, exitCode: session.exitCode } });
     if (session.hasExited) link.send({ type: 'exit' });
     session.hasExited = false;
