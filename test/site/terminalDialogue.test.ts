@@ -169,7 +169,6 @@ describe('input of a command', () => {
     expect(await session.rows()).toEqual(['Which?', '|> a', '  b']);
     session.dialogue.type(down.repeat(3));
     expect(await session.rows()).toEqual(['  b', '  c', '|> d']);
-    expect(session.dialogue.answer('X')).toBe(false);
     session.dialogue.type('\r');
     expect(session.replies).toEqual([{ line: 'D' }]);
   });

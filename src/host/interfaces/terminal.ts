@@ -57,6 +57,8 @@ export interface Terminal {
   readonly columns: number | undefined;
   /** A typed input ends with Ctrl-Z and Enter, not with Ctrl-D. */
   readonly endsInputWithCtrlZ?: boolean;
+  /** The page's guide is beside the terminal. It shows the current lab, drill or exam. */
+  readonly hasGuide?: boolean;
   /** Shows the prompt and reads a line; undefined at the end of input. */
   readLine(prompt: string, meanwhile?: RepeatedWork): Promise<string | undefined>;
   /** Waits for a key. Returns 'end' for q, Escape, Ctrl-C and Ctrl-D, and 'on' (continue) for other keys. */

@@ -8,6 +8,7 @@ export const siteSentences = {
   Picture: '그림',
   Terminal: '터미널',
   'Height of the terminal': '터미널 높이',
+  'Width of the guide': '안내 너비',
   'Go to the guide': '안내로 이동',
   'Go to the terminal': '터미널로 이동',
   'A simulated cluster. Nothing leaves this browser.':
@@ -18,12 +19,6 @@ export const siteSentences = {
   Labs: '실습',
   Drills: '훈련',
   'A Kafka cluster that you may break': '마음껏 망가뜨려 보는 Kafka 클러스터',
-  "Simulated brokers run in this tab. Kafka's own commands work here, and print what the real ones print.":
-    '이 탭에서 브로커를 시뮬레이션합니다. Kafka 명령을 그대로 입력하면 실제 도구와 똑같이 출력합니다.',
-  'Ask the cluster about its topics. Click the command, then press Enter:':
-    '토픽을 조회해 보세요. 명령을 클릭한 뒤 Enter를 누르면 됩니다:',
-  'Now stop a broker, and watch the picture. Another broker takes over its partition:':
-    '이제 브로커 하나를 종료하고 그림을 보세요. 다른 브로커가 리더를 넘겨받습니다:',
   'This cluster is yours, so try what you like. This command shows its state:':
     '내 클러스터에서 무엇이든 해 보세요. 현재 상태는 이 명령으로 봅니다:',
   'You have no cluster of your own. Create one:': '내 클러스터가 없습니다. 이 명령으로 만드세요:',
@@ -35,6 +30,55 @@ export const siteSentences = {
   'The labs of the core path guide you step by step, and check your work.':
     '핵심 코스의 실습이 한 단계씩 안내하고 결과를 검사합니다.',
   'Put this command at the prompt': '이 명령을 프롬프트에 입력',
+
+  // The story of the first visit.
+  'Lose a record in one minute': '1분 만에 레코드 유실해 보기',
+  'Three simulated Kafka brokers run in this tab.': '이 탭에서 Kafka 브로커 세 대를 시뮬레이션합니다.',
+  'Broker 1 is the leader, and two followers copy its records.':
+    '브로커 1이 리더이고, 팔로워 두 대가 레코드를 복제합니다.',
+  'Slow the followers down, and write the record `paid`.': '팔로워를 느리게 만들고 `paid` 레코드를 써 보세요.',
+  'With `acks=1`, the producer waits only for the leader.': '`acks=1`이면 프로듀서는 리더만 기다립니다.',
+  'Write the record': '레코드 쓰기',
+  'Acknowledged, but on one broker': '성공 응답을 받았지만 브로커 한 대에만 있습니다',
+  'The leader has acknowledged `paid`, so the producer no longer keeps it.':
+    '리더가 성공 응답을 보냈으므로 프로듀서는 `paid`를 더 보관하지 않습니다.',
+  'But look at the picture: only broker 1 has it.': '그런데 그림을 보면 이 레코드는 브로커 1에만 있습니다.',
+  'Kill the leader': '리더 강제 종료',
+  'The record is lost': '레코드가 유실되었습니다',
+  'Broker 2 is the new leader, and it never copied `paid`.': '새 리더인 브로커 2는 `paid`를 복제하지 못했습니다.',
+  'The record is still on the disk of broker 1.': '브로커 1의 디스크에는 아직 남아 있습니다.',
+  'Does that help?': '되살릴 수 있을까요?',
+  'Bring broker 1 back': '브로커 1 다시 시작',
+  'Two settings prevent this': '설정 두 개로 막을 수 있습니다',
+  'It did not help.': '되살리지 못했습니다.',
+  'Broker 1 follows the new leader, so it deleted `paid`.':
+    '브로커 1은 새 리더의 로그에 맞추느라 `paid`를 삭제했습니다.',
+  'The first setting is `min.insync.replicas=2`: at least two brokers must be in sync.':
+    '첫 번째 설정은 `min.insync.replicas=2`입니다. 동기화된 브로커가 두 대 이상이어야 한다는 뜻입니다.',
+  'Change the setting': '설정 변경',
+  'The same accident again': '같은 장애를 한 번 더',
+  'The second setting is `acks=all`: the producer waits for all brokers that are in sync (the ISR).':
+    '두 번째 설정은 `acks=all`입니다. 프로듀서가 동기화된 브로커(ISR)를 모두 기다립니다.',
+  'Slow the followers down again, and write the record `shipped`.':
+    '팔로워를 다시 느리게 만들고 `shipped` 레코드를 써 보세요.',
+  'This time, no acknowledgement': '이번에는 성공 응답이 없습니다',
+  'The slow followers left the ISR, and one broker is not enough.':
+    '느린 팔로워가 ISR에서 빠졌고, 브로커 한 대로는 부족합니다.',
+  'So the producer got an error.': '그래서 프로듀서는 오류를 받았습니다.',
+  'It knows that it must send `shipped` again.': '`shipped`를 다시 보내야 한다는 것을 프로듀서가 압니다.',
+  'The producer still has the record': '레코드는 아직 프로듀서에 있습니다',
+  'Broker 3 is the new leader.': '브로커 3이 새 리더입니다.',
+  'It does not have `shipped`, but Kafka never acknowledged that record.':
+    '이 브로커에는 `shipped`가 없지만, Kafka가 성공 응답을 보낸 적도 없습니다.',
+  'Repair the brokers, and send it again.': '브로커를 복구하고 다시 보내세요.',
+  'Send the record again': '레코드 다시 보내기',
+  'One record lost, one saved': '첫 레코드는 유실했지만 다음 레코드는 지켰습니다',
+  'All three brokers have `shipped`.': '이제 `shipped`는 브로커 세 대에 모두 있습니다.',
+  'With `acks=all` and `min.insync.replicas=2`, a record is on at least two brokers before Kafka acknowledges it.':
+    '`acks=all`과 `min.insync.replicas=2`를 함께 쓰면 Kafka는 레코드가 두 대 이상에 저장된 뒤에만 성공 응답을 보냅니다.',
+  'The labs explain each part.': '자세한 원리는 실습에서 배웁니다.',
+  'Start lab 1': '실습 1 시작',
+  'Skip to lab 1': '건너뛰고 실습 1 시작',
 
   // The lists of labs and drills.
   'Core path': '핵심 코스',
@@ -55,6 +99,10 @@ export const siteSentences = {
   // A lab.
   'This lab needs the installed kafka-lab to open ports. Here you can only follow its solutions.':
     '브라우저는 포트를 열 수 없어서 이 실습에는 kafka-lab 설치가 필요합니다. 여기서는 해답만 따라 해 볼 수 있습니다.',
+  'The guide shows this step.': '이 단계는 안내 창에 있습니다.',
+  'The guide shows the hint.': '힌트는 안내 창에 있습니다.',
+  'The guide shows the solution.': '해답은 안내 창에 있습니다.',
+  'The guide shows the question.': '질문은 안내 창에 있습니다.',
   'What the previous step showed': '이전 단계 정리',
   'Go to the question': '질문으로 이동',
   Answer: '답하기',

@@ -170,7 +170,7 @@ export function solution(context: CliContext, { format }: FormatOption): Promise
     attempt.markSolutionSeen();
     // If the step has no solution section, the commands in its text (its console blocks) are the solution.
     const parts = step.solution ?? step.parts.filter(({ kind }) => kind === 'console');
-    if (format !== 'json') return printer.printSection(['Solution'], parts);
+    if (format !== 'json') return printer.printSolution(parts);
     const commands = solutionOf(step, progress);
     return printEnvelope(context.print, 'lab-solution', { step: step.number, text: textOf(parts), commands });
   });
@@ -180,7 +180,9 @@ export function solution(context: CliContext, { format }: FormatOption): Promise
 export function answer(context: CliContext, words: readonly string[], { format }: FormatOption): Promise<void> {
   return withActiveLab(context, async ({ attempt, printer }) => {
     if (words.length === 0 && attempt.unansweredQuestion && context.isInteractive && format !== 'json')
-      return askOpenQuestion(context, { attempt, printer });
+      return printer.isBesideGuide
+        ? printer.print(['The guide shows the question.'])
+        : askOpenQuestion(context, { attempt, printer });
     const question = attempt.unansweredQuestion;
     if (words.length === 0)
       throw new LabError(['Add your answer: kafka-lab lab answer {0}', answerPlaceholder(question)]);
@@ -216,7 +218,7 @@ export function quit(context: CliContext, { format }: FormatOption): void {
 /** Asks the learner the open question, if the command runs on a terminal. */
 export async function askOpenQuestion(context: CliContext, { attempt, printer }: LabContext): Promise<void> {
   const question = attempt.unansweredQuestion;
-  if (!question || !context.isInteractive) return;
+  if (!question || !context.isInteractive || printer.isBesideGuide) return;
   const input = await askQuestion(context, question, printer.answerPrompt(question), printer.translate);
   if (input === undefined)
     return printer.print(['The question stays open. Answer it when you like: kafka-lab lab answer']);

@@ -6,6 +6,7 @@ import type { Paint } from '../../../base/text/paint';
 import type { Phrase, Translator } from '../../../base/text/phrase';
 import { fittedOutput } from '../../../base/text/tabs';
 import type { CliContext } from '../../command/context';
+import { isBesideGuide } from '../../command/guide';
 import { ShownCommands } from '../../command/shownCommands';
 import { isRightChoice } from '../answers';
 import { checkResultText } from '../checks/check';
@@ -27,6 +28,8 @@ export class LabPrinter {
   readonly translate: Translator;
   private readonly columns: number;
   private readonly shown = new ShownCommands();
+  /** In the page, the guide shows the lab's text and asks its questions. The terminal gets only results. */
+  readonly isBesideGuide: boolean;
 
   constructor(
     private readonly context: CliContext,
@@ -34,6 +37,7 @@ export class LabPrinter {
     private readonly attempt: LabAttempt,
   ) {
     this.translate = translatorFor(attempt.progress.language);
+    this.isBesideGuide = isBesideGuide(context);
     this.columns = Math.max(minColumns, Math.min(maxColumns, context.columns || maxColumns));
   }
 
@@ -58,15 +62,14 @@ export class LabPrinter {
     const { attempt, translate, paint } = this;
     const { step, lab } = attempt;
     this.shown.allowNoteAgain();
-    this.print(
-      '',
+    const heading =
       paint.heading(`${step.number}. ${step.title}`) +
-        paint.faint(`  (${translate(['step {0} of {1}', step.number, lab.steps.length])})`),
-      '',
-    );
+      paint.faint(`  (${translate(['step {0} of {1}', step.number, lab.steps.length])})`);
+    if (this.isBesideGuide) return this.print(heading, paint.faint(translate(['The guide shows this step.'])));
+    this.print('', heading, '');
     const question = attempt.unansweredQuestion;
     this.printParts(question ? step.parts.slice(0, step.parts.indexOf(question) + 1) : step.parts);
-    this.printNextAction();
+    return this.printNextAction();
   }
 
   /** Repeats the learner's answer. A choice is graded now. Any other answer is graded when the step is done. */
@@ -108,7 +111,7 @@ export class LabPrinter {
       parts.indexOf(question) + 1,
       nextQuestion ? parts.indexOf(nextQuestion) + 1 : parts.length,
     );
-    if (rest[0]?.kind === 'console') this.print(['Now try it:'], '');
+    if (rest[0]?.kind === 'console' && !this.isBesideGuide) this.print(['Now try it:'], '');
     this.printParts(rest);
     if (nextQuestion || checks.length > 0 || rest.some(({ kind }) => kind === 'console')) return this.printNextAction();
     const result = await attempt.check();
@@ -142,7 +145,8 @@ export class LabPrinter {
       else this.print(['The step is not done yet. Stuck? kafka-lab lab hint']);
       return;
     }
-    for (const { givenAnswer, isRight, rightAnswer } of answerResults)
+    const isStepInGuide = this.isBesideGuide && step === attempt.step;
+    for (const { givenAnswer, isRight, rightAnswer } of isStepInGuide ? [] : answerResults)
       this.print(
         `${translate(['You said "{0}".', withoutBackticksAndFullStop(givenAnswer)])} ` +
           (isRight
@@ -187,8 +191,14 @@ export class LabPrinter {
   }
 
   printHint({ parts }: Hint): void {
+    if (this.isBesideGuide) return this.print(['The guide shows the hint.']);
     this.printSection(['Hint'], parts);
-    this.print('');
+    return this.print('');
+  }
+
+  printSolution(parts: readonly Part[]): void {
+    if (this.isBesideGuide) this.print(['The guide shows the solution.']);
+    else this.printSection(['Solution'], parts);
   }
 
   /** Prints commands that kafka-lab has run. The learner does not type them. */
@@ -232,7 +242,7 @@ export class LabPrinter {
       this.print(['The labs follow the order of kafka-lab lab list, not their numbers.']);
   }
 
-  printSection(title: Phrase, parts: readonly Part[]): void {
+  private printSection(title: Phrase, parts: readonly Part[]): void {
     this.print(this.paint.heading(this.translate(title)));
     this.printParts(parts);
   }
@@ -242,12 +252,13 @@ export class LabPrinter {
   }
 
   private printParagraph(parts: readonly Part[]): void {
-    if (parts.length === 0) return;
+    if (parts.length === 0 || this.isBesideGuide) return;
     this.print('');
     this.printParts(parts);
   }
 
   private printParts(parts: readonly Part[]): void {
+    if (this.isBesideGuide) return;
     for (const [index, part] of parts.entries()) {
       if (index > 0) this.print('');
       const lines = this.linesOf(part);
@@ -306,6 +317,7 @@ export class LabPrinter {
   }
 
   private printNextAction(): void {
+    if (this.isBesideGuide) return;
     const { attempt, paint } = this;
     const faint = (phrase: Phrase) => this.print(paint.faint(this.translate(phrase)));
     const question = attempt.unansweredQuestion;

@@ -98,19 +98,6 @@ export class Dialogue {
     return this.commands.splice(0);
   }
 
-  /** Answers an open question with a text, or with the choice that has this value. Returns whether it could. */
-  answer(value: string): boolean {
-    const { open } = this;
-    if (open?.reading.kind === 'question') {
-      open.editor.replace(plainText(value).replaceAll('\n', ' '));
-      this.submit(open);
-      return true;
-    }
-    if (open?.reading.kind !== 'menu' || !open.reading.choices.some((each) => each.value === value)) return false;
-    this.reply({ line: value });
-    return true;
-  }
-
   /** Asks for a new prompt in place of the present one, whose text may be out of date. */
   renewPrompt(): void {
     if (this.open?.reading.kind !== 'command') return;

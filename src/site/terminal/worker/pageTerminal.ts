@@ -15,6 +15,8 @@ const endingKeys: ReadonlySet<string> = new Set(['q', 'escape', 'ctrl-d']);
 
 /** The host's terminal for the processes of one terminal in the page. */
 export class PageTerminal implements Terminal {
+  readonly hasGuide = true;
+
   constructor(private readonly link: PageLink) {}
 
   get columns(): number {
