@@ -39,7 +39,7 @@ const typeIntoPage = async (line) => {
 // Step 3 of the first lab, after its question.
 await typeIntoPage('kafka-lab lab start 1');
 await typeIntoPage('kafka-lab lab skip');
-await typeIntoPage('2');
+await typeIntoPage('kafka-lab lab answer 2');
 await typeIntoPage('kafka-lab lab next');
 await page.locator('.site-choice').nth(1).click();
 await typeIntoPage('kafka-lab produce orders tea milk rice --partition 0');

@@ -22,7 +22,7 @@ describe.skipIf(!browserPath)('the page in Chromium', () => {
     expect(await page.getAttribute('html', 'lang')).toBe(language.slice(0, 2));
     expect(await accessibilityProblems(page)).toEqual([]);
     await terminal.run('kafka-lab lab start 1');
-    await guide.locator('.site-steps').waitFor();
+    await guide.locator('.site-guide-foot').waitFor();
     expect(await accessibilityProblems(page)).toEqual([]);
     await guide.locator('.site-tabs button').nth(1).click();
     await guide.locator('.site-list').first().waitFor();
@@ -48,7 +48,7 @@ describe.skipIf(!browserPath)('the page in Chromium', () => {
     await page.keyboard.press('Escape');
     await page.keyboard.press('Tab');
     await pressButton(/^Go to the guide$/, 'Tab');
-    await pressButton(/^Start lab 1/, 'Tab');
+    await pressButton(/^Skip to lab 1/, 'Tab');
     await expect.poll(focusedText, { timeout: 120_000 }).toBe('1. Create a topic');
 
     await pressButton(/^Files$/, 'Shift+Tab');
@@ -68,11 +68,11 @@ describe.skipIf(!firefoxPath)('the page in Firefox', () => {
     await page.goto(siteAddress());
     await page.waitForSelector('[data-state="prompt"]');
     expect(await accessibilityProblems(page)).toEqual([]);
-    await page.click('.site-command');
-    await page.waitForFunction(async () => (await kafkaLabTerminalText(0)).includes('--describe'));
-    await page.keyboard.press('Enter');
-    await page.locator('.site-welcome .site-primary').click();
-    await page.waitForSelector('.site-steps');
+    await page.click('.site-story-button');
+    await page.waitForFunction(async () => (await kafkaLabTerminalText(0)).includes('Wrote 1 record'));
+    await page.waitForSelector('.site-steps [data-done="true"]');
+    await page.locator('.site-aside button').click();
+    await page.waitForSelector('.site-guide-foot');
     expect(await accessibilityProblems(page)).toEqual([]);
   });
 });

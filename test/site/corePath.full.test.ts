@@ -32,12 +32,12 @@ describe.skipIf(!browserPath)('a new user with only the HTML file', () => {
   test('finishes the core path', { timeout: 900_000 }, async () => {
     const visitor = new Visitor(await browser.open());
     const { guide, terminal } = visitor;
-    await visitor.runCommand(guide.locator('.site-command:visible'));
+    await visitor.playStory();
     for (const number of [1, 2, 3, 4, 5, 6, 7, 9, 19]) {
       const end = guide.getByRole('heading', { name: /^".*" is done\.$/ });
-      await visitor.press(new RegExp(`^Start lab ${number}:`));
+      await visitor.press(new RegExp(`^Start lab ${number}(?::|$)`));
       await end.waitFor({ state: 'detached' });
-      await guide.locator('.site-steps').waitFor();
+      await guide.locator('.site-guide-foot').waitFor();
       while (!(await end.isVisible())) {
         const title = await guide.locator('h3').textContent();
         await doStep(visitor);

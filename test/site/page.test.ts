@@ -24,14 +24,13 @@ Look <img src="x" onerror="document.title = 'changed'"> [here](javascript:void(0
 describe.skipIf(!browserPath)('the page', () => {
   const browser = new SiteBrowser();
 
-  test('leads a first visitor into a lab, and shows nothing too early', async () => {
+  test('leads a first visitor through the story into a lab, and shows nothing too early', async () => {
     const visitor = new Visitor(await browser.open());
     const { guide, terminal, page } = visitor;
-    expect(await guide.locator('.site-command:visible').count()).toBe(1);
-    await visitor.runCommand(guide.locator('.site-command:visible'));
-    await terminal.waitForText(/Topic: orders\s+Partition: 2\s+Leader: 3/);
-
-    await visitor.press(/^Start lab 1:/);
+    await visitor.playStory();
+    await terminal.waitForText(/^paid .* lost$[\s\S]*^shipped .* committed$/m);
+    await page.reload();
+    await visitor.press('Start lab 1');
     await visitor.waitForText(guide, '1. Create a topic');
     expect(await guide.textContent()).not.toContain('One command creates the topic');
     await visitor.waitForText(page.locator('.cluster-picture .note'), /^No topics yet\.$/);
@@ -51,6 +50,8 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.press(/^It has no leader/);
     await visitor.waitForText(guide, /That is not right[\s\S]*broker\s+stop\s+2/);
     expect(await accessibilityProblems(page)).toEqual([]);
+    expect(await terminal.text()).not.toMatch(/bootstrap server|One command creates|Isr:|What happens|broker stop 2/);
+    expect(await terminal.run('kafka-lab lab status | cat')).toContain('Broker 2 leads partition 1.');
 
     await visitor.press('한국어');
     await visitor.waitForText(guide, /3\. 브로커/);
@@ -76,19 +77,59 @@ describe.skipIf(!browserPath)('the page', () => {
     expect(await accessibilityProblems(page)).toEqual([]);
   });
 
-  test('never suggests the address of a broker that a button or a link has stopped', async () => {
+  test('leaves the story if the user changes the cluster, and keeps that cluster for a new start', async () => {
     const sender = new Visitor(await browser.open());
     const suggestion = ({ guide }: Visitor) => guide.locator('.site-command:visible');
     await sender.terminal.run('help');
-    expect(await suggestion(sender).textContent()).toContain('localhost:9092');
+    expect(await sender.guide.locator('h3').textContent()).toBe('Lose a record in one minute');
     await sender.press('broker 1 stop');
     await sender.waitForText(suggestion(sender), 'kafka-lab status');
     const [fragment] = /#kl\w+/.exec(await sender.terminal.run('kafka-lab share'))!;
+    await sender.press('Lose a record in one minute');
+    await sender.guide.locator('.site-story-button').waitFor();
+    await sender.terminal.run('kafka-lab snapshot restore before-1');
+    await sender.waitForText(suggestion(sender), 'kafka-lab status');
 
     const receiver = new Visitor(await browser.open({ fragment }));
     await receiver.press('Open the link');
     await receiver.waitForText(receiver.guide, 'This cluster came with a link');
     expect(await suggestion(receiver).textContent()).toBe('kafka-lab status');
+  });
+
+  test('lets the pointer and the keyboard resize the guide', async () => {
+    const { page, guide } = new Visitor(await browser.open({ viewport: { width: 1000, height: 768 } }));
+    const width = async () => Math.round((await guide.boundingBox())!.width / 10) * 10;
+    const divider = page.getByRole('separator', { name: 'Width of the guide' });
+    await divider.hover();
+    await page.mouse.down();
+    await page.mouse.move(508, 300);
+    await page.mouse.up();
+    await expect.poll(width).toBe(500);
+    await divider.press('ArrowLeft');
+    await expect.poll(width).toBe(450);
+  });
+
+  test("shows a phone the picture beside the story, and a lab's whole samples and large buttons", async () => {
+    const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+    const visitor = new Visitor(await browser.open(phone));
+    const { page, guide, terminal } = visitor;
+    await page.locator('.site-story-button').waitFor();
+    await page.locator('[data-replica="orders-0@1"]').waitFor();
+    await terminal.run('kafka-lab lab start 9');
+    await guide.locator('.site-command').first().tap();
+    await visitor.press('Enter');
+    await terminal.waitForText(/--topic payments\n.*\$ ?$/);
+
+    const flaws = await page.evaluate(() => {
+      const shown = (selector: string) =>
+        [...document.querySelectorAll<HTMLElement>(selector)].filter((each) => each.checkVisibility());
+      return [
+        ...shown('.site-sample').filter((each) => each.scrollWidth > each.clientWidth),
+        ...shown(':is(button, summary):not(.cluster-picture *)').filter((each) => each.offsetHeight < 44),
+      ].map((each) => each.textContent);
+    });
+    expect(flaws).toEqual([]);
+    expect(await guide.locator('.site-sample').textContent()).toContain('Isr: 2');
   });
 
   test('copies a pasted cluster and imports an export, and keeps the previous cluster each time', async () => {

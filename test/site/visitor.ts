@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { storyEnd, storySteps } from '../../src/site/lesson/story';
 import { SiteTerminal } from './terminal';
 
 /** A user of the site, with the guide, the terminal and the dialogs. */
@@ -22,6 +23,16 @@ export class Visitor {
 
   async waitForText(scope: Locator, text: string | RegExp): Promise<void> {
     await expect.poll(() => scope.textContent(), { timeout: 120_000 }).toMatch(text);
+  }
+
+  /** Clicks the button of each step of the first visit's story. */
+  async playStory(): Promise<void> {
+    for (const { title } of storySteps) {
+      await this.guide.getByRole('heading', { name: title[0] }).waitFor();
+      await this.guide.locator('.site-story-button').click();
+    }
+    await this.guide.getByRole('heading', { name: storyEnd.title[0] }).waitFor();
+    await this.terminal.waitFor('prompt');
   }
 
   /** Clicks a command in the guide, and presses Enter at the prompt. */

@@ -1,49 +1,93 @@
 import type { TargetedKeyboardEvent, TargetedPointerEvent } from 'preact';
-import { useObservable } from '../page/observable';
+import { type Observable, useObservable } from '../page/observable';
 import { rememberedChoice, translate } from '../page/preferences';
 
-const minPercent = 15;
-const maxPercent = 80;
-const keySteps: Readonly<Record<string, number>> = { ArrowUp: -5, ArrowDown: 5, Home: -100, End: 100 };
-const percents = Array.from({ length: maxPercent - minPercent + 1 }, (_, index) => minPercent + index);
-
-/** The part of the height that the pane above the terminal gets. */
-export const upperPercent = rememberedChoice(
-  'upper-percent',
-  percents,
-  matchMedia('(width < 56rem)').matches ? 60 : 52,
-);
-
-function moveTo(percent: number): void {
-  upperPercent.set(Math.max(minPercent, Math.min(maxPercent, Math.round(percent))));
+/** A pane's part of the window, which the user can change. */
+interface Share {
+  readonly percent: Observable<number>;
+  readonly min: number;
+  readonly max: number;
 }
 
-/** The handle above the terminal. The pointer and the arrow keys move it. */
-export function Divider() {
-  const percent = useObservable(upperPercent);
-  const drag = ({ currentTarget, pointerId, clientY }: TargetedPointerEvent<HTMLElement>) => {
-    if (!currentTarget.hasPointerCapture(pointerId)) return;
+function rememberedShare(name: string, min: number, max: number, fallback: number): Share {
+  const percents = Array.from({ length: max - min + 1 }, (_, index) => min + index);
+  return { percent: rememberedChoice(name, percents, fallback), min, max };
+}
+
+/** The part of the height that the pane above the terminal gets. */
+export const upperShare = rememberedShare('upper-percent', 15, 80, matchMedia('(width < 56rem)').matches ? 62 : 56);
+
+/** The part of a wide window's width that the guide gets. */
+export const guideShare = rememberedShare('guide-percent', 20, 65, 35);
+
+const keyStepPercent = 5;
+
+function moveTo({ percent, min, max }: Share, wanted: number): void {
+  percent.set(Math.max(min, Math.min(max, Math.round(wanted))));
+}
+
+/**
+ * The handlers with which the pointer and the keys move a divider.
+ * @param percentAt the share if the divider were at the pointer
+ */
+function movingHandlers(
+  share: Share,
+  [lessKey, moreKey]: readonly [string, string],
+  percentAt: (event: TargetedPointerEvent<HTMLElement>) => number,
+) {
+  const keySteps = { [lessKey]: -keyStepPercent, [moreKey]: keyStepPercent, Home: -100, End: 100 };
+  return {
+    onPointerDown: (event: TargetedPointerEvent<HTMLElement>) => event.currentTarget.setPointerCapture(event.pointerId),
+    onPointerMove: (event: TargetedPointerEvent<HTMLElement>) => {
+      if (event.currentTarget.hasPointerCapture(event.pointerId)) moveTo(share, percentAt(event));
+    },
+    onKeyDown: (event: TargetedKeyboardEvent<HTMLElement>) => {
+      const step = keySteps[event.key];
+      if (step === undefined) return;
+      event.preventDefault();
+      moveTo(share, share.percent.value + step);
+    },
+  };
+}
+
+/** The handle above the terminal. */
+export function TerminalDivider() {
+  const percent = useObservable(upperShare.percent);
+  const handlers = movingHandlers(upperShare, ['ArrowUp', 'ArrowDown'], ({ currentTarget, clientY }) => {
     const terminal = currentTarget.nextElementSibling!.getBoundingClientRect();
     const height = terminal.height / (1 - percent / 100);
-    moveTo(100 - (100 * (terminal.bottom - clientY)) / height);
-  };
-  const press = (event: TargetedKeyboardEvent<HTMLElement>) => {
-    const step = keySteps[event.key];
-    if (step === undefined) return;
-    event.preventDefault();
-    moveTo(percent + step);
-  };
+    return 100 - (100 * (terminal.bottom - clientY)) / height;
+  });
   return (
     <hr
-      class="site-divider"
+      class="site-divider site-terminal-divider"
       tabIndex={0}
       aria-label={translate(['Height of the terminal'])}
-      aria-valuemin={100 - maxPercent}
-      aria-valuemax={100 - minPercent}
+      aria-valuemin={100 - upperShare.max}
+      aria-valuemax={100 - upperShare.min}
       aria-valuenow={100 - percent}
-      onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
-      onPointerMove={drag}
-      onKeyDown={press}
+      {...handlers}
+    />
+  );
+}
+
+/** The handle at the right of the guide. */
+export function GuideDivider() {
+  const percent = useObservable(guideShare.percent);
+  const handlers = movingHandlers(guideShare, ['ArrowLeft', 'ArrowRight'], ({ currentTarget, clientX }) => {
+    const guide = currentTarget.previousElementSibling!.getBoundingClientRect();
+    return (100 * (clientX - guide.left)) / innerWidth;
+  });
+  return (
+    <hr
+      class="site-divider site-guide-divider"
+      tabIndex={0}
+      aria-orientation="vertical"
+      aria-label={translate(['Width of the guide'])}
+      aria-valuemin={guideShare.min}
+      aria-valuemax={guideShare.max}
+      aria-valuenow={percent}
+      {...handlers}
     />
   );
 }

@@ -2,9 +2,8 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { RequestedEditor } from '../files/editorDialog';
 import { FilesButton } from '../files/filesDialog';
-import { currentLesson } from '../lesson/currentLesson';
+import { currentLesson, refreshLesson } from '../lesson/currentLesson';
 import { Guide } from '../lesson/guide';
-import { endFirstSuggestions } from '../lesson/welcome';
 import { LinkDialog } from '../link/linkDialog';
 import { LinkBar } from '../link/openedLinks';
 import { ShareButton } from '../link/shareButton';
@@ -15,7 +14,7 @@ import { CopyButton } from '../paste/copyDialog';
 import { Picture } from '../picture/picture';
 import { focusTerminal } from '../terminal/page/openTerminals';
 import { TerminalPane } from '../terminal/page/terminalPane';
-import { Divider, upperPercent } from './divider';
+import { GuideDivider, guideShare, TerminalDivider, upperShare } from './divider';
 import './frame.css';
 import { Header } from './header';
 
@@ -26,7 +25,8 @@ type PaneName = keyof typeof paneTitles;
 /** The whole page. */
 export function Frame() {
   useObservable(language);
-  const percent = useObservable(upperPercent);
+  const upperPercent = useObservable(upperShare.percent);
+  const guidePercent = useObservable(guideShare.percent);
   const lesson = useObservable(currentLesson);
   const kind = lesson?.ok ? lesson.value.kind : undefined;
   const [view, setView] = useState<PaneName>('guide');
@@ -54,7 +54,11 @@ export function Frame() {
         class="site-panes"
         data-view={view}
         data-drill={kind === 'drill'}
-        style={{ '--upper-share': `${percent}fr`, '--lower-share': `${100 - percent}fr` }}
+        style={{
+          '--upper-share': `${upperPercent}fr`,
+          '--lower-share': `${100 - upperPercent}fr`,
+          '--guide-width': `${guidePercent}vw`,
+        }}
       >
         <div class="site-views">
           {(Object.keys(paneTitles) as PaneName[]).map((name) => (
@@ -66,10 +70,11 @@ export function Frame() {
         <Pane name="guide">
           <Guide />
         </Pane>
+        <GuideDivider />
         <Pane name="picture">
-          <Picture isBesideLab={kind === 'lab'} onAction={endFirstSuggestions} />
+          <Picture isBesideLab={kind === 'lab'} onAction={refreshLesson} />
         </Pane>
-        <Divider />
+        <TerminalDivider />
         <Pane name="terminal">
           <TerminalPane />
         </Pane>

@@ -75,3 +75,20 @@ export function Folded({ title, children }: { readonly title: Message; readonly 
     </details>
   );
 }
+
+interface StepBarProps {
+  readonly steps: readonly { readonly number: number; readonly isDone: boolean }[];
+  /** The number of the current step. */
+  readonly current: number;
+}
+
+/** A bar with a piece for each step. */
+export function StepBar({ steps, current }: StepBarProps) {
+  return (
+    <div class="site-steps" role="img" aria-label={translate(['step {0} of {1}', current, steps.length])}>
+      {steps.map(({ number, isDone }) => (
+        <i key={number} data-done={isDone} data-current={number === current} />
+      ))}
+    </div>
+  );
+}

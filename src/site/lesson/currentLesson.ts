@@ -1,16 +1,21 @@
-import type { Result } from '../../base/result';
+import { ok, type Result } from '../../base/result';
 import type { Phrase } from '../../base/text/phrase';
 import { engine, onEngineStart } from '../page/engineClient';
 import { Observable } from '../page/observable';
 import { language } from '../page/preferences';
-import { activePlace, onCommandEnd } from '../terminal/page/openTerminals';
+import { activePlace, isFirstVisit, onCommandEnd } from '../terminal/page/openTerminals';
 import type { Lesson } from './lesson';
 
 /** A command that waits for an answer has changed the lesson, but has not ended. Other tabs change it too. */
 const pollMs = 400;
 
-/** The lesson in the folder of the active terminal. Undefined until the engine has answered. */
-export const currentLesson = new Observable<Result<Lesson, Phrase> | undefined>(undefined);
+/** The story needs no engine, so a first visitor can read it while the engine starts. */
+const firstLesson: Lesson = { kind: 'own', hasCluster: true, isFromLink: false, story: { step: 0, commandsDone: 0 } };
+
+/** The lesson in the folder of the active terminal. Undefined until it is known. */
+export const currentLesson = new Observable<Result<Lesson, Phrase> | undefined>(
+  isFirstVisit ? ok(firstLesson) : undefined,
+);
 
 let shownMark: string | undefined;
 let isReading = false;
@@ -21,15 +26,16 @@ export function followLessons(): void {
     // A call of the previous engine never returns.
     isReading = false;
     shownMark = undefined;
-    refresh();
+    refreshLesson();
   });
-  onCommandEnd(refresh);
-  activePlace.subscribe(refresh);
-  language.subscribe((code) => engine().lessons.switchLanguage(activePlace.value, code).then(refresh));
-  setInterval(() => document.hidden || refresh(), pollMs);
+  onCommandEnd(refreshLesson);
+  activePlace.subscribe(refreshLesson);
+  language.subscribe((code) => engine().lessons.switchLanguage(activePlace.value, code).then(refreshLesson));
+  setInterval(() => document.hidden || refreshLesson(), pollMs);
 }
 
-async function refresh(): Promise<void> {
+/** Reads the lesson again if it may have changed. */
+export async function refreshLesson(): Promise<void> {
   if (isReading) return;
   isReading = true;
   try {

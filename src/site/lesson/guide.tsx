@@ -10,18 +10,18 @@ import { ExamView } from './examView';
 import './guide.css';
 import { LabView } from './labView';
 import type { Lesson } from './lesson';
-import { isNewcomer, Welcome } from './welcome';
+import { StoryView } from './storyView';
+import { Welcome } from './welcome';
 
 const tabs = ['Now', 'Labs', 'Drills'] as const;
 
 /** The text of the current lab, drill or exam, and the lists of labs and drills. */
 export function Guide() {
   const answer = useObservable(currentLesson);
-  // The welcome needs no engine, so a first visitor can read it while the engine starts.
-  const lesson: Lesson = answer?.ok ? answer.value : { kind: 'own', hasCluster: true, isFromLink: false };
+  const lesson = answer?.ok ? answer.value : undefined;
   const [tab, setTab] = useState<(typeof tabs)[number]>('Now');
   const showLesson = () => setTab('Now');
-  const page = pageOf(lesson);
+  const page = lesson ? pageOf(lesson) : '';
   useEffect(showLesson, [page]);
   const element = useRef<HTMLDivElement>(null);
   const news = useNews(element, `${tab} ${page}`);
@@ -35,7 +35,7 @@ export function Guide() {
         ))}
       </nav>
       {tab === 'Now' && answer?.ok === false && <Problem text={answer.error} />}
-      {tab === 'Now' && (answer?.ok ?? isNewcomer()) && <LessonView key={page} lesson={lesson} />}
+      {tab === 'Now' && lesson && <LessonView key={page} lesson={lesson} />}
       {tab === 'Labs' && <LabList onStart={showLesson} />}
       {tab === 'Drills' && <DrillList onStart={showLesson} />}
       <p class="site-unseen" role="status">
@@ -53,7 +53,7 @@ function ignoreSecondClick(event: MouseEvent): void {
 function LessonView({ lesson }: { readonly lesson: Lesson }) {
   switch (lesson.kind) {
     case 'own':
-      return <Welcome cluster={lesson} />;
+      return lesson.story ? <StoryView place={lesson.story} /> : <Welcome cluster={lesson} />;
     case 'lab':
       return <LabView lab={lesson} />;
     case 'drill':
@@ -67,6 +67,7 @@ function LessonView({ lesson }: { readonly lesson: Lesson }) {
 
 /** Identifies a step or a task. Each one begins at its top, with empty forms. */
 function pageOf(lesson: Lesson): string {
+  if (lesson.kind === 'own' && lesson.story) return `story ${lesson.story.step}`;
   if (lesson.kind === 'lab') return `lab ${lesson.id} ${lesson.step.number}`;
   return lesson.kind === 'drill' || lesson.kind === 'exam' ? `${lesson.kind} ${lesson.title}` : lesson.kind;
 }
@@ -89,9 +90,7 @@ function useNews(guide: RefObject<HTMLElement | null>, page: string): string {
     for (const element of added) shown.current.elements.add(element);
     const news = isNewPage ? root.querySelector('h3') : added[0];
     if (!news) return;
-    // The terminal checks a step after each command, and the learner may still be reading the rest of that step.
-    const interruptsReading = news.matches('.site-success') && !focusedBefore;
-    if (!isNewPage && !interruptsReading) scrollToTop(news);
+    if (!isNewPage) scrollToTop(news);
     const hasLostFocus = focusedBefore !== null && !focusedBefore.isConnected;
     setText(hasLostFocus ? '' : news.textContent);
     if (!hasLostFocus) return;

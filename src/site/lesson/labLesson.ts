@@ -1,3 +1,4 @@
+import { withoutBackticksAndFullStop } from '../../features/labs/commands/askLearner';
 import { blockFor, type Part, type Question, questionsOf } from '../../features/labs/lab';
 import type { LabAttempt } from '../../features/labs/labAttempt';
 import { textIfUsable } from '../../features/labs/labCatalog';
@@ -63,8 +64,10 @@ function shownParts(attempt: LabAttempt, parts: readonly Part[]): readonly Shown
   });
 }
 
-function shownQuestion({ step, stepProgress }: LabAttempt, question: Question): QuestionPart {
+function shownQuestion(attempt: LabAttempt, question: Question): QuestionPart {
+  const { step, stepProgress } = attempt;
   const given = stepProgress.answers[questionsOf(step).indexOf(question)];
+  const showsRightAnswer = given?.isRight === false && stepProgress.doneMs !== null;
   const choices = question.choices.map(({ text }) => inlineRichText(text));
   // A choice is Markdown, but a typed value is plain text.
   const textOf = (answer: string) => (choices.length > 0 ? inlineRichText(answer) : [visibleText(answer)]);
@@ -72,6 +75,18 @@ function shownQuestion({ step, stepProgress }: LabAttempt, question: Question): 
     kind: 'question',
     text: richText(question.markdown),
     choices,
-    answer: given && { text: textOf(given.text), isRight: given.isRight },
+    answer: given && {
+      text: textOf(given.text),
+      isRight: given.isRight,
+      rightAnswer: showsRightAnswer ? rightAnswerOf(attempt, question) : undefined,
+    },
   };
+}
+
+/** The cluster may have changed since the step was done, so a value comes from the question's review card. */
+function rightAnswerOf({ step, progress }: LabAttempt, question: Question): string | undefined {
+  const index = questionsOf(step).indexOf(question);
+  const card = progress.review?.find((each) => each.step === step.number && each.index === index);
+  const text = question.choices.find(({ isRight }) => isRight)?.text ?? card?.value;
+  return text === undefined ? undefined : visibleText(withoutBackticksAndFullStop(text));
 }

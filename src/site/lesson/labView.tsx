@@ -1,10 +1,11 @@
 import type { Message } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import { translate } from '../page/preferences';
-import { answerInTerminal, runInTerminal } from '../terminal/page/openTerminals';
-import { Command, Folded, HandInForm, RunButton, withFields } from './commands';
+import { runInTerminal } from '../terminal/page/openTerminals';
+import { Command, Folded, HandInForm, RunButton, StepBar, withFields } from './commands';
 import { AfterLab } from './course';
 import type { LabLesson, QuestionPart, ShownPart, ShownStep } from './lesson';
+import { SampleOutput } from './sampleOutput';
 import { InlineText, Prose } from './text';
 
 /** The current step of a lab. */
@@ -16,11 +17,7 @@ export function LabView({ lab }: { readonly lab: LabLesson }) {
       <div class="site-guide-text site-stack" lang={lab.language}>
         <div>
           <p class="site-faint">{lab.title}</p>
-          <div class="site-steps" role="img" aria-label={translate(['step {0} of {1}', step.number, steps.length])}>
-            {steps.map(({ number, isDone }) => (
-              <i key={number} data-done={isDone} data-current={number === step.number} />
-            ))}
-          </div>
+          <StepBar steps={steps} current={step.number} />
         </div>
         {lab.needsInstalledTool && (
           <p class="site-card site-attention">
@@ -154,21 +151,14 @@ function Part({ part }: { readonly part: ShownPart }) {
       {part.entries.map(({ command, expectedOutput }, index) => (
         <div key={index} class="site-console">
           <Command command={command} />
-          {expectedOutput !== '' && (
-            // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls only what has the focus
-            <pre tabIndex={0} lang="en">
-              {expectedOutput}
-            </pre>
-          )}
+          {expectedOutput !== '' && <SampleOutput text={expectedOutput} />}
         </div>
       ))}
     </>
   );
 }
 
-/** The terminal asks the same question if the command that showed it is still running. */
 function giveAnswer(answer: string): void {
-  if (answerInTerminal(answer)) return;
   runInTerminal(shellText(['kafka-lab', 'lab', 'answer', ...(answer.startsWith('-') ? ['--'] : []), answer]));
 }
 
@@ -181,6 +171,7 @@ function Question({ question: { text, choices, answer } }: { readonly question: 
           {translate(['Your answer'])}: <InlineText text={answer.text} />{' '}
           {answer.isRight === true && <strong class="site-good">✓ {translate(['That is right.'])}</strong>}
           {answer.isRight === false && <strong class="site-bad">✗ {translate(['That is not right.'])}</strong>}
+          {answer.rightAnswer !== undefined && ` ${translate(['The right answer is "{0}".', answer.rightAnswer])}`}
         </p>
       )}
       {!answer &&

@@ -5,6 +5,7 @@ import type { ListedLab } from '../../features/labs/commands/list';
 import type { ConsoleEntry } from '../../features/labs/lab';
 import type { GivenAnswer, Outcome } from '../../storage/files/labProgress';
 import type { RichText } from './richText';
+import type { StoryPlace } from './story';
 
 // What the worker sends to the guide. It has nothing that the command line would hide at the same moment.
 
@@ -15,6 +16,8 @@ export interface OwnCluster {
   readonly kind: 'own';
   readonly hasCluster: boolean;
   readonly isFromLink: boolean;
+  /** Undefined if the cluster is not that of the first visit's story. */
+  readonly story: StoryPlace | undefined;
 }
 
 export interface QuestionPart {
@@ -22,7 +25,13 @@ export interface QuestionPart {
   readonly text: RichText;
   /** Empty if the question asks for a value. */
   readonly choices: readonly RichText[];
-  readonly answer: (Pick<GivenAnswer, 'isRight'> & { readonly text: RichText }) | undefined;
+  readonly answer: ShownAnswer | undefined;
+}
+
+export interface ShownAnswer extends Pick<GivenAnswer, 'isRight'> {
+  readonly text: RichText;
+  /** Only for a wrong answer, once the step is done. */
+  readonly rightAnswer: string | undefined;
 }
 
 export type ShownPart =

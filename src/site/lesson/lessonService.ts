@@ -20,8 +20,9 @@ import { activeLab, baseHome } from '../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning, runningDrillFile } from '../../storage/locations/drillFolder';
 import { asCommand, type Place } from '../worker/serviceCommand';
 import { labLesson, needsInstalledTool } from './labLesson';
-import type { CourseEntry, DrillLesson, ExamLesson, FinishedDrill, Lesson } from './lesson';
+import type { CourseEntry, DrillLesson, ExamLesson, FinishedDrill, Lesson, OwnCluster } from './lesson';
 import { inlineRichText, richText, visibleText } from './richText';
+import { storyPlaceOf } from './storyPlace';
 
 /** The engine's service `lessons`: the data of the guide. */
 export class LessonService {
@@ -34,6 +35,8 @@ export class LessonService {
   changeMark(place: Place): Promise<Result<string, Phrase>> {
     return asCommand(place, ({ home, path }) => {
       const files = [join(dirname(path), progressName), runningDrillFile(home), sittingFile(home)];
+      // The story's progress is in the cluster itself.
+      if (activeLab(home) === undefined) files.push(path);
       return [path, fileSystem().exists(path), ...files.map((file) => fileSystem().changeMark(file))].join();
     });
   }
@@ -48,7 +51,7 @@ export class LessonService {
       if (attempt) return labLesson(attempt, context.wallClock());
       const sitting = hasSitting(home) ? loadSitting(home) : undefined;
       if (sitting && !sitting.isHandedIn) return examLesson(sitting);
-      return { kind: 'own', hasCluster: fileSystem().exists(context.path), isFromLink: home !== baseHome() };
+      return ownCluster(context);
     });
   }
 
@@ -118,6 +121,13 @@ export class LessonService {
     if (!this.bundledCauses.has(language)) this.bundledCauses.set(language, currentCatalog(context).causes(language));
     return this.bundledCauses.get(language)!;
   }
+}
+
+function ownCluster(context: CliContext): OwnCluster {
+  const hasCluster = fileSystem().exists(context.path);
+  const isFromLink = context.home !== baseHome();
+  const story = hasCluster && !isFromLink ? context.withCluster(context.path, storyPlaceOf) : undefined;
+  return { kind: 'own', hasCluster, isFromLink, story };
 }
 
 function finishedDrill(context: CliContext): FinishedDrill {

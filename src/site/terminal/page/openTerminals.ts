@@ -7,6 +7,9 @@ const folderKey = 'kafka-lab.folder';
 const commandEndListeners = new Set<(end: CommandEnd) => void>();
 const pasteInterceptors = new Set<(text: string) => boolean>();
 
+/** No terminal has run in this browser before. False if the browser's storage is blocked. */
+export const isFirstVisit = withStorage((storage) => storage.getItem(folderKey)) === null;
+
 /** The first terminal, and the second one if it is open. Empty until the pane is shown. */
 export const openTerminals = new Observable<readonly TerminalView[]>([]);
 
@@ -58,11 +61,6 @@ export function typeIntoTerminal(command: string): void {
 /** Runs a command as if the user had typed it. If the active terminal is taken, the other one runs it. */
 export function runInTerminal(command: string): void {
   freeTerminal().offer(command, { runs: true });
-}
-
-/** Answers a terminal's open question with a text, or with the choice that has this value. False if none is open. */
-export function answerInTerminal(value: string): boolean {
-  return [currentTerminal(), ...openTerminals.value].some((view) => view.dialogue.answer(value));
 }
 
 /** Gives the keyboard to the active terminal. */

@@ -23,6 +23,7 @@ const touchKeys = [
   { label: '↓', name: 'Down arrow', data: '\u001b[B' },
   { label: '↑', name: 'Up arrow', data: '\u001b[A' },
   { label: '→', name: 'Right arrow', data: '\u001b[C' },
+  { label: 'Enter', data: '\r' },
 ] as const;
 
 /** One or two terminals, with their buttons. */

@@ -1,0 +1,80 @@
+import { useEffect, useState } from 'preact/hooks';
+import { translate } from '../page/preferences';
+import { unbrokenWords } from '../page/unbrokenWords';
+import { onCommandEnd, runInTerminal } from '../terminal/page/openTerminals';
+import { Command, Folded, RunButton, StepBar } from './commands';
+import { type StoryPlace, type StoryStep, storyEnd, storySteps } from './story';
+
+const firstLab = 'kafka-lab lab start 1';
+
+/** The current step of the first visit's story. One click runs its commands. */
+export function StoryView({ place: { step: index, commandsDone } }: { readonly place: StoryPlace }) {
+  const step = storySteps[index];
+  const { title, sentences } = step ?? storyEnd;
+  return (
+    <div class="site-guide-text site-stack site-story">
+      <StepBar
+        steps={storySteps.map((_, at) => ({ number: at + 1, isDone: at < index }))}
+        current={Math.min(index + 1, storySteps.length)}
+      />
+      <h3 tabIndex={-1}>{translate(title)}</h3>
+      <p class="site-prose">
+        {sentences
+          .map((sentence) => translate(sentence))
+          .join(' ')
+          .split('`')
+          .map((part, at) => (at % 2 === 1 ? <code key={at}>{part}</code> : part))}
+      </p>
+      {step ? (
+        <StepButton step={step} commandsDone={commandsDone} />
+      ) : (
+        <div class="site-actions">
+          <RunButton command={firstLab} label={['Start lab 1']} look="primary" />
+        </div>
+      )}
+      <div class="site-stack site-aside">
+        {step && (
+          <div class="site-actions">
+            <RunButton command={firstLab} label={['Skip to lab 1']} />
+          </div>
+        )}
+        <CourseFoldersOffer />
+      </div>
+    </div>
+  );
+}
+
+function StepButton({ step, commandsDone }: { readonly step: StoryStep; readonly commandsDone: number }) {
+  const [isRunning, setRunning] = useState(false);
+  useEffect(() => onCommandEnd(() => setRunning(false)), []);
+  const commands = step.report ? [...step.commands, step.report] : step.commands;
+  const run = () => {
+    if (isRunning) return;
+    setRunning(true);
+    runInTerminal(commands.slice(commandsDone).join(' &&\n'));
+  };
+  return (
+    <button type="button" class="site-story-button" aria-disabled={isRunning} onClick={run}>
+      <strong>{translate(step.button)}</strong>
+      {commands.map((command) => (
+        <code key={command} lang="en">
+          {unbrokenWords(command)}
+        </code>
+      ))}
+    </button>
+  );
+}
+
+/** The offer of Kafka's folders, for the commands of a book or a video course. */
+export function CourseFoldersOffer() {
+  return (
+    <Folded title={['Follow a book or a video course']}>
+      <p>
+        {translate([
+          "This command gives you Kafka's folders bin and config. It replaces your cluster with an empty one:",
+        ])}
+      </p>
+      <Command command="kafka-lab init --kafka-home --force" />
+    </Folded>
+  );
+}
