@@ -2,6 +2,7 @@
 import { chmodSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { build } from 'esbuild';
+import { jqSource, writeJq } from './jq.mjs';
 import { writeJustBash } from './justBash.mjs';
 import { writeKafkaClient } from './kafkaClient.mjs';
 import { writeLibrary } from './library.mjs';
@@ -30,7 +31,8 @@ const [modules, page, clientPaths, shellPaths] = await Promise.all([
   writeJustBash(),
 ]);
 await writeSqlite();
-writeLicenses([...libraryPaths, ...clientPaths, ...shellPaths, ...Object.keys(page.metafile?.inputs ?? {})]);
+writeJq();
+writeLicenses([...libraryPaths, ...clientPaths, ...shellPaths, jqSource, ...Object.keys(page.metafile?.inputs ?? {})]);
 // Replace the file instead of overwriting it, because a running command may still load modules from the old file.
 writeFileSync('dist/modules.new', modules);
 renameSync('dist/modules.new', 'dist/modules.js');

@@ -56,6 +56,36 @@ export const containedCode = {
     notices: [notice('Visual Studio Code', 'MIT', 'Copyright (c) Microsoft Corporation. All rights reserved.')],
   },
   'better-sqlite3': { versions: ['12.9.0', '13.2.0'], packages: ['node-addon-api'], notices: [sqlite] },
+  // The file COPYING of jq lists its parts. Its folder vendor also has Oniguruma.
+  'jq-wasm': {
+    versions: ['3.0.0-jq-1.8.2'],
+    notices: [
+      notice('jq', 'MIT', 'jq is copyright (C) 2012 Stephen Dolan'),
+      notice('Oniguruma', 'BSD-2-Clause', 'Copyright (c) 2002-2021 K.Kosako. All rights reserved.'),
+      notice(
+        'decNumber',
+        'ICU',
+        'Copyright (c) 1995-2005 International Business Machines Corporation and others\nAll rights reserved.',
+      ),
+      notice(
+        'dtoa.c and g_fmt.c',
+        'dtoa',
+        'Copyright (c) 1991, 2000, 2001 by Lucent Technologies.\nCopyright (c) 1991, 1996 by Lucent Technologies.',
+      ),
+      notice(
+        'Heimdal',
+        'BSD-2-Clause',
+        'Portions Copyright (c) 2016 Kungliga Tekniska Högskolan (Royal Institute of Technology, Stockholm, Sweden).\n' +
+          'All rights reserved.',
+      ),
+      notice(
+        'strptime of NetBSD',
+        'BSD-2-Clause',
+        'Copyright (c) 1997, 1998, 2005, 2008 The NetBSD Foundation, Inc. All rights reserved.',
+      ),
+      ...emscripten,
+    ],
+  },
   // Its script "build:browser" names the dependencies that stay outside. Most others belong to commands that the build
   // for browsers does not have.
   'just-bash': { versions: ['3.6.0'], packages: ['file-type', 're2js'] },

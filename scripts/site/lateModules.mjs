@@ -9,6 +9,7 @@ export const zstdFolder = 'node_modules/@bokuweb/zstd-wasm/dist/web';
  * @type {Record<string, { imported?: RegExp, files: string[] }>}
  */
 const lateModules = {
+  jq: { imported: /^jq-wasm$/, files: ['jq-wasm'] },
   'just-bash': { imported: /^just-bash\/browser$/, files: ['just-bash/browser'] },
   korean: { imported: /\/korean\/sentences$/, files: ['./src/base/text/korean/sentences'] },
   re2js: { imported: /^re2js$/, files: ['re2js'] },

@@ -1,10 +1,11 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
+import { jqSource } from '../jq.mjs';
 import { buildWithUsedSentences } from '../usedSentences.mjs';
 import { bundle, projectFolder } from './bundles.mjs';
 import { buildLateModules, zstdFolder } from './lateModules.mjs';
 
-/** @typedef {{ name: string, content: string | Buffer, isLate: boolean }} Part */
+/** @typedef {{ name: string, content: string | Buffer, isLate: boolean, isLibrary?: boolean }} Part */
 
 /** @param {string} path */
 const read = (path) => readFileSync(join(projectFolder, path));
@@ -56,7 +57,8 @@ export async function buildParts() {
     binary('sqlite', 'node_modules/@sqlite.org/sqlite-wasm/dist/sqlite3.wasm', false),
     { name: 'package-index', content: JSON.stringify(index), isLate: false },
     ...folders.map(({ name, texts }) => ({ name, content: JSON.stringify(texts), isLate: name !== 'manifest' })),
-    ...late.modules.map(({ name, code }) => ({ name, content: code, isLate: true })),
+    ...late.modules.map(({ name, code }) => ({ name, content: code, isLate: true, isLibrary: true })),
+    binary('jq-wasm', jqSource, true),
     binary('zstd-wasm', `${zstdFolder}/zstd.wasm`, true),
   ];
   return { parts, sources };

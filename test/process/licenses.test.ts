@@ -23,6 +23,8 @@ test('the package has the terms of pre-bundled and compiled code, and of librari
     expect(textOf(name), name).toMatch(/Copyright.*Permission is hereby granted/s);
   expect(textOf('ieee754')).toMatch(/in just-bash.*Redistribution and use/s);
   expect(textOf('lz4js')).toMatch(/John Chadwick\n\nPermission to use/);
+  expect(textOf('Oniguruma')).toMatch(/in jq-wasm.*Kosako.*Redistribution and use/s);
+  expect(textOf('decNumber')).toMatch(/International Business Machines.*Permission is hereby granted/s);
   expect(textOf('SQLite')).toContain('public domain');
 });
 

@@ -6,6 +6,7 @@ import { loadLibrary, loadPart } from './parts';
 
 /** Adds the package's files. The part with a folder's texts is unpacked when a command first reads one of them. */
 export function addPackageFiles(files: MemoryFiles): void {
+  files.addReadOnly(`${packageFolder}/dist/jq.wasm`, () => loadPart('jq-wasm'));
   const pathsByPart = jsonPart<Record<string, string[]>>('package-index');
   for (const [part, paths] of Object.entries(pathsByPart)) {
     let texts: Record<string, string> | undefined;

@@ -38,7 +38,7 @@ export interface ComputerPrograms {
 
 /** What all subshells of a session share. */
 export interface Session {
-  readonly tools: Pick<ShellTools, 'names' | 'run' | 'disks' | 'simulatesDocker'> & {
+  readonly tools: Pick<ShellTools, 'names' | 'run' | 'disks' | 'clock' | 'simulatesDocker'> & {
     /** The tool that a command calls, if the tools have a fixed place. Default: any folder and ending will do. */
     readonly find?: (command: string, place: Place) => string | undefined;
   };

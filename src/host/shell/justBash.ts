@@ -8,7 +8,7 @@ import type { Statement } from './syntax';
 /** The programs that the shell takes from just-bash. None of them uses a network or Node's zlib. */
 export const utilityNames: readonly string[] = (
   'awk base64 basename chmod column comm cp cut date diff dirname du egrep expand expr fgrep find fold grep hostname ' +
-  'join jq ln ls md5sum mkdir mv nl od paste readlink rev rm rmdir sed seq sha1sum sha256sum sort split stat strings ' +
+  'join ln ls md5sum mkdir mv nl od paste readlink rev rm rmdir sed seq sha1sum sha256sum sort split stat strings ' +
   'tac tail touch tr tree unexpand uniq wc xargs'
 ).split(' ');
 

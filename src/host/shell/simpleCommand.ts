@@ -5,6 +5,7 @@ import { utilities } from './commands/borrowedPrograms';
 import { computerProgram } from './commands/computerPrograms';
 import { controlBuiltins } from './commands/control';
 import { declarationBuiltins } from './commands/declarations';
+import { jq } from './commands/jq';
 import { launchers } from './commands/launchers';
 import { lineTools } from './commands/lineTools';
 import { pathBuiltins, pathPrograms } from './commands/paths';
@@ -47,6 +48,7 @@ const programs: ReadonlyMap<string, Command> = new Map(
     ...pathPrograms,
     ...scriptCommands,
     ...streamingPrograms,
+    jq,
     rm,
   }),
 );

@@ -20,7 +20,6 @@ const lineFeed = 0x0a;
 const executionLimits = {
   maxArrayElements: 10_000_000,
   maxAwkIterations: 10_000_000,
-  maxJqIterations: 10_000_000,
   maxLoopIterations: 10_000_000,
   maxSedIterations: 1_000_000,
 };
