@@ -55,8 +55,12 @@ async function readTables() {
   return import(`data:text/javascript;base64,${Buffer.from(built.outputFiles[0]?.contents ?? []).toString('base64')}`);
 }
 
-/** @param {Record<string, string>} table @returns {import('esbuild').Plugin} */
-function withTable(table) {
+/**
+ * Replaces the Korean sentences of a bundle.
+ * @param {Record<string, string>} table
+ * @returns {import('esbuild').Plugin}
+ */
+export function withTable(table) {
   return {
     name: 'used-sentences',
     setup({ onLoad }) {

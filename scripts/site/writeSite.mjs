@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, unlinkSync, writeFile
 import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { licensesOf } from '../licenses.mjs';
+import { withTable } from '../usedSentences.mjs';
 import { bundle, projectFolder } from './bundles.mjs';
 import { allowedScript, html } from './html.mjs';
 import { buildParts } from './parts.mjs';
@@ -13,7 +14,7 @@ import { buildParts } from './parts.mjs';
  */
 export async function writeSite(folder) {
   const [page, { parts, sources }] = await Promise.all([
-    bundle({ entryPoints: ['src/site/frame/main.tsx'] }),
+    bundle({ entryPoints: ['src/site/page/start.ts'], plugins: [withTable({})] }),
     buildParts(),
   ]);
   const packedParts = parts.map((part) => ({
@@ -31,7 +32,11 @@ export async function writeSite(folder) {
 }
 
 /** @typedef {{ script: string, styles: string }} PageCode */
-/** @typedef {{ name: string, packed: string, isLate: boolean }} PackedPart */
+/** @typedef {{ name: string, packed: string, isLate: boolean, isLibrary?: boolean }} PackedPart */
+
+/** @param {PackedPart} part */
+const attributesOf = ({ name, isLibrary }) =>
+  `type="text/plain" data-part="${name}"${isLibrary ? ' data-library' : ''}`;
 
 /** @param {string} folder @param {PageCode} page @param {readonly PackedPart[]} parts */
 function writeStaticSite(folder, { script, styles }, parts) {
@@ -44,9 +49,10 @@ function writeStaticSite(folder, { script, styles }, parts) {
     writeFileSync(join(folder, address), code);
     return address;
   };
-  const elements = parts.flatMap(({ name, packed, isLate }) => {
+  const elements = parts.flatMap((part) => {
+    const { name, packed, isLate } = part;
     const address = writeScript(name, `kafkaLabPart('${name}', '${packed}');\n`);
-    const element = `<script type="text/plain" data-part="${name}" data-script="${address}"${isLate ? ' data-late' : ''}></script>`;
+    const element = `<script ${attributesOf(part)} data-script="${address}"${isLate ? ' data-late' : ''}></script>`;
     return isLate ? [element] : [element, `<link rel="preload" as="script" href="${address}">`];
   });
   elements.push(`<script src="${writeScript('page', script)}"></script>`);
@@ -64,7 +70,7 @@ function singleFile({ script, styles }, parts, licenses) {
   // esbuild escapes the end tag of a script, but this text would also change how a browser looks for the end.
   const inlineScript = script.replaceAll('<!--', '\\x3c!--');
   const elements = [
-    ...parts.map(({ name, packed }) => `<script type="text/plain" data-part="${name}">${packed}</script>`),
+    ...parts.map((part) => `<script ${attributesOf(part)}>${part.packed}</script>`),
     `<pre id="licenses" hidden>\n${licenses.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}\n</pre>`,
     `<script>${inlineScript}</script>`,
   ];

@@ -41,6 +41,7 @@ test('both forms of the site have the licences of their libraries', () => {
       expect.arrayContaining(['@sqlite.org/sqlite-wasm', '@bokuweb/zstd-wasm', 'just-bash', 'pako', 'preact']),
     );
     expect(libraries).toEqual(expect.arrayContaining(['file-type', 'ieee754', 'Zstandard', 'zlib', 'SQLite', 'musl']));
+    expect(libraries).toEqual(expect.arrayContaining(['jq-wasm', 'jq', 'Oniguruma', 'decNumber']));
   }
 });
 
@@ -102,14 +103,17 @@ describe.skipIf(!browserPath)('the built site', () => {
     expect(await tab.textContent('pre')).toBe(readFileSync(join(siteFolder(), 'LICENSES.txt'), 'utf8'));
   });
 
-  test('says that a browser is too old', async () => {
-    const context = await browser.newContext();
-    await context.addInitScript('delete Array.prototype.toSorted');
-    const page = await context.newPage();
-    await page.goto(siteAddress());
-    expect(await page.getByRole('alert').textContent()).toMatch(/This browser is too old.*\n브라우저가 너무 오래/);
-    expect(await page.isVisible('#page')).toBe(false);
-  });
+  test.each(['Array.prototype.toSorted', 'Intl.Segmenter'])(
+    'says that a browser without %s is too old',
+    async (name) => {
+      const context = await browser.newContext();
+      await context.addInitScript(`delete ${name}`);
+      const page = await context.newPage();
+      await page.goto(siteAddress());
+      expect(await page.getByRole('alert').textContent()).toMatch(/This browser is too old.*\n브라우저가 너무 오래/);
+      expect(await page.isVisible('#page')).toBe(false);
+    },
+  );
 
   test('says why it cannot start', async () => {
     const server = await startServer();

@@ -7,12 +7,17 @@ import { ClusterFileError } from '../files/fileErrors';
 
 declare function importScripts(address: string): void;
 
+/** The packed text of a part, or its bytes, or the address of a blob with a library's code. */
+export type PartContent = string | Uint8Array<ArrayBuffer> | { readonly address: string };
+
 const keptParts = new Map<string, string | Uint8Array<ArrayBuffer>>();
+const libraryAddresses = new Map<string, string>();
 let scriptAddresses: Readonly<Record<string, string>> = {};
 
-/** Keeps a part until it is needed: its packed text, or its bytes. The script of a part calls this function. */
-export function kafkaLabPart(name: string, content: string | Uint8Array<ArrayBuffer>): void {
-  keptParts.set(name, content);
+/** Keeps a part until it is needed. The script of a part calls this function. */
+export function kafkaLabPart(name: string, content: PartContent): void {
+  if (typeof content === 'object' && 'address' in content) libraryAddresses.set(name, content.address);
+  else keptParts.set(name, content);
 }
 
 /** Sets the scripts from which `loadPart` takes a part that has not arrived yet. */
@@ -41,8 +46,9 @@ function runPartScript(name: string): void {
 
 /** Runs the part of a library, and returns its exports. */
 export function loadLibrary(name: string): unknown {
-  const address = URL.createObjectURL(new Blob([loadPart(name)], { type: 'text/javascript' }));
+  const given = libraryAddresses.get(name);
+  const address = given ?? URL.createObjectURL(new Blob([loadPart(name)], { type: 'text/javascript' }));
   importScripts(address);
-  URL.revokeObjectURL(address);
+  if (!given) URL.revokeObjectURL(address);
   return Reflect.get(globalThis, 'kafkaLabLibrary');
 }

@@ -4,7 +4,7 @@ import { keeper } from '../storage/keeper';
 import type { Engine } from '../worker/engine';
 import type { WorkerEntry } from '../worker/main';
 import { showNotice } from './notices';
-import { packedPart, partNames, partScripts, unpackedPart } from './parts';
+import { partAddress, partForWorker, partNames, partScripts } from './parts';
 
 /** The engine as the page sees it: every method returns a promise. Wrap a callback in comlink's `proxy`. */
 export type RemoteEngine = Remote<Engine>;
@@ -20,7 +20,6 @@ const latePartsDelayMs = 3000;
 
 const startListeners = new Set<(engine: RemoteEngine) => void>();
 let connection: Connection | undefined;
-let workerAddress: Promise<string> | undefined;
 
 /** The running engine. Calls wait until it has started. Do not keep it, because a restart replaces it. */
 export function engine(): RemoteEngine {
@@ -53,16 +52,12 @@ function connect(): Connection {
 
 async function createWorker(): Promise<Worker> {
   // A worker from a blob inherits the page's content security policy, and it also starts from a file on disk.
-  workerAddress ??= unpackedPart('worker').then((code) =>
-    URL.createObjectURL(new Blob([code], { type: 'text/javascript' })),
-  );
-  return new Worker(await workerAddress);
+  return new Worker(await partAddress('worker'));
 }
 
 async function startEngine(worker: Worker, port: MessagePort, link: KeeperLink): Promise<void> {
   const entry = wrap<WorkerEntry>(worker);
-  const handOver = async (name: string) =>
-    entry.keepPart(name, await (name === 'sqlite' ? unpackedPart(name) : packedPart(name)));
+  const handOver = async (name: string) => entry.keepPart(name, await partForWorker(name));
   const failed = new Promise((_, reject) => {
     worker.onerror = ({ message }) => reject(new Error(message ?? 'Worker'));
   });

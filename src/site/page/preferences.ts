@@ -1,6 +1,7 @@
 import { translatorFor } from '../../base/text/language';
 import type { Translator } from '../../base/text/phrase';
 import { Observable } from './observable';
+import { loadSentences } from './sentences';
 
 /** A choice that the browser remembers. If its storage is blocked, the choice lasts as long as the tab. */
 export function rememberedChoice<T extends string | number>(
@@ -36,8 +37,22 @@ function browserLanguage(): Language {
   return 'en';
 }
 
+/** Changes when the sentences of the chosen language have arrived. */
+class LanguageChoice extends Observable<Language> {
+  constructor(private readonly chosen: Observable<Language>) {
+    super(chosen.value);
+  }
+
+  override set(code: Language): void {
+    this.chosen.set(code);
+    loadSentences(code).then(() => code === this.chosen.value && super.set(code));
+  }
+}
+
 /** The language of the page and of its commands. */
-export const language = rememberedChoice('language', languages, browserLanguage());
+export const language: Observable<Language> = new LanguageChoice(
+  rememberedChoice('language', languages, browserLanguage()),
+);
 
 /** Translates into the present language. The whole frame is rendered again when the language changes. */
 export const translate: Translator = (phrase) => translatorFor(language.value)(phrase);

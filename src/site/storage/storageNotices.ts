@@ -2,6 +2,7 @@ import type { Message } from '../../base/text/phrase';
 import type { StorageProblem } from '../../host/browser/saving/guardedStorage';
 import { downloadExport, withFailureNotice } from '../files/transfers';
 import { showNotice } from '../page/notices';
+import { onCommandEnd } from '../terminal/page/openTerminals';
 import { storageProblem } from './keeper';
 
 const problemTexts: Readonly<Record<StorageProblem, Message>> = {
@@ -12,8 +13,18 @@ const problemTexts: Readonly<Record<StorageProblem, Message>> = {
   ],
 };
 
-/** Tells the user when saving fails, and when it works again. */
+/** A browser may delete storage that is not persistent. Firefox asks the user, so this waits for a first command. */
+function askForPersistentStorage(): void {
+  const stop = onCommandEnd(() => {
+    stop();
+    // A page from a server without HTTPS has no `navigator.storage`.
+    navigator.storage?.persist?.().catch(() => undefined);
+  });
+}
+
+/** Asks the browser to keep the work. Tells the user when saving fails, and when it works again. */
 export function announceStorageProblems(): void {
+  askForPersistentStorage();
   const id = 'storage';
   const action = { label: ['Download the cluster'], run: () => withFailureNotice(downloadExport()) } as const;
   storageProblem.subscribe((problem) => {

@@ -1,0 +1,36 @@
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import { siteFolder } from './browser';
+import { hasWebKit, openInWebKit } from './webKit';
+
+const patient = { timeout: 30_000 };
+
+/** Pastes a line into the terminal, and presses Enter. Returns false while the terminal is not at its prompt. */
+function enter(line: string): boolean {
+  const field = document.querySelector('.site-terminal-screen[data-state="prompt"] textarea');
+  const event = new Event('paste', { bubbles: true, cancelable: true });
+  field?.dispatchEvent(Object.assign(event, { clipboardData: { getData: () => line } }));
+  field?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', keyCode: 13, bubbles: true }));
+  return field !== null;
+}
+
+describe.skipIf(!hasWebKit)('WebKit', () => {
+  test.each(['kafka-lab.html', 'index.html'])('has labs, drills, jq and Korean in %s on disk', async (name) => {
+    const inPage = await openInWebKit(pathToFileURL(join(siteFolder(), name)).href);
+    const run = async (line: string, expected: RegExp) => {
+      await expect.poll(() => inPage(enter, line), patient).toBe(true);
+      await expect.poll(() => inPage(() => kafkaLabTerminalText(0)), patient).toMatch(expected);
+    };
+    await run(`echo '[3,1,3]' | jq -c unique | sed 's/,/+/'`, /^\[1\+3\]$/m);
+    await run('kafka-lab drill list | grep -c .', /^\d\d?$/m);
+    await run('kafka-lab lab start 1 --force > /dev/null; echo "lab: $?"', /^lab: 0$/m);
+    await expect.poll(() => inPage(() => document.getElementById('page')!.textContent), patient).toMatch(/Lab 1/);
+
+    await inPage(() => document.querySelector<HTMLElement>('button[lang="ko"]')!.click());
+    await expect.poll(() => inPage(() => document.getElementById('page')!.textContent), patient).toContain('라이선스');
+    await run('help', /이 터미널/);
+    await run('kafka-lab explain isr | cat', /팔로워/);
+    expect(await inPage(() => kafkaLabTerminalText(0))).not.toMatch(/Load failed|cannot be loaded/);
+  });
+});
