@@ -1,9 +1,11 @@
 import { commandNameIn } from '../../base/text/commandNames';
 import { splitShellWords } from '../../base/text/typedWords';
+import { currentHost } from '../../host/host';
 import type { ShellTools } from '../../host/interfaces/shell';
 import { dockerNames } from '../../host/process/dockerNames';
 import { toolNames } from '../../kafka/tools/registry';
 import type { CliContext } from '../command/context';
+import { shellClock } from '../command/shellClock';
 import { shellDisks } from '../command/shellDisks';
 import { clusterKind } from '../docker/clusterKind';
 import { commandNames, linkFolder } from '../path/links';
@@ -72,5 +74,7 @@ export function shellTools(context: CliContext): ShellTools {
       return expectsCompose && kind !== 'other';
     },
     disks: shellDisks,
+    // With bash, the computer's own `date` and `sleep` run. So only the page can use the cluster's clock.
+    ...(!currentHost().isInstalled && { clock: shellClock }),
   };
 }

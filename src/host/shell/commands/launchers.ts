@@ -1,5 +1,6 @@
 import { currentHost } from '../../host';
 import { isTerminal } from '../channels';
+import { clockOf } from '../clock';
 import { type Command, type Context, print, printLines } from '../context';
 import { CommandError, usageExitCode } from '../errors';
 import { exitCodeOfSignal } from '../jobs';
@@ -9,6 +10,7 @@ import { durationMs, parseOptions } from './options';
 
 /** The exit codes of GNU's `timeout`. */
 const timeoutExitCodes = { timedOut: 124, wrongUse: 125 } as const;
+const longestRealWaitMs = 1000;
 const clearScreen = '\u001b[H\u001b[2J';
 
 /** Runs a command as a program would start it. So it cannot change the shell. */
@@ -57,13 +59,18 @@ const printenv: Command = async (context, names) => {
   return Number(values.length < names.length);
 };
 
-const sleep: Command = async ({ task }, times) => {
+/** A clock that stands still is moved. A short real wait remains, so that the user can follow a loop. */
+const sleep: Command = async (context, times) => {
   if (times.length === 0) throw new CommandError('missing operand');
-  await task.waitUntil(
-    () => false,
-    times.reduce((sum, time) => sum + durationMs(time), 0),
-  );
-  return 0;
+  const ms = times.reduce((sum, time) => sum + durationMs(time), 0);
+  const start = clockOf(context);
+  const movesClock = start.advance !== undefined && Number.isFinite(ms);
+  await context.task.waitUntil(() => false, movesClock ? Math.min(ms, longestRealWaitMs) : ms);
+  if (!movesClock) return 0;
+  // Another command may have moved the clock meanwhile.
+  const { nowMs, advance } = clockOf(context);
+  const restMs = Math.round(Math.min(ms, start.nowMs + ms - nowMs));
+  return advance && restMs > 0 ? context.runner.runWords(context, advance(restMs)) : 0;
 };
 
 const watch: Command = async (context, args) => {
