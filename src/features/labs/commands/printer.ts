@@ -242,7 +242,7 @@ export class LabPrinter {
       this.print(['The labs follow the order of kafka-lab lab list, not their numbers.']);
   }
 
-  private printSection(title: Phrase, parts: readonly Part[]): void {
+  printSection(title: Phrase, parts: readonly Part[]): void {
     this.print(this.paint.heading(this.translate(title)));
     this.printParts(parts);
   }
