@@ -1,249 +1,36 @@
-import { defaultProfileId, profiles } from './base/profiles/profiles';
 import { english, type Translator } from './base/text/phrase';
 import { ColourCodes } from './base/text/visible';
-import { hintAtByteOrderMark } from './features/command/byteOrderHint';
-import { reachableCluster } from './features/command/commandEnvironment';
+import {
+  flushBeforeWait,
+  pause,
+  reportFailure,
+  terminalColumns,
+  wholeInput,
+  withProgress,
+} from './features/command/commandStreams';
 import type { CliContext } from './features/command/context';
 import { printHintLine, showsHints } from './features/command/hint';
 import { userTranslator } from './features/command/language';
-import { ToolWatcher } from './features/command/toolWatcher';
-import { hintAtSimulation, warnOfRealTool } from './features/path/realToolHints';
-import { NoClusterError } from './host/files/fileErrors';
-import { readTextIfReadable } from './host/files/wholeText';
+import { mayConfuseWithRealKafka, warnOfRealTool } from './features/path/realToolHints';
 import { currentHost } from './host/host';
 import type { CommandState } from './host/interfaces/processes';
 import type { ToolCall, ToolResult } from './host/interfaces/shell';
 import type { Pager } from './host/interfaces/terminal';
-import { currentCommand, innerCommandState, runWithState, unseededRandom } from './host/process/commandState';
+import { currentCommand, innerCommandState, runWithState } from './host/process/commandState';
 import { clusterKindCodes, clusterKindCommand, dockerNames } from './host/process/dockerNames';
-import { interruptedExitCode } from './host/process/exitCodes';
-import { BrokenPipeError } from './host/terminal/output';
-import { capturingStreams, InputInterrupted, type Streams } from './host/terminal/streams';
-import { missingToolMessage, runClassHint, toolNames, tools } from './kafka/tools/registry';
-import type { Tool, ToolContext } from './kafka/tools/tool';
+import { capturingStreams, type Streams } from './host/terminal/streams';
+import { toolNames } from './kafka/tools/registry';
+import { runToolWithHint } from './runTool';
 import { clusterHome, currentPaths } from './storage/locations/clusterPaths';
 import { isDrillRunning } from './storage/locations/drillFolder';
-import { failureText } from './storage/sessions/failureText';
-import {
-  closeSessions,
-  currentRecorder,
-  isReplayed,
-  openSession,
-  openSessions,
-  withRecorder,
-  withSession,
-} from './storage/sessions/openSessions';
+import { closeSessions, isReplayed, openSession, withRecorder, withSession } from './storage/sessions/openSessions';
 import { StepRecorder } from './storage/sessions/stepRecorder';
 import { pathExists } from './storage/store/clusterFile';
 
 // The numbers in `isTerminal` and `output.write` are file descriptors: 0 is stdin, 1 is stdout and 2 is stderr.
 
-/** Every byte order mark begins with this byte or a higher one. */
-const lowestMarkByte = 0xef;
-
-/** Whether a person has typed the command, on a computer that may also have a real Kafka. */
-function mayConfuseWithRealKafka(streams: Streams): boolean {
-  return streams.belongsToUser === true && streams.isTerminal(1) && showsHints(streams) && currentHost().isInstalled;
-}
-
-/** Runs one of Kafka's tools, such as kafka-topics. On a terminal, a hint follows if the user is stuck. */
-async function runToolWithHint(name: string, argv: readonly string[], streams: Streams): Promise<number> {
-  if (!showsHints(streams) || isReplayed()) return runTool(name, argv, streams);
-  const words = [name, ...argv] as const;
-  const watcher = new ToolWatcher(words, streams, async (run) => {
-    const { hintForTool } = await import('./features/explain/hints');
-    const { helpOf } = await import('./kafka/tools/withoutCluster');
-    try {
-      return await hintForTool(await cliContext(argv, streams, words), run, async (profile, subcommand) =>
-        helpOf(await tools[name]!(), profile, subcommand),
-      );
-    } catch (error) {
-      // A failed search for a hint must not change the result of the tool.
-      if (currentCommand().environment.KAFKA_LAB_DEBUG !== undefined) throw error;
-      return undefined;
-    }
-  });
-  try {
-    const exitCode = await runTool(name, argv, streams, watcher);
-    await watcher.atEnd(exitCode, openSessions().at(-1));
-    return exitCode;
-  } catch (error) {
-    if (!(error instanceof NoClusterError)) throw error;
-    const exitCode = reportFailure(error, streams, english);
-    await watcher.atEnd(exitCode, undefined);
-    return exitCode;
-  }
-}
-
-/** A course creates the id of its cluster before anything else exists. */
-async function printRandomUuid(tool: Tool, argv: readonly string[], { output }: Streams): Promise<number> {
-  const { runWithoutCluster } = await import('./kafka/tools/withoutCluster');
-  return runWithoutCluster(tool, {
-    argv,
-    profile: profiles[defaultProfileId],
-    environment: { random: { bytes: (length) => Uint8Array.from({ length }, () => unseededRandom(256)) } },
-    out: (line) => output.write(1, `${line}\n`),
-    err: (line, end = '\n') => output.write(2, line + end),
-    write: (text) => output.write(1, text),
-  });
-}
-
-async function runTool(
-  name: string,
-  argv: readonly string[],
-  streams: Streams,
-  watcher?: ToolWatcher,
-): Promise<number> {
-  const { output, isTerminal } = streams;
-  const tool = await tools[name]?.();
-  if (tool && mayConfuseWithRealKafka(streams))
-    await hintAtSimulation(name, () => cliContext(argv, streams, [name, ...argv]));
-  if (tool && name === 'kafka-storage' && argv[0] === 'random-uuid' && !pathExists(currentPaths.path))
-    return printRandomUuid(tool, argv, streams);
-  const session = openSession(currentPaths.path, output, [name, ...argv]);
-  watcher?.noteCluster(session);
-  const printLine = (stream: 1 | 2, line: string, end = '\n') => {
-    watcher?.noteLine(stream, line);
-    output.write(stream, line + end);
-  };
-  const { profile } = session.view;
-  const missingReason = missingToolMessage(name, profile);
-  if (!tool || missingReason !== undefined) {
-    output.printMessage(missingReason ?? `${name} is not simulated`);
-    watcher?.noteLine(2, missingReason ?? '');
-    return 1;
-  }
-  // If the real release has no script for this tool, the hint shows the call with kafka-run-class.
-  const hint = runClassHint(name, profile);
-  if (hint !== undefined && isTerminal(1)) printHintLine(streams, hint);
-  const pauseAfterHint = async (ms: number, isWoken?: () => boolean) => {
-    if (ms > 0 && watcher?.mayHintBeforeWait) await watcher.beforeWait();
-    return pause(streams, ms, isWoken);
-  };
-  let hasReadInput = false;
-  const context: ToolContext = {
-    argv,
-    // The tool's access to the cluster: Kafka's clients, the nodes' disks, ZooKeeper and JMX.
-    ...reachableCluster(session, [name, ...argv], (line) => printLine(2, line)),
-    openServers: async () => {
-      const words = [name, ...argv];
-      const cli = await cliContext(argv, watcher ? { ...streams, holdHint: watcher.holdHint } : streams, words);
-      const script = { cli, cause: { kind: 'command', words } as const, hasTerminal: isTerminal(1) };
-      return (await import('./features/servers/servers')).serversOf({ ...script, pause: pauseAfterHint });
-    },
-    out: (line) => printLine(1, line),
-    err: (line, end) => printLine(2, line, end),
-    write: (text) => output.write(1, text),
-    writeBytes: (bytes) => {
-      watcher?.noteRecord();
-      output.write(1, bytes);
-    },
-    pause: async (ms, isWoken) => {
-      // Other processes may move the clock during the pause. They must know that this process's consumers are alive.
-      session.runningMembers.storeOwnMembers();
-      // For a long-running tool every pause is a wait, even with an interval of 0.
-      const exitCode = await pauseAfterHint(session.waitsInRealTime ? Math.max(1, ms) : ms, isWoken);
-      // Every read first runs the expired timers. This empty read runs the timers that expired during the pause.
-      session.read(() => undefined);
-      return exitCode;
-    },
-    workWhileOthersBlock: (work) => {
-      // A command of a link works only in its steps.
-      if (isReplayed()) return undefined;
-      return currentHost().processes.workWhileOthersBlock?.((blockedMs) => {
-        work(blockedMs);
-        session.runningMembers.storeOwnMembers();
-        currentRecorder()?.beginWait();
-        flushBeforeWait(streams);
-      });
-    },
-    hasChanged: () => session.changes.haveOthersChanged(),
-    get waitsInRealTime() {
-      return session.waitsInRealTime;
-    },
-    set waitsInRealTime(waitsInRealTime) {
-      session.waitsInRealTime = waitsInRealTime;
-    },
-    isClockManual: session.clock().mode === 'manual',
-    canWaitInRealTime: !currentCommand().isInner,
-    readFile: (path, encoding) => {
-      const text = readTextIfReadable(path, encoding);
-      if (text === undefined) watcher?.noteUnreadFile(path);
-      if (text && text.charCodeAt(0) >= lowestMarkByte) hintAtByteOrderMark(streams, text, path);
-      return text;
-    },
-    readInput: () => wholeInput(streams),
-    prepareToPoll: async () => streams.waitForInput?.('takeInput'),
-    pollInput: () => {
-      const chunk = streams.takeInput();
-      if (typeof chunk === 'string' || hasReadInput) return chunk;
-      hasReadInput = true;
-      if (chunk[0]! >= lowestMarkByte) hintAtByteOrderMark(streams, chunk);
-      return chunk;
-    },
-    checkError: () => output.checkError(),
-    get isTerminal() {
-      return isTerminal(0) && isTerminal(1);
-    },
-    get columns() {
-      return terminalColumns(streams);
-    },
-    readLine: async (prompt, meanwhile) => {
-      if (watcher?.mayHintBeforeWait) await watcher.beforeWait();
-      flushBeforeWait(streams);
-      const run = () => {
-        meanwhile?.run();
-        flushBeforeWait(streams);
-      };
-      const recorder = currentRecorder();
-      recorder?.beginWait();
-      const line = await (streams.readLine
-        ? streams.readLine()
-        : currentHost().terminal.readLine(prompt, meanwhile && { ...meanwhile, run }));
-      recorder?.noteLine(line);
-      return line;
-    },
-  };
-  return withProgress(streams, english, async () => tool(context));
-}
-
-/**
- * Flushes the output and sleeps for `ms`, or until `isWoken` returns true. Returns an exit code if a signal ends the
- * sleep. The sleep starts before the flush, because a program that reads the output may send a signal immediately.
- */
-async function pause(streams: Streams, ms: number, isWoken?: () => boolean): Promise<number | undefined> {
-  const recorder = currentRecorder();
-  if (ms > 0) recorder?.beginWait();
-  const sleeping = currentCommand().sleep(ms, isWoken);
-  flushBeforeWait(streams);
-  const exitCode = await sleeping;
-  if (exitCode !== undefined) {
-    if (ms <= 0) recorder?.beginWait();
-    recorder?.noteSignal(exitCode);
-  }
-  return exitCode;
-}
-
-async function wholeInput(streams: Streams): Promise<Uint8Array> {
-  await streams.waitForInput?.('readInput');
-  return streams.readInput();
-}
-
-function terminalColumns({ isTerminal, shownColumns }: Streams): number | undefined {
-  return isTerminal(1) && currentCommand().ownsProcess ? currentHost().terminal.columns : shownColumns;
-}
-
-function flushBeforeWait({ output, progress }: Streams): void {
-  output.flush();
-  progress?.pause();
-}
-
 /** These commands use the terminal themselves, or work for other programs until the user stops them. */
 const commandsWithoutProgress: ReadonlySet<string> = new Set(['shell', 'watch', 'web', 'serve']);
-
-function withProgress<T>({ progress }: Streams, translate: Translator | undefined, run: () => Promise<T>): Promise<T> {
-  return progress ? progress.during(translate, run) : run();
-}
 
 /**
  * The context for a command of kafka-lab.
@@ -407,7 +194,9 @@ export async function runCommand(name: string, argv: readonly string[], streams:
       isTerminal: () => isTool && streams.isTerminal(0) && streams.isTerminal(1),
     });
     return await withRecorder(recorder, () =>
-      isTool ? runToolWithHint(name, argv, recorder.listeningTo(streams)) : runCli(argv, streams),
+      isTool
+        ? runToolWithHint(name, argv, recorder.listeningTo(streams), (own) => cliContext(argv, own, words))
+        : runCli(argv, streams),
     );
   } catch (error) {
     return reportFailure(error, streams, english);
@@ -426,13 +215,4 @@ export async function runAsProgram(name: string, argv: readonly string[], stream
   output.printMessage(`kafka-lab: standard output cannot be written (${writeError}): some of its text is lost${note}`);
   output.flush();
   return exitCode === 0 ? 1 : exitCode;
-}
-
-/** Prints the error that ended a command, and returns the exit code. */
-function reportFailure(error: unknown, { output }: Streams, translate: Translator): number {
-  if (error instanceof BrokenPipeError) return 0;
-  if (error instanceof InputInterrupted) return interruptedExitCode;
-  for (const line of failureText(error, openSessions(), currentCommand().environment.KAFKA_LAB_DEBUG !== undefined))
-    output.printMessage(translate(line));
-  return 1;
 }

@@ -32,8 +32,8 @@ const forCommands = [
 ];
 
 /**
- * What each folder of src may import (see docs/ARCHITECTURE.md): a group, a folder or a file. main.ts and commands.ts
- * connect everything and are not in the table. Every folder may import the files that lie directly in base.
+ * What each folder of src may import (see docs/ARCHITECTURE.md): a group, a folder or a file. The files directly in
+ * src connect everything and are not in the table. Every folder may import the files that lie directly in base.
  */
 const allowedImports: Readonly<Record<string, readonly string[]>> = {
   base: [],

@@ -3,14 +3,20 @@ import { shellQuote } from '../../base/text/shell';
 import { currentHost } from '../../host/host';
 import { dirname } from '../../host/paths';
 import { currentCommand } from '../../host/process/commandState';
+import type { Streams } from '../../host/terminal/streams';
 import { pathExists } from '../../storage/store/clusterFile';
 import { type CliContext, CliRefusal } from '../command/context';
-import { printHintLine } from '../command/hint';
+import { printHintLine, showsHints } from '../command/hint';
 import { localized } from '../command/language';
 import { pathCommand, putFirstInSh } from './env';
 import { linkFolder } from './links';
 import { realToolInFront, realToolInKafkaHome, realToolOnPath } from './realTools';
 import { type PathShell, probableShell, usesScripts } from './userShell';
+
+/** Whether a person has typed the command, on a computer that may also have a real Kafka. */
+export function mayConfuseWithRealKafka(streams: Streams): boolean {
+  return streams.belongsToUser === true && streams.isTerminal(1) && showsHints(streams) && currentHost().isInstalled;
+}
 
 /** If the simulated tool hides a real one, says that it is simulated. */
 export async function hintAtSimulation(name: string, openContext: () => Promise<CliContext>): Promise<void> {

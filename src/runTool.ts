@@ -1,0 +1,198 @@
+import { defaultProfileId, profiles } from './base/profiles/profiles';
+import { english } from './base/text/phrase';
+import { hintAtByteOrderMark } from './features/command/byteOrderHint';
+import { reachableCluster } from './features/command/commandEnvironment';
+import {
+  flushBeforeWait,
+  pause,
+  reportFailure,
+  terminalColumns,
+  wholeInput,
+  withProgress,
+} from './features/command/commandStreams';
+import type { CliContext } from './features/command/context';
+import { printHintLine, showsHints } from './features/command/hint';
+import { ToolWatcher } from './features/command/toolWatcher';
+import { hintAtSimulation, mayConfuseWithRealKafka } from './features/path/realToolHints';
+import { NoClusterError } from './host/files/fileErrors';
+import { readTextIfReadable } from './host/files/wholeText';
+import { currentHost } from './host/host';
+import { currentCommand, unseededRandom } from './host/process/commandState';
+import type { Streams } from './host/terminal/streams';
+import { missingToolMessage, runClassHint, tools } from './kafka/tools/registry';
+import type { Tool, ToolContext } from './kafka/tools/tool';
+import { currentPaths } from './storage/locations/clusterPaths';
+import { currentRecorder, isReplayed, openSession, openSessions } from './storage/sessions/openSessions';
+import { pathExists } from './storage/store/clusterFile';
+
+/** Creates the context of kafka-lab's own features, which give hints and run servers. */
+type OpenContext = (streams: Streams) => Promise<CliContext>;
+
+/** Every byte order mark begins with this byte or a higher one. */
+const lowestMarkByte = 0xef;
+
+/** Runs one of Kafka's tools, such as kafka-topics. On a terminal, a hint follows if the user is stuck. */
+export async function runToolWithHint(
+  name: string,
+  argv: readonly string[],
+  streams: Streams,
+  openContext: OpenContext,
+): Promise<number> {
+  if (!showsHints(streams) || isReplayed()) return runTool(name, argv, streams, openContext);
+  const words = [name, ...argv] as const;
+  const watcher = new ToolWatcher(words, streams, async (run) => {
+    const { hintForTool } = await import('./features/explain/hints');
+    const { helpOf } = await import('./kafka/tools/withoutCluster');
+    try {
+      return await hintForTool(await openContext(streams), run, async (profile, subcommand) =>
+        helpOf(await tools[name]!(), profile, subcommand),
+      );
+    } catch (error) {
+      // A failed search for a hint must not change the result of the tool.
+      if (currentCommand().environment.KAFKA_LAB_DEBUG !== undefined) throw error;
+      return undefined;
+    }
+  });
+  try {
+    const exitCode = await runTool(name, argv, streams, openContext, watcher);
+    await watcher.atEnd(exitCode, openSessions().at(-1));
+    return exitCode;
+  } catch (error) {
+    if (!(error instanceof NoClusterError)) throw error;
+    const exitCode = reportFailure(error, streams, english);
+    await watcher.atEnd(exitCode, undefined);
+    return exitCode;
+  }
+}
+
+/** A course creates the id of its cluster before anything else exists. */
+async function printRandomUuid(tool: Tool, argv: readonly string[], { output }: Streams): Promise<number> {
+  const { runWithoutCluster } = await import('./kafka/tools/withoutCluster');
+  return runWithoutCluster(tool, {
+    argv,
+    profile: profiles[defaultProfileId],
+    environment: { random: { bytes: (length) => Uint8Array.from({ length }, () => unseededRandom(256)) } },
+    out: (line) => output.write(1, `${line}\n`),
+    err: (line, end = '\n') => output.write(2, line + end),
+    write: (text) => output.write(1, text),
+  });
+}
+
+async function runTool(
+  name: string,
+  argv: readonly string[],
+  streams: Streams,
+  openContext: OpenContext,
+  watcher?: ToolWatcher,
+): Promise<number> {
+  const { output, isTerminal } = streams;
+  const tool = await tools[name]?.();
+  if (tool && mayConfuseWithRealKafka(streams)) await hintAtSimulation(name, () => openContext(streams));
+  if (tool && name === 'kafka-storage' && argv[0] === 'random-uuid' && !pathExists(currentPaths.path))
+    return printRandomUuid(tool, argv, streams);
+  const session = openSession(currentPaths.path, output, [name, ...argv]);
+  watcher?.noteCluster(session);
+  const printLine = (stream: 1 | 2, line: string, end = '\n') => {
+    watcher?.noteLine(stream, line);
+    output.write(stream, line + end);
+  };
+  const { profile } = session.view;
+  const missingReason = missingToolMessage(name, profile);
+  if (!tool || missingReason !== undefined) {
+    output.printMessage(missingReason ?? `${name} is not simulated`);
+    watcher?.noteLine(2, missingReason ?? '');
+    return 1;
+  }
+  // If the real release has no script for this tool, the hint shows the call with kafka-run-class.
+  const hint = runClassHint(name, profile);
+  if (hint !== undefined && isTerminal(1)) printHintLine(streams, hint);
+  const pauseAfterHint = async (ms: number, isWoken?: () => boolean) => {
+    if (ms > 0 && watcher?.mayHintBeforeWait) await watcher.beforeWait();
+    return pause(streams, ms, isWoken);
+  };
+  let hasReadInput = false;
+  const context: ToolContext = {
+    argv,
+    // The tool's access to the cluster: Kafka's clients, the nodes' disks, ZooKeeper and JMX.
+    ...reachableCluster(session, [name, ...argv], (line) => printLine(2, line)),
+    openServers: async () => {
+      const words = [name, ...argv];
+      const cli = await openContext(watcher ? { ...streams, holdHint: watcher.holdHint } : streams);
+      const script = { cli, cause: { kind: 'command', words } as const, hasTerminal: isTerminal(1) };
+      return (await import('./features/servers/servers')).serversOf({ ...script, pause: pauseAfterHint });
+    },
+    out: (line) => printLine(1, line),
+    err: (line, end) => printLine(2, line, end),
+    write: (text) => output.write(1, text),
+    writeBytes: (bytes) => {
+      watcher?.noteRecord();
+      output.write(1, bytes);
+    },
+    pause: async (ms, isWoken) => {
+      // Other processes may move the clock during the pause. They must know that this process's consumers are alive.
+      session.runningMembers.storeOwnMembers();
+      // For a long-running tool every pause is a wait, even with an interval of 0.
+      const exitCode = await pauseAfterHint(session.waitsInRealTime ? Math.max(1, ms) : ms, isWoken);
+      // Every read first runs the expired timers. This empty read runs the timers that expired during the pause.
+      session.read(() => undefined);
+      return exitCode;
+    },
+    workWhileOthersBlock: (work) => {
+      // A command of a link works only in its steps.
+      if (isReplayed()) return undefined;
+      return currentHost().processes.workWhileOthersBlock?.((blockedMs) => {
+        work(blockedMs);
+        session.runningMembers.storeOwnMembers();
+        currentRecorder()?.beginWait();
+        flushBeforeWait(streams);
+      });
+    },
+    hasChanged: () => session.changes.haveOthersChanged(),
+    get waitsInRealTime() {
+      return session.waitsInRealTime;
+    },
+    set waitsInRealTime(waitsInRealTime) {
+      session.waitsInRealTime = waitsInRealTime;
+    },
+    isClockManual: session.clock().mode === 'manual',
+    canWaitInRealTime: !currentCommand().isInner,
+    readFile: (path, encoding) => {
+      const text = readTextIfReadable(path, encoding);
+      if (text === undefined) watcher?.noteUnreadFile(path);
+      if (text && text.charCodeAt(0) >= lowestMarkByte) hintAtByteOrderMark(streams, text, path);
+      return text;
+    },
+    readInput: () => wholeInput(streams),
+    prepareToPoll: async () => streams.waitForInput?.('takeInput'),
+    pollInput: () => {
+      const chunk = streams.takeInput();
+      if (typeof chunk === 'string' || hasReadInput) return chunk;
+      hasReadInput = true;
+      if (chunk[0]! >= lowestMarkByte) hintAtByteOrderMark(streams, chunk);
+      return chunk;
+    },
+    checkError: () => output.checkError(),
+    get isTerminal() {
+      return isTerminal(0) && isTerminal(1);
+    },
+    get columns() {
+      return terminalColumns(streams);
+    },
+    readLine: async (prompt, meanwhile) => {
+      if (watcher?.mayHintBeforeWait) await watcher.beforeWait();
+      flushBeforeWait(streams);
+      const run = () => {
+        meanwhile?.run();
+        flushBeforeWait(streams);
+      };
+      const recorder = currentRecorder();
+      recorder?.beginWait();
+      const line = await (streams.readLine
+        ? streams.readLine()
+        : currentHost().terminal.readLine(prompt, meanwhile && { ...meanwhile, run }));
+      recorder?.noteLine(line);
+      return line;
+    },
+  };
+  return withProgress(streams, english, async () => tool(context));
+}
