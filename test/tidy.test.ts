@@ -214,7 +214,7 @@ const entryPoints = [
   'host/loader/libraryLoader',
   'host/loader/loader',
   'host/repair/repair',
-  'site/frame/main',
+  'site/page/start',
   'site/worker/main',
 ];
 
