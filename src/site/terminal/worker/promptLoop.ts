@@ -1,6 +1,7 @@
 import { translatorFor } from '../../../base/text/language';
 import { phraseOf } from '../../../base/text/phrase';
 import { cliContext, runAsProgram } from '../../../commands';
+import { shellClock } from '../../../features/command/shellClock';
 import { shellDisks } from '../../../features/command/shellDisks';
 import { clusterKind } from '../../../features/docker/clusterKind';
 import { commandNames } from '../../../features/path/links';
@@ -42,6 +43,7 @@ export class PromptLoop {
         names: commandNames,
         run: ({ name, argv }, streams) => runAsProgram(name, argv, streams),
         disks: shellDisks,
+        clock: shellClock,
         simulatesDocker: (output) => clusterKind(output) === 'compose',
       },
       extraPrograms: pagePrograms(link),
