@@ -13,6 +13,7 @@ describe.skipIf(!browserPath)('the picture in the site', () => {
   beforeAll(async () => {
     page = await browser.open({ viewport: { width: 1366, height: 768 } });
     await page.locator('[data-replica="orders-0@1"]').waitFor();
+    await run('kafka-topics --bootstrap-server localhost:9092 --alter --topic orders --partitions 3');
   });
 
   test('shows the records that a command writes, as text', async () => {
