@@ -5,12 +5,14 @@ import { commandsIn } from './solutions';
 const minSharedPart = 0.5;
 
 /**
- * Whether a typed line is a command of the step's text, and further commands follow it there. Those often only read the
- * cluster, so no check can wait for them. But their output shows the lesson.
+ * Whether the step's text has further commands after a typed line. They often only read the cluster, so no check can
+ * wait for them. But their output shows the lesson. False for a line of the learner's own.
  */
 export function hasCommandsAfter(line: string, step: Step, scenario: Scenario): boolean {
   // The learner does not see the commands of a section "Solution".
   if (step.solution) return false;
+  // A command such as `lab next` or `lab answer` has only just shown the commands after the last question.
+  if (/^kafka-lab lab\b/.test(line)) return step.parts.findLast(({ kind }) => kind !== 'prose')?.kind === 'console';
   const typed = new Set(wordsOf(line));
   const sharedParts = commandsIn(step.parts, scenario).map((command) => {
     const words = wordsOf(command);

@@ -1,4 +1,5 @@
 import type { Message } from '../../base/text/phrase';
+import { hasCommandsAfter } from './endOfStep';
 import type { Finding } from './finding';
 import type { Lab, Scenario, Step } from './lab';
 import type { Sandbox } from './sandbox';
@@ -16,6 +17,8 @@ interface PlayedSolution {
   readonly commands: readonly string[];
   /** The indexes of the commands that changed the cluster, and did not just wait or read. */
   readonly actions: readonly number[];
+  /** A command, not the last one, after which the prompt would report the step as done. */
+  readonly earlyEnd: string | undefined;
 }
 
 /** A step's solution without something that the step teaches. */
@@ -26,7 +29,7 @@ interface Shortcut {
 
 /**
  * Finds steps that pass without a key command. The key commands of a step are its last action and its faults. The
- * option `--throttle` counts too.
+ * option `--throttle` counts too. Also finds steps that are done before their last command.
  * @param sandbox has the cluster in its state at the beginning of the first step
  */
 export async function findShortcuts(sandbox: Sandbox, lab: Lab, scenario: Scenario): Promise<readonly Finding[]> {
@@ -34,7 +37,8 @@ export async function findShortcuts(sandbox: Sandbox, lab: Lab, scenario: Scenar
   for (const step of lab.steps) {
     await runAll(sandbox, step.setup);
     const restoreBeginning = sandbox.checkpoint('begin');
-    const solution = await play(sandbox, solutionOf(step, scenario));
+    const solution = await play(sandbox, step, scenario);
+    if (solution.earlyEnd !== undefined) findings.push(earlyEndFinding(step, solution.earlyEnd));
     const restoreEnd = sandbox.checkpoint('end');
     for (const { missing, commands } of shortcutsOf(solution)) {
       restoreBeginning();
@@ -46,14 +50,20 @@ export async function findShortcuts(sandbox: Sandbox, lab: Lab, scenario: Scenar
   return findings;
 }
 
-async function play(sandbox: Sandbox, solution: readonly string[]): Promise<PlayedSolution> {
+async function play(sandbox: Sandbox, step: Step, scenario: Scenario): Promise<PlayedSolution> {
+  const solution = solutionOf(step, scenario);
+  // A step with a section "Solution" is a task, which ends as soon as its goal is reached.
+  const mustReachEnd = step.checks.length > 0 && !step.solution;
+  let earlyEnd: string | undefined;
   const readState = () =>
     sandbox.read((view) => ({ nowMs: view.nowMs, history: JSON.stringify([...view.past.records()]) }));
   const commands: string[] = [];
   const actions: number[] = [];
   let before = readState();
-  for (const command of solution) {
+  for (const [index, command] of solution.entries()) {
     await sandbox.runSilently(command);
+    const isCheckedEarly = mustReachEnd && index < solution.length - 1 && !hasCommandsAfter(command, step, scenario);
+    if (isCheckedEarly && !failedCheck(sandbox, step)) earlyEnd ??= command;
     const after = readState();
     const hasChangedCluster = after.history !== before.history;
     if (hasChangedCluster && !waitCommand.test(command) && !consumerWithoutGroup.test(command)) {
@@ -62,7 +72,7 @@ async function play(sandbox: Sandbox, solution: readonly string[]): Promise<Play
     if (hasChangedCluster || after.nowMs !== before.nowMs || writesFile(command)) commands.push(command);
     before = after;
   }
-  return { commands, actions };
+  return { commands, actions, earlyEnd };
 }
 
 function shortcutsOf({ commands, actions }: PlayedSolution): readonly Shortcut[] {
@@ -81,6 +91,15 @@ function findingOf(step: Step, missing: string): Finding {
     'a learner can pass step {0} without "{1}". Add a check that fails without it',
     step.number,
     missing,
+  ];
+  return { line: step.line, message, lines: [] };
+}
+
+function earlyEndFinding(step: Step, command: string): Finding {
+  const message: Message = [
+    'step {0} is already done after "{1}". Add a check for the later commands, or end the step with another one',
+    step.number,
+    command,
   ];
   return { line: step.line, message, lines: [] };
 }

@@ -73,6 +73,12 @@ describe('a step that passes without a key command', () => {
     expect(warningsOf({ command, check: 'brokers running 1\nhappened lost disk' })).toBeNull();
   });
 
+  test('gets a warning if it is done before its last command', () => {
+    const command = 'kafka-lab clock show\n$ kafka-lab clock advance 1m\n$ kafka-lab clock show';
+    expect(lint({ command: command.replace('show', 'advance 1s') }).stdout).not.toContain('already done');
+    expect(lint({ command }).stdout).toContain('step 1 is already done after "kafka-lab clock show"');
+  });
+
   test('gets no warning for waiting', () => {
     expect(warningsOf({ command: 'kafka-lab clock advance 10m' })).toBeNull();
   });

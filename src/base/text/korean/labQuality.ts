@@ -12,6 +12,8 @@ export const labQualitySentences = {
   'a choice of medium length': '중간 길이의 보기',
   'a learner can pass step {0} without "{1}". Add a check that fails without it':
     '"{1}" 없이도 {0}단계를 통과할 수 있습니다. 이것을 빠뜨리면 실패하는 검사를 추가하세요',
+  'step {0} is already done after "{1}". Add a check for the later commands, or end the step with another one':
+    '"{1}"까지만 실행해도 {0}단계가 끝납니다. 뒤의 명령을 확인하는 검사를 추가하거나 다른 명령으로 단계를 끝내세요',
   'the cluster': '클러스터',
   'a copy': '사본',
   'the original': '원본',
