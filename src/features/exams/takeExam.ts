@@ -3,6 +3,7 @@ import { translatorFor } from '../../base/text/language';
 import { setActiveLab } from '../../storage/locations/clusterPaths';
 import { isDrillRunning } from '../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../command/context';
+import { isBesideGuide } from '../command/guide';
 import { userLanguage } from '../command/language';
 import type { FormatOption } from '../command/output';
 import { DrillCatalog } from '../drills/catalog';
@@ -45,8 +46,9 @@ export async function showTask(context: CliContext, { format }: FormatOption): P
   const task = tasks[current];
   const drill =
     task?.kind === 'drill' ? (drillOf(context, sitting) ?? (await beginDrill(context, sitting, task))) : undefined;
+  const isInGuide = task?.kind === 'question' && !sitting.isHandedIn && !isDrillRunning();
   // The page and the shell's prompt show the active lab or the last debriefing, which may have the answer.
-  if (task?.kind === 'question' && !sitting.isHandedIn && !isDrillRunning()) setActiveLab(context.home, undefined);
+  if (isInGuide) setActiveLab(context.home, undefined);
   if (format === 'json') return printJson(context, sitting, drill);
   const printer = await DrillPrinter.create(context, language);
   if (!task) return printer.lines(['That was the last task. Hand the exam in: kafka-lab exam hand-in --name NAME']);
@@ -55,6 +57,7 @@ export async function showTask(context: CliContext, { format }: FormatOption): P
     '',
   );
   if (task.kind === 'drill') return printBriefing(context, drill!, { format });
+  if (isInGuide && isBesideGuide(context)) return printer.lines(['The guide shows the question.']);
   printer.markdown(task.text);
   printer.lines('');
   printer.markdown(task.choices.map(({ text }, index) => `${index + 1}. ${text}`).join('\n'));

@@ -40,7 +40,7 @@ async function promptLoop(ownHelp: OwnHelp, context: CliContext, bash: PromptShe
     const call = toolCall(line);
     if (call && !bash.runsEveryTool && runsAtPrompt(call)) exitCode = await context.runAttached(call.name, call.argv);
     else exitCode = await bash.run(line, exitCode);
-    await checkFinishedStep(context);
+    await checkFinishedStep(context, line);
   }
 }
 

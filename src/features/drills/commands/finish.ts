@@ -2,6 +2,7 @@ import { printEnvelope } from '../../../base/text/envelope';
 import { translatorFor } from '../../../base/text/language';
 import { english } from '../../../base/text/phrase';
 import { type CliContext, CliRefusal } from '../../command/context';
+import { isBesideGuide } from '../../command/guide';
 import type { FormatOption } from '../../command/output';
 import { DrillCatalog } from '../catalog';
 import { causeOfDrill } from '../drill';
@@ -28,6 +29,8 @@ export async function finishDrill(context: CliContext, { format, giveUp }: Finis
   const { catalog, file } = DrillCatalog.ofFile(context.packageFolder, path);
   const result = await scoreAttempt(context, catalog, { file, seed, level, moves }, translatorFor(language));
   if (format === 'json') printEnvelope(context.print, 'drill-result', resultData(result));
+  else if (isBesideGuide(context))
+    context.out(translatorFor(language)(['The guide shows the score and the debriefing.']));
   else printDebriefing(context, await DrillPrinter.create(context, language), result);
   const markdown = await MarkdownPrinter.create(language);
   printDebriefing(context, markdown, result);

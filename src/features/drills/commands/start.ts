@@ -7,6 +7,7 @@ import { absolutePath, unseededRandom } from '../../../host/process/commandState
 import { activeLab, setActiveLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning } from '../../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../../command/context';
+import { isBesideGuide } from '../../command/guide';
 import { localized, userLanguage } from '../../command/language';
 import type { FormatOption } from '../../command/output';
 import { usesWindowsShell } from '../../command/shownCommands';
@@ -147,6 +148,7 @@ export async function printBriefing(context: CliContext, drill: RunningDrill, { 
   // With the seed, a learner could play an exam's drill alone and read its debriefing.
   if (drill.record.exam === undefined)
     printer.lines(printer.paint.heading(printer.translate(['Drill with seed {0}, level {1}', seed, level])), '');
+  if (isBesideGuide(context)) return printer.lines(['The guide shows the alert.']);
   printer.markdown(alert);
   printer.lines('', [
     'Kafka {0} ({1}): --bootstrap-server {2}',

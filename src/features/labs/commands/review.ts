@@ -21,7 +21,7 @@ import { readLabText } from './consent';
 import { LabPrinter } from './printer';
 
 /** A missed question, with its choices in the order of this review. */
-interface Missed {
+export interface Missed {
   readonly attempt: LabAttempt;
   readonly card: ReviewCard;
   readonly question: Question;
@@ -56,6 +56,7 @@ export async function review(context: CliContext, words: readonly string[], { fo
     const { situation, reason } = missed.note();
     const printer = new LabPrinter(context, paint, attempt);
     if (input === undefined) {
+      if (printer.isBesideGuide) return printer.print(['The guide shows the question.']);
       printer.printMissedQuestion(card, question, situation);
       if (!context.isInteractive)
         return printer.print('', ['Answer: kafka-lab lab review {0}', answerPlaceholder(question)]);
@@ -65,7 +66,7 @@ export async function review(context: CliContext, words: readonly string[], { fo
     const { said, isRight, value, dueMs } = grade(missed, input);
     printer.printVerdict(isRight, said);
     if (!isRight) printer.print(['The right answer is "{0}".', withoutBackticksAndFullStop(value)]);
-    if (reason.length > 0) {
+    if (reason.length > 0 && !printer.isBesideGuide) {
       printer.print('');
       printer.printSection(['The reason'], reason);
       printer.print('');
@@ -108,7 +109,8 @@ function isBundledQuestion({ packageFolder }: CliContext, { lab, progress }: Lab
   return questionAt(bundled, card)?.markdown === questionAt(lab, card)?.markdown;
 }
 
-function dueQuestions(context: CliContext): readonly Missed[] {
+/** The missed questions that the review asks now, in their order. */
+export function dueQuestions(context: CliContext): readonly Missed[] {
   return missedQuestions(context).filter(({ card }) => card.dueMs <= context.wallClock());
 }
 
