@@ -151,8 +151,10 @@ function consumePartition({ environment, application, report }: Round, partition
     report('ERROR', `Cannot read ${topic}-${partition}: ${throwableText(error.thrown)}`);
     return false;
   }
+  // A commit that times out can still reach the log. The consumer has read these records, so it has not skipped them.
+  const known = new Set(application.values);
+  application.values.push(...values.filter((value) => !known.has(value)));
   const isCommitted = consumer.commitSync();
-  if (isCommitted) application.values.push(...values);
-  else report('ERROR', `Cannot commit the offset of ${topic}-${partition}`);
+  if (!isCommitted) report('ERROR', `Cannot commit the offset of ${topic}-${partition}`);
   return isCommitted;
 }
