@@ -24,8 +24,9 @@ import { nextTickMs } from './ticks';
  * Computes all due events from the cluster's state, earliest first. A due event is a timer: it changes the cluster
  * without a command. Events at the same time keep the order of the list below. A setting that is not a number gives the
  * time NaN. Such an event is dropped.
+ * @param untilMs the caller runs no later event. So one empty event may replace later ones that are slow to find
  */
-export function dueEvents(view: ClusterView): DueEvent[] {
+export function dueEvents(view: ClusterView, untilMs = Number.POSITIVE_INFINITY): DueEvent[] {
   spendSteps(stepsPer.timerSearch);
   const events = [
     ...quorumElections(view),
@@ -41,7 +42,7 @@ export function dueEvents(view: ClusterView): DueEvent[] {
     ...faultEvents(view),
     ...firstFetches(view), // The first fetches of followers from a new leader.
     ...dirMoves(view),
-    ...logTaskEvents(view),
+    ...logTaskEvents(view, untilMs),
   ];
   return events
     .filter(({ atMs }) => !Number.isNaN(atMs))

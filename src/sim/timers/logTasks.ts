@@ -2,8 +2,9 @@ import { expireOffsetsIn, firstOffsetExpiryMs } from '../coordinators/offsetRete
 import { compactableAtMs, compactLog } from '../log/compaction';
 import { hasActiveLeader } from '../log/replication';
 import { deleteOldSegments, mayBeTooLarge, oldestSegmentExpiryMs } from '../log/retention';
-import type { Partition } from '../model/cluster';
+import type { ClusterNode, Partition } from '../model/cluster';
 import { brokerConfig, brokerConfigMs } from '../model/effectiveConfig';
+import { isBroker } from '../model/liveness';
 import { LogConfig } from '../model/logConfig';
 import { offsetsTopic } from '../model/topicNames';
 import type { ClusterView, DueEvent, Turn } from '../model/turn';
@@ -34,12 +35,45 @@ const taskRunners: Readonly<Record<LogTask, (turn: Turn, partition: Partition) =
 /** Default of log.initial.task.delay.ms: the delay between a broker's start and the log manager's first tasks, ms. */
 const initialDelayMs = '30000';
 
+/** A server sleeps until the next event. With very short intervals, empty events would wake it all the time. */
+const minEmptyEventDelayMs = 200;
+
+/** The settings with the intervals of a broker's periodic checks. */
+const intervalConfigs = {
+  logManager: 'log.retention.check.interval.ms',
+  cleaner: 'log.cleaner.backoff.ms',
+  offsets: 'offsets.retention.check.interval.ms',
+} as const;
+type Check = keyof typeof intervalConfigs;
+
+/** The first time (ms) after `afterMs` at which a broker runs this check. */
+function checkAfter(view: ClusterView, broker: ClusterNode, check: Check, afterMs: number): number {
+  const delayMs = check === 'logManager' ? Number(broker.properties['log.initial.task.delay.ms'] ?? initialDelayMs) : 0;
+  return nextTickMs(broker.processSinceMs + delayMs, brokerConfigMs(view, broker, intervalConfigs[check]), afterMs);
+}
+
+/** The time (ms) of the next check of any broker. NaN if a setting is not a number. */
+function nextCheckMs(view: ClusterView): number {
+  let earliestMs = never;
+  for (const node of view.nodes())
+    if (isBroker(node))
+      for (const check of Object.keys(intervalConfigs) as Check[])
+        earliestMs = Math.min(earliestMs, checkAfter(view, node, check, view.nowMs));
+  return earliestMs;
+}
+
 /**
  * The events of log retention, log compaction and offset retention. Only a periodic check that may have work gets an
  * event. For each leader and task, one event covers the compacted logs, and one covers the others.
+ * @param untilMs if no broker has a check until then, no log is read. The result is an empty event at the next check
  */
-export function* logTaskEvents(view: ClusterView): Iterable<DueEvent> {
+export function* logTaskEvents(view: ClusterView, untilMs: number): Iterable<DueEvent> {
   if (view.hasNoLogs()) return;
+  const checkMs = nextCheckMs(view);
+  if (checkMs > untilMs + minEmptyEventDelayMs) {
+    yield { atMs: checkMs, cause: { kind: 'due', rule: 'time-passed' }, periodic: true, run: () => undefined };
+    return;
+  }
   const nextTasks = new Map<string, Omit<NextTask, 'atMs'> & { atMs: number }>();
   for (const [partition, taskTimes] of view.cachedPerLog((each) => taskTimesOf(view, each))) {
     for (const task of Object.keys(taskRunners) as LogTask[]) {
@@ -64,16 +98,12 @@ interface NextTask {
 
 function logTaskEvent(view: ClusterView, { leader, task, byCleaner, atMs }: NextTask): DueEvent {
   const broker = view.node(leader)!;
-  const isOffsetRetention = task === 'offset-retention';
-  const logIntervalConfig = byCleaner ? 'log.cleaner.backoff.ms' : 'log.retention.check.interval.ms';
-  const intervalConfig = isOffsetRetention ? 'offsets.retention.check.interval.ms' : logIntervalConfig;
-  const delayMs =
-    byCleaner || isOffsetRetention ? 0 : Number(broker.properties['log.initial.task.delay.ms'] ?? initialDelayMs);
-  const intervalMs = brokerConfigMs(view, broker, intervalConfig);
+  const logCheck = byCleaner ? 'cleaner' : 'logManager';
+  const check = task === 'offset-retention' ? 'offsets' : logCheck;
   return {
     // The first check that is at or after `atMs`, and later than now.
-    atMs: nextTickMs(broker.processSinceMs + delayMs, intervalMs, Math.max(atMs - 1, view.nowMs)),
-    cause: { kind: 'due', rule: task, ...causeBroker(leader), ...causeConfig(view, intervalConfig, broker) },
+    atMs: checkAfter(view, broker, check, Math.max(atMs - 1, view.nowMs)),
+    cause: { kind: 'due', rule: task, ...causeBroker(leader), ...causeConfig(view, intervalConfigs[check], broker) },
     periodic: true, // So `kafka-lab settle` does not wait for this event.
     run: (turn) => {
       const duePartitions: Partition[] = [];

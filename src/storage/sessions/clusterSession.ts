@@ -29,7 +29,7 @@ export class ClusterSession implements ClusterHost {
   readonly view: ClusterStore['view'];
   /** Counts committed write requests, and records written to users' topics. A later error does not undo them. */
   committed: ChangeCounts = { requests: 0, records: 0 };
-  /** The cached time of the next due event, ms; undefined if it must be computed, because the cluster has changed. */
+  /** No event is due before this time, ms; undefined if it must be computed, because the cluster has changed. */
   nextDueMs: number | undefined;
   readonly changes: FileChanges; // Detects changes of the file, by this process or by others.
   private readonly time: SessionTime;
@@ -223,9 +223,9 @@ export class ClusterSession implements ClusterHost {
     const clock = this.time.clock();
     if (this.time.isStopped) return false; // The clock has stopped before due events that would never end.
     const presentMs = this.time.currentMs(clock);
-    if (this.nextDueMs === undefined) {
+    if (this.nextDueMs === undefined || this.nextDueMs <= presentMs) {
       this.view.nowMs = clock.nowMs;
-      this.nextDueMs = dueEvents(this.view)[0]?.atMs ?? Number.POSITIVE_INFINITY;
+      this.nextDueMs = dueEvents(this.view, presentMs)[0]?.atMs ?? Number.POSITIVE_INFINITY;
     }
     return this.nextDueMs <= presentMs;
   }

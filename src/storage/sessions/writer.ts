@@ -42,7 +42,7 @@ export class TransactionWriter {
     private readonly loopGuard: EndlessEventsGuard,
     /** The ids of the clients whose processes are running. Their sessions do not expire. */
     private readonly clients: Pick<RunningMembers, 'has' | 'isUnawareOfRebalance'>,
-    /** The cached time of the next due event, ms; undefined if it is not known. */
+    /** No event is due before this time, ms; undefined if it is not known. */
     public nextDueMs: number | undefined,
     private readonly replay?: ReplayControl,
   ) {
@@ -189,7 +189,7 @@ export class TransactionWriter {
       else noOpCauses.clear();
     };
     for (;;) {
-      const due = dueEvents(this.view);
+      const due = dueEvents(this.view, limitMs);
       const remaining = noOpCauses.size === 0 ? due : due.filter(({ cause }) => !noOpCauses.has(JSON.stringify(cause)));
       if (isDone(remaining)) return true;
       const [event] = remaining;
