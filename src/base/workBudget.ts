@@ -3,6 +3,7 @@ export const stepsPer = {
   hashIteration: 1,
   /** An SQL statement, or a row of the history. */
   storeAccess: 5,
+  cachedRead: 0.5,
   request: 50,
   timerSearch: 50,
   record: 5,

@@ -9,6 +9,7 @@ import { parseDuration } from '../../sim/model/time';
 import { repairPart } from '../../sim/operations/repairs';
 import { clusterFileIn } from '../../storage/locations/clusterPaths';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
+import { shareHeldFile, withHeldFile } from '../../storage/sessions/openSessions';
 import { type CliContext, CliRefusal } from '../command/context';
 import { type Application, work } from './applications';
 import { kindOf, type Move } from './moves';
@@ -45,6 +46,14 @@ export class Play {
     readonly state: PlayState,
   ) {}
 
+  /**
+   * Runs commands whose changes are stored together, if the action calls `commit` at its end. This is also much faster
+   * than a transaction for each request.
+   */
+  inOneTransaction<T>(action: (commit: () => void) => Promise<T>): Promise<T> {
+    return withHeldFile(clusterFileIn(this.folder), action);
+  }
+
   withSession<T>(action: (session: ClusterSession) => T): T {
     return this.host.withCluster(clusterFileIn(this.folder), action);
   }
@@ -66,6 +75,7 @@ export class Play {
     const { folder, environment: inherited, ownsProcess } = currentCommand();
     const environment = { ...inherited, KAFKA_LAB_HOME: this.folder, KAFKA_LAB_FROM: from };
     const state: CommandState = { ...innerCommandState({ folder, environment, ownsProcess }), readFile };
+    shareHeldFile(state);
     return runWithState(state, () =>
       this.host.runAsProgram(name, argv, { ...streams, replacedSentences: sentencesInDrill }),
     );

@@ -53,20 +53,23 @@ export async function setUp(host: DrillHost, folder: string, scenario: Scenario)
   services.sort((one, other) => compareTexts(one.values.topic!, other.values.topic!));
   const applications = services.flatMap(applicationsOf);
   const play = new Play(host, folder, { applications, lastRoundMs: 0, downtimeMs: 0, diagnoses: [] });
-  for (const { values, topic = defaultTopic } of services)
-    await runSetup(play, [`kafka-topics --bootstrap-server {servers} --create --topic {topic} ${topic}`], values);
-  play.pass(commandCostMs);
-  // Errors of the first round are no part of the incident: a new group has no offsets yet.
-  for (const application of applications) Object.assign(application, { state: 'working', log: [] });
-  await runSetup(play, distraction?.commands ?? [], first.values);
-  const faultOffset = play.read((view) => view.past.nextOffset());
-  for (const { values } of incidents)
-    Object.assign(values, valuesOfCluster(play, values), { release: profiles[profile].kafkaVersion });
-  for (const { file, values } of incidents) await runSetup(play, file.drill.setup, values);
-  play.withSession((session) => session.advance(timeUntilAlertMs - commandCostMs));
-  play.pass(commandCostMs);
-  play.state.downtimeMs = 0;
-  return { play, faultOffset };
+  return play.inOneTransaction(async (commit) => {
+    for (const { values, topic = defaultTopic } of services)
+      await runSetup(play, [`kafka-topics --bootstrap-server {servers} --create --topic {topic} ${topic}`], values);
+    play.pass(commandCostMs);
+    // Errors of the first round are no part of the incident: a new group has no offsets yet.
+    for (const application of applications) Object.assign(application, { state: 'working', log: [] });
+    await runSetup(play, distraction?.commands ?? [], first.values);
+    const faultOffset = play.read((view) => view.past.nextOffset());
+    for (const { values } of incidents)
+      Object.assign(values, valuesOfCluster(play, values), { release: profiles[profile].kafkaVersion });
+    for (const { file, values } of incidents) await runSetup(play, file.drill.setup, values);
+    play.withSession((session) => session.advance(timeUntilAlertMs - commandCostMs));
+    play.pass(commandCostMs);
+    play.state.downtimeMs = 0;
+    commit();
+    return { play, faultOffset };
+  });
 }
 
 interface Service {

@@ -1,7 +1,8 @@
 import { compareTexts } from '../../base/compareTexts';
 import { byTopicPartition } from '../../base/protocol/topicPartition';
+import type { Group } from '../../sim/coordinators/groupLoader';
 import { type GroupState, groupStateOf } from '../../sim/coordinators/groups';
-import { type Group, groupsIn } from '../../sim/coordinators/loadedGroups';
+import { groupsIn } from '../../sim/coordinators/loadedGroups';
 import { leaderLog } from '../../sim/log/read';
 import { hasActiveLeader } from '../../sim/log/replication';
 import { noLeader, type Partition } from '../../sim/model/cluster';

@@ -169,7 +169,8 @@ function accessError(access: 'read' | 'written', path: string, why: Message): Cl
   return new ClusterFileError([`{0} cannot be ${access}: {1}`, path, why]);
 }
 
-function diskFullError(path: string): ClusterFileError {
+/** The error if a write has failed. */
+export function diskFullError(path: string): ClusterFileError {
   return new DiskFullError(['The disk is full or has an error, so kafka-lab cannot write {0}', path]);
 }
 

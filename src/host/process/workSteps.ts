@@ -7,8 +7,8 @@ let steps = 0;
 let listener: (() => void) | undefined;
 
 /** Counts one small step of work, such as an SQL statement. It replaces a timer, which synchronous work blocks. */
-export function countWorkStep(): void {
-  currentBudget()?.add(stepsPer.storeAccess);
+export function countWorkStep(kind: 'storeAccess' | 'cachedRead' = 'storeAccess'): void {
+  currentBudget()?.add(stepsPer[kind]);
   if (++steps < stepsPerCall) return;
   steps = 0;
   listener?.();

@@ -16,10 +16,10 @@ import {
 } from './consumerGroup';
 import { ConsumerGroupChange, type MemberHeartbeat } from './consumerGroupChange';
 import { removeConsumerMember, renewMemberSession } from './consumerGroupSessions';
+import type { Group } from './groupLoader';
 import { findGroup } from './groups';
 import { coordinatorConfig } from './internalTopics';
 import type { JoinRequestMember } from './joinGroup';
-import type { Group } from './loadedGroups';
 import {
   classicAssignment,
   groupToJoin,

@@ -9,10 +9,11 @@ import { offsetsTopic } from '../model/topicNames';
 import type { ClusterView, Turn } from '../model/turn';
 import { consumerTombstones } from './consumerGroup';
 import { coordinatorAcks, runsNewCoordinator } from './coordinatorWrites';
+import { type Group, newGroup } from './groupLoader';
 import { classicGroupState, storeGroupState, subscriptionOf } from './groupMemory';
 import { type CommittedOffset, encodeGroupRecord, type GroupMetadataValue, type GroupRecord } from './groupRecords';
 import { appendToCoordinator, coordinatorPartitionOf } from './internalTopics';
-import { type Group, groupsIn, newGroup, readableGroupsIn } from './loadedGroups';
+import { groupsIn, readableGroupsIn } from './loadedGroups';
 
 // A `Group` is read from __consumer_offsets. A classic group has `metadata`; a KIP-848 group has `consumer` instead.
 // `view.groupMetadata` is different: it is the coordinator's memory. There, the phase 'Heard' marks a KIP-848 group,

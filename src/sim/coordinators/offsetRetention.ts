@@ -2,10 +2,11 @@ import { partitionText, type TopicPartition } from '../../base/protocol/topicPar
 import { hasActiveLeader } from '../log/replication';
 import type { Partition } from '../model/cluster';
 import type { ClusterView, Turn } from '../model/turn';
+import type { Group } from './groupLoader';
 import type { CommittedOffset } from './groupRecords';
 import { expireOffsets, groupStateOf, isAbandoned, subscribedTopics } from './groups';
 import { coordinatorConfig } from './internalTopics';
-import { type Group, groupsIn } from './loadedGroups';
+import { groupsIn } from './loadedGroups';
 
 /**
  * The earliest expiry time (ms) of the committed offsets that this partition of __consumer_offsets stores. Returns 0 if

@@ -12,10 +12,10 @@ import {
   partitionNumbersByTopicId,
 } from './consumerGroup';
 import { ConsumerGroupChange } from './consumerGroupChange';
+import type { Group } from './groupLoader';
 import { storeSessions } from './groupMemory';
 import { findGroup, groupStateOf, subscriptionTopics, writeRecords } from './groups';
 import { coordinatorConfig } from './internalTopics';
-import type { Group } from './loadedGroups';
 
 /*
  * Converts a group with members from the classic protocol to the consumer protocol (KIP-848), and back.

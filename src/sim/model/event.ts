@@ -53,6 +53,8 @@ export interface Events {
   all(topics?: readonly string[], translate?: Translator): Iterable<ClusterEvent>;
   /** Like `all`, but similar events are combined. */
   grouped(topics?: readonly string[], translate?: Translator): Iterable<EventGroup>;
+  /** The groups from an offset of the history on. Fast for a history of any length. */
+  groupedSince(offset: number, translate?: Translator): readonly EventGroup[];
   /** The last groups up to an offset of the history. Fast for a history of any length. */
   lastGrouped(
     count: number,

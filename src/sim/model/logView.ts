@@ -80,6 +80,11 @@ export interface LogView {
    * clears the result. There is only one cache, so only the code that schedules log cleanup may use this.
    */
   cachedPerLog<T>(derive: (partition: Partition) => T): Iterable<readonly [Partition, T]>;
+  /**
+   * The object that `create` has made for this key, if no stored batch has been removed since. A reader keeps in it
+   * what it has calculated from batches. It may get a new object at any time.
+   */
+  cachedWithBatches<T>(key: string, create: () => T): T;
   /** Bytes on disk of the batches that start in the range. */
   bytesOf(range: EntryRange): number;
   /** A producer's latest batches on any replica, newest first. Records are read only for transaction end markers. */

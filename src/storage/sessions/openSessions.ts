@@ -8,6 +8,7 @@ import { wallClock } from '../../host/process/wallClock';
 import type { Output } from '../../host/terminal/output';
 import { homeOf } from '../locations/clusterPaths';
 import { requireCluster } from '../store/clusterFile';
+import { HeldFile } from '../store/heldFile';
 import { type KeptFile, openStore } from '../store/sqliteStore';
 import { ClusterSession } from './clusterSession';
 import { killOrphanedNodes } from './foregroundNodes';
@@ -25,6 +26,34 @@ const keptFiles = new WeakMap<CommandState, KeptFile>();
 /** Lets a command use a file that stays open after it. The command must not replace the file, or open another one. */
 export function useKeptFile(command: CommandState, file: KeptFile): void {
   keptFiles.set(command, file);
+}
+
+const heldFiles = new WeakMap<CommandState, HeldFile>();
+
+/**
+ * Runs an action in which all sessions of the current command on this file share one transaction of SQLite. Their
+ * changes are discarded unless the action calls `commit`, as its last use of the file. It must not wait in real time.
+ * @throws ClusterFileError
+ */
+export async function withHeldFile<T>(path: string, action: (commit: () => void) => Promise<T>): Promise<T> {
+  const command = currentCommand();
+  const outer = heldFiles.get(command);
+  checkFile(path, command);
+  const file = new HeldFile(path);
+  heldFiles.set(command, file);
+  try {
+    return await action(() => file.commit());
+  } finally {
+    if (outer) heldFiles.set(command, outer);
+    else heldFiles.delete(command);
+    file.close();
+  }
+}
+
+/** Lets a command that runs inside the current one use the file of `withHeldFile`. */
+export function shareHeldFile(inner: CommandState): void {
+  const file = heldFiles.get(currentCommand());
+  if (file) heldFiles.set(inner, file);
 }
 
 const recorders = new WeakMap<CommandState, StepRecorder>();
@@ -72,19 +101,15 @@ export function openSessions(): readonly ClusterSession[] {
 export function openSession(path: string, output: Output, words?: readonly string[]): ClusterSession {
   const command = currentCommand();
   const keptFile = keptFiles.get(command);
-  // These checks open and close the file, so they must not run while a session is open. When a process closes any
-  // handle of a file, the operating system releases all locks that the process has on that file.
-  if (!keptFile?.isOpen && ![...openFiles.values()].some((each) => each.path === path || each.command === command)) {
-    requireTrusted(path, homeOf(path));
-    requireCluster(path);
-  }
+  const heldFile = heldFiles.get(command)?.path === path ? heldFiles.get(command) : undefined;
+  if (!keptFile?.isOpen && !heldFile) checkFile(path, command);
   try {
-    if (!keptFile && !replays.has(command))
+    if (!keptFile && !heldFile && !replays.has(command))
       killOrphanedNodes(path, (killWords) => {
         const hooks = { recorder: new StepRecorder(killWords) };
         return new ClusterSession(openStore(path), wallClock, output.printMessage, killWords, hooks);
       });
-    const store = keptFile ? keptFile.openStore(path) : openStore(path);
+    const store = heldFile?.openStore() ?? keptFile?.openStore(path) ?? openStore(path);
     const hooks = {
       recorder: words && (recorders.get(command) ?? new StepRecorder(words)),
       replay: replays.get(command),
@@ -99,6 +124,16 @@ export function openSession(path: string, output: Output, words?: readonly strin
     // An error that is not a ClusterFileError means that the file lacks data that every cluster has.
     throw error instanceof ClusterFileError ? error : damagedFileError(path);
   }
+}
+
+/**
+ * These checks open and close the file, so they must not run while a session is open. When a process closes any handle
+ * of a file, the operating system releases all locks that the process has on that file.
+ */
+function checkFile(path: string, command: CommandState): void {
+  if ([...openFiles.values()].some((each) => each.path === path || each.command === command)) return;
+  requireTrusted(path, homeOf(path));
+  requireCluster(path);
 }
 
 /** Runs `action` on a cluster's file, and closes the file afterwards. */

@@ -85,7 +85,6 @@ interface EventRow {
   readonly data: string;
 }
 
-const pageSize = 1000;
 const select =
   'SELECT e.id, e.cause, e.kind, e.shape, e.count, e.node, e.told, c.time_ms, c.data ' +
   'FROM event e JOIN cause c ON c.id = e.cause';
@@ -119,6 +118,17 @@ export function lastEventGroups(
     if (newestFirst.length >= count) break;
   }
   return newestFirst.slice(0, count).reverse();
+}
+
+/** The event groups from an offset of the history on, oldest first. It does not read the earlier ones. */
+export function eventGroupsSince(statements: Statements, offset: number, translate = english): readonly EventGroup[] {
+  const newestFirst: EventGroup[] = [];
+  for (const rows of rowsByCause(statements, undefined, 'DESC', '', undefined, /* pageSize */ 32)) {
+    const groups = groupsOf(rows, translate);
+    newestFirst.push(...groups.filter(({ first }) => first.offset >= offset).reverse());
+    if (groups.some(({ first }) => first.offset < offset)) break;
+  }
+  return newestFirst.reverse();
 }
 
 /** The events after a row id of the table `event`, in a map by cause id. Pass `lastRow` as `row` to the next call. */
@@ -174,6 +184,7 @@ function* rowsByCause(
   order: 'ASC' | 'DESC',
   condition = '',
   until?: number,
+  pageSize = 1000,
 ): Iterable<readonly EventRow[]> {
   // An index finds the rows of one topic. For several topics the index would not return the rows in order, so the "+"
   // in the query tells SQLite not to use it.

@@ -96,5 +96,6 @@ export function chapters(file: Statements): readonly Chapter[] {
 
 /** The offset of the last record in the history; -1 if there is none. */
 export function lastOffset(file: Statements): number {
-  return file.sql('SELECT coalesce(max(offset), -1) FROM record').pluck().get() as number;
+  const read = () => file.sql('SELECT coalesce(max(offset), -1) FROM record').pluck().get() as number;
+  return file.cached('record', 'last offset', read);
 }

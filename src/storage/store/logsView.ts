@@ -26,14 +26,16 @@ export class LogsView extends BatchReader implements LogView {
   }
 
   replicaLogs({ topicKey, partition }: Pick<Partition, 'topicKey' | 'partition'>): ReadonlyMap<number, ReplicaLog> {
-    // Reading all rows as one JSON text is faster than reading an object for each row.
-    const text = this.sql(
-      `SELECT json_group_array(json_array(broker, start_offset, end_offset, high_watermark, fetched_offset, lineage,
+    return this.cached('log', `${topicKey}-${partition}`, () => {
+      // Reading all rows as one JSON text is faster than reading an object for each row.
+      const text = this.sql(
+        `SELECT json_group_array(json_array(broker, start_offset, end_offset, high_watermark, fetched_offset, lineage,
        first_segment, cleaned)) FROM log WHERE topic = ? AND partition = ?`,
-    )
-      .pluck()
-      .get(topicKey, partition) as string;
-    return new Map((JSON.parse(text) as LogRow[]).map((row) => [row[0], logFromRow(row)]));
+      )
+        .pluck()
+        .get(topicKey, partition) as string;
+      return new Map((JSON.parse(text) as LogRow[]).map((row) => [row[0], logFromRow(row)]));
+    });
   }
 
   hasNoLogs(): boolean {
@@ -50,6 +52,11 @@ export class LogsView extends BatchReader implements LogView {
   /** Each partition with batches, and the result of `derive` for it. The results are cached. */
   cachedPerLog<T>(derive: (partition: Partition) => T): Iterable<readonly [Partition, T]> {
     return this.logCache.cachedPerLog(this, derive);
+  }
+
+  cachedWithBatches<T>(key: string, create: () => T): T {
+    // No table has this name, because a new batch changes no stored one. Only a rollback and undo remove batches.
+    return this.cached('stored batches', key, create);
   }
 
   partitionIdsWithLogs(): ReadonlySet<string> {
@@ -88,13 +95,16 @@ export class LogsView extends BatchReader implements LogView {
   }
 
   groupMetadata(group: string): GroupMetadata | undefined {
-    const row = this.sql('SELECT data FROM group_metadata WHERE id = ?').get(group) as { data: string } | undefined;
-    return row && (JSON.parse(row.data) as GroupMetadata);
+    const read = () =>
+      this.sql('SELECT data FROM group_metadata WHERE id = ?').pluck().get(group) as string | undefined;
+    const data = this.cached('group_metadata', `of ${group}`, read);
+    return data === undefined ? undefined : (JSON.parse(data) as GroupMetadata);
   }
 
   /** Table `group_metadata` stores what a real coordinator has in its memory: the groups that have members. */
   groupsInMemory(): readonly { readonly group: string; readonly metadata: GroupMetadata }[] {
-    const rows = this.sql('SELECT id, data FROM group_metadata ORDER BY id').all() as { id: string; data: string }[];
+    const read = () => this.sql('SELECT id, data FROM group_metadata ORDER BY id').all();
+    const rows = this.cached('group_metadata', 'all', read) as { id: string; data: string }[];
     return rows.map(({ id, data }) => ({ group: id, metadata: JSON.parse(data) as GroupMetadata }));
   }
 
@@ -127,15 +137,13 @@ export class LogsView extends BatchReader implements LogView {
   }
 
   faultSinceMs(kind: FaultKind, target: string): number | undefined {
-    return (
-      this.sql('SELECT since_ms AS ms FROM fault WHERE kind = ? AND target = ?').get(kind, target) as
-        | { ms: number }
-        | undefined
-    )?.ms;
+    const read = () => this.sql('SELECT since_ms FROM fault WHERE kind = ? AND target = ?').pluck().get(kind, target);
+    return this.cached('fault', `${kind} ${target}`, read) as number | undefined;
   }
 
   faults(): readonly ActiveFault[] {
-    return this.sql('SELECT kind, target, since_ms AS sinceMs FROM fault ORDER BY kind, target').all() as ActiveFault[];
+    const read = () => this.sql('SELECT kind, target, since_ms AS sinceMs FROM fault ORDER BY kind, target').all();
+    return this.cached('fault', 'all', read) as ActiveFault[];
   }
 
   /** Whether a leader of the partition has refused a batch with this checksum. */

@@ -89,6 +89,7 @@ export class SqliteAppender implements Appender {
       view.newRecords.drop();
       view.db.exec('ROLLBACK TO trial; RELEASE trial');
       view.clearCache();
+      view.reads.clear();
       this.images.rollBackTo(imagesBefore);
       this.nextOffset = nextOffset;
       this.causeId = causeId;

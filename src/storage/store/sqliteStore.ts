@@ -6,12 +6,13 @@ import { controllerOf } from '../../sim/cluster/controllers';
 import type { MigrationPhase } from '../../sim/model/records';
 import type { Appender, ClusterStore, UndoRedoResult } from '../../sim/model/store';
 import { journalMode } from './clusterFile';
-import { enlargeCache, memoryDatabase, mergeJournal, openDatabase } from './database';
+import { memoryDatabase, mergeJournal, openDatabase } from './database';
 import { LatestCommands } from './latestCommands';
 import { Replay } from './replay';
 import { schema } from './schema';
 import { SqliteAppender } from './sqliteAppender';
 import { StoredView } from './storedView';
+import { FileTransactions, type Transactions } from './transactions';
 import { redoCommands, undoCommands } from './undoRedo';
 
 /** Opens a cluster's file (see openDatabase). @throws ClusterFileError */
@@ -27,7 +28,7 @@ export function openStore(path: string): SqliteStore {
 
 /**
  * Keeps a cluster's file open from one command to the next, because opening it takes half the time of a short command.
- * Only the connection remains. Each command gets a new store, with empty caches.
+ * Only the connection and its statements remain. Each command gets a new store, with empty caches.
  */
 export class KeptFile {
   private db: Connection | undefined;
@@ -58,7 +59,8 @@ function isIdle(db: Connection): boolean {
   }
 }
 
-function closeConnection(db: Connection): void {
+/** Closes a connection, and discards its open transaction. */
+export function closeConnection(db: Connection): void {
   try {
     db.close();
   } catch {
@@ -86,20 +88,26 @@ export function newStoreBytes(
   return bytes;
 }
 
+interface StoreOptions {
+  /** `close` leaves an idle connection open. */
+  readonly keepsConnection?: true;
+  /** Transactions whose owner also closes the connection. Default: each one is a transaction of SQLite. */
+  readonly transactions?: Transactions;
+}
+
 /** A cluster in an SQLite database. Several processes may use its file at the same time. */
 export class SqliteStore implements ClusterStore {
   readonly view: StoredView;
   private createdReplay: Replay | undefined;
   /** The data with which `undo` takes back the latest commands. */
   private readonly commands: LatestCommands;
-  /** The `dataVersion` at the start of the last transaction. It changes when another process commits. */
-  private seenVersion = -1;
+  private readonly transactions: Transactions;
 
   /** @param path the file's name in error messages */
   constructor(
     readonly db: Connection,
     private readonly path: string,
-    private readonly options = { keepsConnection: false },
+    private readonly options: StoreOptions = {},
   ) {
     const identityQuery = `SELECT (SELECT value FROM meta WHERE name = 'profile'),
       (SELECT value FROM meta WHERE name = 'clusterId'), (SELECT phase FROM migration)`;
@@ -112,6 +120,7 @@ export class SqliteStore implements ClusterStore {
     if (profile === undefined) throw this.damagedError();
     this.view = new StoredView(db, profile, controllerOf(profile, phase ?? undefined), clusterId ?? '');
     this.commands = new LatestCommands(this.view);
+    this.transactions = options.transactions ?? new FileTransactions(this.view);
   }
 
   /** It is created on first use, so that a command that only reads does not load its modules. */
@@ -121,11 +130,11 @@ export class SqliteStore implements ClusterStore {
   }
 
   get inTransaction(): boolean {
-    return this.db.inTransaction;
+    return this.transactions.isOpen;
   }
 
   get dataVersion(): number {
-    return this.view.sql('SELECT data_version FROM pragma_data_version').pluck().get() as number;
+    return this.transactions.version;
   }
 
   withReadableErrors<T>(action: () => T): T {
@@ -138,21 +147,17 @@ export class SqliteStore implements ClusterStore {
 
   /** Begins a transaction. Returns true for the first one, and if another process has committed since the last one. */
   begin(access: 'read' | 'write'): boolean {
-    if (access === 'write') enlargeCache(this.db);
-    this.db.exec(access === 'write' ? 'BEGIN IMMEDIATE' : 'BEGIN');
-    const { dataVersion } = this;
-    if (dataVersion === this.seenVersion) return false;
-    this.seenVersion = dataVersion;
-    this.dropCaches();
-    return true;
+    const isOutdated = this.transactions.begin(access);
+    if (isOutdated) this.dropCaches();
+    return isOutdated;
   }
 
   commit(): void {
-    this.db.exec('COMMIT');
+    this.transactions.commit();
   }
 
   rollBack(): void {
-    this.db.exec('ROLLBACK');
+    this.transactions.rollBack();
     // Forgets the records that are not written yet, and the row of this process's command, which may be gone now.
     this.view.newRecords.drop();
     this.commands.forgetOwnCommand();
@@ -182,12 +187,14 @@ export class SqliteStore implements ClusterStore {
 
   undo(count: number): UndoRedoResult {
     const result = undoCommands(this.view, count);
+    this.view.reads.clear();
     this.dropCaches();
     return result;
   }
 
   redo(count: number): UndoRedoResult {
     const result = redoCommands(this.view, this.replay, count);
+    this.view.reads.clear();
     this.dropCaches();
     return result;
   }
@@ -204,6 +211,7 @@ export class SqliteStore implements ClusterStore {
 
   /** The last process that closes a file merges the journal (SQLite's write-ahead log) into it. */
   close(): void {
+    if (this.options.transactions) return;
     if (!this.options.keepsConnection || !isIdle(this.db)) closeConnection(this.db);
   }
 

@@ -182,16 +182,15 @@ export class StateView extends LogsView implements ClusterView {
   }
 
   forwardedRequests(): readonly ForwardedRequest[] {
-    const rows = this.sql('SELECT data FROM forwarded_request WHERE until_ms > ? ORDER BY id').pluck().all(this.nowMs);
+    const read = () =>
+      this.sql('SELECT data FROM forwarded_request WHERE until_ms > ? ORDER BY id').pluck().all(this.nowMs);
+    const rows = this.cached('forwarded_request', String(this.nowMs), read);
     return (rows as string[]).map((data) => JSON.parse(data) as ForwardedRequest);
   }
 
   configuredResources(type: StoredConfigType): readonly string[] {
-    return (
-      this.sql('SELECT DISTINCT resource FROM config WHERE type = ? ORDER BY resource').all(type) as {
-        resource: string;
-      }[]
-    ).map((row) => row.resource);
+    const query = 'SELECT DISTINCT resource FROM config WHERE type = ? ORDER BY resource';
+    return this.cached('config', type, () => this.sql(query).pluck().all(type) as string[]);
   }
 
   clientQuotas(): ReturnType<ClusterState['clientQuotas']> {
@@ -207,16 +206,14 @@ export class StateView extends LogsView implements ClusterView {
   }
 
   migration(): { readonly phase: MigrationPhase; readonly metadataOffset: number } {
-    return (
-      (this.sql('SELECT phase, metadata_offset AS metadataOffset FROM migration').get() as
-        | { phase: MigrationPhase; metadataOffset: number }
-        | undefined) ?? { phase: 'not-started', metadataOffset: -1 }
-    );
+    const read = () => this.sql('SELECT phase, metadata_offset AS metadataOffset FROM migration').get();
+    const row = this.cached('migration', '', read) as { phase: MigrationPhase; metadataOffset: number } | undefined;
+    return row ?? { phase: 'not-started', metadataOffset: -1 };
   }
 
   userCreatedZnodes(): readonly UserZnode[] {
     const all = 'SELECT path, data, session, expires_ms AS expiresMs FROM znode ORDER BY path';
-    return this.sql(all).all() as UserZnode[];
+    return this.cached('znode', '', () => this.sql(all).all() as UserZnode[]);
   }
 
   znodeAcl(path: string): StoredZnodeAcl | undefined {
@@ -244,11 +241,14 @@ export class StateView extends LogsView implements ClusterView {
   }
 
   meta(name: string): string | undefined {
-    return (this.sql('SELECT value FROM meta WHERE name = ?').get(name) as { value: string } | undefined)?.value;
+    const read = () => this.sql('SELECT value FROM meta WHERE name = ?').pluck().get(name) as string | undefined;
+    return this.cached('meta', name, read);
   }
 
   /** Writes a value of the whole cluster, such as its clock. The history has no record of this write. */
   setMeta(name: string, value: string): void {
-    this.sql('INSERT OR REPLACE INTO meta (name, value) VALUES (?, ?)').run(name, value);
+    if (this.meta(name) === value) return;
+    this.sql('INSERT OR REPLACE INTO meta (name, value) VALUES (?, ?)', /* updatesCache */ true).run(name, value);
+    this.reads.set('meta', name, value);
   }
 }

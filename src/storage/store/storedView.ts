@@ -6,7 +6,15 @@ import { acknowledgementsSince } from './acknowledgements';
 import { batchDamage } from './batchDamage';
 import { memoryDatabase } from './database';
 import { historyDigest, stateDigest } from './digests';
-import { eventGroups, eventsAfter, lastEventGroups, lastNodeEvent, topicEventAt, topicsWithEvents } from './eventRows';
+import {
+  eventGroups,
+  eventGroupsSince,
+  eventsAfter,
+  lastEventGroups,
+  lastNodeEvent,
+  topicEventAt,
+  topicsWithEvents,
+} from './eventRows';
 import { failedActions } from './failedActions';
 import { causesOfTimers, chapters, history, lastOffset } from './history';
 import { lastCommand } from './lastCommand';
@@ -36,6 +44,7 @@ export class StoredView extends StateView implements StoredCluster {
   readonly events: Events = {
     all: (...query) => singleEvents(this, ...query),
     grouped: (...query) => eventGroups(this, ...query),
+    groupedSince: (...query) => eventGroupsSince(this, ...query),
     lastGrouped: (...query) => lastEventGroups(this, ...query),
     groupedAfterRow: (...query) => eventsAfter(this, ...query),
     lastOfNode: (...query) => lastNodeEvent(this, ...query),

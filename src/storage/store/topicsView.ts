@@ -48,8 +48,10 @@ export class TopicsView extends Statements {
   }
 
   topic(name: string): Topic | undefined {
-    const row = this.sql('SELECT * FROM topic WHERE name = ?').get(name) as TopicRow | undefined;
-    return row && topicFromRow(row);
+    return this.cached('topic', name, () => {
+      const row = this.sql('SELECT * FROM topic WHERE name = ?').get(name) as TopicRow | undefined;
+      return row && topicFromRow(row);
+    });
   }
 
   topics(prefix = ''): readonly Topic[] {
@@ -62,30 +64,30 @@ export class TopicsView extends Statements {
   }
 
   partition(topic: Topic, partition: number): Partition | undefined {
-    const row = this.sql(`SELECT ${partitionColumns} FROM partition p WHERE topic = ? AND partition = ?`)
-      .raw()
-      .get(topic.key, partition) as PartitionRow | undefined;
-    return row && partitionFromRow(row, topic);
+    return this.cached('partition', `${topic.key}-${partition}`, () => {
+      const row = this.sql(`SELECT ${partitionColumns} FROM partition p WHERE topic = ? AND partition = ?`)
+        .raw()
+        .get(topic.key, partition) as PartitionRow | undefined;
+      return row && partitionFromRow(row, topic);
+    });
   }
 
   partitionById(topicId: string, partition: number): Partition | undefined {
-    const row = this.sql(
-      `SELECT ${partitionColumns} FROM topic t JOIN partition p ON p.topic = t.key AND p.partition = ? WHERE ` +
-        `t.topic_id = ?`,
-    )
-      .raw()
-      .get(partition, topicId) as PartitionRow | undefined;
-    // The first column of a PartitionRow is the topic's key.
-    return row && partitionFromRow(row, this.topicByKey(row[0]));
+    const topic = this.topicById(topicId);
+    return topic && this.partition(topic, partition);
   }
 
   partitions(topic: Topic): readonly Partition[] {
-    return this.rowsOf<PartitionRow>(topic, partitionColumns).map((row) => partitionFromRow(row, topic));
+    return this.cached('partition', `all ${topic.key}`, () =>
+      this.rowsOf<PartitionRow>(topic, partitionColumns).map((row) => partitionFromRow(row, topic)),
+    );
   }
 
   partitionTexts(topic: Topic): readonly PartitionTexts[] {
     const columns = 'partition, leader, leader_epoch, replicas, isr, elr, last_known_elr, adding';
-    const rows = this.rowsOf<[number, number, number, string, string, string, string, string]>(topic, columns);
+    const rows = this.cached('partition', `texts ${topic.key}`, () =>
+      this.rowsOf<[number, number, number, string, string, string, string, string]>(topic, columns),
+    );
     return rows.map(([partition, leader, leaderEpoch, replicas, isr, elr, lastKnownElr, adding]) => ({
       partition,
       leader,
@@ -99,7 +101,8 @@ export class TopicsView extends Statements {
   }
 
   partitionCount(topic: Topic): number {
-    return (this.sql('SELECT count(*) AS n FROM partition WHERE topic = ?').get(topic.key) as { n: number }).n;
+    const read = () => this.sql('SELECT count(*) FROM partition WHERE topic = ?').pluck().get(topic.key) as number;
+    return this.cached('partition', `count ${topic.key}`, read);
   }
 
   partitionsOnBroker(brokerId: number, role?: ReplicaRole): PartitionPages {
@@ -125,11 +128,11 @@ export class TopicsView extends Statements {
   }
 
   hasPartitionWithoutPreferredLeader(): boolean {
-    return this.sql('SELECT 1 FROM partition WHERE leader <> preferred LIMIT 1').get() !== undefined;
+    return this.hasPartitionWhere('leader <> preferred');
   }
 
   hasPartitionWithoutLeader(): boolean {
-    return this.sql('SELECT 1 FROM partition WHERE leader = -1 LIMIT 1').get() !== undefined;
+    return this.hasPartitionWhere('leader = -1');
   }
 
   /** The key that the latest topic got, even if that topic was deleted; 0 if there never was a topic. */
@@ -161,6 +164,11 @@ export class TopicsView extends Statements {
   private rowsOf<Row>(topic: Topic, columns: string): readonly Row[] {
     const select = this.sql(`SELECT json_group_array(json_array(${columns})) FROM partition p WHERE topic = ?`);
     return JSON.parse(select.pluck().get(topic.key) as string) as Row[];
+  }
+
+  private hasPartitionWhere(condition: string): boolean {
+    const read = () => this.sql(`SELECT 1 FROM partition WHERE ${condition} LIMIT 1`).get() !== undefined;
+    return this.cached('partition', condition, read);
   }
 
   private pagesWhere(condition: string): PartitionPages {

@@ -1,6 +1,6 @@
 import type { Message } from '../../../base/text/phrase';
+import type { Group } from '../../../sim/coordinators/groupLoader';
 import { findGroup, groupStateOf } from '../../../sim/coordinators/groups';
-import type { Group } from '../../../sim/coordinators/loadedGroups';
 import { leaderLog } from '../../../sim/log/read';
 import { findPartition } from '../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../sim/model/storedCluster';

@@ -1,9 +1,9 @@
 import { failure, noError } from '../../../base/protocol/errors';
 import type { DescribedGroup } from '../../../base/protocol/messages/groups';
 import { errorForFailedWrite, runsNewCoordinator } from '../../coordinators/coordinatorWrites';
+import type { Group } from '../../coordinators/groupLoader';
 import { classicGroupState, subscriptionOf } from '../../coordinators/groupMemory';
 import { deleteGroup, groupStateOf, groupsOf, readableGroup } from '../../coordinators/groups';
-import type { Group } from '../../coordinators/loadedGroups';
 import { coordinatorProblem } from '../../coordinators/requestChecks';
 import type { ClusterView } from '../../model/turn';
 import type { Handler } from '../handler';
