@@ -11,6 +11,7 @@ import { originalsIn, textIfUsable } from '../labs/labCatalog';
 import { nestingMessage } from '../labs/limits';
 import { translationOf } from '../labs/translation';
 import { causeOfDrill, type Drill, type Symptom } from './drill';
+import { bundledDrillsFolder } from './drillPath';
 import { randomFor } from './random';
 import { isDrillText, readDrill, readTranslation } from './readDrill';
 
@@ -21,11 +22,6 @@ export interface DrillFile {
   /** The number at the start of the file name, or else the file name. Unlike the id, a number hides the cause. */
   readonly name: string;
   readonly drill: Drill;
-}
-
-/** The folder of the drills that come with the package. */
-function bundledDrillsFolder(packageFolder: string): string {
-  return join(packageFolder, 'fixtures', 'drills');
 }
 
 /** The drills of one folder. A team's folder can also use the causes and symptoms of the package. */
@@ -95,6 +91,11 @@ export class DrillCatalog {
     for (const file of [...(this.bundled?.files ?? []), ...this.files])
       if (!titles.has(causeOfDrill(file.drill))) titles.set(causeOfDrill(file.drill), inLanguage(file, language).title);
     return [...titles.keys()].sort().map((cause) => ({ cause, title: titles.get(cause)! }));
+  }
+
+  /** The accepted places of all drills, with their placeholders. */
+  places(): readonly string[] {
+    return [...(this.bundled?.files ?? []), ...this.files].flatMap(({ drill }) => drill.where);
   }
 
   /** An entry of the folder's symptoms.yaml, or else of the package's. */

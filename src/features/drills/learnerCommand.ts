@@ -1,14 +1,15 @@
-import { concatBytes, toText } from '../../base/bytes';
+import { toText } from '../../base/bytes';
 import type { Message } from '../../base/text/phrase';
 import { readFileFromDisk } from '../../host/files/wholeText';
 import { currentHost } from '../../host/host';
 import { currentCommand } from '../../host/process/commandState';
-import { type Streams, wholeInputReader } from '../../host/terminal/streams';
+import { InputInterrupted, type Streams, wholeInputReader } from '../../host/terminal/streams';
 import type { CliContext } from '../command/context';
 import { localized, userLanguage } from '../command/language';
+import { HeldOutput } from './heldOutput';
 import { kindOf } from './moves';
 import { waitOf } from './play';
-import { MoveLock, RunningDrill } from './runningDrill';
+import { RunningDrill } from './runningDrill';
 
 /**
  * Runs a command that the learner has typed during a drill, and records it.
@@ -26,51 +27,66 @@ export async function runInDrill(
     context.err(localized(context, refusal));
     return 1;
   }
-  const lock = new MoveLock(context);
-  lock.take();
-  try {
-    const files: Record<string, string> = {};
-    let input: Uint8Array = concatBytes([]);
-    const waitForInput = async () => {
-      if (streams.isTerminal(0)) context.err(localized(context, howToEndInput()));
-      context.flush();
-      // In a pipeline, the command that writes the input needs the lock too.
-      lock.release();
-      try {
-        await streams.waitForInput?.('readInput');
-        input = concatBytes([input, streams.readInput()]);
-      } finally {
-        lock.take();
-      }
-    };
-    const readFile = (path: string) => {
-      const bytes = readFileFromDisk(path);
-      files[path] = toText(bytes, 'base64');
-      return bytes;
-    };
-    const ownStreams: Streams = {
-      ...streams,
-      waitForInput,
-      readInput: () => input,
-      takeInput: wholeInputReader(() => input),
-      isTerminal: (stream) => stream !== 0 && streams.isTerminal(stream),
-      language: userLanguage(context),
-    };
-    const from = currentCommand().environment.KAFKA_LAB_FROM;
-    const { play } = RunningDrill.load(context);
+  const exitCode = await attempt(context, words, streams);
+  if (exitCode !== 'needs input') return exitCode;
+  if (streams.isTerminal(0)) context.err(localized(context, howToEndInput()));
+  context.flush();
+  await streams.waitForInput?.('readInput');
+  return (await attempt(context, words, streams, streams.readInput())) as number;
+}
+
+/**
+ * Makes the move, unless the command asks for input that has not been read yet. The command is then taken back, because
+ * it must not keep the drill while it waits: in a pipeline, the command that writes the input is a move too.
+ */
+async function attempt(
+  context: CliContext,
+  words: readonly string[],
+  streams: Streams,
+  input?: Uint8Array,
+): Promise<number | 'needs input'> {
+  const held = new HeldOutput(streams.output);
+  let hasAskedForInput = false;
+  const waitForInput = async () => {
+    // The first attempt shows what the command prints before it reads, such as a question.
+    if (!hasAskedForInput && input) held.discard();
+    else if (!hasAskedForInput) held.release();
+    hasAskedForInput = true;
+    if (!input) throw new InputInterrupted();
+  };
+  const readInput = () => (hasAskedForInput && input) || new Uint8Array();
+  const ownStreams: Streams = {
+    ...streams,
+    output: held.output,
+    waitForInput,
+    readInput,
+    takeInput: wholeInputReader(readInput),
+    isTerminal: (stream) => stream !== 0 && streams.isTerminal(stream),
+    language: userLanguage(context),
+  };
+  const files: Record<string, string> = {};
+  const readFile = (path: string) => {
+    const bytes = readFileFromDisk(path);
+    files[path] = toText(bytes, 'base64');
+    return bytes;
+  };
+  const from = currentCommand().environment.KAFKA_LAB_FROM;
+  let exitCode = 0;
+  const isMade = await RunningDrill.makeMove(context, async ({ play }) => {
     const { position } = play;
-    const exitCode = kind === 'wait' ? 0 : await play.run(words, ownStreams, readFile, from);
-    RunningDrill.load(context).add({
+    if (kindOf(words) !== 'wait') exitCode = await play.run(words, ownStreams, readFile, from);
+    if (hasAskedForInput && !input) return undefined;
+    return {
       words,
-      ...(input.length > 0 && { input: toText(input, 'base64') }),
+      ...(readInput().length > 0 && { input: toText(readInput(), 'base64') }),
       ...(Object.keys(files).length > 0 && { files }),
       ...(from && { from }),
       wasRefused: exitCode !== 0 && play.position === position,
-    });
-    return exitCode;
-  } finally {
-    lock.release();
-  }
+    };
+  });
+  if (!isMade) return 'needs input';
+  held.release();
+  return exitCode;
 }
 
 function howToEndInput(): Message {

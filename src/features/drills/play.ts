@@ -1,5 +1,5 @@
 import { toBytes } from '../../base/bytes';
-import type { Message } from '../../base/text/phrase';
+import type { Message, Phrase } from '../../base/text/phrase';
 import { readFileFromDisk } from '../../host/files/wholeText';
 import type { CommandState } from '../../host/interfaces/processes';
 import { currentCommand, innerCommandState, runWithState } from '../../host/process/commandState';
@@ -14,11 +14,31 @@ import { type CliContext, CliRefusal } from '../command/context';
 import { type Application, work } from './applications';
 import { kindOf, type Move } from './moves';
 import { type Diagnosis, parseRequest, type Request } from './requests';
-
 import { sentencesInDrill } from './rewording';
 
 /** What a drill needs from its process. */
-export type DrillHost = Pick<CliContext, 'runAsProgram' | 'withCluster' | 'wallClock' | 'packageFolder'>;
+export interface DrillHost extends Pick<CliContext, 'runAsProgram' | 'withCluster' | 'wallClock' | 'packageFolder'> {
+  /** Called before the time of a move passes. */
+  readonly onMove?: (move: Move) => void;
+}
+
+/**
+ * A host that shows on a terminal how far the replay of these moves is.
+ * @param taskOf the text for the line of progress, if it says more than the given one
+ */
+export function hostWithProgress(
+  context: CliContext,
+  moves: readonly Move[],
+  taskOf: (replay: Phrase) => Phrase = (replay) => replay,
+): DrillHost {
+  const { runAsProgram, withCluster, wallClock, packageFolder, reportProgress } = context;
+  reportProgress({ task: taskOf(['Preparing the replay']) });
+  const onMove = (move: Move) => {
+    const done = moves.indexOf(move) + 1;
+    if (done > 0) reportProgress({ task: taskOf(['Replaying the commands']), done, total: moves.length });
+  };
+  return { runAsProgram, withCluster, wallClock, packageFolder, onMove };
+}
 
 /** The state of a drill outside the cluster's file. It is plain data. */
 export interface PlayState {
@@ -141,7 +161,9 @@ export class Play {
   }
 
   /** Lets the time pass that a move costs. */
-  payFor({ words }: Move): void {
+  payFor(move: Move): void {
+    this.host.onMove?.(move);
+    const { words } = move;
     const kind = kindOf(words);
     if (kind === 'wait') this.pass(waitOf(words) ?? 0);
     else if (kind !== 'request' || words[2] === 'app') this.pass(commandCostMs);

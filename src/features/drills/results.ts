@@ -33,12 +33,18 @@ export function pastResults(context: CliContext): readonly PastResult[] {
   }
 }
 
-/** @throws ClusterFileError */
-export function addResult(context: CliContext, result: PastResult): void {
+/**
+ * @param earlierCount how many results existed before the first call for this drill. A repeated call adds none
+ * @throws ClusterFileError
+ */
+export function addResult(context: CliContext, result: PastResult, earlierCount: number): void {
+  const isRepeated = ({ id, seed, level }: PastResult, index: number) =>
+    index === earlierCount && id === result.id && seed === result.seed && level === result.level;
+  const others = pastResults(context).filter((each, index) => !isRepeated(each, index));
   const path = join(folderOf(context), fileName);
   withFileErrors(path, 'written', () => {
     makeFolder(folderOf(context));
-    replaceText(path, `${JSON.stringify([...pastResults(context), result])}\n`);
+    replaceText(path, `${JSON.stringify([...others, result])}\n`);
   });
 }
 

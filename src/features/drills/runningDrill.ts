@@ -1,4 +1,4 @@
-import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
+import { ClusterFileError, NoClusterError, withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { tryToLock } from '../../host/files/processLock';
 import { replaceText } from '../../host/files/wholeText';
@@ -10,16 +10,16 @@ import { activeLab, clusterFileIn, setActiveLab } from '../../storage/locations/
 import { drillFolder, drillLabId, isDrillRunning, runningDrillFile } from '../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../command/context';
 import type { DrillCatalog, DrillFile } from './catalog';
+import { type DrillPath, drillPathOf, presentPathOf } from './drillPath';
 import { isMoveList, type Move } from './moves';
 import { Play, type PlayState } from './play';
+import { addResult, type PastResult, pastResults } from './results';
 import { fill, scenarioOf } from './scenario';
 import { setUp } from './setUp';
 import { storedMove } from './storedMoves';
 
 /** The content of a running drill's file. */
-export interface DrillRecord {
-  /** The absolute path of the drill's Markdown file. */
-  readonly path: string;
+export interface DrillRecord extends DrillPath {
   readonly seed: number;
   readonly level: number;
   readonly language: string;
@@ -30,17 +30,26 @@ export interface DrillRecord {
   readonly exam?: string;
   readonly state: PlayState;
   readonly moves: Move[];
+  /** The cluster's `Play.position` after the last move. */
+  position?: string;
+  /** How many results the learner had when `drill finish` first stored one for this drill. */
+  earlierResults?: number;
 }
 
 export type DrillChoice = Pick<DrillRecord, 'seed' | 'level' | 'language' | 'exam'>;
 
-/** The drill that the learner plays in this folder. */
+/**
+ * The drill that the learner plays in this folder. A move changes two files, the cluster and the record. So the next
+ * record is written first under another name, and it counts from the moment at which the cluster has its position.
+ */
 export class RunningDrill {
   readonly play: Play;
 
   private constructor(
     private readonly context: CliContext,
     readonly record: DrillRecord,
+    /** The command of the last move was killed before it could rename the next record. */
+    private readonly isFromNextFile = false,
   ) {
     this.play = new Play(context, drillFolder(context.home), record.state);
   }
@@ -60,10 +69,11 @@ export class RunningDrill {
     requireTrusted(clusterFileIn(folder), home);
     makeFolder(folder);
     if (activeLab(home) === drillLabId) setActiveLab(home, undefined);
+    endDrill(home);
     const { state } = (await setUp(context, folder, scenario)).play;
     const alert = fill(symptom.text, scenario.incidents[0].values);
     const drill = new RunningDrill(context, {
-      path: file.path,
+      ...drillPathOf(file.path),
       ...choice,
       alert,
       alertMs: state.lastRoundMs,
@@ -77,31 +87,111 @@ export class RunningDrill {
 
   /** @throws CliRefusal if no drill runs, ClusterFileError if its file is damaged */
   static load(context: CliContext): RunningDrill {
-    if (!isDrillRunning()) throw new CliRefusal(['No drill is running. Start one: kafka-lab drill start']);
+    requireRunningDrill(context.home);
     const path = runningDrillFile(context.home);
-    requireTrusted(clusterFileIn(drillFolder(context.home)), context.home);
+    const next = parseRecord(textIfPresent(nextRecordFile(context.home)));
+    const moved = next && new RunningDrill(context, next, /* isFromNextFile */ true);
+    if (moved && moved.play.position === next.position) return moved;
     const record = parseRecord(withFileErrors(path, 'read', () => fileSystem().readText(path)));
     if (!record) throw new ClusterFileError(['{0} is damaged. End the drill: kafka-lab drill quit', path]);
     return new RunningDrill(context, record);
   }
 
-  /** Records a move that has run, and lets its time pass. */
-  add(move: Move): void {
-    this.play.payFor(move);
-    this.record.moves.push(storedMove(move));
-    this.save();
+  /**
+   * Runs a move and lets its time pass. The change of the cluster and the recorded move are stored together or not at
+   * all, also if the process is killed.
+   * @param run returns the move that it has made on the drill's `play`, or undefined to take it back
+   * @returns whether the move is stored
+   * @throws CliRefusal, ClusterFileError
+   */
+  static async makeMove(
+    context: CliContext,
+    run: (drill: RunningDrill) => Promise<Move | undefined>,
+  ): Promise<boolean> {
+    const lock = takeMoveLock(context);
+    try {
+      const drill = RunningDrill.loadToChange(context);
+      const { play, record } = drill;
+      const isMade = await play.inOneTransaction(async (commit) => {
+        const move = await run(drill);
+        if (!move) return false;
+        play.payFor(move);
+        record.moves.push(storedMove(move));
+        record.position = play.position;
+        drill.save(nextRecordFile(context.home));
+        commit();
+        return true;
+      });
+      if (isMade) drill.renameNextRecord();
+      return isMade;
+    } finally {
+      lock.release();
+    }
   }
 
-  private save(): void {
+  /**
+   * Stores the result and ends the drill. If it is killed, the drill still runs, and the next call replaces the result.
+   * @throws CliRefusal, ClusterFileError
+   */
+  static finish(context: CliContext, result: PastResult): void {
+    const lock = takeMoveLock(context);
+    try {
+      const drill = RunningDrill.loadToChange(context);
+      drill.record.earlierResults ??= pastResults(context).length;
+      drill.save();
+      addResult(context, result, drill.record.earlierResults);
+      endDrill(context.home);
+    } finally {
+      lock.release();
+    }
+  }
+
+  /** The caller has the lock. */
+  private static loadToChange(context: CliContext): RunningDrill {
+    const drill = RunningDrill.load(context);
+    if (drill.isFromNextFile) drill.renameNextRecord();
+    else removeFile(nextRecordFile(context.home));
+    return drill;
+  }
+
+  private renameNextRecord(): void {
     const path = runningDrillFile(this.context.home);
+    withFileErrors(path, 'written', () => fileSystem().rename(nextRecordFile(this.context.home), path));
+  }
+
+  private save(path = runningDrillFile(this.context.home)): void {
     withFileErrors(path, 'written', () => replaceText(path, JSON.stringify(this.record)));
   }
+}
+
+function requireRunningDrill(home: string): void {
+  if (!isDrillRunning()) throw new CliRefusal(['No drill is running. Start one: kafka-lab drill start']);
+  requireTrusted(clusterFileIn(drillFolder(home)), home);
+}
+
+function nextRecordFile(home: string): string {
+  return `${runningDrillFile(home)}.next`;
+}
+
+/** Empty if the file is missing. Another command may rename it at any time. */
+function textIfPresent(path: string): string {
+  try {
+    return withFileErrors(path, 'read', () => fileSystem().readText(path));
+  } catch (error) {
+    if (error instanceof NoClusterError) return '';
+    throw error;
+  }
+}
+
+function removeFile(path: string): void {
+  withFileErrors(path, 'written', () => fileSystem().removeIfExists(path));
 }
 
 function parseRecord(text: string): DrillRecord | undefined {
   try {
     const record = JSON.parse(text) as DrillRecord;
-    return isMoveList(record.moves) && Array.isArray(record.state.applications) ? record : undefined;
+    if (!isMoveList(record.moves) || !Array.isArray(record.state.applications)) return undefined;
+    return { ...record, path: presentPathOf(record) };
   } catch {
     return undefined;
   }
@@ -109,34 +199,24 @@ function parseRecord(text: string): DrillRecord | undefined {
 
 /** Opens all commands again. They still use the drill's cluster. */
 export function endDrill(home: string): void {
-  const path = runningDrillFile(home);
-  withFileErrors(path, 'written', () => fileSystem().removeIfExists(path));
+  for (const path of [runningDrillFile(home), nextRecordFile(home)]) removeFile(path);
 }
 
 const lockWaitMs = 60_000;
 
-/** Lets one command at a time make a move, so that the recorded order is the order in which the moves ran. */
-export class MoveLock {
-  private readonly path: string;
-  private lock: FileLock | undefined;
-
-  constructor(private readonly context: CliContext) {
-    this.path = `${runningDrillFile(context.home)}.lock`;
-  }
-
-  /** @throws CliRefusal if another command keeps the lock for a minute */
-  take(): void {
-    if (!pollUntil(() => this.tryToTake(), lockWaitMs, this.context.wallClock))
-      throw new CliRefusal(['Another command of this drill is still running']);
-  }
-
-  release(): void {
-    this.lock?.release();
-    this.lock = undefined;
-  }
-
-  private tryToTake(): boolean {
-    this.lock = withFileErrors(this.path, 'written', () => tryToLock(this.path));
-    return this.lock !== undefined;
-  }
+/**
+ * Lets one command at a time make a move, so that the recorded order is the order in which the moves ran.
+ * @throws CliRefusal if no drill runs, or if another command keeps the lock for a minute
+ */
+function takeMoveLock({ home, wallClock }: CliContext): FileLock {
+  requireRunningDrill(home);
+  const path = `${runningDrillFile(home)}.lock`;
+  let lock: FileLock | undefined;
+  const tryToTake = () => {
+    lock = withFileErrors(path, 'written', () => tryToLock(path));
+    return lock !== undefined;
+  };
+  if (!pollUntil(tryToTake, lockWaitMs, wallClock))
+    throw new CliRefusal(['Another command of this drill is still running']);
+  return lock!;
 }

@@ -6,6 +6,7 @@ import { unseededRandom } from '../../host/process/commandState';
 import { makeFolder } from '../../storage/files/createCluster';
 import { drillFolder } from '../../storage/locations/drillFolder';
 import { CliRefusal } from '../command/context';
+import { type DrillPath, drillPathOf, presentPathOf } from '../drills/drillPath';
 import type { Move } from '../drills/moves';
 import { randomFor } from '../drills/random';
 import { type Exam, type Task, textIn } from './exam';
@@ -19,9 +20,8 @@ export interface AskedQuestion {
   answer?: number;
 }
 
-export interface AskedDrill {
+export interface AskedDrill extends DrillPath {
   readonly kind: 'drill';
-  readonly path: string;
   readonly id: string;
   readonly seed: number;
   readonly level: number;
@@ -45,7 +45,13 @@ export function newSitting({ id, title, tasks }: Exam, language: string): Sittin
   const random = randomFor(unseededRandom(2 ** 31), 'choices');
   const asked = (task: Task): AskedQuestion | AskedDrill => {
     if (task.kind === 'drill')
-      return { kind: 'drill', path: task.file.path, id: task.file.drill.id, seed: task.seed, level: task.level };
+      return {
+        kind: 'drill',
+        ...drillPathOf(task.file.path),
+        id: task.file.drill.id,
+        seed: task.seed,
+        level: task.level,
+      };
     const choices = task.choices.map((choice) => ({ text: textIn(choice, language), original: choice.en }));
     return { kind: 'question', text: textIn(task.text, language), choices: random.shuffled(choices) };
   };
@@ -77,7 +83,9 @@ function parseSitting(text: string): Sitting | undefined {
     const sitting = JSON.parse(text) as Sitting;
     const isTask = (task: AskedQuestion | AskedDrill) =>
       task.kind === 'drill' ? typeof task.path === 'string' : Array.isArray(task.choices);
-    return sitting.tasks.every(isTask) && Number.isInteger(sitting.current) ? sitting : undefined;
+    if (!sitting.tasks.every(isTask) || !Number.isInteger(sitting.current)) return undefined;
+    const tasks = sitting.tasks.map((task) => (task.kind === 'drill' ? { ...task, path: presentPathOf(task) } : task));
+    return { ...sitting, tasks };
   } catch {
     return undefined;
   }

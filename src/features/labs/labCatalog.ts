@@ -111,6 +111,14 @@ export function frontMattersIn(folder: string, language: string): readonly Front
   return labHeadsIn(folder, language).map(({ front }) => front);
 }
 
+/** The title of the package's lab with this id, in a language if it was translated. It reads no other lab. */
+export function bundledLabTitle(packageFolder: string, id: string, language: string): string | undefined {
+  const path = originalsIn(bundledLabsFolder(packageFolder)).find(
+    (each) => basename(each).replace(/^\d+-/, '') === `${id}.md`,
+  );
+  return path && (frontMatterOf(translationOf(path, language)) ?? frontMatterOf(path))?.title;
+}
+
 /** The titles of a folder's labs, in a language if they were translated. The key is the number in the file name. */
 export function labTitles(folder: string, language: string): ReadonlyMap<number, string> {
   return new Map(

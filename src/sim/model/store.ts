@@ -10,6 +10,8 @@ export interface ClusterStore {
   /** The caller sets `nowMs` before it reads. */
   readonly view: StoredCluster & { nowMs: number };
   readonly inTransaction: boolean;
+  /** No other process can change the cluster until this store is closed. */
+  readonly isHeld: boolean;
   /** This number changes when another process commits. */
   readonly dataVersion: number;
   /** Runs an action, and turns the errors of the storage into messages for the user. */

@@ -91,7 +91,7 @@ export function newStoreBytes(
 interface StoreOptions {
   /** `close` leaves an idle connection open. */
   readonly keepsConnection?: true;
-  /** Transactions whose owner also closes the connection. Default: each one is a transaction of SQLite. */
+  /** Those of a HeldFile, which also closes the connection. Default: each one is a transaction of SQLite. */
   readonly transactions?: Transactions;
 }
 
@@ -131,6 +131,10 @@ export class SqliteStore implements ClusterStore {
 
   get inTransaction(): boolean {
     return this.transactions.isOpen;
+  }
+
+  get isHeld(): boolean {
+    return this.options.transactions !== undefined;
   }
 
   get dataVersion(): number {
@@ -211,7 +215,7 @@ export class SqliteStore implements ClusterStore {
 
   /** The last process that closes a file merges the journal (SQLite's write-ahead log) into it. */
   close(): void {
-    if (this.options.transactions) return;
+    if (this.isHeld) return;
     if (!this.options.keepsConnection || !isIdle(this.db)) closeConnection(this.db);
   }
 

@@ -247,8 +247,10 @@ export class StateView extends LogsView implements ClusterView {
 
   /** Writes a value of the whole cluster, such as its clock. The history has no record of this write. */
   setMeta(name: string, value: string): void {
+    // `sql` comes first, because the counted work must not depend on whether the real time has changed.
+    const write = this.sql('INSERT OR REPLACE INTO meta (name, value) VALUES (?, ?)', /* updatesCache */ true);
     if (this.meta(name) === value) return;
-    this.sql('INSERT OR REPLACE INTO meta (name, value) VALUES (?, ?)', /* updatesCache */ true).run(name, value);
+    write.run(name, value);
     this.reads.set('meta', name, value);
   }
 }

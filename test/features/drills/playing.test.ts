@@ -219,6 +219,34 @@ describe('during a drill', () => {
     expect(runAll('kafka-lab drill repair link 2 1')).toContain('repaired the link');
   });
 
+  test('a place is understood in other words, or refused at once', () => {
+    runAll(startSlowFollower);
+    expect(runAll('kafka-lab drill diagnose slow-follower Broker 1')).toContain('understood as slow-follower:1');
+    const { stderr, exitCode } = run('kafka-lab drill diagnose slow-follower:booking');
+    expect(exitCode).toBe(1);
+    expect(stderr).toMatch(/^"booking" is not understood as a place.* bookings, invoices, ticketing, accounting, /);
+    expect(run('kafka-lab drill diagnose slow-follower:1 ful-disk').stderr).toContain('There is no cause ful-disk');
+    expect(dataOf('kafka-lab drill').diagnoses).toEqual([{ cause: 'slow-follower', where: '1' }]);
+  });
+
+  test('a command that reads input prints its question once, and is one move', () => {
+    runAll(startSlowFollower);
+    const remove = `kafka-acls ${servers} --remove --allow-principal User:a --topic bookings`;
+    expect(sandbox.shell(`echo n | ${remove}`).stdout.match(/Are you sure/g)).toHaveLength(1);
+    expect(JSON.parse(readFileSync(runningFile(), 'utf8')).moves).toMatchObject([{ input: btoa('n\n') }]);
+  });
+
+  test.each([true, undefined])('kafka-lab can move to another folder (isBundled: %s)', (isBundled) => {
+    runAll(startSlowFollower);
+    const record = JSON.parse(readFileSync(runningFile(), 'utf8'));
+    expect(record.isBundled).toBe(true);
+    const path = record.path.replace(projectFolder, join(sandbox.folder, 'gone'));
+    // Release 1.0.0 also stored a place as it was typed.
+    const moves = [{ words: ['kafka-lab', 'drill', 'diagnose', 'slow-follower:broker 1'] }];
+    writeFileSync(runningFile(), JSON.stringify({ ...record, path, isBundled, moves }));
+    expect(dataOf('kafka-lab drill finish --give-up').score.points.diagnosis).toBe(30);
+  });
+
   test('bad input gets one line', () => {
     const expectLine = (command: string, text: string) =>
       expect(run(`kafka-lab ${command}`)).toMatchObject({

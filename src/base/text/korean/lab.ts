@@ -5,6 +5,9 @@ import { refusalSentences } from './refusals';
 export const labSentences = {
   ...refusalSentences,
   ...courseSentences,
+  'Preparing the replay': '재실행 준비 중',
+  'Replaying the commands': '명령 재실행 중',
+  'No hand-in has a result. The lines above give the reasons': '결과가 나온 제출 파일이 없습니다. 이유는 위에 있습니다',
   'step {0} of {1}': '{1}단계 중 {0}단계',
   'about {0} minutes': '약 {0}분',
   'about {0} minutes. To get the same scenario again: --seed {1}': '약 {0}분. 같은 시나리오로 다시 하려면: --seed {1}',

@@ -1,5 +1,10 @@
 /** Refusals and usage errors that learners meet often. */
 export const refusalSentences = {
+  // The place in a drill's diagnosis.
+  '"{0}" is not understood as a place. Write the id of a node, several ids such as 1,2, or one of: {1}':
+    '위치를 알 수 없습니다: "{0}". 노드 ID(여러 개면 1,2처럼)를 쓰거나 다음 중에서 고르세요: {1}',
+  'Your answer is understood as {0}': '답을 다음과 같이 기록했습니다: {0}',
+
   // Nodes, topics and partitions.
   'node {0}': '노드 {0}',
   'There is no {0}. Valid ids: {1}': '{0}{이/가} 없습니다. 사용할 수 있는 ID: {1}',

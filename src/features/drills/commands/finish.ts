@@ -6,8 +6,9 @@ import { isBesideGuide } from '../../command/guide';
 import type { FormatOption } from '../../command/output';
 import { DrillCatalog } from '../catalog';
 import { causeOfDrill } from '../drill';
-import { addResult, saveFinishedDrill } from '../results';
-import { endDrill, RunningDrill } from '../runningDrill';
+import { hostWithProgress } from '../play';
+import { saveFinishedDrill } from '../results';
+import { RunningDrill } from '../runningDrill';
 import { fill } from '../scenario';
 import { type Result, scoreAttempt } from '../score';
 import { nextFailures, printDebriefing } from './debriefing';
@@ -27,7 +28,8 @@ export async function finishDrill(context: CliContext, { format, giveUp }: Finis
       'Name the cause first: kafka-lab drill diagnose CAUSE:WHERE. To end without it, add --give-up',
     ]);
   const { catalog, file } = DrillCatalog.ofFile(context.packageFolder, path);
-  const result = await scoreAttempt(context, catalog, { file, seed, level, moves }, translatorFor(language));
+  const host = hostWithProgress(context, moves);
+  const result = await scoreAttempt(host, catalog, { file, seed, level, moves }, translatorFor(language));
   if (format === 'json') printEnvelope(context.print, 'drill-result', resultData(result));
   else if (isBesideGuide(context))
     context.out(translatorFor(language)(['The guide shows the score and the debriefing.']));
@@ -35,8 +37,15 @@ export async function finishDrill(context: CliContext, { format, giveUp }: Finis
   const markdown = await MarkdownPrinter.create(language);
   printDebriefing(context, markdown, result);
   saveFinishedDrill(context.home, { file, seed, level, moves }, { language, markdown: markdown.text() });
-  endDrill(context.home);
-  addResult(context, { id: file.drill.id, seed, level, total: result.score.total, passed: result.score.passed });
+  // A kill must not end the drill before the learner has got the debriefing.
+  context.flush();
+  RunningDrill.finish(context, {
+    id: file.drill.id,
+    seed,
+    level,
+    total: result.score.total,
+    passed: result.score.passed,
+  });
 }
 
 function resultData(result: Result) {

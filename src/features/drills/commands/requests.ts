@@ -1,48 +1,72 @@
 import { printEnvelope } from '../../../base/text/envelope';
+import type { Message } from '../../../base/text/phrase';
 import { type CliContext, CliRefusal } from '../../command/context';
 import { localized } from '../../command/language';
 import type { FormatOption } from '../../command/output';
 import { type Application, statePhrases } from '../applications';
-import { MoveLock, RunningDrill } from '../runningDrill';
+import { Places, plainPlace } from '../places';
+import { RunningDrill } from '../runningDrill';
 import { currentCatalog } from './list';
 import { DrillPrinter } from './printer';
 
 /** `kafka-lab drill repair` and `drill app`. @param argv the words after `kafka-lab drill` */
-export function makeRequest(context: CliContext, argv: readonly string[]): void {
+export async function makeRequest(context: CliContext, argv: readonly string[]): Promise<void> {
   const words = ['kafka-lab', 'drill', ...argv];
-  RunningDrill.load(context); // Without a drill, the lock would have no folder.
-  const lock = new MoveLock(context);
-  lock.take();
-  try {
-    const drill = RunningDrill.load(context);
-    const answer = drill.play.request(words);
-    drill.add({ words });
-    const isExamDiagnosis = drill.record.exam !== undefined && argv[0] === 'diagnose';
-    context.out(
-      localized(context, isExamDiagnosis ? ['Noted. You can change the diagnosis until: kafka-lab exam next'] : answer),
-    );
-  } finally {
-    lock.release();
+  let answer: Message | undefined;
+  await RunningDrill.makeMove(context, async ({ play, record }) => {
+    answer = play.request(words);
+    if (record.exam !== undefined && argv[0] === 'diagnose')
+      answer = ['Noted. You can change the diagnosis until: kafka-lab exam next'];
+    return { words };
+  });
+  context.out(localized(context, answer!));
+}
+
+/** `kafka-lab drill diagnose`. A place may also follow its cause as words of their own. */
+export async function diagnose(context: CliContext, words: readonly string[]): Promise<void> {
+  const { applications } = RunningDrill.load(context).record.state;
+  const catalog = currentCatalog(context);
+  const places = new Places(applications, catalog.places());
+  const causes = catalog.causes('en').map(({ cause }) => cause);
+  const answers = answersIn(words, causes, places).map(({ word, cause, typed }) => {
+    const place = typed === '' ? '' : places.understand(typed);
+    if (place === undefined)
+      throw new CliRefusal([
+        '"{0}" is not understood as a place. Write the id of a node, several ids such as 1,2, or one of: {1}',
+        typed,
+        places.names.join(', '),
+      ]);
+    return { cause, typed, place, text: place === '' ? word.trim() : `${cause}:${place}` };
+  });
+  await makeRequest(context, ['diagnose', ...answers.map(({ text }) => text)]);
+  for (const { cause, typed, place, text } of answers) {
+    if (place === '')
+      context.out(localized(context, ['The place is missing. Add the node, topic or group: {0}:WHERE', cause]));
+    else if (place !== typed) context.out(localized(context, ['Your answer is understood as {0}', text]));
   }
 }
 
-/** `kafka-lab drill diagnose`. A place may also follow its cause as a word of its own. */
-export function diagnose(context: CliContext, words: readonly string[]): void {
-  RunningDrill.load(context);
-  const known = currentCatalog(context).causes('en');
-  const isCause = (word: string) => known.some(({ cause }) => cause === word.split(':')[0]);
-  const diagnoses: string[] = [];
+interface Answer {
+  /** The word that begins with the cause. */
+  readonly word: string;
+  readonly cause: string;
+  /** The place, as the learner wrote it. */
+  typed: string;
+}
+
+/** @throws CliRefusal if a word looks like a cause, and is none */
+function answersIn(words: readonly string[], causes: readonly string[], places: Places): readonly Answer[] {
+  const answers: Answer[] = [];
   for (const word of words) {
-    if (isCause(word)) diagnoses.push(word);
-    else if (diagnoses.at(-1)?.includes(':') === false && !word.includes(':'))
-      diagnoses.push(`${diagnoses.pop()}:${word}`);
-    else throw new CliRefusal(['There is no cause {0}. See the causes: kafka-lab drill causes', word.split(':')[0]!]);
+    const [head = '', ...rest] = word.split(':');
+    const last = answers.at(-1);
+    const looksLikeCause = rest.length > 0 || /^[a-z]+(?:-[a-z]+)+$/.test(head);
+    const isPartOfPlace = !looksLikeCause || plainPlace(head) === '' || places.understand(word) !== undefined;
+    if (causes.includes(head)) answers.push({ word, cause: head, typed: rest.join(':').trim() });
+    else if (last && isPartOfPlace) last.typed = `${last.typed} ${word}`.trim();
+    else throw new CliRefusal(['There is no cause {0}. See the causes: kafka-lab drill causes', head]);
   }
-  makeRequest(context, ['diagnose', ...diagnoses]);
-  for (const cause of diagnoses.filter((each) => !/:./.test(each)))
-    context.out(
-      localized(context, ['The place is missing. Add the node, topic or group: {0}:WHERE', cause.replace(':', '')]),
-    );
+  return answers;
 }
 
 const shortLogLines = 3;
