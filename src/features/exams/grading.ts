@@ -1,7 +1,9 @@
+import type { Phrase } from '../../base/text/phrase';
 import { withWorkBudget } from '../../host/process/replayBudget';
 import { type CliContext, CliRefusal } from '../command/context';
 import { DrillCatalog } from '../drills/catalog';
 import type { Move } from '../drills/moves';
+import { hostWithProgress } from '../drills/play';
 import { scoreAttempt } from '../drills/score';
 import type { LearnerAnswer } from '../labs/classAnswers';
 import { examPrefix, type Grader, type ReplayedDrill, type ReplayedResult } from '../labs/replayedResult';
@@ -35,17 +37,20 @@ export class ReplayGrader implements Grader {
     this.exams.set(exam.id, exam);
   }
 
-  async grade(text: string, language: string): Promise<ReplayedResult | undefined> {
+  async grade(text: string, language: string, progress: Phrase): Promise<ReplayedResult | undefined> {
     const handIn = parseReplayedHandIn(text);
     if (!handIn) return undefined;
-    return handIn.kind === 'exam' ? this.gradeExam(handIn, language) : this.gradeDrill(handIn);
+    return handIn.kind === 'exam' ? this.gradeExam(handIn, language, progress) : this.gradeDrill(handIn, progress);
   }
 
-  private async gradeDrill({ name, drill, seed, level, moves }: DrillHandIn): Promise<ReplayedResult> {
+  private async gradeDrill(
+    { name, drill, seed, level, moves }: DrillHandIn,
+    progress: Phrase,
+  ): Promise<ReplayedResult> {
     const catalog = new DrillCatalog(this.context.packageFolder, this.options.drills);
     const file = catalog.findById(drill);
     if (!file) throw new CliRefusal(['its drill is {0}. Name the folder of that drill with --drills', drill]);
-    const replayed = await this.replay({ catalog, file, seed, level }, moves);
+    const replayed = await this.replay({ catalog, file, seed, level }, moves, progress);
     return {
       kind: 'drill',
       name,
@@ -59,7 +64,11 @@ export class ReplayGrader implements Grader {
   }
 
   /** The trainer's file decides the tasks, the seeds and the levels. A task that is left out gives no points. */
-  private async gradeExam({ name, exam: id, tasks: works }: ExamHandIn, language: string): Promise<ReplayedResult> {
+  private async gradeExam(
+    { name, exam: id, tasks: works }: ExamHandIn,
+    language: string,
+    progress: Phrase,
+  ): Promise<ReplayedResult> {
     const { tasks } = this.exam(id);
     const strange = works.find((work) => !belongsTo(work, tasks[work.task - 1]));
     if (strange) throw new CliRefusal(['its task {0} differs from that of the exam {1}', strange.task, id]);
@@ -73,7 +82,7 @@ export class ReplayGrader implements Grader {
         questions.push({ step: index + 1, index: 0, ...answer, afterSolution: false });
         if (answer.result === 'right') points += task.points;
       } else if (work && 'moves' in work) {
-        const replayed = await this.replay(task, work.moves);
+        const replayed = await this.replay(task, work.moves, progress);
         drills.push({ task: index + 1, ...replayed });
         points += (task.points * replayed.score.total) / 100;
       }
@@ -96,11 +105,11 @@ export class ReplayGrader implements Grader {
   private async replay(
     { catalog, file, seed, level }: Omit<DrillTask, 'kind' | 'points'>,
     moves: readonly Move[],
+    progress: Phrase,
   ): Promise<Omit<ReplayedDrill, 'task'>> {
     if (moves.length > maxMoves) throw new CliRefusal(['a drill has more than {0} commands', maxMoves]);
-    const { score } = await withWorkBudget(this.context.wallClock, () =>
-      scoreAttempt(this.context, catalog, { file, seed, level, moves }),
-    );
+    const host = hostWithProgress(this.context, moves, (replay) => ['{0}. {1}', progress, replay]);
+    const { score } = await withWorkBudget(() => scoreAttempt(host, catalog, { file, seed, level, moves }));
     return { drill: file.name, seed, level, commands: moves.length, score };
   }
 }

@@ -1,3 +1,4 @@
+import type { Phrase } from '../../base/text/phrase';
 import type { LearnerAnswer } from './classAnswers';
 
 /** In the report, this text and the exam's id are in the place of a lab's id. */
@@ -38,7 +39,8 @@ export interface Grader {
   /**
    * @param language that of the questions' texts
    * @returns undefined if the text is not such a hand-in, or is damaged
+   * @param progress says which hand-in this is, in the line of progress
    * @throws CliRefusal with the reason why it has no score
    */
-  grade(text: string, language: string): Promise<ReplayedResult | undefined>;
+  grade(text: string, language: string, progress: Phrase): Promise<ReplayedResult | undefined>;
 }

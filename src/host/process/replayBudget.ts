@@ -7,7 +7,7 @@ import { currentCommand, innerCommandState, runWithState } from './commandState'
 /** What the replay of a link or of a hand-in's drill may use. */
 export const replayLimits = {
   steps: 20_000_000,
-  /** The last resort, for work that no step counts. */
+  /** A link's last resort, for work that no step counts. A hand-in has none, so that a busy computer grades it. */
   realSeconds: 120,
 } as const;
 
@@ -48,11 +48,11 @@ export function newWorkBudget(wallClock: () => number): ReplayBudget {
 }
 
 /**
- * Runs an action whose commands share one new budget.
+ * Runs an action whose commands share one new budget. It has no limit of real time.
  * @throws TranslatedCommandError if they exceed it, also if the action ignores the failure of a command
  */
-export async function withWorkBudget<T>(wallClock: () => number, action: () => Promise<T>): Promise<T> {
-  const workBudget = newWorkBudget(wallClock);
+export async function withWorkBudget<T>(action: () => Promise<T>): Promise<T> {
+  const workBudget = newWorkBudget(/* a clock that stands still */ () => 0);
   const { folder, environment, ownsProcess } = currentCommand();
   const state = { ...innerCommandState({ folder, environment, ownsProcess }), workBudget };
   const result = await runWithState(state, action);

@@ -94,13 +94,14 @@ export async function report(
   let unreadableCount = 0;
   const files = paths.flatMap((path) => filesAt(path, kinds));
   for (const [done, file] of files.entries()) {
-    context.reportProgress({ task: file, done, total: files.length });
+    const progress: Phrase = ['{0}: {1} of {2}', file, done + 1, files.length];
+    context.reportProgress({ task: progress });
     const isTooLarge = fileSystem().status(pathToOpen(file)).size > maxFileBytes;
     const text = isTooLarge ? '' : normalizedText(readBytes(file));
     const handIn = parseHandIn(text);
     let graded: ReplayedResult | undefined;
     try {
-      graded = handIn ? undefined : await grader.grade(text, language);
+      graded = handIn ? undefined : await grader.grade(text, language, progress);
     } catch (error) {
       // Whatever one learner's commands cause, the others get their results.
       unreadableCount++;
@@ -121,7 +122,11 @@ export async function report(
   for (const list of [results, replayed])
     list.sort((one, other) => compareTexts(one.name, other.name) || compareTexts(one.lab, other.lab));
   if (results.length + replayed.length === 0)
-    throw new CliRefusal(['There is no hand-in. A learner writes one with: kafka-lab lab hand-in']);
+    throw new CliRefusal(
+      unreadableCount > 0
+        ? ['No hand-in has a result. The lines above give the reasons']
+        : ['There is no hand-in. A learner writes one with: kafka-lab lab hand-in'],
+    );
   await printResults(context, results, replayed, options);
   if (unreadableCount > 0) throw new CheckFailed();
 }
