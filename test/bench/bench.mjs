@@ -39,6 +39,7 @@ function run(command, args, home, { memory = false } = {}) {
     env: {
       ...process.env,
       KAFKA_LAB_HOME: home ?? '',
+      XDG_DATA_HOME: join(work, 'data'), // The results of drills must not become the user's.
       ...(memory && { BENCH_MEMORY: memoryFile, NODE_OPTIONS: `--require ${join(work, 'memory.cjs')}` }),
     },
     maxBuffer: 1 << 28,
@@ -117,6 +118,23 @@ function writeComposeFile() {
   const file = join(work, 'docker-compose.yml');
   writeFileSync(file, stringify({ services: Object.fromEntries([...controllers, ...brokers]) }));
   return file;
+}
+
+/** Plays 33 commands in a drill, three times. Prints the median times of a command and of `drill finish`. */
+function measureDrill() {
+  const home = join(work, 'drill');
+  const lab = (line) => run('kafka-lab', line.split(' '), home).ms;
+  const topics = (line) => run('kafka-topics', [...bootstrap, ...line.split(' ')], home).ms;
+  const commands = [];
+  const finishes = [];
+  for (let game = 0; game < 3; game++) {
+    lab('drill start 1 --seed 3');
+    for (let round = 0; round < 10; round++) commands.push(topics('--describe'), lab('metrics'), lab('broker list'));
+    for (const line of ['drill repair disk 1', 'clock advance 1m', 'drill diagnose slow-follower:1']) lab(line);
+    finishes.push(lab('drill finish'));
+  }
+  console.log(`a command in a drill: ${median(commands).toFixed(0)} ms (goal: 200 or less)`);
+  console.log(`kafka-lab drill finish after 33 commands: ${median(finishes).toFixed(0)} ms (goal: 2000 or less)`);
 }
 
 /** Runs a command of kafka-lab on a new terminal (util-linux's script). */
@@ -326,6 +344,8 @@ try {
   compare('a script of 50 pipelines, against bash', 'under 1', 3, runScript('kafka-lab shell <'), runScript('bash'));
   const idle = await idleProcessorPercent('watch', small);
   console.log(`kafka-lab watch, while nothing changes: ${idle.toFixed(1)} % of a core (goal: under 1)`);
+
+  measureDrill();
 
   const many = await clusterOfTopics(10_000);
   const typed = 'kafka-topics --bootstrap-server localhost:9092 --describe --topic topic-12';
