@@ -81,6 +81,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     ...inSim('broker', 'cluster', 'coordinators/internalTopics', 'metrics', 'model', 'story', 'timers', 'zookeeper'),
     'host',
     ...clusterFiles,
+    'storage/store/heldFile',
     'storage/store/sqliteStore',
   ],
   'storage/files': [

@@ -129,8 +129,12 @@ export class Stage {
   }
 
   /** It runs only open commands of the simulation, and they read no file of this computer. */
-  private async run(moves: readonly Move[], translate: Translator): Promise<Outcome> {
+  private run(moves: readonly Move[], translate: Translator): Promise<Outcome> {
     const play = this.copy();
+    return play.inOneTransaction(() => this.runOn(play, moves, translate));
+  }
+
+  private async runOn(play: Play, moves: readonly Move[], translate: Translator): Promise<Outcome> {
     const { state } = play;
     const alertOffset = play.read((view) => view.past.nextOffset());
     const readMoment = () => play.read((view) => momentOf(view, state.applications));
@@ -280,8 +284,6 @@ function changeCount({ words }: Move, events: readonly EventGroup[], hasFailed: 
 /** Refused writes are left out, because the applications repeat them in each round. */
 function eventsSince(play: Play, offset: number, translate: Translator): readonly EventGroup[] {
   return play.read((view) =>
-    [...view.events.grouped(undefined, translate)].filter(
-      ({ first }) => first.offset >= offset && first.kind !== 'refusal',
-    ),
+    view.events.groupedSince(offset, translate).filter(({ first }) => first.kind !== 'refusal'),
   );
 }

@@ -4,6 +4,7 @@ import type { DrillCatalog, DrillFile } from './catalog';
 import { causeOfDrill } from './drill';
 import type { Move } from './moves';
 import { trueConditions } from './passages';
+import { plainPlace } from './places';
 import type { DrillHost } from './play';
 import { countedChanges, isHarmful, type Outcome, Stage, type Step } from './replay';
 import type { Diagnosis } from './requests';
@@ -129,5 +130,6 @@ function creditFor(incident: Incident, incidents: readonly Incident[], diagnoses
 function isPlaceOf({ file, values }: Incident, where: string): boolean {
   const places = file.drill.where.map((place) => fill(place, values));
   const isAccepted = (place: string) => places.includes(place) || places.includes(place.replace(/-\d+$/, ''));
-  return isAccepted(where) || where.split(',').every(isAccepted);
+  // Release 1.0.0 stored an answer as it was typed, such as "broker 1".
+  return [where, plainPlace(where)].some((place) => isAccepted(place) || place.split(',').every(isAccepted));
 }

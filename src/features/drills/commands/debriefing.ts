@@ -3,7 +3,7 @@ import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { timeText } from '../../../base/text/timeText';
 import type { EventGroup, EventKind } from '../../../sim/model/event';
 import type { CliContext } from '../../command/context';
-import { bundledLabsFolder, frontMattersIn } from '../../labs/labCatalog';
+import { bundledLabTitle } from '../../labs/labCatalog';
 import { inLanguage } from '../catalog';
 import { causeOfDrill } from '../drill';
 import type { FreeReason } from '../freeChanges';
@@ -76,11 +76,10 @@ export function printDebriefing(context: CliContext, printer: DrillOutput, resul
   printSteps(printer, outcome, result.best);
 
   printer.lines('');
-  const labs = frontMattersIn(bundledLabsFolder(context.packageFolder), printer.language);
   for (const id of new Set(incidents.map(({ drill }) => drill.lab)))
     printer.lines([
       'The lab "{0}" teaches this: kafka-lab lab start {1}',
-      labs.find((lab) => lab.id === id)?.title ?? id,
+      bundledLabTitle(context.packageFolder, id, printer.language) ?? id,
       id,
     ]);
   printer.lines([
