@@ -81,7 +81,7 @@ export async function lintDrill(
     // The same error would repeat in most other trials.
     if (errors.length > 0) return { errors, warnings: [] };
   }
-  const warnings = [...passes.shortcuts].map((name) => finding(['{0} passes this drill. Add a check', [name]]));
+  const warnings = [...passes.shortcuts].map((name) => finding(['{0} passes this drill', [name]]));
   return { errors, warnings, blindPasses: [...passes.blind] };
 }
 

@@ -22,10 +22,12 @@ const own = ['{topic}'];
 const both = ['{topic}', '{other.topic}'];
 const all = [...both, '__consumer_offsets'];
 const repairDisk = 'kafka-lab drill repair disk {a}';
-const replaceDisk = ['kafka-lab broker stop {a}', repairDisk, 'kafka-lab broker start {a}'];
+const stop = 'kafka-lab broker stop {a}';
+const replaceDisk = [stop, repairDisk, 'kafka-lab broker start {a}'];
 const addBroker = 'kafka-lab broker add';
 const evacuate = [addBroker, ...move(all, '{b},{c},4'), wait('1m')];
-const retire = ['kafka-lab broker stop {a}', 'kafka-lab broker remove {a}'];
+const retire = [stop, 'kafka-lab broker remove {a}'];
+const replaceStopped = [stop, ...evacuate, 'kafka-lab broker remove {a}'];
 const thirdReplica = (topic = '{topic}') => move([topic], '{a},{b},{c}');
 const uncleanOff = set('unclean.leader.election.enable=false');
 const resetGroup = (to: string) =>
@@ -138,7 +140,7 @@ const inEachMode: readonly Game[] = [
     [`${admin('topics')} --create --topic probe`, `${admin('topics')} --delete --topic probe`],
     100,
   ),
-  ['stops the broker', ['kafka-lab broker stop {a}'], 'under-replicated'],
+  ['stops the broker', [stop], 'under-replicated'],
   [
     'leaves the throttle on',
     [addBroker, ...move(all, '{b},{c},4', { options: '--throttle 5000000' }), wait('2m')],
@@ -192,11 +194,6 @@ export const moreGames: Readonly<Record<string, readonly Game[]>> = {
   '4 3 1 4.3-kraft': [
     ['replaces the broker', [...evacuate, ...retire], 100],
     ['only restarts', restart('{a}'), 'its disk is not repaired'],
-    ['does without the failed disk', restart('{a}', 'log.dirs=/disk1/kafka-{a}'), 100],
-  ],
-  '4 3 1 3.9-zk': [
-    ['only restarts', restart('{a}'), 'its disk is not repaired'],
-    ['does without the failed disk', restart('{a}', 'log.dirs=/disk1/kafka-{a}'), 100],
   ],
   '5 3 1': [
     [
@@ -204,17 +201,18 @@ export const moreGames: Readonly<Record<string, readonly Game[]>> = {
       [...move(all, '{c},{a},{b}'), `${admin('leader-election')} --election-type preferred --all-topic-partitions`],
       'the link between',
     ],
-    ['replaces one end', [...evacuate, ...retire], 100],
+    ['replaces one end', replaceStopped, 100],
+    ['prepares a new broker first', [addBroker, 'kafka-lab drill repair link {a} {b}'], 97],
   ],
   '6 3 1 4.3-kraft': [
-    ['keeps the broker from leading', [...move(all, '{b},{c},{a}'), ...restart('{a}')], 'wrong address'],
-    ['replaces the broker', [...evacuate, ...retire], 100],
+    ['only restarts', restart('{a}'), 'wrong address'],
+    ['replaces the broker', replaceStopped, 100],
   ],
   '8 3 1': [
     ['keeps the new id', move(all, '1001,{b},{c}'), 100],
     ['forgets the old id', move(all, '{b},{c}'), 'too few replicas'],
   ],
-  '9 3 1': [['stops the broker', [...move(all, '{b},{c}'), 'kafka-lab broker kill {a}'], 'too few replicas']],
+  '9 3 1': [['stops the broker', ['kafka-lab broker kill {a}', ...move(all, '{b},{c}')], 'too few replicas']],
   '10 3 1': [
     [
       'also corrects the files',

@@ -1,4 +1,6 @@
-import { expect, test } from 'vitest';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import { english } from '../../../src/base/text/phrase';
 import { DrillCatalog } from '../../../src/features/drills/catalog';
 import { causeOfDrill } from '../../../src/features/drills/drill';
@@ -7,7 +9,7 @@ import { Stage } from '../../../src/features/drills/replay';
 import { fill, scenarioOf } from '../../../src/features/drills/scenario';
 import { scoreOf } from '../../../src/features/drills/score';
 import { isLong } from '../../long';
-import { projectFolder } from '../../process/sandbox';
+import { projectFolder, Sandbox } from '../../process/sandbox';
 import { games, moreGames } from './games';
 import { quietContext } from './quietContext';
 
@@ -35,4 +37,33 @@ test.each(Object.entries({ ...games, ...(isLong && moreGames) }))('drill %s', as
       else expect.soft(reasons.join('\n'), game).toContain(expected);
     }
   });
+});
+
+function newSandbox() {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  const run = (command: string) => sandbox.run(command, { XDG_DATA_HOME: join(sandbox.folder, 'data') }).stdout;
+  return { folder: sandbox.folder, run };
+}
+
+test('the debriefing names what is left behind, and what the next failure would do', () => {
+  const { run } = newSandbox();
+  run('kafka-lab drill start 1 --seed 3');
+  run('kafka-lab drill repair disk 1');
+  run('kafka-configs --bootstrap-server localhost:9092 --alter --topic bookings --add-config min.insync.replicas=1');
+  expect(run('kafka-lab drill finish --give-up')).toMatch(
+    /✗ min.insync.replicas of bookings is 1 instead of 2\s+What the next failure would do\s+If followers fail/,
+  );
+});
+
+test('lab lint warns of a shortcut that passes', () => {
+  const { folder, run } = newSandbox();
+  const original = readFileSync(catalog.findById('min-isr-too-high')!.path, 'utf8');
+  const lenient = original
+    .replace('id: min-isr-too-high', 'id: mine')
+    .replace('--add-config min.insync.replicas=2', '--delete-config min.insync.replicas');
+  writeFileSync(join(folder, 'mine.md'), lenient);
+  expect(run('kafka-lab lab lint mine.md')).toBe(
+    'mine.md:1: warning: lowering min.insync.replicas passes this drill\nok mine.md\n',
+  );
 });

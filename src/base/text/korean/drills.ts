@@ -280,7 +280,7 @@ export const drillSentences = {
   'creating the topic again': '토픽 다시 만들기',
   'leaving unclean elections on': '언클린 선출 켜 두기',
   'leaving a short retention': '짧은 보존 기간 남겨 두기',
-  '{0} passes this drill. Add a check': '"{0}" 방법으로 이 훈련을 통과합니다. check 블록에 검사를 추가하세요',
+  '{0} passes this drill': '"{0}" 방법으로 이 훈련을 통과할 수 있습니다',
   'note: {0} repairs this drill': '참고: "{0}" 방법으로 이 훈련이 복구됩니다',
   '{0} passes {1} of {2} drills. At most a quarter may pass':
     '"{0}" 방법으로 훈련 {2}개 중 {1}개를 통과합니다. 4분의 1 이하여야 합니다',
