@@ -51,8 +51,14 @@ test('the lint names a condition that cannot be tested', async () => {
   });
 }, 60_000);
 
-test('the start screen says how to change a setting, and a Korean check translates its place', async () => {
-  const user = new User();
-  expect(await user.ok('kafka-lab drill start 6 --seed 1 --lang ko')).toContain('broker start ID --broker-config');
-  expect(await user.ok('kafka-lab drill finish --give-up')).toContain('이 컴퓨터에서 접속할 수 있는 브로커');
+test('the start screen says how to change the setting of a broker', async () => {
+  expect(await new User().ok('kafka-lab drill start 6 --seed 1')).toContain('broker start ID --broker-config');
 }, 60_000);
+
+test.each(['here', 'inside', 'outside'])('a Korean check translates the place %s', async (place) => {
+  const user = new User();
+  await user.ok('kafka-lab init --seed 7');
+  const check = `kafka-lab assert 'brokers reachable-from ${place} 2'`;
+  const { stdout, stderr } = await user.run(check, { language: 'ko' });
+  expect(stdout + stderr).toMatch(/[가-힣]에서 접속할 수 있는 브로커/);
+});

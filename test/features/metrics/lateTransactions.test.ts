@@ -12,7 +12,7 @@ async function valuesIn(user: User, field: 'metrics' | 'unlistedMetrics'): Promi
 test('the leader counts a transaction that is open five minutes after the longest timeout', async () => {
   const user = new User();
   await user.ok(
-    'kafka-lab init --seed 7 --broker-config transaction.state.log.min.isr=1 --broker-config transaction.state.log.num.partitions=1',
+    'kafka-lab init --seed 7 --broker-config transaction.state.log.min.isr=1',
     `kafka-topics ${server} --create --topic orders --replica-assignment 2:3`,
     'kafka-lab produce orders one --transactional-id job --end none',
     'kafka-lab broker stop 2 3',
