@@ -5,6 +5,7 @@ import type { Phrase } from '../base/text/phrase';
 import { CheckFailed, type CliContext, CliExit, CliRefusal, CliUsageError } from '../features/command/context';
 import { localized, userTranslator } from '../features/command/language';
 import type { OwnHelp } from '../features/completion/commandLine';
+import { refuseIfClosedByExam } from '../features/exams/closedCommands';
 import { fileSystem } from '../host/host';
 import { ShellEndedError } from '../host/interfaces/shell';
 import { join } from '../host/paths';
@@ -171,6 +172,11 @@ export function helpOfAllCommands(context: CliContext): OwnHelp {
   return (names) => cliHelp(addCommands(emptyProgram(), context, names[0]), names, context);
 }
 
+/** The names of a command and of its parents, without `kafka-lab`. */
+function namesOf(command: Command): readonly string[] {
+  return command.parent ? [...namesOf(command.parent), command.name()] : [];
+}
+
 const usageExitCode = 2;
 const defaultHelpWidth = 80;
 
@@ -201,6 +207,7 @@ export async function cli(context: CliContext): Promise<number> {
       outputError: (text) => failUsage(usageError(text, addCommands(emptyProgram(), context), context.argv)),
     })
     .configureHelp(helpWithMainTools(context))
+    .hook('preAction', (_, command) => refuseIfClosedByExam(namesOf(command)))
     .addHelpText('after', () => toolsSection(context))
     .addHelpText('after', commandSection('A first lesson:', firstLesson))
     .addHelpText('after', () => nextSteps.map(userTranslator(context)).join('\n'));

@@ -5,6 +5,7 @@ import { requireInstalledTool } from '../features/command/installedTool';
 import type { FormatOption } from '../features/command/output';
 import { drillLinter } from '../features/drills/lintDrill';
 import { ReplayGrader } from '../features/exams/grading';
+import { examLinter } from '../features/exams/lintExam';
 import type { LintOptions } from '../features/labs/commands/lint';
 import type { RunOptions } from '../features/labs/commands/run';
 import type { RealOptions } from '../features/labs/commands/runReal';
@@ -40,7 +41,7 @@ export function addLabCommand(program: Command, context: CliContext): void {
     .action(async (name: string) => (await import('../features/labs/commands/new')).createLab(context, name));
   lab
     .command('lint')
-    .argument('<file...>', 'labs or their translations')
+    .argument('<file...>', 'labs, drills, their translations, or exams')
     .description('for authors: check that labs work as written, in every profile that they name')
     .option('--yes', 'run the commands without asking')
     .option('--shell', 'allow the file to run other programs')
@@ -48,7 +49,7 @@ export function addLabCommand(program: Command, context: CliContext): void {
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab lab lint my-lab.md --yes'))
     .action(async (files: readonly string[], options: LintOptions) =>
-      (await import('../features/labs/commands/lint')).lint(context, files, options, drillLinter),
+      (await import('../features/labs/commands/lint')).lint(context, files, options, drillLinter, examLinter),
     );
   lab
     .command('run')

@@ -94,7 +94,7 @@ export const helpSentences = {
     '실습 ID이자 파일 이름. 영문 소문자, 숫자, -를 쓸 수 있습니다',
   'for authors: check that labs work as written, in every profile that they name':
     '작성자용: 실습이 지정한 모든 프로필에서 적힌 대로 동작하는지 검사합니다',
-  'labs or their translations': '실습 파일 또는 그 번역본',
+  'labs, drills, their translations, or exams': '실습, 훈련, 그 번역본 또는 시험 파일',
   'run the commands without asking': '명령을 묻지 않고 실행합니다',
   'treat warnings as errors': '경고도 오류로 처리합니다',
   'allow the file to run other programs': '파일에서 다른 프로그램 실행을 허용합니다',
