@@ -53,6 +53,13 @@ describe.skipIf(!browserPath)('the page', () => {
     expect(await terminal.text()).not.toMatch(/bootstrap server|One command creates|Isr:|What happens|broker stop 2/);
     expect(await terminal.run('kafka-lab lab status | cat')).toContain('Broker 2 leads partition 1.');
 
+    await terminal.run('kafka-lab lab review');
+    await visitor.waitForText(guide, /Review the missed questions[\s\S]*What happens to partition 1/);
+    expect(await guide.textContent()).not.toContain('The right answer');
+    await visitor.press(/^It has no leader/);
+    await visitor.waitForText(guide, /The right answer is[\s\S]*No question is due now/);
+    await visitor.press('Close', guide);
+
     await visitor.press('한국어');
     await visitor.waitForText(guide, /3\. 브로커/);
     expect(await terminal.run('kafka-lab lab check')).toContain('아직 맞지 않는 조건이 있습니다');
@@ -70,6 +77,7 @@ describe.skipIf(!browserPath)('the page', () => {
     await terminal.run("kafka-lab drill diagnose 'slow-follower:1'");
     await terminal.run('kafka-lab drill finish');
     await visitor.waitForText(guide, 'The shortest safe repair');
+    expect(await terminal.text()).not.toMatch(/The shortest safe repair|--bootstrap-server/);
     await page.reload();
     await visitor.waitForText(guide, 'The shortest safe repair');
     expect(await guide.locator('tr').nth(1).textContent()).toMatch(/^Diagnosis(\d+)\/\1slow-follower:1$/);

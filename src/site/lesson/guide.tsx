@@ -10,6 +10,7 @@ import { ExamView } from './examView';
 import './guide.css';
 import { LabView } from './labView';
 import type { Lesson } from './lesson';
+import { openReview, ReviewView } from './reviewView';
 import { StoryView } from './storyView';
 import { Welcome } from './welcome';
 
@@ -21,7 +22,10 @@ export function Guide() {
   const lesson = answer?.ok ? answer.value : undefined;
   const [tab, setTab] = useState<(typeof tabs)[number]>('Now');
   const showLesson = () => setTab('Now');
-  const page = lesson ? pageOf(lesson) : '';
+  const lessonPage = lesson ? pageOf(lesson) : '';
+  useEffect(() => openReview.set(undefined), [lessonPage]);
+  const review = useObservable(openReview);
+  const page = review ? `review ${JSON.stringify(review.next?.question.text)}` : lessonPage;
   useEffect(showLesson, [page]);
   const element = useRef<HTMLDivElement>(null);
   const news = useNews(element, `${tab} ${page}`);
@@ -35,7 +39,8 @@ export function Guide() {
         ))}
       </nav>
       {tab === 'Now' && answer?.ok === false && <Problem text={answer.error} />}
-      {tab === 'Now' && lesson && <LessonView key={page} lesson={lesson} />}
+      {tab === 'Now' && review && <ReviewView key={page} review={review} />}
+      {tab === 'Now' && !review && lesson && <LessonView key={page} lesson={lesson} />}
       {tab === 'Labs' && <LabList onStart={showLesson} />}
       {tab === 'Drills' && <DrillList onStart={showLesson} />}
       <p class="site-unseen" role="status">

@@ -52,7 +52,8 @@ function shownStep(attempt: LabAttempt): ShownStep {
   };
 }
 
-function shownParts(attempt: LabAttempt, parts: readonly Part[]): readonly ShownPart[] {
+/** Parts of a lab's text, for the profile and the variant of the attempt. */
+export function shownParts(attempt: LabAttempt, parts: readonly Part[]): readonly ShownPart[] {
   return parts.map((part): ShownPart => {
     if (part.kind === 'prose') return { kind: 'prose', text: richText(part.markdown) };
     if (part.kind === 'question') return shownQuestion(attempt, part);

@@ -1,12 +1,9 @@
 import type { Message } from '../../base/text/phrase';
-import { shellText } from '../../base/text/shell';
 import { translate } from '../page/preferences';
-import { runInTerminal } from '../terminal/page/openTerminals';
-import { Command, Folded, HandInForm, RunButton, StepBar, withFields } from './commands';
+import { Folded, HandInForm, RunButton, StepBar } from './commands';
 import { AfterLab } from './course';
-import type { LabLesson, QuestionPart, ShownPart, ShownStep } from './lesson';
-import { SampleOutput } from './sampleOutput';
-import { InlineText, Prose } from './text';
+import type { LabLesson, ShownPart, ShownStep } from './lesson';
+import { Parts } from './parts';
 
 /** The current step of a lab. */
 export function LabView({ lab }: { readonly lab: LabLesson }) {
@@ -133,62 +130,3 @@ function Card({ title, parts, isSuccess }: CardProps) {
   );
 }
 
-function Parts({ parts }: { readonly parts: readonly ShownPart[] }) {
-  return (
-    <>
-      {parts.map((part, index) => (
-        <Part key={index} part={part} />
-      ))}
-    </>
-  );
-}
-
-function Part({ part }: { readonly part: ShownPart }) {
-  if (part.kind === 'prose') return <Prose text={part.text} />;
-  if (part.kind === 'question') return <Question question={part} />;
-  return (
-    <>
-      {part.entries.map(({ command, expectedOutput }, index) => (
-        <div key={index} class="site-console">
-          <Command command={command} />
-          {expectedOutput !== '' && <SampleOutput text={expectedOutput} />}
-        </div>
-      ))}
-    </>
-  );
-}
-
-function giveAnswer(answer: string): void {
-  runInTerminal(shellText(['kafka-lab', 'lab', 'answer', ...(answer.startsWith('-') ? ['--'] : []), answer]));
-}
-
-function Question({ question: { text, choices, answer } }: { readonly question: QuestionPart }) {
-  return (
-    <div class={`site-card site-stack ${answer ? '' : 'site-open-question'}`}>
-      <Prose text={text} />
-      {answer && (
-        <p data-news>
-          {translate(['Your answer'])}: <InlineText text={answer.text} />{' '}
-          {answer.isRight === true && <strong class="site-good">✓ {translate(['That is right.'])}</strong>}
-          {answer.isRight === false && <strong class="site-bad">✗ {translate(['That is not right.'])}</strong>}
-          {answer.rightAnswer !== undefined && ` ${translate(['The right answer is "{0}".', answer.rightAnswer])}`}
-        </p>
-      )}
-      {!answer &&
-        choices.map((choice, index) => (
-          <button key={index} type="button" class="site-choice" onClick={() => giveAnswer(String(index + 1))}>
-            <InlineText text={choice} />
-          </button>
-        ))}
-      {!answer && choices.length === 0 && (
-        <form class="site-row" onSubmit={withFields((field) => giveAnswer(field('answer')))}>
-          <label class="site-field">
-            {translate(['Your answer'])}
-            <input type="text" name="answer" required autocomplete="off" autocapitalize="off" />
-          </label>
-          <button type="submit">{translate(['Answer'])}</button>
-        </form>
-      )}
-    </div>
-  );
-}

@@ -71,6 +71,27 @@ export interface ShownStep {
   readonly conclusion: readonly ShownPart[];
 }
 
+/** The state of `kafka-lab lab review`. */
+export interface Review {
+  /** The question that the learner has just answered. */
+  readonly previous: ReviewedQuestion | undefined;
+  readonly next:
+    | {
+        readonly language: string;
+        readonly labTitle: string;
+        readonly situation: readonly ShownPart[];
+        readonly question: QuestionPart;
+      }
+    | undefined;
+}
+
+export interface ReviewedQuestion {
+  readonly language: string;
+  readonly text: RichText;
+  readonly rightAnswer: string;
+  readonly reason: readonly ShownPart[];
+}
+
 export interface DrillLesson extends Briefing {
   readonly kind: 'drill';
   readonly language: string;

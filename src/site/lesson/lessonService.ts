@@ -20,7 +20,8 @@ import { activeLab, baseHome } from '../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning, runningDrillFile } from '../../storage/locations/drillFolder';
 import { asCommand, type Place } from '../worker/serviceCommand';
 import { labLesson, needsInstalledTool } from './labLesson';
-import type { CourseEntry, DrillLesson, ExamLesson, FinishedDrill, Lesson, OwnCluster } from './lesson';
+import { LabReview } from './labReview';
+import type { CourseEntry, DrillLesson, ExamLesson, FinishedDrill, Lesson, OwnCluster, Review } from './lesson';
 import { inlineRichText, richText, visibleText } from './richText';
 import { storyPlaceOf } from './storyPlace';
 
@@ -30,6 +31,7 @@ export class LessonService {
   private readonly courses = new Map<string, readonly CourseLab[]>();
   private readonly bundledCauses = new Map<string, DrillLesson['causes']>();
   private bundledDrills: DrillCatalog | undefined;
+  private readonly labReview = new LabReview();
 
   /** A text that changes whenever `current` may give another result. */
   changeMark(place: Place): Promise<Result<string, Phrase>> {
@@ -53,6 +55,10 @@ export class LessonService {
       if (sitting && !sitting.isHandedIn) return examLesson(sitting);
       return ownCluster(context);
     });
+  }
+
+  review(place: Place): Promise<Result<Review, Phrase>> {
+    return asCommand(place, (context) => this.labReview.read(context));
   }
 
   /** The labs in the order of the course, with the learner's progress. */
