@@ -3,6 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useObservable } from '../page/observable';
 import { translate } from '../page/preferences';
 import { Problem } from '../page/problem';
+import { onCommandEnd } from '../terminal/page/openTerminals';
 import { DrillList, LabList } from './course';
 import { currentLesson } from './currentLesson';
 import { DrillView, FinishedDrillView } from './drillView';
@@ -16,6 +17,9 @@ import { Welcome } from './welcome';
 
 const tabs = ['Now', 'Labs', 'Drills'] as const;
 
+/** Such a command may leave its text to the guide. */
+const refersToGuide = /\bkafka-lab\s+(?:lab|drill|exam)\b(?!\s+list)/;
+
 /** The text of the current lab, drill or exam, and the lists of labs and drills. */
 export function Guide() {
   const answer = useObservable(currentLesson);
@@ -27,6 +31,7 @@ export function Guide() {
   const review = useObservable(openReview);
   const page = review ? `review ${JSON.stringify(review.next?.question.text)}` : lessonPage;
   useEffect(showLesson, [page]);
+  useEffect(() => onCommandEnd(({ line }) => refersToGuide.test(line) && showLesson()), []);
   const element = useRef<HTMLDivElement>(null);
   const news = useNews(element, `${tab} ${page}`);
   return (

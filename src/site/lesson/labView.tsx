@@ -129,4 +129,3 @@ function Card({ title, parts, isSuccess }: CardProps) {
     </div>
   );
 }
-

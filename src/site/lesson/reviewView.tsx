@@ -10,7 +10,9 @@ import { Prose } from './text';
 export const openReview = new Observable<Review | undefined>(undefined);
 
 onCommandEnd(async ({ line, exitCode }) => {
-  if (exitCode !== 0 || !/\bkafka-lab\s+lab\s+review\b/.test(line)) return;
+  const subcommand = /\bkafka-lab\s+lab\b\s*(\w*)/.exec(line)?.[1];
+  if (exitCode !== 0 || subcommand === undefined) return;
+  if (subcommand !== 'review') return openReview.set(undefined);
   const review = await engine().lessons.review(activePlace.value);
   openReview.set(review.ok && (review.value.previous || review.value.next) ? review.value : undefined);
 });
