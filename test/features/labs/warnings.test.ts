@@ -74,9 +74,9 @@ describe('a step that passes without a key command', () => {
   });
 
   test('gets a warning if it is done before its last command', () => {
-    const command = 'kafka-lab clock show\n$ kafka-lab clock advance 1m\n$ kafka-lab clock show';
-    expect(lint({ command: command.replace('show', 'advance 1s') }).stdout).not.toContain('already done');
-    expect(lint({ command }).stdout).toContain('step 1 is already done after "kafka-lab clock show"');
+    expect(lint({}).stdout).not.toContain('already done');
+    const command = 'true\n$ kafka-lab clock advance 1m\n$ true';
+    expect(lint({ command }).stdout).toContain('step 1 is already done after "true"');
   });
 
   test('gets no warning for waiting', () => {
