@@ -1,5 +1,5 @@
 import { throttleRate } from '../../sim/log/replicationThrottle';
-import type { ClusterNode, Partition, Topic } from '../../sim/model/cluster';
+import { type ClusterNode, type Partition, type Topic, targetReplicas } from '../../sim/model/cluster';
 import { brokerConfig } from '../../sim/model/effectiveConfig';
 import { type Fault, parseFault } from '../../sim/model/faults';
 import { hasProcess, isBroker, isController, isHeartbeating } from '../../sim/model/liveness';
@@ -70,11 +70,6 @@ export function conditionBefore(view: StoredCluster, offset: number): Condition 
   } finally {
     past.close();
   }
-}
-
-/** The replicas that a partition has after its reassignment. */
-export function targetReplicas({ replicas, removingReplicas }: Partition): readonly number[] {
-  return replicas.filter((id) => !removingReplicas.includes(id));
 }
 
 function readingOf(name: SafeguardName, value: number, text = String(value)): Reading {

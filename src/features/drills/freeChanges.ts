@@ -1,7 +1,8 @@
+import { targetReplicas } from '../../sim/model/cluster';
 import { hasProcess } from '../../sim/model/liveness';
 import type { ClusterView } from '../../sim/model/turn';
 import type { Application } from './applications';
-import { type Condition, conditionOf, targetReplicas } from './condition';
+import { type Condition, conditionOf } from './condition';
 import { type Reading, strengthOf } from './safeguards';
 
 /** Something that a learner can set, with its value. */

@@ -1,6 +1,6 @@
 import type { Sentence } from '../../base/text/korean/sentences';
+import { targetReplicas } from '../../sim/model/cluster';
 import type { ClusterView } from '../../sim/model/turn';
-import { targetReplicas } from './condition';
 
 /** A bad repair, which can end an alert but must not pass a drill. */
 export interface Shortcut {

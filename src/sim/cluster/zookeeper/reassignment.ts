@@ -1,5 +1,5 @@
 import { type Failure, failure } from '../../../base/protocol/errors';
-import type { Partition } from '../../model/cluster';
+import { type Partition, targetReplicas } from '../../model/cluster';
 import type { ClusterView, Turn } from '../../model/turn';
 import { electForReassignmentInZooKeeper } from '../../rules/election';
 import type { PartitionWriter } from './partitionWriter';
@@ -152,10 +152,6 @@ function assignmentTo(partition: Assignment, target: readonly number[]): Assignm
 
 function originReplicas({ replicas, addingReplicas }: Assignment): readonly number[] {
   return replicas.filter((id) => !addingReplicas.includes(id));
-}
-
-function targetReplicas({ replicas, removingReplicas }: Assignment): readonly number[] {
-  return replicas.filter((id) => !removingReplicas.includes(id));
 }
 
 /** KafkaController.validateReplicas */
