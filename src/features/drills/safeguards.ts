@@ -33,7 +33,7 @@ export const safeguards = {
   'replicas out of sync': {
     isLowerStronger: true,
     report: 'partitions of {0} have replicas that are not in sync',
-    risk: 'If the leader fails, these replicas cannot take over without a loss of records.',
+    risk: 'These replicas may lack records, so the cluster cannot rely on them if the leader fails.',
   },
   throttle: {
     report: 'the replication of {0} is throttled to {1} bytes/s',

@@ -175,8 +175,8 @@ function replicationOf(readings: Readings, topic: string): { readonly replicas: 
 /** What the failure of one broker does to a topic whose replicas are all in sync. */
 export function nextFailureOf({ readings }: Condition, topic: string): Message {
   const { replicas, minIsr } = replicationOf(readings, topic);
-  if (replicas === 1) return ['{0}: a partition on that broker goes offline, and no other copy exists.', topic];
-  if (minIsr >= replicas) return ['{0}: a partition on that broker refuses writes with acks=all.', topic];
-  if (replicas === 2) return ['{0}: writes go on, but a new record may have only one copy.', topic];
-  return ['{0}: writes go on, and {1} replicas stay in sync.', topic, replicas - 1];
+  if (replicas === 1) return ['{0}: if a broker fails, its partitions go offline, and no other copy exists.', topic];
+  if (minIsr >= replicas) return ['{0}: if a broker fails, its partitions refuse writes with acks=all.', topic];
+  if (replicas === 2) return ['{0}: if a broker fails, writes go on, but a new record may have only one copy.', topic];
+  return ['{0}: if a broker fails, writes go on, and {1} replicas stay in sync.', topic, replicas - 1];
 }

@@ -89,8 +89,8 @@ describe('the end of a drill', () => {
 });
 
 test.each([
-  [1, 1, 'goes offline'],
-  [2, 2, 'refuses writes'],
+  [1, 1, 'go offline'],
+  [2, 2, 'refuse writes'],
   [2, 1, 'only one copy'],
   [3, 2, '2 replicas stay in sync'],
 ])('the next failure with %i replicas and min.insync.replicas=%i: %s', (replicas, value, text) => {

@@ -218,7 +218,7 @@ export const drillSentences = {
     '더 적은 수의 브로커 장애로도 파티션이 멈추고, 더 적은 수의 디스크 장애로도 레코드가 유실됩니다.',
   'The next failure of a rack takes more replicas of one partition with it.':
     '랙 하나에 장애가 나면 같은 파티션의 레플리카가 더 많이 함께 멈춥니다.',
-  'If the leader fails, these replicas cannot take over without a loss of records.':
+  'These replicas may lack records, so the cluster cannot rely on them if the leader fails.':
     '리더가 죽었을 때 이 레플리카가 리더가 되면 레코드가 유실될 수 있습니다.',
   'After the next restart of a broker, its replicas catch up only at that rate.':
     '다음에 브로커를 재시작하면 레플리카가 이 속도로만 리더를 따라잡습니다.',
@@ -241,14 +241,14 @@ export const drillSentences = {
     'ISR의 마지막 레플리카가 죽으면 어느 레플리카에 레코드가 모두 있는지 컨트롤러가 알 수 없습니다.',
   'A late write can leave a transaction open, and it then blocks consumers with read_committed.':
     '늦게 도착한 쓰기 때문에 트랜잭션이 열린 채로 남으면 read_committed 컨슈머가 멈춥니다.',
-  'If one broker fails now:': '지금 브로커 한 대가 죽는다면:',
-  '{0}: a partition on that broker goes offline, and no other copy exists.':
-    '{0}: 그 브로커의 파티션이 오프라인이 되고, 다른 사본은 없습니다.',
-  '{0}: a partition on that broker refuses writes with acks=all.':
-    '{0}: 그 브로커에 레플리카가 있는 파티션이 acks=all 쓰기를 거부합니다.',
-  '{0}: writes go on, but a new record may have only one copy.':
-    '{0}: 쓰기는 계속되지만, 새 레코드의 사본이 하나뿐일 수 있습니다.',
-  '{0}: writes go on, and {1} replicas stay in sync.': '{0}: 쓰기가 계속되고, 레플리카 {1}개가 ISR에 남습니다.',
+  '{0}: if a broker fails, its partitions go offline, and no other copy exists.':
+    '{0}: 브로커 한 대가 죽으면 그 브로커의 파티션이 오프라인이 되고, 다른 사본은 없습니다.',
+  '{0}: if a broker fails, its partitions refuse writes with acks=all.':
+    '{0}: 브로커 한 대가 죽으면 그 브로커에 레플리카가 있는 파티션이 acks=all 쓰기를 거부합니다.',
+  '{0}: if a broker fails, writes go on, but a new record may have only one copy.':
+    '{0}: 브로커 한 대가 죽어도 쓰기는 계속되지만, 새 레코드의 사본이 하나뿐일 수 있습니다.',
+  '{0}: if a broker fails, writes go on, and {1} replicas stay in sync.':
+    '{0}: 브로커 한 대가 죽어도 쓰기가 계속되고, 레플리카 {1}개가 ISR에 남습니다.',
 
   // Mistakes in a drill's file.
   'a list of texts in quotes': '따옴표로 감싼 문자열의 목록',

@@ -147,8 +147,6 @@ function printNextFailure(context: CliContext, printer: DrillOutput, result: Res
       printer.prose(`${printer.paint.bad('✗')} ${printer.translate(problem)}`);
     printer.prose([risk]);
   }
-  if (!score.repaired) return;
-  printer.prose(['If one broker fails now:']);
   for (const forecast of nextFailures(result)) printer.prose(forecast);
 }
 
