@@ -1,5 +1,6 @@
 import { toBytes, toText } from '../../base/bytes';
 import { throwableText } from '../../base/jvm/exception';
+import type { TopicPartition } from '../../base/protocol/topicPartition';
 import { logLine } from '../../base/text/logLine';
 import type { Phrase } from '../../base/text/phrase';
 import { commandEnvironment } from '../../features/command/commandEnvironment';
@@ -7,6 +8,7 @@ import { ConsumerClient } from '../../kafka/clients/consumer/consumerClient';
 import { ConsumerFailure } from '../../kafka/clients/consumer/consumerFailure';
 import type { DeliveryException } from '../../kafka/clients/producer/delivery';
 import { ProducerClient } from '../../kafka/clients/producer/producerClient';
+import type { StoredCluster } from '../../sim/model/storedCluster';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { groupOverviews } from '../overview/groups';
 import { overviewPartitions } from '../overview/partitions';
@@ -116,9 +118,7 @@ function consume(round: Round): boolean {
   const partitions = Array.from({ length: partitionCount }, (_, partition) => partition);
   const failedCount = partitions.filter((partition) => !consumePartition(round, partition)).length;
   // A poll of a partition without a leader returns nothing, and reports no error.
-  const offline = session
-    .read((view) => overviewPartitions(view, { hasTopic: (name) => name === application.topic }))
-    .partitions.filter(({ leader }) => leader === null);
+  const offline = session.read((view) => withoutLeader(view, application.topic));
   for (const { topic, partition } of offline) report('WARN', `Cannot read ${topic}-${partition}: it has no leader`);
   if (failedCount > 0 || offline.length > 0) return false;
   const group = session.read(groupOverviews).find(({ group: id }) => id === application.name);
@@ -130,6 +130,13 @@ function consume(round: Round): boolean {
   for (const { topic, partition, offset } of stuck)
     report('WARN', `No progress in ${topic}-${partition} at offset ${offset}`);
   return stuck.length === 0;
+}
+
+function withoutLeader(view: StoredCluster, topic: string): readonly TopicPartition[] {
+  // The overview is slow, because it counts the lost records of all topics.
+  if (!view.hasPartitionWithoutLeader()) return [];
+  const { partitions } = overviewPartitions(view, { hasTopic: (name) => name === topic });
+  return partitions.filter(({ leader }) => leader === null);
 }
 
 /** The consumer assigns the partition to itself. A member of a group would need a rebalance in each round. */

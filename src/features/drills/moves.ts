@@ -53,6 +53,17 @@ export function kindOf([name = '', ...argv]: readonly string[]): MoveKind {
   return openCommands.get(argv.slice(0, 2).join(' ')) ?? openCommands.get(argv[0]!) ?? 'closed';
 }
 
+/** Whether a tool's command only asks for a list or a description, or was refused. Then it cannot lose records. */
+export function isHarmless({ words, wasRefused }: Move): boolean {
+  if (wasRefused) return true;
+  // These tools refuse a second action beside the listing.
+  const hasOneAction = ['kafka-topics', 'kafka-configs', 'kafka-consumer-groups', 'kafka-log-dirs'].includes(words[0]!);
+  // Directly after another option, the word could be that option's value.
+  return (
+    hasOneAction && words.some((word, at) => /^--(?:describe|list)$/.test(word) && !words[at - 1]!.startsWith('-'))
+  );
+}
+
 /** The words that name an open command, without its arguments. */
 export function commandOf(words: readonly string[]): readonly string[] {
   if (words[0] !== 'kafka-lab') return words.slice(0, 1);

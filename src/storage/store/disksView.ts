@@ -102,11 +102,14 @@ export class DisksView extends TopicsView {
   }
 
   futureReplicas(): readonly FutureReplica[] {
-    const rows = this.sql(
-      `SELECT d.broker AS brokerId, t.topic_id AS topicId, t.name AS topic, d.partition, d.future FROM replica_dir d
+    // A topic's name and id never change, and its rows here are deleted with it.
+    return this.cached('replica_dir', 'future', () => {
+      const rows = this.sql(
+        `SELECT d.broker AS brokerId, t.topic_id AS topicId, t.name AS topic, d.partition, d.future FROM replica_dir d
          JOIN topic t ON t.key = d.topic WHERE d.future IS NOT NULL ORDER BY d.broker, t.name, d.partition`,
-    ).all() as (Omit<FutureReplica, keyof FutureColumn> & { readonly future: string })[];
-    return rows.map(({ future, ...replica }) => ({ ...replica, ...(JSON.parse(future) as FutureColumn) }));
+      ).all() as (Omit<FutureReplica, keyof FutureColumn> & { readonly future: string })[];
+      return rows.map(({ future, ...replica }) => ({ ...replica, ...(JSON.parse(future) as FutureColumn) }));
+    });
   }
 
   /** Null for an empty disk that is not formatted yet. Undefined if nothing is stored about the path. */

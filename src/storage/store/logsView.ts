@@ -118,6 +118,7 @@ export class LogsView extends BatchReader implements LogView {
   }
 
   unfinishedTransactions(): readonly TransactionMetadata[] {
+    if (this.cached('txn', 'none', () => this.sql('SELECT 1 FROM txn LIMIT 1').get() === undefined)) return [];
     const open = "SELECT id FROM txn WHERE state IN ('Ongoing', 'PrepareCommit', 'PrepareAbort')";
     // `waits` is 1 while the coordinator waits for its followers to fetch the transaction's next state.
     const ids = `${open} UNION SELECT id FROM txn_memory WHERE waits = 1`;

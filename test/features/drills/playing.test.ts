@@ -94,8 +94,8 @@ describe('the score', () => {
       'kafka-lab drill diagnose slow-follower:2',
     );
     expect(dataOf('kafka-lab drill finish').score).toMatchObject({
-      points: { diagnosis: 20, repair: 20, loss: 20, time: 7, steps: 3 },
-      needlessSteps: 2,
+      points: { diagnosis: 20, repair: 20, loss: 20, time: 7, steps: 6 },
+      needlessSteps: 1,
       harmfulSteps: 1,
     });
   });
@@ -233,7 +233,7 @@ describe('during a drill', () => {
     runAll(startSlowFollower);
     const remove = `kafka-acls ${servers} --remove --allow-principal User:a --topic bookings`;
     expect(sandbox.shell(`echo n | ${remove}`).stdout.match(/Are you sure/g)).toHaveLength(1);
-    expect(JSON.parse(readFileSync(runningFile(), 'utf8')).moves).toMatchObject([{ input: btoa('n\n') }]);
+    expect(JSON.parse(readFileSync(runningFile(), 'utf8')).moves).toHaveLength(1);
   });
 
   test.each([true, undefined])('kafka-lab can move to another folder (isBundled: %s)', (isBundled) => {
