@@ -8,7 +8,7 @@ import { evaluateCheck, parseCheck } from '../labs/checks/check';
 import { type Condition, conditionBefore, conditionOf } from './condition';
 import { type Effect, effectOf, type FreeReason, freeReasonsOf, momentOf } from './freeChanges';
 import { lostRecordCount, removalsSince } from './loss';
-import { kindOf, type Move, movesOf } from './moves';
+import { isHarmless, kindOf, type Move, movesOf } from './moves';
 import { type DrillHost, Play } from './play';
 import type { Diagnosis } from './requests';
 import { fill, type Scenario } from './scenario';
@@ -242,7 +242,8 @@ async function takeStep(
   const kind = kindOf(move.words);
   const mayChange = kind === 'run' || kind === 'request';
   const before = { offset: play.read((view) => view.past.nextOffset()), working: working() };
-  const lostBefore = mayChange ? lostCount() : 0;
+  // Counting reads every record, which is most of the work of a long replay.
+  const lostBefore = mayChange && !isHarmless(move) ? lostCount() : undefined;
   let hasFailed = false;
   if (kind === 'run') hasFailed = move.wasRefused === true || (await play.runRecorded(move)).exitCode !== 0;
   if (kind === 'request') hasFailed = isRefused(() => play.request(move.words));
@@ -253,7 +254,7 @@ async function takeStep(
     atMs,
     events: eventsSince(play, before.offset, translate),
     changes,
-    lostRecords: changes > 0 ? Math.max(0, lostCount() - lostBefore) : 0,
+    lostRecords: changes > 0 && lostBefore !== undefined ? Math.max(0, lostCount() - lostBefore) : 0,
     broken: changes > 0 ? before.working.filter((name) => !working().includes(name)) : [],
     restored: working().filter((name) => !before.working.includes(name)),
     hasFailed,
