@@ -109,7 +109,9 @@ export class ReplayGrader implements Grader {
   ): Promise<Omit<ReplayedDrill, 'task'>> {
     if (moves.length > maxMoves) throw new CliRefusal(['a drill has more than {0} commands', maxMoves]);
     const host = hostWithProgress(this.context, moves, (replay) => ['{0}. {1}', progress, replay]);
-    const { score } = await withWorkBudget(() => scoreAttempt(host, catalog, { file, seed, level, moves }));
+    const { score } = await withWorkBudget(moves.length, () =>
+      scoreAttempt(host, catalog, { file, seed, level, moves }),
+    );
     return { drill: file.name, seed, level, commands: moves.length, score };
   }
 }

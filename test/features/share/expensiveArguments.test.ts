@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { compileJavaPattern } from '../../../src/base/jvm/pattern';
-import { ReplayBudget, replayLimits } from '../../../src/host/process/replayBudget';
+import { spendSteps } from '../../../src/base/workBudget';
+import { ReplayBudget, replayLimits, withWorkBudget } from '../../../src/host/process/replayBudget';
 import { parseObjectName } from '../../../src/kafka/tools/jmx/objectName';
 import { server, User } from './user';
 
@@ -79,4 +80,17 @@ test('a budget refuses all further work after one of its limits', () => {
   const timed = new ReplayBudget(() => nowMs);
   nowMs = 121_000;
   expect(() => timed.spend(10_000)).toThrow('more than 120 s');
+});
+
+test("a drill's budget grows with its commands, and ignores the real time", async () => {
+  const work = (steps: number) => async () => {
+    const now = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 3_600_000);
+    try {
+      spendSteps(steps);
+    } finally {
+      now.mockRestore();
+    }
+  };
+  await withWorkBudget(300, work(30_000_000));
+  await expect(withWorkBudget(300, work(30_000_001))).rejects.toThrow('more than 30000000 steps');
 });
