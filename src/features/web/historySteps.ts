@@ -107,7 +107,7 @@ function* leadershipSteps(state: ScenePartition, record: RecordOf<'PartitionChan
     for (const broker of isr) if (!state.isr.includes(broker)) yield { kind: 'join', broker, ...change };
   } else if (leader === noLeader) yield { kind: 'offline', broker: state.leader!, ...change };
   else {
-    const cleanSource = state.elr.includes(leader) && !state.isr.includes(leader) ? 'elr' : 'isr';
+    const cleanSource = (['isr', 'elr'] as const).find((list) => state[list].includes(leader)) ?? 'other';
     yield { kind: 'election', broker: leader, source: record.unclean ? 'outside' : cleanSource, ...change };
   }
 }

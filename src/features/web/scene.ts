@@ -1,6 +1,6 @@
 import type { Acks } from '../../base/protocol/fields';
 import { byTopicPartition } from '../../base/protocol/topicPartition';
-import { english, type Translator } from '../../base/text/phrase';
+import { english, type Phrase, type Translator } from '../../base/text/phrase';
 import { znodeAt } from '../../sim/cluster/zookeeper/znodeTree';
 import type { PartitionCounts } from '../../sim/metrics/partitionCounts';
 import type { Fate, LossEvent, RecordWithFate } from '../../sim/model/ledger';
@@ -114,6 +114,11 @@ function znodesOf(view: StoredCluster, hasTopic = (name: string) => !isInternalT
   return result;
 }
 
+/** An election loses a record because the new leader lacks it. The other causes explain themselves. */
+function lossPhrase({ what }: LossEvent): Phrase {
+  return what[0]?.includes('election of') ? ['{0}, which had no copy', what] : what;
+}
+
 /** Adds the log records of the topic `name` to `result`, whose keys are partitions such as "orders-0". */
 function addRecords(
   view: StoredCluster,
@@ -138,7 +143,7 @@ function addRecords(
         heldBy,
         acknowledged: batch.isAcknowledged,
         acks: batch.acks,
-        ...(loss && { lostBy: translate(loss.what) }),
+        ...(loss && { lostBy: translate(lossPhrase(loss)) }),
       };
       if (list) list.push(sceneRecord);
       else result.set(key, [sceneRecord]);

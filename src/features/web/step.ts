@@ -8,6 +8,9 @@ export interface OffsetRange {
   readonly to: number;
 }
 
+/** Where the controller found a new leader. 'outside' is an unclean election. */
+type ElectionSource = 'isr' | 'elr' | 'outside' | 'other';
+
 interface Membership {
   readonly isr: readonly number[];
   readonly elr: readonly number[];
@@ -32,8 +35,7 @@ export type Step = { readonly partition: string } & (
       readonly inSync: number;
       readonly needed: number;
     }
-  /** `source` says where the controller found the new leader. 'outside' is an unclean election. */
-  | ({ readonly kind: 'election'; readonly broker: number; readonly source: 'isr' | 'elr' | 'outside' } & Membership)
+  | ({ readonly kind: 'election'; readonly broker: number; readonly source: ElectionSource } & Membership)
   /** `broker` was the last leader. */
   | ({ readonly kind: 'offline'; readonly broker: number } & Membership)
   | ({ readonly kind: 'leave' | 'join'; readonly broker: number } & Membership)

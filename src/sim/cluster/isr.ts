@@ -94,8 +94,7 @@ export function nextLagShrink(view: ClusterView, brokerId: number): IsrCheck | u
 
 /** Like `nextLagShrink`, for the ISR of one partition. Returns the cluster time, ms. */
 export function lagShrinkMs(view: ClusterView, partition: Partition, brokerId: number): number | undefined {
-  const checks = shrinkTimes(view, brokerId, [partition]);
-  return earliestCheck(checks.filter((check) => partitionText(check.partition) === partitionText(partition)))?.atMs;
+  return earliestCheck(shrinkTimes(view, brokerId, partition))?.atMs;
 }
 
 /** Removes the follower from the ISRs in which it has lagged for too long (Partition.maybeShrinkIsr). */
@@ -110,14 +109,14 @@ export function dropSlowFollower(turn: Turn, brokerId: number): void {
   }
 }
 
-/** The check at which the follower leaves each ISR. */
+/** The check at which the follower leaves each ISR, or the ISR of the partition `only`. */
 function shrinkTimes(
   view: ClusterView,
   brokerId: number,
-  withLogs = view.partitionsWithLogsOn(brokerId),
+  only?: Partition,
 ): (IsrCheck & { readonly partition: Partition })[] {
   const checks = [];
-  for (const [partition, lags] of lagsByPartition(view, brokerId, withLogs)) {
+  for (const [partition, lags] of lagsByPartition(view, brokerId, only)) {
     if (!hasActiveLeader(view, partition)) continue;
     // A leader that cannot reach its controller cannot change the ISR.
     if (view.node(partition.leader)?.controllerCutSinceMs !== undefined) continue;
@@ -132,12 +131,14 @@ function shrinkTimes(
 function* lagsByPartition(
   view: ClusterView,
   id: number,
-  withLogs: readonly Partition[],
+  only: Partition | undefined,
 ): Iterable<readonly [Partition, Iterable<Lag>]> {
-  for (const partition of withLogs) if (isInSyncFollower(partition, id)) yield [partition, lagsOf(view, partition, id)];
+  for (const partition of only ? [only] : view.partitionsWithLogsOn(id))
+    if (isInSyncFollower(partition, id)) yield [partition, lagsOf(view, partition, id)];
   const cuts = view.cuts();
   if (cuts.length === 0) return;
-  for (const [partition, election] of electedPartitions(view, id, Math.min(...cuts.map(({ sinceMs }) => sinceMs))))
+  const firstCutMs = Math.min(...cuts.map(({ sinceMs }) => sinceMs));
+  for (const [partition, election] of electedPartitions(view, id, firstCutMs, only))
     if (hasNeverFetched(view, partition, id, election))
       yield [partition, [{ reason: 'never-fetched', electedMs: election.atMs }]];
 }
@@ -151,8 +152,10 @@ function electedPartitions(
   view: ClusterView,
   id: number,
   sinceMs: number,
+  only?: Partition,
 ): readonly (readonly [Partition, Election])[] {
   return [...view.electionsSince(sinceMs)].flatMap((election) => {
+    if (only && (election.topicId !== only.topicId || election.partitionId !== only.partition)) return [];
     const partition = view.partitionById(election.topicId, election.partitionId);
     return partition && isInSyncFollower(partition, id) ? [[partition, election] as const] : [];
   });

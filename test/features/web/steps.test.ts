@@ -100,11 +100,11 @@ describe('the steps of a command', () => {
       'kafka-lab broker start 2',
     );
     expect(kinds(shown)).toEqual(['offline 2', 'election 3', 'truncation 2', 'join 2']);
-    expect(caption(shown[1]!)).toMatch(/^Unclean election: broker 3/);
+    expect(caption(shown[1]!)).toMatch(/^An unclean election makes broker 3/);
     expect(caption(shown[2]!)).toContain('truncates its log at offset 1. It removes "two"');
     expect(shown.map(({ truncations }) => truncations.map(({ from }) => from))).toEqual([[], [], [1], [1]]);
     expect(notes()).toEqual([
-      'Acknowledged (acks=all), but missing on the leader. Cause: unclean election of broker 3.',
+      'Acknowledged (acks=all), but missing on the leader. Cause: unclean election of broker 3, which had no copy.',
     ]);
     // A saved film has only frames.
     const story = readStory();

@@ -77,6 +77,7 @@ export const pageSentences = {
   'Acknowledged{0}, but missing on the leader.': '성공 응답을 받았지만{0} 리더에 없습니다.',
   'Acknowledged{0}, but missing on every possible leader.':
     '성공 응답을 받았지만{0} 리더가 될 수 있는 어느 레플리카에도 없습니다.',
+  '{0}, which had no copy': '{0}(이 브로커에는 사본이 없었음)',
   '{0} Cause: {1}.': '{0} 원인: {1}.',
   '{0} Find the cause with kafka-lab ledger.': '{0} 원인은 kafka-lab ledger로 확인하세요.',
 
@@ -95,12 +96,13 @@ export const pageSentences = {
   'The leader refuses a write with acks=all. It needs {0} replicas in the ISR, but has {1}.':
     '리더가 acks=all 쓰기를 거부합니다. ISR에 레플리카 {0}개가 필요한데 {1}개뿐입니다.',
   'The leader refuses a write: {0}.': '리더가 쓰기를 거부합니다: {0}.',
-  'Election: the controller makes broker {0} the leader. It was in the ISR.':
-    '선출: 컨트롤러가 ISR에 있던 브로커 {0}{을/를} 리더로 정합니다.',
-  'Election: the controller makes broker {0} the leader. It was an eligible leader replica (ELR).':
-    '선출: 컨트롤러가 ELR에 있던 브로커 {0}{을/를} 리더로 정합니다.',
-  'Unclean election: broker {0} becomes the leader, although it was not in the ISR.':
-    '언클린 선출: ISR에 없던 브로커 {0}{이/가} 리더가 됩니다.',
+  'The controller elects broker {0} from the ISR as the new leader.':
+    '컨트롤러가 ISR에 있던 브로커 {0}{을/를} 새 리더로 선출합니다.',
+  'The controller elects broker {0} from the eligible leader replicas (ELR) as the new leader.':
+    '컨트롤러가 ELR에 있던 브로커 {0}{을/를} 새 리더로 선출합니다.',
+  'The controller elects broker {0} as the new leader.': '컨트롤러가 브로커 {0}{을/를} 새 리더로 선출합니다.',
+  'An unclean election makes broker {0} the leader, although it was not in the ISR.':
+    '언클린 선출로 ISR에 없던 브로커 {0}{이/가} 리더가 됩니다.',
   'Broker {0} no longer leads, and no other replica may take over. The partition is offline.':
     '브로커 {0}{이/가} 리더에서 물러났고 이어받을 수 있는 레플리카가 없습니다. 파티션은 오프라인입니다.',
   'Broker {0} leaves the ISR. The ISR is now {1}.': '브로커 {0}{이/가} ISR에서 빠집니다. 현재 ISR: {1}',

@@ -31,9 +31,10 @@ function recordsPhrase(records: readonly SceneRecord[], { from, to }: OffsetRang
 }
 
 const electionTexts = {
-  isr: 'Election: the controller makes broker {0} the leader. It was in the ISR.',
-  elr: 'Election: the controller makes broker {0} the leader. It was an eligible leader replica (ELR).',
-  outside: 'Unclean election: broker {0} becomes the leader, although it was not in the ISR.',
+  isr: 'The controller elects broker {0} from the ISR as the new leader.',
+  elr: 'The controller elects broker {0} from the eligible leader replicas (ELR) as the new leader.',
+  other: 'The controller elects broker {0} as the new leader.',
+  outside: 'An unclean election makes broker {0} the leader, although it was not in the ISR.',
 } as const;
 
 /** One or two sentences about a step. @param partition its partition after the step */

@@ -71,7 +71,7 @@ function Caption({ shown: { story, partitions, frameIndex }, playback: { positio
   const showsCause = needsCause && (frame.commandId === undefined || isPast);
   return (
     <p class={position ? 'caption playing' : 'caption'}>
-      {beats.length > 1 && <b>{`${index + 1}/${beats.length}`}</b>} {text} {showsCause && <small>({why})</small>}
+      {beats.length > 1 && <b>{`${index + 1}/${beats.length}`}</b>} {text} {showsCause && <small>{why}</small>}
     </p>
   );
 }

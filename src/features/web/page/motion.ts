@@ -1,6 +1,7 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import type { Beat } from '../step';
+import type { Shown } from './story';
 
 const flightMs = 700;
 
@@ -11,13 +12,25 @@ function originOf(element: HTMLElement, table: Element): Element | null {
   return leader?.querySelector(`[data-offset="${element.dataset.offset}"]`) ?? leader;
 }
 
+function bringIntoView(table: Element, selector: string): void {
+  // The table must not move while the user is about to click on it.
+  if (!table.querySelector('button:hover')) table.querySelector(selector)?.scrollIntoView({ block: 'nearest' });
+}
+
+/** A small pane may have no room for the sentence about a loss. It scrolls there when no step is shown any more. */
+export function useLossInView(container: RefObject<HTMLElement | null>, { beat, scene }: Shown, width: number): void {
+  const isStill = beat.length === 0;
+  useLayoutEffect(() => {
+    if (isStill) bringIntoView(container.current!, '.few .remark .lost');
+  }, [isStill, scene.lostRecords, width]);
+}
+
 /** Brings a new beat into view, and lets its records or its acknowledgement fly to their place. */
 export function useFlights(container: RefObject<HTMLElement | null>, beat: Beat): void {
   useLayoutEffect(() => {
     const table = container.current!;
     if (beat.length === 0) return undefined;
-    // The table must not move while the user is about to click on it.
-    if (!table.querySelector('button:hover')) table.querySelector('.acting')?.scrollIntoView({ block: 'nearest' });
+    bringIntoView(table, '.acting');
     if (matchMedia('(prefers-reduced-motion: reduce)').matches) return undefined;
     const flights = [...table.querySelectorAll<HTMLElement>('[data-from]')].map((element) => {
       const to = element.getBoundingClientRect();
