@@ -7,8 +7,8 @@ import { ClusterFileError } from '../files/fileErrors';
 
 declare function importScripts(address: string): void;
 
-/** The packed text of a part, or its bytes, or the address of a blob with a library's code. */
-export type PartContent = string | Uint8Array<ArrayBuffer> | { readonly address: string };
+/** The packed text of a part, or its bytes, or a library's packed text with the address of a blob of its code. */
+export type PartContent = string | Uint8Array<ArrayBuffer> | { readonly packed: string; readonly address: string };
 
 const keptParts = new Map<string, string | Uint8Array<ArrayBuffer>>();
 const libraryAddresses = new Map<string, string>();
@@ -16,8 +16,9 @@ let scriptAddresses: Readonly<Record<string, string>> = {};
 
 /** Keeps a part until it is needed. The script of a part calls this function. */
 export function kafkaLabPart(name: string, content: PartContent): void {
-  if (typeof content === 'object' && 'address' in content) libraryAddresses.set(name, content.address);
-  else keptParts.set(name, content);
+  const hasAddress = typeof content === 'object' && 'address' in content;
+  keptParts.set(name, hasAddress ? content.packed : content);
+  if (hasAddress) libraryAddresses.set(name, content.address);
 }
 
 /** Sets the scripts from which `loadPart` takes a part that has not arrived yet. */
@@ -46,9 +47,15 @@ function runPartScript(name: string): void {
 
 /** Runs the part of a library, and returns its exports. */
 export function loadLibrary(name: string): unknown {
-  const given = libraryAddresses.get(name);
-  const address = given ?? URL.createObjectURL(new Blob([loadPart(name)], { type: 'text/javascript' }));
-  importScripts(address);
-  if (!given) URL.revokeObjectURL(address);
+  const address = URL.createObjectURL(new Blob([loadPart(name)], { type: 'text/javascript' }));
+  try {
+    importScripts(address);
+  } catch (error) {
+    // From the disk, WebKit runs only the page's blobs, and Chromium only the worker's.
+    if (!libraryAddresses.has(name)) throw error;
+    importScripts(libraryAddresses.get(name)!);
+  } finally {
+    URL.revokeObjectURL(address);
+  }
   return Reflect.get(globalThis, 'kafkaLabLibrary');
 }

@@ -32,7 +32,8 @@ export function partScripts(): Record<string, string> {
 export async function partForWorker(name: string): Promise<PartContent> {
   if (name === 'sqlite') return unpackedPart(name);
   // If the page comes from the disk, WebKit lets a worker run a blob of the page, but not one of the worker.
-  return isOnDisk && 'library' in elementOf(name).dataset ? { address: await partAddress(name) } : packedPart(name);
+  const packed = await packedPart(name);
+  return isOnDisk && 'library' in elementOf(name).dataset ? { packed, address: await partAddress(name) } : packed;
 }
 
 /** The address of a blob with a part's code. */
