@@ -24,7 +24,7 @@ describe.skipIf(!hasWebKit)('WebKit', () => {
     };
     await run(`echo '[3,1,3]' | jq -c unique | sed 's/,/+/'`, /^\[1\+3\]$/m);
     await run('kafka-lab drill list | grep -c .', /^\d\d?$/m);
-    await run('kafka-lab lab start 1 --force > /dev/null; echo "lab: $?"', /^lab: 0$/m);
+    await run('kafka-lab lab start 1 > /dev/null; echo "lab: $?"', /^lab: 0$/m);
     await expect.poll(() => inPage(() => document.getElementById('page')!.textContent), patient).toMatch(/Lab 1/);
 
     await inPage(() => document.querySelector<HTMLElement>('button[lang="ko"]')!.click());

@@ -7,8 +7,7 @@ export function setDefaultZone(lookUp: () => string | undefined): void {
 }
 
 /** A Date whose UTC fields show the local date and time of an instant. */
-export function localTime(timeMs: number): Date {
-  const zone = defaultZone();
+export function localTime(timeMs: number, zone = defaultZone()): Date {
   const time = new Date(timeMs);
   // Intl takes long to start, so the two common cases do without it.
   if (zone === 'UTC' || Number.isNaN(time.getTime())) return time;
@@ -21,8 +20,7 @@ export function localTime(timeMs: number): Date {
 }
 
 /** Java's short name for the time zone, the same in every locale: "UTC", "KST". */
-export function zoneName(timeMs: number): string {
-  const zone = defaultZone();
+export function zoneName(timeMs: number, zone = defaultZone()): string {
   if (zone === 'UTC') return zone;
   const longName = englishZoneName(new Date(timeMs), zone);
   if (longName === 'Coordinated Universal Time') return 'UTC';

@@ -2,14 +2,13 @@ import type { Bash, Command, createCommandContext } from 'just-bash/browser';
 import { FatalError, usageExitCode } from './errors';
 import type { Statement } from './syntax';
 
-// The shell uses two parts of just-bash: its parser, and its programs such as sed and awk. Its interpreter is not used,
+// The shell uses two parts of just-bash: its parser, and programs such as find and diff. Its interpreter is not used,
 // because that passes whole texts from one command to the next, so nothing could be printed while a command runs.
 
 /** The programs that the shell takes from just-bash. None of them uses a network or Node's zlib. */
 export const utilityNames: readonly string[] = (
-  'awk base64 basename chmod column comm cp cut date diff dirname du egrep expand expr fgrep find fold grep hostname ' +
-  'join ln ls md5sum mkdir mv nl od paste readlink rev rm rmdir sed seq sha1sum sha256sum sort split stat strings ' +
-  'tac tail touch tr tree unexpand uniq wc xargs'
+  'basename chmod cp diff dirname expand expr find hostname join ln ls md5sum mkdir mv nl paste readlink rev rm ' +
+  'rmdir sha1sum sha256sum split stat strings touch tree unexpand'
 ).split(' ');
 
 interface JustBash {

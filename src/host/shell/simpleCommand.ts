@@ -5,9 +5,9 @@ import { utilities } from './commands/borrowedPrograms';
 import { computerProgram } from './commands/computerPrograms';
 import { controlBuiltins } from './commands/control';
 import { declarationBuiltins } from './commands/declarations';
+import { du } from './commands/diskUse';
 import { jq } from './commands/jq';
 import { launchers } from './commands/launchers';
-import { lineTools } from './commands/lineTools';
 import { pathBuiltins, pathPrograms } from './commands/paths';
 import { printBuiltins } from './commands/printing';
 import { readBuiltins } from './commands/reading';
@@ -24,6 +24,7 @@ import { parse } from './parse';
 import { redirect } from './redirections';
 import { hasFolder } from './shellPaths';
 import { type Assignment, type CommandOf, literalOf, type SimpleCommand, type Word } from './syntax';
+import { textPrograms } from './text/programs';
 import { runTool, toolNamed } from './toolCommand';
 
 const builtins: ReadonlyMap<string, Command> = new Map(
@@ -43,11 +44,12 @@ const builtins: ReadonlyMap<string, Command> = new Map(
 const programs: ReadonlyMap<string, Command> = new Map(
   Object.entries({
     ...utilities,
-    ...lineTools,
+    ...textPrograms,
     ...launchers,
     ...pathPrograms,
     ...scriptCommands,
     ...streamingPrograms,
+    du,
     jq,
     rm,
   }),

@@ -8,7 +8,7 @@ import { justBash, utilityNames } from '../justBash';
 import { runText } from '../parse';
 import { rootedPath } from '../shellPaths';
 import { runToEnd, subshellOf } from '../subshell';
-import { type Filter, filterOf } from './filters';
+import { filters } from './filters';
 import { callOf, type Outcome } from './gnu';
 import { programFiles } from './programFiles';
 
@@ -19,28 +19,18 @@ const lineFeed = 0x0a;
 /** The default limits stop at 100,000 lines, but a cluster may have more partitions. They still end endless loops. */
 const executionLimits = {
   maxArrayElements: 10_000_000,
-  maxAwkIterations: 10_000_000,
   maxLoopIterations: 10_000_000,
-  maxSedIterations: 1_000_000,
 };
 
 /** Runs a program of just-bash on the streams of the shell. */
 export async function runUtility(context: Context, name: string, typedArgs: readonly string[]): Promise<number> {
-  const { args, ignoresInput, prepareInput, correct = (outcome: Outcome) => outcome } = callOf(name, typedArgs);
+  const { args, ignoresInput, correct = (outcome: Outcome) => outcome } = callOf(name, typedArgs);
   // Only the program knows whether its arguments make it read standard input. So it first runs without one.
   const withoutInput = await execute(context, name, args, ignoresInput ? new Uint8Array() : undefined);
   if (withoutInput) return show(context, correct(withoutInput));
-  const run = async (input: Uint8Array) =>
-    correct((await execute(context, name, args, prepareInput?.(input) ?? input))!);
-  const filter = filterOf(name, args);
+  const run = async (input: Uint8Array) => correct((await execute(context, name, args, input))!);
+  const filter = filters[name];
   return filter ? runFilter(context, filter, run) : show(context, await run(await readAll(context)));
-}
-
-/** The output of a program that needs no input. */
-export async function captureUtility(context: Context, name: string, args: readonly string[]): Promise<Uint8Array> {
-  const { output, errors } = (await execute(context, name, args, new Uint8Array()))!;
-  printError(context, errors);
-  return output;
 }
 
 async function show(context: Context, { output, errors, exitCode }: Outcome): Promise<number> {
@@ -49,10 +39,10 @@ async function show(context: Context, { output, errors, exitCode }: Outcome): Pr
   return exitCode;
 }
 
-/** Runs a program whenever complete lines have arrived, so that `consumer | grep x` prints as it goes. */
-export async function runFilter(
+/** Runs a program whenever complete lines have arrived, so that `consumer | nl` prints as it goes. */
+async function runFilter(
   context: Context,
-  filter: Filter,
+  filter: (typeof filters)[string],
   run: (input: Uint8Array) => Promise<Outcome>,
 ): Promise<number> {
   const source = inputOf(context);
@@ -67,11 +57,10 @@ export async function runFilter(
       output: output.subarray(shown?.output.length),
       errors: errors.slice(shown?.errors.length),
     });
-    // grep succeeds if any part of its input has a match.
-    if (exitCode !== 0 || outcome.exitCode !== 1 || filter.lines !== 'alone') exitCode = outcome.exitCode;
-    if (filter.lines === 'alone') input = new Collector();
+    exitCode = outcome.exitCode;
+    if (filter === 'alone') input = new Collector();
     else shown = outcome;
-    return (errors !== '' && outcome.exitCode !== 0) || (filter.isDone?.(output, outcome.exitCode) ?? false);
+    return errors !== '' && exitCode !== 0;
   };
   let partialLine = new Collector();
   let usedBytes = 0;
@@ -83,8 +72,7 @@ export async function runFilter(
     }
     partialLine.write(chunk.subarray(end));
     // Each run repeats the earlier work. So a fast writer gets a run only when the input has doubled, or at a pause.
-    if (filter.lines === 'in order' && input.size < 2 * usedBytes)
-      await context.task.waitUntil(() => source.isReady(), 20);
+    if (filter === 'in order' && input.size < 2 * usedBytes) await context.task.waitUntil(() => source.isReady(), 20);
     if (end === 0 || (source.isReady() && (input.size < 2 * usedBytes || usedBytes === 0))) continue;
     if (await pass()) return exitCode!;
     usedBytes = input.size;
@@ -115,7 +103,7 @@ async function execute(
     cwd: rootedPath(folder),
     env: new Map(Object.entries(environment)),
     exportedEnv: environment,
-    exec: (text, options) => runInner(context, name, `${text} ${shellText(options.args ?? [])}`),
+    exec: (text, options) => runInner(context, `${text} ${shellText(options.args ?? [])}`),
     executionLimits,
   });
   let inputText: string | undefined;
@@ -139,15 +127,13 @@ async function execute(
 
 const isUtf8 = (bytes: Uint8Array): boolean => equalBytes(toBytes(toText(bytes)), bytes);
 
-/** Runs a command for `xargs`, `find -exec` or awk. Only awk uses the output, so the others print it at once. */
-async function runInner(context: Context, program: string, text: string): Promise<ExecResult> {
+/** Runs a command for `find -exec`. It prints its output at once. */
+async function runInner(context: Context, text: string): Promise<ExecResult> {
   const subshell = subshellOf(context);
-  const sink = new Collector();
   subshell.channels.set(0, nullChannel);
-  if (program === 'awk') subshell.channels.set(1, { sink });
   const exitCode = await runToEnd(subshell, () => runText(subshell, text));
   context.task.throwIfSignalled();
-  return { stdout: toText(sink.bytes()), stderr: '', exitCode };
+  return { stdout: '', stderr: '', exitCode };
 }
 
 /** The programs that the shell takes from just-bash. */

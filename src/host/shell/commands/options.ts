@@ -1,41 +1,80 @@
 import { CommandError, usageExitCode } from '../errors';
 
-/** The options by letter, and the words after them. An option without a value has ''. */
+/** The options by letter, and the other words. An option without a value has ''. */
 export interface Arguments {
   readonly options: ReadonlyMap<string, string>;
   readonly operands: readonly string[];
+  /** The options in their order, also repeated ones. */
+  readonly list: readonly (readonly [letter: string, value: string])[];
+  /** All values of a repeated option. */
+  valuesOf(letter: string): readonly string[];
 }
+
+/** The letters of options such as --append. An option without a letter has a name of its own, with the same colons. */
+type LongNames = Readonly<Record<string, string>>;
 
 /**
  * Reads the options before the first operand.
- * @param letters as for getopts: a colon follows each letter that has a value
- * @param longNames the letters of options such as --append
+ * @param letters as for getopts: a colon follows each letter that has a value, and two colons if the value is optional
  * @throws CommandError
  */
-export function parseOptions(
+export function parseOptions(args: readonly string[], letters: string, longNames: LongNames = {}): Arguments {
+  const list: [string, string][] = [];
+  const operands = [...args];
+  while (/^-./.test(operands[0] ?? '') && operands[0] !== '--') list.push(...takeOptions(operands, letters, longNames));
+  return argumentsOf(list, operands[0] === '--' ? operands.slice(1) : operands);
+}
+
+/**
+ * Like `parseOptions`, but options may also follow operands.
+ * @param numberLetter the option for which a word such as -5 stands
+ */
+export function parseGnuOptions(
   args: readonly string[],
   letters: string,
-  longNames: Readonly<Record<string, string>> = {},
+  longNames: LongNames = {},
+  numberLetter = '',
 ): Arguments {
-  const options = new Map<string, string>();
-  const operands = [...args];
-  while (/^-./.test(operands[0] ?? '')) {
-    const word = operands.shift()!;
-    if (word === '--') break;
-    const [, longName, longValue = ''] = /^--([^=]+)=?(.*)$/s.exec(word) ?? [];
-    if (longName !== undefined && !Object.hasOwn(longNames, longName)) throw invalid(word);
-    let rest = longName === undefined ? word.slice(1) : longNames[longName] + longValue;
-    for (; rest !== ''; rest = rest.slice(1)) {
-      const letter = rest[0]!;
-      if (letter === ':' || !letters.includes(letter)) throw invalid(`-${letter}`);
-      const hasValue = letters.includes(`${letter}:`);
-      const value = hasValue ? rest.slice(1) || operands.shift() : '';
-      if (value === undefined) throw new CommandError(`-${letter}: option requires an argument`, usageExitCode);
-      options.set(letter, value);
-      if (hasValue) break;
-    }
+  const list: [string, string][] = [];
+  const operands: string[] = [];
+  const words = [...args];
+  while (words.length > 0 && words[0] !== '--') {
+    if (!/^-./.test(words[0]!)) operands.push(words.shift()!);
+    else if (numberLetter && /^-\d+$/.test(words[0]!)) list.push([numberLetter, words.shift()!.slice(1)]);
+    else list.push(...takeOptions(words, letters, longNames));
   }
-  return { options, operands };
+  return argumentsOf(list, [...operands, ...words.slice(1)]);
+}
+
+function argumentsOf(list: Arguments['list'], operands: readonly string[]): Arguments {
+  const valuesOf = (wanted: string) => list.flatMap(([letter, value]) => (letter === wanted ? [value] : []));
+  return { options: new Map(list), operands, list, valuesOf };
+}
+
+/** Removes the first word, and the next one if it is a value. */
+function takeOptions(words: string[], letters: string, longNames: LongNames): [string, string][] {
+  const word = words.shift()!;
+  const rules = letters.match(/[^:]:*/g) ?? [];
+  const withValue = (rule: string, attached: string | undefined): [string, string] => {
+    const value = attached ?? (/[^:]:$/.test(rule) ? words.shift() : '');
+    if (value === undefined) throw new CommandError(`${word}: option requires an argument`, usageExitCode);
+    return [rule.replaceAll(':', ''), value];
+  };
+  if (word === '--help')
+    throw new CommandError(`options in this shell: ${rules.map(([letter]) => `-${letter}`).join(' ')}`, usageExitCode);
+  const [, longName, longValue] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
+  if (longName !== undefined) {
+    if (!Object.hasOwn(longNames, longName)) throw invalid(word);
+    return [withValue(rules.find(([letter]) => letter === longNames[longName]) ?? longNames[longName]!, longValue)];
+  }
+  const options: [string, string][] = [];
+  for (let at = 1; at < word.length; at++) {
+    const rule = rules.find(([letter]) => letter === word[at]);
+    if (!rule) throw invalid(`-${word[at]}`);
+    if (rule.endsWith(':')) return [...options, withValue(rule, word.slice(at + 1) || undefined)];
+    options.push([rule, '']);
+  }
+  return options;
 }
 
 const invalid = (option: string): CommandError => new CommandError(`${option}: invalid option`, usageExitCode);

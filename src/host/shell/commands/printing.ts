@@ -1,9 +1,11 @@
 import { toBytes, toText } from '../../../base/bytes';
 import { shellText } from '../../../base/text/shell';
 import { assignText } from '../assignments';
+import { clockOf } from '../clock';
 import { type Command, type Context, complain, print } from '../context';
 import { CommandError, usageExitCode } from '../errors';
-import { captureUtility } from './borrowedPrograms';
+import { dateText, timeZoneOf } from '../text/dateText';
+import { floatText, integerText, padded, radixes } from '../text/numberFormats';
 
 // An escape such as \xff gives a byte that is no text. So this file works with strings that have one character for
 // each byte.
@@ -60,13 +62,11 @@ const printf: Command = async (context, args) => {
   const format = words.shift();
   if (format === undefined) throw new CommandError('usage: printf [-v var] format [arguments]', usageExitCode);
   const formatter = new Formatter(context, words);
-  const bytes = toBytes(await formatter.format(asBytes(format)), 'latin1');
+  const bytes = toBytes(formatter.format(asBytes(format)), 'latin1');
   if (variable === undefined) await print(context, bytes);
   else assignText(context.state, variable, toText(bytes));
   return formatter.exitCode;
 };
-
-const radixes: Readonly<Record<string, number>> = { d: 10, i: 10, u: 10, o: 8, x: 16, X: 16 };
 
 class Formatter {
   exitCode = 0;
@@ -79,13 +79,13 @@ class Formatter {
   ) {}
 
   /** Repeats the format until all arguments are used. */
-  async format(format: string): Promise<string> {
+  format(format: string): string {
     const tokens = [...format.matchAll(formatToken)];
     let text = '';
     do {
       for (const token of tokens) {
         const [source] = token;
-        if (source[0] === '%') text += source === '%%' ? '%' : await this.convert(token);
+        if (source[0] === '%') text += source === '%%' ? '%' : this.convert(token);
         else text += source[0] === '\\' ? unescaped(source).replace(/^\\(["'?])/, '$1') : source;
         if (this.isCut) return text;
       }
@@ -97,12 +97,12 @@ class Formatter {
     return this.args[this.usedCount++] ?? '';
   }
 
-  private async convert([, flags = '', widthText, precisionText, letter = '']: RegExpExecArray): Promise<string> {
+  private convert([, flags = '', widthText, precisionText, letter = '']: RegExpExecArray): string {
     const width = Number(widthText === '*' ? this.integer() : widthText);
     const precision =
       precisionText === undefined ? undefined : Number(precisionText === '*' ? this.integer() : precisionText);
-    const pad = (text: string) =>
-      flags.includes('-') || width < 0 ? text.padEnd(Math.abs(width)) : text.padStart(width);
+    const conversion = { flags, width, precision, letter };
+    const pad = (text: string) => padded(text, conversion);
     if (letter === 's') return pad(asBytes(this.next()).slice(0, precision));
     if (letter === 'c') return pad(asBytes(this.next()).charAt(0));
     if (letter === 'q') return pad(asBytes(quoted(this.next())));
@@ -111,43 +111,33 @@ class Formatter {
       this.isCut = isCut;
       return pad(text.slice(0, precision));
     }
-    if (Object.hasOwn(radixes, letter)) return pad(integerText(this.integer(), letter, flags, width, precision));
-    if (!/^[eEfFgG]$|T$/.test(letter)) throw new CommandError(`\`${letter}': invalid format character`);
-    const decimals = precision === undefined ? '' : `.${precision}`;
-    const conversion = `%${flags.replace("'", '')}${width || ''}${decimals}${letter}`;
-    const args = [toText(toBytes(conversion, 'latin1')), this.next() || (letter.endsWith('T') ? '-1' : '0')];
-    return toText(await captureUtility(this.context, 'printf', args), 'latin1');
+    if (Object.hasOwn(radixes, letter)) return integerText(BigInt.asIntN(64, this.integer()), conversion);
+    if (/^[eEfFgG]$/.test(letter)) return floatText(this.float(), conversion);
+    if (!letter.endsWith(')T')) throw new CommandError(`\`${letter}': invalid format character`);
+    const seconds = this.usedCount < this.args.length ? Number(this.integer()) : -1;
+    const timeMs = seconds < 0 ? clockOf(this.context).nowMs : seconds * 1000;
+    return pad(dateText(letter.slice(1, -2) || '%X', timeMs, timeZoneOf(this.context)));
+  }
+
+  private float(): number {
+    const word = this.next();
+    if (!Number.isNaN(Number(word))) return Number(word);
+    this.refuse(word);
+    return Number.parseFloat(word) || 0;
+  }
+
+  private refuse(word: string): void {
+    complain(this.context, `printf: ${word}: invalid number`);
+    this.exitCode = 1;
   }
 
   private integer(): bigint {
     const word = this.next();
     if (/^['"]/.test(word)) return BigInt(word.codePointAt(1) ?? 0);
     const [start, sign, digits = '0'] = /^\s*([-+]?)(0x[\da-f]+|0[0-7]*|\d+)?/i.exec(word)!;
-    if (start !== word) {
-      complain(this.context, `printf: ${word}: invalid number`);
-      this.exitCode = 1;
-    }
+    if (start !== word) this.refuse(word);
     return BigInt(digits.replace(/^0(?=\d)/, '0o')) * (sign === '-' ? -1n : 1n);
   }
-}
-
-function integerText(
-  value: bigint,
-  letter: string,
-  flags: string,
-  width: number,
-  precision: number | undefined,
-): string {
-  const isSigned = letter === 'd' || letter === 'i';
-  const isNegative = isSigned && value < 0n;
-  const digits = BigInt.asUintN(64, isNegative ? -value : value).toString(radixes[letter]);
-  let prefix = '';
-  if (isNegative) prefix = '-';
-  else if (isSigned) prefix = ['+', ' '].find((sign) => flags.includes(sign)) ?? '';
-  else if (flags.includes('#') && value !== 0n) prefix = { o: '0', x: '0x', X: '0x' }[letter] ?? '';
-  const fillsWidth = flags.includes('0') && !flags.includes('-');
-  const text = prefix + digits.padStart(precision ?? (fillsWidth ? width - prefix.length : 0), '0');
-  return letter === 'X' ? text.toUpperCase() : text;
 }
 
 function quoted(word: string): string {

@@ -28,7 +28,7 @@ function encodingOf(option: EncodingOption): 'latin1' | 'utf8' {
 function statOf(status: FileStatus): FsStat {
   const { mode, size, mtimeMs, dev, ino } = status;
   const kind = { isFile: status.isFile(), isDirectory: status.isDirectory(), isSymbolicLink: status.isSymbolicLink() };
-  // A simulated file has no inode. `find` and `du` would take equal numbers for the same file.
+  // A simulated file has no inode. `find` would take equal numbers for the same file.
   return { ...kind, mode: mode & 0o7777, size, mtime: new Date(mtimeMs), ...(ino !== 0 && { dev, ino }) };
 }
 

@@ -3,14 +3,14 @@ import { type Command, printError } from '../context';
 import { hostPath } from '../shellPaths';
 import { VisibleFiles } from '../visibleFiles';
 import { runUtility } from './borrowedPrograms';
-import { splitArguments } from './gnu';
+import { parseGnuOptions } from './options';
 
 /** `rm`. A tool removes what is on simulated disks, so that `kafka-lab undo` can bring it back. */
 export const rm: Command = async (context, args) => {
   const { state, session, runner } = context;
-  const { options, operands } = splitArguments(args, '');
-  const flags = options.map(([flag]) => flag);
-  const isRecursive = flags.some((flag) => ['-r', '-R', '--recursive'].includes(flag));
+  const { options, operands } = parseGnuOptions(args, 'fRrv', { force: 'f', recursive: 'r', verbose: 'v' });
+  const flags = [...options.keys()].map((letter) => `-${letter}`);
+  const isRecursive = options.has('r') || options.has('R');
   const files = new VisibleFiles(context);
   const diskPaths: string[] = [];
   const realOperands: string[] = [];
