@@ -92,24 +92,30 @@ export function freeReasonsOf(
   usedBrokers: ReadonlySet<number>,
 ): readonly (FreeReason | undefined)[] {
   const temporary = temporaryEdits(changes);
-  return changes.map(({ edits, strengthens, isHarmful }) => {
-    if (isHarmful) return undefined;
-    if (strengthens) return 'stronger';
-    if (edits.length === 0) return undefined;
+  return changes.map(({ edits, strengthens, isHarmful }, index) => {
+    if (isHarmful || undoesHarm(edits, changes.slice(0, index))) return undefined;
     const lasting = edits.filter((edit) => !temporary.has(edit));
-    if (lasting.length === 0) return 'temporary';
+    if (edits.length > 0 && lasting.length === 0) return 'temporary';
+    if (strengthens) return 'stronger';
     return lasting.some((edit) => isEvacuation(edit, usedBrokers)) ? 'evacuation' : undefined;
   });
+}
+
+/** Taking back a harmful change corrects a mistake. It is no measure, and the cluster is no stronger than before. */
+function undoesHarm(edits: readonly Edit[], earlier: readonly Change[]): boolean {
+  const harmful = earlier.filter(({ isHarmful }) => isHarmful).flatMap((change) => change.edits);
+  const isUndo = ({ name, after }: Edit) =>
+    harmful.some((each) => each.name === name && each.before?.value === after?.value);
+  return edits.length > 0 && edits.every(isUndo);
 }
 
 /** The edits between two moments at which a control has the same value. */
 function temporaryEdits(changes: readonly Change[]): ReadonlySet<Edit> {
   const temporary = new Set<Edit>();
   const histories = new Map<string, { readonly edit: Edit; readonly index: number }[]>();
-  for (const [index, { edits, isHarmful }] of changes.entries())
+  for (const [index, { edits }] of changes.entries())
     for (const edit of edits) {
-      // Taking back a harmful change corrects a mistake, and is no part of a measure.
-      const history = isHarmful ? [] : [...(histories.get(edit.name) ?? []), { edit, index }];
+      const history = [...(histories.get(edit.name) ?? []), { edit, index }];
       histories.set(edit.name, history);
       const run = history.slice(history.findLastIndex((each) => each.edit.before?.value === edit.after?.value));
       if (run.length < 2) continue;

@@ -114,7 +114,11 @@ describe('a change', () => {
     ['that strengthens, but does harm', [set('1', '2', { strengthens: true, isHarmful: true })], [counted]],
     ['that is taken back', [set(undefined, '1'), repair, set('1', undefined)], ['temporary', counted, 'temporary']],
     ['that stays after a trial', [set('1', '2'), set('2', '3'), set('3', '2')], [counted, 'temporary', 'temporary']],
-    ['that takes harm back', [set('1', '2', { isHarmful: true }), set('2', '1')], [counted, counted]],
+    [
+      'that takes harm back',
+      [set('2', '1', { isHarmful: true }), set('1', '2', { strengthens: true })],
+      [counted, counted],
+    ],
     ['that only restarts', [node(2, 'runs', 'down'), node(2, 'down', 'runs')], [counted, counted]],
     [
       'that stops a broker for a repair',
