@@ -23,6 +23,8 @@ describe.skipIf(!hasWebKit)('WebKit', () => {
       await expect.poll(() => inPage(() => kafkaLabTerminalText(0)), patient).toMatch(expected);
     };
     await run(`echo '[3,1,3]' | jq -c unique | sed 's/,/+/'`, /^\[1\+3\]$/m);
+    await run(`sleep 90m; date -d '1 hour ago' '+at %T'`, /^at 00:30:00$/m);
+    await run('for i in 1; do ls -d / | nl -w1; done', /^1\s+\/$/m);
     await run('kafka-lab drill list | grep -c .', /^\d\d?$/m);
     await run('kafka-lab lab start 1 > /dev/null; echo "lab: $?"', /^lab: 0$/m);
     await expect.poll(() => inPage(() => document.getElementById('page')!.textContent), patient).toMatch(/Lab 1/);

@@ -72,6 +72,8 @@ function parseDate(text: string, nowMs: number, zone: string | undefined): numbe
     local.getUTCDate() + shift.day,
   );
   const localMs = local.getTime();
+  // At the end of summer time, a local time occurs twice. So the present is not calculated from it.
+  if (localMs === nowMs + offsetAt(nowMs)) return nowMs + shift.seconds * 1000;
   return localMs - offsetAt(localMs - offsetAt(localMs)) + shift.seconds * 1000;
 }
 
