@@ -20,11 +20,25 @@ export function partitionIfLeader(
   const current = findPartition(view, name);
   // A node that is cut off from the controller knows only an earlier state of the partition.
   const partition = current && view.partitionKnownTo(nodeId, current);
-  if (!partition) return 'UNKNOWN_TOPIC_OR_PARTITION';
+  if (!current || !partition) return 'UNKNOWN_TOPIC_OR_PARTITION';
   const { leader, leaderEpoch, replicas } = partition;
   if (knownEpoch >= 0 && knownEpoch !== leaderEpoch && replicas.includes(nodeId))
     return knownEpoch < leaderEpoch ? 'FENCED_LEADER_EPOCH' : 'UNKNOWN_LEADER_EPOCH';
-  return leader === nodeId && hasActiveLeader(view, partition) ? partition : 'NOT_LEADER_OR_FOLLOWER';
+  if (leader !== nodeId || !hasActiveLeader(view, partition)) return 'NOT_LEADER_OR_FOLLOWER';
+  return leaderEpoch !== current.leaderEpoch && hasLostReplica(view, partition, current)
+    ? 'NOT_LEADER_OR_FOLLOWER'
+    : partition;
+}
+
+/**
+ * Whether a reassignment has removed the replica of a leader that is cut off from the controller. A real broker keeps
+ * the log until it learns of that. The simulation deletes it at once, so the broker cannot go on as the leader.
+ */
+function hasLostReplica(view: ClusterView, known: Partition, current: Partition): boolean {
+  if (!current.replicas.includes(known.leader)) return true;
+  // A second reassignment may have added the replica again.
+  const isEmpty = !view.replicaLogs(current).get(known.leader)?.endOffset;
+  return isEmpty && view.appendTimeMs(known, known.leaderEpoch, Number.MAX_SAFE_INTEGER) !== undefined;
 }
 
 /**

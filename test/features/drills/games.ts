@@ -83,6 +83,7 @@ export const games: Readonly<Record<string, readonly Game[]>> = {
       'unclean.leader.election.enable of',
     ],
   ],
+  '9 2 1 3.9-kraft': [['takes the replicas from a leader that is cut off', move(own, '{b},{c}'), 'the link between']],
   '3 31 1': [
     [
       'leaves a short retention',
