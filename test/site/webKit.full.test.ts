@@ -22,17 +22,19 @@ describe.skipIf(!hasWebKit)('WebKit', () => {
       await expect.poll(() => inPage(enter, line), patient).toBe(true);
       await expect.poll(() => inPage(() => kafkaLabTerminalText(0)), patient).toMatch(expected);
     };
+    const guideText = () => inPage(() => document.querySelector('.site-guide')!.textContent);
     await run(`echo '[3,1,3]' | jq -c unique | sed 's/,/+/'`, /^\[1\+3\]$/m);
     await run(`sleep 90m; date -d '1 hour ago' '+at %T'`, /^at 00:30:00$/m);
     await run('for i in 1; do ls -d / | nl -w1; done', /^1\s+\/$/m);
     await run('kafka-lab drill list | grep -c .', /^\d\d?$/m);
     await run('kafka-lab lab start 1 > /dev/null; echo "lab: $?"', /^lab: 0$/m);
-    await expect.poll(() => inPage(() => document.getElementById('page')!.textContent), patient).toMatch(/Lab 1/);
+    await expect.poll(guideText, patient).toContain('Create a topic');
 
     await inPage(() => document.querySelector<HTMLElement>('button[lang="ko"]')!.click());
-    await expect.poll(() => inPage(() => document.getElementById('page')!.textContent), patient).toContain('라이선스');
+    await expect.poll(guideText, patient).toContain('토픽');
+    expect(await inPage(() => document.getElementById('page')!.textContent.includes('라이선스'))).toBe(true);
     await run('help', /이 터미널/);
-    await run('kafka-lab explain isr | cat', /팔로워/);
+    await run('kafka-lab explain isr | cat', /레플리카/);
     expect(await inPage(() => kafkaLabTerminalText(0))).not.toMatch(/Load failed|cannot be loaded/);
   });
 });
