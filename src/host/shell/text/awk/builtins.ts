@@ -1,17 +1,32 @@
 import { unseededRandom } from '../../../process/commandState';
 import { clockOf } from '../../clock';
+import type { Context } from '../../context';
 import { dateText } from '../dateText';
 import type { Pattern } from '../patterns';
-import type { Interpreter } from './interpreter';
-import { type Expression, isPlace } from './syntax';
+import type { Memory } from './memory';
+import type { AwkStreams } from './streams';
+import { type Expression, isPlace, type Place } from './syntax';
 import { fatal, formatted, inputValue, numberOf, type Value } from './values';
 
-type Builtin = (awk: Interpreter, args: readonly Expression[]) => Promise<Value>;
+/** What a function may use of the interpreter. */
+interface RunningProgram {
+  readonly context: Context;
+  readonly memory: Memory;
+  readonly streams: AwkStreams;
+  readonly random: { next(): number; restart(seed: number): number };
+  readonly timeZone: string | undefined;
+  values(expressions: readonly Expression[]): Promise<Value[]>;
+  text(expression: Expression): Promise<string>;
+  pattern(expression: Expression): Promise<Pattern>;
+  reference(place: Place): Promise<{ get(): Value; set(value: Value): void }>;
+}
+
+type Builtin = (awk: RunningProgram, args: readonly Expression[]) => Promise<Value>;
 
 const wholeRecord: Expression = { kind: 'field', index: { kind: 'constant', value: 0 } };
 
 const onValues =
-  (action: (awk: Interpreter, ...values: Value[]) => Value | Promise<Value>): Builtin =>
+  (action: (awk: RunningProgram, ...values: Value[]) => Value | Promise<Value>): Builtin =>
   async (awk, args) =>
     action(awk, ...(await awk.values(args)));
 const onNumbers = (action: (...numbers: number[]) => number) =>
@@ -22,7 +37,12 @@ const onTexts = (action: (...texts: string[]) => Value) =>
 const lengthOf = (text: string): number => [...text].length;
 
 /** Replaces the content of the array that an argument names. The first value gets the key `first`. */
-function fill(awk: Interpreter, argument: Expression, texts: readonly (string | undefined)[], first: number): number {
+function fill(
+  awk: RunningProgram,
+  argument: Expression,
+  texts: readonly (string | undefined)[],
+  first: number,
+): number {
   if (argument.kind !== 'variable') throw fatal('an argument is not an array');
   const array = awk.memory.array(argument.name);
   array.clear();
@@ -82,7 +102,7 @@ const substr = onValues((awk, text, from, count = Number.POSITIVE_INFINITY) => {
   return [...awk.memory.text(text)].slice(start, start + Math.max(0, Math.trunc(numberOf(count)))).join('');
 });
 
-const systime = ({ context }: Interpreter): number => Math.floor(clockOf(context).nowMs / 1000);
+const systime = ({ context }: RunningProgram): number => Math.floor(clockOf(context).nowMs / 1000);
 
 const strftime = onValues((awk, format = '%a %b %e %H:%M:%S %Z %Y', seconds = systime(awk)) =>
   dateText(awk.memory.text(format), numberOf(seconds) * 1000, awk.timeZone),
@@ -125,7 +145,7 @@ const builtins: Readonly<Record<string, readonly [min: number, max: number, Buil
 export const builtinNames: readonly string[] = Object.keys(builtins);
 
 /** @throws CommandError */
-export function callBuiltin(awk: Interpreter, name: string, args: readonly Expression[]): Promise<Value> {
+export function callBuiltin(awk: RunningProgram, name: string, args: readonly Expression[]): Promise<Value> {
   const [min, max, builtin] = builtins[name]!;
   if (args.length < min || args.length > max) throw fatal(`${name} cannot have ${args.length} arguments in this shell`);
   return builtin(awk, args);

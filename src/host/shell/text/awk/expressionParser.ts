@@ -1,8 +1,9 @@
 import { CommandError } from '../../errors';
 import { awkBracketExpression } from '../patterns';
 import { builtinNames } from './builtins';
+import { requireKnownName } from './memory';
 import { type Expression, isPlace, type Place } from './syntax';
-import { fatal, unescaped } from './values';
+import { unescaped } from './values';
 
 const gap = String.raw`(?:[ \t\r]|\\\n|#[^\n]*)*`;
 const constantToken = String.raw`"(?:\\.|[^"\\\n])*"|0x[\da-f]+|(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?`;
@@ -14,14 +15,6 @@ const keywords = (
   'BEGIN END break continue delete do else exit for func function getline if in next nextfile print printf ' +
   'return while'
 ).split(' ');
-
-/** These names of GNU's awk would otherwise be plain variables, and the result would be wrong. */
-const missingNames = /^(?:ARGIND|BEGINFILE|ENDFILE|FIELDWIDTHS|FPAT|IGNORECASE|PROCINFO|RT|switch)$/;
-
-/** @throws CommandError for a variable that has a meaning only in GNU's awk */
-export function requireKnownName(name: string): void {
-  if (missingNames.test(name)) throw fatal(`this shell's awk does not have ${name}`);
-}
 
 const constant = (value: number | string): Expression => ({ kind: 'constant', value });
 const binary = (operator: string, left: Expression, right: Expression): Expression => ({

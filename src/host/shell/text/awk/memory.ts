@@ -21,6 +21,14 @@ const defaults = {
 };
 const maxFields = 1_000_000;
 
+/** These names of GNU's awk would otherwise be plain variables, and the result would be wrong. */
+const missingNames = /^(?:ARGIND|BEGINFILE|ENDFILE|FIELDWIDTHS|FPAT|IGNORECASE|PROCINFO|RT|switch)$/;
+
+/** @throws CommandError for a variable that has a meaning only in GNU's awk */
+export function requireKnownName(name: string): void {
+  if (missingNames.test(name)) throw fatal(`this shell's awk does not have ${name}`);
+}
+
 /** The variables of a program, and its present record. */
 export class Memory {
   /** The parameters of the running function. */

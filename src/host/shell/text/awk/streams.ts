@@ -5,8 +5,7 @@ import { runText } from '../../parse';
 import { openToWrite } from '../../redirections';
 import { runToEnd, subshellOf } from '../../subshell';
 import { LineReader, Printer } from '../lines';
-import { requireKnownName } from './expressionParser';
-import type { Memory } from './memory';
+import { type Memory, requireKnownName } from './memory';
 import { fatal, inputValue, numberOf, unescaped } from './values';
 
 /** Carries out a word such as name=value. Returns false for any other word. */
