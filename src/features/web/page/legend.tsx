@@ -30,7 +30,7 @@ const entries: readonly Entry[] = [
     hint: ['Outlined: the producer got no acknowledgement, or did not ask for one (acks=0).'],
   },
   { name: 'lost', label: ['lost'], hint: ['The producer got an acknowledgement, but the record is lost.'] },
-  { name: 'watermark', label: ['high watermark'], hint: ['The high watermark: consumers can read up to here.'] },
+  { name: 'watermark', label: ['high watermark (HW)'], hint: ['The high watermark: consumers can read up to here.'] },
   { name: 'number', sample: '0', label: ['offset'], hint: ['The position of a record in its partition.'] },
   { name: 'number', sample: '×2', label: ['copies'], hint: ['The number of brokers that have the record on disk.'] },
 ];

@@ -8,7 +8,7 @@ import { useTranslate } from './translation';
 /** A slot is the space for one offset. If a partition's offsets need more slots, its logs are drawn as bars. */
 const maxSlots = 14;
 /** A log with few records is still divided into this many slots. */
-const minSlots = 5;
+const minSlots = 4;
 
 interface LogProps {
   /** At least one of its replicas has records. */

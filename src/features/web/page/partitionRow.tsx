@@ -98,7 +98,7 @@ function Replica({ partition, broker, shown, isClockRunning }: RowProps & { read
           {translate([label])}
         </span>
         <span class="offsets" aria-hidden={hasLog}>
-          {hasLog && role === 'leader' && <span>{translate(['high watermark {0}', highWatermark])} · </span>}
+          {hasLog && role === 'leader' && <span>HW {highWatermark} · </span>}
           {translate(logEnd)}
         </span>
         {step && <b class="deed">{translate(stepLabel(step))}</b>}
