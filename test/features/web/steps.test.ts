@@ -142,9 +142,9 @@ describe('the steps of a command', () => {
 
 describe('the picture of the present', () => {
   test.each([
-    ['kafka-lab fault slow-follower 3', 'broker 3 is behind'],
+    ['kafka-lab fault slow-follower 3', 'broker 3 behind'],
     ['kafka-lab broker kill 3', 'broker 3 unavailable'],
-    ['kafka-lab fault cut 1 3', 'broker 3 is behind'],
+    ['kafka-lab fault cut 1 3', 'broker 3 behind'],
   ])('says how far a follower is behind after %s, and when it leaves the ISR', async (fault, problem) => {
     await create('1:2:3');
     await run(fault, 'kafka-lab produce orders one --acks 1', 'kafka-lab produce orders two --acks 1');

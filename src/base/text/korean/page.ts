@@ -161,7 +161,6 @@ export const pageSentences = {
   'broker {0} unavailable': '브로커 {0} 사용 불가',
   'controller {0} unavailable': '컨트롤러 {0} 사용 불가',
   'no controller': '컨트롤러 없음',
-  'broker {0} is behind': '브로커 {0} 뒤처짐',
   'broker {0} unreachable': '브로커 {0} 접속 불가',
   'internal topics: {0}': '내부 토픽: {0}',
   'a fault is active': '장애 주입 중',

@@ -1,4 +1,3 @@
-import type { Acks } from '../../../base/protocol/fields';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import type { ScenePartition, SceneRecord } from '../scene';
 import { type Beat, isInRange, nameOf, type OffsetRange, type Step } from '../step';
@@ -6,7 +5,7 @@ import { type Beat, isInRange, nameOf, type OffsetRange, type Step } from '../st
 const maxQuotedRecords = 3;
 
 /** The producer's setting, as the user writes it. */
-export function acksText(acks: Acks): string {
+export function acksText(acks: SceneRecord['acks']): string {
   return `acks=${acks === -1 ? 'all' : acks}`;
 }
 
@@ -38,7 +37,7 @@ const electionTexts = {
 } as const;
 
 /** One or two sentences about a step. @param partition its partition after the step */
-export function describeStep(step: Step, partition: ScenePartition | undefined): Phrase {
+function describeStep(step: Step, partition: ScenePartition | undefined): Phrase {
   const { broker } = step;
   switch (step.kind) {
     case 'write': {

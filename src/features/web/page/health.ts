@@ -1,4 +1,5 @@
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { brokersPhrase } from '../../../sim/story/basicEvents';
 import type { Scene } from '../scene';
 
 /** A short statement about the cluster's health. `level` is also the name of a CSS class. */
@@ -36,7 +37,7 @@ export function healthOf(scene: Scene): readonly Finding[] {
     add('warning', ['internal topics: {0}', ['{0} under-replicated', hidden.underReplicated]]);
   const lagging = new Set(scene.partitions.flatMap(({ lags }) => lags.map(({ broker }) => broker)));
   const behind = brokers.filter(({ id, state }) => state === 'alive' && lagging.has(id));
-  if (behind.length > 0) add('warning', ['broker {0} is behind', idList(behind)]);
+  if (behind.length > 0) add('warning', ['{0} behind', brokersPhrase(behind.map(({ id }) => id))]);
   const misaddressed = brokers.filter(({ id }) => scene.wrongAddresses?.some(({ broker }) => broker === id));
   if (misaddressed.length > 0) add('warning', ['broker {0} unreachable', idList(misaddressed)]);
   if (findings.length > 0)
