@@ -28,7 +28,7 @@ describe.skipIf(!browserPath)('the page', () => {
     const visitor = new Visitor(await browser.open());
     const { guide, terminal, page } = visitor;
     await visitor.playStory();
-    await terminal.waitForText(/^paid .* lost$[\s\S]*^shipped .* committed$/m);
+    await terminal.waitForText(/^paid .* lost$[\s\S]*^gift .* committed$/m);
     await page.reload();
     await visitor.press('Start lab 1');
     await visitor.waitForText(guide, '1. Create a topic');

@@ -8,7 +8,7 @@ export const storyInit = 'kafka-lab init --seed 7';
 /** Brings that cluster to the story's beginning. */
 export const storySetUp: readonly string[] = [
   `kafka-topics ${server} --create --topic orders --replica-assignment 1:2:3`,
-  'kafka-lab produce orders new packed',
+  'kafka-lab produce orders tea milk',
 ];
 
 /** What the visitor reads. The sentences mark code with backticks. */
@@ -76,17 +76,17 @@ export const storySteps: readonly StoryStep[] = [
     title: ['The same accident again'],
     sentences: [
       ['The second setting is `acks=all`: the producer waits for all brokers that are in sync (the ISR).'],
-      ['Slow the followers down again, and write the record `shipped`.'],
+      ['Slow the followers down again, and write the record `gift`.'],
     ],
     button: ['Write the record'],
-    commands: ['kafka-lab fault slow-follower 1 3', 'kafka-lab produce orders shipped --acks all'],
+    commands: ['kafka-lab fault slow-follower 1 3', 'kafka-lab produce orders gift --acks all'],
   },
   {
     title: ['This time, no acknowledgement'],
     sentences: [
       ['The slow followers left the ISR, and one broker is not enough.'],
       ['So the producer got an error.'],
-      ['It knows that it must send `shipped` again.'],
+      ['It knows that it must send `gift` again.'],
     ],
     button: ['Kill the leader'],
     commands: ['kafka-lab broker kill 2', waitForElection],
@@ -95,11 +95,11 @@ export const storySteps: readonly StoryStep[] = [
     title: ['The producer still has the record'],
     sentences: [
       ['Broker 3 is the new leader.'],
-      ['It does not have `shipped`, but Kafka never acknowledged that record.'],
+      ['It does not have `gift`, but Kafka never acknowledged that record.'],
       ['Repair the brokers, and send it again.'],
     ],
     button: ['Send the record again'],
-    commands: ['kafka-lab fault clear', 'kafka-lab broker start 2', 'kafka-lab produce orders shipped --acks all'],
+    commands: ['kafka-lab fault clear', 'kafka-lab broker start 2', 'kafka-lab produce orders gift --acks all'],
     report: ledger,
   },
 ];
@@ -108,7 +108,7 @@ export const storySteps: readonly StoryStep[] = [
 export const storyEnd: StoryText = {
   title: ['One record lost, one saved'],
   sentences: [
-    ['All three brokers have `shipped`.'],
+    ['All three brokers have `gift`.'],
     ['With `acks=all` and `min.insync.replicas=2`, a record is on at least two brokers before Kafka acknowledges it.'],
     ['The labs explain each part.'],
   ],

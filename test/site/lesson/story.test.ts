@@ -22,14 +22,14 @@ test.each([
   [2, ['orders-0 leader 2'], /^paid .* on 1 +lost$/m],
   [3, ['orders-0 isr 1,2,3', 'happened truncation of orders-0'], /^paid .* on none +lost$/m],
   [4, ['orders-0 leader 2', 'topic orders config min.insync.replicas 2'], /1 lost/],
-  [5, ['orders-0 isr 2'], /^shipped .* no answer +on 2 /m],
-  [6, ['orders-0 leader 3', 'orders-0 log-end of 3 2', 'records orders lost 1'], /^shipped .* no answer .* gone$/m],
-  [7, ['orders-0 isr 1,2,3', 'records orders lost 1'], /^shipped .* on 1,2,3 +committed$/m],
+  [5, ['orders-0 isr 2'], /^gift .* no answer +on 2 /m],
+  [6, ['orders-0 leader 3', 'orders-0 log-end of 3 2', 'records orders lost 1'], /^gift .* no answer .* gone$/m],
+  [7, ['orders-0 isr 1,2,3', 'records orders lost 1'], /^gift .* on 1,2,3 +committed$/m],
 ])('after %i steps, the cluster is as the text says', async (stepCount, checks, fate) => {
   const { cluster, failed, ledger } = await play(stepCount);
   expect(await cluster.run(['kafka-lab', 'assert', ...checks])).toMatchObject({ exitCode: 0 });
   expect(ledger).toMatch(fate);
-  expect(failed).toEqual(stepCount < 5 ? [] : ['kafka-lab produce orders shipped --acks all']);
+  expect(failed).toEqual(stepCount < 5 ? [] : ['kafka-lab produce orders gift --acks all']);
 });
 
 test.each([
@@ -38,7 +38,7 @@ test.each([
 ])('without %s, the second accident does not end with an error', async (setting, weaker) => {
   const { failed, ledger } = await play(5, (command) => command.replace(setting, weaker));
   expect(failed).toEqual([]);
-  expect(ledger).toMatch(/^shipped .* got it +on 2 /m);
+  expect(ledger).toMatch(/^gift .* got it +on 2 /m);
 });
 
 test('the place in the story follows the commands that have changed the cluster', () => {

@@ -59,21 +59,21 @@ export const siteSentences = {
   'The same accident again': '같은 장애를 한 번 더',
   'The second setting is `acks=all`: the producer waits for all brokers that are in sync (the ISR).':
     '두 번째 설정은 `acks=all`입니다. 프로듀서가 동기화된 브로커(ISR)를 모두 기다립니다.',
-  'Slow the followers down again, and write the record `shipped`.':
-    '팔로워를 다시 느리게 만들고 `shipped` 레코드를 써 보세요.',
+  'Slow the followers down again, and write the record `gift`.':
+    '팔로워를 다시 느리게 만들고 `gift` 레코드를 써 보세요.',
   'This time, no acknowledgement': '이번에는 성공 응답이 없습니다',
   'The slow followers left the ISR, and one broker is not enough.':
     '느린 팔로워가 ISR에서 빠졌고, 브로커 한 대로는 부족합니다.',
   'So the producer got an error.': '그래서 프로듀서는 오류를 받았습니다.',
-  'It knows that it must send `shipped` again.': '`shipped`를 다시 보내야 한다는 것을 프로듀서가 압니다.',
+  'It knows that it must send `gift` again.': '`gift`를 다시 보내야 한다는 것을 프로듀서가 압니다.',
   'The producer still has the record': '레코드는 아직 프로듀서에 있습니다',
   'Broker 3 is the new leader.': '브로커 3이 새 리더입니다.',
-  'It does not have `shipped`, but Kafka never acknowledged that record.':
-    '이 브로커에는 `shipped`가 없지만, Kafka가 성공 응답을 보낸 적도 없습니다.',
+  'It does not have `gift`, but Kafka never acknowledged that record.':
+    '이 브로커에는 `gift`가 없지만, Kafka가 성공 응답을 보낸 적도 없습니다.',
   'Repair the brokers, and send it again.': '브로커를 복구하고 다시 보내세요.',
   'Send the record again': '레코드 다시 보내기',
   'One record lost, one saved': '첫 레코드는 유실했지만 다음 레코드는 지켰습니다',
-  'All three brokers have `shipped`.': '이제 `shipped`는 브로커 세 대에 모두 있습니다.',
+  'All three brokers have `gift`.': '이제 `gift`는 브로커 세 대에 모두 있습니다.',
   'With `acks=all` and `min.insync.replicas=2`, a record is on at least two brokers before Kafka acknowledges it.':
     '`acks=all`과 `min.insync.replicas=2`를 함께 쓰면 Kafka는 레코드가 두 대 이상에 저장된 뒤에만 성공 응답을 보냅니다.',
   'The labs explain each part.': '자세한 원리는 실습에서 배웁니다.',
