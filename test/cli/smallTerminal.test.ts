@@ -57,6 +57,19 @@ describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of
   });
 });
 
+test.runIf(hasScript)('only a terminal gets the hint of a drill, and the mark of an unknown lag', async () => {
+  const where = new Sandbox();
+  const both = async (command) => [await where.onTerminal(`stty cols 80; ${command}`, []), where.run(command).stdout];
+  where.shell(`kafka-lab init --seed 7; kafka-lab produce orders a b
+    kafka-console-consumer --bootstrap-server localhost:9092 --topic orders --group g --from-beginning \\
+      --max-messages 1 --command-property enable.auto.commit=false`);
+  const lags = (await both('kafka-lab status')).map((text) => /^g +Empty +0 +(\S+)$/m.exec(text)?.[1]);
+  expect(lags).toEqual(['-', '0']);
+  where.run('kafka-lab drill start 6 --seed 1');
+  expect((await both('kafka-lab drill')).map((text) => text.includes('--broker-config'))).toEqual([true, false]);
+  where.remove();
+});
+
 test('the diagrams and tables of the built-in labs fit 80 columns', async () => {
   const paint = await loadPaint(undefined);
   const lines = readdirSync(labsFolder)

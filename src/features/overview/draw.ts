@@ -213,10 +213,10 @@ function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, translate,
   }
 }
 
-const zeroLagText = (isUnknown = false) => (isUnknown ? '-' : '0');
-
 /** Consumer groups as a table. */
 export function groupTable(groups: readonly GroupOverview[], { paint, translate, columns }: Canvas): Iterable<string> {
+  // A pipe gets the number, because users keep snapshots.
+  const zeroLagText = (isUnknown = false) => (isUnknown && columns !== undefined ? '-' : '0');
   const rows = groups.map(({ group, state, coordinator, members, lag, hasUnknownLag }) => [
     group,
     coordinator === null ? paint.bad(translate(['no coordinator'])) : state,

@@ -37,7 +37,7 @@ export function DrillView({ drill }: { readonly drill: DrillLesson }) {
               <p class="site-faint">{translate(purpose)}</p>
             </div>
           ))}
-          {drill.rules.map((rule) => (
+          {[drill.hint, ...drill.rules].map((rule) => (
             <p key={rule[0]}>{translate(rule)}</p>
           ))}
         </Folded>

@@ -51,10 +51,6 @@ test('the lint names a condition that cannot be tested', async () => {
   });
 }, 60_000);
 
-test('the start screen says how to change the setting of a broker', async () => {
-  expect(await new User().ok('kafka-lab drill start 6 --seed 1')).toContain('broker start ID --broker-config');
-}, 60_000);
-
 test.each(['here', 'inside', 'outside'])('a Korean check translates the place %s', async (place) => {
   const user = new User();
   await user.ok('kafka-lab init --seed 7');

@@ -95,6 +95,8 @@ export interface Briefing {
   readonly levelNote: Message | undefined;
   readonly commands: readonly CommandRow[];
   readonly rules: readonly Message[];
+  /** A pipe does not get it, because users keep snapshots of the start screen. */
+  readonly hint: Message;
 }
 
 const levelNotes: Readonly<Record<number, Message>> = {
@@ -119,19 +121,19 @@ export function briefingOf({ record, play }: RunningDrill): Briefing {
     levelNote: levelNotes[record.level],
     commands: [...openCommands, record.exam === undefined ? endOfDrill : endInExam],
     rules: [
-      ['broker config only shows settings. To change one: kafka-lab broker start ID --broker-config NAME=VALUE'],
       ['PEER is the id of a node, or controllers, zookeeper or clients.'],
       ['In WHERE, write a link or several nodes with commas, such as cut-link:2,3.'],
       ['Other commands are closed until the end.'],
       ['A command costs {0} s of cluster time, and a repair {1} s.', commandCostMs / 1000, repairCostMs / 1000],
     ],
+    hint: ['broker config only shows settings. To change one: kafka-lab broker start ID --broker-config NAME=VALUE'],
   };
 }
 
 /** Prints the alert of a running drill, and what the learner can do. */
 export async function printBriefing(context: CliContext, drill: RunningDrill, { format }: FormatOption): Promise<void> {
   const { seed, level, language, alert, state } = drill.record;
-  const { profile, bootstrapServers, elapsedMs, levelNote, commands, rules } = briefingOf(drill);
+  const { profile, bootstrapServers, elapsedMs, levelNote, commands, rules, hint } = briefingOf(drill);
   if (format === 'json') {
     const { diagnoses } = state;
     return printEnvelope(context.print, 'drill', {
@@ -160,7 +162,9 @@ export async function printBriefing(context: CliContext, drill: RunningDrill, { 
   if (levelNote) printer.prose(levelNote);
   printer.lines('');
   for (const [command, purpose] of commands) printer.lines(`  ${command.padEnd(38)}${printer.translate(purpose)}`);
-  printer.lines('', ...rules, ['Time since the alert: {0}', minutesText(elapsedMs)]);
+  printer.lines('');
+  if (context.streams.isTerminal(1)) printer.prose(hint);
+  printer.lines(...rules, ['Time since the alert: {0}', minutesText(elapsedMs)]);
   return undefined;
 }
 
