@@ -12,7 +12,7 @@ export function addShellCommand(program: Command, context: CliContext): void {
     .argument('[file]', 'a script for bash')
     .argument('[argument...]', 'arguments of the script')
     .passThroughOptions()
-    .addHelpText('after', example('kafka-lab shell', 'kafka-lab shell script.sh'))
+    .addHelpText('after', example('kafka-lab shell', 'kafka-lab shell script.sh', 'kafka-lab shell < script.sh'))
     .action((path: string | undefined, args: readonly string[]) =>
       path === undefined
         ? runShell(context, (names) => cliHelp(program, names, context))

@@ -1,8 +1,8 @@
 import type { Phrase } from '../../base/text/phrase';
 import type { Briefing } from '../../features/drills/commands/start';
 import type { PastResult } from '../../features/drills/results';
-import type { ListedLab } from '../../features/labs/commands/list';
 import type { ConsoleEntry } from '../../features/labs/lab';
+import type { ListedLab } from '../../features/labs/listedLab';
 import type { GivenAnswer, Outcome } from '../../storage/files/labProgress';
 import type { RichText } from './richText';
 import type { StoryPlace } from './story';

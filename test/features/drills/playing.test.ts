@@ -94,8 +94,8 @@ describe('the score', () => {
       'kafka-lab drill diagnose slow-follower:2',
     );
     expect(dataOf('kafka-lab drill finish').score).toMatchObject({
-      points: { diagnosis: 20, repair: 20, loss: 20, time: 7, steps: 6 },
-      needlessSteps: 1,
+      points: { diagnosis: 20, repair: 20, loss: 20, time: 7, steps: 3 },
+      needlessSteps: 2,
       harmfulSteps: 1,
     });
   });

@@ -41,7 +41,7 @@ test.each([...saveFormats, ['with a space after ---', (text: string) => text.rep
     outputOf(`kafka-lab lab lint ${file} --yes`);
     expect(outputOf('kafka-lab lab start saved.md')).toContain('1. Create a topic');
     outputOf('kafka-lab lab start saved.md --again');
-    expect(outputOf('kafka-lab lab')).toContain('Create a topic with the name `orders`');
+    expect(outputOf('kafka-lab lab')).toContain('Create the topic `orders`');
     const before = readFileSync(file);
     outputOf(`kafka-lab lab run ${file} --yes --update`);
     expect(readFileSync(file)).toEqual(before);

@@ -76,5 +76,3 @@ function warnIfNoOwnLab(context: CliContext, labs: readonly ListedLab[]): void {
 function printOtherLabs(context: CliContext, labs: readonly ListedLab[]): void {
   if (labs.every(({ state }) => state === 'new')) printOtherFolders(context);
 }
-
-export { type ListedLab, withLabProgress };

@@ -9,7 +9,7 @@ import { CommandError, usageExitCode } from '../errors';
 // The package jq-wasm has the real jq as WebAssembly. Its own way to call jq trims the output, and has no files and no
 // environment. So this file replaces the system calls for those, and keeps the package's calls for memory and dates.
 
-/** The letters of the imports and exports in this version of the package. Its table `wasmImports` names them. */
+/** The letters of the imports and exports in this version of the package. A table in its JavaScript names them. */
 const imported = {
   exit: 'b',
   close: 'c',
