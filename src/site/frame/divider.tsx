@@ -18,7 +18,7 @@ function rememberedShare(name: string, min: number, max: number, fallback: numbe
 export const upperShare = rememberedShare('upper-percent', 15, 80, matchMedia('(width < 56rem)').matches ? 62 : 56);
 
 /** The part of a wide window's width that the guide gets. */
-export const guideShare = rememberedShare('guide-percent', 20, 65, 35);
+export const guideShare = rememberedShare('guide-percent', 20, 65, 33);
 
 const keyStepPercent = 5;
 
