@@ -111,9 +111,9 @@ function writeComposeFile() {
   const brokers = [4, 5, 6].map((id) => {
     const settings = {
       KAFKA_LISTENERS: 'INTERNAL://:19092,HOST://:9092',
-      KAFKA_ADVERTISED_LISTENERS: `INTERNAL://node-${id}:19092,HOST://localhost:${id}9092`,
+      KAFKA_ADVERTISED_LISTENERS: `INTERNAL://node-${id}:19092,HOST://localhost:${9088 + id}`,
     };
-    return service(id, 'broker', settings, [`${id}9092:9092`]);
+    return service(id, 'broker', settings, [`${9088 + id}:9092`]);
   });
   const file = join(work, 'docker-compose.yml');
   writeFileSync(file, stringify({ services: Object.fromEntries([...controllers, ...brokers]) }));
