@@ -62,7 +62,7 @@ export const pageSentences = {
   '★ leader': '★ 리더',
   'follower, in ISR': '팔로워, ISR에 있음',
   'follower, not in ISR': '팔로워, ISR에 없음',
-  'not in ISR, eligible': 'ISR에 없음, 리더 자격 있음',
+  'not in ISR, may lead': 'ISR에 없음, 리더 자격 있음',
   'in ISR': 'ISR에 있음',
   'not in ISR': 'ISR에 없음',
   'log end {0}': '로그 끝 {0}',

@@ -33,7 +33,7 @@ export function PartitionRow(props: RowProps) {
     <>
       <tr>
         <th scope="row" class="name" {...hintOf(describePartition(partition))}>
-          <strong>{name}</strong> <span class={isrClass}>ISR {translate(isrPhrase(isr))}</span>{' '}
+          <strong>{name}</strong> <span class={isrClass}>ISR: {translate(isrPhrase(isr))}</span>{' '}
           {offline && <span class="bad">{translate(['offline'])} </span>}
           <span class={isr.length < requiredIsr ? 'setting bad' : 'setting'}>min.insync.replicas={minIsr}</span>
         </th>
@@ -67,7 +67,7 @@ export function PartitionRow(props: RowProps) {
 const roleLabels = {
   leader: '★ leader',
   'in-sync': 'follower, in ISR',
-  eligible: 'not in ISR, eligible',
+  eligible: 'not in ISR, may lead',
   out: 'follower, not in ISR',
 } as const;
 
