@@ -207,7 +207,7 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
   });
 
   test('gives a screen reader the partitions as a table', async () => {
-    const row = page.getByRole('row', { name: /^orders-0 ISR \d,\d,\d min.insync.replicas=1/ });
+    const row = page.getByRole('row', { name: /^orders-0 ISR: \d,\d,\d min.insync.replicas=1/ });
     expect(await row.getByRole('cell').nth(1).ariaSnapshot()).toContain(
       '★ leader log end offset 2, high watermark 2 tea: committed, 3 copies milk: committed, 3 copies',
     );

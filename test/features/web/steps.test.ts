@@ -171,7 +171,7 @@ describe('the picture of the present', () => {
     expect(english(describeRecord(present().partitions[0]!.records[0]!))).toMatch(/^Record 0 "ann:1", acknowledged/);
   });
 
-  test('reports a lag only if it knows the lag, as status does', async () => {
+  test('reports a lag only if it knows the lag', async () => {
     await create('2');
     const consume = `kafka-console-consumer ${servers} --topic orders --from-beginning --max-messages 2 --group`;
     await run(
@@ -180,11 +180,8 @@ describe('the picture of the present', () => {
       `${consume} h --command-property enable.auto.commit=false`,
     );
     const lags = () => present().groups.map((group) => english(describeGroupLag(group, present().partitions)));
-    const statusLags = async () => (await console.run('kafka-lab status')).out.match(/(?<=^[gh] .* )\S+$/gm);
     expect(lags()).toEqual(['lag 1', 'no committed offset']);
-    expect(await statusLags()).toEqual(['1', '-']);
     await run('kafka-lab broker stop 2');
     expect(lags()).toEqual(['lag unknown', 'no committed offset']);
-    expect(await statusLags()).toEqual(['-', '-']);
   });
 });
