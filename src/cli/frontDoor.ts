@@ -1,10 +1,8 @@
 import { padEnd } from '../base/text/columns';
 import type { Message, Translator } from '../base/text/phrase';
+import { startHeading } from './help';
 
 type Row = readonly [command: string, purpose: Message];
-
-/** The heading of the commands that a newcomer needs. */
-export const startHeading = 'Start here:';
 
 const learningRows: readonly Row[] = [
   ['kafka-lab tour', ['watch how a record gets lost (five minutes)']],

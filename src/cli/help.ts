@@ -6,6 +6,9 @@ import type { CliContext } from '../features/command/context';
 import { userTranslator } from '../features/command/language';
 import { ShownCommands, usesWindowsShell } from '../features/command/shownCommands';
 
+/** The heading of the commands that a newcomer needs. */
+export const startHeading = 'Start here:';
+
 /** Matches a description, and the note that commander adds to it: `(choices: "a", "b", default: "a")`. */
 const descriptionWithNote = /^(.*?)( ?\((?:choices|default): [^()]*\))?$/;
 
