@@ -23,7 +23,7 @@ export function refuseIfClosedByExam(names: readonly string[]): void {
 /** An opened link has a folder of its own, and must not hide an exam in the user's folder. */
 function isQuestionOpen(): boolean {
   try {
-    return [clusterHome(), baseHome()]
+    return [...new Set([clusterHome(), baseHome()])]
       .filter(hasSitting)
       .map(loadSitting)
       .some(({ tasks, current, isHandedIn }) => !isHandedIn && tasks[current]?.kind === 'question');
