@@ -3,6 +3,9 @@ import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { sqlitePackage } from './test/sqlitePackage.mjs';
 
+// No test needs further certificates, and Node 20 would read them at each of the thousands of starts.
+delete process.env.NODE_EXTRA_CA_CERTS;
+
 /** The recordings and labs that `npm test` leaves to `npm run test:full`. */
 const fullTests = ['test/**/*.full.test.ts'];
 
