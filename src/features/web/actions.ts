@@ -14,6 +14,16 @@ export interface ActionAnswer {
   readonly text: string;
   /** The command succeeded: its exit code was 0. */
   readonly isDone: boolean;
+  /** The `commandSeenMs` of the cluster's scene after the command. */
+  readonly commandSeenMs: number;
+}
+
+/** The program in which a button's command runs. */
+interface ActionHost {
+  /** The address of a running broker. */
+  readonly bootstrap: string;
+  run(tool: string, argv: readonly string[]): Promise<ToolResult>;
+  commandSeenMs(): number | Promise<number>;
 }
 
 /** All actions that a button can have. Each one is a command that the user can type as well. */
@@ -35,21 +45,14 @@ const commands: Readonly<Record<string, (argument: number, bootstrap: string) =>
     `kafka-leader-election --bootstrap-server ${bootstrap} --election-type preferred --all-topic-partitions`,
 };
 
-/**
- * Runs a button's command. Returns undefined for an unknown action or an invalid argument.
- * @param bootstrap address of a running broker
- */
-export async function runAction(
-  action: unknown,
-  bootstrap: string,
-  run: (tool: string, argv: readonly string[]) => Promise<ToolResult>,
-): Promise<ActionAnswer | undefined> {
+/** Runs a button's command. Returns undefined for an unknown action or an invalid argument. */
+export async function runAction(action: unknown, host: ActionHost): Promise<ActionAnswer | undefined> {
   const { name, id = 0 } = (action ?? {}) as Partial<PageAction>;
   if (typeof name !== 'string' || !Object.hasOwn(commands, name) || !Number.isSafeInteger(id) || id < 0)
     return undefined;
-  const command = commands[name]!(id, bootstrap);
+  const command = commands[name]!(id, host.bootstrap);
   const [tool, ...argv] = command.split(' ');
-  const { texts, exitCode } = await run(tool!, argv);
+  const { texts, exitCode } = await host.run(tool!, argv);
   return {
     command,
     text: texts
@@ -57,5 +60,6 @@ export async function runAction(
       .join('')
       .trim(),
     isDone: exitCode === 0,
+    commandSeenMs: await host.commandSeenMs(),
   };
 }

@@ -61,6 +61,7 @@ export class PictureFeed {
   /** Real time at which the cluster's next timer is due, such as the end of a session. */
   private dueMs = Number.POSITIVE_INFINITY;
   private restUntilMs = 0;
+  private lastCommand = { key: '', seenMs: 0 };
 
   constructor(private readonly owner: FeedOwner) {}
 
@@ -68,6 +69,16 @@ export class PictureFeed {
   get bootstrapServer(): string {
     const brokers = this.present?.kind === 'cluster' ? this.present.scene.brokers : [];
     return (brokers.find(({ state }) => state === 'alive') ?? brokers[0])?.address ?? 'localhost:9092';
+  }
+
+  /** The `commandSeenMs` that a scene would have now. The scenes that were sent may be older. */
+  currentCommandSeenMs({ path, withCluster }: ClusterAccess): number {
+    try {
+      return withCluster(path, (session) => session.read((view) => this.noteLastCommand(path, view)));
+    } catch {
+      // The next slice says why the cluster cannot be read.
+      return this.lastCommand.seenMs;
+    }
   }
 
   /** Runs until a pause of the owner is interrupted. */
@@ -153,11 +164,23 @@ export class PictureFeed {
 
   private sendPresent(view: StoredCluster, logs: LogTail): void {
     const { hasTopic, wallClock, translate } = this.owner;
-    const scene = { ...sceneOf(view, { translate, ...(hasTopic && { hasTopic }) }), logLines: logs.linesAt(view) };
+    const scene = {
+      ...sceneOf(view, { translate, ...(hasTopic && { hasTopic }) }),
+      logLines: logs.linesAt(view),
+      commandSeenMs: this.noteLastCommand(this.path!, view),
+    };
     const next = scene.clockMode === 'live' ? dueEvents(view)[0] : undefined;
     this.dueMs = next ? wallClock() + Math.max(0, next.atMs - view.nowMs) : Number.POSITIVE_INFINITY;
     this.show({ kind: 'cluster', scene });
     this.isPresentSent = true;
+  }
+
+  /** An undo and a change to another cluster count as commands. */
+  private noteLastCommand(path: string, view: StoredCluster): number {
+    const key = `${path} ${view.past.lastCommandKey()}`;
+    if (key !== this.lastCommand.key)
+      this.lastCommand = { key, seenMs: Math.max(this.owner.wallClock(), this.lastCommand.seenMs + 1) };
+    return this.lastCommand.seenMs;
   }
 
   private showNoCluster(present: Present): void {

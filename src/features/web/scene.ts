@@ -48,6 +48,8 @@ export interface Scene extends Omit<ClusterOverview, 'partitions'> {
   readonly alerts: readonly Alert[];
   /** The latest log lines. Only the scene of the present has them. For the past, each `Frame` has its own lines. */
   readonly logLines?: readonly TailLine[];
+  /** Real time at which the feed first saw the cluster's last command. Only the scene of the present has it. */
+  readonly commandSeenMs?: number;
   /** At most `maxZnodes` znodes. Empty if the cluster has no ZooKeeper, or if ZooKeeper does not answer. */
   readonly znodes: readonly { readonly path: string; readonly data: string | null }[];
 }

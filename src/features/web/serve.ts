@@ -51,10 +51,14 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
     if (isActionRunning) return undefined;
     isActionRunning = true;
     try {
-      return await runAction(action, feed.bootstrapServer, (name, argv) => {
-        const { home } = context;
-        const input = new Uint8Array();
-        return context.runCall({ folder: home, home, name, argv, input, language: userLanguage(context) });
+      return await runAction(action, {
+        bootstrap: feed.bootstrapServer,
+        run: (name, argv) => {
+          const { home } = context;
+          const input = new Uint8Array();
+          return context.runCall({ folder: home, home, name, argv, input, language: userLanguage(context) });
+        },
+        commandSeenMs: () => feed.currentCommandSeenMs(context),
       });
     } finally {
       isActionRunning = false;

@@ -67,4 +67,6 @@ export interface History {
   chapters(): readonly Chapter[];
   /** Undefined if no command has changed anything. Without `translate`, the events are in English. */
   lastCommand(translate?: Translator): LastCommand | undefined;
+  /** A text that changes with each command that changes something, and with each undo and redo. */
+  lastCommandKey(): string;
 }

@@ -67,16 +67,19 @@ export class PictureService {
   async act(action: PageAction): Promise<ActionAnswer | undefined> {
     if (!this.current) return undefined;
     const { feed, language } = this.current;
-    return runAction(action, feed.bootstrapServer, (name, argv) =>
-      runProcess(place, () =>
-        runCaptured(innerCommandState({ ...place, ownsProcess: false }), {
-          name,
-          argv,
-          input: new Uint8Array(),
-          language,
-        }),
-      ),
-    );
+    return runAction(action, {
+      bootstrap: feed.bootstrapServer,
+      run: (name, argv) =>
+        runProcess(place, () =>
+          runCaptured(innerCommandState({ ...place, ownsProcess: false }), {
+            name,
+            argv,
+            input: new Uint8Array(),
+            language,
+          }),
+        ),
+      commandSeenMs: () => runProcess(place, () => feed.currentCommandSeenMs(clusterAccess)),
+    });
   }
 
   private nextWakeUp(): Promise<void> {

@@ -29,3 +29,9 @@ export function lastCommand(view: StateView, translate = english): LastCommand |
   const events = groups.filter(({ first }) => first.cause.id >= last.id);
   return { words: last.words, events, canBeUndone: false };
 }
+
+/** The id and the words of the last command that changed something; '' if none is known. */
+export function lastCommandKey(view: StateView): string {
+  const row = view.sql('SELECT id, words FROM command WHERE changes = 1 ORDER BY id DESC LIMIT 1').get();
+  return JSON.stringify(row) ?? '';
+}

@@ -17,7 +17,7 @@ import {
 } from './eventRows';
 import { failedActions } from './failedActions';
 import { causesOfTimers, chapters, history, lastOffset } from './history';
-import { lastCommand } from './lastCommand';
+import { lastCommand, lastCommandKey } from './lastCommand';
 import { lostRecords } from './lostRecords';
 import { ReplayedCluster } from './pastCluster';
 import { fileProblems, isDamaged, tablesThatDifferFromReplay } from './rebuild';
@@ -38,6 +38,7 @@ export class StoredView extends StateView implements StoredCluster {
     causeIdsOfTimers: (timerKinds) => causesOfTimers(this, timerKinds),
     chapters: () => chapters(this),
     lastCommand: (translate) => lastCommand(this, translate),
+    lastCommandKey: () => lastCommandKey(this),
   };
 
   /** A "group" here is a set of events of one cause that differ only in their subject, such as the partition. */

@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { english } from '../../../src/base/text/phrase';
-import { type FeedOwner, PictureFeed, type PictureUpdate } from '../../../src/features/web/feed';
+import { type ClusterAccess, type FeedOwner, PictureFeed, type PictureUpdate } from '../../../src/features/web/feed';
 import { nothingReceived, sceneAt, withUpdate } from '../../../src/features/web/page/story';
 import { innerCommandState, runWithState } from '../../../src/host/process/commandState';
 import { Output } from '../../../src/host/terminal/output';
@@ -13,28 +13,30 @@ let sandbox: Sandbox;
 let updates: PictureUpdate[];
 let stopFeed: () => Promise<void>;
 
-function startFeed(settings: Partial<FeedOwner> = {}): void {
-  let isStopped = false;
+function withAccess<T>(work: (access: ClusterAccess) => T): T {
   const place = { folder: sandbox.folder, environment: { KAFKA_LAB_HOME: sandbox.home }, ownsProcess: false };
-  const running = new PictureFeed({
+  return runWithState(innerCommandState(place), () =>
+    work({ path: currentPaths.path, withCluster: (path, action) => withSession(path, new Output(() => {}), action) }),
+  );
+}
+
+function startFeed(settings: Partial<FeedOwner> = {}): PictureFeed {
+  let isStopped = false;
+  const feed = new PictureFeed({
     packageFolder: projectFolder,
     translate: english,
     wallClock: Date.now,
     pause: async () => setTimeout(1, isStopped ? 'interrupted' : 'slept'),
-    runSlice: async (work) =>
-      runWithState(innerCommandState(place), () =>
-        work({
-          path: currentPaths.path,
-          withCluster: (path, action) => withSession(path, new Output(() => {}), action),
-        }),
-      ),
+    runSlice: async (work) => withAccess(work),
     send: (update) => updates.push(update),
     ...settings,
-  }).run();
+  });
+  const running = feed.run();
   stopFeed = () => {
     isStopped = true;
     return running;
   };
+  return feed;
 }
 
 const received = () => updates.reduce(withUpdate, nothingReceived);
@@ -135,4 +137,21 @@ test('the present gets its log lines late if the history is too long to read the
   startFeed({ maxLogRecords: 30 });
   await soon(() => expect(present()?.logLines?.length).toBeGreaterThan(0));
   expect(updates[0]).toMatchObject({ data: { scene: { logLines: [] } } });
+});
+
+test("only a later command makes a button's answer outdated, also if the picture is behind", async () => {
+  const feed = startFeed();
+  await soon(() => expect(present()).toBeDefined());
+  for (const button of ['broker stop 2', 'undo', 'redo', 'broker stop 9']) {
+    // The feed cannot run between these lines, so it has not sent the typed command before the click.
+    if (button === 'broker stop 2') sandbox.run('kafka-lab produce own a');
+    sandbox.run(`kafka-lab ${button}`);
+    const answerMs = withAccess((access) => feed.currentCommandSeenMs(access));
+    await soon(() => expect(present()?.commandSeenMs, button).toBe(answerMs));
+  }
+  for (const typed of ['produce own b', 'undo', 'lab start 1']) {
+    const answerMs = withAccess((access) => feed.currentCommandSeenMs(access));
+    sandbox.run(`kafka-lab ${typed}`);
+    await soon(() => expect(present()?.commandSeenMs, typed).toBeGreaterThan(answerMs));
+  }
 });

@@ -97,7 +97,7 @@ function Cluster(props: ClusterPictureProps & { readonly present: Scene; readonl
     () => (position ? shownAt(story, position) : shownPresent(story, present)),
     [story, position, present],
   );
-  const { answer, act, close } = useButtonAnswer(story, runAction);
+  const { answer, act, close } = useButtonAnswer(present, runAction);
   const onAction = runAction && act;
   const clockMode = isLive && !isPast ? present.clockMode : 'past';
   const isClockRunning = clockMode === 'live' && !position;
