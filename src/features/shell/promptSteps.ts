@@ -27,7 +27,7 @@ export async function readCommand(context: CliContext, prompt: Prompt): Promise<
 }
 
 /** Runs `kafka-lab lab check` if the typed line has finished the lab's step. */
-export async function checkFinishedStep(context: CliContext, line = ''): Promise<void> {
+export async function checkFinishedStep(context: CliContext, line: string): Promise<void> {
   if (isStepJustDone(context, line)) await context.runAttached('kafka-lab', ['lab', 'check']);
 }
 
