@@ -123,6 +123,10 @@ describe.skipIf(!browserPath)('the page', () => {
     const { page, guide, terminal } = visitor;
     await page.locator('.site-story-button').waitFor();
     await page.locator('[data-replica="orders-0@1"]').waitFor();
+    const buttonHeights = await page
+      .locator('.cluster-picture button:visible')
+      .evaluateAll((buttons) => buttons.map((each) => each.offsetHeight));
+    expect(Math.min(...buttonHeights)).toBe(44);
     await terminal.run('kafka-lab lab start 9');
     await guide.locator('.site-command').first().tap();
     await visitor.press('Enter');
