@@ -23,6 +23,17 @@ describe.skipIf(!browserPath)('saving in the browser', () => {
     await run(third, 'kafka-lab verify');
   });
 
+  test('asks for persistent storage after the first command', async () => {
+    const context = await browser.newContext();
+    await context.addInitScript('globalThis.requests = 0; navigator.storage.persist = async () => ++requests > 0');
+    const { page, terminal } = new Visitor(await openTab(context));
+    await terminal.waitFor('prompt');
+    expect(await page.evaluate('requests')).toBe(0);
+    await terminal.run('echo one');
+    await terminal.run('echo two');
+    expect(await page.evaluate('requests')).toBe(1);
+  });
+
   test('with a blocked storage, the page works, says so, and offers an export for the command line', async () => {
     const context = await browser.newContext();
     await context.addInitScript(() =>
