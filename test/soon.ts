@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { expect } from 'vitest';
+import { isLong } from './long';
 
 /** Time to start Node on a quiet machine with two cores, ms: processor time and real time. */
 const quietStartMs = { processor: 45, wall: 45 };
@@ -13,8 +14,9 @@ const maxStretch = { processor: 4, wall: 10 };
 export type Clock = keyof typeof quietStartMs;
 
 /**
- * Checks that a duration (ms) is below a limit that is meant for a quiet machine. If it is not, the function starts
- * Node a few times to measure how slow the machine is now, and raises the limit by that factor, up to `maxStretch`.
+ * Checks that a duration (ms) is below a limit that is meant for a quiet machine. A stress test raises the limit by the
+ * measured slowness of the machine, up to `maxStretch`. Other runs always allow `maxStretch`, because they are no
+ * benchmark: they look for work that grows without bounds.
  * @param what names the measured action in the failure message
  * @param clock whether `tookMs` is processor time or real time
  */
@@ -23,7 +25,7 @@ export function expectWithinTimeLimit(
   limitMs: number,
   what?: string,
   clock: Clock = 'processor',
-  slowness = measureSlowness,
+  slowness = isLong ? measureSlowness : (of: Clock) => maxStretch[of],
 ): void {
   if (tookMs < limitMs) return;
   const allowedMs = limitMs * Math.min(slowness(clock), maxStretch[clock]);
