@@ -44,6 +44,7 @@ function project(name: string, settings: object) {
       // These timeouts are long, so that they stop only tests that hang, and not tests on a slow machine.
       testTimeout: 180_000,
       hookTimeout: 180_000,
+      expect: { poll: { timeout: 120_000 } },
       // Keeps compiled files on disk: a second run of one test file starts in a fraction of the time.
       experimental: { fsModuleCache: true },
       ...settings,

@@ -49,12 +49,12 @@ describe.skipIf(!browserPath)('the page in Chromium', () => {
     await page.keyboard.press('Tab');
     await pressButton(/^Go to the guide$/, 'Tab');
     await pressButton(/^Skip to lab 1/, 'Tab');
-    await expect.poll(focusedText, { timeout: 120_000 }).toBe('1. Create a topic');
+    await expect.poll(focusedText).toBe('1. Create a topic');
 
     await pressButton(/^Files$/, 'Shift+Tab');
     await visitor.dialog.waitFor();
     await page.keyboard.press('Escape');
-    await expect.poll(focusedText, { timeout: 120_000 }).toBe('Files');
+    await expect.poll(focusedText).toBe('Files');
   });
 });
 

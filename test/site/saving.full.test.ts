@@ -208,7 +208,7 @@ describe.skipIf(!browserPath)('saving in Chromium', () => {
     await devTools.send('Storage.clearDataForOrigin', { origin: new URL(address).origin, storageTypes: 'indexeddb' });
     await createTopic(page, 'b');
     const isSaved = () => page.evaluate(() => dispatchEvent(new Event('beforeunload', { cancelable: true })));
-    await expect.poll(isSaved, { timeout: 120_000 }).toBe(true);
+    await expect.poll(isSaved).toBe(true);
     await page.close();
     expect(await topicsIn(await openTab(context, address))).toEqual(['a', 'b', 'orders']);
   });

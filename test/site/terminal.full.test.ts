@@ -29,7 +29,7 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
     await terminal.waitForText(/\$ kafka-lab status\^C\n.* \$$/);
 
     const rows = terminal.screen.locator('.xterm-rows');
-    await expect.poll(() => rows.textContent(), { timeout: 120_000 }).toContain('^C');
+    await expect.poll(() => rows.textContent()).toContain('^C');
     const { x, y } = (await terminal.screen.boundingBox())!;
     const session = await page.context().newCDPSession(page);
     await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: x + 50, y: y + 10 }] });
@@ -38,7 +38,7 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
         type: 'touchMove',
         touchPoints: [{ x: x + 50, y: y + distance }],
       });
-    await expect.poll(() => rows.textContent(), { timeout: 120_000 }).not.toContain('^C');
+    await expect.poll(() => rows.textContent()).not.toContain('^C');
     expect(await accessibilityProblems(page)).toEqual([]);
   });
 
@@ -152,7 +152,7 @@ test.skipIf(!firefoxPath)('the terminal works in Firefox', async () => {
   const browser = await launchFirefox();
   try {
     const page = await browser.newPage();
-    const text = () => expect.poll(() => page.evaluate(() => kafkaLabTerminalText(0)), { timeout: 120_000 });
+    const text = () => expect.poll(() => page.evaluate(() => kafkaLabTerminalText(0)));
     await page.setViewport({ width: 640, height: 800 });
     await page.goto(siteAddress());
     await page.waitForSelector('[data-state="prompt"]', { timeout: 120_000 });

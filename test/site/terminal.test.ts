@@ -9,7 +9,7 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
   const browser = new SiteBrowser({ keepsPages: true });
   let page: Page;
   let terminal: SiteTerminal;
-  const lastLine = () => expect.poll(() => terminal.lastLine(), { timeout: 120_000 });
+  const lastLine = () => expect.poll(() => terminal.lastLine());
   const records = (topic: string) =>
     terminal.run(`kafka-console-consumer ${server} --topic ${topic} --from-beginning --timeout-ms 1000`);
 
@@ -100,7 +100,7 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
     const box = (await terminal.screen.boundingBox())!;
     await page.mouse.dblclick(box.x + 80, box.y + 8);
     await terminal.press('Control+c', 'Control+v');
-    await expect.poll(() => terminal.text(), { timeout: 120_000 }).toMatch(/^[^\n]* \$ 2\.8-zk$/);
+    await expect.poll(() => terminal.text()).toMatch(/^[^\n]* \$ 2\.8-zk$/);
     await terminal.press('Control+u');
   });
 

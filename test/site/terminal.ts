@@ -29,7 +29,7 @@ export class SiteTerminal {
   }
 
   async waitForText(expected: string | RegExp): Promise<void> {
-    await expect.poll(() => this.text(), { timeout: 120_000 }).toMatch(expected);
+    await expect.poll(() => this.text()).toMatch(expected);
   }
 
   /** Waits for the shell's prompt, or until a command waits for typed text or an answer ('reading'). */

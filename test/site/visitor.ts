@@ -22,7 +22,7 @@ export class Visitor {
   }
 
   async waitForText(scope: Locator, text: string | RegExp): Promise<void> {
-    await expect.poll(() => scope.textContent(), { timeout: 120_000 }).toMatch(text);
+    await expect.poll(() => scope.textContent()).toMatch(text);
   }
 
   /** Clicks the button of each step of the first visit's story. */
@@ -40,7 +40,7 @@ export class Visitor {
     await this.terminal.waitFor('prompt', 'reading');
     const lastWord = (await button.textContent())!.split(/\s/).at(-1)!;
     await button.click();
-    await expect.poll(() => this.terminal.lastLine(), { timeout: 120_000 }).toContain(lastWord);
+    await expect.poll(() => this.terminal.lastLine()).toContain(lastWord);
     await this.page.keyboard.press('Enter');
     await this.terminal.waitForText(/\$ ?$/);
   }

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { ShellEndedError, type ToolCall, type ToolResult } from '../../../src/host/interfaces/shell';
 import { LabBash } from '../../../src/host/node/shell/labBash';
 
@@ -82,5 +82,5 @@ test('a shell that exits while a tool runs leaves no pending file operation', as
   // Kill the process group of bash just after the fake tool has returned its result, before `shell.run` has finished.
   beforeAnswer = () => setImmediate(() => process.kill(-bash, 'SIGKILL'));
   await expect(shell.run('kafka-tool')).rejects.toThrow(ShellEndedError);
-  await vi.waitFor(() => expect(pending()).toBe(0));
+  await expect.poll(pending).toBe(0);
 });

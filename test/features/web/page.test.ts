@@ -116,8 +116,14 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     const copies = () => page.locator('[data-replica^="orders-1@"] .record').count();
     await page.mouse.move(0, 0);
     sandbox.run('kafka-lab produce orders rice --partition 1 --acks all');
-    await caption.filter({ hasText: '1/5 orders-1: The leader, broker 2, writes "rice"' }).waitFor();
-    await press('Pause');
+    // The page itself clicks, because on a busy machine the playback could end before the test's click arrives.
+    await page.waitForFunction(() => {
+      if (!document.querySelector('.caption')?.textContent.startsWith('1/5')) return false;
+      document.querySelector<HTMLElement>('[aria-label="Pause"]')!.click();
+      return true;
+    });
+    await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+    expect(await caption.textContent()).toContain('1/5 orders-1: The leader, broker 2, writes "rice"');
     await press('back to live');
     expect(await caption.textContent()).toContain('5/5 orders-1: The producer gets its acknowledgement');
     for (const expected of [3, 3, 2, 1]) {

@@ -1,7 +1,7 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { splitShellWords } from '../../../src/base/text/typedWords';
 import { batchLine, windowsPrograms } from '../../../src/host/node/shell/windowsPrograms';
 import { ConsoleInput } from '../../../src/host/node/terminal/consoleInput';
@@ -43,7 +43,7 @@ describe('the input of a console', () => {
 
   test('reads only the lines that a command asks for', async () => {
     const { stream, input } = typed('a\r\n', 'b\r\n');
-    await vi.waitFor(() => expect(String(input.take())).toBe('a\n'));
+    await expect.poll(() => String(input.take())).toBe('a\n');
     input.release();
     expect(String(stream.read())).toBe('b\r\n');
   });
