@@ -1,7 +1,7 @@
 import { shellText } from '../../base/text/shell';
 import { currentHost } from '../../host/host';
 import type { CommandState, Environment } from '../../host/interfaces/processes';
-import type { ShellDisks } from '../../host/interfaces/shell';
+import type { ShellClock, ShellDisks } from '../../host/interfaces/shell';
 import type { Completer } from '../../host/interfaces/terminal';
 import { posixPaths } from '../../host/memory/posixPaths';
 import { currentCommand, runWithState } from '../../host/process/commandState';
@@ -16,6 +16,7 @@ import { inContainer } from '../../sim/model/addresses';
 import type { Container } from '../../sim/model/containers';
 import type { CliContext } from '../command/context';
 import { localized } from '../command/language';
+import { shellClock } from '../command/shellClock';
 import { shellDisks } from '../command/shellDisks';
 import { ContainerFiles } from './containerFiles';
 
@@ -176,6 +177,12 @@ export class ContainerShell {
     };
   }
 
+  /** A container has no kafka-lab, so its `sleep` cannot move the clock. */
+  private clock(): ShellClock | undefined {
+    const clock = runWithState(this.outer, () => shellClock(this.context.streams.output));
+    return clock && { nowMs: clock.nowMs, timeZone: clock.timeZone };
+  }
+
   private get removalAdvice(): string {
     const command = `kafka-lab fault lose-disk ${this.container.nodeId}`;
     return runWithState(this.outer, () =>
@@ -196,6 +203,7 @@ export class ContainerShell {
             find: (command, place) => this.findTool(command, place),
             run: (call, streams) => this.runTool(call.name, call.argv, call, streams, currentCommand().sleep),
             disks: () => this.disks,
+            clock: () => this.clock(),
           },
         }),
     );

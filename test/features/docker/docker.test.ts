@@ -60,6 +60,14 @@ test('exec runs tools and shells', async () => {
   expect(await outputOf('docker exec kafka-1 kafka-topics.sh', 127)).toContain('it is /usr/bin/kafka-topics');
 });
 
+test("a container's date follows the cluster's clock", async () => {
+  await init();
+  const seconds = async () => Number(await outputOf('docker exec kafka-1 date +%s'));
+  const before = await seconds();
+  await outputOf('kafka-lab clock advance 2h');
+  expect((await seconds()) - before).toBe(7200);
+});
+
 test("a container has its node's log folder and its own files, but nothing of the computer", async () => {
   await init();
   expect(await outputOf('docker exec kafka-1 ls /var/lib/kafka/data')).toContain('orders-0');
