@@ -150,11 +150,14 @@ function withSpare(reading: Reading, readings: Readings): Reading {
   return { ...reading, value, text: String(value) };
 }
 
-function topicsWithoutSpare({ readings, topicIds }: Ending, { solved }: Standard): readonly Weakness[] {
+function topicsWithoutSpare({ readings, topicIds }: Ending, { atAlert, solved }: Standard): readonly Weakness[] {
   return [...topicIds.keys()].flatMap((topic): Weakness[] => {
     const { replicas, minIsr } = replicationOf(readings, topic);
     const best = replicationOf(solved.readings, topic);
-    if (minIsr <= safeMinIsr || minIsr < replicas || best.minIsr >= best.replicas) return [];
+    if (minIsr < replicas || best.minIsr >= best.replicas) return [];
+    // A second copy of each record is worth the risk of an outage, unless such an outage was the incident.
+    const neededMoreReplicas = best.replicas > replicationOf(atAlert.readings, topic).replicas;
+    if (minIsr <= (neededMoreReplicas ? 1 : safeMinIsr)) return [];
     return [
       {
         problem: ['min.insync.replicas of {0} is {1}, so it needs all of its {2} replicas', topic, minIsr, replicas],

@@ -216,6 +216,15 @@ export const moreGames: Readonly<Record<string, readonly Game[]>> = {
   '9 3 1': [['stops the broker', ['kafka-lab broker kill {a}', ...move(all, '{b},{c}')], 'too few replicas']],
   '10 3 1': [
     [
+      'needs both of two replicas',
+      [
+        'kafka-lab broker start {coordinator}',
+        ...move(['__consumer_offsets'], '{a},{b}'),
+        set('min.insync.replicas=2', '__consumer_offsets'),
+      ],
+      'needs all of its 2 replicas',
+    ],
+    [
       'also corrects the files',
       [
         'kafka-lab broker start {coordinator}',

@@ -74,6 +74,7 @@ describe('the end of a drill', () => {
     [{ [minIsr]: 1 }, {}, 'min.insync.replicas of orders is 1 instead of 2'],
     [{ [minIsr]: 1 }, minIsrTooHigh, 'min.insync.replicas of orders is 1 instead of 2'],
     [{ [minIsr]: 3 }, {}, 'min.insync.replicas of orders is 3, so it needs all of its 3 replicas'],
+    [{ replicas: 2, [minIsr]: 2 }, oneReplica, 'min.insync.replicas of orders is 2, so it needs all of its 2 replicas'],
     [{ 'retention.ms': 1000 }, {}, 'retention.ms of orders is 1000 instead of 604800000'],
     [{ 'max.message.bytes': 200 }, limitTooLow, 'max.message.bytes of orders is 200 instead of 1048588'],
     [{}, oneReplica, 'partitions of orders have too few replicas: 1 instead of 3'],
