@@ -28,6 +28,8 @@ export interface Condition {
 /** The safeguards that only nodes have. */
 const nodeSettings = [
   'offsets.retention.minutes',
+  'socket.request.max.bytes',
+  'log.cleaner.enable',
   'replica.lag.time.max.ms',
   'broker.session.timeout.ms',
   'zookeeper.session.timeout.ms',
@@ -39,7 +41,14 @@ const nodeSettings = [
   'transaction.state.log.replication.factor',
   'transaction.state.log.min.isr',
 ] as const;
-const elrFeature = 'eligible.leader.replicas.version';
+const logLimits = [
+  'segment.bytes',
+  'message.timestamp.before.max.ms',
+  'message.timestamp.after.max.ms',
+  'message.timestamp.difference.max.ms',
+] as const;
+const features = ['eligible.leader.replicas.version', 'transaction.version'] as const;
+const quotas = ['producer_byte_rate', 'consumer_byte_rate'] as const;
 /** No topic has this name, so it has the settings that a new topic would get. */
 const newTopic = '';
 
@@ -53,7 +62,10 @@ export function conditionOf(view: ClusterView): Condition {
       ...topics.flatMap((topic) => topicReadings(view, topic, nodes)),
       ...nodes.flatMap((node) => nodeReadings(view, node)),
       readingOf('controllers', runningVoterCount(view)),
-      readingOf(elrFeature, view.features().get(elrFeature) ?? 0),
+      ...features.map((name) => readingOf(name, view.features().get(name) ?? 0)),
+      ...quotas.map((name) =>
+        readingOf(name, Math.min(...view.clientQuotas().flatMap(({ values }) => values[name] ?? []))),
+      ),
     ]),
     topicIds: new Map(topics.map(({ name, topicId }) => [name, topicId])),
     defects: defectsOf(view, usedBrokers),
@@ -116,6 +128,7 @@ function topicSettingsOn(view: ClusterView, topic: string, node: ClusterNode): r
     readingOf('deletion of old segments', Number(log.hasDeletePolicy), log.text('cleanup.policy')),
     readingOf('compaction', Number(log.isCompacted), log.text('cleanup.policy')),
     setting('max.message.bytes', 'message.max.bytes'),
+    ...logLimits.map((name) => settingReading(name, log.text(name))),
   ];
 }
 

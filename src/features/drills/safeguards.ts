@@ -1,26 +1,46 @@
 import type { Sentence } from '../../base/text/korean/sentences';
+import { offsetsTopic } from '../../sim/model/topicNames';
 
 /** Something that protects a cluster's data or its service, and that can be measured as a number. */
 export interface Safeguard {
   readonly isLowerStronger?: true;
   /** Values from this one on count as equally strong. */
   readonly enough?: number;
+  /** For a safeguard whose lower values are stronger: below this value, it does harm of its own. */
+  readonly tooLow?: { readonly below: number; readonly risk: Sentence };
   /** Reports a weak value. It gets the places, the value and the expected value. Settings share one sentence. */
   readonly report?: Sentence;
   /** What a weak value does in the next failure. */
   readonly risk: Sentence;
 }
 
-const lateDetection: Safeguard = {
+const failureTimeout = (enough: number): Safeguard => ({
   isLowerStronger: true,
+  enough,
   risk: 'The cluster notices the next slow or dead broker later, and producers wait for it until then.',
+  tooLow: { below: 3000, risk: 'The next short pause of a broker removes its replicas from the ISR.' },
+});
+// Operators write "1 MB" in several ways, and Kafka's default for a record is none of them.
+const megabyte = 1_000_000;
+const sizeLimit: Safeguard = { enough: megabyte, risk: 'The leader refuses the next big record.' };
+const timestampLimit: Safeguard = {
+  enough: 3_600_000,
+  risk: "The leader refuses a record whose timestamp differs from the broker's clock, for example after a retry.",
+};
+const quota: Safeguard = {
+  enough: megabyte,
+  report: 'a quota in {0} limits clients to {1} bytes/s',
+  risk: 'After the next outage, the applications catch up only at that rate.',
+};
+const hangingTransactions: Safeguard = {
+  risk: 'A late write can leave a transaction open, and it then blocks consumers with read_committed.',
 };
 const weakNewTopics: Safeguard = { risk: 'A topic that is created later survives fewer failures.' };
 const shortRetention: Safeguard = {
   risk: 'If a consumer stops, Kafka deletes its unread records sooner.',
 };
 
-/** What the score compares between the healthy cluster and the end of a drill. A name with dots is Kafka's own. */
+/** What the score compares between the healthy cluster and the end of a drill. Most names are Kafka's own. */
 export const safeguards = {
   replicas: {
     report: 'partitions of {0} have too few replicas: {1} instead of {2}',
@@ -62,12 +82,19 @@ export const safeguards = {
     report: 'cleanup.policy of {0} is {1} instead of {2}',
     risk: 'Kafka keeps only the last record of each key, and refuses records without a key.',
   },
-  // Operators write "1 MB" in several ways, and Kafka's default is none of them.
-  'max.message.bytes': { enough: 1_000_000, risk: 'The leader refuses the next big record.' },
+  'max.message.bytes': sizeLimit,
+  'segment.bytes': sizeLimit,
+  'socket.request.max.bytes': sizeLimit,
+  'message.timestamp.before.max.ms': timestampLimit,
+  'message.timestamp.after.max.ms': timestampLimit,
+  'message.timestamp.difference.max.ms': timestampLimit,
+  producer_byte_rate: quota,
+  consumer_byte_rate: quota,
+  'log.cleaner.enable': { risk: "The groups' offsets are never compacted, so a new coordinator loads them longer." },
   'offsets.retention.minutes': { risk: 'If a consumer stops, its group loses its offsets sooner.' },
-  'replica.lag.time.max.ms': lateDetection,
-  'broker.session.timeout.ms': lateDetection,
-  'zookeeper.session.timeout.ms': lateDetection,
+  'replica.lag.time.max.ms': failureTimeout(30_000),
+  'broker.session.timeout.ms': failureTimeout(9000),
+  'zookeeper.session.timeout.ms': failureTimeout(18_000),
   'controlled.shutdown.enable': {
     risk: 'The next broker that stops does not hand over its partitions first, so they are offline for a while.',
   },
@@ -77,9 +104,8 @@ export const safeguards = {
   'eligible.leader.replicas.version': {
     risk: 'If the last replica in sync fails, the controller does not know which other replica has all records.',
   },
-  'transaction.partition.verification.enable': {
-    risk: 'A late write can leave a transaction open, and it then blocks consumers with read_committed.',
-  },
+  'transaction.partition.verification.enable': hangingTransactions,
+  'transaction.version': hangingTransactions,
   'default.replication.factor': weakNewTopics,
   'offsets.topic.replication.factor': weakNewTopics,
   'transaction.state.log.replication.factor': weakNewTopics,
@@ -103,8 +129,16 @@ export interface Reading {
 
 /** A number that is higher for the stronger of two readings of a safeguard. */
 export function strengthOf({ name, value }: Reading): number {
-  const { isLowerStronger, enough = Number.POSITIVE_INFINITY }: Safeguard = safeguards[name];
-  return isLowerStronger ? -value : Math.min(value, enough);
+  const { isLowerStronger, enough, tooLow }: Safeguard = safeguards[name];
+  if (!isLowerStronger) return Math.min(value, enough ?? value);
+  return tooLow && value < tooLow.below ? Number.NEGATIVE_INFINITY : -Math.max(value, enough ?? value);
+}
+
+/** What a weak reading does in the next failure. */
+export function riskOf({ name, topic, value }: Reading): Sentence {
+  const safeguard: Safeguard = safeguards[name];
+  if (safeguard === shortRetention && topic === offsetsTopic) return safeguards['offsets.retention.minutes'].risk;
+  return safeguard.tooLow && value < safeguard.tooLow.below ? safeguard.tooLow.risk : safeguard.risk;
 }
 
 /** Undefined for an empty list. */

@@ -5,6 +5,7 @@ import type { Removal } from './loss';
 import {
   type Reading,
   type Readings,
+  riskOf,
   type Safeguard,
   safeguards,
   strengthOf,
@@ -104,19 +105,20 @@ function weakSafeguards({ readings }: Ending, standard: Standard): readonly Weak
   for (const found of readings.all) {
     const expected = unmetReading(found, standard);
     if (!expected) continue;
-    const key = [found.name, found.text, expected.text].join(' ');
+    const key = [found.name, found.text, expected.text, riskOf(found)].join(' ');
     const group = groups.get(key) ?? { found, expected, places: new Map() };
     groups.set(key, group);
     const place = placeOf(found);
     group.places.set(String(place), place);
   }
-  return [...groups.values()].map(({ found: { name, text }, expected, places }) => {
-    const { report, risk }: Safeguard = safeguards[name];
+  return [...groups.values()].map(({ found, expected, places }) => {
+    const { name, text } = found;
+    const { report }: Safeguard = safeguards[name];
     const where = joinPhrases([...places.values()], '{0}, {1}')!;
     const problem: Message = report
       ? [report, where, text, expected.text]
       : ['{0} of {1} is {2} instead of {3}', name, where, text, expected.text];
-    return { problem, risk };
+    return { problem, risk: riskOf(found) };
   });
 }
 

@@ -110,6 +110,12 @@ const inEachMode: readonly Game[] = [
   ),
   afterRepair('lets offsets be deleted', [set('cleanup.policy=delete', '__consumer_offsets')], 'cleanup.policy of'),
   afterRepair('lets offsets expire', restart('{b}', 'offsets.retention.minutes=60'), 'offsets.retention.minutes of'),
+  afterRepair(
+    'leaves a quota',
+    [alter('--entity-type clients --entity-default', '--add-config consumer_byte_rate=1')],
+    'limits clients to 1 bytes/s',
+  ),
+  afterRepair('stops the log cleaner', restart('{b}', 'log.cleaner.enable=false'), 'log.cleaner.enable of'),
   afterRepair('shrinks the internal topic', move(['__consumer_offsets'], '{b}'), 'too few replicas'),
   afterRepair('falls back to the default', [unset('min.insync.replicas')], 'is 1 instead of 2'),
   afterRepair('needs every replica', [set('min.insync.replicas=3')], 'needs all of its 3 replicas'),
@@ -166,6 +172,11 @@ const inEachMode: readonly Game[] = [
 export const moreGames: Readonly<Record<string, readonly Game[]>> = {
   '1 3 1 4.3-kraft': [
     ...inEachMode,
+    afterRepair(
+      'refuses old timestamps',
+      [set('message.timestamp.before.max.ms=0')],
+      'message.timestamp.before.max.ms of',
+    ),
     afterRepair('stops a controller', ['kafka-lab controller stop {standby}'], 'too few voting controllers'),
   ],
   '1 3 1 2.8-zk': inEachMode,
@@ -276,8 +287,9 @@ export const moreGames: Readonly<Record<string, readonly Game[]>> = {
     ],
     ['skips to the end', [set('retention.ms=-1'), resetGroup('latest')], 'avoidable loss'],
   ],
-  '16 3 1': [
+  '16 2 1 3.9-kraft': [
     ['allows only small records', [set('max.message.bytes=200')], 'max.message.bytes of'],
+    ['limits the records by the segments', [set('max.message.bytes=1000000,segment.bytes=200')], 'segment.bytes of'],
     ['allows 1 MB', [set('max.message.bytes=1000000')], 100],
     ['deletes the setting', [unset('max.message.bytes')], 100],
   ],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { english } from '../../../src/base/text/phrase';
 import { freeReasonsOf } from '../../../src/features/drills/freeChanges';
-import { Readings } from '../../../src/features/drills/safeguards';
+import { Readings, riskOf } from '../../../src/features/drills/safeguards';
 import { nextFailureOf, weaknessesOf } from '../../../src/features/drills/weaknesses';
 
 const minIsr = 'min.insync.replicas';
@@ -50,6 +50,7 @@ describe('the end of a drill', () => {
     ['the healthy cluster', {}, {}],
     ['a stronger cluster', { replicas: 4, [minIsr]: 3, 'retention.ms': none }, {}],
     ['a new broker like the others', { nodes: { 4: 30_000 } }, {}],
+    ['a shorter time for followers', { nodes: { 1: 10_000 } }, {}],
     ['a defect that the solution leaves too', disk, { solved: disk }],
     ['a setting that the solution weakens too', { 'retention.ms': day }, { solved: { 'retention.ms': day } }],
     ['a third replica for a high min.insync.replicas', { replicas: 3, [minIsr]: 3 }, minIsrTooHigh],
@@ -80,6 +81,7 @@ describe('the end of a drill', () => {
     [{}, oneReplica, 'partitions of orders have too few replicas: 1 instead of 3'],
     [{}, { healthy: { [unclean]: 1 }, solved: {} }, `${unclean} of orders is 1 instead of 0`],
     [{ nodes: { 1: 99_000, 4: 99_000 } }, {}, 'replica.lag.time.max.ms of node 1, node 4 is 99000 instead of 30000'],
+    [{ nodes: { 1: 500 } }, {}, 'replica.lag.time.max.ms of node 1 is 500 instead of 30000'],
     [{ topicId: 'second' }, {}, 'the topic orders was deleted'],
     [removed('command', 8 * day), {}, 'orders lost 1 record before the end of the retention'],
     [removed('retention', day), {}, 'orders lost 1 record before the end of the retention'],
@@ -87,6 +89,15 @@ describe('the end of a drill', () => {
   ])('must not be %j', (end, standard, problem) => {
     expect(problemsOf(end, standard)).toEqual([problem]);
   });
+});
+
+test.each([
+  [{ name: 'retention.ms', topic: 'orders' }, 'unread records'],
+  [{ name: 'retention.ms', topic: '__consumer_offsets' }, 'loses its offsets'],
+  [{ name: 'broker.session.timeout.ms', value: 60_000 }, 'later'],
+  [{ name: 'broker.session.timeout.ms', value: 500 }, 'short pause'],
+])('the risk of %j', (reading, text) => {
+  expect(riskOf(reading)).toContain(text);
 });
 
 test.each([

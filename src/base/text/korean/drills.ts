@@ -231,6 +231,15 @@ export const drillSentences = {
   'Kafka deletes old records, even the last one of a key.': '키의 마지막 레코드라도 오래되면 삭제됩니다.',
   'Kafka keeps only the last record of each key, and refuses records without a key.':
     '키마다 마지막 레코드만 남고, 키가 없는 레코드는 거부됩니다.',
+  'The next short pause of a broker removes its replicas from the ISR.':
+    '브로커가 잠깐만 멈춰도 그 브로커의 레플리카가 ISR에서 빠집니다.',
+  "The leader refuses a record whose timestamp differs from the broker's clock, for example after a retry.":
+    '재시도 등으로 레코드의 타임스탬프가 브로커의 시계와 어긋나면 리더가 거부합니다.',
+  'a quota in {0} limits clients to {1} bytes/s': '{0}에 클라이언트를 초당 {1}바이트로 제한하는 쿼터가 있습니다',
+  'After the next outage, the applications catch up only at that rate.':
+    '다음 장애가 끝난 뒤 애플리케이션이 밀린 작업을 이 속도로만 처리합니다.',
+  "The groups' offsets are never compacted, so a new coordinator loads them longer.":
+    '그룹의 오프셋이 컴팩션되지 않아 새 코디네이터가 오프셋을 읽는 데 점점 더 오래 걸립니다.',
   'The leader refuses the next big record.': '큰 레코드가 오면 리더가 거부합니다.',
   'If a consumer stops, its group loses its offsets sooner.': '컨슈머가 멈추면 그룹의 오프셋이 더 일찍 삭제됩니다.',
   'The next broker that stops does not hand over its partitions first, so they are offline for a while.':
