@@ -7,8 +7,11 @@ import { type Reading, strengthOf } from './safeguards';
 
 /** Something that a learner can set, with its value. */
 export interface Control {
-  /** A `process` is a node or an application, and its value is "runs" or "down". */
-  readonly kind: 'setting' | 'replicas' | 'process';
+  /**
+   * A `process` is a node or an application, and its value is "runs" or "down". The `order` of a partition's replicas
+   * selects its preferred leader.
+   */
+  readonly kind: 'setting' | 'replicas' | 'order' | 'process';
   readonly value: string;
   /** The brokers of the replicas, or the node of the process. */
   readonly nodes: readonly number[];
@@ -62,18 +65,28 @@ export function momentOf(view: ClusterView, applications: readonly Application[]
   }
   for (const partition of view.topics().flatMap((topic) => (topic.deleting ? [] : view.partitions(topic)))) {
     const nodes = targetReplicas(partition);
-    const value = nodes.toSorted().join();
-    controls.set(`replicas ${partition.topicId} ${partition.partition}`, { kind: 'replicas', value, nodes });
+    const place = `${partition.topicId} ${partition.partition}`;
+    controls.set(`replicas ${place}`, { kind: 'replicas', value: membersOf(nodes), nodes });
+    controls.set(`order ${place}`, { kind: 'order', value: nodes.join(), nodes });
   }
   for (const { name, state } of applications) addProcess(`application ${name}`, state !== 'stopped', []);
   return { controls, condition: conditionOf(view) };
+}
+
+function membersOf(nodes: readonly number[]): string {
+  return nodes.toSorted().join();
+}
+
+/** A replica that is removed and added again is a temporary measure, also if it returns at another position. */
+function isOrderOfOtherReplicas({ before, after }: Edit): boolean {
+  return (before ?? after)!.kind === 'order' && membersOf(before?.nodes ?? []) !== membersOf(after?.nodes ?? []);
 }
 
 /** The difference between two moments. */
 export function effectOf(before: Moment, after: Moment): Effect {
   const edits = [...new Set([...before.controls.keys(), ...after.controls.keys()])]
     .map((name) => ({ name, before: before.controls.get(name), after: after.controls.get(name) }))
-    .filter((edit) => edit.before?.value !== edit.after?.value);
+    .filter((edit) => edit.before?.value !== edit.after?.value && !isOrderOfOtherReplicas(edit));
   const strengthBefore = (reading: Reading) => strengthOf(before.condition.readings.like(reading) ?? reading);
   // New replicas begin out of sync, and a careful operator throttles them.
   const readings = after.condition.readings.all.filter(({ name }) => name !== 'replicas out of sync');

@@ -205,6 +205,15 @@ export const moreGames: Readonly<Record<string, readonly Game[]>> = {
   ],
   '4 3 1 4.3-kraft': [
     ['replaces the broker', [...evacuate, ...retire], 100],
+    [
+      'lets another broker lead during the repair',
+      [
+        ...move(own, '{b},{c},{a}', { partitionCount: 1 }),
+        ...replaceDisk,
+        ...move(own, '{a},{b},{c}', { partitionCount: 1 }),
+      ],
+      100,
+    ],
     ['only restarts', restart('{a}'), 'its disk is not repaired'],
   ],
   '5 3 1': [
