@@ -277,8 +277,14 @@ function changeCount({ words }: Move, events: readonly EventGroup[], hasFailed: 
     .map(({ first }) => first)
     .filter(({ cause, kind }) => cause.kind === 'command' && kind !== 'refusal');
   const nodes = new Set(own.filter(({ kind }) => kind === 'node').map(({ node }) => node));
-  // A reset of offsets and the abort of a transaction have no event.
-  const isSilentChange = !hasFailed && words.some((word) => ['--execute', '--delete-offsets', 'abort'].includes(word));
+  // A reset of offsets, the deletion of a group and the abort of a transaction have no event.
+  const silentWords = [
+    '--execute',
+    '--delete-offsets',
+    'abort',
+    ...(words[0] === 'kafka-consumer-groups' ? ['--delete'] : []),
+  ];
+  const isSilentChange = !hasFailed && words.some((word) => silentWords.includes(word));
   return Math.max(nodes.size, own.length > 0 || isSilentChange ? 1 : 0);
 }
 

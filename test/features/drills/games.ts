@@ -135,6 +135,7 @@ const inEachMode: readonly Game[] = [
     ],
     'was deleted',
   ),
+  afterRepair('deletes a group', [`${admin('consumer-groups')} --delete --group {group}`], 97),
   afterRepair('waits longer than the retention', [wait('10d')], 100),
   afterRepair('keeps records longer', [set('retention.ms=-1'), set('retention.ms=-1', '{other.topic}')], 100),
   afterRepair(
