@@ -21,6 +21,8 @@ export interface Condition {
   /** The id of each topic, by its name. */
   readonly topicIds: ReadonlyMap<string, string>;
   readonly defects: readonly Defect[];
+  /** The running brokers without replicas that still have a broken part. */
+  readonly idleFaultyBrokers: readonly number[];
   /** The brokers that have replicas. */
   readonly usedBrokers: ReadonlySet<number>;
 }
@@ -57,6 +59,8 @@ export function conditionOf(view: ClusterView): Condition {
   const topics = view.topics().filter(({ deleting }) => !deleting);
   const usedBrokers = new Set(topics.flatMap((topic) => view.partitions(topic).flatMap(({ replicas }) => replicas)));
   const nodes = view.nodes().filter((node) => hasProcess(node) || isController(node) || usedBrokers.has(node.id));
+  const defects = defectsOf(view, usedBrokers);
+  const idleBrokers = nodes.filter((node) => isBroker(node) && !usedBrokers.has(node.id)).map(({ id }) => id);
   return {
     readings: new Readings([
       ...topics.flatMap((topic) => topicReadings(view, topic, nodes)),
@@ -68,7 +72,10 @@ export function conditionOf(view: ClusterView): Condition {
       ),
     ]),
     topicIds: new Map(topics.map(({ name, topicId }) => [name, topicId])),
-    defects: defectsOf(view, usedBrokers),
+    defects,
+    idleFaultyBrokers: idleBrokers.filter(
+      (id) => defectsOf(view, new Set([...usedBrokers, id])).length > defects.length,
+    ),
     usedBrokers,
   };
 }

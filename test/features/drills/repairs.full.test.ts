@@ -56,6 +56,23 @@ test('the debriefing names what is left behind, and what the next failure would 
   );
 });
 
+test('the debriefing names an emptied broker that still has its fault', () => {
+  const { folder, run } = newSandbox();
+  const server = '--bootstrap-server localhost:9093';
+  run('kafka-lab drill start 1 --seed 3');
+  run('kafka-lab broker add');
+  const topics = run(`kafka-topics ${server} --list`).trim().split('\n');
+  const partitions = topics.flatMap((topic) =>
+    [0, 1, 2].map((partition) => ({ topic, partition, replicas: [2, 3, 4] })),
+  );
+  writeFileSync(join(folder, 'plan.json'), JSON.stringify({ version: 1, partitions }));
+  run(`kafka-reassign-partitions ${server} --execute --reassignment-json-file plan.json`);
+  run('kafka-lab drill diagnose slow-follower:1');
+  expect(JSON.parse(run('kafka-lab drill finish --format json')).data.nextFailure.slice(2)).toEqual([
+    'Broker 1 still has its fault, and a new topic can get replicas there. Repair or stop it.',
+  ]);
+});
+
 test('lab lint warns of a shortcut that passes', () => {
   const { folder, run } = newSandbox();
   const original = readFileSync(catalog.findById('min-isr-too-high')!.path, 'utf8');

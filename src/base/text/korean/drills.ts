@@ -240,6 +240,8 @@ export const drillSentences = {
     '다음 장애가 끝난 뒤 애플리케이션이 밀린 작업을 이 속도로만 처리합니다.',
   "The groups' offsets are never compacted, so a new coordinator loads them longer.":
     '그룹의 오프셋이 컴팩션되지 않아 새 코디네이터가 오프셋을 읽는 데 점점 더 오래 걸립니다.',
+  'Broker {0} still has its fault, and a new topic can get replicas there. Repair or stop it.':
+    '{0}번 브로커에는 장애가 그대로 남아 있고, 새 토픽의 레플리카가 이 브로커에 배치될 수 있습니다. 복구하거나 종료하세요.',
   'The leader refuses the next big record.': '큰 레코드가 오면 리더가 거부합니다.',
   'If a consumer stops, its group loses its offsets sooner.': '컨슈머가 멈추면 그룹의 오프셋이 더 일찍 삭제됩니다.',
   'The next broker that stops does not hand over its partitions first, so they are offline for a while.':

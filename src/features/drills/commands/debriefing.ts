@@ -156,10 +156,19 @@ function groupedByRisk(weaknesses: readonly Weakness[]): ReadonlyMap<Sentence, r
   return groups;
 }
 
-/** What the failure of one broker would do to each topic of the applications. Empty without a complete repair. */
-export function nextFailures({ score, scenario, outcome }: Result): readonly Phrase[] {
+/** What can happen next to the applications' topics and to a new topic. Empty without a complete repair. */
+export function nextFailures({ score, scenario, outcome: { ending } }: Result): readonly Phrase[] {
+  if (!score.repaired) return [];
   const { topic, 'other.topic': otherTopic } = scenario.incidents[0].values;
-  return score.repaired ? [topic!, otherTopic!].map((each) => nextFailureOf(outcome.ending, each)) : [];
+  return [
+    ...[topic!, otherTopic!].map((each) => nextFailureOf(ending, each)),
+    ...ending.idleFaultyBrokers.map(
+      (id): Phrase => [
+        'Broker {0} still has its fault, and a new topic can get replicas there. Repair or stop it.',
+        id,
+      ],
+    ),
+  ];
 }
 
 const freeNotes: Readonly<Record<FreeReason, Phrase>> = {
