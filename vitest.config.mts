@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { SlowestFirst } from './test/slowestFirst.mts';
 import { sqlitePackage } from './test/sqlitePackage.mjs';
 
 // No test needs further certificates, and Node 20 would read them at each of the thousands of starts.
@@ -60,6 +61,7 @@ export default defineConfig({
     silent: process.env.KAFKA_LAB_LONG === '1' ? false : 'passed-only',
     // By default, Vitest leaves one core unused. On a machine with two cores, that is half of them.
     maxWorkers: '100%',
+    sequence: { sequencer: SlowestFirst },
     projects: [
       project('unit', { include: unitTests, exclude: [...fullTests, ...isolatedTests], globalSetup: [] }),
       project('program', { include: ['test/**/*.test.ts'], exclude: [...unitTests, ...fullTests, ...isolatedTests] }),
