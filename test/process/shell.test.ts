@@ -170,7 +170,8 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
     await terminal.prompt();
     await terminal.type('kafka-lab init --seed 7');
     // The terminal also shows the typed line. Because of the quotes, only the command's output contains "begun".
-    child!.stdin!.write('echo "be"gun; sleep 100\n');
+    // One process prints and sleeps, because Ctrl-C between two commands would reach neither.
+    child!.stdin!.write('sh -c "echo be\'gun\'; exec sleep 100"\n');
     await terminal.shows('begun');
     child!.stdin!.write(ctrlC);
     expect(await terminal.prompt()).toContain('3/3 brokers $ ');
