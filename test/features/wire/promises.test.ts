@@ -28,16 +28,18 @@ test('the ledger lists exactly the lost records that were acknowledged with acks
       await producer.send({ topic: 't', acks, messages: [{ value: String(value) }] });
   };
   await send(-1, 0, 5);
-  command(served, (turn) => {
-    for (const id of ['2', '3'])
-      turn.emit({ type: 'FaultRecord', kind: 'slow-follower', target: id, sinceMs: turn.nowMs });
-  });
+  const setSlowFollowers = (isSlow: boolean) =>
+    command(served, (turn) => {
+      for (const id of ['2', '3'])
+        turn.emit({ type: 'FaultRecord', kind: 'slow-follower', target: id, sinceMs: isSlow ? turn.nowMs : null });
+    });
+  setSlowFollowers(true);
   await send(1, 5, 5);
   command(served, (turn) => killNode(turn, turn.node(1)!));
   served.otherSession.advance(20_000);
+  // With a slow follower, the group's first writes would wait in real time until that follower leaves the ISR.
+  setSlowFollowers(false);
   await send(1, 10, 5);
-  // The new leader's follower is slow too. Consumers can read the last records only after it has left the ISR.
-  served.otherSession.advance(30_000);
   const read = await consume(kafkaJs(served), 't', 'g', 10);
   const lost = served.otherSession.read((view) =>
     [...recordFates(view, view.topic('t')!)]
