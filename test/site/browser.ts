@@ -7,7 +7,7 @@ import { type Browser, type BrowserContext, type BrowserContextOptions, chromium
 import { afterAll, afterEach } from 'vitest';
 import type { RemoteEngine } from '../../src/site/page/engineClient';
 import type { EngineCall } from '../../src/site/worker/engine';
-import { browserPath } from './chromium';
+import { browserPath, launchOptions } from './chromium';
 
 declare global {
   /** The page offers its engine to tests and to the browser's console. */
@@ -48,7 +48,7 @@ export class SiteBrowser {
 
   /** A user with empty storage. The pages of one context are tabs. */
   async newContext(options: BrowserContextOptions = {}): Promise<BrowserContext> {
-    this.browser ??= chromium.launch({ executablePath: browserPath!, args: ['--no-sandbox'] });
+    this.browser ??= chromium.launch(launchOptions);
     const context = await (await this.browser).newContext({ locale: 'en-US', ...options });
     context.setDefaultTimeout(120_000);
     this.contexts.push(context);

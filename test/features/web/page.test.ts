@@ -2,7 +2,7 @@ import { request } from 'node:http';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Sandbox } from '../../process/sandbox';
-import { browserPath } from '../../site/browser';
+import { browserPath, launchOptions } from '../../site/browser';
 import { expectWithinTimeLimit } from '../../soon';
 import { pictureFlaws } from './pictureFlaws';
 import { startWeb } from './startWeb';
@@ -82,7 +82,7 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
   const pageErrors: string[] = [];
 
   beforeAll(async () => {
-    browser = await chromium.launch({ executablePath: browserPath!, args: ['--no-sandbox'] });
+    browser = await chromium.launch(launchOptions);
     page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
     page.on('pageerror', (error) => pageErrors.push(String(error)));
     page.on('console', (message) => message.type() === 'error' && pageErrors.push(message.text()));
