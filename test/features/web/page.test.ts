@@ -2,7 +2,7 @@ import { request } from 'node:http';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Sandbox } from '../../process/sandbox';
-import { browserPath, launchOptions } from '../../site/browser';
+import { browserPath, launchOptions } from '../../site/chromium';
 import { expectWithinTimeLimit } from '../../soon';
 import { pictureFlaws } from './pictureFlaws';
 import { startWeb } from './startWeb';
