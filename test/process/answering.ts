@@ -6,6 +6,7 @@ import { answerCall } from '../../src/commands';
 import { stepListeners } from '../../src/features/labs/verifyLab';
 import { useHost } from '../../src/host/host';
 import { nodeHost } from '../../src/host/node/nodeHost';
+// biome-ignore lint/correctness/noUnresolvedImports: Biome does not see the exports of CommonJS.
 import { peakMegabytes } from './peakMemory.cjs';
 
 // The program that test/process/oneProcess starts. It runs commands one after the other until its input ends.

@@ -1,4 +1,4 @@
-import type { Connection } from '../../src/storage/store/connection';
+import type { Connection } from '../../src/host/interfaces/databases';
 
 /** The tables for undo and redo, `step`, which keeps undone rows, and SQLite's internal tables. */
 const undoTables = /^(?:command|step|before_image|undone_\w+|sqlite_\w+)$/;

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { clusterViolations } from '../../src/sim/cluster/invariants';
 import { tablesThatDifferFromReplay } from '../../src/storage/store/rebuild';
 import { isLong } from '../long';
+// biome-ignore lint/correctness/noUnresolvedImports: Biome does not see the exports of CommonJS.
 import { peakMegabytes } from '../process/peakMemory.cjs';
 import { expectWithinTimeLimit } from '../soon';
 import { testedProfiles } from '../testedProfiles';

@@ -1,3 +1,4 @@
+// biome-ignore lint/correctness/noUnresolvedImports: Biome does not see the exports of CommonJS.
 import { Terminal } from '@xterm/xterm';
 import { describe, expect, test } from 'vitest';
 import { displayWidth } from '../../src/base/text/columns';
