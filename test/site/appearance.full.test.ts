@@ -69,7 +69,8 @@ describe.skipIf(!firefoxPath)('the page in Firefox', () => {
     await page.waitForSelector('[data-state="prompt"]');
     expect(await accessibilityProblems(page)).toEqual([]);
     await page.click('.site-story-button');
-    await page.waitForFunction(async () => (await kafkaLabTerminalText(0)).includes('Wrote 1 record'));
+    const wrote = language === 'ko-KR' ? '썼습니다' : 'Wrote 1 record';
+    await page.waitForFunction(async (text) => (await kafkaLabTerminalText(0)).includes(text), {}, wrote);
     await page.waitForSelector('.site-steps [data-done="true"]');
     await page.locator('.site-aside button').click();
     await page.waitForSelector('.site-guide-foot');
