@@ -23,6 +23,8 @@ export interface Condition {
   readonly defects: readonly Defect[];
   /** The running brokers without replicas that still have a broken part. */
   readonly idleFaultyBrokers: readonly number[];
+  /** The brokers with a rate for throttled replication, whether or not a topic lists throttled replicas. */
+  readonly brokersWithRate: readonly number[];
   /** The brokers that have replicas. */
   readonly usedBrokers: ReadonlySet<number>;
 }
@@ -76,8 +78,14 @@ export function conditionOf(view: ClusterView): Condition {
     idleFaultyBrokers: idleBrokers.filter(
       (id) => defectsOf(view, new Set([...usedBrokers, id])).length > defects.length,
     ),
+    brokersWithRate: [...usedBrokers].filter((id) => hasThrottleRate(view, id)).sort((one, other) => one - other),
     usedBrokers,
   };
+}
+
+function hasThrottleRate(view: ClusterView, broker: number): boolean {
+  const names = [String(broker), ''].flatMap((owner) => [...view.configs('broker', owner).keys()]);
+  return names.some((name) => name.endsWith('.replication.throttled.rate'));
 }
 
 /** The condition just before the history's record with this offset. */

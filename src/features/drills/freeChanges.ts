@@ -1,26 +1,30 @@
 import { targetReplicas } from '../../sim/model/cluster';
 import { hasProcess } from '../../sim/model/liveness';
+import type { StoredCluster } from '../../sim/model/storedCluster';
 import type { ClusterView } from '../../sim/model/turn';
+import { groupOverviews } from '../overview/groups';
 import type { Application } from './applications';
 import { type Condition, conditionOf } from './condition';
-import { type Reading, strengthOf } from './safeguards';
+import { type Reading, safeMinIsr, strengthOf } from './safeguards';
 
 /** Something that a learner can set, with its value. */
 export interface Control {
   /**
    * A `process` is a node or an application, and its value is "runs" or "down". The `order` of a partition's replicas
-   * selects its preferred leader.
+   * selects its preferred leader. An `offset` is one that an application's group has committed.
    */
-  readonly kind: 'setting' | 'replicas' | 'order' | 'process';
+  readonly kind: 'setting' | 'replicas' | 'order' | 'process' | 'offset';
   readonly value: string;
   /** The brokers of the replicas, or the node of the process. */
   readonly nodes: readonly number[];
 }
 
+/** Controls by a name that stays the same. */
+export type Controls = ReadonlyMap<string, Control>;
+
 /** The cluster and its applications between two moves. */
 export interface Moment {
-  /** By a name that stays the same. */
-  readonly controls: ReadonlyMap<string, Control>;
+  readonly controls: Controls;
   readonly condition: Condition;
 }
 
@@ -44,7 +48,7 @@ export interface Change extends Effect {
 }
 
 /** Why a change costs no points. */
-export type FreeReason = 'stronger' | 'temporary' | 'evacuation';
+export type FreeReason = 'stronger' | 'temporary' | 'evacuation' | 'split';
 
 /** Reads everything that a move can change. */
 export function momentOf(view: ClusterView, applications: readonly Application[]): Moment {
@@ -73,6 +77,22 @@ export function momentOf(view: ClusterView, applications: readonly Application[]
   return { controls, condition: conditionOf(view) };
 }
 
+/** The consumers move their offsets in every round, so these controls are no part of a moment. */
+export function offsetsOf(view: StoredCluster, applications: readonly Application[]): Controls {
+  const controls = new Map<string, Control>();
+  for (const { group, offsets } of groupOverviews(view))
+    for (const { topic, partition, offset } of applications.some(({ name }) => name === group) ? offsets : [])
+      controls.set(`offset ${group} ${topic}-${partition}`, { kind: 'offset', value: String(offset), nodes: [] });
+  return controls;
+}
+
+/** The controls that differ. */
+export function editsBetween(before: Controls, after: Controls): readonly Edit[] {
+  return [...new Set([...before.keys(), ...after.keys()])]
+    .map((name) => ({ name, before: before.get(name), after: after.get(name) }))
+    .filter((edit) => edit.before?.value !== edit.after?.value && !isOrderOfOtherReplicas(edit));
+}
+
 function membersOf(nodes: readonly number[]): string {
   return nodes.toSorted().join();
 }
@@ -84,16 +104,37 @@ function isOrderOfOtherReplicas({ before, after }: Edit): boolean {
 
 /** The difference between two moments. */
 export function effectOf(before: Moment, after: Moment): Effect {
-  const edits = [...new Set([...before.controls.keys(), ...after.controls.keys()])]
-    .map((name) => ({ name, before: before.controls.get(name), after: after.controls.get(name) }))
-    .filter((edit) => edit.before?.value !== edit.after?.value && !isOrderOfOtherReplicas(edit));
+  const edits = editsBetween(before.controls, after.controls);
   const strengthBefore = (reading: Reading) => strengthOf(before.condition.readings.like(reading) ?? reading);
   // New replicas begin out of sync, and a careful operator throttles them.
   const readings = after.condition.readings.all.filter(({ name }) => name !== 'replicas out of sync');
   const strengthens =
-    readings.some((each) => strengthOf(each) > strengthBefore(each)) &&
+    (edits.some(pinsSafeValue) || readings.some((each) => strengthOf(each) > strengthBefore(each))) &&
     readings.every((each) => strengthOf(each) >= strengthBefore(each) || each.name === 'throttle');
   return { edits, strengthens };
+}
+
+/** A value of its own stays safe if the default becomes weaker. */
+function pinsSafeValue({ name, before, after }: Edit): boolean {
+  if (before || !after) return false;
+  if (name.endsWith(' unclean.leader.election.enable')) return after.value.toLowerCase() === 'false';
+  return name.endsWith(' min.insync.replicas') && Number(after.value) >= safeMinIsr;
+}
+
+/**
+ * The changes that go on with a change of the solution which an earlier one has begun. A learner may delete two
+ * settings with two commands. A further restart is no such part.
+ */
+export function splitChangesOf<T extends Effect>(changes: readonly T[], solution: readonly Effect[]): readonly T[] {
+  const begun = new Set<Effect>();
+  return changes.filter(({ edits }) => {
+    if (edits.length === 0 || edits.some(({ before, after }) => (before ?? after)!.kind === 'process')) return false;
+    const whole = solution.find((each) => edits.every(({ name }) => each.edits.some((edit) => edit.name === name)));
+    if (!whole) return false;
+    const isBegun = begun.has(whole);
+    begun.add(whole);
+    return isBegun;
+  });
 }
 
 /**

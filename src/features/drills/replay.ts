@@ -5,8 +5,18 @@ import { join } from '../../host/paths';
 import type { EventGroup } from '../../sim/model/event';
 import { clusterFileIn } from '../../storage/locations/clusterPaths';
 import { evaluateCheck, parseCheck } from '../labs/checks/check';
+import type { Application } from './applications';
 import { type Condition, conditionBefore, conditionOf } from './condition';
-import { type Effect, effectOf, type FreeReason, freeReasonsOf, momentOf } from './freeChanges';
+import {
+  type Effect,
+  editsBetween,
+  effectOf,
+  type FreeReason,
+  freeReasonsOf,
+  momentOf,
+  offsetsOf,
+  splitChangesOf,
+} from './freeChanges';
 import { lostRecordCount, removalsSince } from './loss';
 import { isHarmless, kindOf, type Move, movesOf } from './moves';
 import { type DrillHost, Play } from './play';
@@ -29,7 +39,7 @@ export interface Step extends Effect {
   /** Set if the change goes beyond the solution, and costs no points for this reason. */
   readonly freeReason?: FreeReason;
   readonly lostRecords: number;
-  /** The applications that worked before a change, and not after it. */
+  /** The applications that worked before a change, and fail after it. One that the learner stops does not fail. */
   readonly broken: readonly string[];
   /** The applications that work again after the move. */
   readonly restored: readonly string[];
@@ -60,6 +70,7 @@ export interface Outcome {
   /** What is worse than in the healthy cluster. These are the problems, once the alerts have ended. */
   readonly weaknesses: readonly Weakness[];
   readonly ending: Ending;
+  readonly applications: readonly Application[];
   readonly lostRecords: number;
   readonly downtimeMs: number;
 }
@@ -145,7 +156,8 @@ export class Stage {
       const step = await takeStep(play, move, state.lastRoundMs - this.start.play.state.lastRoundMs, translate);
       const before = moment;
       if (step.changes > 0) moment = readMoment();
-      steps.push({ ...step, ...effectOf(before, moment), isSensible: this.isSensible(move) });
+      const { edits, strengthens } = effectOf(before, moment);
+      steps.push({ ...step, edits: [...step.edits, ...edits], strengthens, isSensible: this.isSensible(move) });
     }
     play.pass(recoveryMs, 2);
     return {
@@ -154,6 +166,7 @@ export class Stage {
       problems: this.problemsOf(play),
       weaknesses: [],
       ending: play.read((view) => ({ ...conditionOf(view), removals: removalsSince(view, alertOffset) })),
+      applications: state.applications,
       lostRecords: play.read((view) => lostRecordCount(view, state.applications)),
       downtimeMs: state.downtimeMs,
     };
@@ -206,7 +219,9 @@ function freeCandidates({ steps, ending }: Outcome): ReadonlyMap<Step, FreeReaso
  */
 function withFreeSteps(outcome: Outcome, best: Outcome): readonly Step[] {
   if (countedSum(outcome.steps) <= countedSum(best.steps)) return outcome.steps;
-  const candidates = new Map(freeCandidates(outcome));
+  const harmless = outcome.steps.filter((step) => countedChanges(step) > 0 && !isHarmful(step));
+  const splitSteps = new Set(splitChangesOf(harmless, best.steps));
+  const candidates = new Map([...freeCandidates(outcome)].filter(([step]) => !splitSteps.has(step)));
   const ofSolution = new Set(best.steps.flatMap(({ edits }) => edits.map(({ name }) => name)));
   const isLikeSolution = ({ edits }: Step) => Number(edits.some(({ name }) => ofSolution.has(name)));
   let remaining = countedSum([...freeCandidates(best).keys()]);
@@ -215,6 +230,7 @@ function withFreeSteps(outcome: Outcome, best: Outcome): readonly Step[] {
     remaining -= step.changes;
     candidates.delete(step);
   }
+  for (const step of splitSteps) candidates.set(step, 'split');
   return outcome.steps.map((step) => (candidates.has(step) ? { ...step, freeReason: candidates.get(step)! } : step));
 }
 
@@ -230,33 +246,41 @@ export function failedChecks(play: Play, checks: readonly string[]): readonly Ph
   );
 }
 
+/** Plays one move. The `edits` of the result are only those of offsets. */
 async function takeStep(
   play: Play,
   move: Move,
   atMs: number,
   translate: Translator,
-): Promise<Omit<Step, 'isSensible' | keyof Effect>> {
+): Promise<Omit<Step, 'isSensible' | 'strengthens'>> {
   const { applications } = play.state;
-  const working = () => applications.filter(({ state }) => state === 'working').map(({ name }) => name);
+  const namesOf = (wanted: Application['state']) =>
+    applications.filter(({ state }) => state === wanted).map(({ name }) => name);
   const lostCount = () => play.read((view) => lostRecordCount(view, applications));
   const kind = kindOf(move.words);
   const mayChange = kind === 'run' || kind === 'request';
-  const before = { offset: play.read((view) => view.past.nextOffset()), working: working() };
+  const before = { offset: play.read((view) => view.past.nextOffset()), working: namesOf('working') };
   // Counting reads every record, which is most of the work of a long replay.
   const lostBefore = mayChange && !isHarmless(move) ? lostCount() : undefined;
+  const mayCommit = lostBefore !== undefined && move.words[0]!.includes('consumer');
+  const offsets = () => (mayCommit ? play.read((view) => offsetsOf(view, applications)) : new Map());
+  const offsetsBefore = offsets();
   let hasFailed = false;
   if (kind === 'run') hasFailed = move.wasRefused === true || (await play.runRecorded(move)).exitCode !== 0;
   if (kind === 'request') hasFailed = isRefused(() => play.request(move.words));
-  const changes = mayChange ? changeCount(move, eventsSince(play, before.offset, english), hasFailed) : 0;
+  const edits = editsBetween(offsetsBefore, offsets());
+  const counted = mayChange ? changeCount(move, eventsSince(play, before.offset, english), hasFailed) : 0;
+  const changes = Math.max(counted, Math.min(edits.length, 1));
   if (kind !== 'request' || !hasFailed) play.payFor(move);
   return {
     move,
     atMs,
     events: eventsSince(play, before.offset, translate),
     changes,
+    edits,
     lostRecords: changes > 0 && lostBefore !== undefined ? Math.max(0, lostCount() - lostBefore) : 0,
-    broken: changes > 0 ? before.working.filter((name) => !working().includes(name)) : [],
-    restored: working().filter((name) => !before.working.includes(name)),
+    broken: changes > 0 ? before.working.filter((name) => namesOf('failing').includes(name)) : [],
+    restored: namesOf('working').filter((name) => !before.working.includes(name)),
     hasFailed,
   };
 }

@@ -14,6 +14,9 @@ export interface Safeguard {
   readonly risk: Sentence;
 }
 
+/** With this `min.insync.replicas`, an acknowledged record survives the loss of one disk. */
+export const safeMinIsr = 2;
+
 const failureTimeout = (enough: number): Safeguard => ({
   isLowerStronger: true,
   enough,

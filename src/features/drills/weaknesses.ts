@@ -8,6 +8,7 @@ import {
   riskOf,
   type Safeguard,
   safeguards,
+  safeMinIsr,
   strengthOf,
   strongestOf,
   weakestOf,
@@ -142,9 +143,6 @@ function unmetReading(found: Reading, { healthy, atAlert, solved, affectedTopics
   return strengthOf(found) < strengthOf(expected) ? expected : undefined;
 }
 
-/** With this `min.insync.replicas`, an acknowledged record survives the loss of one disk. */
-const safeMinIsr = 2;
-
 /** A higher `min.insync.replicas` that needs every replica is no better than one that leaves a replica to spare. */
 function withSpare(reading: Reading, readings: Readings): Reading {
   if (reading.name !== 'min.insync.replicas' || reading.topic === undefined) return reading;
@@ -170,18 +168,12 @@ function topicsWithoutSpare({ readings, topicIds }: Ending, { atAlert, solved }:
 }
 
 /** The weakest partition counts. Both numbers are 0 for a topic that does not exist. */
-function replicationOf(readings: Readings, topic: string): { readonly replicas: number; readonly minIsr: number } {
+export function replicationOf(
+  readings: Readings,
+  topic: string,
+): { readonly replicas: number; readonly minIsr: number } {
   return {
     replicas: readings.like({ name: 'replicas', topic })?.value ?? 0,
     minIsr: readings.like({ name: 'min.insync.replicas', topic })?.value ?? 0,
   };
-}
-
-/** What the failure of one broker does to a topic whose replicas are all in sync. */
-export function nextFailureOf({ readings }: Condition, topic: string): Message {
-  const { replicas, minIsr } = replicationOf(readings, topic);
-  if (replicas === 1) return ['{0}: if a broker fails, its partitions go offline, and no other copy exists.', topic];
-  if (minIsr >= replicas) return ['{0}: if a broker fails, its partitions refuse writes with acks=all.', topic];
-  if (replicas === 2) return ['{0}: if a broker fails, writes go on, but a new record may have only one copy.', topic];
-  return ['{0}: if a broker fails, writes go on, and {1} replicas stay in sync.', topic, replicas - 1];
 }

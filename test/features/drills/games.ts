@@ -30,8 +30,12 @@ const retire = [stop, 'kafka-lab broker remove {a}'];
 const replaceStopped = [stop, ...evacuate, 'kafka-lab broker remove {a}'];
 const thirdReplica = (topic = '{topic}') => move([topic], '{a},{b},{c}');
 const uncleanOff = set('unclean.leader.election.enable=false');
-const resetGroup = (to: string) =>
-  `${admin('consumer-groups')} --group {group} --topic {topic} --reset-offsets --to-${to} --execute`;
+const resetGroup = (to: string, topic = '{topic}') =>
+  `${admin('consumer-groups')} --group {group} --topic ${topic} --reset-offsets --to-${to} --execute`;
+const stopConsumer = 'kafka-lab drill app stop {group}';
+const startConsumer = 'kafka-lab drill app start {group}';
+const sides = ['leader', 'follower'];
+const onEachBroker = (change: string) => ['{a}', '{b}', '{c}'].map((id) => alter(`--broker ${id}`, change));
 const deleteRecords = [
   `echo '{"version":1,"partitions":[{"topic":"{topic}","partition":0,"offset":-1}]}' > old.json`,
   `${admin('delete-records')} --offset-json-file old.json`,
@@ -76,6 +80,17 @@ export const games: Readonly<Record<string, readonly Game[]>> = {
       [uncleanOff, ...thirdReplica(), set('min.insync.replicas=2')],
       100,
     ],
+    [
+      'pins the safe value everywhere',
+      [
+        uncleanOff,
+        set('unclean.leader.election.enable=false', '{other.topic}'),
+        setDefault('unclean.leader.election.enable=false'),
+      ],
+      100,
+    ],
+    ['restarts an application without a reason', [uncleanOff, stopConsumer, startConsumer], 94],
+    ['pauses an application that works', [stopConsumer, uncleanOff, startConsumer], 100],
     ['hardens the topic, and makes a needless change', [uncleanOff, ...thirdReplica(), set('segment.ms=86400000')], 97],
     [
       'moves the setting to the default of all brokers',
@@ -84,6 +99,13 @@ export const games: Readonly<Record<string, readonly Game[]>> = {
     ],
   ],
   '9 2 1 3.9-kraft': [['takes the replicas from a leader that is cut off', move(own, '{b},{c}'), 'the link between']],
+  '15 7 1': [
+    [
+      'resets one partition at a time',
+      [set('retention.ms=604800000'), ...[0, 1, 2].map((n) => resetGroup('earliest', `{topic}:${n}`))],
+      100,
+    ],
+  ],
   '3 31 1': [
     [
       'leaves a short retention',
@@ -256,6 +278,15 @@ export const moreGames: Readonly<Record<string, readonly Game[]>> = {
     ],
   ],
   '11 3 1': [
+    [
+      'raises the rates, and then deletes each setting by itself',
+      [
+        ...onEachBroker(`--add-config ${sides.map((side) => `${side}.replication.throttled.rate=50000000`)}`),
+        ...sides.map((side) => unset(`${side}.replication.throttled.replicas`)),
+        ...sides.flatMap((side) => onEachBroker(`--delete-config ${side}.replication.throttled.rate`)),
+      ],
+      100,
+    ],
     ['removes the slow replica', move(own, '{b},{c}', { partitionCount: 2 }), 'too few replicas'],
     [
       'deletes the backlog',
@@ -282,12 +313,7 @@ export const moreGames: Readonly<Record<string, readonly Game[]>> = {
   '15 3 1': [
     [
       'stops the consumer for the reset',
-      [
-        'kafka-lab drill app stop {group}',
-        set('retention.ms=259200000'),
-        resetGroup('earliest'),
-        'kafka-lab drill app start {group}',
-      ],
+      [stopConsumer, set('retention.ms=259200000'), resetGroup('earliest'), startConsumer],
       100,
     ],
     [

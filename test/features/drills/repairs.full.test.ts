@@ -73,6 +73,45 @@ test('the debriefing names an emptied broker that still has its fault', () => {
   ]);
 });
 
+const servers = '--bootstrap-server localhost:9092,localhost:9093,localhost:9094';
+const finish = (run) => JSON.parse(run('kafka-lab drill finish --give-up --format json')).data;
+
+test('the debriefing names a throttle rate that is left', () => {
+  const { run } = newSandbox();
+  const lists = 'leader.replication.throttled.replicas,follower.replication.throttled.replicas';
+  run('kafka-lab drill start 11 --seed 5');
+  run(`kafka-configs ${servers} --alter --topic payments --delete-config ${lists}`);
+  expect(finish(run).nextFailure.at(-1)).toMatch(/^These brokers still have a throttle rate: 1, 2, 3\./);
+});
+
+test('the debriefing names an application with one bootstrap server', () => {
+  const { run } = newSandbox();
+  run('kafka-lab drill start 9 --seed 5');
+  run('kafka-lab drill repair link 2 controllers');
+  expect(finish(run).nextFailure.slice(2)).toEqual([
+    'But cashier has only one bootstrap server, so it cannot connect if that broker fails.',
+  ]);
+});
+
+test("a console consumer that takes the records of an application's group does harm", () => {
+  const { run } = newSandbox();
+  run('kafka-lab drill start 15 --seed 5');
+  run(`kafka-console-consumer ${servers} --topic payments --group onlooker --from-beginning --timeout-ms 10000`);
+  run(`kafka-console-consumer ${servers} --topic payments --group billing --from-beginning --timeout-ms 10000`);
+  const { score, steps } = finish(run);
+  expect(steps.map(({ changes }) => changes)).toEqual([0, 1]);
+  expect(score.harmfulSteps).toBe(1);
+});
+
+test.each([
+  [1, 'No log has a connection error, so'],
+  [2, 'The connection errors in the logs are from the earlier crash'],
+])('drill 1 at level %i says what the logs have', (level, sentence) => {
+  const { run } = newSandbox();
+  run(`kafka-lab drill start 1 --seed 5 --level ${level}`);
+  expect(run('kafka-lab drill finish --give-up').replaceAll(/\s+/g, ' ')).toContain(sentence);
+});
+
 test('lab lint warns of a shortcut that passes', () => {
   const { folder, run } = newSandbox();
   const original = readFileSync(catalog.findById('min-isr-too-high')!.path, 'utf8');

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { english } from '../../../src/base/text/phrase';
 import { freeReasonsOf } from '../../../src/features/drills/freeChanges';
+import { nextFailureOf } from '../../../src/features/drills/nextFailures';
 import { Readings, riskOf } from '../../../src/features/drills/safeguards';
-import { nextFailureOf, weaknessesOf } from '../../../src/features/drills/weaknesses';
+import { weaknessesOf } from '../../../src/features/drills/weaknesses';
 
 const minIsr = 'min.insync.replicas';
 const unclean = 'unclean.leader.election.enable';

@@ -167,6 +167,8 @@ export const drillSentences = {
   'It makes the cluster stronger, so it is not counted.':
     '클러스터를 더 안전하게 만드는 조치이므로 변경 횟수에 넣지 않습니다.',
   'Part of a temporary measure, which is not counted.': '원래대로 되돌린 임시 조치이므로 변경 횟수에 넣지 않습니다.',
+  'The solution does this and an earlier change in one command, so it is not counted.':
+    '모범 답안에서는 앞선 변경과 함께 명령 하나로 처리하는 작업이므로 변경 횟수에 넣지 않습니다.',
   'Part of adding or replacing a broker, which is not counted.':
     '브로커를 추가하거나 교체하는 과정이므로 변경 횟수에 넣지 않습니다.',
   'Meanwhile:': '그사이에 일어난 일:',
@@ -260,6 +262,10 @@ export const drillSentences = {
     '{0}: 브로커 한 대가 죽어도 쓰기는 계속되지만, 새 레코드의 사본이 하나뿐일 수 있습니다.',
   '{0}: if a broker fails, writes go on, and {1} replicas stay in sync.':
     '{0}: 브로커 한 대가 죽어도 쓰기가 계속되고, 레플리카 {1}개가 ISR에 남습니다.',
+  'But {0} has only one bootstrap server, so it cannot connect if that broker fails.':
+    '다만 {0}의 부트스트랩 서버가 하나뿐이어서, 그 브로커가 죽으면 클러스터에 접속하지 못합니다.',
+  'These brokers still have a throttle rate: {0}. It applies again if a topic lists throttled replicas. Delete it.':
+    '브로커 {0}에 스로틀 속도 설정이 남아 있습니다. 토픽에 스로틀 대상 레플리카를 지정하면 다시 적용되므로 삭제하세요.',
 
   // Mistakes in a drill's file.
   'a list of texts in quotes': '따옴표로 감싼 문자열의 목록',

@@ -8,11 +8,12 @@ import { inLanguage } from '../catalog';
 import { causeOfDrill } from '../drill';
 import type { FreeReason } from '../freeChanges';
 import { moveText } from '../moves';
+import { nextFailures } from '../nextFailures';
 import { withTruePassages } from '../passages';
 import { countedChanges, countedSum, type Outcome, type Step } from '../replay';
 import { fill } from '../scenario';
 import { maxPoints, type Result, searchTimeMs } from '../score';
-import { nextFailureOf, type Weakness } from '../weaknesses';
+import type { Weakness } from '../weaknesses';
 import { MarkdownPrinter } from './markdownPrinter';
 import { type DrillOutput, minutesText } from './printer';
 
@@ -156,25 +157,11 @@ function groupedByRisk(weaknesses: readonly Weakness[]): ReadonlyMap<Sentence, r
   return groups;
 }
 
-/** What can happen next to the applications' topics and to a new topic. Empty without a complete repair. */
-export function nextFailures({ score, scenario, outcome: { ending } }: Result): readonly Phrase[] {
-  if (!score.repaired) return [];
-  const { topic, 'other.topic': otherTopic } = scenario.incidents[0].values;
-  return [
-    ...[topic!, otherTopic!].map((each) => nextFailureOf(ending, each)),
-    ...ending.idleFaultyBrokers.map(
-      (id): Phrase => [
-        'Broker {0} still has its fault, and a new topic can get replicas there. Repair or stop it.',
-        id,
-      ],
-    ),
-  ];
-}
-
 const freeNotes: Readonly<Record<FreeReason, Phrase>> = {
   stronger: ['It makes the cluster stronger, so it is not counted.'],
   temporary: ['Part of a temporary measure, which is not counted.'],
   evacuation: ['Part of adding or replacing a broker, which is not counted.'],
+  split: ['The solution does this and an earlier change in one command, so it is not counted.'],
 };
 
 function durationPhrase(ms: number): Phrase {

@@ -6,12 +6,13 @@ import { isBesideGuide } from '../../command/guide';
 import type { FormatOption } from '../../command/output';
 import { DrillCatalog } from '../catalog';
 import { causeOfDrill } from '../drill';
+import { nextFailures } from '../nextFailures';
 import { hostWithProgress } from '../play';
 import { saveFinishedDrill } from '../results';
 import { RunningDrill } from '../runningDrill';
 import { fill } from '../scenario';
 import { type Result, scoreAttempt } from '../score';
-import { nextFailures, printDebriefing } from './debriefing';
+import { printDebriefing } from './debriefing';
 import { MarkdownPrinter } from './markdownPrinter';
 import { DrillPrinter } from './printer';
 
