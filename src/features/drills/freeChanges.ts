@@ -1,45 +1,10 @@
-import { targetReplicas } from '../../sim/model/cluster';
-import { hasProcess } from '../../sim/model/liveness';
-import type { StoredCluster } from '../../sim/model/storedCluster';
-import type { ClusterView } from '../../sim/model/turn';
-import { groupOverviews } from '../overview/groups';
-import type { Application } from './applications';
-import { type Condition, conditionOf } from './condition';
-import { type Reading, safeMinIsr, strengthOf } from './safeguards';
+import type { Condition } from './condition';
+import type { Edit, Effect } from './controls';
+import { countedChanges, countedSum, type FreeReason, isHarmful, type Step } from './step';
 
-/** Something that a learner can set, with its value. */
-export interface Control {
-  /**
-   * A `process` is a node or an application, and its value is "runs" or "down". The `order` of a partition's replicas
-   * selects its preferred leader. An `offset` is one that an application's group has committed.
-   */
-  readonly kind: 'setting' | 'replicas' | 'order' | 'process' | 'offset';
-  readonly value: string;
-  /** The brokers of the replicas, or the node of the process. */
-  readonly nodes: readonly number[];
-}
-
-/** Controls by a name that stays the same. */
-export type Controls = ReadonlyMap<string, Control>;
-
-/** The cluster and its applications between two moves. */
-export interface Moment {
-  readonly controls: Controls;
-  readonly condition: Condition;
-}
-
-/** A control that a move has changed. It is undefined while it does not exist. */
-export interface Edit {
-  readonly name: string;
-  readonly before: Control | undefined;
-  readonly after: Control | undefined;
-}
-
-/** What a move has changed. */
-export interface Effect {
-  readonly edits: readonly Edit[];
-  /** A safeguard became stronger, and none weaker. */
-  readonly strengthens: boolean;
+interface Played {
+  readonly steps: readonly Step[];
+  readonly ending: Condition;
 }
 
 /** A move that has changed something. */
@@ -47,86 +12,43 @@ export interface Change extends Effect {
   readonly isHarmful: boolean;
 }
 
-/** Why a change costs no points. */
-export type FreeReason = 'stronger' | 'temporary' | 'evacuation' | 'split';
-
-/** Reads everything that a move can change. */
-export function momentOf(view: ClusterView, applications: readonly Application[]): Moment {
-  const controls = new Map<string, Control>();
-  const addSettings = (owner: string, settings: Iterable<readonly [string, string]>) => {
-    for (const [name, value] of settings) controls.set(`${owner} ${name}`, { kind: 'setting', value, nodes: [] });
-  };
-  const addProcess = (name: string, runs: boolean, nodes: readonly number[]) =>
-    controls.set(name, { kind: 'process', value: runs ? 'runs' : 'down', nodes });
-  for (const type of ['topic', 'broker'] as const)
-    for (const name of view.configuredResources(type)) addSettings(`${type} ${name}`, view.configs(type, name));
-  for (const { entity, values } of view.clientQuotas())
-    addSettings(JSON.stringify(entity), [['', JSON.stringify(values)]]);
-  for (const node of view.nodes()) {
-    addProcess(`node ${node.id}`, hasProcess(node), [node.id]);
-    const value = JSON.stringify(Object.entries(node.properties).sort());
-    controls.set(`properties ${node.id}`, { kind: 'setting', value, nodes: [node.id] });
+/**
+ * Marks the steps that cost nothing. The solution's own changes of that kind are counted, so as many of the learner's
+ * are counted too. Otherwise each of them would pay for a needless change.
+ */
+export function withFreeSteps(outcome: Played, best: Played): readonly Step[] {
+  if (countedSum(outcome.steps) <= countedSum(best.steps)) return outcome.steps;
+  const harmless = outcome.steps.filter((step) => countedChanges(step) > 0 && !isHarmful(step));
+  const splitSteps = new Set(splitChangesOf(harmless, best.steps));
+  const candidates = new Map([...freeCandidates(outcome)].filter(([step]) => !splitSteps.has(step)));
+  const ofSolution = new Set(best.steps.flatMap(({ edits }) => edits.map(({ name }) => name)));
+  const isLikeSolution = ({ edits }: Step) => Number(edits.some(({ name }) => ofSolution.has(name)));
+  let remaining = countedSum([...freeCandidates(best).keys()]);
+  for (const step of [...candidates.keys()].sort((one, other) => isLikeSolution(other) - isLikeSolution(one))) {
+    if (step.changes > remaining) continue;
+    remaining -= step.changes;
+    candidates.delete(step);
   }
-  for (const partition of view.topics().flatMap((topic) => (topic.deleting ? [] : view.partitions(topic)))) {
-    const nodes = targetReplicas(partition);
-    const place = `${partition.topicId} ${partition.partition}`;
-    controls.set(`replicas ${place}`, { kind: 'replicas', value: membersOf(nodes), nodes });
-    controls.set(`order ${place}`, { kind: 'order', value: nodes.join(), nodes });
-  }
-  for (const { name, state } of applications) addProcess(`application ${name}`, state !== 'stopped', []);
-  return { controls, condition: conditionOf(view) };
+  for (const step of splitSteps) candidates.set(step, 'split');
+  return outcome.steps.map((step) => (candidates.has(step) ? { ...step, freeReason: candidates.get(step)! } : step));
 }
 
-/** The consumers move their offsets in every round, so these controls are no part of a moment. */
-export function offsetsOf(view: StoredCluster, applications: readonly Application[]): Controls {
-  const controls = new Map<string, Control>();
-  for (const { group, offsets } of groupOverviews(view))
-    for (const { topic, partition, offset } of applications.some(({ name }) => name === group) ? offsets : [])
-      controls.set(`offset ${group} ${topic}-${partition}`, { kind: 'offset', value: String(offset), nodes: [] });
-  return controls;
-}
-
-/** The controls that differ. */
-export function editsBetween(before: Controls, after: Controls): readonly Edit[] {
-  return [...new Set([...before.keys(), ...after.keys()])]
-    .map((name) => ({ name, before: before.get(name), after: after.get(name) }))
-    .filter((edit) => edit.before?.value !== edit.after?.value && !isOrderOfOtherReplicas(edit));
-}
-
-function membersOf(nodes: readonly number[]): string {
-  return nodes.toSorted().join();
-}
-
-/** A replica that is removed and added again is a temporary measure, also if it returns at another position. */
-function isOrderOfOtherReplicas({ before, after }: Edit): boolean {
-  return (before ?? after)!.kind === 'order' && membersOf(before?.nodes ?? []) !== membersOf(after?.nodes ?? []);
-}
-
-/** The difference between two moments. */
-export function effectOf(before: Moment, after: Moment): Effect {
-  const edits = editsBetween(before.controls, after.controls);
-  const strengthBefore = (reading: Reading) => strengthOf(before.condition.readings.like(reading) ?? reading);
-  // New replicas begin out of sync, and a careful operator throttles them.
-  const readings = after.condition.readings.all.filter(({ name }) => name !== 'replicas out of sync');
-  const strengthens =
-    (edits.some(pinsSafeValue) || readings.some((each) => strengthOf(each) > strengthBefore(each))) &&
-    readings.every((each) => strengthOf(each) >= strengthBefore(each) || each.name === 'throttle');
-  return { edits, strengthens };
-}
-
-/** A value of its own stays safe if the default becomes weaker. */
-function pinsSafeValue({ name, before, after }: Edit): boolean {
-  if (before || !after) return false;
-  if (name.endsWith(' unclean.leader.election.enable')) return after.value.toLowerCase() === 'false';
-  return name.endsWith(' min.insync.replicas') && Number(after.value) >= safeMinIsr;
+/** The counted steps that have a reason to be free. */
+function freeCandidates({ steps, ending }: Played): ReadonlyMap<Step, FreeReason> {
+  const changing = steps.filter(({ changes }) => changes > 0);
+  const changes = changing.map((step) => ({ ...step, isHarmful: isHarmful(step) }));
+  const candidates = new Map<Step, FreeReason>();
+  for (const [index, reason] of freeReasonsOf(changes, ending.usedBrokers).entries())
+    if (reason && countedChanges(changing[index]!) > 0) candidates.set(changing[index]!, reason);
+  return candidates;
 }
 
 /**
  * The changes that go on with a change of the solution which an earlier one has begun. A learner may delete two
  * settings with two commands. A further restart is no such part.
  */
-export function splitChangesOf<T extends Effect>(changes: readonly T[], solution: readonly Effect[]): readonly T[] {
-  const begun = new Set<Effect>();
+function splitChangesOf(changes: readonly Step[], solution: readonly Step[]): readonly Step[] {
+  const begun = new Set<Step>();
   return changes.filter(({ edits }) => {
     if (edits.length === 0 || edits.some(({ before, after }) => (before ?? after)!.kind === 'process')) return false;
     const whole = solution.find((each) => edits.every(({ name }) => each.edits.some((edit) => edit.name === name)));

@@ -6,9 +6,10 @@ import type { Move } from './moves';
 import { trueConditions } from './passages';
 import { plainPlace } from './places';
 import type { DrillHost } from './play';
-import { countedChanges, isHarmful, type Outcome, Stage, type Step } from './replay';
+import { type Outcome, Stage } from './replay';
 import type { Diagnosis } from './requests';
 import { fill, type Incident, type Scenario, scenarioOf } from './scenario';
+import { countedChanges, isHarmful, type Step } from './step';
 
 /** The parts of a score. Their sum is 100. */
 export const maxPoints = { diagnosis: 30, repair: 20, loss: 20, time: 15, steps: 15 } as const;
