@@ -47,10 +47,10 @@ export function leaveIsrs(turn: Turn, brokerId: number): void {
     writeIsr(partition, isrInLeaderSetOrder(isr, turn.profile.isrOrder));
   }
   const silentSinceMs = Math.max(follower.lastContactMs, follower.processSinceMs);
-  for (const [partition, { atMs }] of electedPartitions(turn, brokerId, silentSinceMs + 1)) {
-    const lag = { reason: 'never-fetched', electedMs: atMs } as const;
-    if (!dueLeaders.has(partition.leader) || outOfSyncFromMs(lag, allowedLagMs(turn, partition.leader)) > turn.nowMs)
-      continue;
+  const isOverdue = ({ leader, atMs: electedMs }: Election): boolean =>
+    dueLeaders.has(leader) &&
+    outOfSyncFromMs({ reason: 'never-fetched', electedMs }, allowedLagMs(turn, leader)) <= turn.nowMs;
+  for (const [partition] of electedPartitions(turn, brokerId, silentSinceMs + 1, isOverdue)) {
     const isr = partition.isr.filter((id) => id !== brokerId);
     writeIsr(partition, isrInLeaderSetOrder(isr, turn.profile.isrOrder));
   }
@@ -138,8 +138,12 @@ function* lagsByPartition(
   const cuts = view.cuts();
   if (cuts.length === 0) return;
   const firstCutMs = Math.min(...cuts.map(({ sinceMs }) => sinceMs));
-  for (const [partition, election] of electedPartitions(view, id, firstCutMs, only))
-    if (hasNeverFetched(view, partition, id, election))
+  const blocks = new Map(view.nodes().map((leader) => [leader.id, possibleBlockMs(view, id, leader.id)]));
+  const isWanted = (election: Election): boolean =>
+    (!only || (election.topicId === only.topicId && election.partitionId === only.partition)) &&
+    followsBlock(view, id, election, blocks.get(election.leader));
+  for (const [partition, election] of electedPartitions(view, id, firstCutMs, isWanted))
+    if (blockedSinceMs(view, partition, id) !== undefined)
       yield [partition, [{ reason: 'never-fetched', electedMs: election.atMs }]];
 }
 
@@ -147,26 +151,29 @@ function isInSyncFollower({ leader, isr }: Partition, id: number): boolean {
   return leader !== id && isr.includes(id);
 }
 
-/** The partitions that got their leader at or after `sinceMs`, and have this follower in their ISR. */
+/**
+ * The partitions that got their leader at or after `sinceMs`, and have had this follower in their ISR since then.
+ * @param isWanted selects the elections before their partitions are read, because a failover can have very many
+ */
 function electedPartitions(
   view: ClusterView,
   id: number,
   sinceMs: number,
-  only?: Partition,
+  isWanted: (election: Election) => boolean,
 ): readonly (readonly [Partition, Election])[] {
   return [...view.electionsSince(sinceMs)].flatMap((election) => {
-    if (only && (election.topicId !== only.topicId || election.partitionId !== only.partition)) return [];
+    if (election.isr?.includes(id) === false || !isWanted(election)) return [];
     const partition = view.partitionById(election.topicId, election.partitionId);
     return partition && isInSyncFollower(partition, id) ? [[partition, election] as const] : [];
   });
 }
 
 /** Whether the follower's fetches were already blocked when the partition got its leader. */
-function hasNeverFetched(view: ClusterView, partition: Partition, id: number, { atMs, followsCut }: Election): boolean {
-  const blockedMs = blockedSinceMs(view, partition, id);
+function followsBlock(view: ClusterView, id: number, election: Election, blockedMs: number | undefined): boolean {
+  const { atMs, followsCut, leader } = election;
   if (blockedMs !== atMs) return blockedMs !== undefined && blockedMs < atMs;
   // A wrong address takes effect with the election itself, because the follower then opens a new connection.
-  return followsCut || stalledSinceMs(view, id, partition.leader) === atMs;
+  return followsCut || stalledSinceMs(view, id, leader) === atMs;
 }
 
 /** The time (ms) since which a cut link, a wrong advertised address or a missed election stops a follower's fetches. */
@@ -174,6 +181,11 @@ function blockedSinceMs(view: ClusterView, partition: Partition, id: number): nu
   // A follower that has missed an election does not fetch from the new leader.
   const staleSinceMs = knowsEpoch(view, partition, id) ? undefined : view.node(id)?.metadataCutSinceMs;
   return unlinkedSinceMs(view, id, partition.leader) ?? stalledSinceMs(view, id, partition.leader) ?? staleSinceMs;
+}
+
+/** What `blockedSinceMs` gives for each partition of this leader in which the follower is blocked. */
+function possibleBlockMs(view: ClusterView, id: number, leader: number): number | undefined {
+  return unlinkedSinceMs(view, id, leader) ?? stalledSinceMs(view, id, leader) ?? view.node(id)?.metadataCutSinceMs;
 }
 
 /** Each reason for which a running follower lacks a record. */

@@ -2,6 +2,9 @@
 export interface Election {
   readonly topicId: string;
   readonly partitionId: number;
+  readonly leader: number;
+  /** Undefined if the election has not changed the ISR. */
+  readonly isr: readonly number[] | undefined;
   /** Cluster time, ms. */
   readonly atMs: number;
   /** A link was cut in the same millisecond, before the election. With a manual clock, only this shows the order. */

@@ -39,8 +39,8 @@ export class RecentElections {
       if (record.type === 'FaultRecord') {
         if (record.kind === 'cut' && record.sinceMs !== null) scan.lastCutMs = atMs;
       } else if (record.leader !== undefined) {
-        const { topicId, partitionId } = record;
-        const election = { topicId, partitionId, atMs, followsCut: scan.lastCutMs === atMs };
+        const { topicId, partitionId, leader, isr } = record;
+        const election = { topicId, partitionId, leader, isr, atMs, followsCut: scan.lastCutMs === atMs };
         scan.elections.set(`${topicId} ${partitionId}`, election);
       }
     }
