@@ -37,7 +37,9 @@ export default function setup(): () => void {
 function removeStaleFolders(parentFolder: string): void {
   for (const name of readdirSync(parentFolder)) {
     const id = name.startsWith(folderPrefix) ? Number(name.slice(folderPrefix.length)) : Number.NaN;
-    if (!Number.isInteger(id) || statSync(join(parentFolder, name)).uid !== process.getuid?.()) continue;
+    // Another run may delete the same folder.
+    const status = Number.isInteger(id) ? statSync(join(parentFolder, name), { throwIfNoEntry: false }) : undefined;
+    if (!status || status.uid !== process.getuid?.()) continue;
     try {
       // Signal 0 does nothing, but the call throws if the process does not exist.
       process.kill(id, 0);
