@@ -138,7 +138,8 @@ function* lagsByPartition(
   const cuts = view.cuts();
   if (cuts.length === 0) return;
   const firstCutMs = Math.min(...cuts.map(({ sinceMs }) => sinceMs));
-  const blocks = new Map(view.nodes().map((leader) => [leader.id, possibleBlockMs(view, id, leader.id)]));
+  // Only the partition shows whether the follower has missed its election, so the selection assumes that it has.
+  const blocks = new Map(view.nodes().map((leader) => [leader.id, blockedFromLeaderMs(view, id, leader.id, true)]));
   const isWanted = (election: Election): boolean =>
     (!only || (election.topicId === only.topicId && election.partitionId === only.partition)) &&
     followsBlock(view, id, election, blocks.get(election.leader));
@@ -178,14 +179,18 @@ function followsBlock(view: ClusterView, id: number, election: Election, blocked
 
 /** The time (ms) since which a cut link, a wrong advertised address or a missed election stops a follower's fetches. */
 function blockedSinceMs(view: ClusterView, partition: Partition, id: number): number | undefined {
-  // A follower that has missed an election does not fetch from the new leader.
-  const staleSinceMs = knowsEpoch(view, partition, id) ? undefined : view.node(id)?.metadataCutSinceMs;
-  return unlinkedSinceMs(view, id, partition.leader) ?? stalledSinceMs(view, id, partition.leader) ?? staleSinceMs;
+  return blockedFromLeaderMs(view, id, partition.leader, !knowsEpoch(view, partition, id));
 }
 
-/** What `blockedSinceMs` gives for each partition of this leader in which the follower is blocked. */
-function possibleBlockMs(view: ClusterView, id: number, leader: number): number | undefined {
-  return unlinkedSinceMs(view, id, leader) ?? stalledSinceMs(view, id, leader) ?? view.node(id)?.metadataCutSinceMs;
+/** Like `blockedSinceMs`, without reading a partition. A follower that has missed an election does not fetch. */
+function blockedFromLeaderMs(
+  view: ClusterView,
+  id: number,
+  leader: number,
+  hasMissedElection: boolean,
+): number | undefined {
+  const staleSinceMs = hasMissedElection ? view.node(id)?.metadataCutSinceMs : undefined;
+  return unlinkedSinceMs(view, id, leader) ?? stalledSinceMs(view, id, leader) ?? staleSinceMs;
 }
 
 /** Each reason for which a running follower lacks a record. */
