@@ -1,4 +1,4 @@
-import { throttleRate } from '../../sim/log/replicationThrottle';
+import { configuredRate, throttleRate } from '../../sim/log/replicationThrottle';
 import { type ClusterNode, type Partition, type Topic, targetReplicas } from '../../sim/model/cluster';
 import { brokerConfig } from '../../sim/model/effectiveConfig';
 import { type Fault, parseFault } from '../../sim/model/faults';
@@ -84,8 +84,7 @@ export function conditionOf(view: ClusterView): Condition {
 }
 
 function hasThrottleRate(view: ClusterView, broker: number): boolean {
-  const names = [String(broker), ''].flatMap((owner) => [...view.configs('broker', owner).keys()]);
-  return names.some((name) => name.endsWith('.replication.throttled.rate'));
+  return (configuredRate(view, broker, 'leader') ?? configuredRate(view, broker, 'follower')) !== undefined;
 }
 
 /** The condition just before the history's record with this offset. */

@@ -89,12 +89,17 @@ export function throttleRate(
   broker: number,
   side: 'leader' | 'follower',
 ): number | undefined {
-  const rate =
-    view.configs('broker', String(broker)).get(`${side}.replication.throttled.rate`) ??
-    view.configs('broker', '').get(`${side}.replication.throttled.rate`); // '' is the default for all brokers.
+  const rate = configuredRate(view, broker, side);
   if (rate === undefined) return undefined;
   const replicas = (view.configs('topic', topic).get(`${side}.replication.throttled.replicas`) ?? '').split(',');
   return replicas.includes('*') || replicas.includes(`${partition}:${broker}`) ? Number(rate) : undefined;
+}
+
+/** A broker's setting for the rate, whether or not a topic lists throttled replicas. */
+export function configuredRate(view: ClusterView, broker: number, side: 'leader' | 'follower'): string | undefined {
+  const name = `${side}.replication.throttled.rate`;
+  // '' is the default for all brokers.
+  return view.configs('broker', String(broker)).get(name) ?? view.configs('broker', '').get(name);
 }
 
 /** The bytes that a broker has to fetch until it has the whole log of the leader. */
