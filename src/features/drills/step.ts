@@ -68,8 +68,8 @@ export async function takeStep(
   if (kind === 'run') hasFailed = move.wasRefused === true || (await play.runRecorded(move)).exitCode !== 0;
   if (kind === 'request') hasFailed = isRefused(() => play.request(move.words));
   const edits = editsBetween(offsetsBefore, offsets());
-  const counted = mayChange ? changeCount(move, eventsSince(play, before.offset, english), hasFailed) : 0;
-  const changes = Math.max(counted, Math.min(edits.length, 1));
+  const result = { hasFailed, hasMovedOffsets: edits.length > 0 };
+  const changes = mayChange ? changeCount(move, eventsSince(play, before.offset, english), result) : 0;
   if (kind !== 'request' || !hasFailed) play.payFor(move);
   return {
     move,
@@ -94,7 +94,11 @@ function isRefused(action: () => unknown): boolean {
   }
 }
 
-function changeCount({ words }: Move, events: readonly EventGroup[], hasFailed: boolean): number {
+function changeCount(
+  { words }: Move,
+  events: readonly EventGroup[],
+  { hasFailed, hasMovedOffsets }: Readonly<Record<'hasFailed' | 'hasMovedOffsets', boolean>>,
+): number {
   if (kindOf(words) === 'request') return words[2] === 'diagnose' || hasFailed ? 0 : 1;
   const own = events
     .map(({ first }) => first)
@@ -107,7 +111,7 @@ function changeCount({ words }: Move, events: readonly EventGroup[], hasFailed: 
     'abort',
     ...(words[0] === 'kafka-consumer-groups' ? ['--delete'] : []),
   ];
-  const isSilentChange = !hasFailed && words.some((word) => silentWords.includes(word));
+  const isSilentChange = hasMovedOffsets || (!hasFailed && words.some((word) => silentWords.includes(word)));
   return Math.max(nodes.size, own.length > 0 || isSilentChange ? 1 : 0);
 }
 
