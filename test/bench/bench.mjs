@@ -237,7 +237,8 @@ async function idleProcessorPercent(command, home) {
 /** Creates a cluster with `count` topics of one partition, in one request to kafka-lab serve. */
 async function clusterOfTopics(count) {
   const home = createCluster('topics', 0);
-  const offset = 20_000;
+  // The controllers' ports must stay below 32768. Systems give higher ports to outgoing connections.
+  const offset = 12_000;
   const env = { ...process.env, KAFKA_LAB_HOME: home };
   const server = spawn(process.execPath, [join(work, 'kafka-lab'), 'serve', '--port-offset', String(offset)], { env });
   await once(server.stdout, 'data');

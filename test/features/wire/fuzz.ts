@@ -9,7 +9,7 @@ import { MessageWriter } from '../../../src/base/protocol/messageBytes';
 import { messages } from '../../../src/features/wire/messages';
 import { ServedCluster } from '../../oracle/servedCluster';
 import { anyOf } from './anyMessage';
-import { RawClient } from './served';
+import { freePortOffset, RawClient } from './served';
 
 /*
  * npm run test:long -- fuzz MINUTES [SEED]: sends random data to kafka-lab serve: random bytes, every request in every
@@ -20,8 +20,7 @@ import { RawClient } from './served';
 const minutes = Number(process.argv[2] ?? 5);
 const firstSeed = Number(process.argv[3] ?? Date.now() % 2 ** 31);
 const parallelConnections = 16;
-/** Offset of the ports, so that a real cluster can run at the same time. */
-const portOffset = 20_000;
+const portOffset = freePortOffset();
 const firstPort = 9092 + portOffset;
 /** How long an answer may take on a busy machine, ms. */
 const answerTimeoutMs = 20_000;
