@@ -25,11 +25,7 @@ export function addServeCommand(program: Command, context: CliContext): void {
     .option('--metrics <port>', 'also offer the metrics of all nodes to Prometheus, at this port', portNumber)
     .addHelpText(
       'after',
-      example(
-        'kafka-lab serve',
-        'kafka-lab serve --port-offset 10000 --log requests',
-        'kafka-lab serve --metrics 9404',
-      ),
+      example('kafka-lab serve', 'kafka-lab serve --port-offset 1000 --log requests', 'kafka-lab serve --metrics 9404'),
     )
     .action((options: ServeOptions) => serveCluster(context, options));
 }

@@ -24,6 +24,8 @@ export interface ServeOptions {
 
 /** How often the command checks whether a port has failed or an advertised address has changed. */
 const pollMs = 200;
+/** The distance to the next offset to suggest. With 10000, the brokers would meet another cluster's controllers. */
+const portOffsetStep = 1000;
 
 /** `kafka-lab serve` */
 export async function serveCluster(context: CliContext, options: ServeOptions): Promise<void> {
@@ -112,7 +114,7 @@ function* addressWarnings(view: ClusterView, givenHost: string | undefined): Ite
 }
 
 /** Returns callbacks that print the server's events. A port that cannot be opened is added to `failures`. */
-function eventPrinter(context: CliContext, { log }: ServeOptions, failures: Message[]): ServerEvents {
+function eventPrinter(context: CliContext, { log, portOffset }: ServeOptions, failures: Message[]): ServerEvents {
   const translate = userTranslator(context);
   const time = () => new Date(context.wallClock()).toISOString().slice('yyyy-mm-ddT'.length, -'Z'.length);
   const printLine = (line: Message) => {
@@ -122,7 +124,7 @@ function eventPrinter(context: CliContext, { log }: ServeOptions, failures: Mess
   return {
     portOpened: (nodeId, port) => printLine(['node {0} listens on port {1}', nodeId, port]),
     portClosed: (nodeId, port) => printLine(['node {0} is down: port {1} is closed', nodeId, port]),
-    portFailed: (nodeId, port, reason) => failures.push(portFailure(nodeId, port, reason)),
+    portFailed: (nodeId, port, reason) => failures.push(portFailure(nodeId, port, reason, portOffset)),
     internalError: (error) => context.err(`kafka-lab: ${translate(phraseOf(error))}`),
     connected: (client, nodeId) => printLine(['{0} connects to node {1}', client, nodeId]),
     closed: (client, nodeId, why) => printLine(['{0} is disconnected from node {1}: {2}', client, nodeId, why]),
@@ -132,13 +134,13 @@ function eventPrinter(context: CliContext, { log }: ServeOptions, failures: Mess
   };
 }
 
-function portFailure(nodeId: number, port: number, reason: Phrase): Message {
+function portFailure(nodeId: number, port: number, reason: Phrase, portOffset: number): Message {
   return reason === 'EADDRINUSE'
     ? [
         'Port {0} of node {1} is taken, probably by another kafka-lab serve or a real broker. Use other ports: {2}',
         port,
         nodeId,
-        'kafka-lab serve --port-offset 10000',
+        `kafka-lab serve --port-offset ${portOffset + portOffsetStep}`,
       ]
     : ["Port {0} of node {1} can't be opened: {2}", port, nodeId, reason];
 }

@@ -1,4 +1,6 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { projectFolder } from '../../process/sandbox';
 import { ServedNamespace, whyNoNamespace } from './namespace';
 
 /** Sends Metadata v0 to both listeners of broker 1, and prints the host names in each answer without resolving them. */
@@ -26,6 +28,28 @@ test.skipIf(whyNoNamespace())("serve returns each listener's addresses, and warn
     expect(served.server.lines.flatMap((line) => /advertises (\S+)\./.exec(line)?.[1] ?? [])).toEqual(
       [1, 2, 3].map((id) => `INTERNAL://kafka-${id}:2909${id}`),
     );
+  } finally {
+    await served.close();
+  }
+});
+
+test.skipIf(whyNoNamespace())('a second serve suggests an offset at which all its ports are free', async () => {
+  const served = await ServedNamespace.start('4.3-kraft');
+  const run = (words) => served.run(process.execPath, [join(projectFolder, 'bin', 'kafka-lab.cjs'), ...words]);
+  const advice = async (words) => {
+    const refused = run(words);
+    expect(await refused.ended).toBe(1);
+    return refused.lines
+      .join('\n')
+      .match(/Use other ports: kafka-lab (.*)/)[1]
+      .split(' ');
+  };
+  try {
+    const words = await advice(['serve']);
+    const { lines } = run(words);
+    const openPorts = () => lines.flatMap((line) => line.match(/(?<=listens on port )\d+/) ?? []);
+    await expect.poll(openPorts, { timeout: 60_000 }).toEqual(['10092', '10093', '10094', '20092', '20093', '20094']);
+    expect(await advice(words)).toEqual(['serve', '--port-offset', '2000']);
   } finally {
     await served.close();
   }
