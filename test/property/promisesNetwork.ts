@@ -86,8 +86,9 @@ export class ClientNetwork {
   /** Moves the clock by `ms` and lets the clients work meanwhile. Stops early when `shouldStop` is true. */
   advance(ms: number, shouldStop: (view: ClusterView) => boolean = () => false): void {
     const endMs = this.nowMs + ms;
-    for (;;) {
+    for (let wantedMs = this.nowMs; ; wantedMs = this.nowMs) {
       this.runUntilAllWait();
+      if (this.nowMs < wantedMs) throw new Error('the clock has stopped before events that never end');
       const leftMs = endMs - this.nowMs;
       if (leftMs <= 0 || this.session.read(shouldStop)) return;
       const wakeMs = Math.min(endMs, ...this.tasks.map((task) => this.wakeMs(task)));

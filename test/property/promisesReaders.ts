@@ -91,6 +91,8 @@ export class Reader {
     const { clients, partition, isolation, position } = this;
     const earliest = yield* listOffset(clients, partition, isolation, 'earliest', this.seen);
     const { promises } = clients;
+    // A new leader may still have the records that the old one has deleted.
+    if (promises.holdsFor(partition) && earliest <= position && promises.mayBeDeleted(partition, position + 1)) return;
     if (promises.holdsFor(partition) && !(position < earliest && promises.mayBeDeleted(partition, earliest)))
       promises.broken.push(
         `partition ${partition}: a consumer at ${position} is out of range, the log starts at ${earliest}`,

@@ -17,6 +17,7 @@ import {
   knownTransaction,
   localCoordinatorPartition,
   mapAnswer,
+  resumeTransaction,
   storeTransaction,
 } from './transactionStates';
 
@@ -49,7 +50,7 @@ export function initProducer(turn: Turn, nodeId: number, input: InitProducerInpu
   const coordinator = localCoordinatorPartition(turn, nodeId, transactionalId);
   if (isFailure(coordinator)) return coordinator;
   const transaction =
-    knownTransaction(turn, coordinator, transactionalId) ?? newTransactionState(turn, coordinator, input);
+    resumeTransaction(turn, coordinator, transactionalId) ?? newTransactionState(turn, coordinator, input);
   if (!transaction) return failure('COORDINATOR_LOAD_IN_PROGRESS');
   if (isInTransition(transaction)) return failure('CONCURRENT_TRANSACTIONS');
   if (expected && !isValidProducerId(transaction, expected)) return failure('PRODUCER_FENCED');
@@ -138,7 +139,7 @@ export function addPartitions(
   version: number,
 ): Answer<'added'> {
   const partition = localCoordinatorPartition(turn, nodeId, transactionalId);
-  const stored = isFailure(partition) ? undefined : knownTransaction(turn, partition, transactionalId);
+  const stored = isFailure(partition) ? undefined : resumeTransaction(turn, partition, transactionalId);
   // Since KIP-890 this comes before the check of the id: the producer may already use the id that is being written.
   if (stored && isInTransition(stored) && turn.profile.features['transaction.version'])
     return failure('CONCURRENT_TRANSACTIONS');
@@ -267,7 +268,7 @@ export function endTransaction(
   if (transactionalId === '') return failure('INVALID_REQUEST');
   const coordinator = localCoordinatorPartition(turn, nodeId, transactionalId);
   if (isFailure(coordinator)) return coordinator;
-  const stored = knownTransaction(turn, coordinator, transactionalId);
+  const stored = resumeTransaction(turn, coordinator, transactionalId);
   if (!stored) return failure('INVALID_PRODUCER_ID_MAPPING');
   const decision = version >= 2 ? decideV2(stored, producer, outcome) : decideBeforeV2(stored, producer, outcome);
   if (decision === 'already-ended') return { producerId: stored.producerId, producerEpoch: stored.producerEpoch };

@@ -62,6 +62,21 @@ export function knownTransaction(
 }
 
 /**
+ * Like `knownTransaction`, for a producer's request. A new coordinator's log can lack the end of a transaction that was
+ * complete. Only a stored state has timers, so this stores the loaded one, and the coordinator ends it again.
+ */
+export function resumeTransaction(
+  turn: Turn,
+  coordinator: Partition,
+  transactionalId: string,
+): TransactionMetadata | undefined {
+  const known = knownTransaction(turn, coordinator, transactionalId);
+  if (known && isInTransition(known) && !isFromCurrentCoordinator(turn.transaction(transactionalId)!, coordinator))
+    storeTransaction(turn, known);
+  return known;
+}
+
+/**
  * Whether the current coordinator has written or loaded this state. For a state with a pending write, it is enough that
  * the broker that wrote it (`place.leader`) is still the leader. The leader epoch may differ, because with ZooKeeper it
  * also changes when a follower dies. Always true for a state without `memory`, which an older kafka-lab wrote.

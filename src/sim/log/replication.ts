@@ -112,9 +112,11 @@ export function isCaughtUp(view: ClusterView, partition: Partition, brokerId: nu
   if (!leader) return true;
   const follower = logs.get(brokerId) ?? emptyLog(brokerId);
   const isFetching = isFetchingFrom(view, partition, brokerId);
-  // A follower that does not fetch cannot confirm its last records. It would leave the ISR again at once, so its delay
-  // counts as if it had joined.
-  const slow = slowFetch(view, isFetching ? partition : { ...partition, isr: [brokerId] }, leader, follower);
+  // A follower must not join if it would leave the ISR again at once. So its delay counts as if it had joined, if it
+  // does not fetch or has not confirmed a record for too long.
+  const asMember = slowFetch(view, { ...partition, isr: [brokerId] }, leader, follower);
+  const isOverdue = asMember && view.nowMs - asMember.caughtUpMs > allowedLagMs(view, partition.leader);
+  const slow = !isFetching || isOverdue ? asMember : slowFetch(view, partition, leader, follower);
   return mayJoinIsr({
     leader,
     follower,
