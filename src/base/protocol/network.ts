@@ -80,6 +80,11 @@ export interface Network {
 export interface ClientClock {
   /** The cluster time, ms since the Unix epoch. */
   readonly nowMs: number;
+  /**
+   * The time for a client's rates and timeouts, ms. If the client has begun with a live clock, this time leaves out the
+   * jumps that other commands cause, because the client could not work in them.
+   */
+  readonly ownMs: number;
   sleep(ms: number): void;
   /** Waits until the cluster changes, for at most `limitMs`. Afterwards a retry may succeed. */
   sleepUntilChange(limitMs: number): void;

@@ -171,7 +171,7 @@ function consumePartition({ environment, application, report }: Round, partition
   const committed = application.committedOffsets?.[partition] ?? 0;
   const repeats = values.filter((value, index) => known.has(value) && offsets[index]! < committed);
   application.repeatedCount = (application.repeatedCount ?? 0) + repeats.length;
-  const isCommitted = consumer.commitSync();
+  const isCommitted = consumer.commitSync() === 'committed';
   const next = Math.max(committed, (offsets.at(-1) ?? -1) + 1);
   if (isCommitted) application.committedOffsets = { ...application.committedOffsets, [partition]: next };
   if (!isCommitted) report('ERROR', `Cannot commit the offset of ${topic}-${partition}`);

@@ -86,6 +86,7 @@ const stretchSchema = object({
   of: optional(wholeNumber(0)),
   from: optional(pipe(string(), check(isLocation))),
   terminal: mark,
+  paced: mark,
   random: optional(digits),
   signal: optional(wholeNumber(1, 255)),
   input: optional(content),

@@ -5,6 +5,7 @@ import { newWorkBudget, type ReplayBudget } from '../../host/process/replayBudge
 import { clusterFileIn } from '../../storage/locations/clusterPaths';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { useReplayControl } from '../../storage/sessions/openSessions';
+import type { Stretch } from '../../storage/sessions/stretches';
 import type { CliContext } from '../command/context';
 import { linkLimits } from './link';
 
@@ -42,13 +43,14 @@ export class ReplayWorld {
   /** The state of a command that sees nothing of the user's folder, environment and terminal. */
   newState(
     own: Partial<Pick<CommandState, 'readFile' | 'sleep'>> = {},
-    from = '',
+    { from = '', paced }: Stretch = {},
     onTransaction: () => void = () => undefined,
   ): CommandState {
     const { folder, identity, budget: workBudget } = this;
     const place = { folder, environment: { KAFKA_LAB_HOME: folder, KAFKA_LAB_FROM: from }, ownsProcess: false };
     const state: CommandState = { ...place, identity, workBudget, sleep: innerCommandState(place).sleep, ...own };
     useReplayControl(state, {
+      isPaced: paced === true,
       beginTransaction: () => {
         onTransaction();
         this.spend(1);

@@ -35,7 +35,7 @@ export class ReplayedCommand {
       readFile: (path: string) => this.readFile(path),
       sleep: async (ms: number) => (ms > 0 ? this.wait() : void world.spend(1)),
     };
-    this.state = world.newState(command, firstStretch.from, () => this.beginTransaction());
+    this.state = world.newState(command, firstStretch, () => this.beginTransaction());
   }
 
   /** Runs the command until it waits or ends. */

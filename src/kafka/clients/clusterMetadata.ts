@@ -149,13 +149,13 @@ export class ClusterMetadata {
   }
 
   /**
-   * A new connection to a coordinator. The client logs a failure only if the address is wrong. `hasNoNode` means that
-   * the address belongs to no node, neither running nor stopped.
+   * A new connection to a coordinator. The client logs a failure if it is a group's member already, or if the
+   * address belongs to no node, neither running nor stopped.
    */
-  connectToCoordinator(node: MetadataResponseBroker): NodeConnection | undefined {
+  connectToCoordinator(node: MetadataResponseBroker, { isMember = false } = {}): NodeConnection | undefined {
     const { network } = this.clientContext.environment;
     const connection = network.connect(node);
-    if (!connection && network.lookUp(node).hasNoNode) this.warnOfAttempts(node);
+    if (!connection && (isMember || network.lookUp(node).hasNoNode)) this.warnOfAttempts(node);
     return connection;
   }
 

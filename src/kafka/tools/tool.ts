@@ -53,6 +53,8 @@ export interface ToolContext {
   readonly isClockManual: boolean;
   /** False in a lab file and in `cluster.run`, where a pause ends the tool. */
   readonly canWaitInRealTime: boolean;
+  /** A tool with a rate calls this first. True: it keeps the rate in real time. False: it moves the cluster's clock. */
+  beginPacing(): boolean;
   /** The text of a file, or undefined if it cannot be read. Java reads properties as ISO-8859-1 (`latin1`). */
   readFile(path: string, encoding?: 'utf8' | 'latin1'): string | undefined;
   /** Reads the whole standard input. @throws IOException if that fails */

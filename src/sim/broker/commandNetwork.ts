@@ -96,6 +96,10 @@ export class CommandNetwork implements Network, ClientClock {
     return this.host.view.nowMs;
   }
 
+  get ownMs(): number {
+    return this.host.ownMs;
+  }
+
   sleep(ms: number): void {
     this.host.advance(ms);
   }
@@ -219,11 +223,17 @@ export class CommandNetwork implements Network, ClientClock {
     this.versions.set(apiKey, apiVersion);
     const header = { apiKey, apiVersion, clientId, correlationId, deadlineMs: this.nowMs + timeoutMs };
     // Over a slow link, the round trip moves the clock forward. ApiVersions is not delayed, because clients send it
-    // mainly to find a live node. A long-running command is not delayed, because it must not move the clock.
-    const isDelayed = apiKey !== 'ApiVersions' && !this.host.waitsInRealTime;
+    // mainly to find a live node. A long-running command must not move the clock, so only a paced write is delayed.
+    const isPacedWrite = this.host.isPaced && apiKey === 'Produce';
+    const isDelayed = isPacedWrite || (apiKey !== 'ApiVersions' && !this.host.waitsInRealTime);
     const tripMs = isDelayed ? roundTripMs(this.host.view, 'clients', connection.nodeId) : 0;
     if (tripMs > timeoutMs && !anyNodeApis.has(apiKey)) return new SentRequest(neverAnswered);
-    if (tripMs > 0) this.sleep(Math.min(tripMs, timeoutMs));
-    return new SentRequest(this.brokers.answer(connection, header, request, extract));
+    if (tripMs > 0 && !isPacedWrite) this.sleep(Math.min(tripMs, timeoutMs));
+    const answer = this.brokers.answer(connection, header, request, extract);
+    return new SentRequest(tripMs > 0 && isPacedWrite ? arrivingAt(this.nowMs + tripMs, answer) : answer);
   }
+}
+
+function arrivingAt<T>(untilMs: number, answer: Answer<T>): Answer<T> {
+  return { kind: 'waiting', isReady: () => false, untilMs, waitsFor: 'cluster', resume: () => answer };
 }

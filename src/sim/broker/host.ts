@@ -15,6 +15,10 @@ export interface ClusterHost {
    * forward.
    */
   readonly waitsInRealTime: boolean;
+  /** Whether the command writes at a rate, with a live clock. */
+  readonly isPaced: boolean;
+  /** See `ClientClock`. */
+  readonly ownMs: number;
   /** Moves the cluster's clock forward by `ms`. All due events (timers) in that period run. */
   advance(ms: number): void;
   /** Lets other processes work for at most `wallMs` of real time. Returns whether `done` became true. */

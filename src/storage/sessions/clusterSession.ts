@@ -10,6 +10,7 @@ import type { ClockMode, ClockState } from './clock';
 import type { CommandRecorder } from './commandRecorder';
 import { EndlessEventsGuard } from './endlessEvents';
 import { FileChanges } from './fileChanges';
+import { OwnTime } from './ownTime';
 import type { ReplayControl } from './replayControl';
 import { RunningMembers } from './runningMembers';
 import { SessionTime } from './sessionTime';
@@ -37,6 +38,8 @@ export class ClusterSession implements ClusterHost {
   readonly runningMembers: RunningMembers; // The consumer group members whose processes are running.
   /** True while the command waits in real time. If false, waiting moves the cluster's clock forward. */
   waitsInRealTime = false;
+  isPaced = false;
+  private readonly ownTime: OwnTime;
   /** The writer of the open transaction, while `inOneTransaction` runs. */
   private sharedWriter: TransactionWriter | undefined;
   /** This transaction has changed a value of `view.meta`, such as the clock's mode. */
@@ -56,6 +59,7 @@ export class ClusterSession implements ClusterHost {
   ) {
     this.view = store.view;
     this.runningMembers = new RunningMembers(store);
+    this.ownTime = new OwnTime(store);
     this.changes = new FileChanges(store);
     this.time = new SessionTime(store, wallClock, warn, hooks.replay);
     try {
@@ -156,6 +160,13 @@ export class ClusterSession implements ClusterHost {
     this.write((writer) => writer.settle());
   }
 
+  /** Lets the command keep a rate in real time. Returns false if it must move the clock instead. */
+  beginPacing(): boolean {
+    this.isPaced = this.clock().mode === 'live' && (this.hooks.replay?.isPaced ?? true);
+    if (this.isPaced) this.hooks.recorder?.notePacing();
+    return this.isPaced;
+  }
+
   /** Runs a change that gives the cluster another profile. This session keeps the old profile: open a new session. */
   switchProfile(id: ProfileId, cause: Cause, action: (turn: Turn) => void): void {
     this.write((writer) => {
@@ -203,6 +214,10 @@ export class ClusterSession implements ClusterHost {
     return this.time.currentMs();
   }
 
+  get ownMs(): number {
+    return this.ownTime.nowMs;
+  }
+
   close(): void {
     this.store.close();
   }
@@ -214,6 +229,7 @@ export class ClusterSession implements ClusterHost {
 
   /** @param earlierMs the cluster time at the end of this session's last transaction */
   private noteTransaction({ mode }: ClockState, earlierMs: number | undefined): void {
+    this.ownTime.beginTransaction(mode);
     if (this.isPolling) return;
     const { nowMs } = this.view;
     this.hooks.recorder?.noteTransaction(this.store, mode === 'live' && nowMs !== earlierMs ? nowMs : undefined);
@@ -260,6 +276,7 @@ export class ClusterSession implements ClusterHost {
           this.hasSetMeta = false;
           const result = action(writer);
           for (const [name, value] of Object.entries(clockMeta())) this.store.setMeta(name, value);
+          this.ownTime.noteOwnJump(this.view.nowMs - atStart.nowMs);
           const hasRecords = writer.emittedCount > atStart.emitted;
           const hasClockChanged = this.view.nowMs !== atStart.nowMs || this.hasSetMeta || writer.hasSetMeta;
           const hasEffect = hasRecords || hasClockChanged || writer.randomState !== atStart.random;

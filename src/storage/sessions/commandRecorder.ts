@@ -46,6 +46,7 @@ export class CommandRecorder {
   private unstored: Draft[] = [];
   private readSize = 0;
   private hasInputEnded = false;
+  private isPaced = false;
   private quietPolls = 0;
   private firstStretchId: number | undefined;
   private firstRandom: string | undefined;
@@ -90,10 +91,16 @@ export class CommandRecorder {
     this.draft.signal = exitCode;
   }
 
+  /** A paced tool takes new records in each stretch, also if it cannot write them yet. */
+  notePacing(): void {
+    this.isPaced = true;
+    this.draft.isRowOutdated = true;
+  }
+
   /** Ends the current stretch. */
   beginWait(): void {
     const { draft } = this;
-    if (draft.hasNews) this.quietPolls = 0;
+    if (draft.hasNews || this.isPaced) this.quietPolls = 0;
     const isNeeded = draft.row === undefined && this.quietPolls < pollsToReact;
     const willBeStored = isNeeded && this.unstored.length < maxUnstoredStretches;
     if (willBeStored) this.unstored.push(draft);
@@ -170,6 +177,7 @@ export class CommandRecorder {
             words: storedWords(this.words),
             ...(from && { from }),
             ...(isTerminal?.() && { terminal: true }),
+            ...(this.isPaced && { paced: true }),
             ...(!isEarlier && { random: this.firstRandom }),
           }
         : { of: this.firstStretchId ?? -1 }),

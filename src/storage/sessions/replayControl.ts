@@ -5,6 +5,8 @@ export const bytesPerUnit = 100;
 
 /** Takes the place of the real time while the commands of a link run, and limits their work. */
 export interface ReplayControl {
+  /** See `Stretch.paced`. */
+  readonly isPaced: boolean;
   /** A transaction of the command begins. */
   beginTransaction(): void;
   /** The cluster's time, ms. */

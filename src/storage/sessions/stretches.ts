@@ -5,12 +5,14 @@ import type { Content } from '../../base/content';
  * commands. With the stretches, the commands can run again, also if they ran at the same time.
  */
 export interface Stretch {
-  /** The command line. Only the first stretch of a command has it, and the next three fields. */
+  /** The command line. Only the first stretch of a command has it, and the next four fields. */
   readonly words?: readonly string[];
   /** The value of KAFKA_LAB_FROM. */
   readonly from?: string;
   /** Standard input and output were a terminal. */
   readonly terminal?: true;
+  /** The tool kept its rate in real time. Without this mark, it has moved the clock, even a live one. */
+  readonly paced?: true;
   /** The state of the cluster's random generator. */
   readonly random?: string;
   /** In a later stretch: the index of the command's first stretch. */
@@ -57,8 +59,15 @@ export function stretchTotals(meta: string | undefined): { readonly count: numbe
 
 /** The stretches in the order in which they ran. */
 export function stretchesInOrder(stored: readonly StoredStretch[]): readonly Stretch[] {
+  const lastPositionOf = new Map<number, number>();
   const ordered = stored
-    .map(({ after, ...stretch }, id) => ({ stretch, id, position: after === undefined ? id : after - 0.5 }))
+    .map(({ after, ...stretch }, id) => {
+      // The stretches of one command keep their order.
+      const command = stretch.of ?? id;
+      const position = Math.max(after === undefined ? id : after - 0.5, lastPositionOf.get(command) ?? -1);
+      lastPositionOf.set(command, position);
+      return { stretch, id, position };
+    })
     .sort((one, other) => one.position - other.position);
   const indexOfCommand = new Map<number, number>();
   const stretches: Stretch[] = [];

@@ -22,7 +22,7 @@ import {
   subscriptionProblem,
 } from './consumerSettings';
 import { type ConsumedRecord, Fetcher } from './fetcher';
-import type { GroupCoordinatorClient } from './groupCoordinatorClient';
+import type { CommitOutcome, GroupCoordinatorClient } from './groupCoordinatorClient';
 import { OffsetFetcher } from './offsetFetcher';
 import { newPosition, type OffsetToCommit, offsetsOf, outOfRangeError, type Position } from './position';
 import { type Subscription, TopicMetadata } from './topicMetadata';
@@ -152,20 +152,19 @@ export class ConsumerClient {
   }
 
   /**
-   * Commits these offsets, by default all consumed ones. Returns whether all of them are committed.
+   * Commits these offsets, by default all consumed ones.
    * @param limitMs how long to retry if the coordinator is unavailable or cannot replicate the commit
    */
-  commitSync(consumed: readonly OffsetToCommit[] = offsetsOf(this.positions), limitMs = 0): boolean {
+  commitSync(consumed: readonly OffsetToCommit[] = offsetsOf(this.positions), limitMs = 0): CommitOutcome {
     this.commits.noteAttempt(consumed, this.environment.clock.nowMs);
-    if (consumed.length === 0) return true;
+    if (consumed.length === 0) return 'committed';
     const deadline = new RetryDeadline(this.environment.clock, limitMs);
     for (;;) {
       const connection = this.cluster.connectToAnyNode();
       const outcome =
         connection && this.membership.findCoordinator(connection) ? this.membership.commit(consumed) : 'retriable';
       if (outcome === 'committed') this.commits.noteSuccess();
-      if (outcome !== 'retriable' || limitMs === 0 || !deadline.waitForNextAttempt(commitBackoffMs))
-        return outcome === 'committed';
+      if (outcome !== 'retriable' || limitMs === 0 || !deadline.waitForNextAttempt(commitBackoffMs)) return outcome;
     }
   }
 

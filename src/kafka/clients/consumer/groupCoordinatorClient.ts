@@ -19,6 +19,9 @@ export const retriableErrors: ReadonlySet<ErrorCode> = new Set([
   'REQUEST_TIMED_OUT',
 ]);
 
+/** `retriable`: another attempt may succeed. */
+export type CommitOutcome = 'committed' | 'retriable' | 'refused';
+
 export type CommittedOffset = TopicPartition &
   Pick<OffsetFetchResponsePartitions, 'committedOffset' | 'committedLeaderEpoch'>;
 
@@ -72,13 +75,15 @@ export abstract class GroupCoordinatorClient {
     // Kafka gives the coordinator the node id Integer.MAX_VALUE - id, so that it gets a separate connection.
     this.coordinator =
       found?.errorCode === 'NONE'
-        ? this.cluster.connectToCoordinator({ ...found, nodeId: 2 ** 31 - 1 - found.nodeId })
+        ? this.cluster.connectToCoordinator(
+            { ...found, nodeId: 2 ** 31 - 1 - found.nodeId },
+            { isMember: this.generation >= 0 },
+          )
         : undefined;
     return this.coordinator !== undefined;
   }
 
-  /** Commits offsets. `retriable`: another attempt may succeed. */
-  commit(offsets: readonly OffsetToCommit[]): 'committed' | 'retriable' | 'refused' {
+  commit(offsets: readonly OffsetToCommit[]): CommitOutcome {
     const answer = this.sendAndWait('OffsetCommit', {
       groupId: this.group,
       generationIdOrMemberEpoch: this.generation,

@@ -9,10 +9,10 @@ import { defaultDeliveryTimeoutMs } from './producerSettings';
 import { finishBatch, type ReadyBatch, splitBatch } from './readyBatch';
 import type { BatchResult } from './refusedBatch';
 
-/** A batch that is being sent. */
+/** A batch that is being sent. Its times are those of `ClientClock.ownMs`. */
 export interface Delivery {
   readonly batch: ReadyBatch;
-  /** Cluster time (ms) at which the batch expires (delivery.timeout.ms). */
+  /** When the batch expires (delivery.timeout.ms). */
   readonly deadlineMs: number;
   /** The encoded batch. It gets the producer id and epoch when it is sent for the first time. */
   bytes?: Uint8Array;
@@ -20,11 +20,11 @@ export interface Delivery {
   /** The attempts that timed out after the default of delivery.timeout.ms had passed. */
   lateTimeouts?: number;
   lastFailure?: BatchResult;
-  /** Cluster time (ms) of the next attempt. */
+  /** The time of the next attempt. */
   notBeforeMs: number;
   /** The batch is too large and cannot be split further. */
   readonly neverFits?: true;
-  /** The request that is in flight, and the cluster time (ms) until which the producer waits for its answer. */
+  /** The request that is in flight, and the time until which the producer waits for its answer. */
   request?: { readonly answer: InFlight<BatchResult>; readonly leader: ConnectedNode; readonly untilMs: number };
 }
 

@@ -17,6 +17,8 @@ import { Sender } from './sender';
 
 /** Java's Short.MAX_VALUE, because an epoch has 16 bits. */
 const maxEpoch = 32767;
+/** Kafka has a request in flight at a failover with 100 records per second, and hardly ever with 1. */
+const busyRecordsPerSecond = 20;
 
 /** A record to write. If `partition` is missing, the producer chooses one by the key or at random. */
 export interface ProducerRecord {
@@ -55,6 +57,7 @@ export class ProducerClient {
    * buffer.memory is used up, and the caller must call `poll` from time to time, like a real producer's thread.
    */
   isBlocking = true;
+  private isPaced = false;
 
   private constructor(
     readonly environment: ClientEnvironment,
@@ -116,7 +119,7 @@ export class ProducerClient {
       if (thrown) transaction?.onFailure(thrown);
       onCompletion(thrown, written);
     };
-    const partitions = this.metadata.partitionsOf(record.topic);
+    const partitions = this.metadata.partitionsOf(record.topic, this.isPaced ? 0 : this.settings.maxBlockMs);
     if (!partitions.ok) return void callback(partitions.error);
     const size = serializedSize(record.key, record.value, record.headers);
     const sizeError = this.sizeError(size);
@@ -187,11 +190,29 @@ export class ProducerClient {
    * @returns whether nothing is left to do
    */
   poll(respectsLinger = true): boolean {
-    const { nowMs } = this.environment.clock;
-    for (const [partitionName, batch] of this.openBatches)
-      if (!respectsLinger || nowMs - batch.createdMs >= this.settings.lingerMs) this.sendBatch(partitionName, batch);
+    if (this.isPaced) this.sender.runWithoutWaiting();
+    const { ownMs } = this.environment.clock;
+    for (const [partitionName, batch] of this.openBatches) {
+      // A batch takes further records while it waits behind another one.
+      if (this.isPaced && this.sender.hasBatchFor(partitionName)) continue;
+      if (!respectsLinger || ownMs - batch.createdMs >= this.settings.lingerMs) this.sendBatch(partitionName, batch);
+    }
     this.sender.runWithoutWaiting();
     return this.openBatches.size === 0 && this.sender.isIdle;
+  }
+
+  /** From now on `send` never waits, because the caller waits in real time for metadata and for buffer.memory. */
+  paceAt(recordsPerSecond: number): void {
+    this.isPaced = true;
+    this.sender.isAlwaysSending = recordsPerSecond >= busyRecordsPerSecond;
+  }
+
+  get isBufferFull(): boolean {
+    return this.sender.unfinishedCount * this.settings.batchSize > this.settings.bufferMemory;
+  }
+
+  get isAwaitingAnswer(): boolean {
+    return this.sender.isAwaitingAnswer;
   }
 
   /** Moves the clock and retries until no batch is in its retry backoff. */
@@ -209,7 +230,8 @@ export class ProducerClient {
 
   private add(record: ProducerRecord, partitions: readonly PartitionLeader[], callback: SendCallback): void {
     const { topic, key, value, headers } = record;
-    const { nowMs } = this.environment.clock;
+    const { clock } = this.environment;
+    const { nowMs } = clock;
     const isOpen = (chosen: number) => this.openBatches.has(`${topic}-${chosen}`);
     const partition = this.partitioner.choose(record, partitions, isOpen);
     const partitionName = `${topic}-${partition}`;
@@ -228,7 +250,7 @@ export class ProducerClient {
     }
     const builder = newBatch(this.settings.batchSize, this.settings.compression);
     builder.add(record.timestampMs ?? nowMs, key, value, headers);
-    this.openBatches.set(partitionName, { topic, partition, builder, callbacks: [callback], createdMs: nowMs });
+    this.openBatches.set(partitionName, { topic, partition, builder, callbacks: [callback], createdMs: clock.ownMs });
   }
 
   private sendBatch(partitionName: string, batch: OpenBatch): void {
@@ -236,8 +258,7 @@ export class ProducerClient {
     const addError = this.transaction?.addPartition(batch.topic, batch.partition);
     if (addError) return finishBatch(batch, () => addError);
     this.sender.add(batch);
-    if (this.isBlocking || this.sender.unfinishedCount * this.settings.batchSize > this.settings.bufferMemory)
-      this.sender.finishAll();
+    if (!this.isPaced && (this.isBlocking || this.isBufferFull)) this.sender.finishAll();
     else this.sender.runWithoutWaiting();
   }
 

@@ -36,16 +36,16 @@ export class ProducerMetadata {
     private readonly requestTimeoutMs: number,
   ) {}
 
-  /** KafkaProducer.waitOnMetadata: asks until the topic is known, at most max.block.ms. */
-  partitionsOf(topic: string): Result<readonly PartitionLeader[], JavaException> {
+  /** KafkaProducer.waitOnMetadata: asks until the topic is known, at most for `limitMs`. */
+  partitionsOf(topic: string, limitMs: number): Result<readonly PartitionLeader[], JavaException> {
     const known = this.topics.get(topic);
     if (known) return ok(known);
     if (this.invalidTopics.has(topic)) return err({ exception: invalidTopic, message: topic });
     const { clock } = this.cluster.clientContext.environment;
-    const deadline = new RetryDeadline(clock, this.maxBlockMs);
+    const deadline = new RetryDeadline(clock, limitMs);
     const timedOut = (cause?: JavaException) =>
       err(timeoutException(`Topic ${topic} not present in metadata after ${this.maxBlockMs} ms.`, cause));
-    const connection = this.cluster.bootstrap(this.maxBlockMs);
+    const connection = this.cluster.bootstrap(limitMs);
     if (!connection) return timedOut();
     this.metadataSource = connection;
     for (;;) {
@@ -65,6 +65,11 @@ export class ProducerMetadata {
       const hasCause = answer !== undefined && clientVersions[toolVersion].metadataTimeoutHasCause;
       return timedOut(hasCause ? exceptionOf({ errorCode: error, errorMessage: null }) : undefined);
     }
+  }
+
+  /** Asks once for an unknown topic. Returns whether `partitionsOf` would still have to wait. */
+  isMissing(topic: string): boolean {
+    return !this.partitionsOf(topic, 0).ok && !this.invalidTopics.has(topic) && !this.cluster.fatalError;
   }
 
   /** The cached connection to a partition's leader, or a new one. Undefined if no leader is cached or reachable. */

@@ -20,7 +20,7 @@ export interface ReadyBatch {
   readonly topic: string;
   readonly partition: number;
   readonly builder: BatchBuilder;
-  /** When the batch was created (cluster time, ms). */
+  /** When the batch was created (`ClientClock.ownMs`). */
   readonly createdMs: number;
   /** The callback of each record. */
   readonly callbacks: readonly SendCallback[];

@@ -1,6 +1,6 @@
 import type { JavaException } from '../../../base/jvm/exception';
 import { compress } from '../../../base/protocol/compression';
-import { type Failure, noError } from '../../../base/protocol/errors';
+import { type Failure, failure, noError } from '../../../base/protocol/errors';
 import type { ProducerIdentity } from '../../../base/protocol/fields';
 import type { InFlight } from '../../../base/protocol/network';
 import { encodeBatch } from '../../../base/protocol/recordBatch';
@@ -38,6 +38,8 @@ export class Sender {
   // Requests with acks=0 that a frozen broker (SIGSTOP) has not read. The broker reads them when it resumes. If it dies
   // instead, the producer gets no error.
   private unreadRequests: InFlight<BatchResult>[] = [];
+  /** The producer writes so often that a real one would have a request in flight whenever its leader goes away. */
+  isAlwaysSending = false;
 
   /**
    * @param getIdentity returns the producer id and epoch; 'none' without idempotence; undefined if there is no id yet
@@ -61,6 +63,14 @@ export class Sender {
 
   get unfinishedCount(): number {
     return [...this.queues.values()].reduce((sum, queue) => sum + queue.length, 0);
+  }
+
+  get isAwaitingAnswer(): boolean {
+    return [...this.queues.values()].some(([first]) => first?.request !== undefined);
+  }
+
+  hasBatchFor(queueKey: string): boolean {
+    return this.queues.has(queueKey);
   }
 
   /** Adds a batch without sending it. */
@@ -112,29 +122,29 @@ export class Sender {
   }
 
   private remainingBackoffMs(): number {
-    const { nowMs } = this.metadata.cluster.clientContext.environment.clock;
-    return Math.max(0, ...[...this.queues.values()].map(([first]) => first!.notBeforeMs - nowMs));
+    const { ownMs } = this.metadata.cluster.clientContext.environment.clock;
+    return Math.max(0, ...[...this.queues.values()].map(([first]) => first!.notBeforeMs - ownMs));
   }
 
   /** The time until there is work again if nothing in the cluster changes, ms. */
   private timeUntilNextWorkMs(): number {
-    const { nowMs } = this.metadata.cluster.clientContext.environment.clock;
+    const { ownMs } = this.metadata.cluster.clientContext.environment.clock;
     const next = [...this.queues.values()].map(([first]) => {
       const { request, notBeforeMs, deadlineMs } = first!;
       if (request) return Math.min(request.untilMs, deadlineMs);
-      return notBeforeMs > nowMs ? notBeforeMs : deadlineMs;
+      return notBeforeMs > ownMs ? notBeforeMs : deadlineMs;
     });
-    return Math.max(1, Math.min(...next) - nowMs);
+    return Math.max(1, Math.min(...next) - ownMs);
   }
 
   /** Handles a batch as far as possible now. Returns whether it is finished, written or not. */
   private tryComplete(delivery: Delivery): boolean {
     const { environment } = this.metadata.cluster.clientContext;
     const { clock, profile } = environment;
-    const isExpired = () => clock.nowMs >= delivery.deadlineMs;
+    const isExpired = () => clock.ownMs >= delivery.deadlineMs;
     for (;;) {
       if (!delivery.request) {
-        if (clock.nowMs < delivery.notBeforeMs) return false;
+        if (clock.ownMs < delivery.notBeforeMs) return false;
         // `expireBatch` always returns true (finished).
         if (delivery.neverFits || (delivery.lastFailure && isExpired())) return expireBatch(environment, delivery);
         if (!this.send(delivery)) return isExpired() && expireBatch(environment, delivery);
@@ -189,7 +199,7 @@ export class Sender {
       const { errorCode, errorMessage = null, recordErrors, baseOffset } = responses[0]!.partitionResponses[0]!;
       return { errorCode, errorMessage, baseOffset, ...(recordErrors && { recordErrors }) };
     });
-    const untilMs = cluster.clientContext.environment.clock.nowMs + requestTimeoutMs;
+    const untilMs = cluster.clientContext.environment.clock.ownMs + requestTimeoutMs;
     delivery.request = { answer, leader, untilMs };
     return true;
   }
@@ -206,17 +216,19 @@ export class Sender {
       delete delivery.request;
       return noError;
     }
-    if (answer.state === 'waiting' && clock.nowMs < untilMs) return 'waiting';
+    if (answer.state === 'waiting' && clock.ownMs < untilMs) return 'waiting';
     delete delivery.request;
     const isTooLate =
-      this.versions.producerTimesOutFirst && clock.nowMs >= untilMs && answer.value?.errorCode === 'REQUEST_TIMED_OUT';
+      this.versions.producerTimesOutFirst && clock.ownMs >= untilMs && answer.value?.errorCode === 'REQUEST_TIMED_OUT';
     const result = (!isTooLate && answer.value) || disconnectError(this.versions, answer.state, leader.nodeId);
     if (staleLeaderErrors.has(result.errorCode)) this.metadata.forgetLeader(topic, partition);
-    // The connection was already closed, and the leader cannot be reached again (`connectTo` returns undefined).
-    // A real client notices that before it sends, so this is not an attempt.
-    if (endedBeforePoll && answer.state === 'disconnected' && !this.metadata.cluster.connectTo(leader.nodeId))
-      return 'not-sent';
-    return result;
+    const wasClosedBefore = endedBeforePoll && answer.state === 'disconnected';
+    if (!wasClosedBefore) return result;
+    // A real client notices a closed connection before it sends, so this is not an attempt.
+    if (!this.isAlwaysSending) return this.metadata.cluster.connectTo(leader.nodeId) ? result : 'not-sent';
+    // A broker that stops gives up its leadership first, and refuses the requests in flight.
+    const successor = this.metadata.leaderOf(topic, partition);
+    return successor && successor.nodeId !== leader.nodeId ? failure('NOT_LEADER_OR_FOLLOWER') : result;
   }
 
   /** Stores the error and the time of the next attempt. Returns true if the batch cannot be retried. */
@@ -225,7 +237,7 @@ export class Sender {
     const { retries, retryBackoffMs, retryBackoffMaxMs, isIdempotent, transactionalId } = this.settings;
     const { topic, partition } = delivery.batch;
     const retriesLeft = retries - delivery.attempts - 1;
-    const leftMs = delivery.deadlineMs - clock.nowMs;
+    const leftMs = delivery.deadlineMs - clock.ownMs;
     const hasGap = isIdempotent && transactionalId === undefined && sequenceGapErrors.has(result.errorCode);
     if ((!hasGap && !retriableErrors.has(result.errorCode)) || retriesLeft < 0 || leftMs <= 0) return true;
     if (hasGap) this.startNewEpoch(`${topic}-${partition}`);
@@ -235,7 +247,7 @@ export class Sender {
     const backoffMs = exponentialBackoffMs(retryBackoffMs, retryBackoffMaxMs, delivery.attempts - 1);
     // The pause is at least `backoffMs`. After many attempts it grows further, up to `leftMs`.
     const pauseMs = boundedPauseMs(backoffMs, delivery.attempts, leftMs);
-    delivery.notBeforeMs = clock.nowMs + Math.max(pauseMs, countTimeout(delivery, clock.nowMs));
+    delivery.notBeforeMs = clock.ownMs + Math.max(pauseMs, countTimeout(delivery, clock.ownMs));
     return false;
   }
 

@@ -9,6 +9,7 @@ import { ProducerClient } from '../../clients/producer/producerClient';
 import { TransactionalProducer } from '../../clients/producer/transactionalProducer';
 import type { ToolVersion } from '../../parsing/toolVersion';
 import { failAsJvmDoes } from '../failures';
+import { LiveLoad, loadLimits } from '../liveLoad';
 import { printLines } from '../output';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
@@ -17,8 +18,8 @@ import { type ProducerPerfTestOptions, parseProducerPerfTestOptions } from './op
 import { PerfStats } from './stats';
 import { versions } from './versions';
 
-/** The largest run that is simulated. */
-const limits = { records: 1_000_000, bytes: 1_000_000_000, seconds: 10_000 } as const;
+/** The longest run that moves the cluster's clock. */
+const maxSeconds = 10_000;
 const maxJavaArrayLength = 2147483645;
 /** About the largest record that fits into the real tool's heap of 512 MB. */
 const maxRecordBytesInHeap = 500_000_000;
@@ -28,7 +29,7 @@ const maxRequestBytes = 104857600;
 
 /**
  * kafka-producer-perf-test (org.apache.kafka.tools.ProducerPerformance). Sending takes no simulated time, unless a
- * fault delays the network. With --throughput the tool waits between records, which moves the cluster's clock.
+ * fault delays the network. With --throughput the tool waits in real time, or moves a manual clock.
  */
 export const producerPerfTest: Tool = (context) =>
   runCommand(
@@ -38,10 +39,11 @@ export const producerPerfTest: Tool = (context) =>
     failAsJvmDoes,
   );
 
-function runTest(context: ToolContext, options: ProducerPerfTestOptions): void {
+async function runTest(context: ToolContext, options: ProducerPerfTestOptions): Promise<number> {
+  const isPaced = options.throughput > 0 && context.beginPacing();
   const { payloadOf, meanBytes } = readPayloads(context, options);
   // A record larger than the heap needs no limit: the run fails before it writes (see `allocationError`).
-  if (meanBytes <= maxRecordBytesInHeap) checkLimits(options, meanBytes);
+  if (!isPaced && meanBytes <= maxRecordBytesInHeap) checkLimits(options, meanBytes);
   const properties = new Map(options.producerProperties);
   if (options.transactionDurationMs !== undefined && !properties.has('transactional.id'))
     properties.set('transactional.id', `performance-producer-${context.environment.clock.nowMs}`);
@@ -53,10 +55,13 @@ function runTest(context: ToolContext, options: ProducerPerfTestOptions): void {
       : new TransactionalProducer(producer, readText(properties, 'transactional.id')!);
   throwIf(transactions?.init());
   throwIf(allocationError(options) ?? statisticsError(options.numRecords));
-  sendRecords(context, options, producer, transactions, payloadOf);
-  if (!options.printsMetrics) return;
+  const live = isPaced ? await LiveLoad.start(context, producer, options.throughput) : undefined;
+  await sendRecords(context, options, { producer, transactions, live }, payloadOf);
+  if (live?.exitCode !== undefined) return live.exitCode;
+  if (!options.printsMetrics) return 0;
   const client = { id: producer.settings.clientId, startMs, profile: context.profile };
   printLines(context, metricLines(client, producerMetricGroups(producer, options, context.profile.toolVersion)));
+  return 0;
 }
 
 /** The producer's metrics. The record count and the buffer's size are set. The others keep their initial values. */
@@ -82,9 +87,9 @@ function checkLimits({ numRecords, throughput }: ProducerPerfTestOptions, record
   const bytes = Math.round(numRecords * recordBytes);
   const seconds = throughput > 0 ? numRecords / throughput : 0;
   const refusal = (excess: string) => new LimitReached(`This asks for ${excess}. Nothing was written.`);
-  if (numRecords > limits.records) throw refusal(`${numRecords} records, but one run can write at most 1,000,000`);
-  if (bytes > limits.bytes) throw refusal(`${bytes} bytes, but one run can write at most 1 GB`);
-  if (seconds > limits.seconds) throw refusal(`${Math.round(seconds)} seconds, but one run can last at most 10,000`);
+  if (numRecords > loadLimits.records) throw refusal(`${numRecords} records, but one run can write at most 1,000,000`);
+  if (bytes > loadLimits.bytes) throw refusal(`${bytes} bytes, but one run can write at most 1 GB`);
+  if (seconds > maxSeconds) throw refusal(`${Math.round(seconds)} seconds, but one run can last at most 10,000`);
   if (numRecords > 0 && bytes >= 0) spendWork(numRecords * workUnitsPer.record + bytes * workUnitsPer.byte);
 }
 
@@ -113,50 +118,64 @@ function statisticsError(numRecords: number): JavaException | undefined {
     : { exception: 'java.lang.NegativeArraySizeException', message: String((numRecords + 1) | 0) };
 }
 
-function sendRecords(
+interface Writer {
+  readonly producer: ProducerClient;
+  readonly transactions: TransactionalProducer | undefined;
+  readonly live: LiveLoad | undefined;
+}
+
+/** The real tool has no shutdown hook. So after a signal it prints no total, and its unsent records are gone. */
+async function sendRecords(
   context: ToolContext,
   options: ProducerPerfTestOptions,
-  producer: ProducerClient,
-  transactions: TransactionalProducer | undefined,
+  { producer, transactions, live }: Writer,
   payloadOf: (index: number) => Uint8Array,
-): void {
+): Promise<void> {
   const { clock } = context.environment;
   const { throughput, numRecords, transactionDurationMs = 0 } = options;
-  const stats = new PerfStats(clock.nowMs, options.reportingIntervalMs);
+  const stats = new PerfStats(clock.ownMs, options.reportingIntervalMs);
   const steadyStats =
-    options.warmupRecords > 0 ? new PerfStats(clock.nowMs, options.reportingIntervalMs, ' steady state') : undefined;
-  let transactionStartMs = clock.nowMs;
+    options.warmupRecords > 0 ? new PerfStats(clock.ownMs, options.reportingIntervalMs, ' steady state') : undefined;
+  let transactionStartMs = clock.ownMs;
   let uncommittedCount = 0;
   const keyOf = keyGenerator(options);
+  const reportInterval = () => {
+    const report = stats.intervalLine(clock.ownMs);
+    if (report !== undefined) context.out(report);
+  };
   for (let index = 0; index < numRecords; index++) {
     const payload = payloadOf(index);
-    if (uncommittedCount === 0) transactionStartMs = clock.nowMs;
-    const sentMs = clock.nowMs;
+    if (live && !(await live.waitToSend(options.topic, payload.length))) return;
+    if (uncommittedCount === 0) transactionStartMs = clock.ownMs;
+    const sentMs = clock.ownMs;
     const onCompletion = (thrown: JavaException | undefined) => {
       if (thrown) context.err(stackTraceText(thrown));
       if (thrown && !versions[context.profile.toolVersion].countsFailures) return;
-      stats.addRecord(payload.length, clock.nowMs - sentMs);
-      if (index >= options.warmupRecords) steadyStats?.addRecord(payload.length, clock.nowMs - sentMs);
+      stats.addRecord(payload.length, clock.ownMs - sentMs);
+      if (index >= options.warmupRecords) steadyStats?.addRecord(payload.length, clock.ownMs - sentMs);
+      if (live) reportInterval();
     };
     producer.send({ topic: options.topic, key: keyOf(index), value: payload }, onCompletion);
     uncommittedCount++;
-    if (transactions && clock.nowMs - transactionStartMs >= transactionDurationMs) {
+    if (transactions && clock.ownMs - transactionStartMs >= transactionDurationMs) {
+      if (live && !(await live.flush())) return;
       throwIf(transactions.end('commit'));
       uncommittedCount = 0;
     }
     // After every `throughput` records, wait until one second has passed since the last of them was sent. If
     // `throughput` is below 1, wait for 1 / `throughput` seconds after every record.
-    if (throughput > 0 && (index + 1) % Math.max(1, Math.round(throughput)) === 0) {
+    if (!live && throughput > 0 && (index + 1) % Math.max(1, Math.round(throughput)) === 0) {
       producer.flush();
-      clock.sleep(Math.max(0, sentMs + Math.round(1000 / Math.min(1, throughput)) - clock.nowMs));
-      const report = stats.intervalLine(clock.nowMs);
-      if (report !== undefined) context.out(report);
+      clock.sleep(Math.max(0, sentMs + Math.round(1000 / Math.min(1, throughput)) - clock.ownMs));
+      reportInterval();
     }
   }
+  await live?.end();
+  if (live?.exitCode !== undefined) return;
   if (uncommittedCount > 0) throwIf(transactions?.end('commit'));
   producer.flush();
-  context.out(stats.totalLine(clock.nowMs, versions[context.profile.toolVersion].rateDecimals));
-  if (steadyStats) context.out(steadyStats.totalLine(clock.nowMs, versions[context.profile.toolVersion].rateDecimals));
+  context.out(stats.totalLine(clock.ownMs, versions[context.profile.toolVersion].rateDecimals));
+  if (steadyStats) context.out(steadyStats.totalLine(clock.ownMs, versions[context.profile.toolVersion].rateDecimals));
 }
 
 function keyGenerator({ keys, randomSeed }: ProducerPerfTestOptions): (index: number) => Uint8Array | null {

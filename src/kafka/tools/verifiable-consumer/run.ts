@@ -18,6 +18,8 @@ import { versions } from './versions';
 const maxPollRecords = 500;
 /** While the tool waits for records, it checks for them at least this often (wall time, ms). */
 const pollIntervalMs = 1000;
+/** Default of default.api.timeout.ms: how long a commit is retried. */
+const apiTimeoutMs = 60_000;
 
 /** kafka-verifiable-consumer (org.apache.kafka.tools.VerifiableConsumer): prints each action as a JSON event. */
 export const verifiableConsumer: Tool = (context) => {
@@ -53,12 +55,17 @@ function* consume(context: ToolContext, options: VerifiableConsumerOptions): Pau
     const logger = 'org.apache.kafka.tools.VerifiableConsumer';
     printLog(context, 'ERROR', message, logger, error.thrown);
   }
+  const runShutdownHook = () => {
+    if (versions[context.profile.toolVersion].printsShutdownRequested) printEvent('shutdown_requested');
+  };
+  const hasSignal = exitCode !== 0;
+  if (hasSignal) runShutdownHook();
   revoke();
   // From now on, waiting moves the cluster's clock.
   context.waitsInRealTime = false;
   consumer.close();
   printEvent('shutdown_complete');
-  if (versions[context.profile.toolVersion].printsShutdownRequested) printEvent('shutdown_requested');
+  if (!hasSignal) runShutdownHook();
   return exitCode;
 }
 
@@ -99,8 +106,16 @@ function* readRecords(
     printEvent('records_consumed', { count: records.length, partitions });
     if (usesAutoCommit) continue;
     const offsets = partitions.map(({ topic, partition, maxOffset }) => ({ topic, partition, offset: maxOffset + 1 }));
-    const success = consumer.commitSync(offsets.map((offset) => ({ ...offset, leaderEpoch: -1 })));
-    printEvent('offsets_committed', { offsets, success });
+    const commit = () => consumer.commitSync(offsets.map((offset) => ({ ...offset, leaderEpoch: -1 })));
+    const { clock } = context.environment;
+    const untilMs = clock.ownMs + (context.waitsInRealTime && !context.isClockManual ? apiTimeoutMs : 0);
+    let outcome = commit();
+    while (outcome === 'retriable' && clock.ownMs < untilMs) {
+      const exitCode = yield { ms: pollIntervalMs };
+      if (exitCode !== undefined) return exitCode;
+      outcome = commit();
+    }
+    printEvent('offsets_committed', { offsets, success: outcome === 'committed' });
   }
   return 0;
 }

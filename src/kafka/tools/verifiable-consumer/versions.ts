@@ -53,7 +53,7 @@ interface VerifiableConsumerVersion {
   readonly parser: ArgparseParser;
   /** --consumer.config has the new name --command-config. The old name still works, with a warning. */
   readonly hasNewOptionNames: boolean;
-  /** The tool prints the event shutdown_requested after shutdown_complete. */
+  /** The tool's shutdown hook prints the event shutdown_requested. */
   readonly printsShutdownRequested: boolean;
 }
 

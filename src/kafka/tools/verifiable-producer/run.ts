@@ -8,17 +8,19 @@ import type { RecordMetadata } from '../../clients/producer/readyBatch';
 import type { ArgparseTool } from '../../parsing/argparseTool';
 import type { Properties } from '../../parsing/keyValues';
 import { failAsJvmDoes } from '../failures';
+import { LiveLoad, loadLimits } from '../liveLoad';
 import { parseOrShowHelp, readVerifiableClientConfig } from '../optionChecks';
 import { runCommand } from '../runCommand';
 import { orThrow } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { versions } from './versions';
 
-const maxRecordsPerRun = 1_000_000;
+/** The records per second of an endless run without a rate. At full speed, it would reach its limit in seconds. */
+const endlessThroughput = 1000;
 
 interface VerifiableProducerOptions {
   readonly topic: string;
-  /** A negative number means no limit, which the simulation refuses. */
+  /** A negative number means no limit. */
   readonly maxMessages: number;
   /** Records per second. 0 or a negative number means no limit. */
   readonly throughput: number;
@@ -68,22 +70,29 @@ export const verifiableProducer: Tool = (context) => {
   return runCommand(context, parsed, (options) => produce(context, options), failAsJvmDoes);
 };
 
-function produce(context: ToolContext, options: VerifiableProducerOptions): void {
+async function produce(context: ToolContext, options: VerifiableProducerOptions): Promise<number> {
   const { maxMessages, throughput, topic } = options;
-  if (maxMessages < 0 || maxMessages > maxRecordsPerRun)
+  const isEndless = maxMessages < 0 || maxMessages > loadLimits.records;
+  const isPaced = (throughput > 0 || isEndless) && context.beginPacing();
+  if (isEndless && !isPaced)
     throw new LimitReached('A simulated producer cannot run forever. Set --max-messages to at most 1,000,000.');
-  spendWork(maxMessages * workUnitsPer.record);
+  if (!isPaced) spendWork(maxMessages * workUnitsPer.record);
   const { clock } = context.environment;
   const printEvent = (name: string, fields: object = {}) => {
     context.out(JSON.stringify({ timestamp: clock.nowMs, name, ...fields }));
   };
   const producer = orThrow(ProducerClient.create(context.environment, options.properties));
-  const startMs = clock.nowMs;
+  const live = isPaced
+    ? await LiveLoad.start(context, producer, throughput > 0 ? throughput : endlessThroughput)
+    : undefined;
+  const startMs = clock.ownMs;
+  let sent = 0;
   let acked = 0;
   let timestampMs = options.createTimeMs === -1 ? undefined : options.createTimeMs;
   printEvent('startup_complete');
-  for (let index = 0; index < maxMessages; index++) {
-    const { key, value } = recordAt(options, index);
+  for (; sent !== maxMessages; sent++) {
+    const { key, value } = recordAt(options, sent);
+    if (live && !(await live.waitToSend(topic, value.length))) break;
     const onCompletion = (thrown: JavaException | undefined, metadata?: RecordMetadata) => {
       if (thrown) return printEvent('producer_send_error', failedFields(topic, key, value, thrown));
       acked++;
@@ -97,19 +106,22 @@ function produce(context: ToolContext, options: VerifiableProducerOptions): void
     };
     producer.send({ topic, key: key === null ? null : toBytes(key), value: toBytes(value), timestampMs }, onCompletion);
     // As in the real tool, the timestamp grows by the time since the start, not by the time since the last record.
-    if (timestampMs !== undefined) timestampMs += clock.nowMs - startMs;
+    if (timestampMs !== undefined) timestampMs += clock.ownMs - startMs;
     // After every `throughput` records, move the clock by one second.
-    if (throughput > 0 && (index + 1) % throughput === 0) {
+    if (!live && throughput > 0 && (sent + 1) % throughput === 0) {
       producer.flush();
       clock.sleep(1000);
     }
   }
+  await live?.end();
+  // After a signal, the real tool's shutdown hook does the rest.
   producer.flush();
   printEvent('shutdown_complete');
-  const average = (1000 * acked) / Math.max(1, clock.nowMs - startMs);
-  const counts = `"sent":${maxMessages},"acked":${acked},"target_throughput":${throughput}`;
+  const average = (1000 * acked) / Math.max(1, clock.ownMs - startMs);
+  const counts = `"sent":${sent},"acked":${acked},"target_throughput":${throughput}`;
   const head = `"timestamp":${clock.nowMs},"name":"tool_data"`;
   context.out(`{${head},${counts},"avg_throughput":${javaDoubleText(average)}}`);
+  return live?.exitCode ?? 0;
 }
 
 function recordAt({ valuePrefix, repeatingKeys }: VerifiableProducerOptions, index: number) {

@@ -1,0 +1,119 @@
+import { LimitReached } from '../../base/jvm/limit';
+import { spendWork, workUnitsPer } from '../../base/workBudget';
+import { exponentialBackoffMs } from '../clients/backoff';
+import type { ProducerClient } from '../clients/producer/producerClient';
+import type { ToolContext } from './tool';
+
+/** The most that one run of a load tool writes. */
+export const loadLimits = { records: 1_000_000, bytes: 1_000_000_000 } as const;
+
+/** A real tool needs time to start. So `sleep 20` in a script sees at most the records of 20 seconds. */
+const startUpMs = 300;
+/** The records of this time go into one request. Each request is a transaction of SQLite, and a step of a link. */
+const tickMs = 100;
+/** The pause while a request waits for its answer. It is the precision of a latency. */
+const answerPollMs = 20;
+const longestPauseMs = 1000;
+/** A tool that is behind its rate prints and looks for a signal after this many records. */
+const recordsPerStopCheck = 5000;
+
+/**
+ * The waits of a tool that keeps a rate in real time (org.apache.kafka.server.util.ThroughputThrottler). The producer
+ * works in each pause, like its own thread in Java. So records queue up while their partition has no leader.
+ */
+export class LiveLoad {
+  /** Set when a signal has come. Then no method waits any more. */
+  exitCode: number | undefined;
+  private records = 0;
+  private bytes = 0;
+  private startMs = 0;
+
+  private constructor(
+    private readonly context: ToolContext,
+    private readonly producer: ProducerClient,
+    private readonly recordsPerSecond: number,
+  ) {}
+
+  /** Call it only if `context.beginPacing` has returned true. */
+  static async start(context: ToolContext, producer: ProducerClient, recordsPerSecond: number): Promise<LiveLoad> {
+    const load = new LiveLoad(context, producer, recordsPerSecond);
+    producer.paceAt(recordsPerSecond);
+    context.waitsInRealTime = true;
+    await load.pause(startUpMs);
+    load.startMs = load.nowMs;
+    return load;
+  }
+
+  /**
+   * Waits until the next record is due, and the producer can take it. Returns false after a signal.
+   * @throws LimitReached after the earlier records are finished
+   */
+  async waitToSend(topic: string, bytes: number): Promise<boolean> {
+    this.bytes += bytes;
+    if (this.records >= loadLimits.records || this.bytes > loadLimits.bytes) {
+      if (!(await this.flush())) return false;
+      throw new LimitReached('The producer has stopped, because one run can write at most 1,000,000 records or 1 GB');
+    }
+    spendWork(workUnitsPer.record + bytes * workUnitsPer.byte);
+    if (this.records % recordsPerStopCheck === 0) await this.pause(1);
+    await this.waitForRate();
+    await this.waitForMetadata(topic);
+    await this.pollWhile(() => this.producer.isBufferFull);
+    this.records++;
+    return this.exitCode === undefined;
+  }
+
+  /** Waits for the result of every record. Returns false after a signal. */
+  async flush(): Promise<boolean> {
+    await this.pollWhile(() => !this.producer.poll(false));
+    return this.exitCode === undefined;
+  }
+
+  /** Waits until the run is complete, unless a signal has come. Later waits move the cluster's clock. */
+  async end(): Promise<void> {
+    await this.flush();
+    await this.waitForRate();
+    this.context.waitsInRealTime = false;
+  }
+
+  private async waitForRate(): Promise<void> {
+    const dueMs = this.startMs + (1000 * this.records) / this.recordsPerSecond;
+    while (this.exitCode === undefined && this.nowMs < dueMs) {
+      const isIdle = this.poll();
+      await this.pause(isIdle ? Math.min(longestPauseMs, Math.max(tickMs, dueMs - this.nowMs)) : this.pollMs);
+    }
+  }
+
+  /** KafkaProducer.waitOnMetadata. After max.block.ms, `send` fails the record. */
+  private async waitForMetadata(topic: string): Promise<void> {
+    const untilMs = this.nowMs + this.producer.settings.maxBlockMs;
+    for (let retries = 0; this.exitCode === undefined && this.nowMs < untilMs; retries++) {
+      if (!this.producer.metadata.isMissing(topic)) return;
+      await this.pause(Math.min(untilMs - this.nowMs, exponentialBackoffMs(tickMs, longestPauseMs, retries)));
+    }
+  }
+
+  private async pollWhile(mustWait: () => boolean): Promise<void> {
+    while (this.exitCode === undefined && mustWait()) {
+      await this.pause(this.pollMs);
+      this.poll();
+    }
+  }
+
+  /** Records have waited for a tick already, so only a longer linger.ms holds them back. */
+  private poll(): boolean {
+    return this.producer.poll(this.producer.settings.lingerMs > tickMs);
+  }
+
+  private get nowMs(): number {
+    return this.context.environment.clock.ownMs;
+  }
+
+  private get pollMs(): number {
+    return this.producer.isAwaitingAnswer ? answerPollMs : tickMs;
+  }
+
+  private async pause(ms: number): Promise<void> {
+    this.exitCode ??= await this.context.pause(ms);
+  }
+}
