@@ -72,6 +72,8 @@ export interface Network {
   poll(requests: readonly InFlight<unknown>[], limitMs: number): void;
   /** Moves the clock to a timer of the consumer's group, if the consumer waits for it. Returns whether it did. */
   skipToGroupTimer(): boolean;
+  /** Until the returned function is called, this producer's transactions do not time out. */
+  keepTransactionsAlive(transactionalId: string): () => void;
   /** Runs requests that a client repeats by itself, such as heartbeats. `kafka-lab undo` does not count them. */
   asRoutine<T>(sendRequests: () => T): T;
 }

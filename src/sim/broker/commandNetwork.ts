@@ -15,6 +15,7 @@ import { handOverTo } from '../coordinators/consumerGroupRequests';
 import { Addresses, type ClientLocation } from '../model/addresses';
 import type { CommandCause } from '../model/causes';
 import { roundTripMs } from '../model/linkedNodes';
+import { committingProducerId } from '../model/transactions';
 import type { ClusterView } from '../model/turn';
 import { type Answer, Brokers, neverAnswered } from './brokers';
 import type { BrokerConnection } from './handler';
@@ -133,6 +134,13 @@ export class CommandNetwork implements Network, ClientClock {
     if (!timer || timer.atMs <= this.nowMs) return false;
     host.advanceUntil((view) => timerOf(view) === undefined, timer.atMs - this.nowMs);
     return true;
+  }
+
+  keepTransactionsAlive(transactionalId: string): () => void {
+    const track = (isAlive: boolean) =>
+      this.host.runningMembers.trackMember(committingProducerId(transactionalId), isAlive);
+    track(true);
+    return () => track(false);
   }
 
   asRoutine<T>(sendRequests: () => T): T {

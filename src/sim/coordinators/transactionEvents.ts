@@ -2,7 +2,7 @@ import { isFailure } from '../../base/protocol/errors';
 import type { ClusterNode, Partition } from '../model/cluster';
 import { brokerSetting } from '../model/effectiveConfig';
 import { transactionsTopic } from '../model/topicNames';
-import type { TransactionMetadata } from '../model/transactions';
+import { committingProducerId, type TransactionMetadata } from '../model/transactions';
 import type { ClusterView, DueEvent, Turn } from '../model/turn';
 import { coordinatorPartitionOf } from './internalTopics';
 import { abortTimedOut, noTimeoutMs } from './producerRequests';
@@ -95,11 +95,8 @@ function load(turn: Turn, stored: TransactionMetadata): void {
 }
 
 /** The first periodic check after the timeout aborts the transaction (abortTimedOutTransactions). */
-function timeoutEvent(
-  view: ClusterView,
-  { transactionalId, startMs, timeoutMs }: TransactionMetadata,
-  coordinator: Partition,
-): DueEvent {
+function timeoutEvent(view: ClusterView, transaction: TransactionMetadata, coordinator: Partition): DueEvent {
+  const { transactionalId, startMs, timeoutMs } = transaction;
   const intervalConfig = 'transaction.abort.timed.out.transaction.cleanup.interval.ms';
   const intervalMs = brokerSetting(view, view.node(coordinator.leader), intervalConfig);
   return {
@@ -109,6 +106,10 @@ function timeoutEvent(
       rule: 'transaction-overdue',
       transactionalId,
       config: { name: 'transaction.timeout.ms', value: String(timeoutMs) },
+    },
+    client: {
+      id: committingProducerId(transactionalId),
+      recordHeartbeat: (turn) => storeTransaction(turn, { ...transaction, startMs: turn.nowMs }),
     },
     run: (turn) => abortTimedOut(turn, transactionalId),
   };

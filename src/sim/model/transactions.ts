@@ -94,3 +94,8 @@ export interface PositionInLog {
   readonly baseOffset: number;
   readonly endOffset: number;
 }
+
+/** The `DueEvent.client` of a running producer that commits in time. A jump of the clock does not abort its work. */
+export function committingProducerId(transactionalId: string): string {
+  return `transaction ${transactionalId}`;
+}

@@ -76,7 +76,7 @@ export class RunningMembers {
   /** Stores this process's members for other processes, which may move the clock while this one sleeps. */
   storeOwnMembers(): void {
     for (const memberId of this.ownMembers)
-      if (this.store.view.meta(metaKeyOf(memberId)) === undefined)
+      if (this.store.view.meta(metaKeyOf(memberId)) !== currentCommand().identity)
         this.store.setMeta(metaKeyOf(memberId), currentCommand().identity);
   }
 }

@@ -56,7 +56,11 @@ async function runTest(context: ToolContext, options: ProducerPerfTestOptions): 
   throwIf(transactions?.init());
   throwIf(allocationError(options) ?? statisticsError(options.numRecords));
   const live = isPaced ? await LiveLoad.start(context, producer, options.throughput) : undefined;
-  await sendRecords(context, options, { producer, transactions, live }, payloadOf);
+  const { transactionalId, transactionTimeoutMs } = producer.settings;
+  const commitsInTime =
+    live && transactions && options.transactionDurationMs! + 1000 / options.throughput < transactionTimeoutMs;
+  const release = commitsInTime ? context.environment.network.keepTransactionsAlive(transactionalId!) : undefined;
+  await sendRecords(context, options, { producer, transactions, live }, payloadOf).finally(release);
   if (live?.exitCode !== undefined) return live.exitCode;
   if (!options.printsMetrics) return 0;
   const client = { id: producer.settings.clientId, startMs, profile: context.profile };
