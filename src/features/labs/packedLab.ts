@@ -1,3 +1,4 @@
+import { type InferOutput, is, literal, minValue, number, object, pipe, record, string } from 'valibot';
 import { equalBytes, toBytes, toText } from '../../base/bytes';
 import { gunzip, gzip } from '../../base/gzip';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
@@ -8,12 +9,13 @@ import { firstBytes, pathExists } from '../../storage/store/clusterFile';
 import { LabFolder } from './labFolder';
 
 /** A lab in progress as one file: the files of its folder by name, in base64. */
-interface PackedLab {
-  readonly kind: 'kafka-lab lab';
-  readonly version: 1;
-  readonly id: string;
-  readonly files: Readonly<Record<string, string>>;
-}
+const packedLabSchema = object({
+  kind: literal('kafka-lab lab'),
+  version: literal(1),
+  id: string(),
+  files: record(string(), string()),
+});
+type PackedLab = InferOutput<typeof packedLabSchema>;
 
 /** The first bytes of a compressed file (RFC 1952). A cluster's file never begins like this. */
 const gzipMagic = Uint8Array.of(0x1f, 0x8b);
@@ -83,18 +85,17 @@ export function unpackLab(path: string, home: string, forceHint: string | undefi
 function readPackedLab(path: string): PackedLab {
   if (!mayBePackedLab(path)) throw damagedLab(path);
   const bytes = withFileErrors(path, 'read', () => fileSystem().read(path));
-  let packed: Partial<PackedLab> | null;
+  let packed: unknown;
   try {
-    packed = JSON.parse(toText(gunzip(bytes, maxBytes))) as Partial<PackedLab> | null;
+    packed = JSON.parse(toText(gunzip(bytes, maxBytes)));
   } catch {
     throw damagedLab(path);
   }
-  if (packed?.kind !== 'kafka-lab lab' || typeof packed.id !== 'string') throw damagedLab(path);
-  if (packed.version !== 1) throw new ClusterFileError(['{0} was made by a newer kafka-lab: update kafka-lab', path]);
-  const { files } = packed;
-  const areTexts = files instanceof Object && Object.values(files).every((text) => typeof text === 'string');
-  if (!areTexts) throw damagedLab(path);
-  return packed as PackedLab;
+  if (is(packedLabSchema, packed)) return packed;
+  const isNewer = is(object({ kind: packedLabSchema.entries.kind, version: pipe(number(), minValue(2)) }), packed);
+  throw isNewer
+    ? new ClusterFileError(['{0} was made by a newer kafka-lab: update kafka-lab', path])
+    : damagedLab(path);
 }
 
 function damagedLab(path: string): ClusterFileError {
