@@ -73,7 +73,7 @@ requireTrusted(moduleBundlePath);
 // The file stays open, so that an update does not change the modules of a running command.
 const tableFile = fs.openSync(moduleBundlePath, 'r');
 // The file begins with src/host/loader, which loads only the modules that this command needs, and runs the command.
-// scripts/moduleTable.mjs limits the loader to this size.
+// scripts/build/moduleTable.mjs limits the loader to this size.
 const maxLoaderBytes = 8192;
 const buffer = Buffer.allocUnsafeSlow(maxLoaderBytes);
 const start = buffer.toString('latin1', 0, fs.readSync(tableFile, buffer, 0, maxLoaderBytes, 0));

@@ -2,15 +2,15 @@
 import { chmodSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { build } from 'esbuild';
-import { jqSource, writeJq } from './jq.mjs';
-import { writeJustBash } from './justBash.mjs';
-import { writeKafkaClient } from './kafkaClient.mjs';
-import { writeLibrary } from './library.mjs';
-import { writeLicenses } from './licenses.mjs';
-import { libraryPaths, moduleTable } from './moduleTable.mjs';
-import { writeSqlite } from './sqlite.mjs';
-import { writeToolLaunchers } from './toolLaunchers.mjs';
-import { buildWithUsedSentences } from './usedSentences.mjs';
+import { jqSource, writeJq } from './build/jq.mjs';
+import { writeJustBash } from './build/justBash.mjs';
+import { writeKafkaClient } from './build/kafkaClient.mjs';
+import { writeLibrary } from './build/library.mjs';
+import { writeLicenses } from './build/licenses.mjs';
+import { libraryPaths, moduleTable } from './build/moduleTable.mjs';
+import { writeSqlite } from './build/sqlite.mjs';
+import { writeToolLaunchers } from './build/toolLaunchers.mjs';
+import { buildWithUsedSentences } from './build/usedSentences.mjs';
 
 // npm 12 and pnpm run no install scripts, and Yarn refuses a dependency whose `engines` exclude the user's Node. So the
 // package has no install script, and libraries with these problems are copied into dist (sqlite.mjs, kafkaClient.mjs).

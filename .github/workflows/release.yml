@@ -21,7 +21,7 @@ jobs:
       - name: Check that the tag names the package's version
         run: test "$GITHUB_REF_NAME" = "v$(jq --raw-output .version package.json)"
       - run: npm ci
-      - run: npm pack
+      - run: npm run package
       - run: npm run site
       - uses: actions/upload-artifact@v7
         with:

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { jqSource } from '../jq.mjs';
-import { buildWithUsedSentences } from '../usedSentences.mjs';
+import { jqSource } from '../build/jq.mjs';
+import { buildWithUsedSentences } from '../build/usedSentences.mjs';
 import { bundle, projectFolder } from './bundles.mjs';
 import { buildLateModules, zstdFolder } from './lateModules.mjs';
 

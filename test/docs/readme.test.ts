@@ -43,7 +43,7 @@ npm() {
   case "$*" in
     ci | test | start) ;;
     'init --yes') echo '{}' > package.json ;;
-    'pack --pack-destination '*) touch "$3/${name}-${version}.tgz" ;;
+    'run package '*) touch "$3/${name}-${version}.tgz" ;;
     'install --global --prefix '*)
       unpack "$5" "$4/lib/node_modules"
       mkdir "$4/bin"

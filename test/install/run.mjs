@@ -133,10 +133,10 @@ function packageFrom(node) {
     const clone = join(computer.folder, 'clone');
     computer.run(`git clone --quiet ${repository} ${clone}`);
     assert.match(computer.run('npm ci && npm start -- --no-wait', clone), /Your turn/);
-    const file = computer.run('npm pack --silent', clone).trim();
+    const file = computer.run('npm run --silent package', clone).trim();
     assert.equal(computer.run('git status --porcelain', clone), '');
     checkCompilations(computer, options);
-    packages.set(node, join(clone, file));
+    packages.set(node, file);
   }
   return packages.get(node);
 }

@@ -16,7 +16,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { writeToolLaunchers } from '../../scripts/toolLaunchers.mjs';
+import { writeToolLaunchers } from '../../scripts/build/toolLaunchers.mjs';
 import { addonName } from '../../src/host/loader/addonFile';
 import { isLong, printFigure } from '../long';
 import { hasScript } from '../machine';

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { licensesOf } from '../../scripts/licenses.mjs';
+import { licensesOf } from '../../scripts/build/licenses.mjs';
 
 const dist = join(import.meta.dirname, '../../dist');
 

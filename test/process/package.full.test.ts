@@ -25,6 +25,15 @@ test('neither the package nor one of its dependencies has an install script', ()
   expect(withScript).toEqual([]);
 });
 
+// npm 10 ignores "allowScripts", and skips a build only with these marks. npm drops them when it writes the lockfile.
+test.each(['better-sqlite3', 'better-sqlite3-13', '@mongodb-js/zstd', 'node-liblzma'])(
+  'the lockfile has "gypfile": false and no "hasInstallScript" for %s',
+  (name) => {
+    const { gypfile, hasInstallScript } = lockedPackages[`node_modules/${name}`];
+    expect({ gypfile, hasInstallScript }).toEqual({ gypfile: false });
+  },
+);
+
 test('the licences of the bundled libraries are in the package', () => {
   const licenses = readFileSync(join(projectFolder, 'dist', 'LICENSES.txt'), 'utf8');
   for (const name of ['better-sqlite3 12', 'better-sqlite3 13', '@platformatic/kafka', 'ajv', 'commander', 'preact'])
@@ -34,15 +43,14 @@ test('the licences of the bundled libraries are in the package', () => {
 test("the packed package has no scripts, so npm installs it without a warning, and the checkout's stay", () => {
   // A checkout without a build and without dependencies is packed at once, and needs no network.
   const checkout = join(sandbox.folder, 'checkout');
-  for (const name of ['prepare.mjs', 'packedManifest.mjs'])
-    cpSync(join(projectFolder, 'scripts', name), join(checkout, 'scripts', name));
+  cpSync(join(projectFolder, 'scripts/package.mjs'), join(checkout, 'scripts/package.mjs'));
   writeFileSync(join(checkout, 'scripts', 'build.mjs'), '');
-  const manifest = JSON.stringify({ ...readJson('package.json'), dependencies: {}, bin: {} });
+  const manifest = JSON.stringify({ ...readJson('package.json'), dependencies: {}, bin: {}, files: [] });
   writeFileSync(join(checkout, 'package.json'), manifest);
   const npm = (...argv: string[]) =>
     spawnSync('npm', [...argv, '--offline', '--loglevel=warn'], { cwd: checkout, encoding: 'utf8' });
 
-  const file = npm('pack').stdout.trim().split('\n').at(-1)!;
+  const file = npm('run', 'package').stdout.trim().split('/').at(-1)!;
   expect(readFileSync(join(checkout, 'package.json'), 'utf8')).toBe(manifest);
   expect(readdirSync(checkout).sort()).toEqual([file, 'package.json', 'scripts']);
 

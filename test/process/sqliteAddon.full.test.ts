@@ -48,7 +48,7 @@ test.runIf(runsVersion13)('a command installs nothing if the addon is missing', 
 test.runIf(!runsVersion13)('a command tries to install the missing addon for an older Node', () => {
   rmSync(addon);
   const { stdout, stderr, exitCode } = init();
-  expect(stderr).toMatch(/^Installing SQLite for Node .*\nCannot install SQLite: "npm install .*\n$/);
+  expect(stderr).toMatch(/^Installing SQLite for Node .*\n(?:Still .*\n)*Cannot install SQLite: "npm install .*\n$/);
   expect([stdout, exitCode]).toEqual(['', 1]);
 });
 

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { afterAll, describe, expect, test } from 'vitest';
-import { moduleTable } from '../../scripts/moduleTable.mjs';
-import { stringsIn } from '../../scripts/usedSentences.mjs';
+import { moduleTable } from '../../scripts/build/moduleTable.mjs';
+import { stringsIn } from '../../scripts/build/usedSentences.mjs';
 
 const root = mkdtempSync(join(tmpdir(), 'kafka-lab-forms-'));
 afterAll(() => rmSync(root, { recursive: true }));

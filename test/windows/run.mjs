@@ -52,7 +52,7 @@ process.exitCode = exitCode ?? 1;
 function pack() {
   const folder = join(work, 'package');
   mkdirSync(folder);
-  execSync(`npm pack --silent --pack-destination "${folder}"`, { cwd: projectFolder, stdio: ['ignore', 'pipe', 2] });
+  execSync(`npm run --silent package "${folder}"`, { cwd: projectFolder, stdio: ['ignore', 'pipe', 2] });
   return join(folder, readdirSync(folder)[0]);
 }
 

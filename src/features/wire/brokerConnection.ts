@@ -175,7 +175,7 @@ class Socket {
   }
 
   static async open({ host, port }: Address, options: ClientOptions & typeof defaults): Promise<Socket> {
-    // scripts/kafkaClient.mjs bundles the library.
+    // scripts/build/kafkaClient.mjs bundles the library.
     const kafka = await import('@platformatic/kafka');
     const { tls, sasl, connectTimeout, requestTimeout } = options;
     const connection = new kafka.Connection('kafka-lab', {

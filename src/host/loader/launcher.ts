@@ -2,7 +2,7 @@
 export interface Launcher {
   /** The path of the module table, dist/modules.js. This file has the built code of all modules. */
   readonly moduleBundlePath: string;
-  /** The file descriptor of the module table. scripts/moduleTable.mjs defines the file's format. */
+  /** The file descriptor of the module table. scripts/build/moduleTable.mjs defines the file's format. */
   readonly tableFile: number;
   /**
    * Returns why the code at a path must not run, or undefined if the code is trusted.

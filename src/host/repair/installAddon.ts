@@ -19,28 +19,38 @@ import { isRunning, processIdentity, sleepSync } from '../node/runningProcess';
 
 const lockPollMs = 200;
 
+/** better-sqlite3: a version to get from the registry, or the folder in a checkout that has it already. */
+export type AddonSource = { readonly version: string } | { readonly library: string };
+
 /**
- * Gets a version of better-sqlite3 from the registry, and puts an addon that works on this computer at `target`. If
- * several commands start at once, one does the work and the others wait for it.
+ * Puts an addon that works on this computer at `target`. If several commands start at once, one does the work and the
+ * others wait for it.
  */
-export function installAddon(version: string, target: string): void {
+export function installAddon(source: AddonSource, target: string): void {
   mkdirSync(dirname(target), { recursive: true, mode: 0o755 });
-  const lock = `${target}.lock`;
+  const lock = `${'library' in source ? source.library : target}.lock`;
   while (!tryLock(lock)) sleepSync(lockPollMs);
   try {
-    if (!loads(target)) downloadOrCompile(version, target);
+    if (!loads(target)) downloadOrCompile(source, target);
   } finally {
     removeLock(lock);
   }
 }
 
-function downloadOrCompile(version: string, target: string): void {
+/** Where node-gyp and the download put the addon. */
+export function compiledAddonIn(library: string): string {
+  return join(library, 'build', 'Release', 'better_sqlite3.node');
+}
+
+function downloadOrCompile(source: AddonSource, target: string): void {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-lab-sqlite-'));
   const log = join(folder, 'npm.log');
-  const library = join(folder, 'node_modules', 'better-sqlite3');
-  const compiled = join(library, 'build', 'Release', 'better_sqlite3.node');
-  writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies: { 'better-sqlite3': version } }));
-  npm(folder, ['install', '--ignore-scripts'], log);
+  const library = 'library' in source ? source.library : join(folder, 'node_modules', 'better-sqlite3');
+  const compiled = compiledAddonIn(library);
+  if ('version' in source) {
+    writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies: { 'better-sqlite3': source.version } }));
+    npm(folder, ['install', '--ignore-scripts'], log);
+  }
   // Version 13 contains its binaries. The install script of version 12 downloads one, or compiles it.
   if (!runsVersion13) npm(library, ['run', 'install'], log);
   const ready = runsVersion13 ? join(library, 'prebuilds', addonName()) : compiled;
@@ -56,10 +66,12 @@ function downloadOrCompile(version: string, target: string): void {
 /** Runs npm with this process's Node, so that the addon is built for that Node. */
 function npm(folder: string, args: readonly string[], log: string): void {
   const PATH = `${dirname(process.execPath)}${delimiter}${process.env.PATH ?? ''}`;
+  // SQLite compiles several times faster than with its own -O3.
+  const flags = process.env.CFLAGS || process.env.CXXFLAGS ? {} : { CFLAGS: '-Og', CXXFLAGS: '-Og' };
   const { status, error, stdout, stderr } = spawnSync(`npm ${args.join(' ')} --global=false --prefix=.`, {
     cwd: folder,
     // JOBS=max makes node-gyp use all cores.
-    env: { JOBS: 'max', ...process.env, PATH },
+    env: { JOBS: 'max', ...process.env, ...flags, PATH },
     encoding: 'utf8',
     maxBuffer: Number.POSITIVE_INFINITY,
     // On Windows, npm is a batch file.
@@ -82,7 +94,7 @@ function copyIfLoads(source: string, target: string): boolean {
 }
 
 /** Tests an addon in another process, because a damaged file can crash Node. */
-function loads(path: string): boolean {
+export function loads(path: string): boolean {
   return spawnSync(process.execPath, ['-e', 'process.dlopen({ exports: {} }, process.argv[1])', path]).status === 0;
 }
 

@@ -3,15 +3,16 @@
 import { existsSync, mkdtempSync, rmdirSync, writeSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
+import { Worker } from 'node:worker_threads';
 import { repairSentences } from '../../base/text/korean/repair';
 import { createTranslator, english, type Message, phraseOf } from '../../base/text/phrase';
 import { shellQuote } from '../../base/text/shell';
 import { addonName, openAddon, runsVersion13 } from '../loader/addonFile';
 import { userCacheFolder } from '../loader/cacheFolder';
 import type { AddonLauncher } from '../loader/launcher';
-import { installAddon } from './installAddon';
+import { type AddonSource, compiledAddonIn, installAddon, loads } from './installAddon';
 
-/** scripts/sqlite.mjs sets this to the versions of better-sqlite3 whose JavaScript is in dist/modules.js. */
+/** scripts/build/sqlite.mjs sets this to the versions of better-sqlite3 whose JavaScript is in dist/modules.js. */
 declare const BETTER_SQLITE3_VERSIONS: { readonly 12: string; readonly 13: string };
 
 const version = BETTER_SQLITE3_VERSIONS[runsVersion13 ? 13 : 12];
@@ -19,6 +20,10 @@ const packageAddon = join(__dirname, 'sqlite', addonName());
 const isWindows = process.platform === 'win32';
 // cmd knows only double quotes.
 const repairCommand = isWindows ? `node "${__filename}"` : `node ${shellQuote(__filename)}`;
+
+const progressProgram = `const { workerData } = require('node:worker_threads');
+  let seconds = 0;
+  setInterval(() => require('node:fs').writeSync(2, workerData + ' (' + (seconds += 10) + ' s)\\n'), 10_000);`;
 
 const { LC_ALL, LC_MESSAGES, LANG } = process.env;
 const locale = LC_ALL || LC_MESSAGES || LANG || (isWindows ? Intl.DateTimeFormat().resolvedOptions().locale : '');
@@ -56,16 +61,28 @@ export function loadOtherAddon(launcher: AddonLauncher, packageError: unknown): 
   }
 }
 
-/** Installs the addon into the package, or into the user's cache if the package is read-only. Returns its path. */
-function install(fail: (message: string) => never): string {
-  const path = canWrite(__dirname) ? packageAddon : cachedAddon();
+/** The addon of better-sqlite3 12 in a checkout's `library`, if this Node needs it. The tests load it from there. */
+export function installForBuild(library: string): { readonly name: string; readonly path: string } | undefined {
+  if (runsVersion13) return undefined;
+  const path = compiledAddonIn(library);
+  return { name: addonName(), path: loads(path) ? path : install(exitWith, { library }, path) };
+}
+
+/** Installs the addon, by default into the package, or into the user's cache if that is read-only. Returns its path. */
+function install(
+  fail: (message: string) => never,
+  source: AddonSource = { version },
+  path = canWrite(__dirname) ? packageAddon : cachedAddon(),
+): string {
   const notice: Message = [
     'Installing SQLite for Node {0}. This happens once. If it must be compiled, it takes a few minutes.',
     process.versions.node,
   ];
   writeSync(2, `${translate(notice)}\n`);
+  // npm blocks this thread.
+  const progress = new Worker(progressProgram, { eval: true, workerData: translate(['Still installing SQLite']) });
   try {
-    installAddon(version, path);
+    installAddon(source, path);
     return path;
   } catch (error) {
     const reason = oneLine(translate(phraseOf(error)));
@@ -73,9 +90,11 @@ function install(fail: (message: string) => never): string {
       'Cannot install SQLite: {0}. {1}. Try again: {2}',
       reason,
       ['The installation needs npm and its registry, and may need Python 3, make and a C++ compiler'],
-      repairCommand,
+      'library' in source ? 'npm ci' : repairCommand,
     ];
     return fail(translate(failure));
+  } finally {
+    void progress.terminate();
   }
 }
 
@@ -98,10 +117,9 @@ function oneLine(text: string): string {
   return text.replace(/\s+/g, ' ').trim();
 }
 
-if (require.main === module) {
-  const path = install((message) => {
-    writeSync(2, `${message}\n`);
-    process.exit(1);
-  });
-  writeSync(1, `${translate(['SQLite is installed: {0}', path])}\n`);
+function exitWith(message: string): never {
+  writeSync(2, `${message}\n`);
+  process.exit(1);
 }
+
+if (require.main === module) writeSync(1, `${translate(['SQLite is installed: {0}', install(exitWith)])}\n`);

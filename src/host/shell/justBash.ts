@@ -5,7 +5,7 @@ import type { Statement } from './syntax';
 // The shell uses two parts of just-bash: its parser, and programs such as find and diff. Its interpreter is not used,
 // because that passes whole texts from one command to the next, so nothing could be printed while a command runs.
 
-/** The programs that the shell takes from just-bash. The build leaves all others out (scripts/justBash.mjs). */
+/** The programs that the shell takes from just-bash. The build leaves all others out (scripts/build/patches.mjs). */
 export const utilityNames: readonly string[] = (
   'basename cat chmod cp diff dirname expand expr find hostname join ln ls md5sum mkdir mv nl paste readlink rev ' +
   'rm rmdir sha1sum sha256sum split stat strings touch tree unexpand'

@@ -1,4 +1,5 @@
 import { build } from 'esbuild';
+import { withoutModule } from './patches.mjs';
 import { replaceFile } from './replaceFile.mjs';
 
 /** The name of the bundle in dist. */
@@ -6,19 +7,6 @@ export const kafkaClientFile = 'kafkaClient.cjs';
 
 /** The parts of the library that we use: connections and single requests, without clients and schema registries. */
 const parts = ['errors.js', 'network/index.js', 'protocol/index.js', 'apis/index.js'];
-
-/**
- * The package 'debug' tries to load 'supports-color'. Code from outside the bundle would run without the launcher's
- * check of its owner, so the bundle gets an empty module instead.
- * @type {import('esbuild').Plugin}
- */
-const withoutColors = {
-  name: 'without-colors',
-  setup(bundler) {
-    bundler.onResolve({ filter: /^supports-color$/ }, ({ path }) => ({ path, namespace: 'empty' }));
-    bundler.onLoad({ filter: /^/, namespace: 'empty' }, () => ({ contents: '' }));
-  },
-};
 
 /**
  * Bundles @platformatic/kafka. As a dependency it would make Yarn refuse to install kafka-lab, because its own
@@ -36,7 +24,8 @@ export async function writeKafkaClient() {
     alias: { '@platformatic/wasm-utils': '@platformatic/wasm-utils/bundled' },
     // Without its own location, the library cannot load an optional native CRC package, and uses WebAssembly.
     define: { 'import.meta.url': 'undefined' },
-    plugins: [withoutColors],
+    // Code from outside the bundle would run without the launcher's check of its owner.
+    plugins: [withoutModule(/^supports-color$/)],
     metafile: true,
     write: false,
   });

@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { build, transform } from 'esbuild';
 import { justBashFile, justBashImport } from './justBash.mjs';
 import { kafkaClientFile } from './kafkaClient.mjs';
 import { linkModules } from './lazyImports.mjs';
 import { sourceError } from './moduleSyntax.mjs';
+import { patchedLibraries, withoutModule } from './patches.mjs';
 import { sqliteModuleSource } from './sqlite.mjs';
 
 // A command should take little more time than an empty Node program. So each source file becomes its own function in
@@ -87,41 +87,6 @@ async function loaderCode(path) {
 }
 
 /**
- * Lets cli-table3 measure ASCII text by its length. Its own way compiles a pattern of all emojis, which takes longer
- * than the rest of a table. It also leaves out the optional package for colours, because our tables do not use it.
- * @type {import('esbuild').Plugin}
- */
-const leanTable = {
-  name: 'lean-table',
-  setup: ({ onResolve, onLoad }) => {
-    onResolve({ filter: /^@colors\/colors/ }, ({ path }) => ({ path, namespace: 'empty' }));
-    onLoad({ filter: /^/, namespace: 'empty' }, () => ({ contents: '' }));
-    onLoad({ filter: /cli-table3.src.utils\.js$/ }, ({ path }) => ({
-      contents: readFileSync(path, 'utf8').replace(
-        "require('string-width')",
-        '(text) => (/^[ -~]*$/.test(text) ? text.length : $&(text))',
-      ),
-    }));
-  },
-};
-
-/**
- * Lets better-sqlite3 load these methods of a database when they are first called. Most commands call none of them.
- * @type {import('esbuild').Plugin}
- */
-const lazySqliteMethods = {
-  name: 'lazy-sqlite-methods',
-  setup: ({ onLoad }) => {
-    onLoad({ filter: /better-sqlite3(?:-13)?.lib.database\.js$/ }, ({ path }) => ({
-      contents: readFileSync(path, 'utf8').replace(
-        /require\('\.\/methods\/(?:aggregate|backup|function|serialize|table)'\)/g,
-        'function (...values) { return $&.apply(this, values); }',
-      ),
-    }));
-  },
-};
-
-/**
  * Gives an `import` of node:process the global object. esbuild's wrapper would read all its properties, and reading the
  * title crashes Node in a console of Windows whose title is empty.
  * @type {import('esbuild').Plugin}
@@ -140,11 +105,8 @@ const globalProcess = {
 async function libraryCode(name) {
   const contents =
     name === 'better-sqlite3' ? sqliteModuleSource : `module.exports = require(${JSON.stringify(name)});`;
-  const code = await bundle(contents, {
-    plugins: name === 'cli-table3' ? [leanTable] : [globalProcess, lazySqliteMethods],
-  });
-  // Loading child_process takes 3 ms. Commander needs it only for subcommands in other programs, and we have none.
-  return name === 'commander' ? code.replace('require("node:child_process")', '{}') : code;
+  // Our tables do not use the colours of cli-table3.
+  return bundle(contents, { plugins: [patchedLibraries, globalProcess, withoutModule(/^@colors\/colors/)] });
 }
 
 /** @param {string} contents the entry's code @param {import('esbuild').BuildOptions} options */

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { containedCode } from './licenses/containedCode.mjs';
 import { replaceFile } from './replaceFile.mjs';
 
-const tableFile = 'scripts/licenses/containedCode.mjs';
+const tableFile = 'scripts/build/licenses/containedCode.mjs';
 
 /** WebAssembly as bytes or in Base64, and the comments that bundlers leave. */
 const signOfContainedCode = /^\0asm|AGFzbQEAAAA|Bundled license information|^\s*\/\/(?:#region)? \S*node_modules\//m;
@@ -84,7 +84,7 @@ function licenseText(folder, { name, version, license }) {
 /** @param {string} license @param {string} credit */
 function standardText(license, credit) {
   if (license === 'public domain') return credit;
-  const path = join(import.meta.dirname, license === 'Apache-2.0' ? '../LICENSE' : `licenses/${license}.txt`);
+  const path = join(import.meta.dirname, license === 'Apache-2.0' ? '../../LICENSE' : `licenses/${license}.txt`);
   if (!existsSync(path)) throw new Error(`The text of the licence ${license} is missing. Add it as ${path}.`);
   // The appendix of our own LICENSE names our authors.
   return `${credit}\n\n${readFileSync(path, 'utf8').replace(/APPENDIX:.*/s, '')}`;

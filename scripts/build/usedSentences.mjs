@@ -4,7 +4,7 @@ import { parse } from 'acorn';
 import { simple as walk } from 'acorn-walk';
 import { build, transform } from 'esbuild';
 
-const projectFolder = resolve(import.meta.dirname, '..');
+const projectFolder = resolve(import.meta.dirname, '../..');
 const tablesFolder = join(projectFolder, 'src/base/text/korean');
 
 /** Shorter sentences always stay. Code computes such words, as in `countPhrase`, or gets them as a state's name. */

@@ -1,0 +1,71 @@
+// The changes to the text of libraries. package.json pins each version, because another one may have another text.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { stringsIn } from './usedSentences.mjs';
+
+/** @type {{ file: RegExp, apply: (code: string) => string | Promise<string> }[]} */
+const patches = [
+  {
+    // Saves 4 ms in each kafka-lab command. commander needs the module only for subcommands in other programs.
+    file: /commander.lib.command\.js$/,
+    apply: (code) => replace(code, /require\('node:child_process'\)/, () => '{}'),
+  },
+  {
+    // Saves 1 ms in a command with a table. string-width compiles a pattern of all emojis, even for ASCII.
+    file: /cli-table3.src.utils\.js$/,
+    apply: (code) =>
+      replace(
+        code,
+        /require\('string-width'\)/,
+        (own) => `(text) => (/^[ -~]*$/.test(text) ? text.length : ${own}(text))`,
+      ),
+  },
+  // Saves 50 ms at the start of the portable shell, and 107 kB of the page's download.
+  { file: /just-bash.dist.bundle.browser\.js$/, apply: withUsedProgramsOnly },
+];
+
+/** @type {import('esbuild').Plugin} */
+export const patchedLibraries = {
+  name: 'patched-libraries',
+  setup({ onLoad, onResolve }) {
+    // Only a program of just-bash that is left out uses it.
+    onResolve({ filter: /^turndown$/ }, () => ({ external: true, sideEffects: false }));
+    for (const { file, apply } of patches)
+      onLoad({ filter: file }, async ({ path }) => ({ contents: await apply(readFileSync(path, 'utf8')) }));
+  },
+};
+
+/** @param {string} code @param {RegExp} pattern @param {(found: string, group: string) => string} replacement */
+function replace(code, pattern, replacement) {
+  const patched = code.replace(pattern, replacement);
+  if (patched === code) throw new Error(`The patch ${pattern} does not fit this version of the library`);
+  return patched;
+}
+
+/** Removes all references to the programs that the shell does not name, so that esbuild drops them. @param {string} code */
+async function withUsedProgramsOnly(code) {
+  const names = (await stringsIn(join(import.meta.dirname, '../../src/host/shell/justBash.ts'))).join(' ').split(' ');
+  // An entry in the table of programs, with the variable that holds the program's exports.
+  const tableEntry = /\{name:"([^"]+)",load:async\(\)=>\(await [^{}]*?,([\w$]+)\)\)\)\.[\w$]+\},?/g;
+  const entries = [...code.matchAll(tableEntry)];
+  const unused = new Set(entries.map((entry) => entry[2]));
+  for (const [, name = '', exports] of entries) if (names.includes(name)) unused.delete(exports);
+  // The two functions that wrap a module, which then runs only when something uses it.
+  const wrappers = [...code.matchAll(/var (\w+)=\((\w),(\w)\)=>\(\)=>\((?:\2&&|\3\|\|)/g)].map((found) => found[1]);
+  const wrappedModule = new RegExp(String.raw`=(?=(?:${wrappers[0]}|${wrappers[1]})\(\(?[\w$,]*\)?=>\{)`, 'g');
+  const exportList = /(?<=var ([\w$]+)=\{\};)[\w$]+\(\1,\{[^{}]*\}\);/g;
+  let patched = replace(code, tableEntry, (entry, name) => (names.includes(name) ? entry : ''));
+  patched = replace(patched, exportList, (list, variable) => (unused.has(variable) ? '' : list));
+  return replace(patched, wrappedModule, () => '=/* @__PURE__ */');
+}
+
+/** Replaces an optional import of a library by an empty module. @param {RegExp} filter @returns {import('esbuild').Plugin} */
+export function withoutModule(filter) {
+  return {
+    name: 'without-module',
+    setup({ onResolve, onLoad }) {
+      onResolve({ filter }, ({ path }) => ({ path, namespace: 'empty' }));
+      onLoad({ filter: /^/, namespace: 'empty' }, () => ({ contents: '' }));
+    },
+  };
+}
