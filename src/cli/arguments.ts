@@ -4,6 +4,7 @@ import { parsePartitionName, type TopicPartition } from '../base/protocol/topicP
 import type { Phrase } from '../base/text/phrase';
 import type { TopicPattern } from '../features/command/topicPattern';
 import { isNodeId } from '../sim/model/nodeIds';
+import { parseDuration } from '../sim/model/time';
 
 /** The option `--format` of commands that print data. */
 export function formatOption(): Option {
@@ -61,4 +62,18 @@ export function topicPattern(text: string): TopicPattern {
   const filter = topicFilter(text);
   if (!filter.ok) throw invalidValue(filter.error.message);
   return { text, matches: filter.value.matches };
+}
+
+const maxAfterMs = 365 * 24 * 3_600_000;
+
+/** `--after` of the commands for nodes and faults. Its value is in ms. */
+export function afterOption(): Option {
+  return new Option('--after <duration>', 'return at once, and act after this cluster time, such as 20s').argParser(
+    (text) => {
+      const ms = parseDuration(text);
+      if (ms === undefined || ms > maxAfterMs)
+        throw invalidValue(['Write a duration with its unit, at most 365d, such as 500ms, 20s or 5m.']);
+      return ms;
+    },
+  );
 }

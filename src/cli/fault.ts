@@ -1,23 +1,14 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { TopicPartition } from '../base/protocol/topicPartition';
 import { type CliContext, CliUsageError } from '../features/command/context';
 import { emptyDirs } from '../features/faults/emptyDirs';
-import {
-  cutLinks,
-  delayLinks,
-  endFaults,
-  fillBrokerDisks,
-  loseAcknowledgement,
-  loseDisks,
-  pauseNodes,
-  resumeNodes,
-  slowDownFollowers,
-} from '../features/faults/faults';
+import { runFault } from '../features/faults/faults';
+import { type AfterOption, cancelPending } from '../features/faults/schedule';
+import type { DiskOptions } from '../sim/model/actions';
 import type { LinkGroup } from '../sim/model/faults';
 import { isNodeId } from '../sim/model/nodeIds';
 import { parseDuration } from '../sim/model/time';
-import type { DiskOptions } from '../sim/operations/disks';
-import { invalidValue, nodeId, nodeIds, partitionName } from './arguments';
+import { afterOption, invalidValue, nodeId, nodeIds, partitionName } from './arguments';
 import { example } from './help';
 
 /** `kafka-lab fault`: faults such as frozen processes, lost disks and cut links. */
@@ -42,13 +33,13 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     .argument('<id...>', 'ids of brokers or controllers', nodeIds)
     .description('freeze the process (SIGSTOP); it still exists but does not answer')
     .addHelpText('after', example('kafka-lab fault pause 2'))
-    .action((ids: readonly number[]) => pauseNodes(context, ids));
+    .action((ids: readonly number[], options: AfterOption) => runFault(context, { kind: 'pause', ids }, options));
   fault
     .command('resume')
     .argument('<id...>', 'ids of brokers or controllers', nodeIds)
     .description('resume a frozen process (SIGCONT)')
     .addHelpText('after', example('kafka-lab fault resume 2'))
-    .action((ids: readonly number[]) => resumeNodes(context, ids));
+    .action((ids: readonly number[], options: AfterOption) => runFault(context, { kind: 'resume', ids }, options));
   fault
     .command('slow-follower')
     .argument('<id...>', 'ids of brokers', nodeIds)
@@ -56,13 +47,15 @@ export function addFaultCommand(program: Command, context: CliContext): void {
       'make a broker stop fetching until kafka-lab fault clear; it leaves ISRs after replica.lag.time.max.ms',
     )
     .addHelpText('after', example('kafka-lab fault slow-follower 3', 'kafka-lab fault clear'))
-    .action((ids: readonly number[]) => slowDownFollowers(context, ids));
+    .action((ids: readonly number[], options: AfterOption) =>
+      runFault(context, { kind: 'slow-follower', ids }, options),
+    );
   fault
     .command('lose-ack')
     .argument('<topic-partition>', 'such as orders-0', partitionName)
     .description('lose the response to the next write; the record is still written')
     .addHelpText('after', example('kafka-lab fault lose-ack orders-0'))
-    .action((name: TopicPartition) => loseAcknowledgement(context, name));
+    .action((name: TopicPartition, options: AfterOption) => runFault(context, { kind: 'lose-ack', ...name }, options));
   fault
     .command('lose-disk')
     .argument(
@@ -84,8 +77,9 @@ export function addFaultCommand(program: Command, context: CliContext): void {
         'kafka-lab fault lose-disk /var/kafka/data-1',
       ),
     )
-    .action((targets: readonly (number | string)[], options: DiskOptions) => {
-      if (targets.every((target) => typeof target === 'number')) return loseDisks(context, targets, options);
+    .action((targets: readonly (number | string)[], options: DiskOptions & AfterOption) => {
+      if (targets.every((target) => typeof target === 'number'))
+        return runFault(context, { kind: 'lose-disk', ids: targets, ...options }, options);
       if (targets.every((target) => typeof target === 'string') && Object.keys(options).length === 0)
         return emptyDirs(context, targets);
       throw new CliUsageError(['give either ids, or paths without options']);
@@ -97,8 +91,14 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     .command('clear')
     .argument('[id...]', 'end only the faults of these nodes; default: all faults', nodeIds)
     .description('end these faults: slow-follower, cut, delay, lose-ack, fill-disk and lose-disk --dir')
+    .addOption(
+      new Option('--pending', 'end no fault, but cancel the commands that wait because of --after').conflicts('after'),
+    )
     .addHelpText('after', example('kafka-lab fault clear'))
-    .action((ids: readonly number[]) => endFaults(context, ids));
+    .action((ids: readonly number[], options: AfterOption & { readonly pending?: true }) =>
+      options.pending ? cancelPending(context, ids) : runFault(context, { kind: 'clear', ids }, options),
+    );
+  for (const command of fault.commands) command.addOption(afterOption());
 }
 
 /** A word that looks like a number is an id. */
@@ -122,7 +122,9 @@ function addFillDiskCommand(fault: Command, context: CliContext): void {
         'kafka-lab fault fill-disk 3 --dir /var/kafka/data-3',
       ),
     )
-    .action((ids: readonly number[], { dir }: DiskOptions) => fillBrokerDisks(context, ids, dir));
+    .action((ids: readonly number[], options: DiskOptions & AfterOption) =>
+      runFault(context, { kind: 'fill-disk', ids, ...options }, options),
+    );
 }
 
 /** The names that a user can give in place of the id of a peer. */
@@ -148,8 +150,8 @@ function addCutCommand(fault: Command, context: CliContext): void {
         'kafka-lab fault clear',
       ),
     )
-    .action((node: number, peer: number | LinkGroup | undefined, { outgoing }: { readonly outgoing?: true }) =>
-      cutLinks(context, node, peer ?? 'all', outgoing === true),
+    .action((node: number, peer: number | LinkGroup | undefined, options: AfterOption & { readonly outgoing?: true }) =>
+      runFault(context, { kind: 'cut', node, peer: peer ?? 'all', isOutgoing: options.outgoing === true }, options),
     );
 }
 
@@ -157,7 +159,7 @@ function addCutCommand(fault: Command, context: CliContext): void {
 function addDelayCommand(fault: Command, context: CliContext): void {
   fault
     .command('delay')
-    .usage('<id> [peer] <duration>')
+    .usage('[options] <id> [peer] <duration>')
     .argument('<id>', 'id of a broker', nodeId)
     .argument('[peer]', 'id of another broker, or clients; default: all')
     .argument('[duration]', 'the delay in each direction, such as 200ms; 0ms ends it')
@@ -166,7 +168,7 @@ function addDelayCommand(fault: Command, context: CliContext): void {
       'after',
       example('kafka-lab fault delay 2 200ms', 'kafka-lab fault delay 3 1 10s', 'kafka-lab fault clear'),
     )
-    .action((node: number, first: string | undefined, second: string | undefined) => {
+    .action((node: number, first: string | undefined, second: string | undefined, options: AfterOption) => {
       // The optional peer comes before the duration, so a single argument is the duration.
       const peer = second === undefined ? undefined : first;
       const delayMs = parseDuration(second ?? first ?? '');
@@ -174,7 +176,8 @@ function addDelayCommand(fault: Command, context: CliContext): void {
         throw new CliUsageError(['write a delay with its unit, at most 1h: kafka-lab fault delay {0} 200ms', node]);
       if (peer !== undefined && peer !== 'clients' && !isNodeId(peer))
         throw new CliUsageError(["a link to '{0}' cannot be slowed down. Write the id of a broker, or clients.", peer]);
-      delayLinks(context, node, peer === undefined || peer === 'clients' ? (peer ?? 'all') : Number(peer), delayMs);
+      const other = peer === undefined || peer === 'clients' ? (peer ?? 'all') : Number(peer);
+      runFault(context, { kind: 'delay', node, peer: other, delayMs }, options);
     });
 }
 

@@ -2,6 +2,7 @@ import { type Command, Option } from 'commander';
 import type { CliContext } from '../features/command/context';
 import type { FormatOption } from '../features/command/output';
 import { printNoticeForNodes } from '../features/explain/notices';
+import { type AfterOption, runLater } from '../features/faults/schedule';
 import { listNodes } from '../features/nodes/listNodes';
 import {
   type AddOptions,
@@ -12,7 +13,7 @@ import {
 } from '../features/nodes/membership';
 import { killNodes, type StartOption, startNodes, stopNodes, type WaitOption } from '../features/nodes/processes';
 import type { Role } from '../sim/operations/operation';
-import { formatOption, invalidValue, keyValue, nodeId, nodeIds } from './arguments';
+import { afterOption, formatOption, invalidValue, keyValue, nodeId, nodeIds } from './arguments';
 import { example } from './help';
 
 /** `kafka-lab broker`: manages the brokers' processes. */
@@ -43,13 +44,21 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
     )
     .option('--no-wait', 'do not wait until the shutdown is complete')
     .addHelpText('after', example(`kafka-lab ${role} stop ${exampleId}`))
-    .action((ids: readonly number[], options: WaitOption) => stopNodes(context, role, ids, options));
+    .addOption(afterOption())
+    .action((ids: readonly number[], { after, ...options }: WaitOption & AfterOption) =>
+      after === undefined
+        ? stopNodes(context, role, ids, options)
+        : runLater(context, { kind: 'stop', role, ids }, after),
+    );
   command
     .command('kill')
     .argument('<id...>', `ids of ${role}s`, nodeIds)
     .description('kill the process (SIGKILL); the cluster notices later')
     .addHelpText('after', example(`kafka-lab ${role} kill ${exampleId}`))
-    .action((ids: readonly number[]) => killNodes(context, role, ids));
+    .addOption(afterOption())
+    .action((ids: readonly number[], { after }: AfterOption) =>
+      after === undefined ? killNodes(context, role, ids) : runLater(context, { kind: 'kill', role, ids }, after),
+    );
   const start = command
     .command('start')
     .argument('<id...>', `ids of ${role}s`, nodeIds)
@@ -58,7 +67,9 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
     )
     .option('--no-wait', 'do not wait until the node has joined')
     .addHelpText('after', example(`kafka-lab ${role} start ${exampleId}`))
-    .action((ids: readonly number[], options: StartOption) => {
+    .addOption(afterOption().conflicts(['asDuplicate', 'brokerConfig']))
+    .action((ids: readonly number[], { after, ...options }: StartOption & AfterOption) => {
+      if (after !== undefined) return runLater(context, { kind: 'start', role, ids }, after);
       startNodes(context, role, ids, options);
       if (options.brokerConfig) printNoticeForNodes(context);
     });

@@ -7,7 +7,7 @@ import { InputInterrupted, type Streams, wholeInputReader } from '../../host/ter
 import type { CliContext } from '../command/context';
 import { localized, userLanguage } from '../command/language';
 import { HeldOutput } from './heldOutput';
-import { kindOf } from './moves';
+import { isScheduled, kindOf } from './moves';
 import { waitOf } from './play';
 import { RunningDrill } from './runningDrill';
 
@@ -101,6 +101,6 @@ function refusalOf(words: readonly string[]): Message | undefined {
     return ['Write a duration of at most 30 days, such as: kafka-lab clock advance 2m'];
   if (kind !== 'closed') return undefined;
   const hasSubcommands = ['fault', 'clock', 'broker', 'controller'].includes(words[1]!);
-  const command = words.slice(0, hasSubcommands ? 3 : 2).join(' ');
+  const command = isScheduled(words.slice(1)) ? '--after' : words.slice(0, hasSubcommands ? 3 : 2).join(' ');
   return ['{0} is not open during a drill. See what is open: kafka-lab drill', command];
 }

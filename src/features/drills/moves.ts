@@ -48,9 +48,14 @@ export function kindOf([name = '', ...argv]: readonly string[]): MoveKind {
   // The scripts that start and stop servers have no --help, so they would act.
   if (asksForHelp(argv) && !name.includes('-server-')) return 'free';
   if (toolNames.includes(name)) return 'run';
-  if (name !== 'kafka-lab') return 'closed';
+  if (name !== 'kafka-lab' || isScheduled(argv)) return 'closed';
   if (argv.length === 0 || (argv[0] === 'help' && argv.every((word) => !word.startsWith('-')))) return 'free';
   return openCommands.get(argv.slice(0, 2).join(' ')) ?? openCommands.get(argv[0]!) ?? 'closed';
+}
+
+/** A drill judges each move by its immediate effect. With `--after`, the harm could come after the score. */
+export function isScheduled(argv: readonly string[]): boolean {
+  return ['broker', 'controller'].includes(argv[0] ?? '') && argv.some((word) => /^--after(?:=|$)/.test(word));
 }
 
 /** Whether a tool's command only asks for a list or a description, or was refused. Then it cannot lose records. */

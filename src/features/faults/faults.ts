@@ -1,70 +1,25 @@
-import type { TopicPartition } from '../../base/protocol/topicPartition';
 import type { Phrase } from '../../base/text/phrase';
 import { dirsWithFault } from '../../sim/cluster/fullDisks';
-import { pauseNode, resumeNode } from '../../sim/cluster/nodes';
-import type { LinkGroup } from '../../sim/model/faults';
+import type { Action } from '../../sim/model/actions';
 import type { ClusterView } from '../../sim/model/turn';
-import { type DiskOptions, fillDisks, loseDisk } from '../../sim/operations/disks';
-import { clearFaults, loseNextAcknowledgement, slowDownFollower } from '../../sim/operations/faults';
-import { cutNodeLink, delayBrokerLink } from '../../sim/operations/links';
-import { changeNodes } from '../../sim/operations/nodes';
+import { runAction } from '../../sim/operations/actions';
 import { type CliContext, causeOf } from '../command/context';
 import { localized } from '../command/language';
+import { type AfterOption, runLater } from './schedule';
 
-/** `kafka-lab fault pause` */
-export function pauseNodes(context: CliContext, ids: readonly number[]): void {
-  changeNodes(context.open(), causeOf(context), 'node', ids, pauseNode);
+/** The subcommands of `kafka-lab fault` */
+export function runFault(context: CliContext, action: Action, { after }: AfterOption): void {
+  if (after === undefined) runNow(context, action);
+  else runLater(context, action, after);
 }
 
-/** `kafka-lab fault resume` */
-export function resumeNodes(context: CliContext, ids: readonly number[]): void {
-  changeNodes(context.open(), causeOf(context), 'node', ids, resumeNode);
-}
-
-/** `kafka-lab fault slow-follower` */
-export function slowDownFollowers(context: CliContext, ids: readonly number[]): void {
-  context.open().change(causeOf(context), (turn) => {
-    for (const id of ids) slowDownFollower(turn, id);
-  });
-}
-
-/** `kafka-lab fault lose-ack` */
-export function loseAcknowledgement(context: CliContext, name: TopicPartition): void {
-  context.open().change(causeOf(context), (turn) => loseNextAcknowledgement(turn, name));
-}
-
-/** `kafka-lab fault lose-disk` */
-export function loseDisks(context: CliContext, ids: readonly number[], options: DiskOptions): void {
-  context.open().change(causeOf(context), (turn) => {
-    for (const id of ids) loseDisk(turn, id, options);
-  });
-}
-
-/** `kafka-lab fault fill-disk` */
-export function fillBrokerDisks(context: CliContext, ids: readonly number[], dir: string | undefined): void {
-  fillDisks(context.open(), causeOf(context), ids, dir);
-}
-
-/** `kafka-lab fault cut` */
-export function cutLinks(
-  context: CliContext,
-  node: number,
-  peer: number | LinkGroup | 'all',
-  isOutgoing: boolean,
-): void {
-  context.open().change(causeOf(context), (turn) => cutNodeLink(turn, node, peer, isOutgoing));
-}
-
-/** `kafka-lab fault delay` */
-export function delayLinks(context: CliContext, node: number, peer: number | 'clients' | 'all', delayMs: number): void {
-  context.open().change(causeOf(context), (turn) => delayBrokerLink(turn, node, peer, delayMs));
-}
-
-/** `kafka-lab fault clear` */
-export function endFaults(context: CliContext, ids: readonly number[]): void {
-  const dirProblem = context.open().change(causeOf(context), (turn) => clearFaults(turn, ids));
-  if (dirProblem) context.err(localized(context, dirProblem));
-  for (const hint of context.open().read(restartHints)) context.err(localized(context, hint));
+function runNow(context: CliContext, action: Action): void {
+  const session = context.open();
+  const problem = session.change(causeOf(context), (turn) => runAction(turn, action));
+  if (problem) context.err(localized(context, problem));
+  // Timers take the full directories offline. Run them now, so that one undo also reverts their changes.
+  if (action.kind === 'fill-disk') session.advance(0);
+  if (action.kind === 'clear') for (const hint of session.read(restartHints)) context.err(localized(context, hint));
 }
 
 /** A hint for each broker that has space again, but keeps a directory offline. */

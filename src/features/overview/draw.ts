@@ -16,6 +16,7 @@ import type { ClusterOverview } from './overview';
 import type { PartitionCounts } from './partitions';
 import { partitionTable } from './partitionTable';
 import { reassignmentTexts } from './reassignments';
+import { scheduledTexts } from './scheduled';
 import { staleLeaderTexts } from './staleLeaders';
 import { areClientsBlocked, notableImpossibleTopics, waitingTexts } from './waiting';
 
@@ -99,6 +100,7 @@ export function headerTexts(
     // A stale leader does not know yet that another broker was elected.
     ...staleLeaderTexts(overview.staleLeaders ?? []).map((text) => paint.bad(translate(text))),
     ...faults.map(({ kind, target }) => paint.warning(translate(['Fault: {0}', `${kind} ${target}`.trimEnd()]))),
+    ...Array.from(scheduledTexts(overview.scheduled ?? [], nowMs), (text) => paint.warning(translate(text))),
   ];
 }
 

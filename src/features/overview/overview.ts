@@ -18,6 +18,7 @@ import { type GroupOverview, groupOverviews } from './groups';
 import { type ImpossibleTopic, type InternalTopicTrap, impossibleTopics, internalTopicTraps } from './internalTopics';
 import { overviewPartitions, type PartitionCounts, type PartitionOverview, type PartitionScope } from './partitions';
 import { type Reassignment, runningReassignments } from './reassignments';
+import { type ScheduledOverview, scheduledOverviews } from './scheduled';
 import { type StaleLeader, staleLeaders } from './staleLeaders';
 
 /**
@@ -57,6 +58,8 @@ export interface ClusterOverview extends PartitionCounts {
   readonly internal: PartitionCounts;
   /** Active faults from `kafka-lab fault` and `kafka-lab replication stepwise`. */
   readonly faults: readonly ActiveFault[];
+  /** Commands with `--after`, earliest first. Missing if there are none. */
+  readonly scheduled?: readonly ScheduledOverview[];
   /** Brokers that still lead listed partitions although another leader was elected. Missing if there are none. */
   readonly staleLeaders?: readonly StaleLeader[];
   /** Advertised addresses at which their broker cannot be reached. Missing if there are none. */
@@ -99,6 +102,7 @@ export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}):
   const stale = staleLeaders(view, partitions.partitions);
   const { translate = english } = scope;
   const badAddresses = wrongAddresses(view, clientPlace()).map((each) => ({ ...each, text: translate(each.text) }));
+  const scheduled = scheduledOverviews(view, translate);
   const project = projectOf(view);
   const advice = project && composeAdvice(view, project);
   const copy = knowledgeOf(view);
@@ -135,6 +139,7 @@ export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}):
     ...partitions,
     // Wrong addresses are stored as faults, but the overview has a separate field for them.
     faults: view.faults().filter(({ kind }) => kind !== 'wrong-address'),
+    ...(scheduled.length > 0 && { scheduled }),
     ...(badAddresses.length > 0 && { wrongAddresses: badAddresses }),
     ...(advice && { compose: translatedAdvice(advice, translate) }),
     ...(stale.length > 0 && { staleLeaders: stale }),

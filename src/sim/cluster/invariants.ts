@@ -169,6 +169,7 @@ export class EpochChecker {
       'FaultRecord',
       'ProducerIdsRecord',
       'ForwardedRequestRecord',
+      'ScheduledActionRecord',
       'ProducerIdRecord',
       'ZnodeRecord',
       'NodeConfigRecord',

@@ -86,6 +86,8 @@ export type DueCause = { readonly kind: 'due' } & (
   | ({ readonly rule: 'partitions-unreleased' } & WithGroup)
   /** A member sent no heartbeat within its session timeout. */
   | ({ readonly rule: 'members-silent'; readonly sessionTimeoutMs: number } & WithGroup)
+  /** The time of a command with `--after` has come. */
+  | { readonly rule: 'scheduled'; readonly words: readonly string[] }
   /** Not a timer: a command that only reads found expired timers. It opened an SQLite transaction to run them. */
   | { readonly rule: 'time-passed' }
 );
@@ -109,3 +111,8 @@ interface LegacyCause extends Partial<WithNode> {
 
 /** The command or the due event that caused records. */
 export type Cause = CommandCause | DueCause | LegacyCause;
+
+/** Whether a command caused the records, at once or with `--after`. */
+export function isByCommand(cause: Cause): boolean {
+  return cause.kind === 'command' || (cause.kind === 'due' && cause.rule === 'scheduled');
+}

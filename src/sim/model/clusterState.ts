@@ -1,5 +1,6 @@
 import type { Profile } from '../../base/profiles/profile';
 import type { AclBinding, ScramCredential } from '../../base/protocol/security';
+import type { ScheduledAction } from './actions';
 import type { ActiveController, ClusterNode, Partition, PartitionKey, Topic } from './cluster';
 import type { Cut, Delay } from './faults';
 import type { ForwardedRequest } from './forwardedRequest';
@@ -134,6 +135,8 @@ export interface ClusterState extends LogView {
   configuredResources(type: StoredConfigType): readonly string[];
   /** The requests that brokers still retry for the controller, oldest first. */
   forwardedRequests(): readonly ForwardedRequest[];
+  /** The pending and the failed commands with `--after`, earliest first. */
+  scheduledActions(): readonly ScheduledAction[];
   /** A named value that no record contains, such as the clock. */
   meta(name: string): string | undefined;
   /** The migration from ZooKeeper to KRaft: its phase, and the end of the metadata log when that phase began. */

@@ -1,5 +1,6 @@
 import type { Acks, ConfigResourceType } from '../../base/protocol/fields';
 import type { AclBinding, AclResource, ScramCredential, ScramMechanism } from '../../base/protocol/security';
+import type { ScheduledAction } from './actions';
 import type { Cause } from './causes';
 import type { ProcessState } from './cluster';
 import { type FaultKind, type FaultOf, type StoredFault, toStoredFault } from './faults';
@@ -26,6 +27,7 @@ export type ClusterRecord =
   | LogDirsLostRecord
   | AssignReplicasToDirsRecord
   | FaultRecord
+  | ScheduledActionRecord
   | RegisterBrokerRecord
   | UnregisterBrokerRecord
   | BrokerRegistrationChangeRecord
@@ -208,6 +210,13 @@ export interface ForwardedRequestRecord {
   readonly type: 'ForwardedRequestRecord';
   readonly id: number;
   readonly request: ForwardedRequest | null;
+}
+
+/** A command with `--after` reaches a new state. The cluster keeps the pending and the failed ones. */
+export interface ScheduledActionRecord {
+  readonly type: 'ScheduledActionRecord';
+  readonly state: 'pending' | 'failed' | 'cancelled' | 'ended';
+  readonly scheduled: ScheduledAction;
 }
 
 // Controllers and ZooKeeper

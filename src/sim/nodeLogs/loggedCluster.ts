@@ -244,7 +244,7 @@ export class LoggedCluster {
 
   /** The kind of timer that caused the current records. Undefined if they have another cause, such as a command. */
   get causingTimer(): DueCause['rule'] | undefined {
-    return this.cause.kind === 'due' ? this.cause.rule : undefined;
+    return this.cause.kind === 'due' && this.cause.rule !== 'scheduled' ? this.cause.rule : undefined;
   }
   /** The winner of the last election. Its process may be down. */
   get controller(): LoggedNode | undefined {

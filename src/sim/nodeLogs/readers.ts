@@ -160,6 +160,7 @@ export const logReaders: RecordReaders<[LoggedCluster], void> = {
   ...ignoredRecords('ConsumerRedirectRecord', 'GroupHeartbeatRecord', 'FormatDirectoryRecord'),
   ...ignoredRecords(
     'ForwardedRequestRecord',
+    'ScheduledActionRecord',
     'ProducerIdRecord',
     'ZnodeRecord',
     'MigrationRecord',

@@ -2,19 +2,13 @@ import { nodePhrase } from '../../base/text/phrase';
 import type { SimulatedDir } from '../cluster/disks/tree';
 import { dirsWithFault, endDirFaults } from '../cluster/fullDisks';
 import { cancelMovesOfDir, failDir } from '../cluster/replicaDirs';
-import type { CommandCause } from '../model/causes';
+import type { DiskOptions } from '../model/actions';
 import type { ClusterNode } from '../model/cluster';
 import { hasProcess } from '../model/liveness';
 import { allDirsOf, logDirsOf, metadataDirOf } from '../model/logDirs';
 import { faultRecord, type LogDirsLostRecord } from '../model/records';
 import type { Turn } from '../model/turn';
-import { changeNodes } from './nodes';
-import { existingBroker, type OperatedCluster, RefusedOperation } from './operation';
-
-export interface DiskOptions {
-  readonly dir?: string;
-  readonly unformatted?: true;
-}
+import { existingBroker, RefusedOperation } from './operation';
 
 /** Empties all disks of a stopped broker, or only `dir`. A running broker needs `dir`; that directory fails. */
 export function loseDisk(turn: Turn, id: number, { dir, unformatted }: DiskOptions): void {
@@ -86,14 +80,8 @@ function removeDirsOf(turn: Turn, node: ClusterNode, paths: readonly string[]): 
   else for (const dir of paths) turn.emit({ ...lost, dir, ...(dataDirs.includes(dir) && { lacksCleanMarker: true }) });
 }
 
-/** Fills all disks of the brokers, or only the disk of `dir`. */
-export function fillDisks(session: OperatedCluster, cause: CommandCause, ids: readonly number[], dir?: string): void {
-  changeNodes(session, cause, 'broker', ids, (turn, broker) => fillDisk(turn, broker, dir));
-  // Timers take the full directories offline. Run them now, so that one undo also reverts their changes.
-  session.advance(0);
-}
-
-function fillDisk(turn: Turn, broker: ClusterNode, onlyDir: string | undefined): undefined {
+/** Fills all disks of the broker, or only the disk of `onlyDir`. */
+export function fillDisk(turn: Turn, broker: ClusterNode, onlyDir: string | undefined): undefined {
   const { id } = broker;
   const dirs = allDirsOf(broker);
   if (onlyDir !== undefined && !dirs.includes(onlyDir))

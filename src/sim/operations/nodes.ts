@@ -26,6 +26,8 @@ const stopLimitMs = 3_600_000;
 /** Duration of a controlled shutdown, ms of cluster time. */
 const shutdownMs = 500;
 
+type NodeChange = (turn: Turn, node: ClusterNode) => Refusal | undefined;
+
 /**
  * Changes nodes in one transaction: all of them, or none.
  * @throws RefusedOperation if a node does not exist, or if `action` refuses the change
@@ -35,36 +37,48 @@ export function changeNodes(
   cause: CommandCause,
   role: Role | 'node',
   ids: readonly number[],
-  action: (turn: Turn, node: ClusterNode) => Refusal | undefined,
+  action: NodeChange,
 ): void {
-  const hasRole = (node: ClusterNode) => role === 'node' || (role === 'broker' ? isBroker(node) : isController(node));
   try {
-    session.change(cause, (turn) => {
-      for (const id of ids) {
-        const node = turn.node(id);
-        if (!node || !hasRole(node)) throw unknownNode(id, turn.nodes().filter(hasRole), role);
-        const refusal = action(turn, node);
-        // `failure` is set if Kafka's process would start, log this failure, and exit.
-        if (refusal?.failure) throw new RefusedStart(refusal.message, id, refusal.failure);
-        if (refusal) throw new RefusedOperation(refusal.message);
-      }
-    });
+    session.change(cause, (turn) => changeEachNode(turn, role, ids, action));
   } catch (error) {
     // The transaction was rolled back, so the node's log needs a transaction of its own.
-    if (error instanceof RefusedStart)
-      session.change(cause, (turn) => turn.storeFailure({ kind: 'start', nodeId: error.nodeId, ...error.failure }));
+    if (error instanceof RefusedStart) session.change(cause, (turn) => error.storeIn(turn));
     throw error;
   }
 }
 
-/** Kafka's process would start and then exit with an error. `changeNodes` stores the failure for the node's log. */
-class RefusedStart extends RefusedOperation {
+/** `changeNodes` inside a turn. */
+export function changeEachNode(turn: Turn, role: Role | 'node', ids: readonly number[], action: NodeChange): void {
+  for (const id of ids) {
+    const refusal = action(turn, nodeWithRole(turn, role, id));
+    // `failure` is set if Kafka's process would start, log this failure, and exit.
+    if (refusal?.failure) throw new RefusedStart(refusal.message, id, refusal.failure);
+    if (refusal) throw new RefusedOperation(refusal.message);
+  }
+}
+
+/** @throws RefusedOperation if no node with this role has the id */
+export function nodeWithRole(view: ClusterView, role: Role | 'node', id: number): ClusterNode {
+  const hasRole = (node: ClusterNode) => role === 'node' || (role === 'broker' ? isBroker(node) : isController(node));
+  const node = view.node(id);
+  if (!node || !hasRole(node)) throw unknownNode(id, view.nodes().filter(hasRole), role);
+  return node;
+}
+
+/** Kafka's process would start and then exit with an error. */
+export class RefusedStart extends RefusedOperation {
   constructor(
     text: Message,
     readonly nodeId: number,
     readonly failure: StartFailure,
   ) {
     super(text);
+  }
+
+  /** Stores the failure for the node's log. */
+  storeIn(turn: Turn): void {
+    turn.storeFailure({ kind: 'start', nodeId: this.nodeId, ...this.failure });
   }
 }
 

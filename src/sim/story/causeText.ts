@@ -1,11 +1,11 @@
 import { english, nodePhrase, type Phrase } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
-import type { Cause, DueCause } from '../model/causes';
+import { type Cause, type DueCause, isByCommand } from '../model/causes';
 
 /** A cause with its preposition: "by kafka-topics --create ..." or "because broker 1 started". */
 export function causePhrase(cause: Cause): Phrase {
   // A cause of the kind 'told' comes from an old cluster file (schema version 1). Such files stored causes as text.
-  if (cause.kind === 'command' || (cause.kind === 'told' && cause.by === 'command'))
+  if (isByCommand(cause) || (cause.kind === 'told' && cause.by === 'command'))
     return ['by {0}', commandOrReason(cause)];
   const reason = commandOrReason(cause);
   // The reason of 'leader-imbalance-check' and 'unclean-election-check' is one word: the name of the interval setting.
@@ -109,6 +109,7 @@ const reasons: Reasons = {
   'assignments-unreplicated': ({ group }) => ['the assignments of group {0} were not replicated in time', group],
   'group-loaded': ({ group }) => ['the new coordinator loaded group {0}', group],
   'partitions-unreleased': ({ group }) => ['a member of group {0} did not release its partitions in time', group],
+  scheduled: ({ words }) => shellText(words),
   'time-passed': () => ['time passed'],
 };
 

@@ -127,6 +127,7 @@ export class ControlRequests {
       'FaultRecord',
       'ProducerIdsRecord',
       'ForwardedRequestRecord',
+      'ScheduledActionRecord',
       'ProducerIdRecord',
     ),
     ...ignoredRecords(

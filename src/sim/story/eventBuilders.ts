@@ -1,4 +1,5 @@
 import { countPhrase, english, nodePhrase, type Phrase } from '../../base/text/phrase';
+import { shellText } from '../../base/text/shell';
 import type { ProcessState } from '../model/cluster';
 import { ignoredRecords } from '../model/ignoredRecords';
 import type { RecordOf, RecordReaders } from '../model/records';
@@ -132,6 +133,12 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
   *FaultRecord(record, facts) {
     const event = faultEvent(record, facts);
     if (event) yield event;
+  },
+  *ScheduledActionRecord({ state, scheduled: { id, words, problem } }) {
+    const event = (what: Phrase) => basicEvent('fault', ['timer'], what, `timer ${id}`);
+    if (state === 'pending') yield event(['is set']);
+    else if (state === 'cancelled') yield event(['is cancelled: {0}', shellText(words)]);
+    else if (state === 'failed') yield event(['its action failed: {0}', problem!]);
   },
   ReplicaLogsRecord: replicaLogEvents,
   *AssignReplicasToDirsRecord({ brokerId, topicId, dir, partitions, moved, begins, kept }, facts) {

@@ -140,6 +140,7 @@ const stateUpdaters: RecordReaders<[TrackedStoryFacts], void> = {
   ...ignoredRecords(
     'ProducerIdsRecord',
     'ForwardedRequestRecord',
+    'ScheduledActionRecord',
     'ProducerIdRecord',
     'ZnodeRecord',
     'NodeConfigRecord',

@@ -13,6 +13,7 @@ import { controllerProfile } from '../model/controllerProfile';
 import { controllerSetting, decidingController } from '../model/effectiveConfig';
 import { isBroker, isConsideredAlive, isHeartbeating } from '../model/liveness';
 import type { ClusterView, DueEvent } from '../model/turn';
+import { runScheduledAction } from '../operations/schedule';
 import { causeBroker, causeConfig } from './eventCauses';
 import { faultEvents } from './faultEvents';
 import { firstFetches } from './firstFetches';
@@ -43,6 +44,7 @@ export function dueEvents(view: ClusterView, untilMs = Number.POSITIVE_INFINITY)
     ...firstFetches(view), // The first fetches of followers from a new leader.
     ...dirMoves(view),
     ...logTaskEvents(view, untilMs),
+    ...nextScheduledAction(view), // It comes last, like a command that is typed at that time.
   ];
   return events
     .filter(({ atMs }) => !Number.isNaN(atMs))
@@ -52,6 +54,16 @@ export function dueEvents(view: ClusterView, untilMs = Number.POSITIVE_INFINITY)
 function quorumElections(view: ClusterView): readonly DueEvent[] {
   const election = view.controller.quorum.nextElection(view);
   return election ? [election] : [];
+}
+
+function* nextScheduledAction(view: ClusterView): Iterable<DueEvent> {
+  const scheduled = view.scheduledActions().find(({ problem }) => !problem);
+  if (!scheduled) return;
+  yield {
+    atMs: Math.max(scheduled.atMs, view.nowMs),
+    cause: { kind: 'due', rule: 'scheduled', words: scheduled.words },
+    run: (turn) => runScheduledAction(turn, scheduled),
+  };
 }
 
 function* forwardedRequests(view: ClusterView): Iterable<DueEvent> {

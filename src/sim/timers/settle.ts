@@ -113,6 +113,7 @@ export class PendingBrokerWork {
     ...ignoredRecords(
       'ProducerIdsRecord',
       'ForwardedRequestRecord',
+      'ScheduledActionRecord',
       'ProducerIdRecord',
       'ZnodeRecord',
       'NodeConfigRecord',

@@ -143,6 +143,7 @@ export class BeforeImages {
       for (const path of lostDirs(images.view.node(brokerId)!, dir)) images.saveRow('formatted_dir', path);
       images.saveRow('node', brokerId);
     },
+    ScheduledActionRecord: ({ scheduled }, images) => images.saveRow('scheduled_action', scheduled.id),
     FaultRecord: ({ kind, target }, images) => images.saveRow('fault', kind, target),
     ProducerIdsRecord: (_, images) => images.saveRow('counter', 'nextProducerId'),
     ProducerIdRecord: ({ brokerId }, images) => images.saveRow('counter', lastProducerIdCounter(brokerId)),

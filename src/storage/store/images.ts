@@ -42,6 +42,7 @@ const primaryKeys: Readonly<Record<string, readonly string[]>> = {
   txn_memory: ['id'],
   group_metadata: ['id'],
   forwarded_request: ['id'],
+  scheduled_action: ['id'],
   fault: ['kind', 'target'],
   counter: ['name'],
   config: ['type', 'resource', 'name'],

@@ -70,6 +70,7 @@ const migrations: Readonly<Record<number, Migration>> = {
     if (hasOutdatedEvents) rebuildEvents(db);
     if (hasRemoved) keepOldFile();
   },
+  11: addMissingTables,
 };
 
 /**

@@ -178,6 +178,13 @@ export class Replay {
           .sql('INSERT INTO forwarded_request (id, until_ms, data) VALUES (?, ?, ?)')
           .run(id, request.untilMs, JSON.stringify(request));
     },
+    ScheduledActionRecord: ({ state, scheduled }) => {
+      if (state === 'pending' || state === 'failed')
+        this.view
+          .sql('INSERT OR REPLACE INTO scheduled_action (id, at_ms, data) VALUES (?, ?, ?)')
+          .run(scheduled.id, scheduled.atMs, JSON.stringify(scheduled));
+      else this.view.sql('DELETE FROM scheduled_action WHERE id = ?').run(scheduled.id);
+    },
     AppendRecord: (record) => {
       this.logs.append(this.partitions.topicKey(record.topicId), record);
     },

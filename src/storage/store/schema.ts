@@ -1,5 +1,5 @@
 /** A file with a newer schema version is refused. An older file is migrated when it is opened (see migrations.ts). */
-export const schemaVersion = 11;
+export const schemaVersion = 12;
 
 /** "KLAB": identifies a cluster's file among SQLite files. */
 export const applicationId = 0x4b4c4142;
@@ -174,6 +174,7 @@ CREATE INDEX txn_updated ON txn_memory (updated_ms);
 CREATE INDEX txn_waiting ON txn_memory (id) WHERE waits = 1;
 CREATE TABLE group_metadata (id TEXT PRIMARY KEY, data TEXT NOT NULL) WITHOUT ROWID;
 CREATE TABLE forwarded_request (id INTEGER PRIMARY KEY, until_ms INTEGER NOT NULL, data TEXT NOT NULL);
+CREATE TABLE scheduled_action (id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL, data TEXT NOT NULL);
 CREATE TABLE fault (kind TEXT NOT NULL, target TEXT NOT NULL, since_ms INTEGER NOT NULL, PRIMARY KEY (kind,
   target)) WITHOUT ROWID;
 CREATE TABLE counter (name TEXT PRIMARY KEY, value INTEGER NOT NULL) WITHOUT ROWID;

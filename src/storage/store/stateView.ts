@@ -1,6 +1,7 @@
 import type { Profile } from '../../base/profiles/profile';
 import type { ScramCredential } from '../../base/protocol/security';
 import type { Connection } from '../../host/interfaces/databases';
+import type { ScheduledAction } from '../../sim/model/actions';
 import type { ActiveController, ClusterNode, Partition, Topic } from '../../sim/model/cluster';
 import type { ClusterState, PartitionCount, StoredZnodeAcl, UserZnode } from '../../sim/model/clusterState';
 import type { Election } from '../../sim/model/elections';
@@ -197,6 +198,13 @@ export class StateView extends LogsView implements ClusterView {
       this.sql('SELECT data FROM forwarded_request WHERE until_ms > ? ORDER BY id').pluck().all(this.nowMs);
     const rows = this.cached('forwarded_request', String(this.nowMs), read);
     return (rows as string[]).map((data) => JSON.parse(data) as ForwardedRequest);
+  }
+
+  scheduledActions(): readonly ScheduledAction[] {
+    return this.cached('scheduled_action', '', () => {
+      const rows = this.sql('SELECT data FROM scheduled_action ORDER BY at_ms, id').pluck().all() as string[];
+      return rows.map((data) => JSON.parse(data) as ScheduledAction);
+    });
   }
 
   configuredResources(type: StoredConfigType): readonly string[] {

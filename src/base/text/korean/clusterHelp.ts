@@ -6,6 +6,10 @@ export const clusterHelpSentences = {
   'shut down cleanly (SIGTERM); the broker first moves its leadership to other brokers':
     '정상 종료합니다(SIGTERM). 리더 역할을 먼저 다른 브로커로 넘깁니다',
   'ids of brokers': '브로커 ID(여러 개 가능)',
+  'return at once, and act after this cluster time, such as 20s':
+    '클러스터 시간으로 이만큼 뒤에 실행하도록 예약합니다(예: 20s)',
+  'end no fault, but cancel the commands that wait because of --after':
+    '장애는 그대로 두고, --after로 예약한 명령을 취소합니다',
   'do not wait until the shutdown is complete': '종료가 끝날 때까지 기다리지 않습니다',
   'kill the process (SIGKILL); the cluster notices later':
     '프로세스를 강제 종료합니다(SIGKILL). 클러스터는 나중에야 감지합니다',

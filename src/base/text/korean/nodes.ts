@@ -1,5 +1,17 @@
 /** Why a node cannot start, stop, join or leave, and the log of `kafka-lab serve`. */
 export const nodeSentences = {
+  timer: '타이머',
+  'is set': '설정됨',
+  'is cancelled: {0}': '취소됨: {0}',
+  'its action failed: {0}': '예약한 작업 실패: {0}',
+  'Pending, due in {0}: {1}': '{0} 뒤 실행 예정: {1}',
+  'Failed at {0}: {1} ({2})': '{0}에 실패: {1} ({2})',
+  'More scheduled actions: {0}': '그 밖의 예약 작업: {0}개',
+  'The action is scheduled, but it would fail now: {0}': '예약했습니다. 다만 지금 상태로는 실패합니다: {0}',
+  '{0} actions are pending already. Cancel them: kafka-lab fault clear --pending':
+    '이미 작업 {0}개가 예약되어 있습니다. 취소하려면: kafka-lab fault clear --pending',
+  'Write a duration with its unit, at most 365d, such as 500ms, 20s or 5m.':
+    '500ms, 20s, 5m처럼 단위를 붙여 쓰세요. 최대 365d입니다.',
   // Starting and stopping.
   '{0} {1}': '{0} {1}',
   '{0} cannot start: {1}': '{0}{을/를} 시작할 수 없습니다: {1}',

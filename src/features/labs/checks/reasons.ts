@@ -1,6 +1,7 @@
 import { nodePhrase, type Phrase } from '../../../base/text/phrase';
 import { dirsWithFault } from '../../../sim/cluster/fullDisks';
 import { nextExpiryMs } from '../../../sim/cluster/nodes';
+import { isByCommand } from '../../../sim/model/causes';
 import { noLeader, type Partition } from '../../../sim/model/cluster';
 import { uncleanElectionEnabled } from '../../../sim/model/effectiveConfig';
 import { isConsideredAlive, isHeartbeating } from '../../../sim/model/liveness';
@@ -13,7 +14,7 @@ import { NotFoundError } from './notFoundError';
  * A command changes a leader or an ISR only indirectly, so the text says "after the command" and not "by the command".
  */
 const afterCause = (cause: RecordCause): Phrase =>
-  cause.kind === 'command' ? ['after the command {0}', commandOrReason(cause)] : causePhrase(cause);
+  isByCommand(cause) ? ['after the command {0}', commandOrReason(cause)] : causePhrase(cause);
 
 /** The error of a check about a topic that does not exist. `view` is undefined for a real cluster. */
 export function topicNotFound(view: StoredCluster | undefined, name: string): NotFoundError {
@@ -32,7 +33,7 @@ export function nodeProblem(view: StoredCluster, id: number): Phrase | undefined
   if (node.process !== 'running' && dirsWithFault(view, 'full-disk', node).length > 0)
     return ['{0} has a full disk (kafka-lab fault clear {1})', subject, id];
   if (node.process !== 'running')
-    return cause?.kind === 'command'
+    return cause && isByCommand(cause)
       ? [`{0} was ${node.process} by {1}`, subject, commandOrReason(cause)]
       : [`{0} is ${node.process}`, subject];
   if (node.role === 'controller' || (isConsideredAlive(node) && isHeartbeating(node))) return undefined;

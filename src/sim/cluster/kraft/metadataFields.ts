@@ -106,6 +106,7 @@ export const metadataFields: RecordReaders</* no further arguments */ [], Metada
   ProducerIdsRecord: allFields,
   ...ignoredRecords(
     'ForwardedRequestRecord',
+    'ScheduledActionRecord',
     'ProducerIdRecord',
     'ZnodeRecord',
     'NodeConfigRecord',

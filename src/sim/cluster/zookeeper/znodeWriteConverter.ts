@@ -110,7 +110,7 @@ export class ZnodeWriteConverter {
     ...ignoredRecords('AssignReplicasToDirsRecord', 'FormatDirectoryRecord', 'VotersRecord', 'LogDirsLostRecord'),
     ...ignoredRecords('FaultRecord'),
     ProducerIdsRecord: (_, write) => [write('set', '/latest_producer_id_block')],
-    ...ignoredRecords('ProducerIdRecord', 'ForwardedRequestRecord'),
+    ...ignoredRecords('ProducerIdRecord', 'ForwardedRequestRecord', 'ScheduledActionRecord'),
     ZnodeRecord: (record, write, info) => this.userChange(record, write, info),
     NodeConfigRecord: 'nothing',
     MigrationRecord: (record, write) => this.migrate(record, write),

@@ -1,0 +1,31 @@
+import { durationPhrase } from '../../base/text/durations';
+import type { Phrase, Translator } from '../../base/text/phrase';
+import { shellText } from '../../base/text/shell';
+import { timeText } from '../../base/text/timeText';
+import type { ClusterView } from '../../sim/model/turn';
+
+const maxListed = 6;
+
+/** A command with `--after` that is pending, or that has failed with `problem`. */
+export interface ScheduledOverview {
+  readonly command: string;
+  readonly atMs: number;
+  readonly problem?: string;
+}
+
+export function scheduledOverviews(view: ClusterView, translate: Translator): readonly ScheduledOverview[] {
+  return view.scheduledActions().map(({ words, atMs, problem }) => ({
+    command: shellText(words),
+    atMs,
+    ...(problem && { problem: translate(problem) }),
+  }));
+}
+
+/** The lines of `kafka-lab status` about these commands. */
+export function* scheduledTexts(all: readonly ScheduledOverview[], nowMs: number): Iterable<Phrase> {
+  for (const { command, atMs, problem } of all.slice(0, maxListed))
+    yield problem === undefined
+      ? ['Pending, due in {0}: {1}', durationPhrase(atMs - nowMs), command]
+      : ['Failed at {0}: {1} ({2})', timeText(atMs), command, problem];
+  if (all.length > maxListed) yield ['More scheduled actions: {0}', all.length - maxListed];
+}

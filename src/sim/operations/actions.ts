@@ -1,0 +1,56 @@
+import type { Message } from '../../base/text/phrase';
+import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../cluster/nodes';
+import type { Action } from '../model/actions';
+import type { ClusterView, Turn } from '../model/turn';
+import { fillDisk, loseDisk } from './disks';
+import { clearFaults, loseNextAcknowledgement, slowDownFollower } from './faults';
+import { cutNodeLink, delayBrokerLink } from './links';
+import { changeEachNode, nodeWithRole } from './nodes';
+import { existingPartition } from './operation';
+
+const signals = { stop: stopNode, kill: killNode, start: startNode, pause: pauseNode, resume: resumeNode } as const;
+
+/**
+ * @returns a message if a part of the action was impossible
+ * @throws RefusedOperation if the action is impossible. The caller must roll the turn back
+ */
+export function runAction(turn: Turn, action: Action): Message | undefined {
+  switch (action.kind) {
+    case 'clear':
+      return clearFaults(turn, action.ids);
+    case 'slow-follower':
+      for (const id of action.ids) slowDownFollower(turn, id);
+      break;
+    case 'lose-disk':
+      for (const id of action.ids) loseDisk(turn, id, action);
+      break;
+    case 'fill-disk':
+      changeEachNode(turn, 'broker', action.ids, (_, broker) => fillDisk(turn, broker, action.dir));
+      break;
+    case 'lose-ack':
+      loseNextAcknowledgement(turn, action);
+      break;
+    case 'cut':
+      cutNodeLink(turn, action.node, action.peer, action.isOutgoing);
+      break;
+    case 'delay':
+      delayBrokerLink(turn, action.node, action.peer, action.delayMs);
+      break;
+    default:
+      changeEachNode(turn, 'role' in action ? action.role : 'node', action.ids, signals[action.kind]);
+  }
+  return undefined;
+}
+
+/** The ids of the nodes that an action names. */
+export function nodeIdsOf(action: Action): readonly number[] {
+  if (action.kind === 'lose-ack') return [];
+  return 'ids' in action ? action.ids : [action.node, action.peer].filter((each) => typeof each === 'number');
+}
+
+/** @throws RefusedOperation if the action names a node or a partition that does not exist */
+export function requireTargets(view: ClusterView, action: Action): void {
+  if (action.kind === 'lose-ack') existingPartition(view, action);
+  const faultRole = ['pause', 'resume', 'cut', 'clear'].includes(action.kind) ? 'node' : 'broker';
+  for (const id of nodeIdsOf(action)) nodeWithRole(view, 'role' in action ? action.role : faultRole, id);
+}
