@@ -1,3 +1,4 @@
+import { cancelPendingInCopy } from '../faults/schedule';
 import { inScratchFolder } from '../../host/files/scratchFolder';
 import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
@@ -25,6 +26,7 @@ export function withTrials<T>(context: CliContext, action: (runTrial: RunTrial) 
   return inScratchFolder('trial', async (folder) => {
     const baseCopy = join(folder, 'kept.db');
     saveCluster(path, baseCopy, context.wallClock);
+    cancelPendingInCopy(context, baseCopy);
     let count = 0;
     return action(async (commands, inspect) => {
       const home = join(folder, String(++count));

@@ -21,3 +21,10 @@ export function runLater(context: CliContext, action: Action, afterMs: number): 
 export function cancelPending(context: CliContext, ids: readonly number[]): void {
   context.open().change(causeOf(context), (turn) => cancelActions(turn, ids));
 }
+
+/** A trial on a copy asks about the present state, so no pending action may run during it. */
+export function cancelPendingInCopy(context: CliContext, copyPath: string): void {
+  context.withCluster(copyPath, (session) => {
+    if (session.view.scheduledActions().length > 0) session.change(causeOf(context), cancelActions);
+  });
+}

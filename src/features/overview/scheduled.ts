@@ -13,6 +13,7 @@ export interface ScheduledOverview {
   readonly problem?: string;
 }
 
+/** The pending and the failed commands, earliest first. */
 export function scheduledOverviews(view: ClusterView, translate: Translator): readonly ScheduledOverview[] {
   return view.scheduledActions().map(({ words, atMs, problem }) => ({
     command: shellText(words),

@@ -1,3 +1,4 @@
+import { cancelPendingInCopy } from '../faults/schedule';
 import { inScratchFolder, removeWhileOpen } from '../../host/files/scratchFolder';
 import { currentHost } from '../../host/host';
 import { saveCluster } from '../../storage/files/savedClusters';
@@ -23,6 +24,7 @@ export function withTemporaryCopy<T>(context: CliContext, action: (copy: Tempora
   return inScratchFolder('trial', (folder, releaseSignals) => {
     const path = clusterFileIn(folder);
     saveCluster(context.path, path, context.wallClock);
+    cancelPendingInCopy(context, path);
     const use: TemporaryCopy['use'] = (inspect) =>
       context.withCluster(path, (session) => {
         session.setClockMode('manual');
