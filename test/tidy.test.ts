@@ -52,6 +52,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'sim/zookeeper': [...inBase('profiles', 'protocol'), ...inSim('broker/host', 'cluster', 'model')],
   'sim/timers': [
     'base/profiles',
+    'sim/operations/schedule',
     ...inSim('broker/forwardRequest', 'cluster', 'coordinators', 'log', 'model', 'rules'),
   ],
   'sim/operations': ['base', ...inSim('cluster', 'coordinators', 'log', 'model', 'rules')],
@@ -132,6 +133,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/exams': [...forCommands, 'features/drills', 'features/labs'],
   'features/explain': [
     ...forCommands,
+    'features/faults/schedule',
     'features/labs',
     'features/overview',
     'kafka/clients/exceptionFacts',
@@ -149,7 +151,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/overview': forCommands,
   'features/path': forCommands,
   'features/produce': [...forCommands, 'kafka/clients'],
-  'features/rehearse': forCommands,
+  'features/rehearse': [...forCommands, 'features/faults/schedule'],
   'features/replication': forCommands,
   'features/serve': [
     ...forCommands,

@@ -1,4 +1,3 @@
-import { cancelPendingInCopy } from '../faults/schedule';
 import { inScratchFolder } from '../../host/files/scratchFolder';
 import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
@@ -7,6 +6,7 @@ import { clusterFileIn } from '../../storage/locations/clusterPaths';
 import { clientLocation } from '../../storage/sessions/clientPlace';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import type { CliContext } from '../command/context';
+import { cancelPendingInCopy } from '../faults/schedule';
 
 // `kafka-lab explain` has no rules that predict what will happen. It runs commands on copies and reads the result.
 

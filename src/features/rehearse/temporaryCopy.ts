@@ -1,10 +1,10 @@
-import { cancelPendingInCopy } from '../faults/schedule';
 import { inScratchFolder, removeWhileOpen } from '../../host/files/scratchFolder';
 import { currentHost } from '../../host/host';
 import { saveCluster } from '../../storage/files/savedClusters';
 import { clusterFileIn } from '../../storage/locations/clusterPaths';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import type { CliContext } from '../command/context';
+import { cancelPendingInCopy } from '../faults/schedule';
 
 // Node runs no signal listener during synchronous work, so a rehearsal cannot clean up after a signal. If a process is
 // killed before it has deleted its copy, the next rehearsal deletes the folder.

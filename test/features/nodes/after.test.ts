@@ -14,33 +14,36 @@ async function scheduledLines(user: User): Promise<readonly string[]> {
   return (await lab(user, 'status')).split('\n').filter((line) => /^(?:Pending|Failed)/.test(line));
 }
 
-test.each(['2.8-zk', '4.3-kraft'])('with %s, the nodes log the same as if the commands were typed later', async (id) => {
-  const commands = [
-    'fault delay 1 2 200ms',
-    'fault slow-follower 3',
-    'fault lose-ack t-0',
-    'fault cut 2 3 --outgoing',
-    'fault clear',
-    'fault pause 3',
-    'fault resume 3',
-    'broker stop 1 --no-wait',
-    'fault lose-disk 1',
-    'broker start 1 --no-wait',
-    'broker kill 2',
-    'fault fill-disk 3',
-  ];
-  const [typing, planning] = [await newUser(`--seed 7 --profile ${id}`), await newUser(`--seed 7 --profile ${id}`)];
-  for (const [at, command] of commands.entries()) {
-    await lab(typing, 'clock advance 1m', command);
-    await lab(planning, `${command} --after ${at + 1}m`);
-  }
-  await lab(planning, `clock advance ${commands.length}m`, 'verify');
-  expect(await scheduledLines(planning)).toEqual([]);
-  // Timers have records of their own, which shift the offsets that serve as epochs and session ids.
-  const logOf = async (user: User) => (await lab(user, 'log 1')).replace(/(?<=\] .*)(?:0x[\da-f]+|\d+)/g, 'N');
-  expect(await logOf(planning)).toBe(await logOf(typing));
-  expect(await lab(planning, 'broker list')).toBe(await lab(typing, 'broker list'));
-});
+test.each(['2.8-zk', '4.3-kraft'])(
+  'with %s, the nodes log the same as if the commands were typed later',
+  async (id) => {
+    const commands = [
+      'fault delay 1 2 200ms',
+      'fault slow-follower 3',
+      'fault lose-ack t-0',
+      'fault cut 2 3 --outgoing',
+      'fault clear',
+      'fault pause 3',
+      'fault resume 3',
+      'broker stop 1 --no-wait',
+      'fault lose-disk 1',
+      'broker start 1 --no-wait',
+      'broker kill 2',
+      'fault fill-disk 3',
+    ];
+    const [typing, planning] = [await newUser(`--seed 7 --profile ${id}`), await newUser(`--seed 7 --profile ${id}`)];
+    for (const [at, command] of commands.entries()) {
+      await lab(typing, 'clock advance 1m', command);
+      await lab(planning, `${command} --after ${at + 1}m`);
+    }
+    await lab(planning, `clock advance ${commands.length}m`, 'verify');
+    expect(await scheduledLines(planning)).toEqual([]);
+    // Timers have records of their own, which shift the offsets that serve as epochs and session ids.
+    const logOf = async (user: User) => (await lab(user, 'log 1')).replace(/(?<=\] .*)(?:0x[\da-f]+|\d+)/g, 'N');
+    expect(await logOf(planning)).toBe(await logOf(typing));
+    expect(await lab(planning, 'broker list')).toBe(await lab(typing, 'broker list'));
+  },
+);
 
 test('a pending action survives undo, a snapshot and a link', async () => {
   const user = await newUser();
