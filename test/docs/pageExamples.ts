@@ -1,0 +1,18 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { marked } from 'marked';
+import { projectFolder, type Sandbox } from '../process/sandbox';
+
+export const tokensOf = (page: string) => marked.lexer(readFileSync(join(projectFolder, page), 'utf8'));
+
+/** Saves a page's JavaScript as `file` in a new project, and runs Node there. Returns the output. */
+export function runJavaScript(sandbox: Sandbox, page: string, file: string, argv: readonly string[]): string {
+  const cwd = join(sandbox.folder, file.split('.')[0]);
+  mkdirSync(join(cwd, 'node_modules'), { recursive: true });
+  symlinkSync(projectFolder, join(cwd, 'node_modules/kafka-lab'));
+  for (const name of ['node_modules/vitest', 'node_modules/kafkajs'])
+    symlinkSync(join(projectFolder, name), join(cwd, name));
+  writeFileSync(join(cwd, file), tokensOf(page).find(({ lang }) => lang === 'js').text);
+  return execFileSync(process.execPath, argv, { cwd, encoding: 'utf8', stdio: 'pipe' });
+}
