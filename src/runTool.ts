@@ -168,6 +168,7 @@ async function runTool(
     isClockManual: session.clock().mode === 'manual',
     canWaitInRealTime: !currentCommand().isInner,
     beginPacing: () => context.canWaitInRealTime && session.beginPacing(),
+    beginSimulatedPacing: () => session.beginSimulatedPacing(),
     readFile: (path, encoding) => {
       const text = readTextIfReadable(path, encoding);
       if (text === undefined) watcher?.noteUnreadFile(path);

@@ -151,6 +151,7 @@ export class Console {
       isClockManual: true,
       canWaitInRealTime: false,
       beginPacing: () => false,
+      beginSimulatedPacing: () => false,
       readFile: (path) => {
         if (path.startsWith('plan:')) return this.virtualFile(path);
         return existsSync(path) ? readFileSync(path, 'utf8') : undefined;

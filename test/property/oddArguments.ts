@@ -361,6 +361,7 @@ export async function runHere(session: ClusterSession, { tool, argv, file, input
     isClockManual: true,
     canWaitInRealTime: false,
     beginPacing: () => false,
+    beginSimulatedPacing: () => false,
     readFile: (path) => (path.includes('\0') ? undefined : file),
     readInput: async () => Buffer.from(input),
     prepareToPoll: async () => undefined,

@@ -32,7 +32,20 @@ export class LiveLoad {
     private readonly context: ToolContext,
     private readonly producer: ProducerClient,
     private readonly recordsPerSecond: number,
+    private readonly movesClock = false,
   ) {}
+
+  /**
+   * The same waits in cluster time, if a command with `--after` is pending. Otherwise a tool that moves the clock
+   * writes once a second, and a failure would find no record on its way.
+   */
+  static simulate(context: ToolContext, producer: ProducerClient, recordsPerSecond: number): LiveLoad | undefined {
+    if (recordsPerSecond <= 0 || !context.beginSimulatedPacing()) return undefined;
+    const load = new LiveLoad(context, producer, recordsPerSecond, true);
+    producer.paceAt(recordsPerSecond);
+    load.startMs = load.nowMs;
+    return load;
+  }
 
   /** Call it only if `context.beginPacing` has returned true. */
   static async start(context: ToolContext, producer: ProducerClient, recordsPerSecond: number): Promise<LiveLoad> {
@@ -54,8 +67,8 @@ export class LiveLoad {
       if (!(await this.flush())) return false;
       throw new LimitReached('The producer has stopped, because one run can write at most 1,000,000 records or 1 GB');
     }
-    spendWork(workUnitsPer.record + bytes * workUnitsPer.byte);
-    if (this.records % recordsPerStopCheck === 0) await this.pause(1);
+    if (!this.movesClock) spendWork(workUnitsPer.record + bytes * workUnitsPer.byte);
+    if (!this.movesClock && this.records % recordsPerStopCheck === 0) await this.pause(1);
     await this.waitForRate();
     await this.waitForMetadata(topic);
     await this.pollWhile(() => this.producer.isBufferFull);
@@ -110,10 +123,11 @@ export class LiveLoad {
   }
 
   private get pollMs(): number {
-    return this.producer.isAwaitingAnswer ? answerPollMs : tickMs;
+    return this.producer.isAwaitingAnswer && !this.movesClock ? answerPollMs : tickMs;
   }
 
   private async pause(ms: number): Promise<void> {
-    this.exitCode ??= await this.context.pause(ms);
+    if (this.movesClock) this.context.environment.clock.sleep(Math.ceil(ms));
+    else this.exitCode ??= await this.context.pause(ms);
   }
 }

@@ -55,6 +55,8 @@ export interface ToolContext {
   readonly canWaitInRealTime: boolean;
   /** A tool with a rate calls this first. True: it keeps the rate in real time. False: it moves the cluster's clock. */
   beginPacing(): boolean;
+  /** A tool that moves the clock calls this next. True: an action is pending, so it must write evenly. */
+  beginSimulatedPacing(): boolean;
   /** The text of a file, or undefined if it cannot be read. Java reads properties as ISO-8859-1 (`latin1`). */
   readFile(path: string, encoding?: 'utf8' | 'latin1'): string | undefined;
   /** Reads the whole standard input. @throws IOException if that fails */

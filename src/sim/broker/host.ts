@@ -15,7 +15,7 @@ export interface ClusterHost {
    * forward.
    */
   readonly waitsInRealTime: boolean;
-  /** Whether the command writes at a rate, with a live clock. */
+  /** Whether the command writes at an even rate. */
   readonly isPaced: boolean;
   /** See `ClientClock`. */
   readonly ownMs: number;

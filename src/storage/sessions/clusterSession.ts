@@ -167,6 +167,12 @@ export class ClusterSession implements ClusterHost {
     return this.isPaced;
   }
 
+  /** Lets the command keep a rate in cluster time, if an action is pending. */
+  beginSimulatedPacing(): boolean {
+    this.isPaced = this.view.scheduledActions().some(({ problem }) => !problem);
+    return this.isPaced;
+  }
+
   /** Runs a change that gives the cluster another profile. This session keeps the old profile: open a new session. */
   switchProfile(id: ProfileId, cause: Cause, action: (turn: Turn) => void): void {
     this.write((writer) => {

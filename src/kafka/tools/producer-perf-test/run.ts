@@ -55,7 +55,9 @@ async function runTest(context: ToolContext, options: ProducerPerfTestOptions): 
       : new TransactionalProducer(producer, readText(properties, 'transactional.id')!);
   throwIf(transactions?.init());
   throwIf(allocationError(options) ?? statisticsError(options.numRecords));
-  const live = isPaced ? await LiveLoad.start(context, producer, options.throughput) : undefined;
+  const live = isPaced
+    ? await LiveLoad.start(context, producer, options.throughput)
+    : LiveLoad.simulate(context, producer, options.throughput);
   const { transactionalId, transactionTimeoutMs } = producer.settings;
   const commitsInTime =
     live && transactions && options.transactionDurationMs! + 1000 / options.throughput < transactionTimeoutMs;

@@ -84,7 +84,7 @@ async function produce(context: ToolContext, options: VerifiableProducerOptions)
   const producer = orThrow(ProducerClient.create(context.environment, options.properties));
   const live = isPaced
     ? await LiveLoad.start(context, producer, throughput > 0 ? throughput : endlessThroughput)
-    : undefined;
+    : LiveLoad.simulate(context, producer, throughput);
   const startMs = clock.ownMs;
   let sent = 0;
   let acked = 0;
