@@ -53,6 +53,7 @@ export function containerOf(service: Service, number: number, project: ProjectFa
     ...(owner !== service && !usesHostNetwork && { sharesNetworkOf: ownerName }),
     ...(Object.keys(links).length > 0 && { links }),
     ...(dependsOn.length > 0 && { dependsOn }),
+    ...(hasHealthCheck(service) && { hasHealthCheck: true }),
     ports,
     line,
   };
@@ -78,6 +79,12 @@ export function containerOf(service: Service, number: number, project: ProjectFa
 }
 
 const defaultZooKeeperPort = 2181;
+
+function hasHealthCheck({ fields }: Service): boolean {
+  const check = fields.get('healthcheck')?.map;
+  const test = check?.get('test');
+  return test !== undefined && test.list?.[0]?.text !== 'NONE' && check?.get('disable')?.text !== 'true';
+}
 
 function portIn({ environment }: Service, variable: string): number | undefined {
   const value = environment.get(variable)?.value ?? '';

@@ -104,6 +104,7 @@ const container = strictObject({
     ),
   ),
   jmxPort: optional(count),
+  hasHealthCheck: optional(boolean()),
   exitsAtStart: optional(startExit),
   topics: optional(list(topic, composeLimits.topics)),
   line: count,

@@ -8,6 +8,7 @@ import { parseLine } from './commandLine';
 import { config } from './config';
 import { copy } from './copy';
 import { exec } from './exec';
+import { inspect } from './inspect';
 import { changeState, down } from './lifecycle';
 import { logs } from './logs';
 import { ps } from './ps';
@@ -16,7 +17,7 @@ import { up } from './up';
 /** Returns the exit code. @throws CliRefusal and RefusedOperation */
 type DockerCommand = (call: DockerCall) => Promise<number> | number;
 
-const dockerCommands: Readonly<Record<string, DockerCommand>> = {
+const commonCommands: Readonly<Record<string, DockerCommand>> = {
   exec: (call) => exec(call),
   ps: (call) => ps(call),
   cp: (call) => copy(call),
@@ -29,8 +30,19 @@ const dockerCommands: Readonly<Record<string, DockerCommand>> = {
   unpause: (call) => changeState(call, 'unpause'),
 };
 
-const composeCommands: typeof dockerCommands = {
-  ...dockerCommands,
+const dockerCommands: typeof commonCommands = {
+  ...commonCommands,
+  inspect: (call) => inspect(call),
+  info: ({ context, line, title, containers }) => {
+    if (line.words.length > 0) throw new CliRefusal(['kafka-lab does not simulate {0}', `${title} ${line.words[0]}`]);
+    for (const text of ['Server:', ` Containers: ${containers.length}`, ` Server Version: ${dockerVersion}`])
+      context.out(text);
+    return 0;
+  },
+};
+
+const composeCommands: typeof commonCommands = {
+  ...commonCommands,
   up: (call) => up(call),
   down: (call) => down(call),
   config: (call) => config(call),

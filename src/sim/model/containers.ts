@@ -117,6 +117,7 @@ export interface ContainerSpec {
   readonly bootstraps?: readonly Bootstrap[] | undefined;
   /** The variable JMX_PORT. Kafka holds this port, and a tool in the same container tries to open it too. */
   readonly jmxPort?: number | undefined;
+  readonly hasHealthCheck?: boolean | undefined;
   readonly exitsAtStart?: StartExit | undefined;
   /** The line of the compose file at which the service begins. */
   readonly line: number;

@@ -174,3 +174,24 @@ test('a link may not run a shell in a container', () => {
   const words = ['docker', 'compose', '-f', 'up', 'exec', 'k1', 'bash'];
   expect(firstForbiddenCommand([{ words }])).toBe('docker compose -f');
 });
+
+test('inspect and info answer the questions of waiting scripts', async () => {
+  const check = 'container_name: kafka-1\n    healthcheck: { test: [CMD, "true"] }';
+  writeFileSync(join(folder, 'compose.yaml'), composeFile().replace('container_name: kafka-1', check));
+  await outputOf('kafka-lab init --compose compose.yaml --seed 1');
+  expect(await outputOf('docker info')).toContain('Containers: 4');
+  const health = '{{if .State.Health}}{{json .State.Health.Status}}{{else}}none{{end}}';
+  const ask = `docker inspect --format='{{ .State.Running }} {{.State.Status}} ${health}' kafka-1`;
+  expect(await outputOf(`${ask} kafka-2`)).toBe('true running "healthy"\ntrue running none\n');
+  for (const [command, answer] of [
+    ['pause', 'true paused "unhealthy"'],
+    ['unpause', 'true running "healthy"'],
+    ['kill', 'false exited "unhealthy"'],
+    ['start', 'true running "healthy"'],
+  ])
+    expect(await outputOf(`docker ${command} kafka-1 >/dev/null; ${ask}`), command).toBe(`${answer}\n`);
+  expect(await outputOf('docker inspect -f {{.State.Health.Status}} kafka-2', 1)).toContain('no health status');
+  expect(await outputOf('docker inspect -f {{.State.Status}} other', 1)).toContain('No such container');
+  for (const options of ['', '-f json', '-f {{.Config.Env}}'])
+    expect(await outputOf(`docker inspect ${options} kafka-1`, 1)).toContain('with -f and {{.State.Running}}');
+});

@@ -8,6 +8,10 @@ export const dockerSentences = {
     'docker와 sudo는 이렇게 만든 클러스터에서만 쓸 수 있습니다: kafka-lab init --compose FILE',
   'Here sudo runs only docker, because another program could start the real Docker':
     '다른 프로그램은 실제 Docker를 실행할 수 있어서, 여기서는 sudo로 docker만 실행합니다',
+  'kafka-lab simulates docker inspect only for containers, with -f and {0}':
+    'kafka-lab의 docker inspect는 컨테이너만 조회하며 -f가 필요합니다. 쓸 수 있는 필드: {0}',
+  '{0} has no health status. It needs a healthcheck, and then: docker compose up -d':
+    '{0}에는 health 상태가 없습니다. healthcheck를 설정한 뒤 실행하세요: docker compose up -d',
   '{0} needs a value': '{0}에는 값이 필요합니다',
   '{0} needs the name of a container. See: docker ps -a': '{0}에는 컨테이너 이름이 필요합니다. 확인: docker ps -a',
   '{0} needs a container and a command, such as bash': '{0}에는 컨테이너와 명령(예: bash)이 필요합니다',

@@ -28,12 +28,13 @@ export function predecessorOf(containers: readonly Container[], spec: ContainerS
   );
 }
 
-/** A change of these fields needs no new container. Release 1.1.0 stored the later ones differently, or not at all. */
+/** A change of these fields needs no new container. Older releases stored some of them differently, or not at all. */
 const uncomparedFields = [
   'line',
   'origins',
   'bootstraps',
   'jmxPort',
+  'hasHealthCheck',
   'isRandom',
   'links',
   'dependsOn',
