@@ -5,6 +5,8 @@ export interface FileStatus {
   isSymbolicLink(): boolean;
   readonly size: number;
   readonly mtimeMs: number;
+  /** When the file was created, if the host knows it. */
+  readonly birthtimeMs?: number;
   /** Permissions and owners, as on Unix. They matter only if the host's user has an id. */
   readonly mode: number;
   readonly uid: number;

@@ -14,6 +14,8 @@ import { pathExists } from '../store/clusterFile';
 export const homeFolderName = '.kafka-lab';
 /** The folder beside the user's own cluster that has a subfolder for each started lab. */
 export const labsFolderName = 'labs';
+/** The files beside a cluster that remember the real directories of `kafka-storage format` begin with this. */
+export const formatReceiptPrefix = '.format-receipt-';
 const fileName = 'cluster.db';
 
 /** The cluster's file in a folder. */

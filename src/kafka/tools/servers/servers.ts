@@ -25,8 +25,10 @@ export interface ZooKeeperStart {
   readonly texts: ZooKeeperTexts;
 }
 
-/** The processes on the simulated computer, for Kafka's start and stop scripts. Each method returns an exit code. */
+/** The processes on the simulated computer, for Kafka's start and stop scripts. A returned number is an exit code. */
 export interface Servers {
+  /** Runs `format`, after the simulated disks have lost the directories that the user has removed. */
+  formatDirs(paths: readonly string[], format: () => void): void;
   startKafka(start: KafkaStart): Promise<number>;
   /**
    * Sends the signal in the variable SIGNAL to the nodes whose properties are selected.

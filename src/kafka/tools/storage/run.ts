@@ -20,7 +20,7 @@ export const storage: Tool = (context) => {
 // A course creates the id of its cluster before anything else exists.
 storage.runsWithoutCluster = ([command]) => command === 'random-uuid';
 
-function run(context: ToolContext, options: StorageOptions): number {
+async function run(context: ToolContext, options: StorageOptions): Promise<number> {
   const { profile, environment } = context;
   const { isKraftStable } = versions[profile.toolVersion];
   switch (options.command) {
@@ -38,8 +38,10 @@ function run(context: ToolContext, options: StorageOptions): number {
   const config = loadProperties(context, options.config);
   if (isKraftStable) checkConfig(context, config);
   if (options.command === 'info') return printInfo(context, config);
-  if (isKraftStable) format(context, config, options);
-  else formatKraftPreview(context, config, options);
+  const servers = await context.openServers();
+  servers.formatDirs(directories(config), () =>
+    (isKraftStable ? format : formatKraftPreview)(context, config, options),
+  );
   return 0;
 }
 
