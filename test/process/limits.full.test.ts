@@ -142,6 +142,11 @@ test('an input or a file that never ends causes an error', () => {
       'kafka-topics --bootstrap-server localhost:9092 --list --command-config /dev/zero',
       'kafka-lab: /dev/zero is larger than 200 MB, or never ends\n',
     ],
+    ...['bash', 'kafka-lab shell'].map((shell) => [
+      `dd of=huge bs=1 count=0 seek=3000000000 2>/dev/null
+      echo 'kafka-console-producer --bootstrap-server localhost:9092 --topic t < huge' | ${shell}`,
+      'kafka-lab: Standard input is larger than 200 MB, or never ends\n',
+    ]),
     ['kafka-lab lab lint /dev/zero', '/dev/zero is larger than the limit of 16 MB\n'],
     ['kafka-lab lab report /dev/zero', 'kafka-lab: /dev/zero is larger than 200 MB, or never ends\n'],
   ])

@@ -10,27 +10,21 @@ import { currentCommand, pathToOpen } from '../process/commandState';
 const pieceBytes = 1 << 16;
 
 /** The size limit of an input, bytes. A reassignment plan for a million partitions has half this size. */
-const defaultMaxBytes = 200_000_000;
+export const maxInputBytes = 200_000_000;
 
 /** Joins pieces of an input that may never end, for example from a device or a pipe. */
 export class ChunkCollector {
   private readonly pieces: Uint8Array[] = [];
   private size = 0;
 
-  /**
-   * @param name the input's name in the error message
-   * @param maxBytes the size limit. The error message always says 200 MB, which is the default
-   */
-  constructor(
-    private readonly name: Phrase,
-    private readonly maxBytes = defaultMaxBytes,
-  ) {}
+  /** @param name the input's name in the error message */
+  constructor(private readonly name: Phrase) {}
 
   /** @throws TranslatedCommandError (a subclass of LimitReached) when the input becomes too long */
   add(piece: Uint8Array): void {
     this.pieces.push(piece);
     this.size += piece.length;
-    if (this.size > this.maxBytes)
+    if (this.size > maxInputBytes)
       throw new TranslatedCommandError(['{0} is larger than 200 MB, or never ends', this.name]);
   }
 

@@ -1,4 +1,5 @@
 import { concatBytes } from '../../base/bytes';
+import { maxInputBytes } from '../files/wholeText';
 import { fileSystem } from '../host';
 import type { InputChunk, Streams } from '../terminal/streams';
 import { FatalError, onFile } from './errors';
@@ -109,9 +110,10 @@ export function endlessSource(nextByte: () => number): Source {
   };
 }
 
-/** Reads a file. A device is refused, because it may have no end. @throws SystemError */
+/** Reads a file. A device is refused, because it may have no end. @throws SystemError, FatalError */
 export function readWholeFile(path: string): Uint8Array {
   const status = fileSystem().status(path);
+  if (status.size > maxInputBytes) throw new FatalError(`${path}: this shell cannot read more than 200 MB`);
   if (status.isFile() || status.isDirectory()) return fileSystem().read(path);
   throw Object.assign(new Error('this command cannot read a device'), { code: 'ENODEV' });
 }

@@ -13,6 +13,7 @@ import { basename } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { shellQuote } from '../../../base/text/shell';
 import { splitShellWords } from '../../../base/text/typedWords';
+import { ChunkCollector } from '../../files/wholeText';
 import type { CommandState } from '../../interfaces/processes';
 import type { StubCall } from '../../interfaces/shell';
 import { localeLanguage } from '../../process/commandState';
@@ -134,12 +135,12 @@ export class ToolStub {
     return {
       output: new Output((stream, bytes) => this.print(stream, bytes), mayHaveReader),
       readInput: () => {
-        const chunks: Uint8Array[] = [];
+        const chunks = new ChunkCollector(['Standard input']);
         for (let chunk = this.takeInput(); chunk !== 'end'; chunk = this.takeInput()) {
           if (chunk === 'nothing') sleepSync(1);
-          else chunks.push(chunk);
+          else chunks.add(chunk);
         }
-        return Buffer.concat(chunks);
+        return chunks.bytes();
       },
       takeInput: () => this.takeInput(),
       isTerminal: (stream) => (stream === 2 ? this.isErrorTerminal : stream === 1 && this.call.output === 'terminal'),
@@ -202,15 +203,16 @@ export class ToolStub {
     if (this.input === undefined) {
       this.input = openSync(`${this.at}.input`, constants.O_RDONLY | constants.O_NONBLOCK);
       this.order('{ (PATH=/usr/bin:/bin:$PATH; exec cat) <&7 2>/dev/null 8<&- 9>&- & } >"$_kl_at.input"; _kl_cat=$!');
-      const chunks: Uint8Array[] = [];
+      const chunks = new ChunkCollector(['Standard input']);
       const untilMs = this.isInputFile ? Number.POSITIVE_INFINITY : performance.now() + startUpMs;
       for (let chunk = this.readChunk(); chunk !== 'end'; ) {
         if (chunk === 'nothing') sleepSync(0.2);
-        else chunks.push(chunk);
+        else chunks.add(chunk);
         if (performance.now() > untilMs) break;
         chunk = this.readChunk();
       }
-      if (chunks.length > 0) return Buffer.concat(chunks);
+      const bytes = chunks.bytes();
+      if (bytes.length > 0) return bytes;
     }
     return this.readChunk();
   }

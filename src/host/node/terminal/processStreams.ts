@@ -30,12 +30,11 @@ function writeAll(stream: 1 | 2, bytes: Uint8Array): void {
 
 /**
  * Reads all of standard input. If the shell made the pipe non-blocking, it waits for the writer.
- * @param maxBytes the size limit
  * @throws IOException when standard input cannot be read, for example because it is a folder
- * @throws LimitReached when the input is longer
+ * @throws LimitReached when the input is too long
  */
-function readInput(maxBytes?: number): Uint8Array {
-  const pieces = new ChunkCollector(['Standard input'], maxBytes);
+function readInput(): Uint8Array {
+  const pieces = new ChunkCollector(['Standard input']);
   const chunk = Buffer.alloc(chunkBytes);
   for (;;) {
     let length = 0;
@@ -98,12 +97,10 @@ function typedInput(): ReturnType<typeof consoleInput> {
 }
 
 function inputReader(): () => InputChunk {
-  // If standard input is a file, it is read at once, without a size limit.
-  const readAll = () => readInput(Number.POSITIVE_INFINITY);
-  if (!isWindows) return nonBlockingInputReader(readAll);
+  if (!isWindows) return nonBlockingInputReader(readInput);
   const typed = consoleInput();
   if (typed) return () => typed.take();
-  return streamKind(0) === 'pipe' ? pipeReader() : wholeInputReader(readAll);
+  return streamKind(0) === 'pipe' ? pipeReader() : wholeInputReader(readInput);
 }
 
 function streamKind(stream: 0 | 1 | 2): 'file' | 'pipe' | 'device' {
