@@ -1,10 +1,11 @@
-import { toBytes } from '../../base/bytes';
+import { toBytes, toText } from '../../base/bytes';
 import { decodedText, isWindowsText } from '../../base/text/textEncoding';
 import { currentHost } from '../../host/host';
 import type { PromptShell, ScriptFile } from '../../host/interfaces/shell';
 import { activeLab } from '../../storage/locations/clusterPaths';
 import { type CliContext, CliExit } from '../command/context';
 import { fileBytes } from '../command/fileBytes';
+import { printHintLine } from '../command/hint';
 import { localized } from '../command/language';
 import { printOtherFolders } from '../command/noCluster';
 import type { OwnHelp } from '../completion/commandLine';
@@ -41,6 +42,7 @@ async function promptLoop(ownHelp: OwnHelp, context: CliContext, bash: PromptShe
     if (call) tools.noteCall(call);
     if (call && !bash.runsEveryTool && runsAtPrompt(call)) exitCode = await context.runAttached(call.name, call.argv);
     else exitCode = await bash.run(line, exitCode);
+    if (exitCode !== 0) hintAtServe(context, line);
     await checkFinishedStep(context, line);
   }
 }
@@ -60,6 +62,17 @@ function runsAtPrompt(call: Call): boolean {
 async function runScript(context: CliContext, input: Uint8Array, file?: ScriptFile): Promise<void> {
   const isConverted = isWindowsText(input);
   const bytes = isConverted ? toBytes(decodedText(input)) : input;
+  // A script may wait for ever, so the hint comes first.
+  hintAtServe(context, toText(bytes));
   const exitCode = await currentHost().shell.runScript({ bytes, isConverted, file }, shellTools(context));
   if (exitCode !== 0) throw new CliExit(exitCode);
+}
+
+/** The computer's programs need real ports. Comments and the commands of containers do not count. */
+function hintAtServe(context: CliContext, commands: string): void {
+  const ownCommands = commands.replace(/(?:^|\s)#.*|\bdocker\b.*/gm, '');
+  const client = /\b(?:nc(?= .*-\w*z)|(?:kcat|kafkacat)(?= -))|\/dev\/tcp\b/.exec(ownCommands)?.[0];
+  if (client === undefined || ownCommands.includes('kafka-lab serve') || !currentHost().isInstalled) return;
+  const hint = localized(context, ['{0} reaches the cluster only while this runs: kafka-lab serve &', client]);
+  printHintLine(context.streams, hint);
 }

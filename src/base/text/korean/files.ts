@@ -69,6 +69,8 @@ export const fileSentences = {
     '영문자, 숫자, 점, 하이픈, 밑줄로 100자까지 쓸 수 있습니다.',
 
   // env, shell, tour, and files that commands write.
+  '{0} reaches the cluster only while this runs: kafka-lab serve &':
+    '{0} 접속은 다음 명령이 실행 중일 때만 됩니다: kafka-lab serve &',
   'Tab completes commands. Leave with exit or Ctrl-D. Start here: {0}':
     'Tab으로 명령을 자동 완성합니다. 종료는 exit 또는 Ctrl-D입니다. 시작하기: {0}',
   'no cluster yet: kafka-lab init': '클러스터 없음: kafka-lab init',
