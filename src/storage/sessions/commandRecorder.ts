@@ -35,6 +35,15 @@ class Draft {
   get hasNews(): boolean {
     return this.isFirst || this.input.length > 0 || this.files.size > 0 || this.hasInputEnded || !!this.signal;
   }
+
+  /** Takes over the next stretch if it only continues the input. So a pipe's many small chunks make no long link. */
+  absorb(next: Draft): boolean {
+    const hasOnlyInput = next.files.size === 0 && next.times.length === 0 && !next.hasInputEnded && !next.signal;
+    const continuesInput = this.input.length > 0 && next.input.length > 0 && next.position === this.position;
+    if (!hasOnlyInput || !continuesInput) return false;
+    for (const chunk of next.input) this.input.push(chunk);
+    return true;
+  }
 }
 
 /**
@@ -99,11 +108,13 @@ export class CommandRecorder {
 
   /** Ends the current stretch. */
   beginWait(): void {
+    // The stretch's row lacks the input that came after its last change.
+    if (this.draft.row && this.draft.input.length > this.storedChunks) this.continueInNewStretch();
     const { draft } = this;
     if (draft.hasNews || this.isPaced) this.quietPolls = 0;
     const isNeeded = draft.row === undefined && this.quietPolls < pollsToReact;
-    const willBeStored = isNeeded && this.unstored.length < maxUnstoredStretches;
-    if (willBeStored) this.unstored.push(draft);
+    const willBeStored = isNeeded && (this.unstored.length < maxUnstoredStretches || draft.input.length > 0);
+    if (willBeStored && !this.unstored.at(-1)?.absorb(draft)) this.unstored.push(draft);
     this.quietPolls++;
     this.draft = new Draft(false);
     // The live clock may have moved in reads that no row has. The next stretch must begin at that time.
@@ -135,7 +146,7 @@ export class CommandRecorder {
     const meta = store.view.meta(stretchesMetaName);
     const totals = stretchTotals(meta);
     if (!totals) return;
-    if (this.draft.row && meta !== this.writtenMeta) this.continueAfterOthers();
+    if (this.draft.row && meta !== this.writtenMeta) this.continueInNewStretch();
     if (!this.draft.isRowOutdated) return;
     let { count, size } = totals;
     for (const draft of [...this.unstored, this.draft]) {
@@ -157,8 +168,8 @@ export class CommandRecorder {
     store.setMeta(stretchesMetaName, this.writtenMeta);
   }
 
-  /** Another command has changed the cluster during this stretch. The stored part of the stretch stays as it is. */
-  private continueAfterOthers(): void {
+  /** Moves the unstored input into a new stretch. The stored part stays, because other commands may follow it. */
+  private continueInNewStretch(): void {
     const stored = this.draft;
     this.draft = new Draft(false);
     this.draft.input.push(...stored.input.slice(this.storedChunks));

@@ -17,8 +17,8 @@ const pollMs = 100;
 /** If all records are sent, the tool polls the producer again after this real time. New input ends the wait. */
 const idleMs = 1000;
 /**
- * With a manual clock, the tool sends records from a pipe only after the pipe was quiet for this real time. So a script
- * that keeps writing gets the same batches in each run.
+ * With a manual clock, a pipe counts as a file until it is quiet for this real time. So a script that keeps writing gets
+ * the same batches and times in each run, however its bytes arrive.
  */
 const quietPipeMs = 1000;
 
@@ -93,16 +93,18 @@ async function sendLines(
   };
   prompt();
   await context.prepareToPoll();
+  let isLikeFile = context.isClockManual && !context.isTerminal;
   for (;;) {
     // 'nothing' means that no input is available yet.
     const chunk = input.nextChunk();
     if (chunk === 'end') return send(splitter.end());
     // After the end of the input, the producer may wait by moving the cluster's clock. Before that, it uses real time.
-    producer.isBlocking = input.peek() === 'end';
+    // No read may come between 'nothing' and its wait, because a link would replay that wait as a quiet one.
+    producer.isBlocking = isLikeFile || (chunk !== 'nothing' && input.peek() === 'end');
     context.waitsInRealTime = !producer.isBlocking;
     const exitCode =
       chunk === 'nothing'
-        ? await waitForInput(context, producer, input, isLingerGiven)
+        ? await waitForInput(context, producer, input, isLingerGiven, () => (isLikeFile = false))
         : await send(splitter.add(chunk));
     if (exitCode !== undefined) return exitCode;
   }
@@ -111,16 +113,21 @@ async function sendLines(
 /**
  * Waits for more input, and meanwhile sends the unsent records. Returns an exit code if the user stopped the tool.
  * @param usesLinger true if the user has set linger.ms. Otherwise batches are sent without that delay
+ * @param onQuiet is called if no input comes in time
  */
 async function waitForInput(
   context: ToolContext,
   producer: ProducerClient,
   input: InputChunks,
   usesLinger: boolean,
+  onQuiet: () => void,
 ): Promise<number | undefined> {
   const hasInput = () => input.peek() !== 'nothing';
   let exitCode = await context.pause(context.isClockManual && !context.isTerminal ? quietPipeMs : 0, hasInput);
   while (exitCode === undefined && !hasInput()) {
+    onQuiet();
+    producer.isBlocking = false;
+    context.waitsInRealTime = true;
     const isDone = pollOnce(context, producer, { usesLinger });
     exitCode = await context.pause(isDone ? idleMs : pollMs, () => hasInput() || (!isDone && context.hasChanged()));
   }
@@ -157,7 +164,7 @@ async function sendAndWait(
   const rejected = producer.send(record, (thrown) => (outcome = { thrown }));
   if (rejected) throw new Thrown(rejected);
   while (!outcome) {
-    if (input.peek() === 'end') producer.flush();
+    if (producer.isBlocking || input.peek() === 'end') producer.flush();
     else if (!pollOnce(context, producer, { usesLinger: false })) {
       const exitCode = await context.pause(pollMs, () => context.hasChanged());
       if (exitCode !== undefined) return exitCode;
