@@ -75,4 +75,5 @@ function hintAtServe(context: CliContext, commands: string): void {
   if (client === undefined || ownCommands.includes('kafka-lab serve') || !currentHost().isInstalled) return;
   const hint = localized(context, ['{0} reaches the cluster only while this runs: kafka-lab serve &', client]);
   printHintLine(context.streams, hint);
+  context.streams.output.flush();
 }

@@ -17,8 +17,8 @@ const pollMs = 100;
 /** If all records are sent, the tool polls the producer again after this real time. New input ends the wait. */
 const idleMs = 1000;
 /**
- * With a manual clock, a pipe counts as a file until it is quiet for this real time. So a script that keeps writing gets
- * the same batches and times in each run, however its bytes arrive.
+ * With a manual clock, a pipe counts as a file until it is quiet for this real time. So a script that keeps writing
+ * gets the same batches and times in each run, however its bytes arrive.
  */
 const quietPipeMs = 1000;
 
