@@ -158,6 +158,7 @@ export class Console {
       },
       readInput: async () => Buffer.from(input),
       prepareToPoll: async () => undefined,
+      openServers: async () => ({ formatDirs: (_paths, format) => format() }),
       pollInput: wholeInputReader(() => Buffer.from(input)),
       checkError: () => false,
       isTerminal: false,

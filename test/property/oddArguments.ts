@@ -365,6 +365,7 @@ export async function runHere(session: ClusterSession, { tool, argv, file, input
     readFile: (path) => (path.includes('\0') ? undefined : file),
     readInput: async () => Buffer.from(input),
     prepareToPoll: async () => undefined,
+    openServers: async () => ({ formatDirs: (_paths, format) => format() }),
     pollInput: wholeInputReader(() => Buffer.from(input)),
     checkError: () => false,
     isTerminal: false,
