@@ -62,6 +62,7 @@ describe.skipIf(!browserPath)('links in the page', () => {
     await terminal.enter('주문');
     await terminal.press('Control+D');
     await terminal.waitFor('prompt');
+    await terminal.run(`for i in $(seq 300); do echo m$i; done | kafka-console-producer ${server} --topic typed`);
     await press(page, 'Share');
     const link = await page.getByRole('textbox', { name: 'The link' }).inputValue();
     expect(link).toMatch(/^kafka-lab\.html#kl1x/);
