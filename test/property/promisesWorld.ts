@@ -5,7 +5,6 @@ import { runFetchStep } from '../../src/sim/log/stepwiseFetches';
 import type { ClusterNode } from '../../src/sim/model/cluster';
 import type { FaultKind } from '../../src/sim/model/faults';
 import type { ClusterView, Turn } from '../../src/sim/model/turn';
-import { recordFates } from '../../src/storage/store/recordFates';
 import { TestCluster } from '../sim/cluster/testCluster';
 import { type Clients, findLeader, IdempotentProducer, topic, write } from './promisesClients';
 import { ElectionWatch } from './promisesElections';
@@ -268,7 +267,7 @@ export class PromisedWorld {
   private checkLedger(partition: number, log: Reader): void {
     const valuesWith = (wanted: string) =>
       this.lab.session.read((view) =>
-        [...recordFates(view, view.topic(topic)!)]
+        [...view.ledger.fates(view.topic(topic)!)]
           .filter(({ fate, partition: { partition: at } }) => fate === wanted && at === partition)
           .map(({ record }) => Buffer.from(record.value ?? []).toString()),
       );

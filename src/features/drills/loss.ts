@@ -1,4 +1,6 @@
 import { toText } from '../../base/bytes';
+import { leaderLog } from '../../sim/log/read';
+import type { Partition } from '../../sim/model/cluster';
 import type { RecordWithFate } from '../../sim/model/ledger';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { isInternalTopic } from '../../sim/model/topicNames';
@@ -26,11 +28,17 @@ export function lostRecordCount(view: StoredCluster, applications: readonly Appl
     for (const entry of topic ? view.ledger.fates(topic) : []) {
       const value = entry.record.value ? toText(entry.record.value) : '';
       const isReadable = (entry.fate === 'committed' || entry.fate === 'waiting') && !isSkipped(entry);
-      if (isReadable || (entry.fate !== 'lost' && readValues.has(value))) safeValues.add(value);
+      // The business does not miss a record that its consumer has read, and that would be deleted by now anyway.
+      const isMissed = entry.fate === 'lost' && entry.record.offset >= logStartOffset(view, entry.partition);
+      if (isReadable || (!isMissed && readValues.has(value))) safeValues.add(value);
     }
     count += producer.values.filter((value) => !safeValues.has(value)).length;
   }
   return count;
+}
+
+function logStartOffset(view: StoredCluster, partition: Partition): number {
+  return Math.max(0, ...[...view.replicaLogs(partition).values()].map(({ startOffset }) => startOffset));
 }
 
 /** A record that Kafka has removed on purpose. */
@@ -45,8 +53,11 @@ export interface Removal {
 export function removalsSince(view: StoredCluster, offset: number): readonly Removal[] {
   const removals: Removal[] = [];
   for (const topic of view.topics().filter(({ name }) => !isInternalTopic(name)))
-    for (const { fate, record, removedBy } of view.ledger.fates(topic)) {
+    for (const { partition, fate, record, removedBy } of view.ledger.fates(topic)) {
       if (!removedBy || removedBy.record < offset) continue;
+      // Scores must not fall, so a removal counts only while the leader's log shows it.
+      const { startOffset, endOffset } = leaderLog(view, partition);
+      if (record.offset >= endOffset || fate !== (record.offset < startOffset ? 'deleted' : 'compacted')) continue;
       const deletedBy = removedBy.cause.kind === 'command' ? 'command' : 'retention';
       const by = fate === 'compacted' ? 'compaction' : deletedBy;
       removals.push({ topic: topic.name, by, ageMs: removedBy.timeMs - record.timestampMs });

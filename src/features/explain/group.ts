@@ -4,49 +4,65 @@ import { countPhrase, english, type Phrase } from '../../base/text/phrase';
 import { fileSystem } from '../../host/host';
 import { knowledgeOf } from '../../sim/model/knowledge';
 import type { CliContext } from '../command/context';
-import { type GroupOverview, groupOverviews } from '../overview/groups';
+import { type GroupOverview, groupOverviews, lagPhrase } from '../overview/groups';
+import { type OffsetProblem, offsetProblems, translatedProblems } from '../overview/offsetProblems';
 import type { ExplainOptions } from './options';
 import { explainPartition, type PartitionAnswer, partitionData } from './partition';
 import { printPartition } from './partitionPage';
 import { ExplainPrinter } from './printer';
 
+/** `group` is undefined if the group has expired with its offsets. */
+interface FoundGroup {
+  readonly id: string;
+  readonly group: GroupOverview | undefined;
+  readonly problems: readonly OffsetProblem[];
+}
+
 /** A consumer group of this cluster by its id; undefined if there is none. */
-export function findGroup(context: CliContext, id: string): GroupOverview | undefined {
+export function findGroup(context: CliContext, id: string): FoundGroup | undefined {
   if (!fileSystem().exists(context.path)) return undefined;
-  const found = context.open().read((view) => groupOverviews(view).filter(({ group }) => group === id));
-  // A vanished group may have begun again in another partition.
-  return found.find(({ hasVanished }) => !hasVanished) ?? found[0];
+  return context.open().read((view) => {
+    const found = groupOverviews(view).filter(({ group }) => group === id);
+    const problems = offsetProblems(view).filter(({ group }) => group === id);
+    // A vanished group may have begun again in another partition.
+    const group = found.find(({ hasVanished }) => !hasVanished) ?? found[0];
+    return group || problems.length > 0 ? { id, group, problems } : undefined;
+  });
 }
 
 /** Explains which broker coordinates a group, how far the group has read, and how it gets a coordinator again. */
-export async function explainGroup(context: CliContext, group: GroupOverview, options: ExplainOptions): Promise<void> {
+export async function explainGroup(
+  context: CliContext,
+  { id, group, problems }: FoundGroup,
+  options: ExplainOptions,
+): Promise<void> {
   const isJson = options.format === 'json';
   const printer = await ExplainPrinter.open(context, options.lang);
   // Explain the group's partition of __consumer_offsets too if the group has no coordinator.
   const partitionExplanation =
-    group.coordinator === null
+    group?.coordinator === null
       ? await explainPartition(context, parsePartitionName(group.place)!, isJson ? english : printer.translate)
       : undefined;
   if (isJson) {
     printEnvelope(context.print, 'explain', {
       group,
+      ...(problems.length > 0 && { offsetProblems: translatedProblems(problems, english) }),
       ...(partitionExplanation && { coordinator: partitionData(partitionExplanation) }),
     });
     return;
   }
-  printer.printHeading(['Group {0}', group.group]);
+  printer.printHeading(['Group {0}', id]);
   if (knowledgeOf(context.open().view))
     printer.printText(['This is a copy. It has no members of the real group, and its offsets may be incomplete.'], 2);
-  for (const line of linesOf(group, partitionExplanation)) printer.printText(line, /* indent */ 2);
+  for (const line of group ? linesOf(group, partitionExplanation) : []) printer.printText(line, /* indent */ 2);
+  for (const { sentences } of problems) for (const sentence of sentences) printer.printText(sentence, /* indent */ 2);
   if (!partitionExplanation) return;
   printer.printBlankLine();
   printPartition(printer, partitionExplanation);
 }
 
-function* linesOf(
-  { state, members, coordinator, place, lag, cannotCommit, newPlace, hasVanished }: GroupOverview,
-  partitionExplanation?: PartitionAnswer,
-): Iterable<Phrase> {
+function* linesOf(group: GroupOverview, partitionExplanation?: PartitionAnswer): Iterable<Phrase> {
+  const { state, members, coordinator, place, cannotCommit, newPlace, hasVanished } = group;
   if (newPlace !== undefined) {
     yield [
       hasVanished
@@ -73,5 +89,6 @@ function* linesOf(
       'It cannot commit: the ISR of {0} is smaller than min.insync.replicas. See why: kafka-lab explain {0}',
       place,
     ];
-  if (!partitionExplanation) yield ['State {0}, {1}, lag {2}.', state, countPhrase(members, 'member'), lag];
+  if (!partitionExplanation)
+    yield ['State {0}, {1}, lag {2}.', state, countPhrase(members, 'member'), lagPhrase(group)];
 }

@@ -21,7 +21,7 @@ interface TopicSummary {
   acknowledged: number;
   lost: number;
   refused: number;
-  /** The elections and lost disks that removed records, each one once. */
+  /** The elections, lost disks and moves that removed records, each one once. */
   lostBy: readonly TranslatedLoss[];
 }
 
@@ -46,16 +46,25 @@ export async function printLedger(
     // A stale leader does not know that it was replaced. That can happen only while a link is cut.
     const stale = staleLeaders(view, view.cuts().length > 0 ? topics.flatMap((each) => view.partitions(each)) : []);
     const entries = selectedEntries(ledgerEntries(view, topics, summaries, translate), options);
+    const deletedTopics = (pattern ? [] : view.ledger.lossesOfDeletedTopics()).map((each) => ({
+      ...each,
+      lostBy: each.lostBy.map((loss) => translateLoss(loss, translate)),
+    }));
     if (options.format === 'json')
       return printEnvelope(context.print, 'ledger', {
         ...(!options.summary && { records: entries }),
         topics: completedSummaries(entries, summaries),
+        ...(deletedTopics.length > 0 && { deletedTopics }),
         ...(stale.length > 0 && { staleLeaders: stale }),
       });
     if (!options.summary) for (const entry of entries) for (const line of ledgerLines(entry, canvas)) context.out(line);
     for (const summary of completedSummaries(entries, summaries)) printWrapped(context, summaryText(summary, canvas));
+    for (const { topic, lost, lostBy } of deletedTopics) {
+      const causes = joinPhrases([...new Set(lostBy.map((loss) => translate(lossPhrase(loss))))]) ?? '';
+      printWrapped(context, canvas.paint.bad(translate(['{0} (deleted topic): {1} lost: {2}', topic, lost, causes])));
+    }
     for (const text of staleLeaderTexts(stale)) printWrapped(context, canvas.paint.bad(translate(text)));
-    if (summaries.length === 0) context.out(translate(['There are no topics yet.']));
+    if (summaries.length + deletedTopics.length === 0) context.out(translate(['There are no topics yet.']));
   });
 }
 

@@ -10,8 +10,9 @@ import { usesWindowsShell } from '../command/shownCommands';
 import type { BrokerOverview } from './brokers';
 import { mistakeTexts, remarkTexts, repairLines } from './compose/adviceText';
 import { eventLines } from './events';
-import type { GroupOverview } from './groups';
+import { type GroupOverview, lagPhrase } from './groups';
 import { impossibleTopicText, trapText } from './internalTopics';
+import type { OffsetProblem } from './offsetProblems';
 import type { ClusterOverview } from './overview';
 import type { PartitionCounts } from './partitions';
 import { partitionTable } from './partitionTable';
@@ -26,7 +27,10 @@ interface Advice {
   readonly onlyProblems: boolean;
   /** Finds the value for --bootstrap-server. */
   readonly server: () => string;
+  readonly offsetProblems?: readonly OffsetProblem[];
 }
+
+const maxOffsetProblems = 3;
 
 /**
  * An overview as lines for a terminal: cluster, clock, controller and problems, then brokers, partitions, groups and
@@ -56,6 +60,7 @@ export function* overviewLines(overview: ClusterOverview, canvas: Canvas, advice
     yield '';
     yield* groupTable(groups, canvas);
   }
+  yield* offsetProblemLines(advice.offsetProblems ?? [], canvas);
   if (events.length > 0) {
     yield '';
     yield paint.heading(translate(['What happened last']));
@@ -233,14 +238,26 @@ function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, translate,
 export function groupTable(groups: readonly GroupOverview[], { paint, translate, columns }: Canvas): Iterable<string> {
   // A pipe gets the number, because users keep snapshots.
   const zeroLagText = (isUnknown = false) => (isUnknown && columns !== undefined ? '-' : '0');
-  const rows = groups.map(({ group, state, coordinator, members, lag, hasUnknownLag }) => [
+  const rows = groups.map(({ group, state, coordinator, members, lag, ahead = 0, hasUnknownLag }) => [
     group,
     coordinator === null ? paint.bad(translate(['no coordinator'])) : state,
     String(members),
-    lag > 0 ? paint.warning(String(lag)) : zeroLagText(hasUnknownLag),
+    lag + ahead > 0 ? paint.warning(translate(lagPhrase({ lag, ahead }))) : zeroLagText(hasUnknownLag),
   ]);
   const head: readonly Phrase[] = [['Group'], ['State'], ['Members'], ['Lag']];
   return tableLines(paint, head.map(translate), () => rows, columns);
+}
+
+function* offsetProblemLines(all: readonly OffsetProblem[], { paint, translate, columns }: Canvas): Iterable<string> {
+  // A pipe gets only the problems that make the lag wrong, because users keep snapshots.
+  const problems = all.filter(({ kind }) => columns !== undefined || kind === 'ahead' || kind === 'diverged');
+  for (const { sentences } of problems.slice(0, maxOffsetProblems)) {
+    const text = paint.warning(sentences.map((each) => translate(each)).join(' '));
+    yield* ['', ...(columns === undefined ? [text] : wrapWords(text, columns))];
+  }
+  const unlisted = problems.slice(maxOffsetProblems);
+  if (unlisted[0])
+    yield translate(['More offsets with problems: {0} (kafka-lab explain {1})', unlisted.length, unlisted[0].group]);
 }
 
 function* partitionLines(

@@ -1,6 +1,7 @@
 import { compareTexts } from '../../base/compareTexts';
 import { coordinatorPartition } from '../../base/jvm/murmur2';
 import { byTopicPartition } from '../../base/protocol/topicPartition';
+import type { Phrase } from '../../base/text/phrase';
 import type { Group } from '../../sim/coordinators/groupLoader';
 import { type GroupState, groupStateOf } from '../../sim/coordinators/groups';
 import { expectedPartition } from '../../sim/coordinators/internalTopics';
@@ -9,6 +10,7 @@ import { leaderLog } from '../../sim/log/read';
 import { hasActiveLeader } from '../../sim/log/replication';
 import { noLeader, type Partition, type Topic } from '../../sim/model/cluster';
 import { findPartition } from '../../sim/model/findPartition';
+import { knowledgeOf } from '../../sim/model/knowledge';
 import { emptyLog, type ReplicaLog } from '../../sim/model/log';
 import { offsetsTopic } from '../../sim/model/topicNames';
 import type { ClusterView } from '../../sim/model/turn';
@@ -27,6 +29,8 @@ export interface GroupOverview {
   readonly lag: number;
   /** `lag` may be too low: the group has no committed offset, or one of its partitions has no leader. */
   readonly hasUnknownLag?: true;
+  /** By how many offsets its commits exceed the ends of the logs. Kafka prints that as a negative lag. */
+  readonly ahead?: number;
   /** The ISR of `place` is smaller than min.insync.replicas, so commits fail. */
   readonly cannotCommit?: true;
   /** The offsets topic has grown, so a broker that restarts looks for the group in this other partition. */
@@ -42,25 +46,35 @@ export interface GroupOverview {
   }[];
 }
 
-/** All groups, sorted by id. If a group has no coordinator, its data comes from the replica with the newest log. */
-export function groupOverviews(view: ClusterView): readonly GroupOverview[] {
+/** All groups with their partitions. Without a coordinator, the data comes from the replica with the newest log. */
+export function storedGroups(view: ClusterView): readonly { readonly group: Group; readonly partition: Partition }[] {
   const topic = view.topic(offsetsTopic);
-  if (!topic) return [];
-  return view
-    .partitions(topic)
+  return (topic ? view.partitions(topic) : [])
     .flatMap((partition) => {
-      const isAnswering = hasActiveLeader(view, partition);
-      const log = isAnswering ? leaderLog(view, partition) : latestLog(view, partition);
-      const coordinator = isAnswering ? partition.leader : null;
+      const log = hasActiveLeader(view, partition) ? leaderLog(view, partition) : latestLog(view, partition);
       return [...groupsIn(view, partition, /* read to the end */ undefined, log).values()].map((group) => ({
-        ...overviewOf(view, group),
-        coordinator,
-        place: `${offsetsTopic}-${partition.partition}`,
-        ...placeAfterGrowth(view, topic, partition, group.id),
-        ...(refusesCommits(view, partition) && { cannotCommit: true as const }),
+        group,
+        partition,
       }));
     })
-    .sort((one, other) => compareTexts(one.group, other.group));
+    .sort((one, other) => compareTexts(one.group.id, other.group.id));
+}
+
+/** All groups, sorted by id. */
+export function groupOverviews(view: ClusterView): readonly GroupOverview[] {
+  return storedGroups(view).map(({ group, partition }) => ({
+    ...overviewOf(view, group),
+    coordinator: hasActiveLeader(view, partition) ? partition.leader : null,
+    place: `${offsetsTopic}-${partition.partition}`,
+    ...placeAfterGrowth(view, view.topic(offsetsTopic)!, partition, group.id),
+    ...(refusesCommits(view, partition) && { cannotCommit: true as const }),
+  }));
+}
+
+/** A group's lag for people. */
+export function lagPhrase({ lag, ahead }: Pick<GroupOverview, 'lag' | 'ahead'>): Phrase {
+  if (!ahead) return String(lag);
+  return lag === 0 ? ['-{0} (ahead of the log)', ahead] : ['{0}, and {1} ahead of the log', lag, ahead];
 }
 
 function placeAfterGrowth(
@@ -78,6 +92,12 @@ function placeAfterGrowth(
 
 function overviewOf(view: ClusterView, group: Group): Omit<GroupOverview, 'coordinator' | 'place'> {
   const offsets = offsetsOf(view, group);
+  let ahead = 0;
+  // A copy may lack the real ends of its logs.
+  for (const each of knowledgeOf(view) ? [] : offsets.filter(({ lag }) => lag === 0)) {
+    const partition = findPartition(view, each)!;
+    if (partition.leader !== noLeader) ahead += Math.max(0, each.offset - leaderLog(view, partition).endOffset);
+  }
   const hasUnknownLag = offsets.length === 0 || offsets.some((each) => findPartition(view, each)?.leader === noLeader);
   return {
     group: group.id,
@@ -85,6 +105,7 @@ function overviewOf(view: ClusterView, group: Group): Omit<GroupOverview, 'coord
     // A classic group has `metadata`. A group of the consumer protocol (KIP-848) has `consumer`.
     members: group.metadata?.members.length ?? group.consumer?.members.size ?? 0,
     lag: offsets.reduce((sum, { lag }) => sum + lag, 0),
+    ...(ahead > 0 && { ahead }),
     ...(hasUnknownLag && { hasUnknownLag }),
     offsets,
   };

@@ -1,6 +1,6 @@
 import { wrapWords } from '../../base/text/columns';
 import { printEnvelope } from '../../base/text/envelope';
-import type { Phrase } from '../../base/text/phrase';
+import { english, type Phrase } from '../../base/text/phrase';
 import type { ClusterView } from '../../sim/model/turn';
 import { type Canvas, terminalCanvas } from '../command/canvas';
 import type { CliContext } from '../command/context';
@@ -8,6 +8,7 @@ import type { FormatOption } from '../command/output';
 import { suggestedServer } from '../command/suggestedServer';
 import { requireTopic, type TopicPattern } from '../command/topicPattern';
 import { overviewLines } from './draw';
+import { offsetProblems, translatedProblems } from './offsetProblems';
 import { clusterOverview } from './overview';
 
 /** The maximum number of listed partitions, except with --all, --topic or --format json. */
@@ -56,16 +57,18 @@ export async function printStatus(
     // A pipe gets no new text, so it does not need the table.
     const needsTable = format === 'json' || canvas.columns !== undefined;
     const notEnforced = needsTable ? [...findNotEnforced(view)] : [];
+    const offsets = offsetProblems(view).filter((each) => topic?.matches(each.topic) ?? true);
     if (format === 'json')
       // An iterator makes printEnvelope print the partitions one by one. There may be a hundred thousand.
       printEnvelope(context.print, 'status', {
         ...overview,
         partitions: overview.partitions.values(),
         ...(notEnforced.length > 0 && { notEnforced }),
+        ...(offsets.length > 0 && { offsetProblems: translatedProblems(offsets, english) }),
         file: context.path,
       });
     else {
-      const advice = { onlyProblems: problems === true, server: () => suggestedServer(view) };
+      const advice = { onlyProblems: problems === true, server: () => suggestedServer(view), offsetProblems: offsets };
       for (const line of overviewLines(overview, canvas, advice)) context.out(line);
       if (notEnforced.length > 0) for (const line of ['', ...notEnforcedLines(notEnforced, canvas)]) context.out(line);
     }

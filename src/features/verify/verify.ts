@@ -45,7 +45,12 @@ export async function verifyCluster(context: CliContext, options: FormatOption):
   const lostRecords =
     failedCount > 0
       ? 0
-      : session.read((view) => [...view.ledger.lostCounts().values()].reduce((sum, count) => sum + count, 0));
+      : session.read((view) =>
+          [...view.ledger.lostCounts().values(), ...view.ledger.lossesOfDeletedTopics().map(({ lost }) => lost)].reduce(
+            (sum, count) => sum + count,
+            0,
+          ),
+        );
   if (options.format === 'json')
     printEnvelope(context.print, 'verify', {
       holds: failedCount === 0,

@@ -4,7 +4,6 @@ import type { PartitionCounts } from '../../sim/metrics/partitionCounts';
 import { containersOf } from '../../sim/model/containers';
 import type { EventGroup } from '../../sim/model/event';
 import type { HistoryEntry } from '../../sim/model/history';
-import type { RecordWithFate } from '../../sim/model/ledger';
 import type { NodeProcessRecord } from '../../sim/model/records';
 import type { PastCluster, StoredCluster } from '../../sim/model/storedCluster';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../../sim/model/topicNames';
@@ -13,7 +12,6 @@ import { causePhrase, causeText } from '../../sim/story/causeText';
 import { type EventOverview, eventOverview, isProblem } from '../overview/events';
 import type { TopicPartitions } from '../overview/partitions';
 import { TopicCache } from '../overview/topicCache';
-import { PastLosses } from './pastLosses';
 import { type Scene, type ScenePartition, sceneOf } from './scene';
 import type { Beat, TruncationStep } from './step';
 import { StepRecorder } from './stepRecorder';
@@ -128,7 +126,6 @@ export class Film {
     const past = this.past!;
     const partitions: ScenePartition[] = [];
     const frames: Frame[] = [];
-    const losses = new PastLosses(view);
     const containers = containersOf(view);
     const scope = {
       translate: this.translate,
@@ -152,8 +149,7 @@ export class Film {
     };
     // A moment is the state after the last record of one cause.
     for (const { offset, timeMs, cause } of past.moments(view, onRecord, pauses)) {
-      const causeOfLoss = (lost: RecordWithFate) => (scope.isForTimeline ? undefined : losses.causeOf(lost, offset));
-      const moment = sceneOf(past.view, { ...scope, replay: { causeOfLoss, containers } });
+      const moment = sceneOf(past.view, { ...scope, replay: { containers } });
       const { partitions: scenePartitions, ...scene } = this.withExits(moment);
       const beats = this.steps?.finish(moment) ?? [];
       const events = (this.events.get(cause.id) ?? []).map((group) => eventOverview(group, this.translate));

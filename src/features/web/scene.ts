@@ -8,7 +8,7 @@ import type { PartitionCounts } from '../../sim/metrics/partitionCounts';
 import type { Partition } from '../../sim/model/cluster';
 import { type Container, containersOf } from '../../sim/model/containers';
 import { type FaultKind, parseFault } from '../../sim/model/faults';
-import type { Fate, LossEvent, RecordWithFate } from '../../sim/model/ledger';
+import type { Fate, LossEvent } from '../../sim/model/ledger';
 import { DamagedRecords } from '../../sim/model/ledger';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { isInternalTopic } from '../../sim/model/topicNames';
@@ -98,11 +98,8 @@ interface SceneScope extends Pick<PartitionScope, 'hasTopic' | 'overviewCache'> 
   readonly translate?: Translator;
   /** Leaves out alerts, znodes and lags, which the text and SVG of `kafka-lab timeline` do not show. */
   readonly isForTimeline?: boolean;
-  /** Set if the view is a replayed past. Such a view knows no containers and no causes of losses. */
-  readonly replay?: {
-    readonly causeOfLoss: (lost: RecordWithFate) => LossEvent | undefined;
-    readonly containers: readonly Container[];
-  };
+  /** Set if the view is a replayed past. Such a view knows no containers. */
+  readonly replay?: { readonly containers: readonly Container[] };
 }
 
 /** Collects the data that the web page draws for one moment. */
@@ -176,7 +173,7 @@ function lossPhrase({ what }: LossEvent): Phrase {
 function addRecords(
   view: StoredCluster,
   name: string,
-  { replay, translate = english }: SceneScope,
+  { isForTimeline, translate = english }: SceneScope,
   result: Map<string, SceneRecord[]>,
   markers: Map<string, readonly SceneMarker[]>,
 ): void {
@@ -187,7 +184,7 @@ function addRecords(
   try {
     for (const written of view.ledger.fates(topic)) {
       const { partition, batch, record, heldBy, fate } = written;
-      const loss = fate === 'lost' && replay ? replay.causeOfLoss(written) : written.lostBy;
+      const loss = isForTimeline ? undefined : written.lostBy;
       const key = `${name}-${partition.partition}`;
       const list = result.get(key);
       if (batch.isTransactional) transactional.set(key, partition);

@@ -22,7 +22,7 @@ export interface LedgerBatch extends StoredBatch {
   readonly isAcknowledged: boolean;
 }
 
-/** Why records disappeared: the election of a replica without them, a lost disk, a deletion or a compaction. */
+/** Why records disappeared: the election of a replica without them, a lost disk, a move, a deletion, a compaction. */
 export interface LossEvent {
   /** The offset of the event in the history. */
   readonly record: number;
@@ -45,6 +45,13 @@ export interface RecordWithFate {
   readonly lostBy: LossEvent | undefined;
   /** The deletion or compaction that removed the record on purpose. */
   readonly removedBy: LossEvent | undefined;
+}
+
+/** The acknowledged records that a topic had lost before it was deleted. */
+export interface DeletedTopicLoss {
+  readonly topic: string;
+  readonly lost: number;
+  readonly lostBy: readonly LossEvent[];
 }
 
 /** Thrown if a stored batch differs from what was written. */
@@ -92,6 +99,15 @@ export interface Ledger {
    * cluster's file.
    */
   lostCounts(): ReadonlyMap<string, number>;
+  /** Why the leader lacks the record that was written at this offset. The `leaderEpoch` -1 means any epoch. */
+  lossAt(
+    partition: Partition,
+    offset: number,
+    leaderEpoch: number,
+  ): { readonly event: LossEvent; readonly leaderEpoch: number } | undefined;
+  /** The tombstones of expired offsets and groups, oldest first. */
+  expiryTombstones(): readonly LogRecord[];
+  lossesOfDeletedTopics(): readonly DeletedTopicLoss[];
   /** The acknowledged batches with acks=all, from this offset of the history on. */
   acknowledgementsSince(firstOffset: number): Iterable<Acknowledgement>;
 }

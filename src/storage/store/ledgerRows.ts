@@ -1,5 +1,7 @@
+import { decodeRecords, type LogRecord } from '../../base/protocol/records';
 import type { Topic } from '../../sim/model/cluster';
 import type { LedgerBatch } from '../../sim/model/ledger';
+import { offsetsTopic } from '../../sim/model/topicNames';
 import { type BatchRow, batchFromRow } from './rows';
 import type { StateView } from './stateView';
 
@@ -7,7 +9,7 @@ import type { StateView } from './stateView';
  * All batches that were ever written to a topic, sorted by partition, leader epoch and offset. The caller must not
  * write to the database until the iteration has ended, because SQLite would refuse the write.
  */
-export function* ledgerBatches(view: StateView, topic: Topic): Iterable<LedgerBatch> {
+export function* ledgerBatches(view: StateView, topic: Pick<Topic, 'key'>): Iterable<LedgerBatch> {
   const rows = view
     .sql(
       `SELECT b.*, a.base_offset IS NOT NULL AS acknowledged FROM batch b
@@ -24,4 +26,13 @@ export function* ledgerBatches(view: StateView, topic: Topic): Iterable<LedgerBa
       record: row.record,
       isAcknowledged: row.acknowledged === 1,
     };
+}
+
+/** The records that the expiry of offsets wrote to __consumer_offsets. */
+export function expiryTombstones(view: StateView): readonly LogRecord[] {
+  const rows = view
+    .sql(`SELECT b.* FROM batch b JOIN record r ON r.offset = b.record JOIN cause c ON c.id = r.cause
+      WHERE b.topic = ? AND instr(c.data, '"rule":"offset-retention"') ORDER BY b.id`)
+    .all(view.topic(offsetsTopic)?.key ?? -1) as BatchRow[];
+  return rows.flatMap((row) => [...decodeRecords(batchFromRow(row))]);
 }

@@ -1,21 +1,33 @@
 import type { Phrase } from '../../base/text/phrase';
-import { noLeader, type Topic } from '../../sim/model/cluster';
+import { noLeader } from '../../sim/model/cluster';
 import type { HistoryEntry } from '../../sim/model/history';
 import type { LedgerBatch, LossEvent } from '../../sim/model/ledger';
 import { emptyLog, type ReplicaLog } from '../../sim/model/log';
-import type { ClusterRecord } from '../../sim/model/records';
-import { containsRecord, extendLineage } from '../../sim/rules/lineage';
+import { epochAt, extendLineage } from '../../sim/rules/lineage';
 import { applyChange, initialPartitionState, type PartitionState } from '../../sim/story/partitionStory';
-import { history } from './history';
-import type { StateView } from './stateView';
+
+/** Identifies a batch of a topic. An offset alone does not, because a new leader may use it again. */
+export type BatchPlace = Pick<LedgerBatch, 'partition' | 'record' | 'leaderEpoch' | 'baseOffset'>;
+
+/** Whether the batch is a part of a log's lineage. That remains true after a deletion or a compaction. */
+export function descendsFrom(log: ReplicaLog | undefined, { leaderEpoch, baseOffset }: BatchPlace): boolean {
+  return log !== undefined && epochAt(log, baseOffset) === leaderEpoch;
+}
 
 /** An elected leader, with its log at that time. */
 interface Election {
   readonly leaderEpoch: number;
   readonly event: LossEvent;
+  readonly leader: number;
   readonly log: ReplicaLog | undefined;
-  /** The last time before the election that this broker lost the disk with its replica, if it ever did. */
-  readonly diskLoss: LossEvent | undefined;
+}
+
+/** A log that was destroyed with its disk or by a reassignment. */
+interface DestroyedLog {
+  readonly event: LossEvent;
+  readonly by: 'disk' | 'reassignment';
+  readonly log: ReplicaLog;
+  readonly otherLogs: readonly ReplicaLog[];
 }
 
 /** The state of a partition while the history is read. */
@@ -23,59 +35,67 @@ class PartitionHistory {
   // The keys of these maps are broker ids. Only brokers with several log directories are in `dirs`.
   readonly logs = new Map<number, ReplicaLog>();
   readonly dirs = new Map<number, string>();
-  readonly diskLosses = new Map<number, LossEvent>();
+  readonly destroyed: DestroyedLog[] = [];
   readonly elections: Election[] = [];
+  lastLeaderFailure: LossEvent | undefined;
 
   constructor(public state: PartitionState) {}
 
   elect(event: LossEvent): void {
     const { leader, leaderEpoch } = this.state;
-    this.elections.push({ event, leaderEpoch, log: this.logs.get(leader), diskLoss: this.diskLosses.get(leader) });
+    // A big cluster has many partitions without records. Their older elections would only cost memory.
+    if (this.logs.size === 0 && this.destroyed.length === 0) this.elections.length = 0;
+    this.elections.push({ event, leaderEpoch, leader, log: this.logs.get(leader) });
+  }
+
+  destroy(broker: number, by: DestroyedLog['by'], event: LossEvent): void {
+    const log = this.logs.get(broker);
+    this.logs.delete(broker);
+    if (log) this.destroyed.push({ event, by, log, otherLogs: [...this.logs.values()] });
   }
 }
 
-/** Finds what caused the loss of a topic's records. Reads the topic's history once and tracks the logs. */
+/**
+ * Follows the history of a topic, and finds what caused the loss of its records. The field `record` of a batch or a
+ * LossEvent is an offset in the cluster's history, so it shows which of them came first.
+ */
 export class LossCauses {
   private readonly partitions = new Map<number, PartitionHistory>();
 
-  constructor(view: StateView, { topicId }: Topic) {
-    for (const entry of history(view, { topicId })) this.apply(entry.record, entry);
+  /** Why no possible leader has this batch. */
+  causeOf(batch: BatchPlace): LossEvent | undefined {
+    const { destroyed = [], lastLeaderFailure } = this.partitions.get(batch.partition) ?? {};
+    return (
+      this.provenLoss(batch) ?? destroyed.findLast(({ log }) => descendsFrom(log, batch))?.event ?? lastLeaderFailure
+    );
   }
 
-  /**
-   * The event after which no leader had this batch any more. The field `record` of a batch or a LossEvent is an offset
-   * in the cluster's history, so it shows which of them came first.
-   */
-  causeOf({ partition, record, leaderEpoch, baseOffset }: LedgerBatch): LossEvent | undefined {
-    const partitionHistory = this.partitions.get(partition);
-    if (!partitionHistory) return undefined;
-    // An old leader wrote the batch, although a new leader was already elected.
-    const missedElection = partitionHistory.elections.find(
-      (each) => each.event.record < record && each.leaderEpoch > leaderEpoch,
-    )?.event;
-    let loss: LossEvent | undefined = missedElection && {
-      ...missedElection,
-      what: ['{0}, while the old leader still accepted writes', missedElection.what],
-    };
-    for (const { event, log, diskLoss } of partitionHistory.elections) {
-      if (event.record < record) continue;
-      // If this leader has the batch, an earlier loss was only temporary.
-      if (log && containsRecord(log, leaderEpoch, baseOffset)) loss = undefined;
-      else loss ??= diskLoss && diskLoss.record > record ? diskLoss : event;
-    }
-    // If no election lost the batch, the cause is a disk that was lost after the write.
-    const diskLosses = [...partitionHistory.diskLosses.values()].sort((one, other) => one.record - other.record);
-    return loss ?? diskLosses.findLast((event) => event.record > record);
+  /** The event after which no leader had this batch, or which destroyed its last copy: the earlier of the two. */
+  provenLoss(batch: BatchPlace): LossEvent | undefined {
+    const { elections = [], destroyed = [] } = this.partitions.get(batch.partition) ?? {};
+    const copies = destroyed.filter(({ log }) => descendsFrom(log, batch));
+    const lastCopy = copies.find(({ otherLogs }) => !otherLogs.some((log) => descendsFrom(log, batch)));
+    // If a later leader has the batch, an earlier loss was only temporary.
+    const election = elections
+      .slice(elections.findLastIndex(({ log }) => descendsFrom(log, batch)) + 1)
+      .find(({ event, leaderEpoch }) => event.record > batch.record || leaderEpoch > batch.leaderEpoch);
+    if (!election || (lastCopy && lastCopy.event.record <= election.event.record)) return lastCopy?.event;
+    const { event, leader } = election;
+    if (event.record < batch.record)
+      return { ...event, what: ['{0}, while the old leader still accepted writes', event.what] };
+    const leadersDisk = copies.findLast(
+      (copy) => copy.by === 'disk' && copy.log.broker === leader && copy.event.record < event.record,
+    );
+    return leadersDisk?.event ?? event;
   }
 
-  private apply(record: ClusterRecord, { offset, timeMs, cause }: HistoryEntry): void {
+  apply({ record, offset, timeMs, cause }: HistoryEntry): void {
     const event = (description: Phrase): LossEvent => ({ record: offset, timeMs, what: description, cause });
     if (record.type === 'LogDirsLostRecord') {
       const { brokerId, dir } = record; // Without `dir`, the broker has lost all its directories.
       for (const partitionHistory of this.partitions.values()) {
         if (dir !== undefined && partitionHistory.dirs.get(brokerId) !== dir) continue;
-        if (partitionHistory.logs.delete(brokerId))
-          partitionHistory.diskLosses.set(brokerId, event(['disk of broker {0} lost', brokerId]));
+        partitionHistory.destroy(brokerId, 'disk', event(['disk of broker {0} lost', brokerId]));
       }
     }
     // While a replica is copied to its future directory, it is still in the old one.
@@ -92,9 +112,18 @@ export class LossCauses {
     } else if (record.type === 'ReplicaLogsRecord')
       for (const log of record.logs) partitionHistory.logs.set(log.broker, log);
     else if (record.type === 'PartitionChangeRecord') {
-      const { isr, elr } = partitionHistory.state;
+      const { isr, elr, replicas, addingReplicas, leader: oldLeader } = partitionHistory.state;
+      for (const id of replicas) {
+        if (record.replicas?.includes(id) ?? true) continue;
+        const what = addingReplicas.includes(id)
+          ? 'cancellation of the move to broker {0}'
+          : 'move away from broker {0}';
+        partitionHistory.destroy(id, 'reassignment', event([what, id]));
+      }
       partitionHistory.state = applyChange(partitionHistory.state, record);
       const { leader } = record;
+      if (leader === noLeader && oldLeader !== noLeader)
+        partitionHistory.lastLeaderFailure = event(['failure of the last leader, broker {0}', oldLeader]);
       if (leader === undefined || leader === noLeader) return;
       const isFromElr = !record.unclean && elr.includes(leader) && !isr.includes(leader);
       const sentence = `${record.unclean ? 'unclean' : 'clean'} election of broker {0}` as const;

@@ -1,78 +1,141 @@
-import { hasActiveLeader } from '../../sim/log/replication';
-import { noLeader, type Partition } from '../../sim/model/cluster';
-import { emptyLog, type ReplicaLog } from '../../sim/model/log';
+import { CorruptBatchError } from '../../base/protocol/recordBatch';
+import { leaderLog } from '../../sim/log/read';
+import type { Partition, Topic } from '../../sim/model/cluster';
+import type { DeletedTopicLoss, Ledger, LedgerBatch, LossEvent } from '../../sim/model/ledger';
+import type { ReplicaLog } from '../../sim/model/log';
 import { isInternalTopic } from '../../sim/model/topicNames';
-import { containsRecord, epochRanges } from '../../sim/rules/lineage';
+import { epochRanges } from '../../sim/rules/lineage';
+import { DecidingLogs } from './decidingLogs';
+import { history } from './history';
+import { ledgerBatches } from './ledgerRows';
+import { type BatchPlace, descendsFrom, LossCauses } from './losses';
+import { type RemovalCauses, remainingRecordsOf } from './removals';
+import { type BatchRow, batchFromRow } from './rows';
 import type { StateView } from './stateView';
-
-/**
- * The logs that decide which records a partition has now: the leader's log and, if no leader answers, the logs of
- * the replicas that may become leader. In a partition without a leader, an unclean election can choose any running one.
- */
-export function authoritativeLogs(
-  view: StateView,
-  partition: Partition,
-  logs: ReadonlyMap<number, ReplicaLog>,
-): readonly ReplicaLog[] {
-  const { leader, replicas, isr, elr, lastKnownElr } = partition;
-  const successors = hasActiveLeader(view, partition) ? [] : [...isr, ...elr, ...lastKnownElr];
-  const running = leader === noLeader ? replicas.filter((id) => view.node(id)?.process === 'running') : [];
-  return [...new Set([leader, ...successors, ...running])].flatMap((id) => logs.get(id) ?? []);
-}
+import { storedPast, type TopicPast } from './topicPast';
 
 interface EpochOffset {
   readonly epoch: number;
   readonly offset: number;
 }
 
+type MissingBatch = BatchPlace & Pick<LedgerBatch, 'lastOffset'>;
+const placeColumns =
+  'partition, record, leader_epoch AS leaderEpoch, base_offset AS baseOffset, last_offset AS lastOffset';
+
 /**
- * For each partition, the number of acknowledged records that no authoritative log has any more. The map's keys are
- * "<topic key>-<partition>", where the topic key is the topic's numeric id in the SQLite tables. Internal topics and
- * records below the log start offset do not count. The function needs only one index search for each partition and
- * leader epoch.
+ * For each partition, the number of records with the fate 'lost'. The map's keys are "<topic key>-<partition>", where
+ * the topic key is the topic's numeric id in the SQLite tables. Internal topics do not count. Without a loss, the
+ * function needs only one index search for each partition and leader epoch.
  */
-export function lostRecords(view: StateView): ReadonlyMap<string, number> {
+export function lostRecords(view: StateView, pastOf: (topic: Topic) => TopicPast): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
+  const pasts = new Map<number, TopicPast>();
   const rows = view.sql('SELECT DISTINCT topic, partition FROM acknowledged').all();
   for (const { topic: topicKey, partition: partitionId } of rows as { topic: number; partition: number }[]) {
     const topic = view.topicByKey(topicKey);
     const partition = isInternalTopic(topic.name) ? undefined : view.partition(topic, partitionId);
-    const count = partition ? countLostRecords(view, partition) : 0;
+    if (!pasts.has(topicKey)) pasts.set(topicKey, pastOf(topic));
+    const count = partition ? countLostRecords(view, partition, pasts.get(topicKey)!) : 0;
     if (count > 0) counts.set(`${topicKey}-${partitionId}`, count);
   }
   return counts;
 }
 
-function countLostRecords(view: StateView, partition: Partition): number {
-  const [firstLog = emptyLog(partition.leader), ...others] = authoritativeLogs(
-    view,
-    partition,
-    view.replicaLogs(partition),
-  );
+function countLostRecords(view: StateView, partition: Partition, past: TopicPast): number {
+  const logs = new DecidingLogs(view, partition, past);
   const batchesInGap = view.sql(
-    `SELECT b.leader_epoch AS epoch, b.base_offset AS first, b.last_offset AS last FROM batch b
-     JOIN acknowledged a ON a.topic = b.topic AND a.partition = b.partition AND a.leader_epoch = b.leader_epoch
-     AND a.base_offset = b.base_offset
-     WHERE b.topic = $topic AND b.partition = $partition AND b.control = 'none'
-     AND (b.leader_epoch, b.base_offset) >= ($fromEpoch, $fromOffset)
-     AND (b.leader_epoch, b.base_offset) < ($toEpoch, $toOffset)`,
+    `SELECT ${placeColumns} FROM batch JOIN acknowledged USING (topic, partition, leader_epoch, base_offset)
+     WHERE topic = ? AND partition = ? AND control = 'none'
+     AND (leader_epoch, base_offset) >= (?, ?) AND (leader_epoch, base_offset) < (?, ?)`,
   );
   let count = 0;
-  for (const { from, to } of gaps(firstLog)) {
-    const rows = batchesInGap.all({
-      topic: partition.topicKey,
-      partition: partition.partition,
-      fromEpoch: from.epoch,
-      fromOffset: from.offset,
-      toEpoch: to.epoch,
-      toOffset: to.offset,
-    }) as { epoch: number; first: number; last: number }[];
-    // These acknowledged batches are missing in the first log. They are lost if the other logs lack them too.
-    for (const { epoch, first, last } of rows)
-      if (first >= firstLog.startOffset && !others.some((log) => containsRecord(log, epoch, first)))
-        count += last - first + 1;
+  for (const { from, to } of gaps(logs.undisputed)) {
+    const rows = batchesInGap.all(
+      partition.topicKey,
+      partition.partition,
+      from.epoch,
+      from.offset,
+      to.epoch,
+      to.offset,
+    );
+    for (const batch of rows as MissingBatch[])
+      if (!logs.logOf(batch)) count += unremovedCount(view, partition.topicKey, batch, past.removals());
   }
   return count;
+}
+
+/** The number of a batch's records that were neither deleted nor compacted. */
+function unremovedCount(view: StateView, topicKey: number, batch: MissingBatch, removals: RemovalCauses): number {
+  const { partition, leaderEpoch, baseOffset, lastOffset } = batch;
+  const firstOffset = Math.max(baseOffset, removals.deletedBelow(batch));
+  const undeletedCount = Math.max(0, lastOffset + 1 - firstOffset);
+  if (!removals.hasCompaction) return undeletedCount;
+  const row = view
+    .sql('SELECT * FROM batch WHERE topic = ? AND partition = ? AND leader_epoch = ? AND base_offset = ?')
+    .get(topicKey, partition, leaderEpoch, baseOffset) as BatchRow;
+  try {
+    const remaining = remainingRecordsOf(view, { topicKey, partition }, batchFromRow(row));
+    const isKept = (offset: number) => offset >= firstOffset && !removals.compaction(remaining, offset);
+    return remaining[0] ? [...remaining[0].offsets].filter(isKept).length : undeletedCount;
+  } catch (error) {
+    if (!(error instanceof CorruptBatchError)) throw error;
+    return undeletedCount;
+  }
+}
+
+/** See `Ledger.lossAt`. It needs at most two index searches for each leader epoch. */
+export function lossAt(
+  view: StateView,
+  past: TopicPast,
+  partition: Partition,
+  offset: number,
+  leaderEpoch: number,
+): ReturnType<Ledger['lossAt']> {
+  const lastBatchUpTo = view.sql(`SELECT ${placeColumns} FROM batch WHERE topic = ? AND partition = ?
+    AND (leader_epoch, base_offset) <= (?, ?) ORDER BY leader_epoch DESC, base_offset DESC LIMIT 1`);
+  for (let epoch = leaderEpoch < 0 ? partition.leaderEpoch : leaderEpoch; epoch >= Math.max(0, leaderEpoch); ) {
+    const batch = lastBatchUpTo.get(partition.topicKey, partition.partition, epoch, offset) as MissingBatch | undefined;
+    if (!batch || batch.leaderEpoch < leaderEpoch) break;
+    const hasOffset = batch.baseOffset <= offset && offset <= batch.lastOffset;
+    const event = hasOffset && !descendsFrom(leaderLog(view, partition), batch) && past.losses().causeOf(batch);
+    if (event) return { event, leaderEpoch: batch.leaderEpoch };
+    epoch = Math.min(epoch - 1, batch.leaderEpoch);
+  }
+  return undefined;
+}
+
+/** The deleted topics that had lost records before their deletion. Only their batches and their history remain. */
+export function* lossesOfDeletedTopics(view: StateView): Iterable<DeletedTopicLoss> {
+  const topics = view
+    .sql(`SELECT key, (SELECT data ->> 'topicId' FROM record WHERE offset =
+        (SELECT record FROM batch WHERE topic = key LIMIT 1)) AS topicId
+      FROM (SELECT DISTINCT topic AS key FROM batch EXCEPT SELECT key FROM topic)`)
+    .all() as Pick<Topic, 'key' | 'topicId'>[];
+  for (const { key, topicId } of topics) {
+    const losses = new LossCauses();
+    const acknowledged = new Set<string>();
+    let name = '';
+    for (const entry of history(view, { topicId })) {
+      const { record } = entry;
+      if (record.type === 'TopicRecord') name = record.name;
+      if (record.type === 'RemoveTopicRecord') break;
+      if (record.type === 'AcknowledgeRecord' || (record.type === 'AppendRecord' && record.acknowledged))
+        acknowledged.add(`${record.partitionId} ${record.leaderEpoch} ${record.baseOffset}`);
+      losses.apply(entry);
+    }
+    const past = storedPast(view, { name, topicId });
+    const lostBy = new Map<number, LossEvent>();
+    let lost = 0;
+    for (const batch of isInternalTopic(name) ? [] : ledgerBatches(view, { key })) {
+      const loss = batch.control === 'none' && losses.provenLoss(batch);
+      if (!loss || !acknowledged.has(`${batch.partition} ${batch.leaderEpoch} ${batch.baseOffset}`)) continue;
+      const count = unremovedCount(view, key, batch, past.removals());
+      if (count > 0) lostBy.set(loss.record, loss);
+      lost += count;
+    }
+    if (lost > 0) yield { topic: name, lost, lostBy: [...lostBy.values()] };
+  }
 }
 
 /** The ranges of records that a log lacks, in the order of epochs and offsets. `to` is exclusive. */

@@ -5,6 +5,7 @@ import { history } from './history';
 import { Replay } from './replay';
 import { schema } from './schema';
 import type { StateView } from './stateView';
+import type { ReplayedPasts } from './topicPast';
 
 /** A batch that is larger than this is copied without its records, to save memory. */
 const maxCopiedBytes = 4096;
@@ -19,7 +20,10 @@ export class ReplayedCluster implements PastCluster {
   private lastRecord: { readonly offset: number; readonly text: string } | undefined;
 
   /** @param view the view of an empty database */
-  constructor(readonly view: Source) {
+  constructor(
+    readonly view: Source,
+    private readonly pasts: ReplayedPasts,
+  ) {
     this.db = view.db;
     // Nothing here is ever rolled back. One transaction for everything is faster than one for each record.
     this.db.exec(`${schema}; BEGIN`);
@@ -50,6 +54,7 @@ export class ReplayedCluster implements PastCluster {
       else if (current && shouldPause?.()) return this.markAsReplayed(source, current.offset);
       for (const copier of copiers) copier.copyUpTo(offset);
       this.replay.apply(record);
+      this.pasts.apply(entry);
       onRecord(entry);
       current = { offset, timeMs, cause };
     }

@@ -7,11 +7,11 @@ import type { Fate, LedgerBatch, LossEvent, RecordWithFate } from '../../sim/mod
 import { DamagedRecords } from '../../sim/model/ledger';
 import type { ReplicaLog } from '../../sim/model/log';
 import { containsRecord } from '../../sim/rules/lineage';
+import { DecidingLogs } from './decidingLogs';
 import { ledgerBatches } from './ledgerRows';
-import { LossCauses } from './losses';
-import { authoritativeLogs } from './lostRecords';
-import { type RemainingRecords, RemovalCauses, remainingRecordsOf } from './removals';
+import { type RemainingRecords, remainingRecordsOf } from './removals';
 import type { StateView } from './stateView';
+import type { TopicPast } from './topicPast';
 
 /**
  * Whether a log still has the record at this offset after its cleanings (runs of log compaction).
@@ -26,8 +26,7 @@ function survivesCleaning({ cleaned }: ReplicaLog, remaining: readonly Remaining
 /** Decides the fate of each record of a partition: whether it is committed, lost, deleted, and so on. */
 class RecordClassifier {
   private readonly replicas: readonly (readonly [id: number, log: ReplicaLog])[];
-  /** The leader's log and, if no leader answers, the logs of the replicas that may become leader. */
-  private readonly authoritative: readonly ReplicaLog[];
+  readonly logs: DecidingLogs;
   /** The commit and abort markers of transactions. */
   readonly markers: EndMarkers;
   /** Whether log compaction has ever changed a batch of the partition. */
@@ -36,6 +35,7 @@ class RecordClassifier {
   constructor(
     private readonly view: StateView,
     readonly partition: Partition,
+    private readonly past: TopicPast,
   ) {
     this.isCleaned = view.lastCleaning(partition) >= 0; // -1 means that there was none.
     const logs = view.replicaLogs(partition);
@@ -43,7 +43,7 @@ class RecordClassifier {
       const log = logs.get(id);
       return log ? [[id, log] as const] : [];
     });
-    this.authoritative = authoritativeLogs(view, partition, logs);
+    this.logs = new DecidingLogs(view, partition, past);
     this.markers = new EndMarkers(view.transactionalBatches(partition));
   }
 
@@ -60,14 +60,23 @@ class RecordClassifier {
     return ids;
   }
 
-  fate({ leaderEpoch, isAcknowledged }: LedgerBatch, offset: number, remaining: readonly RemainingRecords[]): Fate {
-    for (const log of this.authoritative) {
-      if (offset < log.startOffset) return 'deleted';
-      if (!containsRecord(log, leaderEpoch, offset)) continue;
-      if (!survivesCleaning(log, remaining, offset)) return 'compacted';
-      return offset < log.highWatermark ? 'committed' : 'waiting';
-    }
-    return isAcknowledged ? 'lost' : 'never acknowledged';
+  /** @param log the result of `logs.logOf` for the batch */
+  fate(
+    batch: LedgerBatch,
+    log: ReplicaLog | undefined,
+    offset: number,
+    remaining: readonly RemainingRecords[],
+  ): { readonly fate: Fate; readonly removedBy?: LossEvent } {
+    if (log && offset >= log.startOffset && survivesCleaning(log, remaining, offset))
+      return { fate: offset < log.highWatermark ? 'committed' : 'waiting' };
+    // The first removal counts. What happens to the log afterwards does not concern the record.
+    const deletion = this.past.removals().deletion(batch, offset);
+    const compaction = this.past.removals().compaction(remaining, offset);
+    if (compaction && (!deletion || compaction.record < deletion.record))
+      return { fate: 'compacted', removedBy: compaction };
+    if (deletion) return { fate: 'deleted', removedBy: deletion };
+    if (log) return { fate: offset < log.startOffset ? 'deleted' : 'compacted' };
+    return { fate: batch.isAcknowledged ? 'lost' : 'never acknowledged' };
   }
 }
 
@@ -76,33 +85,24 @@ class RecordClassifier {
  * sorted by partition, then in the order of writing. SQLite refuses writes until the iteration has ended.
  * @throws DamagedRecords
  */
-export function* recordFates(view: StateView, topic: Topic): Iterable<RecordWithFate> {
+export function* recordFates(view: StateView, topic: Topic, past: TopicPast): Iterable<RecordWithFate> {
   let classifier: RecordClassifier | undefined;
-  let losses: LossCauses | undefined;
-  let removals: RemovalCauses | undefined;
   for (const batch of ledgerBatches(view, topic)) {
     if (batch.control !== 'none') continue;
     if (classifier?.partition.partition !== batch.partition)
-      classifier = new RecordClassifier(view, view.partition(topic, batch.partition)!);
+      classifier = new RecordClassifier(view, view.partition(topic, batch.partition)!, past);
     const { partition } = classifier;
     const isAborted = classifier.markers.isAborted(batch);
     try {
       requireIntact(asRecordBatch(batch));
       const remaining = classifier.remaining(batch);
+      const log = classifier.logs.logOf(batch);
+      let loss: LossEvent | undefined;
       for (const record of decodeRecords(batch)) {
-        const logFate = classifier.fate(batch, record.offset, remaining);
+        const { fate: logFate, removedBy } = classifier.fate(batch, log, record.offset, remaining);
         const fate = logFate === 'committed' && isAborted ? 'aborted' : logFate;
-        if (fate === 'lost') losses ??= new LossCauses(view, topic);
-        const lostBy = fate === 'lost' ? losses?.causeOf(batch) : undefined;
-        const appendHistoryOffset = batch.record;
-        let removedBy: LossEvent | undefined;
-        if (fate === 'deleted' || fate === 'compacted') {
-          removals ??= new RemovalCauses(view, topic);
-          removedBy =
-            fate === 'deleted'
-              ? removals.deletion(partition.partition, record.offset, appendHistoryOffset)
-              : removals.compaction(remaining, record.offset);
-        }
+        if (fate === 'lost') loss ??= past.losses().causeOf(batch);
+        const lostBy = fate === 'lost' ? loss : undefined;
         const heldBy = classifier.holders(batch, record.offset, remaining);
         yield { partition, batch, record, heldBy, fate, lostBy, removedBy };
       }

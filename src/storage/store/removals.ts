@@ -1,17 +1,19 @@
 import { requireIntact } from '../../base/protocol/recordBatch';
 import { decodeRecords } from '../../base/protocol/records';
 import { asRecordBatch } from '../../sim/log/storedBatch';
-import type { Partition, Topic } from '../../sim/model/cluster';
+import type { Partition } from '../../sim/model/cluster';
 import type { HistoryEntry } from '../../sim/model/history';
 import type { LossEvent } from '../../sim/model/ledger';
-import type { StoredBatch } from '../../sim/model/log';
+import type { Deletion, StoredBatch } from '../../sim/model/log';
+import { epochRanges } from '../../sim/rules/lineage';
 import type { Statements } from './connection';
-import { deletionRanges } from './eventRanges';
-import { history } from './history';
+import type { BatchPlace } from './losses';
 
-interface DeletionEvent extends LossEvent {
-  /** The first remaining offset. */
+/** A deletion, as far as it concerns the records of one leader epoch. */
+interface EpochDeletion {
+  /** The first offset of the epoch that it did not delete. */
   readonly endOffset: number;
+  readonly event: LossEvent & Pick<Deletion, 'endOffset'>;
 }
 
 /** The records of a batch that remain after a cleaning, which is one run of log compaction. */
@@ -67,30 +69,31 @@ export function remainingRecordsOf(
 
 /** Finds what removed a topic's records on purpose: retention, DeleteRecords or compaction. */
 export class RemovalCauses {
-  private readonly deletions = new Map<number, DeletionEvent[]>();
+  /** By partition and leader epoch. Each list has ascending end offsets. */
+  private readonly deletions = new Map<string, EpochDeletion[]>();
   private readonly compactions = new Map<number, LossEvent>();
 
-  constructor(file: Statements, topic: Topic) {
-    for (const { first, last } of deletionRanges(file, topic.name))
-      for (const entry of history(file, { firstOffset: first, lastOffset: last })) this.apply(entry, topic.topicId);
+  constructor(private readonly topicId: string) {}
+
+  get hasCompaction(): boolean {
+    return this.compactions.size > 0;
   }
 
-  /**
-   * The deletion that removed the record at `offset`.
-   * @param historyOffset the position in the cluster's history at which the record's batch was written
-   */
-  deletion(partition: number, offset: number, historyOffset: number): LossEvent | undefined {
-    const events = this.deletions.get(partition) ?? [];
-    // Find the first deletion that ends after `offset`. The binary search assumes that later deletions end at higher
-    // offsets. That is true unless a new leader has replaced the log.
+  /** The offset below which the records of this batch's leader epoch were deleted. */
+  deletedBelow({ partition, leaderEpoch }: BatchPlace): number {
+    return this.deletions.get(`${partition} ${leaderEpoch}`)?.at(-1)?.endOffset ?? 0;
+  }
+
+  /** The first deletion that removed this record, and not only another record with the same offset. */
+  deletion({ partition, leaderEpoch }: BatchPlace, offset: number): LossEvent | undefined {
+    const events = this.deletions.get(`${partition} ${leaderEpoch}`) ?? [];
     let [low, high] = [0, events.length];
     while (low < high) {
       const middle = (low + high) >> 1;
       if (events[middle]!.endOffset > offset) high = middle;
       else low = middle + 1;
     }
-    // `each.record` is the deletion's offset in the history. A deletion cannot remove a batch that was written later.
-    return events.slice(low).find((each) => each.record > historyOffset);
+    return events[low]?.event;
   }
 
   /** The cleaning that removed the record at `offset`: the first cleaning that did not keep it. */
@@ -99,15 +102,20 @@ export class RemovalCauses {
     return firstWithout && this.compactions.get(firstWithout.cleaning);
   }
 
-  private apply({ record, offset, timeMs, cause }: HistoryEntry, topicId: string): void {
-    if (record.type !== 'ReplicaLogsRecord' || record.topicId !== topicId) return;
+  apply({ record, offset, timeMs, cause }: HistoryEntry): void {
+    if (record.type !== 'ReplicaLogsRecord' || record.topicId !== this.topicId) return;
     const { deletion, compaction, partitionId } = record;
     if (compaction) this.compactions.set(offset, { record: offset, timeMs, what: 'compaction', cause });
     if (!deletion) return;
     const { config, endOffset } = deletion;
     const what = config ? `${config.name}=${config.value}` : 'deletion of records';
-    const events = this.deletions.get(partitionId) ?? [];
-    events.push({ record: offset, timeMs, what, cause, endOffset });
-    this.deletions.set(partitionId, events);
+    const event = { record: offset, timeMs, what, cause, endOffset };
+    const log = record.logs.find(({ startOffset }) => startOffset === endOffset);
+    for (const range of log ? epochRanges(log, deletion.fromOffset, endOffset) : []) {
+      const key = `${partitionId} ${range.epoch}`;
+      const events = this.deletions.get(key) ?? [];
+      if (range.endOffset > (events.at(-1)?.endOffset ?? 0)) events.push({ endOffset: range.endOffset, event });
+      this.deletions.set(key, events);
+    }
   }
 }

@@ -1,3 +1,4 @@
+import type { Topic } from '../../sim/model/cluster';
 import type { Events } from '../../sim/model/event';
 import type { History } from '../../sim/model/history';
 import type { Ledger } from '../../sim/model/ledger';
@@ -18,16 +19,21 @@ import {
 import { failedActions } from './failedActions';
 import { causesOfTimers, chapters, history, lastOffset } from './history';
 import { lastCommand, lastCommandKey } from './lastCommand';
-import { lostRecords } from './lostRecords';
+import { expiryTombstones } from './ledgerRows';
+import { lossAt, lossesOfDeletedTopics, lostRecords } from './lostRecords';
 import { ReplayedCluster } from './pastCluster';
 import { fileProblems, isDamaged, tablesThatDifferFromReplay } from './rebuild';
 import { recordFates } from './recordFates';
 import { refusedWrites } from './refusedWrites';
 import { StateView } from './stateView';
 import { singleEvents, topicHistory } from './topicHistory';
+import { ReplayedPasts, storedPast, type TopicPast } from './topicPast';
 
 /** Offers the queries of this folder through the interfaces of `model`. */
 export class StoredView extends StateView implements StoredCluster {
+  private pastOf = (topic: Topic): TopicPast =>
+    this.cached('record', `past of ${topic.topicId} at ${lastOffset(this)}`, () => storedPast(this, topic));
+
   /** The history: the records that led to the current state. */
   readonly past: History = {
     records: (filter) => history(this, filter),
@@ -55,9 +61,13 @@ export class StoredView extends StateView implements StoredCluster {
 
   /** What happened to the records that producers sent. A record's "fate" is committed, lost, deleted, and so on. */
   readonly ledger: Ledger = {
-    fates: (topic) => recordFates(this, topic),
+    fates: (topic) => recordFates(this, topic, this.pastOf(topic)),
     refusedWrites: (topic) => refusedWrites(this, topic),
-    lostCounts: () => lostRecords(this),
+    lostCounts: () => lostRecords(this, this.pastOf),
+    lossAt: (partition, ...place) =>
+      lossAt(this, this.pastOf(this.topicByKey(partition.topicKey)), partition, ...place),
+    expiryTombstones: () => expiryTombstones(this),
+    lossesOfDeletedTopics: () => [...lossesOfDeletedTopics(this)],
     acknowledgementsSince: (firstOffset) => acknowledgementsSince(this, firstOffset),
   };
 
@@ -71,6 +81,9 @@ export class StoredView extends StateView implements StoredCluster {
   };
 
   emptyCopyForReplay(): PastCluster {
-    return new ReplayedCluster(new StoredView(memoryDatabase(), this.profile, this.controller, this.clusterId));
+    const view = new StoredView(memoryDatabase(), this.profile, this.controller, this.clusterId);
+    const pasts = new ReplayedPasts();
+    view.pastOf = ({ topicId }) => pasts.byTopicId.get(topicId)!;
+    return new ReplayedCluster(view, pasts);
   }
 }

@@ -4,7 +4,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { killNode } from '../../../src/sim/cluster/nodes';
 import { batchesOf, leaderLog } from '../../../src/sim/log/read';
 import type { Turn } from '../../../src/sim/model/turn';
-import { recordFates } from '../../../src/storage/store/recordFates';
 import { projectFolder } from '../../process/sandbox';
 import { connected, consume, kafkaJs, serve, startGroupMember } from './kafkaJs';
 import type { Served } from './served';
@@ -42,7 +41,7 @@ test('the ledger lists exactly the lost records that were acknowledged with acks
   await send(1, 10, 5);
   const read = await consume(kafkaJs(served), 't', 'g', 10);
   const lost = served.otherSession.read((view) =>
-    [...recordFates(view, view.topic('t')!)]
+    [...view.ledger.fates(view.topic('t')!)]
       .filter(({ fate }) => fate === 'lost')
       .map(({ record }) => String(Buffer.from(record.value!))),
   );

@@ -5,7 +5,6 @@ import { english } from '../../../src/base/text/phrase';
 import { appendBatch } from '../../../src/sim/log/append';
 import { segmentsOf } from '../../../src/sim/log/segments';
 import type { ReplicaLog } from '../../../src/sim/model/log';
-import { recordFates } from '../../../src/storage/store/recordFates';
 import { isLong } from '../../long';
 import { expectWithinTimeLimit } from '../../soon';
 import { TestCluster } from '../cluster/testCluster';
@@ -55,7 +54,7 @@ function segments(topic: string): readonly (readonly [baseOffset: number, bytes:
 function fates(topic: string): readonly (readonly [fate: string, by: string | undefined])[] {
   return lab.session.read((view) =>
     Array.from(
-      recordFates(view, view.topic(topic)!),
+      view.ledger.fates(view.topic(topic)!),
       ({ fate, removedBy }) => [fate, removedBy && english(removedBy.what)] as const,
     ),
   );

@@ -5,7 +5,7 @@ const servers = '--bootstrap-server localhost:9094';
 
 let shell: Console;
 beforeEach(() => {
-  shell = new Console();
+  shell = new Console(() => '{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[2,4]}]}');
 });
 afterEach(() => shell.remove());
 
@@ -65,4 +65,42 @@ test('if no election lost a record, the ledger blames the disk that was lost las
     'kafka-lab ledger t',
   );
   expect(ledger).toContain('1 lost: disk of broker 1 lost');
+});
+
+test.each(['2.8-zk', '4.3-kraft'])('in %s, a cancelled move remains the reason for its loss', async (profile) => {
+  const reassign = `kafka-reassign-partitions ${servers} --reassignment-json-file plan:`;
+  const ledger = await run(
+    `kafka-lab init --profile ${profile} --seed 7 --brokers 4`,
+    `kafka-topics ${servers} --create --topic t --replica-assignment 1 --config unclean.leader.election.enable=true`,
+    'kafka-lab produce t a b --acks all',
+    'kafka-lab fault slow-follower 4',
+    `${reassign} --execute`,
+    'kafka-lab broker stop 1',
+    'kafka-lab produce t late --acks all',
+    `${reassign} --cancel --preserve-throttles`,
+    'kafka-lab ledger --summary',
+  );
+  expect(ledger).toContain('3 acknowledged, 1 lost: cancellation of the move to broker 2');
+  expect(await run('kafka-lab broker start 1', 'kafka-lab ledger --summary')).toBe(ledger);
+});
+
+test('a loss outlives retention and its topic', async () => {
+  await ledgerAfterLosing('/b/1');
+  expect(await run('kafka-lab produce t a b', 'kafka-lab clock advance 8d', 'kafka-lab status')).toContain(
+    '1 record lost',
+  );
+  await run('kafka-lab broker start 1', `kafka-topics ${servers} --delete --topic t`);
+  expect(await run('kafka-lab ledger')).toContain('t (deleted topic): 1 lost: unclean election of broker 2');
+  expect((await shell.run('kafka-lab assert no␠record␠lost')).exitCode).toBe(1);
+});
+
+test.each(['2.8-zk', '4.3-kraft'])('in %s, deleting a topic loses no record', async (profile) => {
+  const ledger = await run(
+    `kafka-lab init --profile ${profile} --seed 7`,
+    `kafka-topics ${servers} --create --topic t --replica-assignment 1:2`,
+    'kafka-lab produce t a',
+    `kafka-topics ${servers} --delete --topic t`,
+    'kafka-lab ledger',
+  );
+  expect(ledger).toBe('There are no topics yet.\n');
 });

@@ -72,6 +72,15 @@ const reworded = (text: string) =>
 const rewordedTimers = (text: string) =>
   text.replace(/(because |\()session of/g, '$1the session of').replaceAll(' caught up with its leaders', ' caught up');
 
+/** In the files of version 1, the only copy of a record was lost with its disk, a second before the election. */
+const correctedLoss = (text: string) =>
+  text
+    .replace('cause: unclean election of broker 3', 'cause: disk of broker 2 lost')
+    .replace(
+      /1 lost: unclean election of broker 3 .*/,
+      '1 lost: disk of broker 2 lost at 2026-01-01 00:00:30,600 UTC (kafka-lab fault lose-disk 2)',
+    );
+
 const facts = join(import.meta.dirname, 'facts');
 const unpacked = (name: string) => gunzipSync(readFileSync(join(facts, `${name}.db.gz`)));
 
@@ -141,7 +150,7 @@ describe.each(oldFiles)('a file of version %i (%s)', (version, name) => {
             ? outputLines.join('\n').replace('in sync, link cut', 'in sync, slow    ')
             : outputLines.join('\n');
         const expected = reworded(lines.join('\n'));
-        expect([command, text]).toEqual([command, version === 1 ? expected : rewordedTimers(expected)]);
+        expect([command, text]).toEqual([command, version === 1 ? correctedLoss(expected) : rewordedTimers(expected)]);
       }
       expect(stderr).toBe('');
     }

@@ -66,6 +66,28 @@ export const explainSentences = {
     '코디네이터가 없습니다. 이 그룹의 오프셋을 보관하는 {0}에 응답하는 리더가 없습니다.',
   'Its members wait. They cannot join, commit or read their offsets. They go on when {0} has a leader.':
     '멤버는 그룹 참여도, 오프셋 커밋과 조회도 하지 못하고 기다립니다. {0}에 리더가 생기면 다시 동작합니다.',
+  'Its next consumer follows auto.offset.reset: earliest reads all stored records, and latest skips them.':
+    '다음 컨슈머는 auto.offset.reset을 따릅니다. earliest는 가장 오래된 레코드부터 읽고, latest는 저장된 레코드를 모두 건너뜁니다.',
+  'The offset of group {0} in {1} expired at {2} (offsets.retention.minutes).':
+    '그룹 {0}의 {1} 오프셋이 {2}에 만료되었습니다(offsets.retention.minutes).',
+  'Group {0} has a lag of {1} on deleted records of {2}. It is at offset {3}, and the log starts at {4}.':
+    '그룹 {0}의 Lag 중 {1}개는 {2}에서 이미 삭제된 레코드라서 읽을 수 없습니다. 그룹의 오프셋은 {3}, 로그 시작 오프셋은 {4}입니다.',
+  'Group {0} is ahead of the log of {1}: it is at offset {2}, but the log ends at {3}.':
+    '그룹 {0}의 오프셋이 {1}의 로그보다 앞서 있습니다. 그룹의 오프셋은 {2}, 로그 끝 오프셋은 {3}입니다.',
+  'Group {0} was ahead of the log of {1}. Other records now have the offsets before its offset {2}.':
+    '그룹 {0}의 오프셋이 {1}의 로그보다 앞서 있었습니다. 지금은 오프셋 {2} 직전에 다른 레코드가 있습니다.',
+  'Records that it had passed were lost: {0} ({1}).': '그룹이 이미 지나간 레코드가 유실되었습니다: {0}({1}).',
+  'No lost record explains this offset.': '이 오프셋의 원인이 될 만한 레코드 유실은 없습니다.',
+  'A consumer that continues at offset {0} skips the new records at offsets {1} to {2}.':
+    '오프셋 {0}부터 이어 읽는 컨슈머는 오프셋 {1}~{2}의 새 레코드를 건너뜁니다.',
+  "Kafka's Java consumer checks the leader epoch and goes back to offset {0}, unless auto.offset.reset is none.":
+    'Kafka의 Java 컨슈머는 커밋의 리더 에포크를 확인하고 오프셋 {0}부터 다시 읽습니다. auto.offset.reset=none이면 실패합니다.',
+  'While the log is shorter, a consumer follows auto.offset.reset.':
+    '로그가 이 오프셋에 도달하기 전에는 컨슈머가 auto.offset.reset을 따릅니다.',
+  '-{0} (ahead of the log)': '-{0} (로그보다 앞섬)',
+  '{0}, and {1} ahead of the log': '{0}, 로그보다 {1} 앞섬',
+  'More offsets with problems: {0} (kafka-lab explain {1})':
+    '문제가 있는 오프셋이 {0}개 더 있습니다(kafka-lab explain {1})',
   'State {0}, {1}, lag {2}.': '상태 {0}, {1}, 컨슈머 랙(lag) {2}.',
 
   // The last command.

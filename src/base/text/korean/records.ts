@@ -1,6 +1,7 @@
 /** Sentences about records: `kafka-lab ledger`, `produce` and `replication show`. */
 export const recordSentences = {
   // The ledger.
+  '{0} (deleted topic): {1} lost: {2}': '{0}(삭제된 토픽): {1}개 유실: {2}',
   'epoch {0}': '에포크 {0}',
   'acks={0}: the ISR got it': 'acks={0}: 성공 응답',
   'acks={0}: the leader got it': 'acks={0}: 성공 응답',

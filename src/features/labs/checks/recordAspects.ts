@@ -1,7 +1,7 @@
 import { toText } from '../../../base/bytes';
 import type { Phrase } from '../../../base/text/phrase';
 import type { Topic } from '../../../sim/model/cluster';
-import type { RecordWithFate } from '../../../sim/model/ledger';
+import type { DeletedTopicLoss, RecordWithFate } from '../../../sim/model/ledger';
 import { DamagedRecords } from '../../../sim/model/ledger';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
@@ -41,11 +41,18 @@ function* writtenRecords(view: StoredCluster, scope: RecordScope): Iterable<Reco
   }
 }
 
+/** A topic's name means the present topic. Without a name, the losses of deleted topics count too. */
+function* lossesIn(view: StoredCluster, scope: RecordScope): Iterable<Omit<DeletedTopicLoss, 'topic'>> {
+  for (const { fate, lostBy } of writtenRecords(view, scope))
+    if (fate === 'lost') yield { lost: 1, lostBy: lostBy ? [lostBy] : [] };
+  if (scope.topic === undefined) yield* view.ledger.lossesOfDeletedTopics();
+}
+
 /** Whether the record is in the leader's log. Without a leader, the logs of the replicas that may lead count. */
 const isInLog = ({ fate }: RecordWithFate) => fate === 'committed' || fate === 'waiting' || fate === 'aborted';
 
 /** The word before "records" in the label of a check. */
-type RecordKind = 'stored' | 'uncommitted' | 'written' | 'acknowledged' | 'lost acknowledged';
+type RecordKind = 'stored' | 'uncommitted' | 'written' | 'acknowledged';
 
 function countAspect(kind: RecordKind, matches: (record: RecordWithFate) => boolean): Aspect<RecordScope> {
   return {
@@ -122,9 +129,15 @@ export const recordChecks: SubjectKind<RecordScope> = {
     },
     acknowledged: countAspect('acknowledged', ({ batch }) => batch.isAcknowledged),
     lost: {
-      ...countAspect('lost acknowledged', ({ fate }) => fate === 'lost'),
+      kind: 'number',
+      label: (scope) => ['number of lost acknowledged records{0}', scopePhrase(scope)],
+      read: (view, scope) => {
+        let count = 0;
+        for (const { lost } of lossesIn(view, scope)) count += lost;
+        return count;
+      },
       explainFailure: (view, scope) => {
-        const losses = [...writtenRecords(view, scope)].flatMap(({ lostBy }) => (lostBy ? [lostBy] : []));
+        const losses = [...lossesIn(view, scope)].flatMap(({ lostBy }) => lostBy);
         // Many records can share one loss, such as an unclean election. `loss.record` is its offset in the history.
         const distinctLosses = new Map(losses.map((loss) => [loss.record, loss])).values();
         return [...distinctLosses].map(({ what, cause }): Phrase => ['{0} ({1})', what, commandOrReason(cause)]);
