@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { Sandbox } from '../process/sandbox';
-import { runJavaScript } from './pageExamples';
+import { runJavaScript, tokensOf } from './pageExamples';
 
 const page = 'docs/guide/failure-under-load.md';
 const sandbox = new Sandbox();
@@ -16,4 +16,11 @@ test('the snapshot test passes, and writes the same bytes in another project', (
     return readFileSync(join(sandbox.folder, name, '__snapshots__', `${name}.test.mjs.snap`), 'utf8');
   });
   expect(second).toBe(first);
+});
+
+test('the bash script kills the leader under a running writer, and loses nothing', () => {
+  const { stdout, stderr } = sandbox.shell(tokensOf(page).find(({ lang }) => lang === 'bash').text);
+  expect(stdout).toMatch(/acknowledged: \d{3,}, failed: [1-9]\d*\nlost: 0, doubled: 0\n$/);
+  expect(stderr).toBe('');
+  expect(sandbox.shell('cat warnings.log').stdout).toContain('Connection to node 1');
 });
