@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type ViteUserConfig } from 'vitest/config';
 import { SlowestFirst } from './test/slowestFirst.mts';
 import { sqlitePackage } from './test/sqlitePackage.mjs';
 
@@ -29,11 +29,13 @@ const unitTests = ['base', 'sim', 'host', 'storage', 'kafka']
   )
   .filter((path) => !slowImport.test(readFileSync(join(import.meta.dirname, path), 'utf8')));
 
-function project(name: string, settings: object) {
+function project(name: string, { exclude = [], ...settings }: NonNullable<ViteUserConfig['test']>) {
   return {
     resolve: { alias: { 'better-sqlite3': sqlitePackage } },
     test: {
       name,
+      // macOS writes ._NAME beside NAME in archives and on shared disks.
+      exclude: ['**/._*', ...exclude],
       globalSetup: ['test/build.ts'],
       setupFiles: ['test/useNodeHost.ts', 'test/seed.ts'],
       // Test files share a process, because loading the sources takes longer than most files' tests.

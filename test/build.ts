@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { readdirSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
 import { answeringFile } from './process/oneProcess';
+import { pathsBelow } from './projectFiles';
 import { sqlitePackage } from './sqlitePackage.mjs';
 
 const projectFolder = resolve(import.meta.dirname, '..');
@@ -33,9 +34,7 @@ function isBuilt(): boolean {
   const outputs = ['dist/modules.js', 'dist/page.js'].map((name) => join(projectFolder, name));
   const builtMs = Math.min(...[...outputs, answeringFile].map(changedMs));
   const sources = ['scripts', 'src', 'test/process'].flatMap((folder) =>
-    readdirSync(join(projectFolder, folder), { recursive: true, encoding: 'utf8' }).map((name) =>
-      join(projectFolder, folder, name),
-    ),
+    pathsBelow(join(projectFolder, folder)).map((name) => join(projectFolder, folder, name)),
   );
   return [join(projectFolder, 'package-lock.json'), join(projectFolder, 'package.json'), ...sources].every(
     (path) => changedMs(path) < builtMs,

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { socketFiles } from '../scripts/site/socketFiles.mjs';
@@ -6,6 +6,7 @@ import { profiles } from '../src/base/profiles/profiles';
 import { tools } from '../src/kafka/tools/registry';
 import { isolatedTests } from '../vitest.config.mts';
 import { projectFolder } from './process/sandbox';
+import { namesIn, pathsBelow } from './projectFiles';
 
 /** The groups of src. A group may import only from groups on earlier lines. */
 const layers = [['base'], ['sim'], ['host'], ['storage', 'kafka'], ['features'], ['cli'], ['site']];
@@ -246,7 +247,7 @@ interface SourceFile extends TextFile {
   readonly code: string;
 }
 
-const files: readonly SourceFile[] = readdirSync(join(projectFolder, 'src'), { recursive: true, encoding: 'utf8' })
+const files: readonly SourceFile[] = pathsBelow(join(projectFolder, 'src'))
   .filter((path) => /\.tsx?$/.test(path))
   .map((path) => {
     const text = readFileSync(join(projectFolder, 'src', path), 'utf8');
@@ -254,7 +255,7 @@ const files: readonly SourceFile[] = readdirSync(join(projectFolder, 'src'), { r
   });
 
 /** Their paths start in src too. */
-const testFiles = readdirSync(join(projectFolder, 'test'), { recursive: true, encoding: 'utf8' })
+const testFiles = pathsBelow(join(projectFolder, 'test'))
   .filter((path) => /\.(?:ts|mjs|java)$/.test(path))
   .map((path) => ({ path: `../test/${path}`, text: readFileSync(join(projectFolder, 'test', path), 'utf8') }));
 
@@ -264,7 +265,7 @@ const imports = files
 
 describe('the folders of src', () => {
   test('are eight groups, and a group imports only from the groups below it', () => {
-    const groups = readdirSync(join(projectFolder, 'src')).filter((name) => !name.endsWith('.ts'));
+    const groups = namesIn(join(projectFolder, 'src')).filter((name) => !name.endsWith('.ts'));
     expect(groups.sort()).toEqual(layers.flat().sort());
     const groupOf = (path: string) => path.split('/')[0]!;
     const below = (path: string) =>

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
+import { pathsBelow } from './projectFiles';
 
 const projectFolder = resolve(import.meta.dirname, '..');
 
@@ -35,7 +36,7 @@ const koreanVariants = [
 
 /** The paths below a folder of the project that match `ending`, relative to the project's folder. */
 function filesIn(folder: string, ending: RegExp): readonly string[] {
-  return readdirSync(join(projectFolder, folder), { recursive: true, encoding: 'utf8' })
+  return pathsBelow(join(projectFolder, folder))
     .filter((name) => ending.test(name))
     .map((name) => join(folder, name));
 }

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { jqSource } from '../build/jq.mjs';
 import { buildWithUsedSentences } from '../build/usedSentences.mjs';
@@ -19,7 +19,7 @@ function fixtureTexts() {
     .map((folder) => {
       const paths = readdirSync(join(projectFolder, folder), { recursive: true, encoding: 'utf8' })
         .map((name) => `${folder}/${name.replaceAll(sep, '/')}`)
-        .filter((path) => statSync(join(projectFolder, path)).isFile());
+        .filter((path) => /\/\w[^/]*\.(?:md|txt|yaml)$/.test(path));
       return { folder, texts: Object.fromEntries(paths.sort().map((path) => [path, read(path).toString()])) };
     });
 }

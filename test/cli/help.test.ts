@@ -1,13 +1,14 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { displayWidth } from '../../src/base/text/columns';
 import { tools } from '../../src/kafka/tools/registry';
 import { projectFolder, Sandbox } from '../process/sandbox';
+import { pathsBelow } from '../projectFiles';
 import { commands, help, helps, sections } from './helpTexts';
 
 const readme = readFileSync(join(projectFolder, 'README.md'), 'utf8');
-const docs = readdirSync(join(projectFolder, 'docs'), { recursive: true, encoding: 'utf8' }).filter(
+const docs = pathsBelow(join(projectFolder, 'docs')).filter(
   (name) => name.endsWith('.md') && !name.endsWith('commands.md'),
 );
 const texts = [readme, ...docs.map((name) => readFileSync(join(projectFolder, 'docs', name), 'utf8'))];

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -9,6 +9,7 @@ import { fittedOutput } from '../../src/base/text/tabs';
 import { labsFolder } from '../features/labs/builtInLabs';
 import { hasScript } from '../machine';
 import { Sandbox } from '../process/sandbox';
+import { namesIn } from '../projectFiles';
 
 const sandbox = new Sandbox();
 afterAll(() => sandbox.remove());
@@ -73,7 +74,7 @@ test.runIf(hasScript)('only a terminal gets the hint of a drill, and the mark of
 
 test('the diagrams and tables of the built-in labs fit 80 columns', async () => {
   const paint = await loadPaint(undefined);
-  const lines = readdirSync(labsFolder)
+  const lines = namesIn(labsFolder)
     .filter((name) => name.endsWith('.md'))
     .flatMap((name) => readFileSync(join(labsFolder, name), 'utf8').match(/^```[\s\S]*?^```$|^(?:\|.*\n)+/gm) ?? [])
     .filter((block) => /^(?:```\n|\|)/.test(block))

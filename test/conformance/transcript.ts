@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ProfileId } from '../../src/base/profiles/profile';
+import { namesIn } from '../projectFiles';
 
 /** A recorded command with the answer of the real tool. */
 export interface Command {
@@ -51,10 +52,10 @@ export const recordingsFolder =
 
 /** All recordings in a folder, by profile and name. */
 export function recordings(folder = recordingsFolder): readonly Recording[] {
-  return readdirSync(folder)
+  return namesIn(folder)
     .sort()
     .flatMap((profile) =>
-      readdirSync(join(folder, profile))
+      namesIn(join(folder, profile))
         .filter((file) => file.endsWith('.trn'))
         .sort()
         .map((file) => ({

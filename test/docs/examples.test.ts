@@ -1,13 +1,13 @@
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { projectFolder, Sandbox } from '../process/sandbox';
-import { runJavaScript, tokensOf } from './pageExamples';
+import { namesIn } from '../projectFiles';
+import { runJavaScript, tokensOf, vitestArgv } from './pageExamples';
 
 const sandbox = new Sandbox();
 afterAll(() => sandbox.remove());
 
-const guide = readdirSync(join(projectFolder, 'docs/guide'))
+const guide = namesIn(join(projectFolder, 'docs/guide'))
   .filter((name) => name.endsWith('.md'))
   .map((name) => `docs/guide/${name}`);
 
@@ -28,7 +28,7 @@ test.each(guide)('%s begins with an example', (page) => {
 test.each(['README.md', ...guide].filter((page) => tokensOf(page).some(({ lang }) => lang === 'console')))(
   'the console blocks of %s show the real output (lab run --yes --shell --update writes it)',
   (page) => {
-    const answer = sandbox.run(`kafka-lab lab run ${join(projectFolder, page)} --yes --shell --strict`);
+    const answer = sandbox.run(['kafka-lab', 'lab', 'run', join(projectFolder, page), '--yes', '--shell', '--strict']);
     expect(answer, answer.stdout).toMatchObject({ stderr: '', exitCode: 0 });
   },
 );
@@ -42,8 +42,7 @@ test('the docker lines of docs/guide/docker.md reach the simulated container', (
 });
 
 test('the test of docs/guide/testing.md passes', () => {
-  const argv = ['node_modules/vitest/vitest.mjs', 'run', '--update', '--reporter=json', '--silent'];
-  const report = JSON.parse(runJavaScript(sandbox, 'docs/guide/testing.md', 'pay.test.mjs', argv));
+  const report = JSON.parse(runJavaScript(sandbox, 'docs/guide/testing.md', 'pay.test.mjs', vitestArgv));
   expect(report).toMatchObject({ numPassedTests: 1, snapshot: { added: 1 } });
 });
 

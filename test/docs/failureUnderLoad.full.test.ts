@@ -2,16 +2,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { Sandbox } from '../process/sandbox';
-import { runJavaScript, tokensOf } from './pageExamples';
+import { runJavaScript, tokensOf, vitestArgv } from './pageExamples';
 
 const page = 'docs/guide/failure-under-load.md';
 const sandbox = new Sandbox();
 afterAll(() => sandbox.remove());
 
 test('the snapshot test passes, and writes the same bytes in another project', () => {
-  const argv = ['node_modules/vitest/vitest.mjs', 'run', '--update', '--reporter=json', '--silent'];
   const [first, second] = ['crash', 'again'].map((name) => {
-    const report = JSON.parse(runJavaScript(sandbox, page, `${name}.test.mjs`, argv));
+    const report = JSON.parse(runJavaScript(sandbox, page, `${name}.test.mjs`, vitestArgv));
     expect(report).toMatchObject({ numPassedTests: 3, snapshot: { added: 6 } });
     return readFileSync(join(sandbox.folder, name, '__snapshots__', `${name}.test.mjs.snap`), 'utf8');
   });

@@ -1,11 +1,10 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
+import { namesIn, pathsBelow } from '../projectFiles';
 
 const projectFolder = resolve(import.meta.dirname, '../..');
-const docs = readdirSync(join(projectFolder, 'docs'), { recursive: true, encoding: 'utf8' }).filter((name) =>
-  name.endsWith('.md'),
-);
+const docs = pathsBelow(join(projectFolder, 'docs')).filter((name) => name.endsWith('.md'));
 const pages = ['README.md', 'README.ko.md', 'CHANGELOG.md', ...docs.map((name) => `docs/${name}`)];
 const read = (path) => readFileSync(join(projectFolder, path), 'utf8');
 
@@ -47,7 +46,7 @@ test('every page is at most two clicks from the README', () => {
   // A link to a folder opens the list of its files.
   const next = (path) =>
     statSync(join(projectFolder, path)).isDirectory()
-      ? readdirSync(join(projectFolder, path)).map((name) => join(path, name))
+      ? namesIn(join(projectFolder, path)).map((name) => join(path, name))
       : linksOf(path).map(({ target }) => target);
   const reached = next('README.md').flatMap((path) => [path, ...next(path)]);
   expect(pages.filter((page) => page !== 'README.md' && !reached.includes(page))).toEqual([]);

@@ -16,3 +16,8 @@ export function runJavaScript(sandbox: Sandbox, page: string, file: string, argv
   writeFileSync(join(cwd, file), tokensOf(page).find(({ lang }) => lang === 'js').text);
   return execFileSync(process.execPath, argv, { cwd, encoding: 'utf8', stdio: 'pipe' });
 }
+
+/** Vitest's default of 5 s is too short while the other tests use all cores. */
+export const vitestTimeouts = '--testTimeout=170000 --hookTimeout=170000';
+export const vitestArgv =
+  `node_modules/vitest/vitest.mjs run --update --reporter=json --silent ${vitestTimeouts}`.split(' ');

@@ -5,6 +5,7 @@ import { marked } from 'marked';
 import { afterAll, expect, test } from 'vitest';
 import { shellQuote } from '../../src/base/text/shell';
 import { projectFolder, Sandbox } from '../process/sandbox';
+import { vitestTimeouts } from './pageExamples';
 
 const sandbox = new Sandbox();
 afterAll(() => sandbox.remove());
@@ -38,7 +39,7 @@ unpack() {
   tar -C "$checkout" -cf - ${excluded.join(' ')} package.json ${included.join(' ')} | tar -C "$2/${name}" -xf -
   ln -s "$checkout/node_modules" "$2/${name}/node_modules"
 }
-npx() { node_modules/.bin/"$@"; }
+npx() { node_modules/.bin/"$@" ${vitestTimeouts}; }
 npm() {
   case "$*" in
     ci | test | start) ;;

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
@@ -7,6 +7,7 @@ import { profiles } from '../../src/base/profiles/profiles';
 import { faultCommands, initCommands } from '../conformance/clusterCommands';
 import { Comparison, type Difference, isSkipped } from '../conformance/compare';
 import { answerLines, type Command, readTranscript, recordingsFolder } from '../conformance/transcript';
+import { namesIn } from '../projectFiles';
 import { type Release, releaseOf } from './release';
 import { runCommand } from './runCommand';
 import { ServedCluster } from './servedCluster';
@@ -106,7 +107,7 @@ async function hasReachedNode(cluster: ServedCluster): Promise<boolean> {
 function transcripts(profile: ProfileId, word: string): readonly string[] {
   const path = existsSync(word) ? word : join(recordingsFolder, profile, `${word}.trn`);
   if (!statSync(path).isDirectory()) return [path];
-  const files = readdirSync(path).filter((name) => name.endsWith('.trn'));
+  const files = namesIn(path).filter((name) => name.endsWith('.trn'));
   return files.sort().map((name) => join(path, name));
 }
 

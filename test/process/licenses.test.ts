@@ -1,8 +1,9 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { licensesOf } from '../../scripts/build/licenses.mjs';
+import { namesIn } from '../projectFiles';
 
 const dist = join(import.meta.dirname, '../../dist');
 
@@ -30,7 +31,7 @@ test('the package has the terms of pre-bundled and compiled code, and of librari
 
 test('the list has each library that a bundle in dist names as its source', () => {
   const licenses = readFileSync(join(dist, 'LICENSES.txt'), 'utf8');
-  const bundles = readdirSync(dist).filter((name) => name.endsWith('.cjs'));
+  const bundles = namesIn(dist).filter((name) => name.endsWith('.cjs'));
   const code = bundles.map((name) => readFileSync(join(dist, name), 'utf8')).join('\n');
   const names = new Set(Array.from(code.matchAll(/^\/\/ .*node_modules\/((?:@[^/]+\/)?[^/]+)/gm), ([, name]) => name));
   expect(names).toContain('ajv');

@@ -2,11 +2,14 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, lchownSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { shellText } from '../../src/base/text/shell';
 import { addonName } from '../../src/host/loader/addonFile';
 import type { ResourceUsage } from './answering';
 import { answerInOneProcess } from './oneProcess';
 
 export const projectFolder = resolve(import.meta.dirname, '../..');
+/** The shell text that starts kafka-lab without a PATH. */
+export const launcherText = shellText([process.execPath, join(projectFolder, 'bin', 'kafka-lab.cjs')]);
 
 export interface Answer {
   readonly stdout: string;
@@ -14,6 +17,9 @@ export interface Answer {
   /** Null if the process was killed. */
   readonly exitCode: number | null;
 }
+
+/** A line in which spaces separate the words, or the words. Use words for a path of the project: it may have spaces. */
+type Command = string | readonly string[];
 
 /** As root the tests can use a second user and a full disk. */
 export const isRoot = process.getuid?.() === 0;
@@ -51,7 +57,7 @@ export class Sandbox {
   private readonly links = join(this.folder, 'path');
 
   /** Runs a command in a shared process, for tests that are not about processes. */
-  run(command: string, environment: Readonly<Record<string, string>> = {}): Answer {
+  run(command: Command, environment: Readonly<Record<string, string>> = {}): Answer {
     return this.answer(command, environment, this.folder)[0];
   }
 
@@ -68,16 +74,16 @@ export class Sandbox {
     return this.answer(command, { NODE_OPTIONS: '--title=measured' }, this.folder);
   }
 
-  /** Runs a command in the shared process, with `folder` as its working directory. Spaces separate its words. */
+  /** Runs a command in the shared process, with `folder` as its working directory. */
   private answer(
-    command: string,
+    command: Command,
     environment: Readonly<Record<string, string>>,
     folder: string,
     uid?: number,
   ): readonly [Answer, ResourceUsage] {
     // Some tests delete the folder after each command.
     mkdirSync(this.folder, { recursive: true });
-    const [name, ...argv] = command.split(' ');
+    const [name, ...argv] = typeof command === 'string' ? command.split(' ') : command;
     const { KAFKA_LAB_HOME: home = this.home, NODE_OPTIONS: options, ...others } = environment;
     const call = { folder, home, name: name!, argv, environment: others };
     const { texts, exitCode, used } = answerInOneProcess(call, { ...(uid && { uid }), ...(options && { options }) });

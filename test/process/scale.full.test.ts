@@ -173,7 +173,7 @@ function measure(sandbox: Sandbox, command: string): readonly [Answer, typeof li
 /** The environment for a command that writes its use of resources into a file. */
 function measuringEnvironment({ folder }: Sandbox): Readonly<Record<string, string>> {
   const preload = join(import.meta.dirname, 'resources.cjs');
-  return { NODE_OPTIONS: `--require=${preload}`, RESOURCES: join(folder, 'resources.json') };
+  return { NODE_OPTIONS: `--require "${preload}"`, RESOURCES: join(folder, 'resources.json') };
 }
 
 function readUsedResources({ folder }: Sandbox): typeof limits {

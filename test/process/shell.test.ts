@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { hasScript } from '../machine';
-import { projectFolder, Sandbox } from './sandbox';
+import { launcherText, Sandbox } from './sandbox';
 
 const ctrlC = '\u0003';
 /** Deletes the line that was typed so far. */
@@ -28,7 +28,7 @@ class Terminal {
 
   /** @param kind a dumb terminal has no Tab completion */
   constructor(kind: 'dumb' | 'xterm' = 'dumb') {
-    const command = `${process.execPath} ${join(projectFolder, 'bin', 'kafka-lab.cjs')} shell`;
+    const command = `${launcherText} shell`;
     const environment = { ...process.env, KAFKA_LAB_HOME: sandbox.home, TERM: kind, NO_COLOR: '1', COLUMNS: '200' };
     child = spawn('script', ['-qec', command, '/dev/null'], { cwd: sandbox.folder, env: environment });
     child.stdout!.on('data', (bytes: Buffer) => (this.text += bytes.toString()));

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { hasScript } from '../machine';
-import { projectFolder, Sandbox } from './sandbox';
+import { launcherText, projectFolder, Sandbox } from './sandbox';
 
 const sandbox = new Sandbox();
 afterEach(() => {
@@ -26,7 +26,7 @@ test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('the tour runs to its 
 });
 
 test('the line at the end of the tour puts the tools on the PATH in any folder', () => {
-  const { stdout: tour } = sandbox.shell(`${projectFolder}/bin/kafka-lab.cjs tour`, { PATH: process.env.PATH });
+  const { stdout: tour } = sandbox.shell(`${launcherText} tour`, { PATH: process.env.PATH });
   const [line] = /eval .*/.exec(tour);
   const { stdout } = sandbox.shell(`cd / && ${line} && type -p kafka-configs`, { PATH: process.env.PATH });
   expect(stdout).toBe(`${join(projectFolder, 'dist/path/kafka-configs')}\n`);

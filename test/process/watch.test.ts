@@ -1,10 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { hasScript } from '../machine';
 import { expectWithinTimeLimit } from '../soon';
-import { projectFolder, Sandbox } from './sandbox';
+import { launcherText, Sandbox } from './sandbox';
 
 let sandbox: Sandbox;
 let child: ChildProcess | undefined;
@@ -23,7 +22,7 @@ test('kafka-lab watch requires a terminal', () => {
 
 describe.runIf(hasScript)('kafka-lab watch (skipped where there is no script of util-linux)', () => {
   test('shows the changes of other processes within a second, and restores the terminal', async () => {
-    const watch = `${process.execPath} ${join(projectFolder, 'bin', 'kafka-lab.cjs')} watch`;
+    const watch = `${launcherText} watch`;
     const command = `stty cols 100 rows 40; ${watch}; stty -a`;
     child = spawn('script', ['-qec', command, '/dev/null'], {
       cwd: sandbox.folder,

@@ -1,13 +1,14 @@
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { Sandbox } from '../process/sandbox';
+import { namesIn } from '../projectFiles';
 
 const sandbox = new Sandbox();
 afterAll(() => sandbox.remove());
 
 const oldLabsFolder = join(import.meta.dirname, 'labs');
-const oldFiles = readdirSync(oldLabsFolder);
+const oldFiles = namesIn(oldLabsFolder);
 cpSync(oldLabsFolder, sandbox.folder, { recursive: true });
 
 test.each(oldFiles.filter((name) => !name.endsWith('.ko.md')))('%s passes lint after --update', (name) => {

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
@@ -12,6 +12,7 @@ import { ReplayShell } from '../conformance/replayShell';
 import { isByHand } from '../conformance/sample';
 import { readTranscript, recordings, type Step } from '../conformance/transcript';
 import { projectFolder } from '../process/sandbox';
+import { pathsBelow } from '../projectFiles';
 
 const dist = join(projectFolder, 'dist');
 const moduleBundlePath = join(dist, 'modules.js');
@@ -35,7 +36,7 @@ test('every module of the table loads, and its exports are defined', () => {
 
 test('the dependencies are the packages that dist loads, and the four of the command line', () => {
   const required = new Set<string>();
-  for (const name of readdirSync(dist, { recursive: true, encoding: 'utf8' })) {
+  for (const name of pathsBelow(dist)) {
     if (!/\.c?js$/.test(name) || /^(?:cache|path)\b/.test(name)) continue;
     // After a quote, the call is in a string. After a dot, it is a method.
     for (const [, id] of readFileSync(join(dist, name), 'utf8').matchAll(/(?<![.\w'`])require\("([^"]+)"\)/g))

@@ -1,10 +1,11 @@
 import { randomBytes } from 'node:crypto';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { BrowserContext, Page } from 'playwright-core';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { projectFolder, Sandbox } from '../process/sandbox';
+import { namesIn } from '../projectFiles';
 import { browserPath, openTab, runInEngine, SiteBrowser, siteAddress, siteFolder } from './browser';
 import { firefoxPath, launchFirefox } from './firefox';
 import { addFile, createTopic, readFile, run, server, topicsIn } from './savingSteps';
@@ -229,7 +230,7 @@ describe.skipIf(!browserPath)('saving in Chromium', () => {
 
   test('a cluster of each layout moves to the page and back', async () => {
     const [page, sandbox] = [await browser.open(), newSandbox()];
-    const names = readdirSync(oldFiles).filter((name) => name.endsWith('.db.gz'));
+    const names = namesIn(oldFiles).filter((name) => name.endsWith('.db.gz'));
     expect(names.length).toBeGreaterThan(10);
     for (const name of names) {
       writeFileSync(join(sandbox.folder, 'old.db'), oldCluster(name));

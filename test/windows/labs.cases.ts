@@ -1,7 +1,7 @@
 // Labs and a drill, as authors and learners use them.
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { namesIn } from '../projectFiles';
 import { type Computer, packageFolder } from './computer';
 import { test } from './harness';
 import { settings } from './settings';
@@ -9,9 +9,7 @@ import { settings } from './settings';
 /** Lab 1 works in cmd. Lab 14 writes JSON files, and lab 33 has here-documents and servers in the background. */
 const sampleLabs = [1, 14, 33];
 
-const labFiles = readdirSync(join(settings.projectFolder, 'fixtures', 'labs')).filter((name) =>
-  /^[^.]+\.md$/.test(name),
-);
+const labFiles = namesIn(join(settings.projectFolder, 'fixtures', 'labs')).filter((name) => /^[^.]+\.md$/.test(name));
 for (const file of labFiles) {
   const number = Number.parseInt(file, 10);
   const isOptional = !sampleLabs.includes(number);

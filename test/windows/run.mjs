@@ -58,7 +58,7 @@ function pack() {
 
 /** Compiles the cases into one script, because esbuild of this checkout does not run under wine. Returns its path. */
 async function bundleCases() {
-  const files = readdirSync(import.meta.dirname).filter((name) => name.endsWith('.cases.ts'));
+  const files = readdirSync(import.meta.dirname).filter((name) => /^\w+\.cases\.ts$/.test(name));
   const lines = files.map((file) => `await loadCases('${file.split('.')[0]}', () => import('./${file}'));`);
   const contents = ["import { loadCases, runCases } from './harness';", ...lines, 'await runCases();'].join('\n');
   const outfile = join(work, 'cases.mjs');

@@ -1,10 +1,11 @@
 // kafka-lab shell, the commands that labs show, and the texts that Windows writes.
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { portableCommand } from '../../src/base/text/portableCommand';
 import { splitShellWords } from '../../src/base/text/typedWords';
 import { parseConsoleEntries } from '../../src/features/labs/consoleText';
+import { namesIn } from '../projectFiles';
 import { type Computer, packageFolder } from './computer';
 import { test } from './harness';
 import { settings } from './settings';
@@ -118,7 +119,7 @@ async function checkWords(computer: Computer, type: (line: string) => Promise<st
 /** The words, with their quotes, of all commands that labs show for cmd and PowerShell. */
 function wordsOfLabs(): string[] {
   const folder = join(packageFolder, 'fixtures', 'labs');
-  return readdirSync(folder)
+  return namesIn(folder)
     .filter((name) => name.endsWith('.md'))
     .flatMap((name) => parseConsoleEntries(readFileSync(join(folder, name), 'utf8')))
     .flatMap(({ command }) => portableCommand(command)?.match(/"[^"]*"|\S+/g) ?? []);

@@ -1,3 +1,4 @@
+import { isStrayFile } from '../../base/strayFiles';
 import { normalizedText } from '../../base/text/textEncoding';
 import { fileSystem } from '../../host/host';
 import { basename, join } from '../../host/paths';
@@ -38,7 +39,7 @@ export function originalsIn(folder: string): readonly string[] {
     return [];
   }
   return names
-    .filter((name) => name.endsWith('.md') && languageOf(name) === undefined)
+    .filter((name) => name.endsWith('.md') && !isStrayFile(name) && languageOf(name) === undefined)
     .sort()
     .map((name) => join(absolutePath(folder), name));
 }

@@ -1,4 +1,5 @@
 import { logTime } from '../../base/jvm/dates';
+import { isStrayFile } from '../../base/strayFiles';
 import { printEnvelope } from '../../base/text/envelope';
 import { whyNameIsInvalid } from '../../host/files/fileErrors';
 import { WakeUp } from '../../host/files/wakeUp';
@@ -129,7 +130,7 @@ function createFiles(folder: string, nodes: readonly ClusterNode[], files: reado
   const target = pathToOpen(folder);
   fileSystem().makeFolder(target, { recursive: true });
   if (!fileSystem().exists(join(target, markerFile))) {
-    if (fileSystem().list(target).length > 0)
+    if (!fileSystem().list(target).every(isStrayFile))
       throw new CliRefusal(['{0} contains other files. Name a new or empty folder', folder]);
     fileSystem().write(join(target, markerFile), '');
   }

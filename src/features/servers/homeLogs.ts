@@ -1,3 +1,4 @@
+import { isStrayFile } from '../../base/strayFiles';
 import { fileSystem } from '../../host/host';
 import type { SystemError } from '../../host/interfaces/files';
 import { join } from '../../host/paths';
@@ -89,7 +90,7 @@ function inLogFolder(script: ScriptContext, write: (folder: string) => void): bo
   }
 }
 
-const isEmpty = (folder: string): boolean => fileSystem().list(folder).length === 0;
+const isEmpty = (folder: string): boolean => fileSystem().list(folder).every(isStrayFile);
 
 /** The lines of all nodes in each file, with their failed starts. */
 function nodeLines({ cli }: ScriptContext): Readonly<Record<LogFile, readonly string[]>> {

@@ -1,4 +1,5 @@
 import { toText } from '../../base/bytes';
+import { isStrayFile } from '../../base/strayFiles';
 import { replaceText } from '../../host/files/wholeText';
 import { currentHost, fileSystem } from '../../host/host';
 import type { SystemError } from '../../host/interfaces/files';
@@ -54,7 +55,7 @@ function mark(home: string, project: string, dir: SimulatedDir): void {
   files.removeIfExists(receiptPath(home, dir));
   if (!namesBelow(files.realPath(project), folder)?.length) return;
   files.makeFolder(folder, { recursive: true });
-  if (files.list(folder).some((name) => name !== markerName)) return;
+  if (files.list(folder).some((name) => name !== markerName && !isStrayFile(name))) return;
   const marker = join(folder, markerName);
   if (!files.exists(marker)) files.write(marker, markerText, { ifExists: 'fail' });
   replaceText(receiptPath(home, dir), '');

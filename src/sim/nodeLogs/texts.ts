@@ -1,4 +1,5 @@
 import { currentPlatform } from '../../base/platform';
+import { isStrayFile } from '../../base/strayFiles';
 
 // The rows of a file in fixtures/logs:
 //   [passage] subject                    begins a passage
@@ -60,7 +61,7 @@ export function readLogTexts(packageFolder: string): LogTexts {
   let rows: TextRow[] = [];
   for (const file of files
     .list(folder)
-    .filter((name) => name.endsWith('.txt'))
+    .filter((name) => name.endsWith('.txt') && !isStrayFile(name))
     .sort())
     for (const line of files.readText(`${folder}/${file}`).split(/\r?\n/)) {
       if (line === '' || line.startsWith('#')) continue;

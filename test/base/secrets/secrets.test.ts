@@ -1,10 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { profiles } from '../../../src/base/profiles/profiles';
 import { storedFile, storedInput } from '../../../src/base/secrets/storedFiles';
 import { storedSetting, storedSettings } from '../../../src/base/secrets/storedSettings';
 import { storedWords } from '../../../src/base/secrets/storedWords';
+import { pathsBelow } from '../../projectFiles';
 
 describe('settings', () => {
   test.each([
@@ -92,7 +93,7 @@ describe('files', () => {
 
 test("every option of Kafka's tools that takes settings hides the value of an unknown setting", () => {
   const folder = join(import.meta.dirname, '../../../src/kafka/tools');
-  const options = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  const options = pathsBelow(folder)
     .filter((path) => path.endsWith('.ts'))
     .flatMap((path) => [...readFileSync(join(folder, path), 'utf8').matchAll(/\btexts?\(\s*'(?:--)?([\w.-]+)'/g)])
     .map(([, option]) => option!)

@@ -1,10 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { korean, type Sentence } from '../../../src/base/text/korean/sentences';
 import { translatorFor } from '../../../src/base/text/language';
 import { helps } from '../../cli/helpTexts';
 import { projectFolder } from '../../process/sandbox';
+import { namesIn, pathsBelow } from '../../projectFiles';
 
 const ko = translatorFor('ko');
 const placeholdersOf = (sentence: string) => [...new Set(sentence.match(/\{\d\}/g))].sort();
@@ -19,7 +20,7 @@ describe('sentences in two languages', () => {
 
   test('are each in one table, so that no translation replaces another', () => {
     const folder = join(projectFolder, 'src/base/text/korean');
-    const tables = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8'));
+    const tables = namesIn(folder).map((name) => readFileSync(join(folder, name), 'utf8'));
     const keys = tables.flatMap((table) => table.match(/^ {2}(?:'(?:\\.|[^'])*'|"[^"]*"|\w+):/gm) ?? []);
     expect(keys).toHaveLength(Object.keys(korean).length);
   });
@@ -59,7 +60,7 @@ describe('sentences in two languages', () => {
 
 function unusedSentences(sentences: readonly string[]): string[] {
   const folder = join(projectFolder, 'src');
-  const code = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  const code = pathsBelow(folder)
     .filter((path) => /\.tsx?$/.test(path) && !path.includes('korean'))
     .map((path) => readFileSync(join(folder, path), 'utf8'))
     .join('\n')

@@ -1,11 +1,12 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the syntax of a compose file
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { kafkaImageOf } from '../../../src/features/compose/images';
 import { topicsInScript } from '../../../src/features/compose/plannedTopics';
 import { parseEnvFile, Variables } from '../../../src/features/compose/variables';
 import { readLink } from '../../../src/features/share/linkText';
+import { namesIn } from '../../projectFiles';
 import { User } from '../share/user';
 
 const folder = join(import.meta.dirname, 'files');
@@ -19,7 +20,7 @@ function userWith(text: string, files: Readonly<Record<string, string>> = {}): U
   return user;
 }
 
-const names = readdirSync(folder).flatMap((name) => /^(.*)\.yml$/.exec(name)?.[1] ?? []);
+const names = namesIn(folder).flatMap((name) => /^(.*)\.yml$/.exec(name)?.[1] ?? []);
 
 test.each(names)('%s gives its expected results', async (name) => {
   const user = userWith(fixture(`${name}.yml`));

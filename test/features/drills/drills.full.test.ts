@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { english } from '../../../src/base/text/phrase';
@@ -6,10 +6,11 @@ import { blindStrategyErrors } from '../../../src/features/drills/blindStrategie
 import { lintDrill, type Trial } from '../../../src/features/drills/lintDrill';
 import { isLong } from '../../long';
 import { projectFolder } from '../../process/sandbox';
+import { namesIn } from '../../projectFiles';
 import { quietContext } from './quietContext';
 
 const folder = join(projectFolder, 'fixtures', 'drills');
-const originals = readdirSync(folder).filter((name) => name.endsWith('.md') && !name.endsWith('.ko.md'));
+const originals = namesIn(folder).filter((name) => name.endsWith('.md') && !name.endsWith('.ko.md'));
 const blindPasses = [];
 
 /** One trial of level 1, and one of the drill's highest level. The number makes the drills take turns. */

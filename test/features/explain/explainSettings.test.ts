@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { profiles } from '../../../src/base/profiles/profiles';
@@ -9,6 +9,7 @@ import { clientSettings, kafkaClassThatReads } from '../../../src/features/expla
 import { settingPages } from '../../../src/features/explain/settings';
 import { ReplayShell } from '../../conformance/replayShell';
 import { projectFolder, Sandbox } from '../../process/sandbox';
+import { pathsBelow } from '../../projectFiles';
 
 /**
  * The table in fixtures/explain/settings.yaml. An entry (a reader) names a Kafka class and the settings that it reads.
@@ -46,7 +47,7 @@ it('the table names each setting once, and only settings that exist', () => {
 
 it('the clients read each client setting that has an effect', () => {
   const folder = join(projectFolder, 'src', 'kafka', 'clients');
-  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
+  const files = pathsBelow(folder).filter((file) => file.endsWith('.ts'));
   const code = files.map((file) => readFileSync(join(folder, file), 'utf8')).join('\n');
   const withEffect = readers.filter(({ clients, text }) => clients && text);
   expect(withEffect.length).toBeGreaterThan(20);

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { profiles } from '../../../src/base/profiles/profiles';
@@ -8,6 +8,7 @@ import { namePattern } from '../../../src/features/explain/meanings';
 import { NoEffectTable } from '../../../src/features/explain/noEffect';
 import { clientSettings } from '../../../src/features/explain/readers';
 import { projectFolder } from '../../process/sandbox';
+import { pathsBelow } from '../../projectFiles';
 
 const table = readTable(projectFolder, 'noEffect');
 const appliesTo = (id) => (entry) => entry.profiles?.includes(id) ?? true;
@@ -39,7 +40,7 @@ const onlyStored = ['SCRAM-SHA-256', 'SCRAM-SHA-512', 'request_percentage'];
 // explainConfigs.test.ts watches a running cluster. This test also finds reads that need a rare situation.
 it('the simulation names no setting that has no effect in any profile', () => {
   const folder = join(projectFolder, 'src');
-  const code = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  const code = pathsBelow(folder)
     .map((file) => file.replaceAll('\\', '/'))
     // sim/cluster/configs validates and describes all settings.
     .filter((file) => /^(?:sim\/(?!cluster\/configs\/)|features\/wire\/).*\.ts$/.test(file))

@@ -1,10 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readIndex, readTable } from '../../../src/features/explain/entries';
 import { entryFor, errorIn, isKnownLine } from '../../../src/features/explain/lines';
 import { exceptionFacts } from '../../../src/kafka/clients/exceptionFacts';
 import { projectFolder } from '../../process/sandbox';
+import { pathsBelow } from '../../projectFiles';
 
 /** Each row is a subject of logs.yaml, or "unknown", and a line. The rows are model-labelled. */
 const labelled = readFileSync(join(import.meta.dirname, 'realLines.txt'), 'utf8')
@@ -51,7 +52,7 @@ test('each error of the protocol about our subjects has an entry', () => {
 describe('the recorded errors of the tools', () => {
   const errors = readTable(projectFolder, 'errors');
   const folder = join(projectFolder, 'fixtures', 'transcripts');
-  const commands = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  const commands = pathsBelow(folder)
     .filter((name) => name.endsWith('.trn'))
     .flatMap((name) => readFileSync(join(folder, name), 'utf8').split(/^\$ /m));
   const oneOfEachKind = (lines) => [...new Map(lines.map((line) => [line.replaceAll(/\d+/g, ''), line])).values()];

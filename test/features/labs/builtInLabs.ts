@@ -1,12 +1,13 @@
-import { readdirSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { isLong } from '../../long';
 import { projectFolder, Sandbox } from '../../process/sandbox';
+import { namesIn } from '../../projectFiles';
 import { hasFailedToShow, showingCommands, statusCommand } from '../../showing';
 
 export const labsFolder = join(projectFolder, 'fixtures', 'labs');
-const files = readdirSync(labsFolder).filter((name) => name.endsWith('.md'));
+const files = namesIn(labsFolder).filter((name) => name.endsWith('.md'));
 
 export const translations = files.filter((name) => name.endsWith('.ko.md'));
 
@@ -22,12 +23,12 @@ export function testLint(names: readonly string[]): void {
 
   test.each(names)('%s works as written, and its cluster can be shown after each step', (name) => {
     const steps = join(sandbox.folder, name);
-    const answer = sandbox.run(`kafka-lab lab lint ${join(labsFolder, name)}`, { STEPS_FOLDER: steps });
+    const answer = sandbox.run(['kafka-lab', 'lab', 'lint', join(labsFolder, name)], { STEPS_FOLDER: steps });
     expect(answer).toMatchObject({ stderr: '', exitCode: 0 });
     if (translations.includes(name)) return;
     // Only the long run shows the clusters of every profile and variant.
-    for (const scenario of readdirSync(steps).slice(isLong ? 0 : -1))
-      for (const step of readdirSync(join(steps, scenario))) expectToBeShown(sandbox, join(steps, scenario, step));
+    for (const scenario of namesIn(steps).slice(isLong ? 0 : -1))
+      for (const step of namesIn(join(steps, scenario))) expectToBeShown(sandbox, join(steps, scenario, step));
     rmSync(steps, { recursive: true });
   });
 }

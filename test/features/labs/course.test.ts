@@ -1,8 +1,9 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { projectFolder, Sandbox } from '../../process/sandbox';
+import { namesIn } from '../../projectFiles';
 import { labsFolder } from './builtInLabs';
 
 const quiz = (choices: readonly string[], front = 'id: quiz') => `---
@@ -76,7 +77,7 @@ const finish = ['broker stop 1', 'lab next', 'lab answer 2,3'];
 
 describe('the tracks', () => {
   const { tracks, core } = parse(readFileSync(join(labsFolder, 'tracks.yaml'), 'utf8'));
-  const labs = readdirSync(labsFolder)
+  const labs = namesIn(labsFolder)
     .filter((name) => /(?<!\.ko)\.md$/.test(name))
     .map((name) => ({
       number: Number.parseInt(name, 10),

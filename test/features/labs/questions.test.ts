@@ -1,14 +1,15 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { english } from '../../../src/base/text/phrase';
 import { choiceQuestionsOf, guessingScores, guessingWarnings } from '../../../src/features/labs/guessing';
 import type { Question } from '../../../src/features/labs/lab';
 import { readLab } from '../../../src/features/labs/readLab';
+import { namesIn } from '../../projectFiles';
 import { labsFolder, translations } from './builtInLabs';
 
 const textOf = (name: string) => readFileSync(join(labsFolder, name), 'utf8');
-const originals = readdirSync(labsFolder).filter((name) => name.endsWith('.md') && !translations.includes(name));
+const originals = namesIn(labsFolder).filter((name) => name.endsWith('.md') && !translations.includes(name));
 
 function question(texts: string[], rightIndex: number): Question {
   const choices = texts.map((text, index) => ({ text, isRight: index === rightIndex }));

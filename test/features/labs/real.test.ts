@@ -4,6 +4,7 @@ import { afterAll, afterEach, describe, expect, test } from 'vitest';
 import { nearestProfile } from '../../../src/base/profiles/profiles';
 import { err } from '../../../src/base/result';
 import { english } from '../../../src/base/text/phrase';
+import { shellQuote } from '../../../src/base/text/shell';
 import {
   type Check,
   type CheckResult,
@@ -57,7 +58,7 @@ describe('a real cluster that cannot be used', () => {
     ],
     ['nobody answers', `--real localhost:1 --kafka-home ${home} --with true`, /No broker .* answers at localhost:1/],
   ])('is reported in one line if %s', (_, options, says) => {
-    const answer = sandbox.run(`kafka-lab lab run ${lab} ${options}`);
+    const answer = sandbox.run(['kafka-lab', 'lab', 'run', lab, ...options.split(' ')]);
     expect(answer).toMatchObject({ stdout: '', exitCode: 1, stderr: expect.stringMatching(says) });
     expect(answer.stderr.trimEnd()).not.toContain('\n');
   });
@@ -66,7 +67,7 @@ describe('a real cluster that cannot be used', () => {
     const copy = sandbox.copyPackage();
     chmodSync(join(copy, 'dist', 'kafkaClient.cjs'), 0o666);
     const options = `--real localhost:1 --kafka-home ${home} --with true --yes`;
-    const answer = sandbox.shell(`node ${join(copy, 'bin', 'kafka-lab.cjs')} lab run ${lab} ${options}`);
+    const answer = sandbox.shell(`node ${join(copy, 'bin', 'kafka-lab.cjs')} lab run ${shellQuote(lab)} ${options}`);
     expect(answer).toMatchObject({ stdout: '', exitCode: 1 });
     expect(answer.stderr).toMatch(/^\S+\/kafkaClient.cjs is not used, because other users can write to it.*\n$/);
   });

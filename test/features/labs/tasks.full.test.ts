@@ -1,15 +1,16 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { Sandbox } from '../../process/sandbox';
+import { namesIn } from '../../projectFiles';
 import { labsFolder } from './builtInLabs';
 
 let sandbox: Sandbox | undefined;
 afterEach(() => sandbox?.remove());
 
 function textOf(lab: number): string {
-  const name = readdirSync(labsFolder).find((each) => new RegExp(`^${lab}-[\\w-]+\\.md$`).test(each))!;
+  const name = namesIn(labsFolder).find((each) => new RegExp(`^${lab}-[\\w-]+\\.md$`).test(each))!;
   return readFileSync(join(labsFolder, name), 'utf8');
 }
 

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { ToolVersion } from '../../../src/kafka/parsing/toolVersion';
+import { namesIn } from '../../projectFiles';
 import { helpLayout } from './layouts';
 import { parsers, toolProfiles } from './tools';
 
@@ -8,11 +9,11 @@ import { parsers, toolProfiles } from './tools';
  * The recorded help of the real tools, with one folder for each version. A block in a file has the line "$ COMMAND",
  * the layout of the help, and the line "= EXIT_CODE". The layout is the help without its descriptions (`helpLayout`).
  */
-const root = new URL('./helpLayouts/', import.meta.url).pathname;
+const root = `${import.meta.dirname}/helpLayouts/`;
 const readNoFile = () => undefined;
 
 describe.each(['2.8', '3.9', '4.1', '4.3'] as const)('%s', (version: ToolVersion) => {
-  const blocks = readdirSync(root + version).flatMap((file) =>
+  const blocks = namesIn(root + version).flatMap((file) =>
     readFileSync(`${root}${version}/${file}`, 'utf8').trimEnd().split('\n\n'),
   );
   test.each(blocks.map((block) => block.split('\n')))('%s', (command, ...recorded) => {

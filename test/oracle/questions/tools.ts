@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { isCause, stackFrame } from '../../../src/features/labs/masks/condense';
 import { helpLayout, optionColumn, withoutUsage } from '../../kafka/parsing/layouts';
+import { namesIn } from '../../projectFiles';
 import { fetchRelease } from '../release';
 import type { Fact } from './fact';
 import { versions } from './java';
@@ -28,7 +28,7 @@ const folder = join(import.meta.dirname, '..', '..', 'kafka', 'parsing');
 const minors: readonly Minor[] = ['2.8', '3.9', '4.1', '4.3'];
 const filesOf = (kind: string) =>
   minors.flatMap((minor) =>
-    readdirSync(join(folder, kind, minor)).map((file) => ({ minor, tool: file.replace('.txt', ''), file })),
+    namesIn(join(folder, kind, minor)).map((file) => ({ minor, tool: file.replace('.txt', ''), file })),
   );
 
 /**

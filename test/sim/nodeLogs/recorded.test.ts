@@ -1,8 +1,9 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { dividedRecordings } from '../../conformance/sample';
 import { projectFolder } from '../../process/sandbox';
+import { namesIn } from '../../projectFiles';
 import { logRecordings } from './replayLogs';
 import { testLogRecordings } from './testLogRecordings';
 
@@ -10,7 +11,7 @@ testLogRecordings(dividedRecordings(logRecordings, ['incidents']).core);
 
 test('only one file defines each text, because a second definition would change the lines of the first file', () => {
   const folder = join(projectFolder, 'fixtures', 'logs');
-  const names = readdirSync(folder).flatMap((file) => [
+  const names = namesIn(folder).flatMap((file) => [
     ...new Set(readFileSync(join(folder, file), 'utf8').match(/(?<=^(?:\S+ )*?text )\w+/gm)),
   ]);
   expect(names).toContain('recovery');

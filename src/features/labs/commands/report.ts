@@ -1,4 +1,5 @@
 import { compareTexts } from '../../../base/compareTexts';
+import { isStrayFile } from '../../../base/strayFiles';
 import { printEnvelope } from '../../../base/text/envelope';
 import { loadPaint, type Paint } from '../../../base/text/paint';
 import { english, type Message, type Phrase, phraseOf } from '../../../base/text/phrase';
@@ -208,7 +209,7 @@ function filesAt(root: string, kinds: readonly string[]): readonly string[] {
     if (!fileSystem().status(pathToOpen(root)).isDirectory()) return [root];
     return fileSystem()
       .list(pathToOpen(root), { recursive: true })
-      .filter((name) => !name.includes('node_modules'))
+      .filter((name) => !name.includes('node_modules') && !isStrayFile(name))
       .map((name) => join(root, name))
       .filter((path) => fileSystem().statusIfExists(pathToOpen(path))?.isFile())
       .filter((path) => path.endsWith('.json') || looksLikeHandIn(path, kinds));
