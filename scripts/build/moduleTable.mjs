@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { build, transform } from 'esbuild';
 import { justBashFile, justBashImport } from './justBash.mjs';
@@ -53,7 +54,10 @@ export async function moduleTable(loader, entry) {
 async function readSources(folder) {
   const { outputFiles } = await build({
     absWorkingDir: folder,
-    entryPoints: ['./**/*.ts'],
+    entryPoints: readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      // macOS writes ._NAME beside NAME in archives and on shared disks.
+      .filter((path) => /(?:^|[\\/])\w[^\\/]*\.ts$/.test(path))
+      .map((path) => `./${path}`),
     outbase: '.',
     outdir: '.',
     write: false,

@@ -1,9 +1,13 @@
 import { chmodSync, chownSync, lchownSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { english } from '../../src/base/text/phrase';
+import { shellQuote } from '../../src/base/text/shell';
 import { type ProcessUser, whyCommandsUntrusted, whyUntrusted } from '../../src/host/files/ownership';
+import { currentHost, useHost } from '../../src/host/host';
+import { currentCommand, runWithState } from '../../src/host/process/commandState';
+import { installClusterFile } from '../../src/storage/files/createCluster';
 
 const isRoot = process.getuid!() === 0;
 /** The owner of the test files. Everybody trusts root's files, so as root the tests give them to another user. */
@@ -93,4 +97,23 @@ test.runIf(isRoot)('a symbolic link of another user is refused', () => {
   expect(whyUntrusted(link, me)).toBeUndefined();
   lchownSync(link, owner + 1, 0);
   expect(english(whyUntrusted(link, me)!)).toContain('another user');
+});
+
+test.each([
+  ['mode 777', { mode: 0o40777 }],
+  ['another owner', { uid: owner + 1 }],
+])('on a mount that shows %s, no cluster is created, and the advice works', (_, shown) => {
+  const host = currentHost();
+  onTestFinished(() => useHost(host));
+  const entryIfExists = (path: string) => {
+    const entry = host.files.entryIfExists(path);
+    return entry && Object.assign(entry, shown);
+  };
+  useHost({ ...host, files: { ...host.files, entryIfExists, showsTrueModes: true } });
+  const home = join(folder, '.kafka-lab');
+  const create = () => installClusterFile(join(home, 'labs/a/cluster.db'), (draft) => writeFileSync(draft, ''), false);
+  expect(create).toThrow(`on another disk, or if you trust it: export KAFKA_LAB_TRUST=${shellQuote(home)}`);
+  expect(host.files.list(folder)).toEqual([]);
+  runWithState({ ...currentCommand(), environment: { KAFKA_LAB_TRUST: home } }, create);
+  expect(host.files.list(join(home, 'labs/a'))).toEqual(['cluster.db']);
 });

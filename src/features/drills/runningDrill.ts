@@ -5,7 +5,7 @@ import { replaceText } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
 import type { FileLock } from '../../host/interfaces/files';
 import { pollUntil } from '../../host/process/pollUntil';
-import { makeFolder } from '../../storage/files/createCluster';
+import { makeTrustedFolder } from '../../storage/files/createCluster';
 import { activeLab, clusterFileIn, setActiveLab } from '../../storage/locations/clusterPaths';
 import { drillFolder, drillLabId, isDrillRunning, runningDrillFile } from '../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../command/context';
@@ -67,7 +67,7 @@ export class RunningDrill {
     if (!symptom) throw new CliRefusal(['symptoms.yaml has no symptom {0}', file.drill.symptom]);
     const folder = drillFolder(home);
     requireTrusted(clusterFileIn(folder), home);
-    makeFolder(folder);
+    makeTrustedFolder(folder);
     if (activeLab(home) === drillLabId) setActiveLab(home, undefined);
     endDrill(home);
     const { state } = (await setUp(context, folder, scenario)).play;

@@ -3,7 +3,7 @@ import { replaceText } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
 import { unseededRandom } from '../../host/process/commandState';
-import { makeFolder } from '../../storage/files/createCluster';
+import { makeTrustedFolder } from '../../storage/files/createCluster';
 import { drillFolder } from '../../storage/locations/drillFolder';
 import { CliRefusal } from '../command/context';
 import { type DrillPath, drillPathOf, presentPathOf } from '../drills/drillPath';
@@ -95,7 +95,7 @@ function parseSitting(text: string): Sitting | undefined {
 export function saveSitting(home: string, sitting: Sitting): void {
   const path = sittingFile(home);
   withFileErrors(path, 'written', () => {
-    makeFolder(drillFolder(home));
+    makeTrustedFolder(drillFolder(home));
     replaceText(path, JSON.stringify(sitting));
   });
 }

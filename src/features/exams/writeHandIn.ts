@@ -1,17 +1,18 @@
 import { translatorFor } from '../../base/text/language';
 import type { Message } from '../../base/text/phrase';
+import { currentHost } from '../../host/host';
 import { type CliContext, CliRefusal } from '../command/context';
 import { localized } from '../command/language';
 import type { Move } from '../drills/moves';
 import { lastFinishedDrill } from '../drills/results';
 import { handedInMoves } from '../drills/storedMoves';
-import { accountName, type HandInOptions, writeHandIn } from '../labs/commands/handIn';
+import { type HandInOptions, writeHandIn } from '../labs/commands/handIn';
 import { type DrillHandIn, type ExamHandIn, isPlayedDrill, replayedKinds, type Work } from './handIn';
 import { loadSitting, saveSitting } from './sitting';
 import { drillOf } from './takeExam';
 
 /** `kafka-lab exam hand-in`. It also works before the last task, and includes the commands of a running drill. */
-export function handInExam(context: CliContext, { name = accountName(), out }: HandInOptions): void {
+export function handInExam(context: CliContext, { name = currentHost().user.name, out }: HandInOptions): void {
   const sitting = loadSitting(context.home);
   const runningMoves = drillOf(context, sitting)?.record.moves;
   const tasks: Work[] = [];
@@ -34,7 +35,7 @@ export function handInExam(context: CliContext, { name = accountName(), out }: H
 }
 
 /** `kafka-lab drill hand-in`: the drill that was finished last in this folder. */
-export function handInDrill(context: CliContext, { name = accountName(), out }: HandInOptions): void {
+export function handInDrill(context: CliContext, { name = currentHost().user.name, out }: HandInOptions): void {
   const played = lastFinishedDrill(context.home);
   if (!isPlayedDrill(played))
     throw new CliRefusal(['No drill was finished in this folder. End one first: kafka-lab drill finish']);

@@ -4,7 +4,7 @@ import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
-import { makeFolder } from '../../storage/files/createCluster';
+import { makeTrustedFolder } from '../../storage/files/createCluster';
 import { type Progress, progressIn, progressName, readProgress, writeProgress } from '../../storage/files/labProgress';
 import { bytesToExport, restoreCluster, saveCluster } from '../../storage/files/savedClusters';
 import { clusterFileIn, labFolder } from '../../storage/locations/clusterPaths';
@@ -66,7 +66,7 @@ export class LabFolder {
         text: normalizedText(fileSystem().read(path)),
       };
     });
-    makeFolder(this.path);
+    makeTrustedFolder(this.path);
     this.replaceFiles(texts);
   }
 
@@ -122,7 +122,7 @@ export class LabFolder {
     if (!progress || !cluster || lab?.frontMatter.id !== progress.id || this.path !== labFolder(this.home, progress.id))
       return false;
     this.requireNoUserFilesToOverwrite();
-    makeFolder(this.path);
+    makeTrustedFolder(this.path);
     const presentPath = join(this.path, presentName);
     withFileErrors(this.path, 'written', () => fileSystem().write(presentPath, cluster, { mode: 0o644 }));
     restoreCluster(presentPath, this.cluster);

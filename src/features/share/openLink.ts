@@ -1,7 +1,7 @@
 import type { Message } from '../../base/text/phrase';
 import { withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
-import { makeFolder } from '../../storage/files/createCluster';
+import { makeTrustedFolder } from '../../storage/files/createCluster';
 import { progressOfLab } from '../../storage/files/labProgress';
 import { restoreCluster } from '../../storage/files/savedClusters';
 import { importedSnapshotName, saveSnapshot } from '../../storage/files/snapshots';
@@ -72,7 +72,7 @@ async function startExercise(
     if (activeLink(base) !== undefined) setActiveLink(base, undefined);
   } else {
     const home = linkHome(base, name);
-    withFileErrors(home, 'written', () => makeFolder(home));
+    withFileErrors(home, 'written', () => makeTrustedFolder(home));
     setActiveLink(base, name);
   }
   const exitCode = await context.runAttached('kafka-lab', argv);

@@ -92,6 +92,20 @@ export function requireTrusted(cluster: string, home?: string): void {
   if (reason !== undefined) throw new ClusterFileError(reason);
 }
 
+/**
+ * A mount, such as a shared folder of a virtual machine, can show one owner and one mode for all files.
+ * @param created a file or folder that this process has just created, without write permission for others
+ * @throws ClusterFileError if the next command would refuse it
+ */
+export function requireKeptRights(created: string, folder: string): void {
+  if (whyUntrusted(created) === undefined) return;
+  throw new ClusterFileError([
+    '{0} is on a disk that lets other users write to every new file. Use a folder on another disk, or {1}',
+    folder,
+    ['if you trust it: export KAFKA_LAB_TRUST={0}', shellQuote(folder)],
+  ]);
+}
+
 /** Why a cluster must not be used or created here (see requireTrusted); undefined if it is safe. */
 export function whyClusterUntrusted(cluster: string, home = dirname(cluster)): Message | undefined {
   const paths = [home];

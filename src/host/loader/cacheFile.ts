@@ -1,5 +1,5 @@
 import { closeSync, fstatSync, openSync, readSync, renameSync, unlinkSync, utimesSync, writeFileSync } from 'node:fs';
-import { unlessFailed } from './unlessFailed';
+import { unlessFailed } from '../../base/unlessFailed';
 
 /** Modules that a command usually needs together. A run reads only the groups that it needs. */
 export interface ModuleGroup {

@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
-import { unlessFailed } from './unlessFailed';
+import { unlessFailed } from '../../base/unlessFailed';
 
 /** File systems allow 255 bytes in a name. */
 const maxNameLength = 200;

@@ -1,7 +1,7 @@
 import { lstatSync, readdirSync, rmdirSync, type Stats, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { unlessFailed } from '../../base/unlessFailed';
 import { allCacheFolders } from './cacheFolder';
-import { unlessFailed } from './unlessFailed';
 
 /** docs/guide/install.md promises less than 50 MB. The rest is for disk blocks that files use only in part. */
 const maxTotalBytes = 48_000_000;

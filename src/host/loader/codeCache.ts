@@ -1,11 +1,11 @@
 import { existsSync, fstatSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { runInThisContext, Script } from 'node:vm';
+import { unlessFailed } from '../../base/unlessFailed';
 import { type CacheFile, type ModuleGroup, openCacheFile, writeCacheFile } from './cacheFile';
 import { cacheFolders, prepareCacheFolder } from './cacheFolder';
 import { deleteOldCaches } from './cacheLimit';
 import type { Launcher } from './launcher';
-import { unlessFailed } from './unlessFailed';
 
 // Reading a cache takes time in proportion to its size, so a run must not read what only other runs need. Each
 // subcommand of kafka-lab has its own cache, and so has each main action of a tool, such as --list. A cache consists of

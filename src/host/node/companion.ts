@@ -104,7 +104,7 @@ export async function runCompanion(
   const isNeeded = () =>
     performance.now() - lastRequestMs < idleTimeoutMs &&
     hasReader(folder) &&
-    isRunning(shellProcess) &&
+    isRunning(shellProcess, /* orSuspended */ true) &&
     fileFingerprint(program) === programFingerprint;
   while ((await pause(checkIntervalMs)) === 'slept' && isNeeded());
   removeFolder(folder);

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { homedir, tmpdir, userInfo } from 'node:os';
 import Database from 'better-sqlite3';
+import { unlessFailed } from '../../base/unlessFailed';
 import { ClusterFileError } from '../files/fileErrors';
 import type { Host } from '../host';
 import type { Databases } from '../interfaces/databases';
@@ -10,10 +11,10 @@ import { ensureCompanion, runCompanion } from './companion';
 import { nodeAlgorithms } from './nodeAlgorithms';
 import { nodeFiles } from './nodeFiles';
 import { onSuddenEnd, runProgram } from './programs';
-import { isRunning, processExists, processIdentity, sleepSync } from './runningProcess';
+import { forgetProcessStates, isRunning, processExists, processIdentity, sleepSync } from './runningProcess';
 import { LabBash } from './shell/labBash';
 import { isOpenInBash, PromptBash, runBashScript } from './shell/userBash';
-import { windowsShell } from './shell/windowsShell';
+import { unixShell, windowsShell } from './shell/withoutBash';
 import { beforeSignalEnd, forgetInterrupt, sleepUntilSignal } from './signals';
 import { nodeTerminal } from './terminal/nodeTerminal';
 import { closeAllConnections, rememberConnection } from './windows/openConnections';
@@ -26,6 +27,7 @@ const isWindows = process.platform === 'win32';
 
 /** The host of the installed program: Node on Linux, macOS or Windows. */
 export function nodeHost(packageFolder: string): Host {
+  let hasBash: boolean | undefined;
   return {
     isInstalled: true,
     packageFolder,
@@ -35,7 +37,9 @@ export function nodeHost(packageFolder: string): Host {
     processes,
     user,
     get shell() {
-      return process.platform === 'win32' ? windowsShell : bash;
+      if (process.platform === 'win32') return windowsShell;
+      hasBash ??= (process.env.PATH ?? '/usr/bin:/bin').split(':').some((folder) => nodeFiles.exists(`${folder}/bash`));
+      return hasBash ? bash : unixShell;
     },
     get algorithms() {
       return nodeAlgorithms;
@@ -107,6 +111,7 @@ const processes: Processes = {
   ownCommand,
   innerCommand: () => innerCommands?.getStore(),
   runWithState: (state, action) => {
+    forgetProcessStates();
     innerCommands ??= new AsyncLocalStorage();
     return innerCommands.run(state, action);
   },
@@ -121,15 +126,16 @@ const processes: Processes = {
     process.getBuiltinModule('node:v8').setFlagsFromString(`--heap-growing-percent=${percent}`),
 };
 
+/** In a container, the user may have neither an entry in /etc/passwd nor HOME. */
 const user: User = {
   get id() {
     return process.geteuid?.();
   },
   get name() {
-    return userInfo().username;
+    return unlessFailed(() => userInfo().username) ?? 'learner';
   },
   get homeFolder() {
-    return homedir();
+    return unlessFailed(homedir) ?? '/';
   },
   get dataFolder() {
     return isWindows ? process.env.LOCALAPPDATA : undefined;

@@ -5,7 +5,7 @@ export function processIdentity(pid: number): string {
   return `${pid} ${readProcessStat(pid)?.startTime ?? ''}`;
 }
 
-/** Whether the process with this identity runs. On Linux, zombies do not count, nor by default suspended processes. */
+/** Whether the process with this identity runs. By default, zombies and suspended processes do not count. */
 export function isRunning(identity: string, orSuspended = false): boolean {
   const [pid, startTime = ''] = identity.split(' ');
   if (existsSync('/proc/self/stat')) {
@@ -15,10 +15,27 @@ export function isRunning(identity: string, orSuspended = false): boolean {
   }
   try {
     process.kill(Number(pid), 0); // Signal 0 does not stop the process. It only tests whether the process exists.
-    return true;
+    return orSuspended || Number(pid) === process.pid || !/^\s*[TtZ]/.test(stateFromPs(Number(pid)));
   } catch {
     return false;
   }
+}
+
+/** Each timer asks about each consumer, and a start of `ps` takes milliseconds. So a command keeps its answers. */
+const knownStates = new Map<number, { readonly state: string; readonly untilMs: number }>();
+const stateLifetimeMs = 500;
+
+/** A script may have suspended a process just before its next command. */
+export const forgetProcessStates = (): void => knownStates.clear();
+
+/** The state of a process on a system without /proc, such as macOS. It is empty if `ps` fails. */
+function stateFromPs(pid: number): string {
+  const known = knownStates.get(pid);
+  if (known && performance.now() < known.untilMs) return known.state;
+  const { spawnSync } = process.getBuiltinModule('node:child_process');
+  const state = spawnSync('/bin/ps', ['-o', 'stat=', '-p', String(pid)], { encoding: 'utf8' }).stdout ?? '';
+  knownStates.set(pid, { state, untilMs: performance.now() + stateLifetimeMs });
+  return state;
 }
 
 /** A process's start time on Linux, in ticks since the machine started, and its state. */

@@ -3,7 +3,7 @@ import type { Profile, ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
 import type { Message } from '../../base/text/phrase';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
-import { requireTrusted } from '../../host/files/ownership';
+import { requireKeptRights, requireTrusted } from '../../host/files/ownership';
 import { fileSystem } from '../../host/host';
 import type { SystemError } from '../../host/interfaces/files';
 import { dirname, join } from '../../host/paths';
@@ -65,11 +65,11 @@ export function createCluster(
   mayReplace = false,
   populate?: (session: ClusterSession) => void,
 ): void {
-  installClusterFile(
-    path,
-    (draft) => writeAndSync(draft, clusterBytes(path, cluster, wallClock, populate)),
-    mayReplace,
-  );
+  const write = (draft: string): void => {
+    writeAndSync(draft, clusterBytes(path, cluster, wallClock, populate));
+    requireKeptRights(draft, dirname(path));
+  };
+  installClusterFile(path, write, mayReplace);
 }
 
 /**
@@ -89,7 +89,7 @@ export function installClusterFile(
   const clusterFolder = dirname(path);
   requireUsablePath(path, mayReplace, forceCommand);
   withFileErrors(path, 'written', () => {
-    const newFolders = makeFolder(clusterFolder);
+    const newFolders = makeTrustedFolder(clusterFolder);
     removeAbandonedDrafts(clusterFolder);
     const draft = join(clusterFolder, draftName());
     if (pathExists(draft)) throw new ClusterFileError(['{0} already exists. Move it away, then try again', draft]);
@@ -141,6 +141,18 @@ export function makeFolder(folder: string): readonly string[] {
     // Another process may have created it at the same time.
     if (!fileSystem().statusIfExists(folder)?.isDirectory()) throw error;
     return newParents;
+  }
+}
+
+/** Like `makeFolder`. @throws ClusterFileError if the next command would refuse a cluster in the new folder */
+export function makeTrustedFolder(folder: string): readonly string[] {
+  const newFolders = makeFolder(folder);
+  try {
+    if (newFolders.length > 0) requireKeptRights(folder, newFolders.at(-1)!);
+    return newFolders;
+  } catch (error) {
+    for (const each of newFolders) removeEmptyFolder(each);
+    throw error;
   }
 }
 

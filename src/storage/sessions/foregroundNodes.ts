@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../base/unlessFailed';
 import { currentHost, fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
 import { currentCommand } from '../../host/process/commandState';
@@ -84,13 +85,4 @@ function remove(file: string): void {
     fileSystem().removeIfExists(file);
     fileSystem().removeEmptyFolder(dirname(file));
   });
-}
-
-/** Other commands write and remove these files at the same time. */
-function unlessFailed<T>(action: () => T): T | undefined {
-  try {
-    return action();
-  } catch {
-    return undefined;
-  }
 }

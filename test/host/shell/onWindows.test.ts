@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { describe, expect, test } from 'vitest';
 import { splitShellWords } from '../../../src/base/text/typedWords';
-import { batchLine, windowsPrograms } from '../../../src/host/node/shell/windowsPrograms';
+import { batchLine, windowsPrograms } from '../../../src/host/node/shell/installedPrograms';
 import { ConsoleInput } from '../../../src/host/node/terminal/consoleInput';
 import { currentCommand, runWithState } from '../../../src/host/process/commandState';
 import { withTypedPaths } from '../../../src/host/shell/typedPaths';

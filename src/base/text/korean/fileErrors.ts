@@ -2,6 +2,8 @@
 export const fileErrorSentences = {
   // Owners and permissions.
   'if you trust it: export KAFKA_LAB_TRUST={0}': '신뢰할 수 있으면: export KAFKA_LAB_TRUST={0}',
+  '{0} is on a disk that lets other users write to every new file. Use a folder on another disk, or {1}':
+    '{0}{이/가} 있는 디스크에서는 새로 만든 파일을 다른 사용자도 수정할 수 있습니다. 다른 디스크의 폴더를 사용하세요. 또는 {1}',
   '{0} belongs to another user (uid {1}) and is not used; {2}':
     '{0}{은/는} 다른 사용자(uid {1})의 소유여서 사용하지 않습니다. {2}',
   '{0} is not used, because other users can write to it; remove that permission: chmod go-w {1}, or {2}':

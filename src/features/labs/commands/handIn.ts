@@ -21,7 +21,7 @@ export interface HandInOptions {
 export function handIn(
   context: CliContext,
   id: string | undefined,
-  { name = accountName(), out }: HandInOptions,
+  { name = currentHost().user.name, out }: HandInOptions,
 ): void {
   const attempt = requireAttempt(context, id);
   const data: HandIn = {
@@ -52,13 +52,4 @@ export function writeHandIn(kind: string, data: { readonly name: string }, subje
   const marker = `"kind": "${kind}"`;
   writeOutput(file, `${lines.join('\n')}\n`, marker);
   return file;
-}
-
-/** The default for a learner's name. */
-export function accountName(): string {
-  try {
-    return currentHost().user.name;
-  } catch {
-    return 'learner';
-  }
 }

@@ -22,7 +22,8 @@ export function findScript({ folder, variables }: ShellState, name: string): str
     .find((path) => isScript(hostPath(folder, path)));
 }
 
-function isScript(path: string): boolean {
+/** Whether this shell can run the file. */
+export function isScript(path: string): boolean {
   const start = new Uint8Array(256);
   try {
     const file = fileSystem().open(path, 'read');

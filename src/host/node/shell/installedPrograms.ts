@@ -1,7 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { statSync } from 'node:fs';
+import { accessSync, constants, statSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import { cannotExecuteExitCode, interruptedExitCode, notFoundExitCode } from '../../process/exitCodes';
+import { isScript } from '../../shell/commands/scripts';
 import type { ComputerPrograms, StartedProgram } from '../../shell/context';
 import { CommandError } from '../../shell/errors';
 import { hasFolder, hostPath, searchFolders } from '../../shell/shellPaths';
@@ -15,10 +16,9 @@ const maxWaitingBytes = 1 << 20;
 /** The programs of Windows, such as node, npm and notepad. Unlike cmd, it never searches the working directory. */
 export const windowsPrograms: ComputerPrograms = {
   find: (name, { folder, environment }) => {
-    const folders = searchFolders(environment.PATH ?? '').filter((each) => isAbsolute(each));
-    const paths = hasFolder(name) ? [hostPath(folder, name)] : folders.map((each) => join(each, name));
+    const paths = candidates(name, folder, environment.PATH);
     const endings = extensions.some((each) => name.toLowerCase().endsWith(each)) ? [''] : extensions;
-    return paths.flatMap((path) => endings.map((ending) => path + ending)).find(isFile);
+    return paths.flatMap((path) => endings.map((ending) => path + ending)).find(isExecutable);
   },
   start: (path, args, { folder, environment }, shared) => {
     const isBatch = batchFile.test(path);
@@ -36,8 +36,24 @@ export const windowsPrograms: ComputerPrograms = {
   },
 };
 
-function isFile(path: string): boolean {
+/** The shell runs shell scripts itself, because their first line may ask for bash. */
+export const unixPrograms: ComputerPrograms = {
+  ...windowsPrograms,
+  find: (name, { folder, environment }) => {
+    const path = candidates(name, folder, environment.PATH).find(isExecutable);
+    return path === undefined || isScript(path) ? undefined : path;
+  },
+};
+
+function candidates(name: string, folder: string, searchPath = ''): readonly string[] {
+  const folders = searchFolders(searchPath).filter((each) => isAbsolute(each));
+  return hasFolder(name) ? [hostPath(folder, name)] : folders.map((each) => join(each, name));
+}
+
+/** On Windows, every file is executable. */
+function isExecutable(path: string): boolean {
   try {
+    accessSync(path, constants.X_OK);
     return statSync(path).isFile();
   } catch {
     return false;

@@ -8,7 +8,7 @@ import { shellPath } from '../../shell/shellPaths';
 import type { Sleep } from '../../shell/tasks';
 import { withTypedPaths } from '../../shell/typedPaths';
 import { forgetInterrupt, sleepUntilSignal, survivingInterrupts } from '../signals';
-import { windowsPrograms } from './windowsPrograms';
+import { unixPrograms, windowsPrograms } from './installedPrograms';
 
 /** How often a waiting job checks whether it can continue, ms. */
 const jobPollMs = 20;
@@ -18,9 +18,15 @@ const portable = portableShell({
     forgetInterrupt();
     return runLine(sleepUntilSignal).finally(forgetInterrupt);
   },
-  programs: windowsPrograms,
+  programs: process.platform === 'win32' ? windowsPrograms : unixPrograms,
   startProcess: (job) => void runWithState({ ...currentCommand(), sleep: sleepWithoutSignals }, job),
 });
+
+/** For a Unix without bash, such as Alpine. */
+export const unixShell: Shell = {
+  ...portable,
+  withPromptShell: (tools, action) => survivingInterrupts(() => portable.withPromptShell(tools, action)),
+};
 
 /** The number of scripts and prompts that run. Their tools run in this process. */
 let openShells = 0;
