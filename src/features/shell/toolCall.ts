@@ -44,6 +44,9 @@ export function needsOwnProcess({ name, argv }: Call): boolean {
     return argv.some((word, at) => needsOwnProcess({ name: toolIn(word), argv: argv.slice(at + 1) }));
   }
   if (name === 'kafka-console-consumer') return !has(/^--(?:max-messages|timeout-ms)/);
+  const hasAmount = (option: string) => new RegExp(`--${option}[ =][^-]`).test(argv.join(' '));
+  if (name === 'kafka-producer-perf-test') return hasAmount('throughput');
+  if (name === 'kafka-verifiable-producer') return hasAmount('throughput') || !hasAmount('max-messages');
   if (name.endsWith('-server-start')) return argv[0] !== '-daemon';
   return endlessTools.has(name);
 }
