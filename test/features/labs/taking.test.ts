@@ -33,12 +33,14 @@ const jsonOf = (command: string) => {
 // The commands that take a learner through lab 1, up to a step.
 const toStep2 = ['kafka-lab lab start 1', create, 'kafka-lab lab next'];
 const toStep3 = [...toStep2, 'kafka-lab lab answer 2', 'kafka-lab lab next'];
+const lastTask = ['kafka-lab lab next', 'kafka-lab broker stop 3', 'kafka-lab broker start 3'];
 const toEnd = [
   ...toStep3,
   'kafka-lab lab answer 1',
   'kafka-lab broker stop 2',
   'kafka-lab lab next',
   'kafka-lab broker start 2',
+  ...lastTask,
 ];
 
 describe('a lab', () => {
@@ -53,7 +55,7 @@ describe('a lab', () => {
     expect(jsonOf('kafka-lab lab status')).toMatchObject({
       lab: 'a-topic',
       finished: true,
-      step: { number: 4, done: true },
+      step: { number: 5, done: true },
     });
     expect(jsonOf('kafka-lab lab list')[0]).toMatchObject({ state: 'done' });
   });
@@ -153,13 +155,13 @@ describe('a lab', () => {
     expect(text).toContain('Step 3 is skipped.');
     expect(text).toContain('$ kafka-lab broker stop 2\n');
     expect(text).toContain('4. And back again');
-    runAll('kafka-lab assert "orders-1 leader 3"', 'kafka-lab broker start 2', 'kafka-lab lab check');
+    runAll('kafka-lab assert "orders-1 leader 3"', 'kafka-lab broker start 2', ...lastTask, 'kafka-lab lab check');
     expect(jsonOf('kafka-lab lab status')).toMatchObject({ finished: true });
     runAll('kafka-lab lab hand-in --name kim');
     expect(runAll('kafka-lab lab report . --format csv')).toMatch(
-      /,Skipped steps,.*\nkim,a-topic,3,yes,.*,1,\d+%,1\n$/,
+      /,Skipped steps,.*\nkim,a-topic,4,yes,.*,1,\d+%,1\n$/,
     );
-    runAll('kafka-lab lab start 1 --again', 'kafka-lab lab skip', 'kafka-lab lab skip', 'kafka-lab lab skip');
+    runAll('kafka-lab lab start 1 --again', ...Array(4).fill('kafka-lab lab skip'));
     expect(runAll('kafka-lab lab skip')).toContain('but you skipped steps');
   });
 
@@ -301,7 +303,7 @@ describe('a class of learners', () => {
     expect(readFileSync(join(sandbox.folder, 'class.csv'), 'utf8')).toMatch(/^\ufeffName,Lab,.*\r\n/);
     expect(sandbox.run('kafka-lab lab report . --format csv').stdout).toBe(
       'Name,Lab,Steps done,Finished,Right answers,Hints,Solutions,Failed checks,Minutes,Skipped steps,Score,Attempt\n' +
-        "'=cmd|\\x1b[31m,a-topic,2,no,2 of 2,0,0,0,0,0,60%,1\nkim,a-topic,2,no,2 of 2,0,0,0,0,0,60%,1\n",
+        "'=cmd|\\x1b[31m,a-topic,2,no,2 of 2,0,0,0,0,0,50%,1\nkim,a-topic,2,no,2 of 2,0,0,0,0,0,50%,1\n",
     );
     expect(jsonOf('kafka-lab lab report .')[1]).toMatchObject({
       name: 'kim',

@@ -114,6 +114,7 @@ export const checkSentences = {
   'there is no znode {0}': 'znode {0}{이/가} 없음',
   'there is no ZooKeeper': 'ZooKeeper가 없음',
   'this cluster uses KRaft': '이 클러스터는 KRaft 쿼럼으로 동작함',
+  'number of records{0} with the key {1}': '키가 {1}인{0} 레코드 수',
   'number of stored records{0}': '남아 있는{0} 레코드 수',
   'number of written records{0}': '쓴{0} 레코드 수',
   'number of acknowledged records{0}': '성공 응답을 받은{0} 레코드 수',

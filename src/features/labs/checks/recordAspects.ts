@@ -120,6 +120,15 @@ export const recordChecks: SubjectKind<RecordScope> = {
         return count;
       },
     },
+    key: {
+      kind: 'number',
+      argument: 'required',
+      label: (scope, key) => ['number of records{0} with the key {1}', scopePhrase(scope), key],
+      read: (view, scope, key) => {
+        const hasKey = ({ record }: RecordWithFate) => record.key !== null && toText(record.key) === key;
+        return countAspect('stored', (entry) => isInLog(entry) && hasKey(entry)).read(view, scope, '');
+      },
+    },
     written: countAspect('written', () => true),
     waiting: countAspect('uncommitted', ({ fate }) => fate === 'waiting'),
     refused: {
