@@ -95,7 +95,7 @@ async function runTool(
   if (tool?.runsWithoutCluster?.(argv) && !pathExists(currentPaths.path)) return runBeforeInit(tool, argv, streams);
   const session = openSession(currentPaths.path, output, [name, ...argv]);
   watcher?.noteCluster(session);
-  const labOutput = watcher && LabOutput.ifInLab(streams);
+  const labOutput = isTerminal(2) && !isReplayed() ? LabOutput.ifForLearner(streams) : undefined;
   const printLine = (stream: 1 | 2, line: string, end = '\n') => {
     const text = labOutput ? labOutput.textFor(stream, line) : line;
     if (text === undefined) return;

@@ -1,29 +1,34 @@
 import { translatorFor } from '../../base/text/language';
 import { fittedOutput } from '../../base/text/tabs';
+import { currentCommand } from '../../host/process/commandState';
 import type { Streams } from '../../host/terminal/streams';
 import { progressOfLab } from '../../storage/files/labProgress';
 import { activeLab, clusterHome } from '../../storage/locations/clusterPaths';
 import { drillLabId } from '../../storage/locations/drillFolder';
 import { terminalColumns } from './commandStreams';
-import { printHintLine, showsHints } from './hint';
 
 const warning = /^\[.*?\] WARN (.*)$/;
 /** The parts of a warning that change with each retry. */
 const retryCounters = /correlation id \d+|\d+ attempts left/g;
 
-/** Keeps a tool's output readable on a learner's terminal. Outside a lab, and in a pipe, the output stays Kafka's. */
+/** Keeps a tool's output readable on the terminal of a lab, a drill or `kafka-lab shell`. A pipe gets Kafka's text. */
 export class LabOutput {
   private readonly shownWarnings = new Set<string>();
   private foldedCount = 0;
 
   private constructor(
     private readonly streams: Streams,
-    private readonly labId: string,
+    private readonly language: string,
   ) {}
 
-  static ifInLab(streams: Streams): LabOutput | undefined {
-    const id = showsHints(streams) ? activeLab(clusterHome()) : undefined;
-    return id === undefined || id === drillLabId ? undefined : new LabOutput(streams, id);
+  /** Call it only if standard error is a terminal. */
+  static ifForLearner(streams: Streams): LabOutput | undefined {
+    const { KAFKA_LAB_NO_HINTS, KAFKA_LAB_PROMPT } = currentCommand().environment;
+    const id = activeLab(clusterHome());
+    const isInDrill = streams.hidesHints;
+    if (KAFKA_LAB_NO_HINTS || (id === undefined && !isInDrill && !KAFKA_LAB_PROMPT)) return undefined;
+    const progress = id === undefined || id === drillLabId ? undefined : progressOfLab(clusterHome(), id);
+    return new LabOutput(streams, progress?.language ?? streams.language ?? 'en');
   }
 
   /** The text to print for a line of the tool. Undefined for a warning that the terminal shows already. */
@@ -43,8 +48,8 @@ export class LabOutput {
   /** Says how many warnings were left out. */
   endFolding(): void {
     if (this.foldedCount > 0) {
-      const translate = translatorFor(progressOfLab(clusterHome(), this.labId)?.language ?? 'en');
-      printHintLine(this.streams, translate(['repeated warnings that the lab has left out: {0}', this.foldedCount]));
+      const text = translatorFor(this.language)(['repeated warnings left out: {0}', this.foldedCount]);
+      this.streams.output.printMessage(`kafka-lab: ${text}`);
     }
     this.foldedCount = 0;
     this.shownWarnings.clear();

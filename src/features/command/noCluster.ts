@@ -5,8 +5,8 @@ import type { CliContext } from './context';
 import { localized } from './language';
 
 /** In a folder without a cluster, adds the folders of the user's clusters and labs to a message. */
-export function withOtherFolders({ path }: CliContext, message: Message): Message {
-  return pathExists(path) ? message : withRecentFolders(message);
+export function withOtherFolders({ path, streams }: CliContext, message: Message): Message {
+  return pathExists(path) ? message : withRecentFolders(message, streams.isTerminal(2));
 }
 
 /**

@@ -1,27 +1,39 @@
 import { needsMoreLines } from '../../base/text/typedWords';
 import type { ConsoleEntry } from './lab';
 
+/** The search for a command's end reads the command again for each line. */
+const maxLinesWithoutPrompt = 200;
+
 /**
- * Parses the text of a console block. `$ ` begins a command. `> ` continues a command that is not complete (a backslash
- * at the end, an open quote, a here-document). The other lines are the command's output. Lines before the first command
- * are ignored.
+ * Parses the text of a console block. `$ ` begins a command. If it is not complete (a backslash at the end, an open
+ * quote, a here-document), the next lines continue it, with or without `> `. The other lines are the command's output.
+ * Lines before the first command are ignored.
  */
 export function parseConsoleEntries(text: string): readonly ConsoleEntry[] {
-  const entries: { command: string; expectedOutput: string }[] = [];
-  for (const line of text.split(/(?<=\n)/)) {
-    const last = entries.at(-1);
-    const plain = line.replace(/\n$/, '');
-    if (plain.startsWith('$ ')) entries.push({ command: plain.slice(2), expectedOutput: '' });
-    else if (last && last.expectedOutput === '' && /^>( |$)/.test(plain) && needsMoreLines(last.command))
-      last.command += `\n${plain.slice(2)}`;
-    else if (last) last.expectedOutput += line.endsWith('\n') ? line : `${line}\n`;
+  const sections = text.split(/(?<=\n)(?=\$ )/).filter((section) => section.startsWith('$ '));
+  return sections.map((section) => parseEntry(section.replace(/\n$/, '').split('\n')));
+}
+
+function parseEntry(lines: readonly string[]): ConsoleEntry {
+  const hasPrompt = (line = '') => /^>( |$)/.test(line);
+  const outputFrom = (index: number) => [...lines.slice(index), ''].join('\n');
+  let command = lines[0]!.slice(2);
+  let end = 1;
+  while (hasPrompt(lines[end]) && needsMoreLines(command)) command += `\n${lines[end++]!.slice(2)}`;
+  const prompted = { command, expectedOutput: outputFrom(end) };
+  if (!needsMoreLines(command)) return prompted;
+  for (const line of lines.slice(end, end + maxLinesWithoutPrompt)) {
+    command += `\n${hasPrompt(line) ? line.slice(2) : line}`;
+    end++;
+    if (!needsMoreLines(command))
+      return { command, expectedOutput: outputFrom(end), written: lines.slice(0, end).join('\n') };
   }
-  return entries;
+  return prompted;
 }
 
 /** The text of a block with these entries. */
 export function consoleText(entries: readonly ConsoleEntry[]): string {
-  return entries.map(({ command, expectedOutput }) => `${withPrompts(command)}\n${expectedOutput}`).join('');
+  return entries.map((entry) => `${entry.written ?? withPrompts(entry.command)}\n${entry.expectedOutput}`).join('');
 }
 
 function withPrompts(command: string): string {

@@ -37,6 +37,8 @@ export interface FrontMatter {
 export interface ConsoleEntry {
   /** The command, without the prompts `$` and `>`. */
   readonly command: string;
+  /** The command's lines in the file, if they go on without `>`. */
+  readonly written?: string;
   /** The expected output, as it is written in the lab's file. It includes the line ends. */
   readonly expectedOutput: string;
 }

@@ -1,8 +1,10 @@
 import { type Message, PhraseError } from '../../base/text/phrase';
 import type { Finding } from './finding';
+import { splitFrontMatter } from './frontMatter';
 import { choiceQuestionsOf, guessingWarnings } from './guessing';
 import { findShortcuts } from './keyCommands';
 import { type FrontMatter, type Lab, scenariosOf } from './lab';
+import { fenceOf, markdownBlocksOf } from './markdown';
 import { findDeadEnds } from './mistakes';
 import { Sandbox, type SandboxHost } from './sandbox';
 import { commandsIn, runAll } from './solutions';
@@ -13,6 +15,7 @@ import { inScenario } from './verifyLab';
 export interface LintedLab {
   readonly host: SandboxHost;
   readonly lab: Lab;
+  readonly text: string;
   /** The labs of the package, without `lab` itself. */
   readonly builtInLabs: readonly FrontMatter[];
   /** The labs in the folder of `lab`. */
@@ -27,7 +30,7 @@ type Rule = (linted: LintedLab) => readonly Finding[] | Promise<readonly Finding
  * A user's unchanged lab must pass in every later version. So every new rule belongs here, and so does every rule that
  * reads the content of other labs.
  */
-const rules: readonly Rule[] = [sharedId, wordsBeforeTheirLab, guessableQuestions, shortcuts, deadEnds];
+const rules: readonly Rule[] = [sharedId, skippedBlocks, wordsBeforeTheirLab, guessableQuestions, shortcuts, deadEnds];
 
 /** Advice for a lab's author. A rule that cannot finish gives a warning too. */
 export async function warningsFor(linted: LintedLab): Promise<readonly Finding[]> {
@@ -53,6 +56,20 @@ function sharedId({ lab, builtInLabs }: LintedLab): readonly Finding[] {
       namesake.id,
     ]),
   ];
+}
+
+function skippedBlocks({ text }: LintedLab): readonly Finding[] {
+  const findings: Finding[] = [];
+  for (const block of markdownBlocksOf(text, splitFrontMatter(text).bodyStart)) {
+    const [language = '', label] = fenceOf(block)?.words ?? [];
+    if (label === 'manual' || !/^(?:bash|sh|zsh|shell|shell-session)$/i.test(language)) continue;
+    const message: Message = [
+      'the {0} block does not run. Name it console, and begin each command with "$ "',
+      language,
+    ];
+    findings.push({ line: block.line, message, lines: [] });
+  }
+  return findings;
 }
 
 function wordsBeforeTheirLab({ lab, builtInLabs, neighbours }: LintedLab): readonly Finding[] {

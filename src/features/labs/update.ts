@@ -33,14 +33,17 @@ function withGroup(text: string, group: ConsoleGroup, results: readonly Scenario
     const actual = block && blocks.find((each) => each.block.start === block.start);
     // A block without a variant label shows the first variant's output, so other variants must not change it.
     if (!actual || !showsOutputOfVariant({ profile, variant }, block)) continue;
-    const content = consoleText(
-      block.entries.map(
-        ({ command, expectedOutput }, index): ConsoleEntry => ({
-          command,
-          expectedOutput: updatedOutput(expectedOutput, actual.outputs[index]!),
-        }),
-      ),
-    );
+    const beforeCommands = text.slice(block.start, block.end).split(/^\$ /m, 1)[0]!;
+    const content =
+      beforeCommands +
+      consoleText(
+        block.entries.map(
+          (entry, index): ConsoleEntry => ({
+            ...entry,
+            expectedOutput: updatedOutput(entry.expectedOutput, actual.outputs[index]!),
+          }),
+        ),
+      );
     const outputs = outputsByBlock.get(block) ?? [];
     outputsByBlock.set(block, outputs);
     const same = outputs.find((each) => each.content === content);

@@ -2,6 +2,7 @@ import { toBytes, toText } from '../../base/bytes';
 import { decodedText, isWindowsText } from '../../base/text/textEncoding';
 import { currentHost } from '../../host/host';
 import type { PromptShell, ScriptFile } from '../../host/interfaces/shell';
+import { currentCommand } from '../../host/process/commandState';
 import { activeLab } from '../../storage/locations/clusterPaths';
 import { type CliContext, CliExit } from '../command/context';
 import { fileBytes } from '../command/fileBytes';
@@ -17,6 +18,8 @@ import { type Call, needsOwnProcess, type PromptTools, shellTools, toolCall } fr
 /** `kafka-lab shell` */
 export async function runShell(context: CliContext, ownHelp: OwnHelp): Promise<void> {
   if (!context.isInteractive) return runScript(context, await context.readInput());
+  // For `LabOutput`. A variable also reaches the tools that run as processes of their own.
+  Object.assign(currentCommand().environment, { KAFKA_LAB_PROMPT: '1' });
   const tools = shellTools(context);
   return currentHost().shell.withPromptShell(tools, (bash) => promptLoop(ownHelp, context, bash, tools));
 }

@@ -32,8 +32,11 @@ function recentFolders(): readonly string[] {
 const hasCluster = (folder: string): boolean => fileSystem().exists(clusterFileIn(join(folder, homeFolderName)));
 const hasLabs = (folder: string): boolean => fileSystem().exists(join(folder, homeFolderName, labsFolderName));
 
-/** Adds the folders of the user's clusters and labs to a message. Returns the same message if there are none. */
-export function withRecentFolders(message: Message): Message {
+/**
+ * Adds the folders of the user's clusters and labs to a message. Returns the same message if there are none.
+ * @param isBrief for a terminal: only the way to the latest folder
+ */
+export function withRecentFolders(message: Message, isBrief = false): Message {
   // With this variable, the working directory selects no cluster, so `cd` would not help.
   if (currentCommand().environment.KAFKA_LAB_HOME) return message;
   const folders = recentFolders();
@@ -41,6 +44,8 @@ export function withRecentFolders(message: Message): Message {
   const [lastLab, ...otherLabs] = folders.filter(hasLabs);
   const isForWindows = currentHost().shell.userShell === 'windows';
   const quote = isForWindows ? windowsQuote : shellQuote;
+  const latest = folders.find((folder) => folder === lastCluster || folder === lastLab);
+  if (isBrief && latest) return ['{0}. Back to your last work: cd {1}', message, quote(latest)];
   let text = message;
   if (lastCluster)
     text = ['{0}. Your last cluster is in {1}. Open it with: cd {2}', text, lastCluster, quote(lastCluster)];

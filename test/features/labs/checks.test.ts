@@ -180,7 +180,8 @@ describe('an invalid check is reported', () => {
   test.each([
     ['', /must begin with one of these: TOPIC-N/],
     ['orders-0', /a check needs one of these words/],
-    ['orders-0 leader', /an id is missing/],
+    ['orders-0 leader', /as in: orders-0 leader 2$/],
+    ['topic orders config retention.ms=5', /as in: topic orders config retention.ms 5$/],
     ['orders-0 leader two', /"two" is not an id/],
     ['orders-0 leader at least 2', /"at least" cannot be used with an id/],
     ['orders-0 isr some 2', /no value may follow "some"/],

@@ -27,6 +27,15 @@ describe('a console block', () => {
     ]);
   });
 
+  test.each([
+    ['$ two \\\n  --more \\\n> --last\nout\n', 'two \\\n  --more \\\n--last'],
+    ['$ cat <<EOF\na\nEOF\nout\n', 'cat <<EOF\na\nEOF'],
+    ["$ echo it's\nout\n", "echo it's"],
+  ])('needs no ">" to continue %j, and keeps that form', (text, command) => {
+    expect(parseConsoleEntries(text)).toMatchObject([{ command, expectedOutput: 'out\n' }]);
+    expect(consoleText(parseConsoleEntries(text))).toBe(text);
+  });
+
   test('treats a line with ">" after a here-string as output', () => {
     expect(parseConsoleEntries('$ cat <<< tea\n> a\n')).toEqual([{ command: 'cat <<< tea', expectedOutput: '> a\n' }]);
   });

@@ -34,7 +34,7 @@ export const labSentences = {
     '명령이 화면 밖으로 밀려나면 다시 보기: kafka-lab lab status',
   'When you are ready: {0}': '준비되면: {0}',
   'All commands of this step:': '이 단계의 명령 전체:',
-  'repeated warnings that the lab has left out: {0}': '반복되는 경고 {0}개를 생략했습니다',
+  'repeated warnings left out: {0}': '반복되는 경고 {0}개를 생략했습니다',
   'Step {0} is done.': '{0}단계를 마쳤습니다.',
   '"{0}" is done.': '"{0}" 실습을 마쳤습니다.',
   'The next one: {0}    Your own cluster: kafka-lab lab quit': '다음 실습: {0}    내 클러스터로: kafka-lab lab quit',
@@ -97,6 +97,8 @@ export const labSentences = {
   'Go on: kafka-lab lab': '이어서 하기: kafka-lab lab',
   'Your own cluster is back. Go on with the lab: kafka-lab lab start {0}':
     '내 클러스터로 돌아왔습니다. 실습 이어서 하기: kafka-lab lab start {0}',
+  'You left the finished lab. Choose the next one: kafka-lab lab list':
+    '완료한 실습에서 나왔습니다. 다음 실습 고르기: kafka-lab lab list',
   'You left the lab. To continue it: kafka-lab lab start {0}':
     '실습에서 나왔습니다. 이어서 하기: kafka-lab lab start {0}',
 

@@ -94,6 +94,9 @@ export const lintSentences = {
   'a text': '문자열',
   'a state': '상태',
   '"{0}" cannot be used with {1}': '{1}에는 "{0}" 연산자를 쓸 수 없습니다',
+  '{0}: the expected value must follow after a space, as in: {1}': '{0}: 기대하는 값을 한 칸 띄우고 쓰세요. 예: {1}',
+  'the {0} block does not run. Name it console, and begin each command with "$ "':
+    '{0} 블록은 실행되지 않습니다. 블록 이름을 console로 바꾸고 각 명령 앞에 "$ "를 붙이세요',
   '{0} is missing': '값이 없습니다. 필요한 값: {0}',
   'no value may follow "{0}"': '"{0}" 뒤에는 값을 쓸 수 없습니다',
   '"{0}" is not {1}': '"{0}": 잘못된 값입니다. 필요한 값: {1}',

@@ -28,6 +28,9 @@ export const refusalSentences = {
     '이 폴더에는 클러스터가 없습니다({0} 없음). 만들기: kafka-lab init',
   '{0}. Your last cluster is in {1}. Open it with: cd {2}':
     '{0}. 마지막으로 사용한 클러스터는 {1}에 있습니다. 이동하기: cd {2}',
+  'There is no cluster here. Create one with: kafka-lab init':
+    '이 폴더에는 클러스터가 없습니다. 만들려면: kafka-lab init',
+  '{0}. Back to your last work: cd {1}': '{0}. 마지막으로 작업한 폴더: cd {1}',
   '{0}. Others are in: {1}': '{0}. 다른 클러스터: {1}',
   '{0}. Your last lab is in {1}. Open it with cd {2}, and then run: kafka-lab lab':
     '{0}. 마지막으로 진행한 실습은 {1}에 있습니다. cd {2} 명령으로 이동한 뒤 실행하세요: kafka-lab lab',

@@ -42,6 +42,8 @@ export interface CheckResult {
   readonly reasons: readonly Phrase[];
 }
 
+const sampleValues = { number: '2', id: '2', ids: '1,2,3', list: '1,2,3', text: 'VALUE', state: 'STATE' } as const;
+
 /** Parses a check such as "orders-0 isr at least 2". */
 export function parseCheck(text: string): Result<Check, Message> {
   const parsed = parseSubject(text.trim().split(/\s+/));
@@ -49,6 +51,10 @@ export function parseCheck(text: string): Result<Check, Message> {
   const { aspect, targets, rest, pattern: impliedPattern } = parsed.value;
   // A short form such as "broker 2 stopped" implies its pattern.
   const pattern = impliedPattern ? ok(impliedPattern) : parsePattern(rest.join(' '), aspect.kind);
+  if (!pattern.ok && rest.length === 0) {
+    const form = text.includes('=') ? text.replace('=', ' ') : `${text.trim()} ${sampleValues[aspect.kind]}`;
+    return err(['{0}: the expected value must follow after a space, as in: {1}', text.trim(), form.trim()]);
+  }
   if (!pattern.ok) return err(['{0}: {1}', text.trim(), pattern.error]);
   return ok({ text: text.trim(), targets, pattern: pattern.value });
 }

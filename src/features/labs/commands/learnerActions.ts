@@ -1,5 +1,6 @@
 import { printEnvelope } from '../../../base/text/envelope';
 import { verbatim } from '../../../base/text/phrase';
+import { progressOfLab } from '../../../storage/files/labProgress';
 import { activeLab, clusterFileIn, setActiveLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId } from '../../../storage/locations/drillFolder';
 import { pathExists } from '../../../storage/store/clusterFile';
@@ -219,6 +220,8 @@ export function quit(context: CliContext, { format }: FormatOption): void {
   if (format === 'json') return printEnvelope(context.print, 'lab-quit', { lab: id });
   if (id === drillLabId)
     return context.out(translate(['You have left the drill. Commands use your own cluster again.']));
+  if (progressOfLab(home, id)?.finishedMs)
+    return context.out(translate(['You left the finished lab. Choose the next one: kafka-lab lab list']));
   context.out(
     translate([
       pathExists(clusterFileIn(home))

@@ -172,7 +172,10 @@ async function verdictOn(
   const worksAsWritten = runErrors.length === 0;
   return {
     errors: [...missingLabs.map(asFinding), ...unknownLabels(lab).map(asFinding), ...runErrors],
-    warnings: [...runWarnings, ...(await warningsFor({ host: context, lab, builtInLabs, neighbours, worksAsWritten }))],
+    warnings: [
+      ...runWarnings,
+      ...(await warningsFor({ host: context, lab, text, builtInLabs, neighbours, worksAsWritten })),
+    ],
     questions,
   };
 }
