@@ -47,6 +47,6 @@ export function addProduceCommand(program: Command, context: CliContext): void {
       const given = ['end', 'epoch'].filter((name) => command.getOptionValueSource(name) === 'cli');
       if (options.transactionalId === undefined) warnOfTransactionOptions(context, given);
       produceRecords(context, topic, values, options);
-      printNoticeForClients(context);
+      printNoticeForClients(context, { ...options, topic });
     });
 }

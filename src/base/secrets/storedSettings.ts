@@ -54,7 +54,7 @@ export function withoutUrlLogins(text: string): string {
 
 /** Whether Kafka keeps settings in this znode. All other znodes are the user's data. */
 export function isZnodeOfSettings(path: string): boolean {
-  return /^\/config\/(?:topics|brokers|users|clients|ips|client-metrics)\//.test(path);
+  return /\/config\/(?:topics|brokers|users|clients|ips|client-metrics)\//.test(path);
 }
 
 /** The stored form of a znode's data. */

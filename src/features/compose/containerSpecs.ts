@@ -102,7 +102,8 @@ function isMounted({ mounts }: Service, path: string): boolean {
   return mounts.some(({ target }) => `${path}/`.startsWith(`${target}/`));
 }
 
-function mountsOf({ mounts }: Service, volume: string | undefined): PlannedContainer['mounts'] {
+/** The mounts of a service, and the image's own volume. */
+export function mountsOf({ mounts }: Service, volume: string | undefined): PlannedContainer['mounts'] {
   const own = mounts.map(({ target, source, isPath }) => ({
     path: target,
     source: isPath && !source!.includes('/') ? `${source}/` : source,

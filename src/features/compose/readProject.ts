@@ -6,12 +6,13 @@ import { reportFileRead } from '../../host/files/wholeText';
 import { basename, dirname } from '../../host/paths';
 import { absolutePath } from '../../host/process/commandState';
 import { atLine } from '../../sim/model/composeFile';
-import type { KafkaProgram } from '../../sim/model/containers';
+import { hostNamesOf, type KafkaProgram } from '../../sim/model/containers';
 import { parseListeners, protocolOf } from '../../sim/model/listeners';
+import { zooKeeperPort } from '../../sim/model/ports';
 import { CliRefusal } from '../command/context';
 import { bootstrapsOf } from './clients';
 import { type ComposeFiles, type FurtherFiles, readComposeFiles, textOfFile } from './composeFiles';
-import { containerOf, type ProjectFacts } from './containerSpecs';
+import { containerOf, mountsOf, type ProjectFacts } from './containerSpecs';
 import { isBefore, kafkaImageOf, type Release, releaseOf, zooKeeperImageOf } from './images';
 import { type PlannedContainer, type PlannedProject, projectText, storedProjectIn } from './plannedProject';
 import { composeLimits, inFile, LineProblem } from './problems';
@@ -24,6 +25,8 @@ export interface ReadProject {
   /** What the simulation leaves out or assumes. */
   readonly notes: readonly Message[];
 }
+
+type Containers = readonly PlannedContainer[];
 
 interface ReadOptions extends FurtherFiles {
   /** The user's choice. An image without a numbered tag then has this profile's release. */
@@ -85,7 +88,7 @@ function projectName(text: string): string {
   );
 }
 
-function containersOfServices(services: readonly Service[], facts: ProjectFacts): readonly PlannedContainer[] {
+function containersOfServices(services: readonly Service[], facts: ProjectFacts): Containers {
   const containers = new Map<string, PlannedContainer>();
   for (const service of services)
     for (let number = 1; number <= service.replicas; number++) {
@@ -95,7 +98,7 @@ function containersOfServices(services: readonly Service[], facts: ProjectFacts)
       if (containers.set(container.name, container).size > composeLimits.services)
         throw new LineProblem(service.line, ['the file has more than {0} services', composeLimits.services]);
     }
-  const all = withSecurePorts([...containers.values()], services);
+  const all = withSecurePorts(withAssumedZooKeepers([...containers.values()], services), services);
   return all.map((container): PlannedContainer => {
     const service = services.find(({ name }) => name === container.service)!;
     if (hasOwnClusterId(container, service))
@@ -114,11 +117,23 @@ function hasOwnClusterId(container: PlannedContainer, { command }: Service): boo
   return roles !== undefined && (voters.length > 1 || !roles.includes('controller'));
 }
 
+/** In a file without a known ZooKeeper, an unknown image counts as one if zookeeper.connect names its service. */
+function withAssumedZooKeepers(all: Containers, services: readonly Service[]): Containers {
+  if (all.some(({ program }) => program.kind === 'zookeeper')) return all;
+  const addresses = all
+    .flatMap(({ program }) => (program.kind === 'kafka' && program.properties['zookeeper.connect']?.split(',')) || [])
+    .map((address) => /^([^:/]*)(?::(\d{1,5}))?/.exec(address.trim().toLowerCase())!);
+  return all.map((container) => {
+    const address = addresses.find(([, host]) => hostNamesOf(container).includes(host!));
+    if (!address || container.program.kind !== 'other') return container;
+    const mounts = mountsOf(services.find(({ name }) => name === container.service)!, undefined);
+    const dataDir = mounts.find(({ path }) => /(?:data|zookeeper)$/.test(path))?.path ?? '/data';
+    return { ...container, mounts, program: { kind: 'zookeeper', port: Number(address[2] ?? zooKeeperPort), dataDir } };
+  });
+}
+
 /** A simulated ZooKeeper has one port. It is the one for TLS if a broker uses that. */
-function withSecurePorts(
-  containers: readonly PlannedContainer[],
-  services: readonly Service[],
-): readonly PlannedContainer[] {
+function withSecurePorts(containers: Containers, services: readonly Service[]): Containers {
   const usedPorts = containers.flatMap(({ program }) =>
     program.kind === 'kafka' ? (program.properties['zookeeper.connect']?.match(/(?<=:)\d+/g) ?? []) : [],
   );

@@ -71,7 +71,22 @@ const startChecks: readonly StartCheck[] = [
       return isRefused && { cause: 'controller-on-any', output, line };
     },
   },
+  {
+    families: ['confluent', 'bitnami', 'wurstmeister'],
+    exit: ({ settings, release, service }) => {
+      const setting = 'advertised.listeners';
+      const { value = '', line = service.line } = settings.get(setting) ?? {};
+      const output = `Each listener must have a different port, listeners: ${value}`;
+      return repeatsPortTooEarly(release, value) && { output, setting, line };
+    },
+  },
 ];
+
+/** Whether advertised listeners share a port, in a release that does not allow it yet (KAFKA-10478). */
+export function repeatsPortTooEarly(release: Release | undefined, advertised = ''): boolean {
+  const ports = parseListeners(advertised).map(({ port }) => port);
+  return isBefore(release, 2, 7) && new Set(ports).size < ports.length;
+}
 
 /** Why each start of a container ends before Kafka runs. Undefined if no known check fails. */
 export function startExitOf(start: Start): StartExit | undefined {

@@ -1,27 +1,30 @@
 import type { clusterKindCodes } from '../../host/process/dockerNames';
 import type { Output } from '../../host/terminal/output';
 import { projectMeta } from '../../sim/model/containers';
-import { currentPaths } from '../../storage/locations/clusterPaths';
+import { baseHome, clusterFileIn, clusterHome, currentPaths } from '../../storage/locations/clusterPaths';
 import { withSession } from '../../storage/sessions/openSessions';
 import { pathExists } from '../../storage/store/clusterFile';
 
 /**
- * Whether the current command's cluster came from a compose file. A cluster that does not open may be such a one, so
- * it counts as one. The simulated `docker` then reports the error.
+ * Whether the current cluster came from a compose file, or the folder's own cluster behind an active lab or link.
  * @param output gets the cluster's notices
  */
 export function clusterKind(output: Output): keyof typeof clusterKindCodes {
-  let path: string;
   try {
-    path = currentPaths.path;
-    if (!pathExists(path)) return 'other';
+    const paths = new Set([currentPaths.path, clusterFileIn(clusterHome()), clusterFileIn(baseHome())]);
+    return [...paths].some((path) => mayBeFromCompose(path, output)) ? 'compose' : 'other';
   } catch {
     // The working directory was removed.
     return 'other';
   }
+}
+
+/** A cluster that does not open counts too. The simulated `docker` then reports the error. */
+export function mayBeFromCompose(path: string, output: Output): boolean {
+  if (!pathExists(path)) return false;
   try {
-    return withSession(path, output, ({ view }) => (view.meta(projectMeta) === undefined ? 'other' : 'compose'));
+    return withSession(path, output, ({ view }) => view.meta(projectMeta) !== undefined);
   } catch {
-    return 'compose';
+    return true;
   }
 }

@@ -3,7 +3,7 @@ import { readFileFromDisk, replaceText } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
 import { MemoryFiles } from '../../host/memory/memoryFiles';
 import { posixPaths } from '../../host/memory/posixPaths';
-import { currentCommand } from '../../host/process/commandState';
+import { currentCommand, runWithState } from '../../host/process/commandState';
 import { containerFilesVariable } from '../../host/process/dockerNames';
 import type { Container } from '../../sim/model/containers';
 import type { DockerCall } from './call';
@@ -33,7 +33,10 @@ export class ContainerFiles {
     for (const folder of ['/tmp', '/etc', '/root', '/home/appuser', '/usr/bin', tools?.folder ?? '/'])
       files.makeFolder(folder, { recursive: true });
     for (const path of programs) files.addReadOnly(path, () => toBytes('# This tool is a part of kafka-lab.\n'));
-    for (const [path, source] of mountedFiles(call, container)) this.addImageFile(path, () => readFileFromDisk(source));
+    // A file is loaded at its first use, when the current command may see only the container.
+    const outside = currentCommand();
+    for (const [path, source] of mountedFiles(call, container))
+      this.addImageFile(path, () => runWithState(outside, () => readFileFromDisk(source)));
     if (program.kind === 'kafka') {
       const lines = Object.entries(program.properties).map(([name, value]) => `${name}=${value}\n`);
       const home = family === 'bitnami' ? '/opt/bitnami/kafka' : '/opt/kafka';

@@ -8,7 +8,7 @@ import { reportFailure } from '../command/commandStreams';
 import type { CliContext } from '../command/context';
 import { printHintLine } from '../command/hint';
 import { localized, userTranslator } from '../command/language';
-import { clusterKind } from './clusterKind';
+import { clusterKind, mayBeFromCompose } from './clusterKind';
 import { dockerArguments } from './commandLine';
 
 /**
@@ -28,7 +28,7 @@ export async function runDockerProgram(
   const context = await openContext(argv ?? [], words);
   try {
     const exitCode = await withRecorder(new CommandRecorder(words), () => runDocker(context, argv));
-    if (exitCode === notFoundExitCode && currentHost().isInstalled && clusterKind(streams.output) === 'other')
+    if (exitCode === notFoundExitCode && currentHost().isInstalled && !mayBeFromCompose(context.path, streams.output))
       printHintLine(streams, localized(context, ['this shell never starts the real {0} again. Leave it: exit', name]));
     return exitCode;
   } catch (error) {

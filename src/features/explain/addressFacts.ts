@@ -1,4 +1,5 @@
 import type { Address } from '../../base/protocol/network';
+import { clusterChroot } from '../../sim/cluster/zookeeper/chroot';
 import { Addresses } from '../../sim/model/addresses';
 import { type ClientLocation, clientPlaces, inContainer } from '../../sim/model/clientLocations';
 import type { ClusterNode } from '../../sim/model/cluster';
@@ -112,5 +113,5 @@ export function zooKeeperFacts({ words }: ToolRun, view: ClusterView): Facts {
   const isServer = (address: Address) => addresses.reachesZooKeeper(clientLocation(), address);
   if (typedAddresses(typed.replace(/\/.*/, ''), zooKeeperPort).some(isServer)) return {};
   const working = addresses.network.possibleZooKeeperAddresses().find(isServer);
-  return working ? { wrongZooKeeper: typed, zooKeeperAddress: addressText(working) } : {};
+  return working ? { wrongZooKeeper: typed, zooKeeperAddress: addressText(working) + clusterChroot(view) } : {};
 }

@@ -6,6 +6,7 @@ import { readTextIfReadable } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
 import { pathToOpen } from '../../host/process/commandState';
 import { missingToolMessage } from '../../kafka/tools/registry';
+import { mainClasses } from '../../kafka/tools/run-class/versions';
 import { directories } from '../../kafka/tools/storage/directories';
 import { parseStorageOptions } from '../../kafka/tools/storage/options';
 import { controllerOf } from '../../sim/cluster/controllers';
@@ -88,9 +89,18 @@ export function clusterFacts(
     ...(run.isStuck &&
       mayBlameAddress && { ...bootstrapFacts(run, view, failedStarts(view)), ...zooKeeperFacts(run, view) }),
     ...(run.isStuck && name.includes('consumer') && offsetsTopicFacts(view)),
+    ...(name === 'kafka-run-class' && movedClassFacts(run, view.profile)),
     ...failedStartFacts(run, view),
     ...(isClockManual && clockFacts(view)),
   };
+}
+
+/** The facts about a tool's main class that has another name in this release. */
+function movedClassFacts({ words }: ToolRun, { toolVersion }: Profile): Facts {
+  const known = Object.values(profiles).flatMap((each) => Object.entries(mainClasses[each.toolVersion]));
+  const [typed, classTool] = known.find(([name]) => words.includes(name)) ?? [];
+  const [movedClass] = Object.entries(mainClasses[toolVersion]).find(([, tool]) => tool === classTool) ?? [];
+  return movedClass === typed ? {} : { classTool, movedClass };
 }
 
 /** The facts about a cluster that has too few brokers to create the offsets topic. */
@@ -135,7 +145,7 @@ function diskFacts({ words, earlierFailureId }: ToolRun, view: StoredCluster): F
   const start = failure?.kind === 'start' ? failure : undefined;
   const node = start && (start.attempt ?? view.node(start.nodeId));
   const hasOtherOwner = (dir: string) => {
-    const found = storedMeta(view, node!.id, dir);
+    const found = storedMeta(view, node!, dir);
     return found !== undefined && (found.nodeId !== node!.id || found.clusterId !== view.clusterId);
   };
   const dir = node ? allDirsOf(node).find(hasOtherOwner) : formattedDir(words, view);

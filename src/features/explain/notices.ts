@@ -10,24 +10,25 @@ import type { CliContext } from '../command/context';
 import { ignoreFailedSearch, printHintLine, showsHints } from '../command/hint';
 import { localized, userLanguage } from '../command/language';
 import type { ToolUse } from '../command/toolWatcher';
+import { mayBeDenied, mayBeThrottled } from './clientLimits';
 import { inZooKeeper, NoEffectTable, securedListeners, securityProtocolOfListener } from './noEffect';
 
 // A notice is one line that says what Kafka would do, and that it does not happen here.
 
 type Finding = Parameters<NoEffectTable['text']>[0];
-type StartedClient = Extract<ToolUse['clients'][number], object>;
+type Client = ToolUse['clients'][number];
+type OwnProducer = { readonly topic: string; readonly transactionalId?: string | undefined };
 type Search = (view: StoredCluster, table: NoEffectTable) => Iterable<Finding>;
 
 const maxSentences = 3;
 
 /** The notice for what a tool has set or used; undefined if everything has Kafka's effect. */
-export function noticeForTool(context: CliContext, { words, clients, firstOffset }: ToolUse): string | undefined {
+export function noticeForTool(context: CliContext, use: ToolUse): string | undefined {
+  const { words, clients, firstOffset } = use;
   if (words[0] === 'kafka-server-start' || words.includes('kafka.Kafka')) return notice(context, inRunningNodes);
   if (words[0] === 'zookeeper-server-start') return notice(context, inZooKeeper);
   return notice(context, (view, table) => [
-    ...clients.flatMap((client) => [
-      ...(client === 'zookeeper-client' ? usedInZooKeeper(words, view) : usedBy(client, view, table)),
-    ]),
+    ...clients.flatMap((client) => [...usedBy(client, use, view, table)]),
     ...storedBy(words[0], firstOffset, view, table),
   ]);
 }
@@ -37,11 +38,20 @@ export function printNoticeForNodes(context: CliContext): void {
   printNotice(context, inRunningNodes);
 }
 
-/** Prints the notice for clients whose settings are unknown: those of `kafka-lab produce` and `kafka-lab serve`. */
-export function printNoticeForClients(context: CliContext): void {
-  printNotice(context, (view, table) =>
-    [...table.inCluster(view)].filter(({ subject }) => ['ssl', 'sasl', 'acls', 'quotas'].includes(subject)),
-  );
+/** Prints the notice for the unknown clients of `kafka-lab serve`, or for the `producer` of `kafka-lab produce`. */
+export function printNoticeForClients(context: CliContext, producer?: OwnProducer): void {
+  printNotice(context, (view, table) => {
+    const findings = [...table.inCluster(view)];
+    const protocol = producer && !findings.some(({ kind }) => kind === 'listener') ? 'PLAINTEXT' : '';
+    const properties = new Map([['client.id', 'kafka-lab']]);
+    if (producer?.transactionalId) properties.set('transactional.id', producer.transactionalId);
+    const client = { kind: producer ? 'producer' : 'admin', protocol, properties } as const;
+    const words = ['kafka-lab', '--topic', producer?.topic ?? ''] as const;
+    const subjects = ['ssl', 'sasl'];
+    if (mayBeDenied(view, client, { words, firstOffset: view.past.nextOffset() })) subjects.push('acls');
+    if (!producer || mayBeThrottled(view, client)) subjects.push('quotas');
+    return findings.filter(({ subject }) => subjects.includes(subject));
+  });
 }
 
 function printNotice(context: CliContext, search: Search): void {
@@ -112,11 +122,9 @@ function usedInZooKeeper(words: readonly string[], view: StoredCluster): readonl
   return isSecured ? [{ subject: 'zookeeper-client', name: '' }] : [];
 }
 
-function* usedBy(
-  { kind, protocol, addresses, properties }: StartedClient,
-  view: StoredCluster,
-  table: NoEffectTable,
-): Iterable<Finding> {
+function* usedBy(client: Client, use: ToolUse, view: StoredCluster, table: NoEffectTable): Iterable<Finding> {
+  if (client === 'zookeeper-client') return yield* usedInZooKeeper(use.words, view);
+  const { protocol, addresses, properties } = client;
   const reached = protocolsAt(view, addresses);
   const name = reached.includes(protocol) ? protocol : reached[0];
   // The client has reached no node, as in Kafka.
@@ -127,8 +135,8 @@ function* usedBy(
   }
   if (name.endsWith('SSL')) yield { subject: 'ssl-client', name };
   if (name.startsWith('SASL')) yield { subject: 'sasl-client', name };
-  if (hasAuthorizer(view)) yield { subject: 'acls', name };
-  if (kind !== 'admin' && view.clientQuotas().length > 0) yield { subject: 'quotas', name };
+  if (mayBeDenied(view, client, use)) yield { subject: 'acls', name };
+  if (mayBeThrottled(view, client)) yield { subject: 'quotas', name };
   for (const [setting, value] of properties) {
     const subject = table.subjectOf(setting, 'client');
     if (subject !== undefined && value.trim() !== table.clientDefault(setting)) yield { subject, name: setting };
@@ -136,7 +144,7 @@ function* usedBy(
 }
 
 /** The security protocols of the running listeners in a bootstrap list. */
-function protocolsAt(view: StoredCluster, bootstrapList: StartedClient['addresses']): readonly string[] {
+function protocolsAt(view: StoredCluster, bootstrapList: Extract<Client, object>['addresses']): readonly string[] {
   const addresses = new Addresses(view);
   return bootstrapList.flatMap((address) => {
     const { end } = addresses.route(clientLocation(), address);

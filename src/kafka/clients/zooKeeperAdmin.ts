@@ -31,29 +31,29 @@ export class ZooKeeperAdmin {
   private constructor(
     private readonly environment: ClientEnvironment,
     private readonly zooKeeper: ZooKeeper,
-    /** The connect string has a chroot. The brokers use none, so the tool sees no brokers and no topics. */
-    private readonly hasChroot: boolean,
+    private readonly chroot: string,
   ) {}
 
   /** Returns the tool's exception for an invalid connect string, or if ZooKeeper does not answer. */
   static connect(context: ZooKeeperEnvironment, connectString: string): Result<ZooKeeperAdmin, JavaException> {
     const connected = connectToZooKeeper(context, connectString);
     if (!connected.ok) return connected;
-    return ok(new ZooKeeperAdmin(context.environment, context.zooKeeper, connected.value.chroot !== ''));
+    const { chroot } = connected.value;
+    return ok(new ZooKeeperAdmin(context.environment, context.zooKeeper.forChroot(chroot), chroot));
   }
 
   /** Sorted by name. */
   topicNames(): readonly string[] {
-    return this.hasChroot ? [] : this.zooKeeper.topics();
+    return this.zooKeeper.topics();
   }
 
   /** Whether the topic's deletion waits for the controller. */
   isMarkedForDeletion(topic: string): boolean {
-    return this.zooKeeper.read(`/admin/delete_topics/${topic}`) !== undefined;
+    return this.zooKeeper.read(`${this.chroot}/admin/delete_topics/${topic}`) !== undefined;
   }
 
   topic(name: string): TopicInZooKeeper | undefined {
-    return this.hasChroot ? undefined : this.zooKeeper.topic(name);
+    return this.zooKeeper.topic(name);
   }
 
   liveBrokers(): readonly number[] {
@@ -61,12 +61,12 @@ export class ZooKeeperAdmin {
   }
 
   private get brokers(): ReturnType<ZooKeeper['liveBrokers']> {
-    return this.hasChroot ? [] : this.zooKeeper.liveBrokers();
+    return this.zooKeeper.liveBrokers();
   }
 
   /** All partitions, with topics in ZooKeeper's order. */
   partitions(): readonly { readonly topic: string; readonly partition: number }[] {
-    const names = this.hasChroot ? [] : this.zooKeeper.children('/brokers/topics');
+    const names = this.zooKeeper.children(`${this.chroot}/brokers/topics`);
     return names.flatMap((topic) =>
       (this.topic(topic)?.partitions ?? []).map(({ partition }) => ({ topic, partition })),
     );
@@ -144,7 +144,7 @@ export class ZooKeeperAdmin {
 
   /** The names of the znodes below /config/`path`, in ZooKeeper's order. */
   configuredNames(path: string): readonly string[] {
-    return this.zooKeeper.children(`/config/${path}`);
+    return this.zooKeeper.children(`${this.chroot}/config/${path}`);
   }
 
   quotas(): ReturnType<ZooKeeper['quotas']> {
@@ -186,7 +186,7 @@ export class ZooKeeperAdmin {
 
   /** Creates a persistent znode (no `session`) that is open to all (no `acl`). Returns false if that fails. */
   private createAdminZnode(path: string, data: string | null): boolean {
-    const znode = { path, data, isSequential: false, acl: null, session: null };
+    const znode = { path: this.chroot + path, data, isSequential: false, acl: null, session: null };
     return this.zooKeeper.create(znode, /* the client's authenticated identities */ []).ok;
   }
 

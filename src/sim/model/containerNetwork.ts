@@ -89,12 +89,15 @@ export class ContainerNetwork {
     const linkedService = container?.links?.[host];
     const named = this.containers
       .filter((each) => each.sharesNetworkOf === undefined)
-      .filter((each) => each.ip === host || each.service === linkedService || hostNamesOf(each).includes(host));
+      .filter(
+        (each) => each.ip === host || each.service === linkedService || (!ip && hostNamesOf(each).includes(host)),
+      );
     const visible = named.filter((each) => sharesNetwork(from, each) && (assumesAllRun || isUp(each)));
     // A container finds its own host name in /etc/hosts, before it asks Docker.
     const target = visible.find((each) => each === from) ?? visible.find(isUp) ?? visible[0];
     if (target) return { ip: target.ip, end: this.socketOf(target, port, 'network') ?? 'closed-port' };
-    if (named.length === 0 && this.isComputer(from, host))
+    // This computer does not ask Docker for names.
+    if ((named.length === 0 || (from === 'here' && !ip)) && this.isComputer(from, host))
       return { ip: ip ?? computerIp, end: this.socketOnComputer(port, 'network') ?? 'closed-port' };
     return { ip, end: ip ? 'other-network' : 'unknown-host' };
   }

@@ -98,6 +98,8 @@ export interface ZooKeeper {
    * 100,000 partitions.
    */
 
+  /** This server for a tool with a chroot. If the brokers use another one, the methods below find nothing. */
+  forChroot(chroot: string): ZooKeeper;
   /** Names of the znodes below /brokers/topics, sorted. */
   topics(): readonly string[];
   topic(name: string): TopicInZooKeeper | undefined;

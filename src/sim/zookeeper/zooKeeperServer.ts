@@ -1,4 +1,5 @@
 import { compareTexts } from '../../base/compareTexts';
+import { LimitReached } from '../../base/jvm/limit';
 import { settingIn } from '../../base/profiles/settingValues';
 import type { Failure } from '../../base/protocol/errors';
 import type { AclFilter, ScramCredentialUpsertion } from '../../base/protocol/messages/security';
@@ -12,11 +13,12 @@ import { catalogOf } from '../cluster/nodeConfigs';
 import { credentialOf, credentialText } from '../cluster/scram';
 import { createTopic } from '../cluster/topics';
 import { aclPaths } from '../cluster/zookeeper/aclZnodes';
+import { clusterChroot } from '../cluster/zookeeper/chroot';
 import { createZnode, deleteEphemerals, deleteZnode, setZnode, setZnodeAcl } from '../cluster/zookeeper/znodeChanges';
 import { orderedChildren } from '../cluster/zookeeper/znodeChildren';
 import { isAllowed, znodeAcl } from '../cluster/zookeeper/znodePermissions';
 import { znodeStat } from '../cluster/zookeeper/znodeStat';
-import { znodeAt } from '../cluster/zookeeper/znodeTree';
+import { swapChroot, znodeAt, znodeForClient } from '../cluster/zookeeper/znodeTree';
 import { Addresses, type ClientLocation } from '../model/addresses';
 import type { CommandCause } from '../model/causes';
 import { controllerProfile } from '../model/controllerProfile';
@@ -41,7 +43,7 @@ export class ZooKeeperServer implements ZooKeeper {
 
   read(path: string): ZnodeContent | undefined {
     return this.host.read((view) => {
-      const znode = znodeAt(view, path);
+      const znode = znodeForClient(view, path);
       return znode && { data: znode.data, children: [...znode.children()].sort() };
     });
   }
@@ -52,8 +54,8 @@ export class ZooKeeperServer implements ZooKeeper {
 
   stat(path: string): ZnodeStat | undefined {
     return this.host.read((view) => {
-      const znode = znodeAt(view, path);
-      return znode && znodeStat(view, path, znode);
+      const znode = znodeForClient(view, path);
+      return znode && znodeStat(view, swapChroot(view, path), znode);
     });
   }
 
@@ -63,7 +65,9 @@ export class ZooKeeperServer implements ZooKeeper {
   ): ZnodeOutcome<{ readonly path: string; readonly session: string | null }> {
     return this.change((turn) => {
       const znodeSession = session && { id: session.id, expiresMs: turn.nowMs + session.timeoutMs };
-      return createZnode(turn, { ...znode, session: znodeSession }, identities);
+      const path = swapChroot(turn, znode.path);
+      const created = createZnode(turn, { ...znode, path, session: znodeSession }, identities);
+      return created.ok ? ok({ ...created.value, path: swapChroot(turn, created.value.path) }) : created;
     });
   }
 
@@ -73,19 +77,20 @@ export class ZooKeeperServer implements ZooKeeper {
     version: number | undefined,
     identities: readonly Identity[],
   ): ZnodeOutcome<undefined> {
-    return this.change((turn) => setZnode(turn, path, data, version, identities));
+    return this.change((turn) => setZnode(turn, swapChroot(turn, path), data, version, identities));
   }
 
   delete(path: string, version: number | undefined, identities: readonly Identity[]): ZnodeOutcome<undefined> {
-    return this.change((turn) => deleteZnode(turn, path, version, identities));
+    return this.change((turn) => deleteZnode(turn, swapChroot(turn, path), version, identities));
   }
 
   mayRead(path: string, identities: readonly Identity[]): boolean {
-    return this.host.read((view) => isAllowed(view, path, ['r'], identities));
+    return this.host.read((view) => isAllowed(view, swapChroot(view, path), ['r'], identities));
   }
 
-  acl(path: string, identities: readonly Identity[]): ZnodeOutcome<readonly ZnodeAcl[]> {
+  acl(clientPath: string, identities: readonly Identity[]): ZnodeOutcome<readonly ZnodeAcl[]> {
     return this.host.read((view) => {
+      const path = swapChroot(view, clientPath);
       if (!znodeAt(view, path)) return err('NoNode');
       if (!isAllowed(view, path, ['r', 'a'], identities)) return err('NoAuth');
       const { acl } = znodeAcl(view, path);
@@ -103,7 +108,7 @@ export class ZooKeeperServer implements ZooKeeper {
     version: number | undefined,
     identities: readonly Identity[],
   ): ZnodeOutcome<undefined> {
-    return this.change((turn) => setZnodeAcl(turn, path, acl, version, identities));
+    return this.change((turn) => setZnodeAcl(turn, swapChroot(turn, path), acl, version, identities));
   }
 
   ephemerals(session: string): readonly string[] {
@@ -111,7 +116,7 @@ export class ZooKeeperServer implements ZooKeeper {
       view
         .userCreatedZnodes()
         .filter((znode) => znode.session === session)
-        .map(({ path }) => path),
+        .map(({ path }) => swapChroot(view, path)),
     );
   }
 
@@ -131,6 +136,23 @@ export class ZooKeeperServer implements ZooKeeper {
 
   endSession(session: string): void {
     this.change((turn) => deleteEphemerals(turn, (znode) => znode.session === session));
+  }
+
+  forChroot(chroot: string): ZooKeeper {
+    // Links count the transactions of a command, so this opens none.
+    const { view } = this.host;
+    // A course may create its users before the first broker starts.
+    const used = view.nodes().length === 0 ? chroot : clusterChroot(view);
+    if (used === chroot) return this;
+    const refuse = () => {
+      throw new LimitReached(`The brokers use the path ${used || '/'} in ZooKeeper. Another one is not simulated.`);
+    };
+    const [noList, noMap, nothing] = [() => [], () => new Map(), () => undefined];
+    return Object.assign(new ZooKeeperServer(this.host, this.cause, this.location), {
+      ...{ topics: noList, liveBrokers: noList, quotas: noList, topic: nothing, configs: noMap, credentials: noMap },
+      ...{ writeTopic: refuse, writeConfigs: refuse, writeQuotas: refuse, writeCredentials: refuse },
+      ...{ kafkaAcls: noList, createAclPaths: nothing, removeKafkaAcls: nothing, addKafkaAcls: refuse },
+    } satisfies Partial<ZooKeeper>);
   }
 
   topics(): readonly string[] {

@@ -90,12 +90,35 @@ it('settings, quotas and users get a notice, but defaults and tuning do not', as
   expect(await hints(`${consume} max.poll.records=5`)).toEqual(notice('max.poll.records'));
   expect(await alter('--client c --add-config consumer_byte_rate=1')).toEqual(notice('quota'));
   expect(await hints(`${consume} client.id=c`)).toEqual(notice('quota'));
+  expect(await hints(`${consume} client.id=other`)).toEqual([]);
+  expect(await hints('kafka-lab produce t a')).toEqual([]);
   await succeed('kafka-lab broker stop 3');
   expect(await hints('kafka-lab broker start 3 --broker-config max.connections=1')).toEqual(notice('max.connections'));
 
   const demo = 'kafka-run-class org.apache.kafka.streams.examples.wordcount.WordCountDemo';
   expect(await run(demo)).toMatchObject({ exitCode: 1, err: expect.stringContaining('is not simulated') });
   expect((await run(`${demo}s`)).err).toContain('ClassNotFoundException');
+  expect((await run('kafka-run-class kafka.tools.GetOffsetShell')).hints.join()).toContain('kafka-get-offsets is org.');
+});
+
+it('a client gets the notice about ACLs only if one could refuse it', async () => {
+  const { succeed } = terminalFolder();
+  const hints = async (line: string) => (await succeed(line, { input: 'a\n' })).hints;
+  const init =
+    'kafka-lab init --force --seed 1 --profile 3.9-zk --broker-config ' +
+    'authorizer.class.name=kafka.security.authorizer.AclAuthorizer';
+  await succeed(`${init} --broker-config allow.everyone.if.no.acl.found=true`);
+  expect(await hints(`kafka-topics ${server} --create --topic t`)).toEqual([]);
+  expect(await hints('kafka-lab produce t a')).toEqual([]);
+  const allow = `kafka-acls ${server} --add --topic t --operation Write --allow-principal`;
+  const produce = `kafka-console-producer ${server} --topic`;
+  await succeed(`${allow} User:kim`);
+  expect(await hints(`${produce} t`)).toEqual(notice('ACLs'));
+  expect(await hints(`${produce} other`)).toEqual([]);
+  await succeed(`${allow} User:ANONYMOUS`);
+  expect(await hints(`${produce} t`)).toEqual([]);
+  await succeed(`${init} --broker-config super.users=User:kim;User:ANONYMOUS`);
+  expect(await hints(`kafka-topics ${server} --list`)).toEqual([]);
 });
 
 it.each(['2.8-zk', '4.3-kraft'])('%s: status and explain say that groups cannot commit', async (profile) => {

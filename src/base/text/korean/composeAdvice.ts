@@ -32,6 +32,14 @@ export const composeAdviceSentences = {
   '{0} can no longer be pulled. Use {1}': '{0} 이미지는 더 이상 받을 수 없습니다. {1} 이미지를 쓰세요',
   'Kafka writes to {0}, not to the volume at {1}. docker compose down deletes its data':
     'Kafka는 {1}의 볼륨이 아니라 {0}에 기록합니다. docker compose down을 실행하면 데이터가 삭제됩니다',
+  'docker compose down loses the data: without KAFKA_LOG_DIRS, its folder has a random host name':
+    'KAFKA_LOG_DIRS가 없으면 폴더 이름에 컨테이너의 임의 호스트 이름이 들어가므로 docker compose down 뒤에는 데이터를 찾지 못합니다',
+  'The volumes of ZooKeeper miss its data. After docker compose down, Kafka will not start':
+    'ZooKeeper의 데이터 디렉터리를 보존하는 볼륨이 없습니다. docker compose down 뒤에는 Kafka가 시작되지 않습니다',
+  '{0} keeps no data: the image has its own volumes below it. Mount these: {1}':
+    '하위 경로에 이미지 자체의 볼륨이 있어서 {0} 볼륨에는 데이터가 저장되지 않습니다. 다음 경로를 마운트하세요: {1}',
+  'kafka-lab does not know the image of {0}. It assumes that it runs ZooKeeper':
+    '{0}의 이미지는 kafka-lab이 모르는 이미지입니다. ZooKeeper를 실행한다고 가정합니다',
   'Kafka has a volume, but ZooKeeper has none. After docker compose down, Kafka will not start':
     'Kafka에는 볼륨이 있지만 ZooKeeper에는 없습니다. docker compose down 뒤에는 Kafka가 시작되지 않습니다',
   '{0} is the address of the old Docker Machine. It fails on other computers':

@@ -4,6 +4,8 @@ import type { Phrase } from '../../../base/text/phrase';
 import { checkNodeFile } from '../../../sim/cluster/configs/checkNodeFile';
 import { type ClientLocation, inContainer } from '../../../sim/model/addresses';
 import { addressText, hostKind } from '../../../sim/model/listeners';
+import { kafkaImageOf } from '../../compose/images';
+import { repeatsPortTooEarly } from '../../compose/startChecks';
 import { clientEdits, keepsClients } from './clientRepair';
 import { type FileEdit, fileEdits } from './fileEdits';
 import { repairedBrokers } from './listenerRepair';
@@ -26,6 +28,8 @@ const kafkaPort = 9092;
 /** A listener that works outranks all that only look right. */
 const scoreIfWorking = 1000;
 const newListenerName = 'HOST';
+/** The images with a release before 0.10.2, in which a listener's name must be a protocol. */
+const beforeListenerNames = /[:-]0\.(?:[89]|10\.[01])\.|\/cp-[\w-]+:3\.[01]\./;
 
 /** What suggests that the file is written for clients on this computer. */
 export function signsOfHostClients(network: TrialNetwork): { publishes: boolean; advertisesLocalhost: boolean } {
@@ -123,18 +127,30 @@ export function addressEdits(
       [false, true].map((keepsAdvertisedPort) => ({ hostListener, servesContainers, keepsAdvertisedPort })),
     ),
   );
-  const starts = ({ program }: KafkaContainer) => !checkNodeFile(configCatalog(profile.id), program.properties);
+  const starts = (broker: KafkaContainer) =>
+    fitsImage(broker) && !checkNodeFile(configCatalog(profile.id), broker.program.properties);
+  const mayHaveWorked = network.brokers.every(fitsImage);
   let best: readonly FileEdit[] | undefined;
-  for (const brokers of [network.brokers, ...plans.map((plan) => repairedBrokers(network, plan))]) {
-    const changes = brokers.map((after) => [allContainers.find(({ name }) => name === after.name)!, after] as const);
-    const brokerEdits = fileEdits(changes, allContainers);
-    const staysDown = brokerEdits?.length === 0 && brokers.some(({ exit }) => exit);
-    if (!brokerEdits || staysDown || (best && brokerEdits.length >= best.length)) continue;
-    const trial = network.withBrokers(brokers);
-    if (addressMistakes(trial, audience).length > 0 || !brokers.every(starts) || !keepsClients(network, trial))
-      continue;
-    const edits = [...brokerEdits, ...clientEdits(trial)];
-    if (!best || edits.length < best.length) best = edits;
+  // The user's commands and programs name the ports, so a port moves only if nothing else helps.
+  for (const moves of ['none', 'other', 'host'] as const) {
+    for (const brokers of [network.brokers, ...plans.map((plan) => repairedBrokers(network, { ...plan, moves }))]) {
+      const changes = brokers.map((after) => [allContainers.find(({ name }) => name === after.name)!, after] as const);
+      const brokerEdits = fileEdits(changes, allContainers);
+      const staysDown = brokerEdits?.length === 0 && brokers.some(({ exit }) => exit);
+      if (!brokerEdits || staysDown || (best && brokerEdits.length >= best.length)) continue;
+      const trial = network.withBrokers(brokers);
+      if (addressMistakes(trial, audience).length > 0 || !brokers.every(starts)) continue;
+      if (mayHaveWorked && !keepsClients(network, trial)) continue;
+      const edits = [...brokerEdits, ...clientEdits(trial)];
+      if (!best || edits.length < best.length) best = edits;
+    }
+    if (best) break;
   }
   return best;
+}
+
+/** Whether the image's own release accepts the listeners. It may be older than the profile. */
+function fitsImage({ image, program: { properties } }: KafkaContainer): boolean {
+  if (beforeListenerNames.test(image) && properties['listener.security.protocol.map']) return false;
+  return !repeatsPortTooEarly(kafkaImageOf(image)?.release, properties['advertised.listeners']);
 }

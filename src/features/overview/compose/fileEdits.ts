@@ -36,6 +36,7 @@ export function fileEdits(
     const usesDefaults = before.family === 'apache' && Object.keys(before.program.origins).length === 0;
     if (usesDefaults && settings.length > 0) return undefined;
     for (const [name, value] of settings) {
+      if (name === 'listeners' && derivesListeners(after)) continue;
       const edit = settingEdit(before, name, value);
       const sharers = allContainers.filter(({ program }) => program.origins[name]?.line === edit.line);
       const getsSameValue = (sharer: KafkaContainer) =>
@@ -49,6 +50,13 @@ export function fileEdits(
     edits.push(...portEdits(before, after));
   }
   return edits;
+}
+
+/** Whether Confluent's script derives exactly these listeners, so that the file need not name them. */
+function derivesListeners({ family, program: { origins, properties } }: KafkaContainer): boolean {
+  const derived = properties['advertised.listeners']?.replace(/:\/\/[^:]*:/g, '://0.0.0.0:');
+  const isVariable = origins['advertised.listeners']?.variable !== undefined;
+  return family === 'confluent' && isVariable && !origins.listeners && properties.listeners === derived;
 }
 
 /** An image derives missing listeners from the advertised ones. The file must name them once their ports differ. */

@@ -18,6 +18,8 @@ export interface RepairPlan {
   readonly servesContainers: boolean;
   /** If the published and the advertised port differ, the published one changes. */
   readonly keepsAdvertisedPort: boolean;
+  /** Which listener gets a new port if the host's listener and another one advertise the same. */
+  readonly moves: 'none' | 'other' | 'host';
 }
 
 const firstNewPort = 19_092;
@@ -51,7 +53,7 @@ class BrokerDraft {
     this.interBroker = network.listenersOf(broker).interBroker;
   }
 
-  repair({ hostListener, servesContainers, keepsAdvertisedPort }: RepairPlan): KafkaContainer {
+  repair({ hostListener, servesContainers, keepsAdvertisedPort, moves }: RepairPlan): KafkaContainer {
     const { network, broker } = this;
     const hasExited = broker.exit !== undefined;
     if (hasExited) this.completeListeners(hostListener);
@@ -59,6 +61,7 @@ class BrokerDraft {
     if (hostListener !== undefined && (hasExited || !network.works('here', broker, hostListener)))
       this.openToHost(hostListener, keepsAdvertisedPort);
     if (servesContainers && hostListener !== this.interBroker) this.openToContainers(this.interBroker);
+    if (hostListener !== undefined && moves !== 'none') this.separatePorts(hostListener, moves);
     return { ...withSettings(broker, this.changedSettings()), ports: this.ports };
   }
 
@@ -120,6 +123,21 @@ class BrokerDraft {
     else this.ports.push({ hostPort, containerPort });
     const host = old && hostKind(old.host) === 'loopback' ? old.host : 'localhost';
     this.advertised.set(name, { name, host, port: hostPort });
+  }
+
+  private separatePorts(name: string, moves: RepairPlan['moves']): void {
+    const [own, bound] = [this.advertised.get(name), this.bound.get(name)];
+    const other = [...this.advertised.values()].find((each) => each !== own && each.port === own?.port);
+    const at = this.ports.findIndex(({ hostPort }) => hostPort === own?.port);
+    if (!own || !bound || !other || at < 0) return;
+    const setPort = (listener: string, port: number) => {
+      for (const map of [this.bound, this.advertised]) map.set(listener, { ...(map.get(listener) ?? other), port });
+    };
+    const port = moves === 'host' ? freePort(this.hostPorts, bound.port) : own.port;
+    if (moves === 'other') setPort(other.name, bound.port === port ? firstNewPort : bound.port);
+    setPort(name, port);
+    this.hostPorts.add(port);
+    this.ports[at] = { ...this.ports[at], hostPort: port, containerPort: port };
   }
 
   /** A listener on the container's localhost gets no connections from outside, also not through a published port. */

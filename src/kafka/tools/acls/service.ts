@@ -57,8 +57,8 @@ function authorizerService(
       exception: 'org.apache.kafka.common.config.ConfigException',
       message: 'Missing required configuration "zookeeper.connect" which has no default value.',
     });
-  orThrow(connectToZooKeeper(context, connectString));
-  const { zooKeeper } = context;
+  const { chroot } = orThrow(connectToZooKeeper(context, connectString));
+  const zooKeeper = context.zooKeeper.forChroot(chroot);
   zooKeeper.createAclPaths();
   return {
     describe: (filter) => zooKeeper.kafkaAcls(filter),

@@ -68,7 +68,7 @@ class ToolRunOnZooKeeper extends Session {
  */
 export function runOnZooKeeper(context: ToolContext, connectString: string, options: ReassignPartitionsOptions): void {
   const connection = orThrow(connectToZooKeeper(context, connectString));
-  const session = new ToolRunOnZooKeeper(context, context.zooKeeper);
+  const session = new ToolRunOnZooKeeper(context, context.zooKeeper.forChroot(connection.chroot));
   const zooKeeper = new ZooKeeperClient(context.zooKeeper, connection.chroot, sessionTimeoutMs);
   switch (options.action) {
     case 'verify':

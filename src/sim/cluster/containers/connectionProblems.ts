@@ -9,6 +9,7 @@ import { isBroker } from '../../model/liveness';
 import { isZooKeeperStopped, zooKeeperPort } from '../../model/ports';
 import type { ClusterView } from '../../model/turn';
 import { configuredId, listedVoters } from '../configs/checkNodeFile';
+import { chrootOf } from '../zookeeper/chroot';
 
 /** Why Kafka exits during its start in a container. */
 export interface ContainerProblem {
@@ -68,9 +69,8 @@ function zooKeeperProblem(
   if (servers.length === 0)
     return { message: ['{0}={1} leads to no ZooKeeper from its container', setting, connect], failure, setting };
   if (!servers.some(isUp) || isZooKeeperStopped(view)) return { message: ['ZooKeeper is not running'], failure };
-  const chrootOf = (text = '') => /\/.*[^/]/.exec(text)?.[0];
   const other = view.nodes().find(({ registered }) => registered);
-  if (other && chrootOf(other.properties[setting]) !== chrootOf(connect))
+  if (other && chrootOf(other) !== chrootOf({ properties }))
     return { message: ['{0}={1} points to another cluster', setting, connect], setting };
   return undefined;
 }

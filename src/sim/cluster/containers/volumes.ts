@@ -18,7 +18,7 @@ export function clusterMetadataDir({ program }: ContainerSpec): string | undefin
 }
 
 /** The innermost mount that contains a directory. */
-function mountOf({ mounts }: ContainerSpec, dir: string): ContainerSpec['mounts'][number] | undefined {
+export function mountOf({ mounts }: ContainerSpec, dir: string): ContainerSpec['mounts'][number] | undefined {
   const containing = mounts.filter(({ path }) => `${dir}/`.startsWith(path.replace(/\/*$/, '/')));
   return containing.sort((a, b) => b.path.length - a.path.length)[0];
 }

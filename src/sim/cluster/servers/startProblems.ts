@@ -26,6 +26,7 @@ import { composeNodesMessage } from '../membership';
 import { formatCommand, ownerProblem, storageProblem } from '../metaProperties';
 import { catalogOf } from '../nodeConfigs';
 import { type Refusal, refused } from '../nodes';
+import { chrootOf, clusterChroot } from '../zookeeper/chroot';
 import { storedMeta } from './describedNode';
 import { isAwaited } from './firstQuorum';
 
@@ -59,7 +60,7 @@ export function canBeFirstNode(view: ClusterView, node: NodeDescription): boolea
   if (!usesKraft({ properties: view.profile.serverProperties })) return false;
   if ((phase !== 'not-started' && phase !== 'finalised') || checkNodeFile(catalogOf(view), node.properties))
     return false;
-  const storage = storageProblem(view, node, (dir) => storedMeta(view, node.id, dir));
+  const storage = storageProblem(view, node, (dir) => storedMeta(view, node, dir));
   if (storage && !storage.isOtherCluster) return false;
   return view.formattedDir(metadataDirOf(node)!)?.keptIn !== undefined || !firstNodeProblem(view, node);
 }
@@ -87,12 +88,11 @@ function zooKeeperProblem(view: ClusterView, node: NodeDescription): Refusal | u
     return refused(['zookeeper.connect must have the port {0}', zooKeeperPort], { reason: 'no-zookeeper' });
   if (!isZooKeeperAt(view, zooKeeperPort))
     return refused(['ZooKeeper is not running. Start it: zookeeper-server-start FILE'], { reason: 'no-zookeeper' });
-  const chrootOf = (text: string) => /\/.*[^/]/.exec(text)?.[0];
-  const other = view.nodes().find(({ id, properties }) => id !== node.id && properties['zookeeper.connect']);
-  if (other && chrootOf(settingIn(other.properties, 'zookeeper.connect')!) !== chrootOf(connect))
+  const hasData = allDirsOf(node).some((dir) => storedMeta(view, node, dir));
+  if (view.nodes().some(({ id }) => id !== node.id || hasData) && clusterChroot(view) !== chrootOf(node))
     return refused(['{0}={1} points to another cluster', 'zookeeper.connect', connect]);
   for (const dir of allDirsOf(node)) {
-    const found = storedMeta(view, node.id, dir);
+    const found = storedMeta(view, node, dir);
     const message = found && ownerProblem(dir, found, view.clusterId, node.id);
     if (!found || message === undefined) continue;
     const storedClusterId = found.clusterId === view.clusterId ? undefined : found.clusterId;
@@ -117,7 +117,7 @@ const dirTakenMessage = (dir: string, ownerId: number): Message => [
 ];
 
 function kraftProblem(view: ClusterView, node: NodeDescription, file: string): Refusal | undefined {
-  const storage = storageProblem(view, node, (dir) => storedMeta(view, node.id, dir));
+  const storage = storageProblem(view, node, (dir) => storedMeta(view, node, dir));
   const isFirst = view.nodes().length === 0;
   const advice = (): Message => {
     const command = formatCommand(view, file, node, storage!);

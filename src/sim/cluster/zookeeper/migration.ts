@@ -13,6 +13,7 @@ import {
   runningNodeRecords,
   votersText,
 } from '../newNodes';
+import { clusterChroot } from './chroot';
 import { electController } from './controllerElection';
 import { removeTopic } from './deletions';
 import { kraftHasTakenOver, leaderWhileMigrating, migrationPhases } from './migrationState';
@@ -32,7 +33,7 @@ export function provisionControllers(turn: Turn, kraftProfile: Profile): void {
   for (const controller of controllers) {
     const properties = {
       ...fillPlaceholders(kraftProfile.controllerProperties, controller, voters),
-      ...migrationProperties,
+      ...migrationProperties(turn),
     };
     const directoryId = newDirectoryId(turn.random, kraftProfile);
     for (const record of runningNodeRecords(turn, controller, 'controller', properties, turn.nowMs, directoryId))
@@ -40,7 +41,10 @@ export function provisionControllers(turn: Turn, kraftProfile: Profile): void {
   }
 }
 
-const migrationProperties = { 'zookeeper.metadata.migration.enable': 'true', 'zookeeper.connect': 'localhost:2181' };
+const migrationProperties = (turn: Turn) => ({
+  'zookeeper.metadata.migration.enable': 'true',
+  'zookeeper.connect': `localhost:2181${clusterChroot(turn)}`,
+});
 
 /** Phase 5: removes the migration settings from a controller's server.properties. */
 export function finalizeController(turn: Turn, controller: ClusterNode): void {
@@ -104,7 +108,7 @@ export function enterMigrationMode(turn: Turn, broker: ClusterNode): void {
   const isIdGenerated = Number(broker.properties['broker.id'] ?? -1) < 0;
   const added = {
     ...(isIdGenerated && { 'broker.id': String(broker.id), 'broker.id.generation.enable': 'false' }),
-    ...migrationProperties,
+    ...migrationProperties(turn),
     'controller.quorum.voters': votersText(turn.nodes().filter(isController)),
     'controller.listener.names': 'CONTROLLER',
     'listener.security.protocol.map': protocols.includes('CONTROLLER:') ? protocols : controllerProtocol + protocols,
@@ -140,8 +144,6 @@ export function leaveMigration(turn: Turn, broker: ClusterNode, zooKeeperProfile
     'zookeeper.metadata.migration.enable': _enable,
     ...rest
   } = broker.properties;
-  const { 'zookeeper.connect': connect, 'zookeeper.connection.timeout.ms': timeout } =
-    zooKeeperProfile.serverProperties;
   // The broker's own listeners still need their protocols.
   const ownProtocols = protocolMap.replace(controllerProtocol, '');
   turn.emit({
@@ -151,8 +153,8 @@ export function leaveMigration(turn: Turn, broker: ClusterNode, zooKeeperProfile
       ...rest,
       ...(ownProtocols !== defaultProtocols && { 'listener.security.protocol.map': ownProtocols }),
       'broker.id': rest['broker.id'] ?? id ?? String(broker.id),
-      'zookeeper.connect': connect!,
-      'zookeeper.connection.timeout.ms': timeout!,
+      'zookeeper.connect': migrationProperties(turn)['zookeeper.connect'],
+      'zookeeper.connection.timeout.ms': zooKeeperProfile.serverProperties['zookeeper.connection.timeout.ms']!,
     },
   });
 }

@@ -9,7 +9,7 @@ import { reassignmentZnode } from './reassignmentZnode';
 import { deleteRegistration } from './sessions';
 import { isAllowed, normalizeAcl, znodeAcl } from './znodePermissions';
 import { createdChildCount, znodeStat } from './znodeStat';
-import { isEphemeral, isKafkaZnode, znodeAt } from './znodeTree';
+import { isEphemeral, isKafkaZnode, swapChroot, znodeAt, znodeForClient } from './znodeTree';
 import { shellSession } from './zxids';
 
 export interface NewZnode {
@@ -92,7 +92,7 @@ export function deleteZnode(
   if (path === '/' || path === '/zookeeper') return err('BadArguments');
   const problem = changeProblem(turn, path, version, () => isAllowed(turn, parentPath(path), ['d'], identities));
   if (problem) return err(problem);
-  if (znodeAt(turn, path)!.children().length > 0) return err('NotEmpty');
+  if (znodeForClient(turn, swapChroot(turn, path))!.children().length > 0) return err('NotEmpty');
   const { areWatchedByController, hasEphemeralBrokerZnodes } = turn.controller.znodes;
   const [, brokerId] = /^\/brokers\/ids\/(\d+)$/.exec(path) ?? [];
   const [, topicName] = /^\/admin\/delete_topics\/(.+)$/.exec(path) ?? [];

@@ -2,7 +2,7 @@ import { javaHashMapOrder } from '../../../base/jvm/hashOrder';
 import type { ClusterView } from '../../model/turn';
 import { childName } from '../../model/znode';
 import { znodeWrites } from './znodeHistory';
-import { znodeAt } from './znodeTree';
+import { swapChroot, znodeForClient } from './znodeTree';
 
 /** A znode has its children's names in a `new HashSet<String>(8)` (org.apache.zookeeper.server.DataNode). */
 const firstCapacity = 8;
@@ -12,8 +12,9 @@ const loadFactor = 0.75;
  * A znode's children in ZooKeeper's order: by hash bucket, and within a bucket by creation. The capacity of the HashSet
  * depends on the largest number of children so far, because a HashSet never shrinks.
  */
-export function orderedChildren(view: ClusterView, path: string): readonly string[] {
-  const children = znodeAt(view, path)?.children() ?? [];
+export function orderedChildren(view: ClusterView, clientPath: string): readonly string[] {
+  const path = swapChroot(view, clientPath);
+  const children = znodeForClient(view, clientPath)?.children() ?? [];
   const createdNames = new Set<string>();
   let maxChildren = children.length;
   for (const write of znodeWrites(view)) {

@@ -9,6 +9,7 @@ import { childName } from '../../model/znode';
 import { claimedBlocks, producerIdBlockSize } from '../producerIdBlocks';
 import { credentialText } from '../scram';
 import { aclRootNames, aclZnode } from './aclZnodes';
+import { clusterChroot } from './chroot';
 import { configEntityPath, quotaEntityPath } from './configPaths';
 import { kraftControllerEpoch } from './migrationState';
 import { configZnodes } from './znodeHistory';
@@ -33,17 +34,48 @@ import { historyOffsetOf } from './zxids';
 export function znodeAt(view: ClusterView, path: string): Znode | undefined {
   const userZnodes = view.userCreatedZnodes();
   const userZnode = userZnodes.find((znode) => znode.path === path);
-  const znode = kafkaZnode(view, path) ?? (userZnode && leaf(quotaStats(view, path) ?? userZnode.data));
+  const otherPaths = [...userZnodes.map((each) => each.path), ...chrootWithParents(view)];
+  const data = userZnode ? (quotaStats(view, path) ?? userZnode.data) : null;
+  const znode = kafkaZnode(view, path) ?? (otherPaths.includes(path) && leaf(data));
   if (!znode) return undefined;
-  const userChildren = userZnodes.flatMap((each) => childName(path, each.path) ?? []);
+  const userChildren = otherPaths.flatMap((each) => childName(path, each) ?? []);
   return userChildren.length === 0
     ? znode
     : { data: znode.data, children: () => [...new Set([...znode.children(), ...userChildren])] };
 }
 
+/** The first broker creates these znodes. */
+function chrootWithParents(view: ClusterView): readonly string[] {
+  const names = clusterChroot(view).split('/');
+  return names.slice(1).map((_, at) => names.slice(0, at + 2).join('/'));
+}
+
+/**
+ * Converts a client's path to the one that the simulation uses, and back. The simulation always has Kafka's znodes at
+ * the root. So with the chroot /kafka, /kafka/brokers and /brokers change places. A user's other znodes stay.
+ */
+export function swapChroot(view: ClusterView, path: string): string {
+  const chroot = clusterChroot(view);
+  const isBelow = path.startsWith(`${chroot}/`);
+  const relative = isBelow ? path.slice(chroot.length) : path;
+  const name = relative.split('/')[1] ?? '';
+  if (name === 'zookeeper' || !Object.hasOwn(topLevel, name) || chrootWithParents(view).includes(path)) return path;
+  return isBelow ? relative : chroot + path;
+}
+
+/** The znode that a client finds at a path. */
+export function znodeForClient(view: ClusterView, path: string): Znode | undefined {
+  const chroot = clusterChroot(view);
+  const znode = znodeAt(view, swapChroot(view, path));
+  if (!znode || chroot === '' || (path !== '/' && path !== chroot)) return znode;
+  const names = new Set([...znode.children(), ...Object.keys(topLevel)]);
+  const exists = (name: string) => znodeAt(view, swapChroot(view, `${path === '/' ? '' : path}/${name}`));
+  return folder(() => [...names].filter(exists), znode.data);
+}
+
 /** Whether the znode belongs to Kafka, and not to a user. */
 export function isKafkaZnode(view: ClusterView, path: string): boolean {
-  return kafkaZnode(view, path) !== undefined;
+  return kafkaZnode(view, path) !== undefined || chrootWithParents(view).includes(path);
 }
 
 /** Whether the znode disappears with its session: /controller, /brokers/ids/N, or a user's ephemeral znode. */
