@@ -13,7 +13,7 @@ import { composeFile } from './composeFile';
 // Fakes stand for the computer's docker and sudo. They are first on the PATH, so no test can reach the real ones.
 
 const init = 'kafka-lab init --compose compose.yaml --seed 1 --quiet --force';
-const withFakes = 'PATH=$PWD/fakes:$PATH';
+const withFakes = 'PATH="$PWD/fakes:$PATH"';
 let sandbox: Sandbox;
 
 beforeEach(() => {
