@@ -167,8 +167,7 @@ async function runTool(
     },
     isClockManual: session.clock().mode === 'manual',
     canWaitInRealTime: !currentCommand().isInner,
-    beginPacing: () => context.canWaitInRealTime && session.beginPacing(),
-    beginSimulatedPacing: () => session.beginSimulatedPacing(),
+    beginPacing: () => session.beginPacing(context.canWaitInRealTime),
     readFile: (path, encoding) => {
       const text = readTextIfReadable(path, encoding);
       if (text === undefined) watcher?.noteUnreadFile(path);

@@ -150,8 +150,7 @@ export class Console {
       waitsInRealTime: false,
       isClockManual: true,
       canWaitInRealTime: false,
-      beginPacing: () => false,
-      beginSimulatedPacing: () => false,
+      beginPacing: () => undefined,
       readFile: (path) => {
         if (path.startsWith('plan:')) return this.virtualFile(path);
         return existsSync(path) ? readFileSync(path, 'utf8') : undefined;

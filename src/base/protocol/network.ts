@@ -91,3 +91,6 @@ export interface ClientClock {
   /** Waits until the cluster changes, for at most `limitMs`. Afterwards a retry may succeed. */
   sleepUntilChange(limitMs: number): void;
 }
+
+/** The time in which a client keeps an even rate. In cluster time, its waits move the clock. */
+export type Pacing = 'real-time' | 'cluster-time';

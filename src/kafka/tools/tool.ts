@@ -1,4 +1,5 @@
 import type { Profile } from '../../base/profiles/profile';
+import type { Pacing } from '../../base/protocol/network';
 import type { Disks } from '../../sim/broker/disks';
 import type { JmxServers } from '../../sim/metrics/jmxServers';
 import type { ZooKeeper } from '../../sim/zookeeper/zooKeeper';
@@ -53,10 +54,8 @@ export interface ToolContext {
   readonly isClockManual: boolean;
   /** False in a lab file and in `cluster.run`, where a pause ends the tool. */
   readonly canWaitInRealTime: boolean;
-  /** A tool with a rate calls this first. True: it keeps the rate in real time. False: it moves the cluster's clock. */
-  beginPacing(): boolean;
-  /** A tool that moves the clock calls this next. True: an action is pending, so it must write evenly. */
-  beginSimulatedPacing(): boolean;
+  /** A tool with a rate calls this first. Undefined: it writes once a second, and moves the clock. */
+  beginPacing(): Pacing | undefined;
   /** The text of a file, or undefined if it cannot be read. Java reads properties as ISO-8859-1 (`latin1`). */
   readFile(path: string, encoding?: 'utf8' | 'latin1'): string | undefined;
   /** Reads the whole standard input. @throws IOException if that fails */

@@ -1,4 +1,5 @@
 import type { ProfileId } from '../../base/profiles/profile';
+import type { Pacing } from '../../base/protocol/network';
 import { pollUntil } from '../../host/process/pollUntil';
 import type { ClusterHost } from '../../sim/broker/host';
 import type { Cause } from '../../sim/model/causes';
@@ -160,17 +161,13 @@ export class ClusterSession implements ClusterHost {
     this.write((writer) => writer.settle());
   }
 
-  /** Lets the command keep a rate in real time. Returns false if it must move the clock instead. */
-  beginPacing(): boolean {
-    this.isPaced = this.clock().mode === 'live' && (this.hooks.replay?.isPaced ?? true);
-    if (this.isPaced) this.hooks.recorder?.notePacing();
-    return this.isPaced;
-  }
-
-  /** Lets the command keep a rate in cluster time, if an action is pending. */
-  beginSimulatedPacing(): boolean {
-    this.isPaced = this.view.scheduledActions().some(({ problem }) => !problem);
-    return this.isPaced;
+  /** In cluster time, only a pending action needs an even rate: its failure must find records on their way. */
+  beginPacing(canWaitInRealTime: boolean): Pacing | undefined {
+    const isLive = canWaitInRealTime && this.clock().mode === 'live' && (this.hooks.replay?.isPaced ?? true);
+    if (isLive) this.hooks.recorder?.notePacing();
+    this.isPaced = isLive || this.view.scheduledActions().some(({ problem }) => !problem);
+    if (!this.isPaced) return undefined;
+    return isLive ? 'real-time' : 'cluster-time';
   }
 
   /** Runs a change that gives the cluster another profile. This session keeps the old profile: open a new session. */

@@ -9,8 +9,8 @@ import { ProducerClient } from '../../clients/producer/producerClient';
 import { TransactionalProducer } from '../../clients/producer/transactionalProducer';
 import type { ToolVersion } from '../../parsing/toolVersion';
 import { failAsJvmDoes } from '../failures';
-import { LiveLoad, loadLimits } from '../liveLoad';
 import { printLines } from '../output';
+import { loadLimits, PacedLoad } from '../pacedLoad';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -40,10 +40,10 @@ export const producerPerfTest: Tool = (context) =>
   );
 
 async function runTest(context: ToolContext, options: ProducerPerfTestOptions): Promise<number> {
-  const isPaced = options.throughput > 0 && context.beginPacing();
+  const pacing = options.throughput > 0 ? context.beginPacing() : undefined;
   const { payloadOf, meanBytes } = readPayloads(context, options);
   // A record larger than the heap needs no limit: the run fails before it writes (see `allocationError`).
-  if (!isPaced && meanBytes <= maxRecordBytesInHeap) checkLimits(options, meanBytes);
+  if (pacing !== 'real-time' && meanBytes <= maxRecordBytesInHeap) checkLimits(options, meanBytes);
   const properties = new Map(options.producerProperties);
   if (options.transactionDurationMs !== undefined && !properties.has('transactional.id'))
     properties.set('transactional.id', `performance-producer-${context.environment.clock.nowMs}`);
@@ -55,15 +55,15 @@ async function runTest(context: ToolContext, options: ProducerPerfTestOptions): 
       : new TransactionalProducer(producer, readText(properties, 'transactional.id')!);
   throwIf(transactions?.init());
   throwIf(allocationError(options) ?? statisticsError(options.numRecords));
-  const live = isPaced
-    ? await LiveLoad.start(context, producer, options.throughput)
-    : LiveLoad.simulate(context, producer, options.throughput);
+  const load = pacing && (await PacedLoad.start(context, producer, options.throughput, pacing));
   const { transactionalId, transactionTimeoutMs } = producer.settings;
   const commitsInTime =
-    live && transactions && options.transactionDurationMs! + 1000 / options.throughput < transactionTimeoutMs;
+    pacing === 'real-time' &&
+    transactions &&
+    options.transactionDurationMs! + 1000 / options.throughput < transactionTimeoutMs;
   const release = commitsInTime ? context.environment.network.keepTransactionsAlive(transactionalId!) : undefined;
-  await sendRecords(context, options, { producer, transactions, live }, payloadOf).finally(release);
-  if (live?.exitCode !== undefined) return live.exitCode;
+  await sendRecords(context, options, { producer, transactions, load }, payloadOf).finally(release);
+  if (load?.exitCode !== undefined) return load.exitCode;
   if (!options.printsMetrics) return 0;
   const client = { id: producer.settings.clientId, startMs, profile: context.profile };
   printLines(context, metricLines(client, producerMetricGroups(producer, options, context.profile.toolVersion)));
@@ -127,14 +127,14 @@ function statisticsError(numRecords: number): JavaException | undefined {
 interface Writer {
   readonly producer: ProducerClient;
   readonly transactions: TransactionalProducer | undefined;
-  readonly live: LiveLoad | undefined;
+  readonly load: PacedLoad | undefined;
 }
 
 /** The real tool has no shutdown hook. So after a signal it prints no total, and its unsent records are gone. */
 async function sendRecords(
   context: ToolContext,
   options: ProducerPerfTestOptions,
-  { producer, transactions, live }: Writer,
+  { producer, transactions, load }: Writer,
   payloadOf: (index: number) => Uint8Array,
 ): Promise<void> {
   const { clock } = context.environment;
@@ -151,7 +151,7 @@ async function sendRecords(
   };
   for (let index = 0; index < numRecords; index++) {
     const payload = payloadOf(index);
-    if (live && !(await live.waitToSend(options.topic, payload.length))) return;
+    if (load && !(await load.waitToSend(options.topic, payload.length))) return;
     if (uncommittedCount === 0) transactionStartMs = clock.ownMs;
     const sentMs = clock.ownMs;
     const onCompletion = (thrown: JavaException | undefined) => {
@@ -159,25 +159,25 @@ async function sendRecords(
       if (thrown && !versions[context.profile.toolVersion].countsFailures) return;
       stats.addRecord(payload.length, clock.ownMs - sentMs);
       if (index >= options.warmupRecords) steadyStats?.addRecord(payload.length, clock.ownMs - sentMs);
-      if (live) reportInterval();
+      if (load) reportInterval();
     };
     producer.send({ topic: options.topic, key: keyOf(index), value: payload }, onCompletion);
     uncommittedCount++;
     if (transactions && clock.ownMs - transactionStartMs >= transactionDurationMs) {
-      if (live && !(await live.flush())) return;
+      if (load && !(await load.flush())) return;
       throwIf(transactions.end('commit'));
       uncommittedCount = 0;
     }
     // After every `throughput` records, wait until one second has passed since the last of them was sent. If
     // `throughput` is below 1, wait for 1 / `throughput` seconds after every record.
-    if (!live && throughput > 0 && (index + 1) % Math.max(1, Math.round(throughput)) === 0) {
+    if (!load && throughput > 0 && (index + 1) % Math.max(1, Math.round(throughput)) === 0) {
       producer.flush();
       clock.sleep(Math.max(0, sentMs + Math.round(1000 / Math.min(1, throughput)) - clock.ownMs));
       reportInterval();
     }
   }
-  await live?.end();
-  if (live?.exitCode !== undefined) return;
+  await load?.end();
+  if (load?.exitCode !== undefined) return;
   if (uncommittedCount > 0) throwIf(transactions?.end('commit'));
   producer.flush();
   context.out(stats.totalLine(clock.ownMs, versions[context.profile.toolVersion].rateDecimals));

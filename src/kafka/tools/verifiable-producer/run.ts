@@ -8,8 +8,8 @@ import type { RecordMetadata } from '../../clients/producer/readyBatch';
 import type { ArgparseTool } from '../../parsing/argparseTool';
 import type { Properties } from '../../parsing/keyValues';
 import { failAsJvmDoes } from '../failures';
-import { LiveLoad, loadLimits } from '../liveLoad';
 import { parseOrShowHelp, readVerifiableClientConfig } from '../optionChecks';
+import { loadLimits, PacedLoad } from '../pacedLoad';
 import { runCommand } from '../runCommand';
 import { orThrow } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -73,18 +73,17 @@ export const verifiableProducer: Tool = (context) => {
 async function produce(context: ToolContext, options: VerifiableProducerOptions): Promise<number> {
   const { maxMessages, throughput, topic } = options;
   const isEndless = maxMessages < 0 || maxMessages > loadLimits.records;
-  const isPaced = (throughput > 0 || isEndless) && context.beginPacing();
-  if (isEndless && !isPaced)
+  const pacing = throughput > 0 || isEndless ? context.beginPacing() : undefined;
+  if (isEndless && pacing !== 'real-time')
     throw new LimitReached('A simulated producer cannot run forever. Set --max-messages to at most 1,000,000.');
-  if (!isPaced) spendWork(maxMessages * workUnitsPer.record);
+  if (pacing !== 'real-time') spendWork(maxMessages * workUnitsPer.record);
   const { clock } = context.environment;
   const printEvent = (name: string, fields: object = {}) => {
     context.out(JSON.stringify({ timestamp: clock.nowMs, name, ...fields }));
   };
   const producer = orThrow(ProducerClient.create(context.environment, options.properties));
-  const live = isPaced
-    ? await LiveLoad.start(context, producer, throughput > 0 ? throughput : endlessThroughput)
-    : LiveLoad.simulate(context, producer, throughput);
+  const load =
+    pacing && (await PacedLoad.start(context, producer, throughput > 0 ? throughput : endlessThroughput, pacing));
   const startMs = clock.ownMs;
   let sent = 0;
   let acked = 0;
@@ -92,7 +91,7 @@ async function produce(context: ToolContext, options: VerifiableProducerOptions)
   printEvent('startup_complete');
   for (; sent !== maxMessages; sent++) {
     const { key, value } = recordAt(options, sent);
-    if (live && !(await live.waitToSend(topic, value.length))) break;
+    if (load && !(await load.waitToSend(topic, value.length))) break;
     const onCompletion = (thrown: JavaException | undefined, metadata?: RecordMetadata) => {
       if (thrown) return printEvent('producer_send_error', failedFields(topic, key, value, thrown));
       acked++;
@@ -108,12 +107,12 @@ async function produce(context: ToolContext, options: VerifiableProducerOptions)
     // As in the real tool, the timestamp grows by the time since the start, not by the time since the last record.
     if (timestampMs !== undefined) timestampMs += clock.ownMs - startMs;
     // After every `throughput` records, move the clock by one second.
-    if (!live && throughput > 0 && (sent + 1) % throughput === 0) {
+    if (!load && throughput > 0 && (sent + 1) % throughput === 0) {
       producer.flush();
       clock.sleep(1000);
     }
   }
-  await live?.end();
+  await load?.end();
   // After a signal, the real tool's shutdown hook does the rest.
   producer.flush();
   printEvent('shutdown_complete');
@@ -121,7 +120,7 @@ async function produce(context: ToolContext, options: VerifiableProducerOptions)
   const counts = `"sent":${sent},"acked":${acked},"target_throughput":${throughput}`;
   const head = `"timestamp":${clock.nowMs},"name":"tool_data"`;
   context.out(`{${head},${counts},"avg_throughput":${javaDoubleText(average)}}`);
-  return live?.exitCode ?? 0;
+  return load?.exitCode ?? 0;
 }
 
 function recordAt({ valuePrefix, repeatingKeys }: VerifiableProducerOptions, index: number) {

@@ -1,4 +1,5 @@
 import { LimitReached } from '../../base/jvm/limit';
+import type { Pacing } from '../../base/protocol/network';
 import { spendWork, workUnitsPer } from '../../base/workBudget';
 import { exponentialBackoffMs } from '../clients/backoff';
 import type { ProducerClient } from '../clients/producer/producerClient';
@@ -18,10 +19,10 @@ const longestPauseMs = 1000;
 const recordsPerStopCheck = 5000;
 
 /**
- * The waits of a tool that keeps a rate in real time (org.apache.kafka.server.util.ThroughputThrottler). The producer
+ * The waits of a tool that keeps an even rate (org.apache.kafka.server.util.ThroughputThrottler). The producer
  * works in each pause, like its own thread in Java. So records queue up while their partition has no leader.
  */
-export class LiveLoad {
+export class PacedLoad {
   /** Set when a signal has come. Then no method waits any more. */
   exitCode: number | undefined;
   private records = 0;
@@ -32,27 +33,19 @@ export class LiveLoad {
     private readonly context: ToolContext,
     private readonly producer: ProducerClient,
     private readonly recordsPerSecond: number,
-    private readonly movesClock = false,
+    private readonly movesClock: boolean,
   ) {}
 
-  /**
-   * The same waits in cluster time, if a command with `--after` is pending. Otherwise a tool that moves the clock
-   * writes once a second, and a failure would find no record on its way.
-   */
-  static simulate(context: ToolContext, producer: ProducerClient, recordsPerSecond: number): LiveLoad | undefined {
-    if (recordsPerSecond <= 0 || !context.beginSimulatedPacing()) return undefined;
-    const load = new LiveLoad(context, producer, recordsPerSecond, true);
+  static async start(
+    context: ToolContext,
+    producer: ProducerClient,
+    recordsPerSecond: number,
+    pacing: Pacing,
+  ): Promise<PacedLoad> {
+    const load = new PacedLoad(context, producer, recordsPerSecond, pacing === 'cluster-time');
     producer.paceAt(recordsPerSecond);
-    load.startMs = load.nowMs;
-    return load;
-  }
-
-  /** Call it only if `context.beginPacing` has returned true. */
-  static async start(context: ToolContext, producer: ProducerClient, recordsPerSecond: number): Promise<LiveLoad> {
-    const load = new LiveLoad(context, producer, recordsPerSecond);
-    producer.paceAt(recordsPerSecond);
-    context.waitsInRealTime = true;
-    await load.pause(startUpMs);
+    context.waitsInRealTime = !load.movesClock;
+    if (!load.movesClock) await load.pause(startUpMs);
     load.startMs = load.nowMs;
     return load;
   }
