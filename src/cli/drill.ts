@@ -3,6 +3,7 @@ import { languageCodes } from '../base/text/language';
 import type { CliContext } from '../features/command/context';
 import type { FormatOption } from '../features/command/output';
 import { type FinishOptions, finishDrill } from '../features/drills/commands/finish';
+import { showHint } from '../features/drills/commands/hint';
 import { type ListOptions, listCauses, listDrills } from '../features/drills/commands/list';
 import { diagnose, makeRequest, showApplications } from '../features/drills/commands/requests';
 import { quitDrill, type StartOptions, showDrill, startDrill } from '../features/drills/commands/start';
@@ -71,6 +72,7 @@ export function addDrillCommand(program: Command, context: CliContext): void {
     .action((part: string, id: string, peer: string | undefined) =>
       makeRequest(context, ['repair', part, id, ...(peer === undefined ? [] : [peer])]),
     );
+  add('hint', 'show the next hint', 'kafka-lab drill hint').action(() => showHint(context));
   add('causes', 'list the causes that a diagnosis can name', 'kafka-lab drill causes')
     .addOption(languageOption())
     .addOption(formatOption())

@@ -21,7 +21,10 @@ export const setupLines: Readonly<Record<string, string>> = {
     ]),
   ),
   ...Object.fromEntries(
-    ['apps', 'app', 'repair', 'diagnose', 'quit'].map((name) => [`drill ${name}`, 'kafka-lab drill start 1 --seed 1']),
+    ['apps', 'app', 'repair', 'diagnose', 'hint', 'quit'].map((name) => [
+      `drill ${name}`,
+      'kafka-lab drill start 1 --seed 1',
+    ]),
   ),
   'drill finish': 'kafka-lab drill start 1 --seed 1; kafka-lab drill diagnose slow-follower',
   'lab lint': 'kafka-lab lab new my-lab',

@@ -84,7 +84,11 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.waitForText(guide, 'Your diagnosis');
     expect(await guide.textContent()).not.toContain('The shortest safe repair');
     await terminal.run("kafka-lab drill diagnose 'slow-follower:2'");
-    await terminal.run('kafka-lab drill finish');
+    await visitor.press('Hint', guide);
+    await visitor.waitForText(guide, 'Hint 1 of 3: where to look');
+    expect(await accessibilityProblems(page)).toEqual([]);
+    expect(await terminal.run('kafka-lab drill finish')).toContain('The incident is not over');
+    await terminal.run('y');
     await visitor.waitForText(guide, 'The shortest safe repair');
     expect(await terminal.text()).not.toMatch(/The shortest safe repair|--bootstrap-server/);
     await visitor.waitForText(page.locator('.cluster-picture .layout.replay .caption'), 'broker 2: stops fetching');

@@ -134,7 +134,9 @@ function readDrillFile(path: string): DrillFile {
   throw new CliRefusal(['{0}:{1}: {2}. See all with: kafka-lab lab lint {0}', path, line, message]);
 }
 
-type SymptomEntries = Readonly<Record<string, (Symptom & Translations<Pick<Symptom, 'title' | 'text'>>) | undefined>>;
+type SymptomEntries = Readonly<
+  Record<string, (Symptom & Translations<Pick<Symptom, 'title' | 'text' | 'demand'>>) | undefined>
+>;
 
 /** The drill with the title and the texts of a language. Without a usable translation, they are those of the file. */
 export function inLanguage({ path, drill }: DrillFile, language: string): Drill {

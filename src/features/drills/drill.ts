@@ -38,20 +38,26 @@ export interface Drill extends DrillFront {
   /** Commands that show the cause. Each line of `expectedOutput` is a part of a line that the command prints. */
   readonly evidence: readonly ConsoleEntry[];
   readonly solution: readonly string[];
+  /** Commands after the solution that prevent the next incident. The score does not demand them. */
+  readonly prevention: readonly string[];
   readonly texts: DrillTexts;
 }
 
-/** The Markdown of the debriefing. */
+/** The Markdown of the debriefing and the hints. */
 export interface DrillTexts {
   readonly happened: string;
   readonly visible: string;
   readonly solution: string;
+  /** A paragraph for each stage. It may be empty. */
+  readonly hints: string;
 }
 
 /** What the learner reads at the start. Several drills share one symptom. */
 export interface Symptom {
   readonly title: string;
   readonly text: string;
+  /** What the score demands of `{topic}` in the package's drills, beyond the rules of every drill. */
+  readonly demand?: string;
   /** The application that does not work at the start. */
   readonly failing?: 'producer' | 'consumer';
   /** Checks that pass at the start. */

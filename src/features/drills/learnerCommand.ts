@@ -22,6 +22,9 @@ export async function runInDrill(
 ): Promise<number | undefined> {
   const kind = kindOf(words);
   if (kind === 'free' || kind === 'request') return undefined;
+  // `explain` hides the drill's cluster by itself. In an exam, it could give away the answer to a later question.
+  if (kind === 'closed' && words[1] === 'explain' && RunningDrill.load(context).record.exam === undefined)
+    return undefined;
   const refusal = refusalOf(words);
   if (refusal) {
     context.err(localized(context, refusal));

@@ -12,6 +12,7 @@ export interface Leftover {
   readonly isHarmful: boolean;
   /** The last move that has caused it. Undefined if it came later, like a request that waited for a controller. */
   readonly cause: Move | undefined;
+  readonly edits: readonly Edit[];
 }
 
 interface Played {
@@ -29,7 +30,7 @@ export interface Comparison {
   readonly sensibleWords: readonly string[];
 }
 
-/** So many records in an application's topic are a test of the repair. They are needless, but no harm. */
+/** So many records in an application's topic are a test of the repair. */
 const maxTestRecords = 3;
 /** The addresses, ids and directories of a node. If one is wrong, the repair is not complete. */
 const identitySetting = /listener|^log\.dirs?$|^(?:broker|node)\.id$|^zookeeper\.connect$|quorum|^process\.roles$/;
@@ -45,7 +46,9 @@ export function leftoversOf(outcome: Played, comparison: Comparison): readonly L
     const harm = harmOf(edit, outcome, comparison);
     if (!harm && (isExpected(edit, cause, comparison) || isImprovement(edit, outcome, comparison.atAlert))) continue;
     const problem = harm ?? problemOf(edit);
-    leftovers.set(JSON.stringify(problem), { problem, isHarmful: harm !== undefined, cause: cause?.move });
+    const key = JSON.stringify(problem);
+    const edits = [...(leftovers.get(key)?.edits ?? []), edit];
+    leftovers.set(key, { problem, isHarmful: harm !== undefined, cause: cause?.move, edits });
   }
   return [...leftovers.values()];
 }
@@ -61,7 +64,6 @@ function controlOf({ before, after }: Edit): Control {
 
 function problemOf(edit: Edit): Message {
   const { kind, subject } = controlOf(edit);
-  if (kind === 'records') return ['test records were written to {0}', subject];
   if (kind === 'setting' || (edit.before && edit.after)) return ['changed without need: {0}', subject];
   return [edit.after ? 'added without need: {0}' : 'removed without need: {0}', subject];
 }

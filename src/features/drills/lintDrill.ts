@@ -130,8 +130,10 @@ async function playErrors(
       const errors = [...placeholderErrors(incident), ...symptomErrors(stage.copy(), catalog, incident)];
       for (const each of scenario.incidents) errors.push(...(await evidenceErrors(stage.copy(), each)));
       errors.push(...conditionErrors(stage.copy(), incident).map((message) => finding(message)));
-      errors.push(...closedCommandErrors(movesOf(stage.solution)));
-      const best = await stage.playSolution();
+      const prevention = incident.file.drill.prevention.map((command) => fill(command, incident.values));
+      const moves = movesOf([...stage.solution, ...prevention]);
+      errors.push(...closedCommandErrors(moves));
+      const best = await (prevention.length > 0 ? stage.play(moves) : stage.playSolution());
       for (const { move } of best.steps.filter(({ hasFailed }) => hasFailed))
         errors.push(finding(['this command of the solution fails: {0}', moveText(move)]));
       for (const problem of best.problems) errors.push(finding(['after the solution: {0}', problem]));

@@ -69,6 +69,13 @@ export function isHarmless({ words, wasRefused }: Move): boolean {
   );
 }
 
+/** Whether the command asks for the preferred leaders. */
+export function isPreferredElection({ words }: Move): boolean {
+  return /^kafka-preferred-replica-election|^kafka-leader-election.* --election-type[ =]preferred/i.test(
+    words.join(' '),
+  );
+}
+
 /** The words that name an open command, without its arguments. */
 export function commandOf(words: readonly string[]): readonly string[] {
   if (words[0] !== 'kafka-lab') return words.slice(0, 1);

@@ -8,7 +8,7 @@ import type { Play } from './play';
 import { parseRequest } from './requests';
 
 /** Why a change costs no points. */
-export type FreeReason = 'stronger' | 'temporary' | 'evacuation' | 'split';
+export type FreeReason = 'stronger' | 'temporary' | 'evacuation' | 'split' | 'careful';
 
 /** What a move did. */
 export interface PlayedMove extends Effect {

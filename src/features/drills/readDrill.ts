@@ -36,6 +36,8 @@ const sectionNames = {
   happened: ['What happened', '무슨 일이 있었나'],
   visible: ['Where it was visible', '단서는 어디에 있었나', '어디에서 보였나'],
   solution: ['Solution', '해결'],
+  prevention: ['Prevention'],
+  hints: ['Hints', '힌트'],
 } as const;
 
 type SectionName = keyof typeof sectionNames;
@@ -70,6 +72,7 @@ export function readDrill(text: string): { readonly drill?: Drill; readonly prob
     checks: lines('solution', 'check'),
     evidence: entries('visible'),
     solution: entries('solution').map(({ command }) => command),
+    prevention: entries('prevention').map(({ command }) => command),
   };
   for (const [name, commands] of [
     ['visible', body.evidence],
@@ -101,13 +104,14 @@ function textsOf(sections: Readonly<Record<SectionName, Section>>, problems: Pro
     if (text === '') problems.push({ line: 1, message: ['the section "{0}" needs a text', sectionNames[name][0]] });
     return text;
   };
-  return { happened: textOf('happened'), visible: textOf('visible'), solution: textOf('solution') };
+  const hints = sections.hints.text.trim();
+  return { happened: textOf('happened'), visible: textOf('visible'), solution: textOf('solution'), hints };
 }
 
 function readSections(text: string, bodyStart: number, problems: Problem[]): Readonly<Record<SectionName, Section>> {
   const names = Object.keys(sectionNames) as SectionName[];
   const empty = (): Section => ({ text: '', fences: [] });
-  const sections = { setup: empty(), happened: empty(), visible: empty(), solution: empty() };
+  const sections = Object.fromEntries(names.map((name) => [name, empty()])) as Record<SectionName, Section>;
   let current = empty(); // The text before the first section is a note for authors.
   try {
     for (const block of markdownBlocksOf(text, bodyStart)) {

@@ -7,11 +7,12 @@ import { clusterFileIn } from '../../storage/locations/clusterPaths';
 import { evaluateCheck, parseCheck } from '../labs/checks/check';
 import { groupOverviews } from '../overview/groups';
 import type { Application } from './applications';
+import { withCarefulWork } from './carefulWork';
 import { effectOf, type Moment, momentBefore, momentOf } from './controls';
 import { withFreeMoves } from './freeChanges';
 import { isEditOf, type Leftover, leftoversOf } from './leftovers';
 import { lostRecordCount, removalsSince } from './loss';
-import { kindOf, type Move, movesOf } from './moves';
+import { isPreferredElection, kindOf, type Move, movesOf } from './moves';
 import { type DrillHost, Play } from './play';
 import { eventsSince, isHarmful, type PlayedMove, playMove } from './playedMove';
 import type { Diagnosis } from './requests';
@@ -106,7 +107,8 @@ export class Stage {
         !isHarmful(played) &&
         !played.edits.some((edit) => isEditOf(best, edit)),
     }));
-    return { ...outcome, steps: withFreeMoves({ ...outcome, steps }, best), problems, weaknesses, leftovers };
+    const judged = withCarefulWork({ steps: withFreeMoves({ ...outcome, steps }, best), leftovers }, best, atAlert);
+    return { ...outcome, ...judged, problems, weaknesses };
   }
 
   /** It runs only open commands of the simulation, and they read no file of this computer. */
@@ -151,11 +153,9 @@ export class Stage {
     };
   }
 
-  private isSensible({ words }: Move): boolean {
-    const command = words.join(' ');
-    if (/^kafka-preferred-replica-election|^kafka-leader-election.* --election-type[ =]preferred/i.test(command))
-      return true;
-    const parts = command.split(/[ ,]/);
+  private isSensible(move: Move): boolean {
+    if (isPreferredElection(move)) return true;
+    const parts = move.words.join(' ').split(/[ ,]/);
     return this.sensibleEntries.some((entry) => entry.every((word) => parts.includes(word)));
   }
 

@@ -9,6 +9,11 @@ export interface Diagnosis {
   readonly where?: string;
 }
 
+/** A diagnosis as the learner types it. */
+export function diagnosisText({ cause, where }: Diagnosis): string {
+  return where === undefined ? cause : `${cause}:${where}`;
+}
+
 /** What the learner asks for with a subcommand of `kafka-lab drill`. */
 export type Request =
   | { readonly kind: 'repair'; readonly target: RepairTarget }

@@ -60,9 +60,10 @@ export interface Debriefing {
 }
 
 /** Keeps a finished drill's commands for `drill hand-in`, and its debriefing for the site. @throws ClusterFileError */
-export function saveFinishedDrill(home: string, { file, seed, level, moves }: Attempt, debriefing: Debriefing): void {
+export function saveFinishedDrill(home: string, attempt: Attempt, hints: number, debriefing: Debriefing): void {
+  const { file, seed, level, moves } = attempt;
   const path = finishedDrillFile(home);
-  const text = JSON.stringify({ drill: file.drill.id, number: file.name, seed, level, moves, debriefing });
+  const text = JSON.stringify({ drill: file.drill.id, number: file.name, seed, level, moves, hints, debriefing });
   withFileErrors(path, 'written', () => replaceText(path, text));
 }
 

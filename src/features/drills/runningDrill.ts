@@ -14,7 +14,7 @@ import { type DrillPath, drillPathOf, presentPathOf } from './drillPath';
 import { isMoveList, type Move } from './moves';
 import { Play, type PlayState } from './play';
 import { addResult, type PastResult, pastResults } from './results';
-import { fill, scenarioOf } from './scenario';
+import { fill, type Scenario, scenarioOf } from './scenario';
 import { setUp } from './setUp';
 import { storedMove } from './storedMoves';
 
@@ -30,6 +30,8 @@ export interface DrillRecord extends DrillPath {
   readonly exam?: string;
   readonly state: PlayState;
   readonly moves: Move[];
+  /** The Markdown of the hints that the learner has seen. */
+  hints?: readonly string[];
   /** The cluster's `Play.position` after the last move. */
   position?: string;
   /** How many results the learner had when `drill finish` first stored one for this drill. */
@@ -71,7 +73,7 @@ export class RunningDrill {
     if (activeLab(home) === drillLabId) setActiveLab(home, undefined);
     endDrill(home);
     const { state } = (await setUp(context, folder, scenario)).play;
-    const alert = fill(symptom.text, scenario.incidents[0].values);
+    const alert = fill(symptom.text, scenario.incidents[0].values) + demandsOf(catalog, scenario, choice.language);
     const drill = new RunningDrill(context, {
       ...drillPathOf(file.path),
       ...choice,
@@ -146,6 +148,18 @@ export class RunningDrill {
     }
   }
 
+  /** @throws CliRefusal, ClusterFileError */
+  static saveHints(context: CliContext, hints: readonly string[]): void {
+    const lock = takeMoveLock(context);
+    try {
+      const drill = RunningDrill.loadToChange(context);
+      drill.record.hints = hints;
+      drill.save();
+    } finally {
+      lock.release();
+    }
+  }
+
   /** The caller has the lock. */
   private static loadToChange(context: CliContext): RunningDrill {
     const drill = RunningDrill.load(context);
@@ -162,6 +176,16 @@ export class RunningDrill {
   private save(path = runningDrillFile(this.context.home)): void {
     withFileErrors(path, 'written', () => replaceText(path, JSON.stringify(this.record)));
   }
+}
+
+/** A second fault has no alert of its own, but its demand counts too. */
+function demandsOf(catalog: DrillCatalog, { incidents }: Scenario, language: string): string {
+  const topics = new Map<string, readonly string[]>();
+  for (const { file, values } of incidents.filter((each) => drillPathOf(each.file.path).isBundled)) {
+    const demand = catalog.symptom(file.drill.symptom, language)?.demand;
+    if (demand) topics.set(demand, [...(topics.get(demand) ?? []), values.topic!]);
+  }
+  return [...topics].map(([demand, names]) => fill(demand, { topic: names.join('`, `') })).join('');
 }
 
 function requireRunningDrill(home: string): void {

@@ -11,6 +11,8 @@ import { type Outcome, Stage } from './replay';
 import type { Diagnosis } from './requests';
 import { fill, type Incident, type Scenario, scenarioOf } from './scenario';
 
+// Grades are final: test/released/grades.jsonl has hand-ins whose points must stay the same.
+
 /** The parts of a score. Their sum is 100. */
 export const maxPoints = { diagnosis: 30, repair: 20, loss: 20, time: 15, steps: 15 } as const;
 
@@ -100,10 +102,13 @@ export function scoreOf({ incidents }: Pick<Scenario, 'incidents'>, outcome: Out
     time: ifRepaired(maxPoints.time * (1 - lateMs / timeToZeroMs)),
     steps: ifRepaired(maxPoints.steps - needlessPenalty * needlessSteps - harmfulPenalty * harmfulSteps),
   };
-  const isDiagnosed = credits.every((credit) => credit > 0) && extraCauses === 0;
   return {
     total: Object.values(points).reduce((sum, each) => sum + each),
-    passed: isDiagnosed && repaired && avoidableLoss === 0 && seriousHarm(outcome, best).length === 0,
+    passed:
+      isDiagnosed(incidents, outcome.diagnoses) &&
+      repaired &&
+      avoidableLoss === 0 &&
+      seriousHarm(outcome, best).length === 0,
     points,
     repaired,
     avoidableLoss,
@@ -111,6 +116,12 @@ export function scoreOf({ incidents }: Pick<Scenario, 'incidents'>, outcome: Out
     needlessSteps,
     harmfulSteps,
   };
+}
+
+/** Whether the learner has named all causes, and no other one. */
+export function isDiagnosed(incidents: readonly Incident[], diagnoses: readonly Diagnosis[]): boolean {
+  const [causes, named] = [incidents.map(({ file }) => causeOfDrill(file.drill)), diagnoses.map(({ cause }) => cause)];
+  return causes.every((cause) => named.includes(cause)) && named.every((cause) => causes.includes(cause));
 }
 
 /** What the learner has done to the applications that no later repair makes up for. One short mistake is forgiven. */

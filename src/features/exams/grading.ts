@@ -44,7 +44,7 @@ export class ReplayGrader implements Grader {
   }
 
   private async gradeDrill(
-    { name, drill, seed, level, moves }: DrillHandIn,
+    { name, drill, seed, level, moves, hints }: DrillHandIn,
     progress: Phrase,
   ): Promise<ReplayedResult> {
     const catalog = new DrillCatalog(this.context.packageFolder, this.options.drills);
@@ -56,6 +56,7 @@ export class ReplayGrader implements Grader {
       name,
       lab: `drill ${file.name} (seed ${seed}, level ${level})`,
       score: replayed.score.total,
+      ...(hints && { hints }),
       tasksDone: 1,
       tasks: 1,
       questions: [],

@@ -6,6 +6,7 @@ import {
   is,
   literal,
   object,
+  optional,
   pipe,
   safeParse,
   string,
@@ -31,6 +32,8 @@ export interface PlayedDrill {
 /** A drill that was played outside an exam. */
 export interface DrillHandIn extends PlayedDrill {
   readonly name: string;
+  /** How many hints the learner has seen, if any. */
+  readonly hints?: number | undefined;
 }
 
 /** What a learner did in one task. `answer` is the original text of the choice, so the order does not matter. */
@@ -56,8 +59,9 @@ const works = pipe(
   array(work),
   check((tasks) => new Set(tasks.map((each) => each.task)).size === tasks.length),
 );
+const drillHandIn = object({ name: string(), ...playedDrill, hints: optional(wholeNumber(0)) });
 const handInSchema = variant('kind', [
-  object({ kind: literal(replayedKinds.drill), data: object({ name: string(), ...playedDrill }) }),
+  object({ kind: literal(replayedKinds.drill), data: drillHandIn }),
   object({ kind: literal(replayedKinds.exam), data: object({ name: string(), exam: string(), tasks: works }) }),
 ]);
 

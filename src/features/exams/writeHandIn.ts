@@ -41,7 +41,7 @@ export function handInDrill(context: CliContext, { name = currentHost().user.nam
     throw new CliRefusal(['No drill was finished in this folder. End one first: kafka-lab drill finish']);
   const { drill, seed, level } = played;
   const moves = handedInMoves(played.moves);
-  const data: DrillHandIn = { name, drill, seed, level, moves };
+  const data: DrillHandIn = { name, drill, seed, level, moves, hints: Number(played.hints) || undefined };
   const file = writeHandIn(
     replayedKinds.drill,
     data,

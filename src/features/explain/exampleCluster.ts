@@ -8,6 +8,7 @@ import { brokerConfigText, decidingController } from '../../sim/model/effectiveC
 import { isBroker } from '../../sim/model/liveness';
 import { logDirsOf } from '../../sim/model/logDirs';
 import type { StoredCluster } from '../../sim/model/storedCluster';
+import { isDrillRunning } from '../../storage/locations/drillFolder';
 import type { CliContext } from '../command/context';
 import { suggestedServer } from '../command/suggestedServer';
 import type { ToolError } from './entries';
@@ -25,12 +26,17 @@ export class ExampleCluster {
     readonly profile: Profile,
     /** Undefined if there is no cluster. */
     private readonly view: StoredCluster | undefined,
+    /** A drill hides its cluster. Values are then defaults, and there are no example commands. */
+    readonly isHidden = false,
   ) {}
 
   /** Runs `action` with the cluster of this folder. @throws ClusterFileError if the file is not a cluster */
   static use<T>(context: CliContext, action: (cluster: ExampleCluster) => T): T {
     if (!fileSystem().exists(context.path)) return action(new ExampleCluster(profiles[defaultProfileId], undefined));
-    return context.open().read((view) => action(new ExampleCluster(view.profile, view)));
+    const isHidden = isDrillRunning();
+    return context
+      .open()
+      .read((view) => action(new ExampleCluster(view.profile, isHidden ? undefined : view, isHidden)));
   }
 
   hasTopic(name: string): boolean {
@@ -79,6 +85,7 @@ export class ExampleCluster {
    * missing, and uses the address and the ids of its brokers.
    */
   runnableCommands(commands: readonly string[]): readonly string[] {
+    if (this.isHidden) return [];
     const { view } = this;
     const brokerIds = view
       ? view

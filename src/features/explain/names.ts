@@ -4,7 +4,8 @@ import { english, type Phrase } from '../../base/text/phrase';
 import { fileSystem } from '../../host/host';
 import { findPartition } from '../../sim/model/findPartition';
 import { existingPartition } from '../../sim/operations/operation';
-import type { CliContext } from '../command/context';
+import { isDrillRunning } from '../../storage/locations/drillFolder';
+import { type CliContext, CliRefusal } from '../command/context';
 import { userLanguage } from '../command/language';
 import { explainBroker } from './broker';
 import { configNames } from './configFacts';
@@ -31,8 +32,16 @@ const looksLikePartition = /^.+-\d{1,9}$/;
 export async function explain(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
   if (options.line !== undefined) return explainLine(context, options.line, options);
   if (name !== '') return explainName(context, subjectOf(name), options);
+  refuseDuringDrill();
   await explainLastChange(context, options);
   return undefined;
+}
+
+function refuseDuringDrill(): void {
+  if (isDrillRunning())
+    throw new CliRefusal([
+      'During a drill, explain knows only words, settings and errors. Stuck? kafka-lab drill hint',
+    ]);
 }
 
 /** The name in a question ("what is the ISR?", "ISR이란") or in a setting with its value ("retention.ms=1000"). */
@@ -55,8 +64,10 @@ function subjectOf(text: string): string {
 async function explainName(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
   // The escapes spell 브로커, which is "broker" in Korean.
   const brokerId = /^(?:broker|\ube0c\ub85c\ucee4) (\d{1,10})$/i.exec(name)?.[1];
+  const isPartition = looksLikePartition.test(name) && partitionExists(context, name);
+  if (brokerId !== undefined || isPartition) refuseDuringDrill();
   if (brokerId !== undefined) return void (await explainBroker(context, Number(brokerId), options));
-  if (looksLikePartition.test(name) && partitionExists(context, name)) {
+  if (isPartition) {
     await showPartition(context, name, options);
     return undefined;
   }
@@ -67,6 +78,7 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
   if (findTerms(glossary, name).length === 0) {
     const group = findGroup(context, name);
     if (group) {
+      refuseDuringDrill();
       await explainGroup(context, group, options);
       return undefined;
     }
@@ -87,6 +99,7 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
       if (cluster.hasTopic(name)) return translate(['{0} is a topic: ask for a partition of it, such as {0}-0', name]);
       const clientConfigs = clientSettings(readTable(context.packageFolder, 'settings'), cluster.profile.toolVersion);
       const suggestions = similarNames(glossary, new Set([...configNames(id), ...clientConfigs.keys()]), name);
+      if (suggestions.length === 0) refuseDuringDrill();
       const unknown: Phrase = [
         '{0} is not a partition such as orders-0, a group, a setting, an error or a term that kafka-lab knows',
         name,

@@ -65,14 +65,17 @@ export function printTerm(
     printer.printHeading(['See it:']);
     printer.printCommands(see);
   }
-  if (lab) printer.printMarkdown(['Practise it in the lab "{0}": {1}', lab.title, `kafka-lab lab start ${lab.id}`]);
+  if (cluster.isHidden)
+    printer.printMarkdown(["During a drill, this text has Kafka's defaults, not the cluster's values."]);
+  else if (lab)
+    printer.printMarkdown(['Practise it in the lab "{0}": {1}', lab.title, `kafka-lab lab start ${lab.id}`]);
   if (more.length > 0) printer.printMarkdown(['More: {0}', more.join(', ')]);
 }
 
 /** The value of a configuration for the brokers and topics of this cluster. Passwords are not shown. */
 export function clusterValue({ name, places }: ConfigFacts, cluster: ExampleCluster): string | undefined {
   const isShown = places.some(({ scope, type }) => (scope === 'broker' || scope === 'topic') && type !== 'PASSWORD');
-  return isShown ? cluster.value(name) : undefined;
+  return isShown && !cluster.isHidden ? cluster.value(name) : undefined;
 }
 
 const scopeTexts = {

@@ -25,6 +25,8 @@ export interface ReplayedResult {
   readonly lab: string;
   /** From 0 to 100. */
   readonly score: number;
+  /** Missing if the learner has seen none. */
+  readonly hints?: number;
   readonly tasksDone: number;
   readonly tasks: number;
   /** `step` is the position of the question in the exam. */

@@ -1,11 +1,10 @@
 import type { ProfileId } from '../../base/profiles/profile';
-import { unseededRandom } from '../../host/process/commandState';
 import { progressOfLab } from '../../storage/files/labProgress';
 import { activeLab } from '../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning } from '../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../command/context';
 import { DrillCatalog, type DrillFile } from '../drills/catalog';
-import { maxRandomSeed } from '../drills/commands/start';
+import { randomSeed } from '../drills/newSeed';
 import { lastFinishedDrill } from '../drills/results';
 import { RunningDrill } from '../drills/runningDrill';
 import { scenarioOf } from '../drills/scenario';
@@ -76,7 +75,7 @@ function linkOfDrill(file: DrillFile | undefined, seed: number, level: number): 
 export function newDrillLink(
   packageFolder: string,
   name: string | undefined,
-  { seed = 1 + unseededRandom(maxRandomSeed), level = 1 }: { readonly seed?: number; readonly level?: number },
+  { seed = randomSeed(), level = 1 }: { readonly seed?: number; readonly level?: number },
 ): DrillLink {
   const catalog = new DrillCatalog(packageFolder);
   const file = name === undefined ? catalog.choose(seed, level) : catalog.find(name);

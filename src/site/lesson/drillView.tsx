@@ -17,6 +17,7 @@ export function DrillView({ drill }: { readonly drill: DrillLesson }) {
         <div class="site-card site-alarm" lang={drill.language}>
           <Prose text={drill.alert} />
         </div>
+        <p>{translate(drill.goal)}</p>
         {levelNote && <p>{translate(levelNote)}</p>}
         <p class="site-faint">
           {unbrokenWords(
@@ -42,6 +43,11 @@ export function DrillView({ drill }: { readonly drill: DrillLesson }) {
           ))}
         </Folded>
         <DiagnosisForm drill={drill} />
+        {drill.hints.map((text, index) => (
+          <div key={index} class="site-card site-attention" lang={drill.language} data-news>
+            <Prose text={text} />
+          </div>
+        ))}
         <Folded title={['More']}>
           <div class="site-actions">
             {isInExam ? (
@@ -59,6 +65,7 @@ export function DrillView({ drill }: { readonly drill: DrillLesson }) {
         {diagnoses.length > 0 && (
           <RunButton command={end} label={[isInExam ? 'Next task' : 'Finish the drill']} look="primary" />
         )}
+        {!isInExam && <RunButton command="kafka-lab drill hint" label={['Hint']} look="quiet" />}
         <span class="site-faint">{translate(['Time since the alert: {0}', drill.elapsed])}</span>
       </div>
     </>

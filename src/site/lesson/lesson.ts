@@ -103,6 +103,7 @@ export interface DrillLesson extends Briefing {
   readonly language: string;
   readonly title: Phrase;
   readonly isInExam: boolean;
+  readonly hints: readonly RichText[];
   readonly kafkaVersion: string;
   readonly elapsed: string;
   readonly alert: RichText;

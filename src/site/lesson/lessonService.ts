@@ -107,7 +107,7 @@ export class LessonService {
 
   private drillLesson(context: CliContext): DrillLesson {
     const drill = RunningDrill.load(context);
-    const { seed, level, language, alert, exam, state } = drill.record;
+    const { seed, level, language, alert, exam, state, hints = [] } = drill.record;
     const briefing = briefingOf(drill);
     return {
       kind: 'drill',
@@ -120,6 +120,7 @@ export class LessonService {
       kafkaVersion: profiles[briefing.profile].kafkaVersion,
       elapsed: minutesText(briefing.elapsedMs),
       alert: richText(alert),
+      hints: hints.map((hint) => richText(hint)),
       faultCount: level === maxLevel ? 2 : 1,
       diagnoses: state.diagnoses.map(({ cause, where }) => (where ? `${cause}:${where}` : cause)),
       causes: this.causes(context, drill),

@@ -198,7 +198,7 @@ const inEachMode: readonly Game[] = [
     'was deleted',
   ),
   afterRepair('deletes a group', [`${admin('consumer-groups')} --delete --group {group}`], 'twice'),
-  afterRepair('tests with a record', [writeOne('{topic}')], 97),
+  afterRepair('tests with a record', [writeOne('{topic}')], 100),
   afterRepair('leaves a topic', [`${admin('topics')} --create --topic probe --config segment.ms=1`], 97),
   afterRepair('leaves a high quota', [alter('--client {producer}', '--add-config producer_byte_rate=9000000')], 97),
   afterRepair('replaces a healthy broker', [addBroker, ...move(own, '{a},{c},4')], 97),

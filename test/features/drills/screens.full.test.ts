@@ -6,8 +6,18 @@ import { hasScript } from '../../machine';
 import { Sandbox } from '../../process/sandbox';
 
 test.runIf(hasScript).each([
-  ['en', /happen again\."$/, /0 of 100 points[\s\S]*Cause:[\s\S]*Best repair:/, 'What your commands did'],
-  ['ko', /해결해 주세요\."$/, /100점 만점에 0점[\s\S]*원인:[\s\S]*최선의 복구:/, '입력한 명령의 결과'],
+  [
+    'en',
+    /happen again\."[\s\S]*two\scopies[\s\S]*To pass/,
+    /0 of 100 points[\s\S]*Cause:[\s\S]*Not passed:[\s\S]*lab start settings\s+Try again: .* 10 --seed 415 --level 3$/,
+    'What your commands did',
+  ],
+  [
+    'ko',
+    /해결해 주세요\."[\s\S]*통과하려면/,
+    /100점 만점에 0점[\s\S]*원인:[\s\S]*다시 도전하기:/,
+    '입력한 명령의 결과',
+  ],
 ])('a drill with two faults begins and ends on one screen, in %s', async (language, alert, summary, history) => {
   const sandbox = new Sandbox();
   onTestFinished(() => sandbox.remove());
@@ -26,4 +36,9 @@ test.runIf(hasScript).each([
     expect(text.split('\n').length, text).toBeLessThan(24);
   }
   expect(await show('finish --full')).toContain(history);
+  await show(`start 6 --seed 3442 --level 3 --lang ${language}`);
+  await show('diagnose wrong-address:3');
+  expect(await show('diagnose min-isr-too-high:bookings')).toMatch(
+    /diagnose min-isr-too-high:bookings wrong-address:3$/,
+  );
 });

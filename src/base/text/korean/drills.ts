@@ -15,7 +15,7 @@ export const drillSentences = {
   'show the producers and consumers of the drill, with their logs': '훈련의 프로듀서·컨슈머 목록과 로그 표시',
   'show the settings and the log of only this one': '이 애플리케이션의 설정과 로그만 표시',
   'stop or start a producer or a consumer': '프로듀서나 컨슈머를 종료하거나 시작',
-  'what to do': '수행할 동작',
+  'what to do': '할 일',
   'a name that kafka-lab drill apps shows': 'kafka-lab drill apps에 나오는 이름',
   'ask a technician to repair one disk or one link': '담당자에게 디스크나 링크 하나의 수리를 요청',
   'what to repair': '수리할 대상',
@@ -61,6 +61,41 @@ export const drillSentences = {
   'A command costs {0} s of cluster time, and a repair {1} s.':
     '클러스터 시간으로 명령 하나에 {0}초, 수리 한 번에 {1}초가 걸립니다.',
   'Time since the alert: {0}': '알람 후 지난 시간: {0}',
+
+  // Guidance for the learner.
+  'To pass, name the cause and remove it. Leave all applications working and no replica or setting weaker. Lose, skip or repeat no record.':
+    '통과하려면 원인을 진단하고 제거해 모든 애플리케이션을 정상화하세요. 레플리카와 설정의 안전성을 낮추거나 레코드를 유실·누락·중복시키면 안 됩니다.',
+  'a hint. Also: kafka-lab explain WORD': '힌트. 용어는 kafka-lab explain WORD',
+  'An exam has no hints. Go on with: kafka-lab exam': '시험에는 힌트가 없습니다. 계속하기: kafka-lab exam',
+  'Still stuck? kafka-lab drill hint': '아직 막혀 있으면: kafka-lab drill hint',
+  'That was the last hint. After the repair: kafka-lab drill finish':
+    '마지막 힌트입니다. 복구를 마쳤으면: kafka-lab drill finish',
+  '{0} (fault {1} of 2)': '{0} (장애 {1}/2)',
+  'Hint {0} of {1}: {2}': '힌트 {0}/{1}: {2}',
+  'where to look': '살펴볼 곳',
+  'what that means': '단서의 의미',
+  'These commands show the cause. Look for what is unusual.':
+    '다음 명령의 출력에 원인이 드러납니다. 평소와 다른 점을 찾아보세요.',
+  'During a drill, explain knows only words, settings and errors. Stuck? kafka-lab drill hint':
+    '훈련 중에는 용어, 설정, 오류만 설명합니다. 막히면: kafka-lab drill hint',
+  "During a drill, this text has Kafka's defaults, not the cluster's values.":
+    '훈련 중에는 클러스터의 실제 값 대신 Kafka 기본값으로 설명합니다.',
+  'Your diagnosis is now: {0}': '현재 진단: {0}',
+  'It replaces: {0}': '취소된 이전 진단: {0}',
+  'There are two faults. Name both in one command:': '장애가 두 개입니다. 명령 하나에 두 원인을 함께 쓰세요:',
+  'You have named only one of the two causes. Finish anyway?': '원인 두 개 중 하나만 진단했습니다. 그래도 끝낼까요?',
+  'The incident is not over, or the cluster is too weak. Finish anyway?':
+    '장애가 남아 있거나 클러스터가 취약한 상태입니다. 그래도 끝낼까요?',
+  'The drill goes on. Stuck? kafka-lab drill hint': '훈련을 계속합니다. 막히면: kafka-lab drill hint',
+  'Not passed: {0}.': '통과하지 못한 이유: {0}',
+  'a cause is missing or wrong': '진단이 빠졌거나 틀림',
+  'the repair is not complete': '복구 미완료',
+  'your changes harmed the applications': '애플리케이션에 피해를 줌',
+  'records were lost': '레코드 유실',
+  'The lab that teaches this: kafka-lab lab start {0}': '관련 실습: kafka-lab lab start {0}',
+  'Try again: {0}': '다시 도전하기: {0}',
+  '{0} starts new segments so often that a broker can run out of open files.':
+    '{0} 때문에 세그먼트가 너무 자주 생겨 브로커의 파일 디스크립터가 고갈될 수 있습니다.',
 
   // During a drill.
   '{0} is not open during a drill. See what is open: kafka-lab drill':
@@ -204,7 +239,6 @@ export const drillSentences = {
   'an ACL of {0}': '{0}의 ACL',
   'the password of {0}': '{0}의 비밀번호',
   'the offsets of {0}': '{0} 그룹의 오프셋',
-  'test records were written to {0}': '{0} 토픽에 테스트 레코드를 보냈습니다',
   '{0} processed {1} twice': '{0} 애플리케이션이 {1}를 중복 처리했습니다',
   '{0} denies the applications access': '{0}이 애플리케이션의 접근을 거부합니다',
   '{0} has more partitions, so its keys move to other ones':

@@ -1,18 +1,21 @@
 import type { Sentence } from '../../../base/text/korean/sentences';
-import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, joinPhrases, type Phrase } from '../../../base/text/phrase';
+import { shellText } from '../../../base/text/shell';
 import { timeText } from '../../../base/text/timeText';
 import type { EventGroup, EventKind } from '../../../sim/model/event';
 import type { CliContext } from '../../command/context';
 import { bundledLabTitle } from '../../labs/labCatalog';
 import { inLanguage } from '../catalog';
 import { causeOfDrill, type Drill } from '../drill';
+import { drillPathOf } from '../drillPath';
 import { moveText } from '../moves';
 import { nextFailures } from '../nextFailures';
 import { withTruePassages } from '../passages';
 import { countedChanges, countedSum, type FreeReason, isDiagnosis, type PlayedMove } from '../playedMove';
 import type { Outcome } from '../replay';
+import { diagnosisText } from '../requests';
 import { fill } from '../scenario';
-import { maxPoints, type Result, searchTimeMs, seriousHarm } from '../score';
+import { isDiagnosed, maxPoints, type Result, searchTimeMs, seriousHarm } from '../score';
 import type { Weakness } from '../weaknesses';
 import { MarkdownPrinter } from './markdownPrinter';
 import { type DrillOutput, minutesText } from './printer';
@@ -40,7 +43,10 @@ interface ShownIncident {
 }
 
 /** The incidents with their texts in a language. */
-export function incidentsOf({ scenario, conditions }: Result, language: string): readonly ShownIncident[] {
+export function incidentsOf(
+  { scenario, conditions }: Pick<Result, 'scenario' | 'conditions'>,
+  language: string,
+): readonly ShownIncident[] {
   return scenario.incidents.map(({ file, values }) => {
     const drill = inLanguage(file, language);
     const filled = (text: string) => withTruePassages(fill(text, values), conditions);
@@ -51,6 +57,23 @@ export function incidentsOf({ scenario, conditions }: Result, language: string):
 /** What is not repaired, or else the harm that the learner has done. */
 export function faultsOf({ score, outcome, best }: Result): readonly Phrase[] {
   return score.repaired ? seriousHarm(outcome, best) : outcome.problems;
+}
+
+/** The conditions for passing that the learner has missed. */
+export function whyNotPassed({ score, scenario, outcome, best }: Result): Phrase {
+  const reasons: Phrase[] = [];
+  if (!isDiagnosed(scenario.incidents, outcome.diagnoses)) reasons.push(['a cause is missing or wrong']);
+  if (!score.repaired) reasons.push(['the repair is not complete']);
+  else if (seriousHarm(outcome, best).length > 0) reasons.push(['your changes harmed the applications']);
+  if (score.avoidableLoss > 0) reasons.push(['records were lost']);
+  return ['Not passed: {0}.', joinPhrases(reasons, '{0}, {1}')!];
+}
+
+/** The command that starts the same incident again. */
+export function retryCommand({ scenario: { incidents, seed, level } }: Result): string {
+  const { name, path } = incidents[0].file;
+  const start = shellText(['kafka-lab', 'drill', 'start', drillPathOf(path).isBundled ? name : path]);
+  return `${start} --seed ${seed}${level > 1 ? ` --level ${level}` : ''}`;
 }
 
 /** Prints the score, and explains the incident and the learner's commands. */
@@ -92,19 +115,22 @@ export function printDebriefing(context: CliContext, printer: DrillOutput, resul
     if (index > 0) printer.lines('');
     printer.markdown(filled(drill.texts.solution));
     printer.lines('');
-    printer.commands(drill.solution.map((command) => filled(command)));
+    printer.commands([...drill.solution, ...drill.prevention].map(filled));
   }
 
   printer.heading(['What your commands did']);
   printMoves(printer, outcome, result.best, isForReader(context, printer));
 
   printer.lines('');
+  const offersRetry = !result.score.passed && isForReader(context, printer);
+  if (offersRetry) printer.prose(whyNotPassed(result));
   for (const id of new Set(incidents.map(({ drill }) => drill.lab)))
     printer.lines([
       'The lab "{0}" teaches this: kafka-lab lab start {1}',
       bundledLabTitle(context.packageFolder, id, printer.language) ?? id,
       id,
     ]);
+  if (offersRetry) printer.markdown(printer.translate(['Try again: {0}', `\`${retryCommand(result)}\``]));
   printer.lines([
     'All commands are open again, such as kafka-lab events. Back to your own cluster: kafka-lab drill quit',
   ]);
@@ -125,7 +151,7 @@ export function printScore(printer: DrillOutput, { score, outcome, best, scenari
     ],
     '',
   );
-  const named = outcome.diagnoses.map(({ cause, where }) => (where === undefined ? cause : `${cause}:${where}`));
+  const named = outcome.diagnoses.map(diagnosisText);
   const row = (part: keyof typeof maxPoints, title: Phrase, detail: Phrase) => [
     title,
     `${score.points[part]}/${maxPoints[part]}`,
@@ -174,6 +200,9 @@ function printNextFailure(context: CliContext, printer: DrillOutput, result: Res
     printer.prose([risk]);
   }
   for (const forecast of nextFailures(result)) printer.prose(forecast);
+  for (const { after } of hasDetails ? outcome.leftovers.flatMap(({ edits }) => edits) : [])
+    if (/^(?:segment|log\.roll)\.ms$/.test(after?.setting ?? '') && Number(after!.value) < 60_000)
+      printer.prose(['{0} starts new segments so often that a broker can run out of open files.', after!.subject]);
 }
 
 function groupedByRisk(weaknesses: readonly Weakness[]): ReadonlyMap<Sentence, readonly Weakness[]> {
@@ -186,6 +215,7 @@ const freeNotes: Readonly<Record<FreeReason, Phrase>> = {
   stronger: ['It makes the cluster stronger, so it is not counted.'],
   temporary: ['Part of a temporary measure, which is not counted.'],
   evacuation: ['Part of adding or replacing a broker, which is not counted.'],
+  careful: ['A sensible change, which is not counted.'],
   split: ['The solution does this and an earlier change in one command, so it is not counted.'],
 };
 

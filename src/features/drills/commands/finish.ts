@@ -3,6 +3,7 @@ import { translatorFor } from '../../../base/text/language';
 import { english } from '../../../base/text/phrase';
 import { activeLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning } from '../../../storage/locations/drillFolder';
+import { confirm } from '../../command/ask';
 import { type CliContext, CliRefusal } from '../../command/context';
 import { isBesideGuide } from '../../command/guide';
 import type { FormatOption } from '../../command/output';
@@ -15,7 +16,7 @@ import { RunningDrill } from '../runningDrill';
 import { fill } from '../scenario';
 import { type Result, scoreAttempt } from '../score';
 import { printDebriefing } from './debriefing';
-import { MarkdownPrinter } from './markdownPrinter';
+import { MarkdownPrinter, withCommandBlocks } from './markdownPrinter';
 import { DrillPrinter } from './printer';
 import { printSummary } from './summary';
 
@@ -29,7 +30,7 @@ export async function finishDrill(context: CliContext, { format, giveUp, full }:
   const hasEnded = !isDrillRunning() && activeLab(context.home) === drillLabId;
   const last = full && hasEnded && format !== 'json' ? lastDebriefing(context.home) : undefined;
   if (last) return (await DrillPrinter.create(context, last.language)).markdown(withCommandBlocks(last.markdown));
-  const { path, seed, level, language, moves, state, exam } = RunningDrill.load(context).record;
+  const { path, seed, level, language, moves, state, exam, hints = [] } = RunningDrill.load(context).record;
   if (exam !== undefined) throw new CliRefusal(['This drill belongs to an exam. Go on with: kafka-lab exam next']);
   if (state.diagnoses.length === 0 && !giveUp)
     throw new CliRefusal([
@@ -38,7 +39,8 @@ export async function finishDrill(context: CliContext, { format, giveUp, full }:
   const { catalog, file } = DrillCatalog.ofFile(context.packageFolder, path);
   const host = hostWithProgress(context, moves);
   const result = await scoreAttempt(host, catalog, { file, seed, level, moves }, translatorFor(language));
-  if (format === 'json') printEnvelope(context.print, 'drill-result', resultData(result));
+  if (context.isInteractive && !giveUp && format !== 'json') await confirmEarlyEnd(context, result);
+  if (format === 'json') printEnvelope(context.print, 'drill-result', resultData(result, hints.length));
   else if (isBesideGuide(context))
     context.out(translatorFor(language)(['The guide shows the score and the debriefing.']));
   else if (context.streams.isTerminal(1) && !full) printSummary(await DrillPrinter.create(context, language), result);
@@ -46,7 +48,8 @@ export async function finishDrill(context: CliContext, { format, giveUp, full }:
   const markdown = await MarkdownPrinter.create(language);
   printDebriefing(context, markdown, result);
   const incidentMs = result.eventsOfFault[0]?.first.timeMs ?? 0;
-  saveFinishedDrill(context.home, { file, seed, level, moves }, { language, markdown: markdown.text(), incidentMs });
+  const debriefing = { language, markdown: markdown.text(), incidentMs };
+  saveFinishedDrill(context.home, { file, seed, level, moves }, hints.length, debriefing);
   // A kill must not end the drill before the learner has got the debriefing.
   context.flush();
   RunningDrill.finish(context, {
@@ -58,12 +61,16 @@ export async function finishDrill(context: CliContext, { format, giveUp, full }:
   });
 }
 
-/** A paragraph would be wrapped, and a wrapped command cannot be pasted. */
-function withCommandBlocks(markdown: string): string {
-  return markdown.replace(/^`([^`\n]+)`$/gm, '```sh\n$1\n```');
+/** It does not say what is still wrong, because that would be a hint that no hand-in counts. */
+async function confirmEarlyEnd(context: CliContext, { score, scenario, outcome }: Result): Promise<void> {
+  if (score.repaired && outcome.diagnoses.length >= scenario.incidents.length) return;
+  const question = score.repaired
+    ? 'You have named only one of the two causes. Finish anyway?'
+    : 'The incident is not over, or the cluster is too weak. Finish anyway?';
+  if (!(await confirm(context, [question]))) throw new CliRefusal(['The drill goes on. Stuck? kafka-lab drill hint']);
 }
 
-function resultData(result: Result) {
+function resultData(result: Result, hints: number) {
   const { score, scenario, outcome, solution } = result;
   const { seed, level, profile, incidents } = scenario;
   return {
@@ -72,6 +79,7 @@ function resultData(result: Result) {
     level,
     profile,
     score,
+    ...(hints > 0 && { hints }),
     causes: incidents.map(({ file: { drill }, values }) => ({
       cause: causeOfDrill(drill),
       where: [...new Set(drill.where.map((place) => fill(place, values)))],

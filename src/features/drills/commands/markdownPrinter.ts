@@ -74,3 +74,8 @@ function codeBlock(text: string): string {
   const fence = '`'.repeat(longest + 1);
   return `${fence}\n${text}\n${fence}`;
 }
+
+/** A paragraph would be wrapped, and a wrapped command cannot be pasted. */
+export function withCommandBlocks(markdown: string): string {
+  return markdown.replace(/^`([^`\n]+)`$/gm, '```sh\n$1\n```');
+}

@@ -3,9 +3,12 @@ import type { Message } from '../../../base/text/phrase';
 import { type CliContext, CliRefusal } from '../../command/context';
 import { localized } from '../../command/language';
 import type { FormatOption } from '../../command/output';
+import { ShownCommands } from '../../command/shownCommands';
 import { type Application, statePhrases } from '../applications';
 import { Places, plainPlace } from '../places';
+import { diagnosisText } from '../requests';
 import { RunningDrill } from '../runningDrill';
+import { maxLevel } from '../scenario';
 import { currentCatalog } from './list';
 import { DrillPrinter } from './printer';
 
@@ -24,9 +27,9 @@ export async function makeRequest(context: CliContext, argv: readonly string[]):
 
 /** `kafka-lab drill diagnose`. A place may also follow its cause as words of their own. */
 export async function diagnose(context: CliContext, words: readonly string[]): Promise<void> {
-  const { applications } = RunningDrill.load(context).record.state;
+  const { state, level } = RunningDrill.load(context).record;
   const catalog = currentCatalog(context);
-  const places = new Places(applications, catalog.places());
+  const places = new Places(state.applications, catalog.places());
   const causes = catalog.causes('en').map(({ cause }) => cause);
   const answers = answersIn(words, causes, places).map(({ word, cause, typed }) => {
     const place = typed === '' ? '' : places.understand(typed);
@@ -44,6 +47,16 @@ export async function diagnose(context: CliContext, words: readonly string[]): P
       context.out(localized(context, ['The place is missing. Add the node, topic or group: {0}:WHERE', cause]));
     else if (place !== typed) context.out(localized(context, ['Your answer is understood as {0}', text]));
   }
+  if (!context.streams.isTerminal(1)) return;
+  const named = answers.map(({ text }) => text);
+  const dropped = state.diagnoses.filter((each) => !named.includes(diagnosisText(each)));
+  context.out(localized(context, ['Your diagnosis is now: {0}', named.join(' ')]));
+  if (dropped.length > 0) context.out(localized(context, ['It replaces: {0}', dropped.map(diagnosisText).join(' ')]));
+  if (level < maxLevel || named.length > 1) return;
+  const other = dropped.find(({ cause }) => cause !== answers[0]!.cause);
+  context.out(localized(context, ['There are two faults. Name both in one command:']));
+  const both = `kafka-lab drill diagnose ${named[0]} ${other ? diagnosisText(other) : 'CAUSE:WHERE'}`;
+  context.out(new ShownCommands().text(both));
 }
 
 interface Answer {

@@ -3,7 +3,7 @@ import { profiles } from '../../../base/profiles/profiles';
 import { printEnvelope } from '../../../base/text/envelope';
 import { type Message, type ReplacedSentences, withSentences } from '../../../base/text/phrase';
 import { fileSystem } from '../../../host/host';
-import { absolutePath, unseededRandom } from '../../../host/process/commandState';
+import { absolutePath } from '../../../host/process/commandState';
 import { activeLab, setActiveLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning } from '../../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../../command/context';
@@ -12,6 +12,7 @@ import { localized, userLanguage } from '../../command/language';
 import type { FormatOption } from '../../command/output';
 import { usesWindowsShell } from '../../command/shownCommands';
 import { DrillCatalog, type DrillFile } from '../catalog';
+import { randomSeed, seedOfNewDrill } from '../newSeed';
 import { commandCostMs, repairCostMs } from '../play';
 import { pastResults } from '../results';
 import { endDrill, RunningDrill } from '../runningDrill';
@@ -25,10 +26,6 @@ export interface StartOptions extends FormatOption {
   readonly lang?: string;
 }
 
-/** A seed that kafka-lab chooses is short enough to read out to a class. */
-export const maxRandomSeed = 9999;
-const recentCount = 8;
-
 /**
  * `kafka-lab drill start`
  * @param name a number of `drill list`, a drill's file, or a folder with drills
@@ -38,7 +35,7 @@ export async function startDrill(context: CliContext, name: string | undefined, 
     throw new CliRefusal(['A drill is running. End it first: kafka-lab drill finish, or kafka-lab drill quit']);
   const { level, lang: language = userLanguage(context) } = options;
   const { catalog, file: named } = findDrills(context, name);
-  const seed = options.seed ?? seedOfNewDrill(context, catalog, level);
+  const seed = options.seed ?? (named ? randomSeed() : seedOfNewDrill(catalog, level, pastResults(context)));
   const file = named ?? catalog.choose(seed, level);
   if (!file) throw new CliRefusal(['{0} has no drill for level {1}', catalog.folder, level]);
   return printBriefing(context, await RunningDrill.begin(context, catalog, file, { seed, level, language }), options);
@@ -62,13 +59,6 @@ function isFolder(path: string): boolean {
   );
 }
 
-/** A random seed. If possible, it chooses a drill that is not among the learner's last few. */
-function seedOfNewDrill(context: CliContext, catalog: DrillCatalog, level: number): number {
-  const recent = pastResults(context).slice(-recentCount);
-  const seeds = Array.from({ length: 20 }, () => 1 + unseededRandom(maxRandomSeed));
-  return seeds.find((seed) => !recent.some(({ id }) => id === catalog.choose(seed, level)?.drill.id)) ?? seeds[0]!;
-}
-
 type CommandRow = readonly [command: string, purpose: Message];
 
 const openCommands: readonly CommandRow[] = [
@@ -83,6 +73,7 @@ const openCommands: readonly CommandRow[] = [
   ['kafka-lab drill causes', ['the possible causes']],
   ['kafka-lab drill diagnose CAUSE:WHERE', ['name the cause, and the node, topic or group']],
 ];
+const hintRow: CommandRow = ['kafka-lab drill hint', ['a hint. Also: kafka-lab explain WORD']];
 const endOfDrill: CommandRow = ['kafka-lab drill finish', ['get the score and the debriefing']];
 const endInExam: CommandRow = ['kafka-lab exam next', ['end the drill, and go on with the exam']];
 
@@ -93,6 +84,8 @@ export interface Briefing {
   readonly elapsedMs: number;
   /** What the level adds to the drill. */
   readonly levelNote: Message | undefined;
+  /** What the score demands in every drill. */
+  readonly goal: Message;
   readonly commands: readonly CommandRow[];
   readonly rules: readonly Message[];
   /** Only the page shows it. */
@@ -119,7 +112,10 @@ export function briefingOf({ record, play }: RunningDrill): Briefing {
     bootstrapServers: [...new Set(addresses)].join(),
     elapsedMs: nowMs - record.alertMs,
     levelNote: levelNotes[record.level],
-    commands: [...openCommands, record.exam === undefined ? endOfDrill : endInExam],
+    goal: [
+      'To pass, name the cause and remove it. Leave all applications working and no replica or setting weaker. Lose, skip or repeat no record.',
+    ],
+    commands: [...openCommands, ...(record.exam === undefined ? [hintRow, endOfDrill] : [endInExam])],
     rules: [
       ['PEER is the id of a node, or controllers, zookeeper or clients.'],
       ['In WHERE, write a link or several nodes with commas, such as cut-link:2,3.'],
@@ -164,7 +160,8 @@ export async function printBriefing(context: CliContext, drill: RunningDrill, { 
   if (usesWindowsShell()) printer.lines(['In PowerShell, a value with commas needs double quotes: "1,2,3"']);
   if (levelNote) printer.prose(levelNote);
   printer.lines('');
-  for (const [command, purpose] of commands) printer.lines(`  ${command.padEnd(38)}${printer.translate(purpose)}`);
+  for (const [command, purpose] of commands.filter((row) => row !== hintRow))
+    printer.lines(`  ${command.padEnd(38)}${printer.translate(purpose)}`);
   printer.lines('');
   printer.lines(...rules, ['Time since the alert: {0}', minutesText(elapsedMs)]);
 }
@@ -183,12 +180,17 @@ function printOnOneScreen(printer: DrillPrinter, briefing: Briefing, alert: stri
   const { profile, bootstrapServers, elapsedMs, levelNote, commands, rules } = briefing;
   const short = (message: Message) => printer.translate(withSentences(message, shortSentences));
   for (const [command, purpose] of commands) printer.lines(`  ${command.padEnd(38)}${short(purpose)}`);
-  printer.lines(...rules.map((rule) => printer.paint.faint(short(rule))));
-  if (usesWindowsShell()) printer.lines(['In PowerShell, a value with commas needs double quotes: "1,2,3"']);
-  if (elapsedMs > 0) printer.lines(['Time since the alert: {0}', minutesText(elapsedMs)]);
-  printer.lines(`Kafka ${profiles[profile].kafkaVersion}: --bootstrap-server ${bootstrapServers}`, '');
-  if (levelNote) printer.prose(levelNote);
-  printer.markdown(alert);
+  const end = printer.linesOf(() => {
+    if (usesWindowsShell()) printer.lines(['In PowerShell, a value with commas needs double quotes: "1,2,3"']);
+    if (elapsedMs > 0) printer.lines(['Time since the alert: {0}', minutesText(elapsedMs)]);
+    printer.lines(`Kafka ${profiles[profile].kafkaVersion}: --bootstrap-server ${bootstrapServers}`, '');
+    if (levelNote) printer.prose(levelNote);
+    printer.markdown(alert);
+    printer.markdown(printer.translate(briefing.goal));
+  });
+  // The heading and the next prompt need two rows. `kafka-lab drill` shows all rules after the first command.
+  const excess = elapsedMs > 0 ? 0 : commands.length + rules.length + printer.rowsOf(end) - 22;
+  printer.lines(...rules.slice(Math.max(0, excess)).map((rule) => printer.paint.faint(short(rule))), ...end);
 }
 
 /** `kafka-lab drill` without a subcommand: shows the running drill, or the list of drills. */

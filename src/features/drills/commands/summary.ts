@@ -1,6 +1,7 @@
 import { cutLine } from '../../../base/text/columns';
+import { ShownCommands } from '../../command/shownCommands';
 import type { Result } from '../score';
-import { faultsOf, incidentsOf, printScore } from './debriefing';
+import { faultsOf, incidentsOf, printScore, retryCommand, whyNotPassed } from './debriefing';
 import type { DrillPrinter } from './printer';
 
 /** The next prompt needs the last of 24 rows. */
@@ -19,24 +20,34 @@ export function printSummary(printer: DrillPrinter, result: Result): void {
   const faults = printer.linesOf(() => {
     for (const [mark, fault] of marked) printer.prose(`${mark} ${translate(fault)}`);
   });
-  const explanation = (...extras: readonly ('commands' | 'story')[]) =>
+  const explanation = (...extras: readonly ('repair' | 'commands' | 'story')[]) =>
     printer.linesOf(() => {
       printer.lines('');
       for (const { drill, filled, diagnosis } of incidents) {
         printer.markdown(translate(['**Cause:** {0} (`{1}`)', drill.title, diagnosis]));
         if (extras.includes('story')) printer.markdown(firstParagraph(filled(drill.texts.happened)));
       }
-      if (extras.length > 0) printer.lines('');
-      for (const { drill, filled } of incidents.toReversed()) {
+      if (extras.length > 1) printer.lines('');
+      for (const { drill, filled } of extras.includes('repair') ? incidents.toReversed() : []) {
         printer.markdown(translate(['**Best repair:** {0}', firstParagraph(filled(drill.texts.solution))]));
-        if (extras.includes('commands')) printer.commands(drill.solution.map(filled));
+        if (extras.includes('commands')) printer.commands([...drill.solution, ...drill.prevention].map(filled));
       }
       printer.lines('', ['The clues, and what your commands did: kafka-lab drill finish --full']);
       printer.lines(['Back to your own cluster: kafka-lab drill quit']);
+      if (result.score.passed) return;
+      printer.prose(whyNotPassed(result));
+      for (const lab of new Set(incidents.map(({ drill }) => drill.lab)))
+        printer.lines(['The lab that teaches this: kafka-lab lab start {0}', lab]);
+      printer.lines(['Try again: {0}', new ShownCommands().text(retryCommand(result))]);
     });
   const freeRows = (lines: readonly string[]) => maxRows - printer.rowsOf([...score, ...lines]);
-  const longer = [explanation('commands', 'story'), explanation('commands'), explanation('story')];
-  const end = longer.find((lines) => freeRows(lines) >= faults.length) ?? explanation();
+  const longer = [
+    explanation('repair', 'commands', 'story'),
+    explanation('repair', 'commands'),
+    explanation('repair', 'story'),
+  ];
+  const short = freeRows(explanation('repair')) > 0 ? explanation('repair') : explanation();
+  const end = longer.find((lines) => freeRows(lines) >= faults.length) ?? short;
   const shown = faults.slice(0, Math.max(1, freeRows(end)));
   if (shown.length < faults.length) shown.push(cutLine(`${shown.pop()} …`, printer.columns));
   printer.lines(...score, ...shown, ...end);

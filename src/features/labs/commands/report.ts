@@ -54,6 +54,7 @@ function replayedCells({
   tasks,
   questions,
   score,
+  hints,
 }: ReplayedResult): readonly (Phrase | number)[] {
   const cells: Readonly<Record<string, Phrase | number>> = {
     Name: name,
@@ -61,6 +62,7 @@ function replayedCells({
     'Steps done': tasksDone,
     Finished: [tasksDone === tasks ? 'yes' : 'no'],
     'Right answers': rightAnswersText(questions),
+    Hints: hints ?? '',
     Score: scoreText(score),
   };
   return columns.map(([[title]]) => cells[title] ?? '');
@@ -177,6 +179,7 @@ async function printResults(
 /** Exams and drills have a table of their own, because their scores are computed here and those of labs are not. */
 function printReplayed(context: CliContext, paint: Paint, results: readonly ReplayedResult[]): void {
   const translate = userTranslator(context);
+  const hasHints = results.some(({ hints }) => hints);
   const titles: readonly Message[] = [
     ['Name'],
     ['Exam or drill'],
@@ -184,14 +187,25 @@ function printReplayed(context: CliContext, paint: Paint, results: readonly Repl
     ['Right answers'],
     ['Replayed drills'],
     ['Score'],
+    ...(hasHints ? [['Hints'] as const] : []),
   ];
-  const cellsOf = ({ name, lab, tasksDone, tasks, questions, drills, score }: ReplayedResult): readonly Phrase[] => [
+  const cellsOf = ({
+    name,
+    lab,
+    tasksDone,
+    tasks,
+    questions,
+    drills,
+    score,
+    hints,
+  }: ReplayedResult): readonly Phrase[] => [
     name,
     lab,
     ['{1} of {0}', tasks, tasksDone],
     rightAnswersText(questions),
     drills.map(({ drill, score: { total, passed } }) => `${drill}: ${total}${passed ? ' ✓' : ''}`).join(', '),
     scoreText(score),
+    ...(hasHints ? [String(hints ?? 0)] : []),
   ];
   const rows = () => results.map((result) => cellsOf(result).map(translate));
   for (const line of tableLines(paint, titles.map(translate), rows, context.columns)) context.out(line);
