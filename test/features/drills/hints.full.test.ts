@@ -43,7 +43,7 @@ test('a drill without hints gets them from its debriefing, and its alert gets no
   user.write('mine.md', readFileSync(catalog.find('16')!.path, 'utf8').split('## Hints')[0]);
   expect(await user.ok('kafka-lab drill start mine.md --seed 3')).not.toContain('two copies');
   expect(await user.ok(hint)).toMatch(/These commands show the cause[\s\S]*drill apps frontdesk/);
-  expect(await user.ok(hint)).toContain('The producer got RecordTooLargeException');
+  expect(await user.ok(hint)).toContain('although its records were small');
   expect(await user.ok(hint)).toContain('diagnose message-limit-too-low:bookings');
 });
 

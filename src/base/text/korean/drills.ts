@@ -63,7 +63,7 @@ export const drillSentences = {
   'Time since the alert: {0}': '알람 후 지난 시간: {0}',
 
   // Guidance for the learner.
-  'To pass, name the cause and remove it. Leave all applications working and no replica or setting weaker. Lose, skip or repeat no record.':
+  'To pass, name and remove the cause. All applications must work. Weaken nothing. Lose or repeat no record.':
     '통과하려면 원인을 진단하고 제거해 모든 애플리케이션을 정상화하세요. 레플리카와 설정의 안전성을 낮추거나 레코드를 유실·누락·중복시키면 안 됩니다.',
   'a hint. Also: kafka-lab explain WORD': '힌트. 용어는 kafka-lab explain WORD',
   'An exam has no hints. Go on with: kafka-lab exam': '시험에는 힌트가 없습니다. 계속하기: kafka-lab exam',

@@ -112,9 +112,7 @@ export function briefingOf({ record, play }: RunningDrill): Briefing {
     bootstrapServers: [...new Set(addresses)].join(),
     elapsedMs: nowMs - record.alertMs,
     levelNote: levelNotes[record.level],
-    goal: [
-      'To pass, name the cause and remove it. Leave all applications working and no replica or setting weaker. Lose, skip or repeat no record.',
-    ],
+    goal: ['To pass, name and remove the cause. All applications must work. Weaken nothing. Lose or repeat no record.'],
     commands: [...openCommands, ...(record.exam === undefined ? [hintRow, endOfDrill] : [endInExam])],
     rules: [
       ['PEER is the id of a node, or controllers, zookeeper or clients.'],
