@@ -26,3 +26,10 @@ export function stackTraceText(thrown: JavaException): string {
   const text = throwableText(thrown);
   return thrown.cause ? `${text}\nCaused by: ${stackTraceText(thrown.cause)}` : text;
 }
+
+/** The exception for a file that cannot be read. For Java, an empty path is the current folder. */
+export function fileReadError(path: string): JavaException<string> {
+  return ['', '.', '..'].includes(path)
+    ? { exception: 'java.io.IOException', message: 'Is a directory' }
+    : { exception: 'java.nio.file.NoSuchFileException', message: path };
+}

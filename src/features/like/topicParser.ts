@@ -130,9 +130,10 @@ function partitionOf(fields: Fields): SavedPartition | undefined {
 }
 
 /** Why a partition cannot be in this state; undefined if it can. */
-export function contradictionIn({ leader, replicas, isr, elr, addingReplicas }: SavedPartition): Message | undefined {
+export function contradictionIn({ leader, replicas, isr, addingReplicas }: SavedPartition): Message | undefined {
   if (leader !== noLeader && !isr.includes(leader)) return ['The leader {0} is not in the ISR', String(leader)];
-  const stranger = [...isr, ...elr, ...addingReplicas].find((id) => !replicas.includes(id));
+  // A broker can stay in the ELR after a reassignment has removed its replica.
+  const stranger = [...isr, ...addingReplicas].find((id) => !replicas.includes(id));
   if (stranger !== undefined) return ['Broker {0} is not one of the replicas', String(stranger)];
   const hasRepeats = [replicas, isr].some((ids) => new Set(ids).size < ids.length);
   return hasRepeats ? ['A list names a broker twice'] : undefined;

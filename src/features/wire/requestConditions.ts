@@ -1,4 +1,5 @@
 import { zeroUuid } from '../../base/protocol/fields';
+import { firstVersionByTimestamp } from '../../sim/broker/handlers/listOffsets';
 import { catalogOf } from '../../sim/cluster/nodeConfigs';
 import { brokerSetting } from '../../sim/model/effectiveConfig';
 import { findPartition } from '../../sim/model/findPartition';
@@ -79,16 +80,6 @@ const ifReceiverIsLeader =
   (condition: Condition): Condition =>
   (value, context) =>
     partitionOf(context)?.leader === context.nodeId && condition(value, context);
-
-/** The first version of ListOffsets that supports each special timestamp (KafkaApis.handleListOffsetRequest). */
-const firstVersionByTimestamp: Readonly<Record<number, number>> = {
-  [-1]: 0, // latest
-  [-2]: 0, // earliest
-  [-3]: 7, // max timestamp
-  [-4]: 8, // earliest local
-  [-5]: 9, // latest tiered
-  [-6]: 11, // earliest pending upload
-};
 
 const quotaTypes: readonly unknown[] = ['user', 'client-id', 'ip'];
 const typesOf = (value: unknown) => list(value).map(({ entityType }) => entityType as string);

@@ -125,7 +125,8 @@ export class AdminClient {
       return err(
         constructionFailed('admin', configException('You must set either bootstrap.servers or bootstrap.controllers')),
       );
-    const addresses = resolveBootstrap(environment, bootstrapServers, 'Failed to create new KafkaAdminClient');
+    const setting = endpointType === 'broker' ? 'bootstrap.servers' : 'bootstrap.controllers';
+    const addresses = resolveBootstrap(environment, bootstrapServers, 'Failed to create new KafkaAdminClient', setting);
     if (!addresses.ok) return addresses;
     const loginError = missingLoginError(environment, properties, addresses.value, 'admin');
     if (loginError) return err(loginError);

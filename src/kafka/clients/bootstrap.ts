@@ -1,4 +1,5 @@
 import type { JavaException } from '../../base/jvm/exception';
+import { parseSetting } from '../../base/profiles/settingValues';
 import type { MetadataResponseBroker } from '../../base/protocol/messages/metadata';
 import type { Address, InFlight, Network, NodeConnection } from '../../base/protocol/network';
 import { err, ok, type Result } from '../../base/result';
@@ -29,11 +30,10 @@ const hostAndPort = /^(?:[0-9a-zA-Z\-%._]*:\/\/)?\[?([0-9a-zA-Z\-%._:]*)\]?:([0-
  */
 function parseBootstrap(
   network: Network,
-  list: string,
+  urls: readonly string[],
 ): { readonly addresses: readonly Address[]; readonly unresolved: readonly string[]; readonly error?: JavaException } {
   const addresses: Address[] = [];
   const unresolved: string[] = [];
-  const urls = list.trim() === '' ? [] : list.split(/\s*,\s*/).map((url) => url.trim());
   for (const url of urls) {
     if (url === '') continue;
     const match = hostAndPort.exec(url);
@@ -72,8 +72,11 @@ export function resolveBootstrap(
   environment: ClientEnvironment,
   list: string,
   failureMessage?: string,
+  setting = 'bootstrap.servers',
 ): Result<readonly Address[], JavaException> {
-  const parsed = parseBootstrap(environment.network, list);
+  const urls = validatedList(environment, setting, parseSetting.list(list));
+  if (!urls.ok) return urls;
+  const parsed = parseBootstrap(environment.network, urls.value);
   for (const url of parsed.unresolved) {
     const message =
       `Couldn't resolve server ${url} from bootstrap.servers as DNS resolution failed for ` +
@@ -83,6 +86,25 @@ export function resolveBootstrap(
   if (!parsed.error && parsed.addresses.length > 0) return ok(parsed.addresses);
   const cause = parsed.error ?? configException('No resolvable bootstrap urls given in bootstrap.servers');
   return err(failureMessage === undefined ? cause : kafkaException(failureMessage, cause));
+}
+
+/** Checks a list and removes its duplicates (ConfigDef.ValidList), if the release does so. */
+function validatedList(
+  environment: ClientEnvironment,
+  name: string,
+  urls: readonly string[],
+): Result<readonly string[], JavaException> {
+  if (!clientVersions[environment.profile.toolVersion].validatesBootstrapList) return ok(urls);
+  const distinct = [...new Set(urls)];
+  if (distinct.length < urls.length) {
+    const message =
+      `Configuration key "${name}" contains duplicate values. Duplicates will be removed. ` +
+      `The original value is: [${urls.join(', ')}], the updated value is: [${distinct.join(', ')}]`;
+    logNow(environment, 'WARN', message, 'org.apache.kafka.common.config.ConfigDef');
+  }
+  const refuse = (reason: string) => err(configException(`Configuration '${name}' ${reason}`));
+  if (urls.length === 0) return refuse('must not be empty. Valid values include: any non-empty value');
+  return urls.includes('') ? refuse('values must not be empty.') : ok(distinct);
 }
 
 /** What every Kafka client needs to connect and to log. `addresses` is its bootstrap list. */

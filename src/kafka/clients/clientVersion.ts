@@ -19,8 +19,10 @@ export interface AdminClientDefinitions {
 export interface ClientVersion {
   /** Which settings the admin client knows and checks. */
   readonly adminClient: AdminClientDefinitions;
-  /** The admin client also logs an error when a broker refuses to delete records (DeleteRecordsHandler, since 3.x). */
-  readonly logsFailedDeletions: boolean;
+  /** A bootstrap list must have no empty entry, and a repeated entry causes a warning (KIP-1161). */
+  readonly validatesBootstrapList: boolean;
+  /** The admin client also logs an unexpected error for a partition (AdminApiHandler, since 3.x). */
+  readonly logsPartitionErrors: boolean;
   /** An admin client looks up a partition's leader again until its timeout (AdminApiDriver, since 3.x). */
   readonly retriesLeaderLookup: boolean;
   /** The name of the method that lists groups, also in timeout messages. */

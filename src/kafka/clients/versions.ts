@@ -52,7 +52,8 @@ export const clientVersions = factsByRelease<ClientVersion>({
       hasJmxReporterSetting: false,
       dnsLookupValues: ['default', 'use_all_dns_ips', 'resolve_canonical_bootstrap_servers_only'],
     },
-    logsFailedDeletions: false,
+    validatesBootstrapList: false,
+    logsPartitionErrors: false,
     retriesLeaderLookup: false,
     retriesIfBrokerLeft: false,
     listGroupsMethod: 'listConsumerGroups',
@@ -114,7 +115,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
   '3.4': { warnsOfUncheckedConfigs: true },
   '3.9': {
     adminClient: adminClient39,
-    logsFailedDeletions: true,
+    logsPartitionErrors: true,
     retriesLeaderLookup: true,
     reportsRecordErrors: true,
     // ProducerConfig refuses more than five requests in flight only if the user has set enable.idempotence.
@@ -178,6 +179,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
     emptyGroupLogger: undefined, // An empty group.id is refused, so there is no warning about it.
   },
   '4.3': {
+    validatesBootstrapList: true,
     retriesIfBrokerLeft: true,
     duplicateAssignors: 'left-out', // The second entry of an assignor is ignored.
     expiryMessageSuffix: '. The request has not been sent, or no server response has been received yet.',

@@ -1,8 +1,9 @@
 import type { JavaException } from '../../base/jvm/exception';
+import { fileReadError } from '../../base/jvm/exception';
 import { parseProperties } from '../../base/jvm/properties';
 import { err, ok, type Result } from '../../base/result';
 import type { Properties } from './keyValues';
-import type { OutputLine, ParseError, ParseOutcome } from './parseOutcome';
+import type { BootstrapOptions, CreatedClient, OutputLine, ParseError, ParseOutcome } from './parseOutcome';
 
 /** Reads a text file; undefined if there is none. Java reads properties as ISO-8859-1 (`latin1`). */
 export type ReadFile = (path: string, encoding?: 'utf8' | 'latin1') => string | undefined;
@@ -20,6 +21,7 @@ class ReadingEnded extends Error {
 export class OptionsReader {
   readonly lines: OutputLine[] = [];
   private phase: ParseError['thrownIn'] = 'options';
+  private client: CreatedClient | undefined;
 
   print(text: string, stream: OutputLine['stream'] = 'stdout'): void {
     this.lines.push({ stream, text });
@@ -33,6 +35,12 @@ export class OptionsReader {
     this.phase = 'command';
   }
 
+  /** Marks the point at which the real tool creates its admin client. A failure there hides all later mistakes. */
+  markClientCreation(options: BootstrapOptions): void {
+    if ((options.bootstrapServer ?? options.bootstrapController) === undefined) return;
+    this.client = { options, linesBefore: [...this.lines], thrownIn: this.phase };
+  }
+
   get hasEndedOptionChecks(): boolean {
     return this.phase === 'command';
   }
@@ -44,7 +52,7 @@ export class OptionsReader {
 
   /** Ends the tool with an exception that may have a cause. */
   failWith(thrown: JavaException<string>): never {
-    throw new ReadingEnded({ ...thrown, kind: 'error', lines: this.lines, thrownIn: this.phase });
+    throw new ReadingEnded({ ...thrown, kind: 'error', lines: this.lines, thrownIn: this.phase, client: this.client });
   }
 
   /**
@@ -69,13 +77,13 @@ export class OptionsReader {
    * the lines are not a usage text.
    */
   exit(exitCode: number): never {
-    throw new ReadingEnded({ kind: 'usage', lines: this.lines, exitCode });
+    throw new ReadingEnded({ kind: 'usage', lines: this.lines, exitCode, client: this.client });
   }
 
   /** Reads a properties file (Utils.loadProps). Without a path the result is empty. */
   loadProperties(path: string | undefined, readFile: ReadFile): Properties {
     if (path === undefined) return new Map();
-    const parsed = parseProperties(readFile(path, 'latin1') ?? this.fail('java.nio.file.NoSuchFileException', path));
+    const parsed = parseProperties(readFile(path, 'latin1') ?? this.failWith(fileReadError(path)));
     return parsed.ok ? parsed.value : this.illegalArgument(parsed.error.message);
   }
 }

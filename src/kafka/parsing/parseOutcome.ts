@@ -19,7 +19,12 @@ export interface OutputLine {
  */
 export type ParseOutcome<O> =
   | { readonly kind: 'ok'; readonly lines: readonly OutputLine[]; readonly options: O }
-  | { readonly kind: 'usage'; readonly lines: readonly OutputLine[]; readonly exitCode: number }
+  | {
+      readonly kind: 'usage';
+      readonly lines: readonly OutputLine[];
+      readonly exitCode: number;
+      readonly client?: CreatedClient | undefined;
+    }
   | ParseError;
 
 /** The exception with which the real tool ends. */
@@ -27,4 +32,19 @@ export interface ParseError extends JavaException<string> {
   readonly kind: 'error';
   readonly lines: readonly OutputLine[];
   readonly thrownIn: 'options' | 'command';
+  readonly client?: CreatedClient | undefined;
+}
+
+/** The connection options of a tool that can use brokers or, since KIP-919, controllers. */
+export interface BootstrapOptions {
+  readonly bootstrapServer: string | undefined;
+  readonly bootstrapController?: string | undefined;
+  readonly commandConfig: string | undefined;
+}
+
+/** The admin client that the real tool creates before it finds a mistake in another option. */
+export interface CreatedClient {
+  readonly options: BootstrapOptions;
+  readonly linesBefore: readonly OutputLine[];
+  readonly thrownIn: ParseError['thrownIn'];
 }

@@ -1,6 +1,7 @@
 import type { EndpointType } from '../../base/protocol/fields';
 import { AdminClient } from '../clients/adminClient';
 import type { AdminClientSettings } from '../clients/adminSettings';
+import type { BootstrapOptions } from '../parsing/parseOutcome';
 import { loadProperties } from './inputFiles';
 import { orThrow } from './thrown';
 import type { ToolContext } from './tool';
@@ -34,13 +35,6 @@ export function openAdmin(
   return orThrow(
     AdminClient.create(context.environment, clientId === undefined ? settings : { ...settings, clientId }),
   );
-}
-
-/** The connection options of a tool that can use brokers or, since KIP-919, controllers. */
-export interface BootstrapOptions {
-  readonly bootstrapServer: string | undefined;
-  readonly bootstrapController: string | undefined;
-  readonly commandConfig: string | undefined;
 }
 
 /** Opens an admin client for brokers or controllers. @throws Thrown if the client cannot be created */

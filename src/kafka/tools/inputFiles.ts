@@ -1,15 +1,16 @@
+import { fileReadError } from '../../base/jvm/exception';
 import type { JsonNode } from '../../base/jvm/jsonNode';
 import type { JsonMessageStyle } from '../../base/jvm/kafkaJson';
 import { JsonMappingError, jsonInt } from '../../base/jvm/kafkaJson';
 import { parseProperties } from '../../base/jvm/properties';
-import { noSuchFile, unreadableFile } from './javaExceptions';
+import { unreadableFile } from './javaExceptions';
 import { adminOperationException, Thrown } from './thrown';
 import type { ToolContext } from './tool';
 
 /** Reads a properties file (Utils.loadProps). @throws Thrown if the file is missing or malformed */
 export function loadProperties(context: ToolContext, path: string): ReadonlyMap<string, string> {
   const text = context.readFile(path, 'latin1');
-  if (text === undefined) throw new Thrown(noSuchFile(path));
+  if (text === undefined) throw new Thrown(fileReadError(path));
   const parsed = parseProperties(text);
   if (!parsed.ok) throw new Thrown(parsed.error);
   return parsed.value;

@@ -1,13 +1,8 @@
-import { type JavaException, wrappedIn } from '../../base/jvm/exception';
-
-/** java.nio.file.NoSuchFileException. Its message is the path. */
-export function noSuchFile(path: string): JavaException {
-  return { exception: 'java.nio.file.NoSuchFileException', message: path };
-}
+import { fileReadError, type JavaException, wrappedIn } from '../../base/jvm/exception';
 
 /** The exception of Utils.readFileAsString. */
 export function unreadableFile(path: string): JavaException {
-  return { exception: 'java.io.IOException', message: `Unable to read file ${path}`, cause: noSuchFile(path) };
+  return { exception: 'java.io.IOException', message: `Unable to read file ${path}`, cause: fileReadError(path) };
 }
 
 /** java.lang.ClassNotFoundException. Its message is the class name. */

@@ -1,6 +1,7 @@
 import type { JavaException } from '../../base/jvm/exception';
 import { CallFailed } from '../clients/callFailures';
 import type { OutputLine, ParseOutcome } from '../parsing/parseOutcome';
+import { openAdminFor } from './adminSession';
 import { failUncaught } from './failures';
 import { Thrown, type ThrownIn, ToolExit } from './thrown';
 import type { ToolContext } from './tool';
@@ -39,6 +40,15 @@ export function runCommand<O>(
   run: (options: O) => unknown,
   fail: ExceptionHandler<O> = failUncaught,
 ): number | Promise<number> {
+  if (parsed.kind !== 'ok' && parsed.client) {
+    try {
+      openAdminFor(context, parsed.client.options);
+    } catch (error) {
+      if (!(error instanceof Thrown)) throw error;
+      print(context, parsed.client.linesBefore);
+      return fail(context, error.thrown, parsed.client.thrownIn);
+    }
+  }
   print(context, parsed.lines);
   if (parsed.kind === 'usage') return parsed.exitCode; // Any early exit: --help, --version or an invalid option.
   if (parsed.kind !== 'ok') return fail(context, parsed, parsed.thrownIn);

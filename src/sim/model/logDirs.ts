@@ -20,3 +20,8 @@ export function allDirsOf(node: Pick<ClusterNode, 'properties'>): readonly strin
   const metadataDir = metadataDirOf(node);
   return [...new Set([...logDirsOf(node), ...(metadataDir === undefined ? [] : [metadataDir])])].sort();
 }
+
+/** A directory as a broker reports it. Java's File drops repeated slashes, and a slash at the end. */
+export function reportedDir(dir: string): string {
+  return dir.replace(/\/+/g, '/').replace(/(?<=.)\/$/, '');
+}

@@ -1,4 +1,5 @@
-import type { ProfileMessages } from '../../base/profiles/profile';
+import type { Profile, ProfileMessages } from '../../base/profiles/profile';
+import type { ErrorCode } from '../../base/protocol/errors';
 
 /** The topic with the groups' state (Topic.GROUP_METADATA_TOPIC_NAME). */
 export const offsetsTopic = '__consumer_offsets';
@@ -54,4 +55,10 @@ function metricName(name: string): string {
 /** Whether Kafka itself uses the topic. */
 export function isInternalTopic(name: string): boolean {
   return name === offsetsTopic || name === transactionsTopic;
+}
+
+/** The error in the metadata of a topic that does not exist. */
+export function unknownTopicError({ messages }: Profile, name: string): ErrorCode {
+  const isLegal = topicNameProblem(name, messages.topicNameInvalid) === undefined;
+  return isLegal ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'INVALID_TOPIC_EXCEPTION';
 }

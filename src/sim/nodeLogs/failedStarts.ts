@@ -1,6 +1,7 @@
 import { logFacts } from '../../base/profiles/logFacts';
 import type { FailedStart } from '../model/failedActions';
 import type { Listener } from '../model/listeners';
+import { reportedDir } from '../model/logDirs';
 import type { NodeDescription } from '../model/storage';
 import type { LoggedCluster } from './loggedCluster';
 import type { Values } from './passageValues';
@@ -55,7 +56,7 @@ function logForeignDir(
     const { message, storedId, storedClusterId } = failure;
     return cluster.write(node, 'exits-without-id', { isOtherOwner: true, message, storedId, storedClusterId });
   }
-  const { dir } = failure;
+  const dir = reportedDir(failure.dir);
   // A separate controller locks its directory before it starts anything else.
   if (!node.isBroker) return cluster.write(node, 'controller-dir-locked', { dir });
   logStartUntilLogLoading(cluster, node);

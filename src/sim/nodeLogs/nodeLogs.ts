@@ -2,6 +2,7 @@ import { metadataRecordTypes } from '../cluster/kraft/metadataLog';
 import type { FailedActionEntry } from '../model/failedActions';
 import type { HistoryEntry } from '../model/history';
 import { isController } from '../model/liveness';
+import { reportedDir } from '../model/logDirs';
 import { type ClusterRecord, type RecordType, readRecord } from '../model/records';
 import type { StoredCluster } from '../model/storedCluster';
 import { checkConnections } from './connections';
@@ -162,7 +163,9 @@ export class NodeLogs {
     // With `future`, the replicas are still being copied, so they stay in their old directory.
     if (record.type !== 'AssignReplicasToDirsRecord' || record.future) return;
     for (const partition of record.partitions)
-      this.cluster.nodes.get(record.brokerId)?.replicaDirs.set(`${record.topicId}-${partition}`, record.dir);
+      this.cluster.nodes
+        .get(record.brokerId)
+        ?.replicaDirs.set(`${record.topicId}-${partition}`, reportedDir(record.dir));
   }
 
   /** Logs the controller's pending decisions. `next` is the record after them, or undefined at the end of a turn. */

@@ -1,5 +1,6 @@
 import { settingIn } from '../../base/profiles/settingValues';
 import { firstSession } from '../cluster/zookeeper/zxids';
+import { reportedDir } from '../model/logDirs';
 import type { RecordOf } from '../model/records';
 import { isInternalTopic } from '../model/topicNames';
 import { groupBy, immutableMapOrder, mutableMapOrder, settingsOf } from './collections';
@@ -178,7 +179,7 @@ export function logPendingShutdown(cluster: LoggedCluster, node: LoggedNode): vo
 function logUnreportedDir(cluster: LoggedCluster, node: LoggedNode): void {
   const { cause } = cluster;
   if (cause?.kind === 'due' && cause.rule === 'dir-unreported')
-    cluster.write(node, 'dir-unreported', { dirId: node.idOfDir(cause.dir) });
+    cluster.write(node, 'dir-unreported', { dirId: node.idOfDir(reportedDir(cause.dir)) });
 }
 
 function shutDown(cluster: LoggedCluster, node: LoggedNode): void {
@@ -238,9 +239,9 @@ export function replaceDisks({ brokerId, dir }: RecordOf<'LogDirsLostRecord'>, c
   if (!node) return;
   node.hasNewDisk ||= dir === undefined;
   if (node.hasNewDisk) node.lastMetadataOffset = 0;
-  if (dir !== undefined) node.replacedDirs.add(dir);
+  if (dir !== undefined) node.replacedDirs.add(reportedDir(dir));
   for (const partition of cluster.partitionsOn(node)) {
-    if (dir !== undefined && node.dirOf(partition) !== dir) continue;
+    if (dir !== undefined && node.dirOf(partition) !== reportedDir(dir)) continue;
     node.localReplicas.delete(partition);
     partition.logs?.delete(brokerId);
   }

@@ -3,6 +3,7 @@ import { fencingChange } from '../cluster/kraft/metadataFields';
 import { producerIdBlockSize } from '../cluster/producerIdBlocks';
 import { parseFault } from '../model/faults';
 import { ignoredRecords } from '../model/ignoredRecords';
+import { reportedDir } from '../model/logDirs';
 import type { FaultRecord, RecordOf, RecordReaders } from '../model/records';
 import { groupBy, hideIfSecret } from './collections';
 import { sendToController } from './controllerChannels';
@@ -221,17 +222,18 @@ function logFault(record: FaultRecord, cluster: LoggedCluster): void {
   const node = 'broker' in fault ? cluster.nodes.get(fault.broker) : undefined;
   if (!node) return;
   if (fault.kind === 'wrong-address') setMember(node.wrongAddressFor, fault.affectedPeer, sinceMs !== null);
-  if (fault.kind === 'full-disk') setMember(node.fullDirs, fault.dir, sinceMs !== null);
+  const dir = 'dir' in fault ? reportedDir(fault.dir) : '';
+  if (fault.kind === 'full-disk') setMember(node.fullDirs, dir, sinceMs !== null);
   if (fault.kind === 'pending-shutdown' && sinceMs !== null) logPendingShutdown(cluster, node);
-  if (fault.kind === 'unreported-dir' && record.struck) logDirReport(cluster, node, fault.dir);
+  if (fault.kind === 'unreported-dir' && record.struck) logDirReport(cluster, node, dir);
   // 'failed-dir': the directory gives I/O errors. 'offline-dir': a write has failed because the disk is full.
   if (fault.kind !== 'failed-dir' && fault.kind !== 'offline-dir') return;
   if (sinceMs === null) {
-    node.failedDirs.delete(fault.dir);
+    node.failedDirs.delete(dir);
     return;
   }
-  const keepsRunning = logFailedDir(cluster, node, fault.dir, fault.kind === 'offline-dir');
-  if (keepsRunning && !record.isUnreported) logDirReport(cluster, node, fault.dir);
+  const keepsRunning = logFailedDir(cluster, node, dir, fault.kind === 'offline-dir');
+  if (keepsRunning && !record.isUnreported) logDirReport(cluster, node, dir);
 }
 
 function setMember<T>(set: Set<T>, item: T, isMember: boolean): void {

@@ -3,7 +3,7 @@ import { type ClusterNode, noLeader, type Partition, type ProcessState } from '.
 import type { FaultOf } from '../model/faults';
 import { type Listener, type Listeners, listenersIn } from '../model/listeners';
 import { emptyLog, type ReplicaLog } from '../model/log';
-import { logDirsOf, metadataDirOf } from '../model/logDirs';
+import { logDirsOf, metadataDirOf, reportedDir } from '../model/logDirs';
 import { withOldAddresses } from '../model/oldAddresses';
 import { controllerPort } from '../model/ports';
 import type { PartitionChangeRecord, RecordOf } from '../model/records';
@@ -148,8 +148,9 @@ export class LoggedNode {
     this.port = port ?? this.port;
     this.rack = rack;
     if (this.isBroker) this.listeners = listenersIn(withOldAddresses(profile, properties), this.container);
-    this.dirs = logDirsOf(this);
-    this.metadataDir = metadataDirOf(this);
+    this.dirs = logDirsOf(this).map(reportedDir);
+    const metadataDir = metadataDirOf(this);
+    this.metadataDir = metadataDir && reportedDir(metadataDir);
   }
 
   dirOf({ topicId, partition }: LoggedPartition): string {

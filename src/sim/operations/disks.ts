@@ -5,17 +5,16 @@ import { cancelMovesOfDir, failDir } from '../cluster/replicaDirs';
 import type { DiskOptions } from '../model/actions';
 import type { ClusterNode } from '../model/cluster';
 import { hasProcess } from '../model/liveness';
-import { allDirsOf, logDirsOf, metadataDirOf } from '../model/logDirs';
+import { allDirsOf, logDirsOf, metadataDirOf, reportedDir } from '../model/logDirs';
 import { faultRecord, type LogDirsLostRecord } from '../model/records';
 import type { Turn } from '../model/turn';
 import { existingBroker, RefusedOperation } from './operation';
 
 /** Empties all disks of a stopped broker, or only `dir`. A running broker needs `dir`; that directory fails. */
-export function loseDisk(turn: Turn, id: number, { dir, unformatted }: DiskOptions): void {
+export function loseDisk(turn: Turn, id: number, { dir: typedDir, unformatted }: DiskOptions): void {
   const broker = existingBroker(turn, id);
   const dirs = logDirsOf(broker);
-  if (dir !== undefined && !dirs.includes(dir))
-    throw new RefusedOperation(['broker {0} has no log directory {1}; it has {2}', id, dir, dirs.join(', ')]);
+  const dir = typedDir === undefined ? undefined : existingDir(id, dirs, typedDir);
   if (unformatted && metadataDirOf(broker) === undefined)
     throw new RefusedOperation([
       'broker {0} needs no kafka-storage format: with ZooKeeper it formats its disk when it starts',
@@ -84,11 +83,17 @@ function removeDirsOf(turn: Turn, node: ClusterNode, paths: readonly string[]): 
 export function fillDisk(turn: Turn, broker: ClusterNode, onlyDir: string | undefined): undefined {
   const { id } = broker;
   const dirs = allDirsOf(broker);
-  if (onlyDir !== undefined && !dirs.includes(onlyDir))
-    throw new RefusedOperation(['broker {0} has no log directory {1}; it has {2}', id, onlyDir, dirs.join(', ')]);
+  const chosenDirs = onlyDir === undefined ? dirs : [existingDir(id, dirs, onlyDir)];
   const fullDirs = dirsWithFault(turn, 'full-disk', broker);
-  const freeDirs = (onlyDir === undefined ? dirs : [onlyDir]).filter((dir) => !fullDirs.includes(dir));
+  const freeDirs = chosenDirs.filter((dir) => !fullDirs.includes(dir));
   if (freeDirs.length === 0)
     throw new RefusedOperation(['{0} of broker {1} is full already', onlyDir ?? ['every disk'], id]);
   for (const dir of freeDirs) turn.emit(faultRecord({ kind: 'full-disk', broker: id, dir }, turn.nowMs));
+}
+
+/** The directory in the spelling of the broker's settings. */
+function existingDir(id: number, dirs: readonly string[], typed: string): string {
+  const dir = dirs.find((each) => reportedDir(each) === reportedDir(typed));
+  if (dir !== undefined) return dir;
+  throw new RefusedOperation(['broker {0} has no log directory {1}; it has {2}', id, typed, dirs.join(', ')]);
 }

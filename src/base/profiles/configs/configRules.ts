@@ -94,6 +94,8 @@ export interface ConfigRules {
   readonly quotaValues: 'whole' | 'positive';
   /** Entities of quotas are checked as names of znodes, so IPv6 addresses are invalid. */
   readonly validatesQuotaNamesAsZnodes: boolean;
+  /** A request must not change a quota twice. Otherwise the last change counts. */
+  readonly refusesRepeatedQuotas: boolean;
   /** The values of a client metrics subscription are parsed (since 4.1). If false, they are only split at commas. */
   readonly parsesClientMetrics: boolean;
   /**
@@ -138,6 +140,7 @@ export const configRules = factsByProfile<ConfigRules>({
     fallsBackToTimestampDifference: false,
     quotaValues: 'whole',
     validatesQuotaNamesAsZnodes: true,
+    refusesRepeatedQuotas: false,
     parsesClientMetrics: false,
     groupBounds: { orEqualWording: 'or equals to', comparesHeartbeats: false },
   },
@@ -172,6 +175,7 @@ export const configRules = factsByProfile<ConfigRules>({
     hasStaticAdvertisedListeners: true,
     quotaValues: 'positive',
     validatesQuotaNamesAsZnodes: false,
+    refusesRepeatedQuotas: true,
   },
   '4.1-kraft': {
     maxValueLength: 32767,

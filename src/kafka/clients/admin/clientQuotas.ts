@@ -51,7 +51,7 @@ export function describeClientQuotas(
 export function alterClientQuotas(
   admin: AdminClient,
   entity: QuotaEntity,
-  changes: ReadonlyMap<string, number | null>,
+  changes: Iterable<readonly [string, number | null]>,
   options: CallOptions = {},
 ): void {
   const entry = {

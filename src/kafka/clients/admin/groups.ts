@@ -5,6 +5,7 @@ import type { DescribedGroup } from '../../../base/protocol/messages/groups';
 import { topicEntries } from '../../../base/protocol/perTopic';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
 import type { AdminClient } from '../adminClient';
+import { logWithPrefix } from '../bootstrap';
 import { CallFailed } from '../callFailures';
 import { exceptionOf, kafkaException } from '../exceptions';
 import { nodeText } from '../nodeText';
@@ -114,6 +115,12 @@ export function describeGroup(admin: AdminClient, group: string): GroupDescripti
   return askCoordinator(admin, 'describeConsumerGroups', 'group', group, (options) => {
     const found = describeConsumerGroup(admin, group, options);
     if (found && !isFailure(found)) return found;
+    if (found?.errorCode === 'INVALID_GROUP_ID') {
+      const request = `\`ConsumerGroupDescribe\` request for group id ${group}`;
+      const logger = 'org.apache.kafka.clients.admin.internals.DescribeConsumerGroupsHandler';
+      logWithPrefix(admin.identity, 'ERROR', `${request} failed due to unexpected error ${found.errorCode}.`, logger);
+      return found;
+    }
     const request = { groups: [group], includeAuthorizedOperations: false };
     const [described] = admin.call('describeConsumerGroups', 'DescribeGroups', request, options).groups;
     if (!described) return failure('UNKNOWN_SERVER_ERROR');

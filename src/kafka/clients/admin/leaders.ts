@@ -1,10 +1,13 @@
 import type { JavaException } from '../../../base/jvm/exception';
+import { throwableText } from '../../../base/jvm/exception';
 import { type Failure, failure, isFailure } from '../../../base/protocol/errors';
 import { groupByKey } from '../../../base/protocol/perTopic';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
+import { unknownTopicError } from '../../../sim/model/topicNames';
 import type { AdminClient } from '../adminClient';
+import { logWithPrefix } from '../bootstrap';
 import { driverCallName } from '../callNames';
-import { timeoutException } from '../exceptions';
+import { exceptionOf, timeoutException } from '../exceptions';
 import { RetryDeadline } from '../retryDeadline';
 import { clientVersions } from '../versions';
 import { type BrokerCall, unlessBrokerLeft } from './coordinators';
@@ -61,7 +64,7 @@ export function askLeaders<P extends TopicPartition, R>(
     partitionLeaders(admin, callName, [...new Set(partitions.map(({ topic }) => topic))]),
   );
   if (isFailure(leaders)) return partitions.map(() => leaders);
-  const answers: (R | Failure)[] = partitions.map(() => failure('UNKNOWN_TOPIC_OR_PARTITION'));
+  const answers: (R | Failure)[] = partitions.map((each) => lookupFailure(admin, each));
   const leaderOf = ({ topic, partition }: P) => leaders.get(`${topic}-${partition}`)?.leader;
   const byLeader = groupByKey(
     partitions.entries(),
@@ -91,6 +94,21 @@ export function askLeaders<P extends TopicPartition, R>(
   // Kafka sends the requests in parallel, with one shared timeout. These calls use up that time, so they come last.
   for (const call of callsToUnreachableLeaders) call();
   return answers;
+}
+
+/** The error for a partition that the metadata lacks. Since 3.x, the client also logs an illegal topic name. */
+function lookupFailure(
+  { environment: { profile }, identity }: AdminClient,
+  { topic, partition }: TopicPartition,
+): Failure {
+  const failed = failure(unknownTopicError(profile, topic));
+  if (failed.errorCode !== 'INVALID_TOPIC_EXCEPTION' || !clientVersions[profile.toolVersion].logsPartitionErrors)
+    return failed;
+  const message = `Received invalid topic error for topic ${topic} in \`Metadata\` response`;
+  logWithPrefix(identity, 'ERROR', message, 'org.apache.kafka.clients.admin.internals.PartitionLeaderStrategy');
+  identity.environment.log(throwableText(exceptionOf(failed)));
+  const reason = `Failed to fetch metadata for partition ${topic}-${partition} due to invalid topic \`${topic}\``;
+  return failure(failed.errorCode, reason);
 }
 
 /** Errors after which the client looks up a partition's leader again. Other errors are final. */

@@ -37,11 +37,11 @@ const unloggedErrors: ReadonlySet<string> = new Set([
   'LEADER_NOT_AVAILABLE',
 ]);
 
-/** Like Kafka's DeleteRecordsHandler.handlePartitionError. */
-function logFailedDeletion({ environment, identity }: AdminClient, partitionName: string, errorCode: string): void {
-  if (!clientVersions[environment.profile.toolVersion].logsFailedDeletions) return;
-  const request = `DeleteRecords request for topic partition ${partitionName}`;
-  const logger = 'org.apache.kafka.clients.admin.internals.DeleteRecordsHandler';
+/** Like Kafka's handlePartitionError in the handler of the request `api`. */
+function logPartitionError({ environment, identity }: AdminClient, api: string, name: string, errorCode: string): void {
+  if (!clientVersions[environment.profile.toolVersion].logsPartitionErrors) return;
+  const request = `${api} request for topic partition ${name}`;
+  const logger = `org.apache.kafka.clients.admin.internals.${api}Handler`;
   logWithPrefix(identity, 'ERROR', `${request} failed due to an unexpected error ${errorCode}`, logger);
 }
 
@@ -88,6 +88,8 @@ function listOnce(admin: AdminClient, partitions: readonly OffsetQuery[]): Liste
         listed.map((each) => [`${name}-${each.partitionIndex}`, each] as const),
       ),
     );
+    for (const [name, { errorCode }] of found)
+      if (errorCode === 'UNSUPPORTED_VERSION') logPartitionError(admin, 'ListOffsets', name, errorCode);
     return leaderPartitions.map(({ topic, partition }) => found.get(`${topic}-${partition}`)!);
   });
   return answers.map((answer, index) => {
@@ -117,7 +119,8 @@ export function deleteRecords(admin: AdminClient, deletions: readonly RecordsToD
     );
     return leaderPartitions.map(({ topic, partition }) => {
       const result = found.get(`${topic}-${partition}`)!;
-      if (!unloggedErrors.has(result.errorCode)) logFailedDeletion(admin, `${topic}-${partition}`, result.errorCode);
+      if (!unloggedErrors.has(result.errorCode))
+        logPartitionError(admin, 'DeleteRecords', `${topic}-${partition}`, result.errorCode);
       return result;
     });
   });

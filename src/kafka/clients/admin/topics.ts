@@ -5,8 +5,6 @@ import type {
   MetadataResponseBroker,
 } from '../../../base/protocol/messages/metadata';
 import type { AdminClient } from '../adminClient';
-import { CallFailed } from '../callFailures';
-import { exceptionOf } from '../exceptions';
 
 /** org.apache.kafka.clients.admin.TopicListing */
 export interface TopicListing {
@@ -55,6 +53,12 @@ export interface NewPartitions {
 /** The time limit that the client gives the controller for a change of topics, ms. */
 const requestTimeoutMs = 30_000;
 
+/** The client itself refuses an empty name. */
+export const emptyTopicName: Failure = failure(
+  'INVALID_TOPIC_EXCEPTION',
+  "The given topic name '' cannot be represented in a request.",
+);
+
 /** Admin.listTopics: all topics, including internal ones, sorted by name. @throws CallFailed */
 export function listTopics(admin: AdminClient): readonly TopicListing[] {
   // In a Metadata request, `topics: null` asks for all topics.
@@ -94,7 +98,7 @@ export function describeTopics<T>(
 function* toDescriptions(topics: Iterable<DescribeTopicPartitionsResponseTopic>): Iterable<TopicDescription> {
   for (const { errorCode, name, topicId = zeroUuid, isInternal = false, partitions } of topics) {
     yield {
-      ...failure(errorCode),
+      ...(name === '' ? emptyTopicName : failure(errorCode)),
       name: name ?? '',
       topicId,
       isInternal,
@@ -114,11 +118,7 @@ function* toDescriptions(topics: Iterable<DescribeTopicPartitionsResponseTopic>)
 export function createTopic(admin: AdminClient, topic: NewTopic): Failure {
   // In the request, -1 means "not specified".
   const { name, partitions = -1, replicationFactor = -1, assignments = [], configs } = topic;
-  // The client itself refuses an empty name, because it cannot be sent.
-  if (name === '')
-    throw new CallFailed(
-      exceptionOf(failure('INVALID_TOPIC_EXCEPTION', "The given topic name '' cannot be represented in a request.")),
-    );
+  if (name === '') return emptyTopicName;
   const requestTopic = {
     name,
     numPartitions: partitions,

@@ -1,4 +1,5 @@
 import type { JavaException } from '../../../base/jvm/exception';
+import { illegalArgument } from '../../../base/jvm/exception';
 import type { NodeConnection } from '../../../base/protocol/network';
 import { isSamePartition, type TopicPartition } from '../../../base/protocol/topicPartition';
 import { err, ok, type Result } from '../../../base/result';
@@ -87,6 +88,8 @@ export class ConsumerClient {
     const problem =
       heartbeatProblem(settings) ?? (subscription.kind === 'partition' ? undefined : subscriptionProblem(settings));
     if (problem) return err(problem);
+    if (subscription.kind === 'partition' && subscription.topic.trim() === '')
+      return err(illegalArgument('Topic partitions to assign to cannot have null or empty topic'));
     const group = readText(properties, 'group.id') ?? `console-consumer-${environment.random.nextInt(100_000)}`;
     const clientId =
       readText(properties, 'client.id') ?? `consumer-${group}-${readText(properties, 'group.instance.id') ?? 1}`;

@@ -146,6 +146,7 @@ export class TopicMetadata {
         allowAutoTopicCreation: false,
         timeoutMs: this.settings.requestTimeoutMs,
       });
+      if (answer) this.throwIfInvalid([answer]);
       partitions = new Map(answer?.partitions.map((each) => [each.partitionIndex, each]));
       this.leaders.set(topic, partitions);
     }

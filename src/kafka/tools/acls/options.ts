@@ -9,9 +9,8 @@ import {
 } from '../../../base/protocol/security';
 import { type CommandLine, parseCommandLine } from '../../parsing/commandLine';
 import { parseKeyValues } from '../../parsing/keyValues';
-import type { ParseOutcome } from '../../parsing/parseOutcome';
+import type { BootstrapOptions, ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
-import type { BootstrapOptions } from '../adminSession';
 import { type AclsVersion, type OptionName, operationName, versions } from './versions';
 
 export interface ResourceAcls extends AclResource {

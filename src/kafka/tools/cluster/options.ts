@@ -1,8 +1,7 @@
 import { parseArgparseTool } from '../../parsing/argparseTool';
 import type { ReadFile } from '../../parsing/optionsReader';
-import type { ParseOutcome } from '../../parsing/parseOutcome';
+import type { BootstrapOptions, ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
-import type { BootstrapOptions } from '../adminSession';
 import { warnOfRenamedOption } from '../optionChecks';
 import { versions } from './versions';
 

@@ -1,9 +1,8 @@
 import { parseJavaInt } from '../../../base/jvm/numbers';
 import { parseCommandLine } from '../../parsing/commandLine';
 import { javaSplit } from '../../parsing/javaSplit';
-import type { ParseOutcome } from '../../parsing/parseOutcome';
+import type { BootstrapOptions, ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
-import type { BootstrapOptions } from '../adminSession';
 import { warnOfZooKeeperOption } from '../optionChecks';
 import { type ConfigsVersion, defaultEntityFlags, type Line, type OptionName, versions } from './versions';
 
@@ -153,6 +152,7 @@ export function parseConfigsOptions(argv: readonly string[], profile: ToolProfil
         bootstrapServer: line.text('bootstrap-server'),
         bootstrapController: line.text('bootstrap-controller'),
       };
+      line.markClientCreation(connection);
       if (line.has('alter') && !line.has('zookeeper') && types.length !== names.length) {
         line.illegalArgument('An entity name must be specified for every entity type');
       }

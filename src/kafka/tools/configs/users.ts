@@ -14,7 +14,7 @@ import { alterUserScramCredentials, describeUserScramCredentials } from '../../c
 import type { AdminClient } from '../../clients/adminClient';
 import { exceptionOf } from '../../clients/exceptions';
 import { getOrExecutionException } from '../futureCalls';
-import { Thrown } from '../thrown';
+import { orThrow, Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import type { ConfigsOptions } from './options';
 import { parsePassword } from './passwords';
@@ -69,13 +69,10 @@ function alterQuotas(
   );
   const unknown = deleteConfig.filter((key) => !old?.values.has(key));
   if (unknown.length > 0) throw new Thrown(invalidConfiguration(`Invalid config(s): ${unknown.join()}`));
-  // A null value deletes the quota.
-  const changes = new Map<string, number | null>(deleteConfig.map((key) => [key, null]));
-  for (const [key, text] of added) {
-    const value = parseQuotaValue(key, text);
-    if (!value.ok) throw new Thrown(value.error);
-    changes.set(key, value.value);
-  }
+  const changes = [
+    ...Array.from(added, ([key, text]) => [key, orThrow(parseQuotaValue(key, text))] as const),
+    ...deleteConfig.map((key) => [key, null] as const),
+  ];
   getOrExecutionException(() => alterClientQuotas(admin, entity, changes, { futureTimeoutMs: alterTimeoutMs }));
 }
 

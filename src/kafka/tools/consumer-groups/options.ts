@@ -212,6 +212,7 @@ export function parseConsumerGroupsOptions(
       // The tool does not check the other options for this action.
       if (action === 'validate-regex') return { ...emptyOptions, action, regex: line.text(action) };
       const connection = { commandConfig: line.text('command-config'), bootstrapServer: line.text('bootstrap-server') };
+      line.markClientCreation(connection);
       line.endOptionChecks(); // Releases with `exceptionsShowUsage` end their checks only here.
       const isList = action === 'list';
       return {
@@ -223,7 +224,7 @@ export function parseConsumerGroupsOptions(
           isList && line.has('state')
             ? readNames(line, 'state', rules.states, { ignoreCase: rules.statesIgnoreCase })
             : undefined,
-        groups: line.texts('group'),
+        groups: action === 'delete-offsets' ? [line.text('group')!] : line.texts('group'),
         allGroups: line.has('all-groups'),
         topics: line.texts('topic').map((topic) => readTopic(line, topic)),
         allTopics: line.has('all-topics'),
@@ -241,19 +242,21 @@ export function parseConsumerGroupsOptions(
 /** Reads the target of a reset. Undefined if no option sets it. */
 function readScenario(line: CommandLine<OptionName>): ResetScenario | undefined {
   const kind = scenarios.find((name) => line.has(name));
+  const { acceptsRepeatedTarget } = consumerGroupsRules[line.version];
+  const target = (name: OptionName) => (acceptsRepeatedTarget ? line.texts(name)[0]! : line.text(name)!);
   switch (kind) {
     case undefined:
       return undefined;
     case 'to-offset':
-      return { kind, offset: line.number(kind)! };
+      return { kind, offset: Number(target(kind)) };
     case 'shift-by':
       return { kind, shift: line.number(kind)! };
     case 'to-datetime':
-      return { kind, dateTime: line.text(kind)! };
+      return { kind, dateTime: target(kind) };
     case 'by-duration':
       return { kind, duration: line.text(kind)! };
     case 'from-file':
-      return { kind, path: line.text(kind)! };
+      return { kind, path: target(kind) };
     case 'to-earliest':
     case 'to-latest':
     case 'to-current':

@@ -1,8 +1,10 @@
 import { javaHashMapOrder, javaMapCopyCapacity, javaTopicPartitionOrder } from '../../../base/jvm/hashOrder';
-import { type ErrorCode, failure } from '../../../base/protocol/errors';
+import { type ErrorCode, type Failure, failure, isFailure } from '../../../base/protocol/errors';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
+import { unknownTopicError } from '../../../sim/model/topicNames';
 import { alterGroupOffsets } from '../../clients/admin/alterGroupOffsets';
 import { partitionLeaders } from '../../clients/admin/leaders';
+import { emptyTopicName } from '../../clients/admin/topics';
 import { exceptionOf } from '../../clients/exceptions';
 import type { Session } from '../adminSession';
 import { printError } from '../failures';
@@ -48,7 +50,8 @@ export function resetOffsets(
     // Scala or Java map (`inMapOrder`). Both maps affect the order of the partitions.
     const partitions = options.allTopics ? inMapOrder(rules, javaTopicPartitionOrder(targets)) : targets;
     // Some releases check for unknown partitions and missing leaders before they ask for offsets.
-    if (rules.unavailablePartitions === 'check-first') requireLeaders(session, partitions);
+    if (rules.unavailablePartitions === 'check-first')
+      withWrappedFailures(rules.groupExceptionWrapping, () => requireLeaders(session, partitions));
     const newOffsets = inMapOrder(
       rules,
       withWrappedFailures(rules.groupExceptionWrapping, () =>
@@ -109,19 +112,27 @@ function partitionsToReset(session: Session, options: ConsumerGroupsOptions, gro
       throw usageError(session.context.profile, 'One of the reset scopes should be defined: --all-topics, --topic.');
     return [];
   }
-  return options.topics.flatMap(({ topic, partitions }) =>
+  const named = options.topics.flatMap(({ topic, partitions }) =>
     (partitions ?? partitionsOf(session, topic)).map((partition) => ({ topic, partition })),
   );
+  return distinctPartitions(named);
 }
 
-/** The partition numbers of a topic. Empty if the topic does not exist. */
-export function findPartitions({ admin }: Session, topic: string): readonly number[] {
-  return [...partitionLeaders(admin, 'describeTopics', [topic]).values()].map(({ partition }) => partition);
+/** Several values of --topic may name the same partition. */
+export function distinctPartitions(partitions: readonly TopicPartition[]): readonly TopicPartition[] {
+  return [...new Map(partitions.map((each) => [`${each.topic}-${each.partition}`, each])).values()];
+}
+
+/** The partition numbers of a topic, or the error if it does not exist. */
+export function findPartitions({ admin, context }: Session, topic: string): readonly number[] | Failure {
+  if (topic === '') return emptyTopicName;
+  const found = [...partitionLeaders(admin, 'describeTopics', [topic]).values()].map(({ partition }) => partition);
+  return found.length > 0 ? found : failure(unknownTopicError(context.profile, topic));
 }
 
 function partitionsOf(session: Session, topic: string): readonly number[] {
   const found = findPartitions(session, topic);
-  if (found.length === 0) throw new Thrown(exceptionOf(failure('UNKNOWN_TOPIC_OR_PARTITION')));
+  if (isFailure(found)) throw new Thrown(exceptionOf(found));
   return found;
 }
 
@@ -135,6 +146,8 @@ function requireLeaders({ admin }: Session, partitions: readonly TopicPartition[
   };
   const known = partitions.filter((each) => leaderOf(each) !== undefined);
   const unknown = partitions.filter((each) => leaderOf(each) === undefined);
+  if (unknown.some(({ topic }) => unknownTopicError(admin.environment.profile, topic) === 'INVALID_TOPIC_EXCEPTION'))
+    throw new Thrown(exceptionOf(failure('INVALID_TOPIC_EXCEPTION')));
   refuse('UNKNOWN_TOPIC_OR_PARTITION', unknown, 'do not exist');
   const leaderless = known.filter((each) => leaderOf(each) === -1);
   refuse('LEADER_NOT_AVAILABLE', leaderless, 'have no leader');

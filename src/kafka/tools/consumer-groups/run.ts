@@ -2,10 +2,10 @@ import { compareTexts } from '../../../base/compareTexts';
 import { type JavaException, throwableText } from '../../../base/jvm/exception';
 import { compileRe2 } from '../../../base/jvm/re2';
 import { type Failure, failure, isFailure } from '../../../base/protocol/errors';
-import type { TopicPartition } from '../../../base/protocol/topicPartition';
 import { deleteGroup, deleteGroupOffsets, groupTypeText, listConsumerGroups } from '../../clients/admin/groups';
 import { resultOrFailure } from '../../clients/admin/outcomes';
 import { exceptionOf } from '../../clients/exceptions';
+import { clientVersions } from '../../clients/versions';
 import type { Session } from '../adminSession';
 import { openAdmin } from '../adminSession';
 import { failAsJvmDoes, printError } from '../failures';
@@ -18,7 +18,7 @@ import type { Tool, ToolContext } from '../tool';
 import { describeGroups, requireCoordinator } from './describe';
 import { withWrappedFailures } from './messages';
 import { type ConsumerGroupsOptions, parseConsumerGroupsOptions } from './options';
-import { findPartitions, resetOffsets } from './resetOffsets';
+import { distinctPartitions, findPartitions, resetOffsets } from './resetOffsets';
 import { printTable } from './table';
 import { type OutputRules, outputRules } from './versions';
 
@@ -67,7 +67,7 @@ function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): 
 }
 
 function runAction(session: Session, rules: OutputRules, options: ConsumerGroupsOptions): void {
-  const groups = () => (options.allGroups ? listNames(session, rules) : options.groups);
+  const groups = () => (options.allGroups ? listNames(session, rules) : [...new Set(options.groups)]);
   switch (options.action) {
     case 'list':
       return listGroups(session, rules, options);
@@ -157,21 +157,25 @@ function deleteGroups(session: Session, rules: OutputRules, groups: readonly str
 
 function deleteOffsets(session: Session, rules: OutputRules, { groups, topics }: ConsumerGroupsOptions): void {
   const { context } = session;
-  const group = groups.at(-1) ?? '';
+  const [group = ''] = groups;
+  const { errorTexts } = clientVersions[context.profile.toolVersion];
   const failedTopics: { readonly topic: string; readonly answer: Failure }[] = [];
-  const partitions: TopicPartition[] = topics.flatMap(({ topic, partitions: ids }) => {
+  const named = topics.flatMap(({ topic, partitions: ids }) => {
     const known = ids ?? resultOrFailure(() => findPartitions(session, topic));
     if (isFailure(known)) failedTopics.push({ topic, answer: known });
-    else if (known.length === 0) failedTopics.push({ topic, answer: failure('UNKNOWN_TOPIC_OR_PARTITION') });
     return isFailure(known) ? [] : known.map((partition) => ({ topic, partition }));
   });
+  const partitions = distinctPartitions(named);
   const result = resultOrFailure(() => {
     requireCoordinator(session, 'deleteConsumerGroupOffsets', group);
     return deleteGroupOffsets(session.admin, group, partitions);
   });
-  const answers = isFailure(result) ? partitions.map(() => result) : result;
+  const answers = isFailure(result)
+    ? partitions.map(() => failure(result.errorCode, errorTexts[result.errorCode] ?? result.errorMessage))
+    : result;
   if (isFailure(result)) {
     if (result.errorCode === 'GROUP_ID_NOT_FOUND') printError(context, rules.noSuchGroup(group));
+    else if (result.errorCode === 'INVALID_GROUP_ID') printError(context, rules.invalidGroup(group));
     else printError(context, `${rules.otherErrorPrefix}: ${result.errorCode}`);
   } else if (answers.some(({ errorCode }) => errorCode !== 'NONE')) {
     printError(context, rules.partitionErrorsMessage);

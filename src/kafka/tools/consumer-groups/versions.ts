@@ -74,6 +74,8 @@ export interface ConsumerGroupsRules {
   readonly statesIgnoreCase: boolean;
   /** The tool has its own messages for a malformed "topic:partitions". 2.8 shows Java's exceptions. */
   readonly validatesTopicArgument: boolean;
+  /** --to-offset, --to-datetime and --from-file may be repeated. The first value counts. */
+  readonly acceptsRepeatedTarget: boolean;
   readonly types: readonly string[];
 }
 
@@ -98,6 +100,7 @@ export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
     states: classicStates,
     statesIgnoreCase: false,
     validatesTopicArgument: false,
+    acceptsRepeatedTarget: false,
     types: [],
   },
   '3.9': {
@@ -122,6 +125,7 @@ export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
     optionOrder: keepOrder,
     scenarioOrder: keepOrder,
     dryRunWarning: newDryRunWarning,
+    acceptsRepeatedTarget: true,
   },
   '4.4': { about: 'This tool helps to list, describe, delete and manage the offsets of consumer groups.' },
 });
@@ -177,8 +181,9 @@ export interface OutputRules {
   readonly partlyDeletedList: (groups: readonly string[]) => string;
   readonly offsetsDeleted: (group: string, topics: readonly string[]) => string;
   readonly noSuchGroup: (group: string) => string;
+  readonly invalidGroup: (group: string) => string;
   readonly partitionErrorsMessage: string;
-  /** --delete-offsets prints this before the name of a group's error other than GROUP_ID_NOT_FOUND. */
+  /** --delete-offsets prints this before the name of any other error of the group. */
   readonly otherErrorPrefix: string;
   /** The partition number that is printed if the topic does not exist and no partition was given. */
   readonly unknownPartitionText: string;
@@ -221,6 +226,7 @@ export const outputRules = factsByRelease<OutputRules>({
     offsetsDeleted: (group, topics) =>
       `Request succeed for deleting offsets with topic ${topics.join(', ')} group ${group}`,
     noSuchGroup: (group) => `'${group}' does not exist.`,
+    invalidGroup: (group) => `'${group}' is not valid.`,
     unknownPartitionText: 'Not Provided',
     partitionErrorsMessage: 'Encounter some partition level error, see the follow-up details:',
     otherErrorPrefix: 'Encounter some unknown error',
@@ -263,6 +269,7 @@ export const outputRules = factsByRelease<OutputRules>({
     partlyDeletedList: quoted,
     offsetsDeleted: (group) => `Request succeeded for deleting offsets from group ${group}.`,
     noSuchGroup: () => 'The group id does not exist.',
+    invalidGroup: () => 'The group id is invalid.',
     unknownPartitionText: '-',
     partitionErrorsMessage: 'Encountered some partition-level error, see the follow-up details.',
     otherErrorPrefix: 'Encountered some unknown error',

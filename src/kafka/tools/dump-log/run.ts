@@ -1,9 +1,9 @@
+import { fileReadError } from '../../../base/jvm/exception';
 import { batchSize, CorruptBatchError, isIntact, timestampType } from '../../../base/protocol/recordBatch';
 import { decodeRecords, type LogRecord } from '../../../base/protocol/records';
 import type { FileBatch } from '../../../sim/broker/disks';
 import { decodeGroupRecord } from '../../../sim/coordinators/groupRecords';
 import { failAsJvmDoes } from '../failures';
-import { noSuchFile } from '../javaExceptions';
 import { runCommand } from '../runCommand';
 import { Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -41,7 +41,7 @@ function dumpFile(context: ToolContext, options: DumpLogOptions, file: string, f
   const suffix = name.slice(dot);
   const baseOffset = () => parseNumber(name.slice(0, name.indexOf('.')));
   const required = <T>(found: T | undefined): T => {
-    if (found === undefined) throw new Thrown(noSuchFile(file));
+    if (found === undefined) throw new Thrown(fileReadError(file));
     return found;
   };
   const { disks } = context;

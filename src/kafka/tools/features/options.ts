@@ -1,9 +1,8 @@
 import type { ArgparseError } from '../../parsing/argparseError';
 import { type ArgparseCommandLine, parseArgparseTool } from '../../parsing/argparseTool';
 import { parseCommandLine } from '../../parsing/commandLine';
-import type { OutputLine, ParseOutcome } from '../../parsing/parseOutcome';
+import type { BootstrapOptions, OutputLine, ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
-import type { BootstrapOptions } from '../adminSession';
 import { joptOptions, versions } from './versions';
 
 export type FeaturesOptions = BootstrapOptions &

@@ -1,5 +1,6 @@
 import { compareTexts } from '../../../base/compareTexts';
-import { type JavaException, stackTraceText, throwableText } from '../../../base/jvm/exception';
+import { illegalArgument, type JavaException, stackTraceText, throwableText } from '../../../base/jvm/exception';
+import { javaTopicPartitionOrder } from '../../../base/jvm/hashOrder';
 import { topicFilter } from '../../../base/jvm/topicFilter';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
 import { partitionText } from '../../../base/protocol/topicPartition';
@@ -84,6 +85,10 @@ function printOneTopic(
   for (const { leader, partition } of found)
     if (leader < 0) context.err(`Error: partition ${partition} does not have a leader. Skip getting offsets`);
   const withLeader = found.filter(({ leader }) => leader >= 0);
+  if (typeof time === 'number' && time < 0 && withLeader[0]) {
+    const target = `The target time for partition ${partitionText(withLeader[0])} is ${time}`;
+    throw new Thrown(illegalArgument(`${target}. The target time cannot be negative.`));
+  }
   awaitLeaders(
     session,
     topic,
@@ -124,7 +129,7 @@ function printMatchingPartitions(
     });
   const order = (a: TopicPartition, b: TopicPartition) => compareTexts(partitionText(a), partitionText(b));
   const listed = fetchOffsets(session, found, time);
-  for (const failed of listed) {
+  for (const failed of javaTopicPartitionOrder(listed)) {
     if (failed.errorCode === 'NONE') continue;
     const name = partitionText(failed);
     const reason = leaderLookupErrors.has(failed.errorCode) ? waitForTimeout(session) : exceptionOf(failed);

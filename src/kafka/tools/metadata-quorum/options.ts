@@ -1,7 +1,6 @@
 import { parseArgparseTool } from '../../parsing/argparseTool';
-import type { ParseOutcome } from '../../parsing/parseOutcome';
+import type { BootstrapOptions, ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
-import type { BootstrapOptions } from '../adminSession';
 import { versions } from './versions';
 
 export type MetadataQuorumOptions = BootstrapOptions &

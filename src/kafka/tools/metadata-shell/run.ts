@@ -1,5 +1,5 @@
 import { toText } from '../../../base/bytes';
-import { type JavaException, stackTraceText, wrappedIn } from '../../../base/jvm/exception';
+import { fileReadError, type JavaException, stackTraceText, wrappedIn } from '../../../base/jvm/exception';
 import { simpleDateFormat } from '../../../base/jvm/simpleDateFormat';
 import { controlTypeOf, controlTypes } from '../../../base/protocol/controlTypes';
 import { MetadataImage } from '../../../base/protocol/metadataImage';
@@ -7,7 +7,7 @@ import { decodeRecords } from '../../../base/protocol/records';
 import type { FileBatch } from '../../../sim/broker/disks';
 import { type ArgparseTool, parseArgparseTool } from '../../parsing/argparseTool';
 import { executionException } from '../futureCalls';
-import { noSuchFile, runtimeException } from '../javaExceptions';
+import { runtimeException } from '../javaExceptions';
 import { printLog } from '../output';
 import { runCommand } from '../runCommand';
 import { readInput } from '../standardInput';
@@ -69,7 +69,7 @@ function readBatches(context: ToolContext, snapshot: string | undefined): readon
       ),
     );
   const batches = context.disks.batches(snapshot);
-  if (!batches) throw new Thrown(executionException(noSuchFile(snapshot)));
+  if (!batches) throw new Thrown(executionException(fileReadError(snapshot)));
   for (const batch of batches.filter(({ isControl }) => isControl))
     for (const record of decodeRecords(batch)) {
       const type = controlTypes[controlTypeOf(record)];

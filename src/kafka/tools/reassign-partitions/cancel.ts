@@ -1,7 +1,8 @@
 import { partitionText } from '../../../base/protocol/topicPartition';
 import { alterReassignments } from '../../clients/admin/reassignments';
+import { emptyTopicName } from '../../clients/admin/topics';
 import { exceptionOf } from '../../clients/exceptions';
-import { exitErrorOnStdout } from './failure';
+import { executionFailed, exitErrorOnStdout } from './failure';
 import { movesThatCancel, startMoves } from './logDirMoves';
 import { sortedPartitions } from './partitions';
 import { readPlan } from './plan';
@@ -15,6 +16,7 @@ import { clearAllThrottles } from './throttles';
 export function cancel(session: AdminSession, planJson: string, preservesThrottles: boolean, timeoutMs: number): void {
   const { version } = session;
   const { targets, moves: logDirMoves } = readPlan(session.context, planJson);
+  if (targets.some(({ topic }) => topic === '')) throw executionFailed(exceptionOf(emptyTopicName));
   const planNames = new Set(targets.map(partitionText));
   // `canCancel` reproduces a bug of Kafka 3.9, which ignores a reassignment that only adds replicas.
   const active = sortedPartitions(

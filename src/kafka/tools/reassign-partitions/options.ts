@@ -1,7 +1,6 @@
 import { type CommandLine, parseCommandLine } from '../../parsing/commandLine';
-import type { ParseOutcome } from '../../parsing/parseOutcome';
+import type { BootstrapOptions, ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile, ToolVersion } from '../../parsing/toolVersion';
-import type { BootstrapOptions } from '../adminSession';
 import { type OptionName, reassignPartitionsOptions, versions } from './versions';
 
 const actions = ['generate', 'execute', 'verify', 'cancel', 'list'] as const;
@@ -124,6 +123,7 @@ export function parseReassignPartitionsOptions(
         bootstrapServer: line.text('bootstrap-server'),
         bootstrapController: line.text('bootstrap-controller'),
       };
+      line.markClientCreation({ ...servers, commandConfig });
       const connection = line.text('zookeeper') ?? servers.bootstrapServer ?? servers.bootstrapController;
       // In 4.x the parser accepts --bootstrap-server and --bootstrap-controller without a value. The tool then fails
       // with this exception.

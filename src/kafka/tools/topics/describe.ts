@@ -39,8 +39,10 @@ export function describe(session: Session, options: TopicsOptions): void {
 }
 
 /** Keeps only what the output needs, so that not all settings of all topics are in memory at once. */
-function shownConfigs({ configs }: DescribeConfigsResult) {
+function shownConfigs({ configs, errorCode, errorMessage }: DescribeConfigsResult) {
   return {
+    errorCode,
+    errorMessage,
     // These are all settings that do not have Kafka's default, also those that the topic inherits from the brokers.
     overridden: inHashMapOrder(configs, ({ name }) => name).filter((entry) => entry.configSource !== 'DEFAULT_CONFIG'),
     minIsr: Number(configs.find((entry) => entry.name === 'min.insync.replicas')?.value ?? 1),
@@ -63,8 +65,8 @@ function printTopics(
   const hasNoFilter = showsWholeTopics(options);
   const configIterator = configs.values();
   for (const topic of descriptions) {
-    throwFirstFailure([topic]);
-    const { overridden, minIsr } = configIterator.next().value as ReturnType<typeof shownConfigs>;
+    const { overridden, minIsr, ...configsResult } = configIterator.next().value as ReturnType<typeof shownConfigs>;
+    throwFirstFailure([topic, configsResult]);
     const first = topic.partitions[0];
     if (hasNoFilter && first && !(options.topicsWithOverrides && overridden.length === 0)) {
       const replicationFactor = replicationFactorOf(first, reassignments.get(`${topic.name}-${first.partition}`));

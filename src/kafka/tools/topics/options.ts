@@ -192,6 +192,7 @@ export function parseTopicsOptions(argv: readonly string[], profile: ToolProfile
         commandConfig: line.text('command-config'),
         bootstrapServer: line.text('bootstrap-server'),
       };
+      line.markClientCreation(connection);
       line.endOptionChecks(); // Later exceptions count as errors of the command, not of its options.
       const changesTopic = line.has('create') || line.has('alter');
       // --partition-size-limit-per-response has no effect here, but the tool refuses a value that is not a number.

@@ -28,8 +28,9 @@ export function describedNames(session: Session, options: TopicsOptions): readon
 /** Like `matchingTopics`. @throws Thrown if --topic is given and matches no topic, except with --if-exists */
 export function existingTopics(session: Session, options: TopicsOptions): readonly string[] {
   const names = matchingTopics(session, options);
-  if (names.length === 0 && options.topic && !options.ifExists) {
-    const { missingTopicText } = versions[session.context.profile.toolVersion];
+  const { missingTopicText, ignoresEmptyTopic } = versions[session.context.profile.toolVersion];
+  if (options.topic === undefined || (options.topic === '' && ignoresEmptyTopic)) return names;
+  if (names.length === 0 && !options.ifExists) {
     throw new Thrown(illegalArgument(`Topic '${missingTopicText(options.topic)}' does not exist as expected`));
   }
   return names;

@@ -82,6 +82,8 @@ export interface TopicsVersion {
    * such a value.
    */
   readonly keepsEmptyAssignment: boolean;
+  /** An empty --topic matches nothing, but is not reported as a missing topic. */
+  readonly ignoresEmptyTopic: boolean;
   /** The class name in the tool's log lines. */
   readonly logger: string;
   /** --describe has columns for eligible leader replicas (KIP-966), even if none are known. */
@@ -99,6 +101,7 @@ export const versions = factsByRelease<TopicsVersion>({
     checksDeleteConfig: true,
     configHint: ' (the kafka-configs CLI supports altering topic configs with a --bootstrap-server option)',
     keepsEmptyAssignment: true,
+    ignoresEmptyTopic: false,
     logger: 'kafka.admin.TopicCommand$',
     hasElrColumns: false,
     missingTopicText: (name) => name,
@@ -110,6 +113,7 @@ export const versions = factsByRelease<TopicsVersion>({
   '3.9': {
     supportsZooKeeper: false,
     keepsEmptyAssignment: false,
+    ignoresEmptyTopic: true,
     logger: 'org.apache.kafka.tools.TopicCommand',
     hasElrColumns: true,
     missingTopicText: (name) => `Optional[${name}]`,

@@ -12,11 +12,11 @@ import {
 } from '../../clients/admin/transactions';
 import type { Session } from '../adminSession';
 import { openAdmin } from '../adminSession';
-import { failUncaught } from '../failures';
+import { failAsJvmDoes, failUncaught } from '../failures';
 import { inHashMapOrder } from '../hashMapOrder';
 import { prettyTable, printLines } from '../output';
 import { runCommand } from '../runCommand';
-import { exitError, type ThrownIn } from '../thrown';
+import { exitError, outsideTryBlock, type ThrownIn } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import { hangingTransactions, minuteMs } from './hanging';
 import { type CommandOf, parseTransactionsOptions, type TransactionsOptions } from './options';
@@ -30,14 +30,17 @@ export const transactions: Tool = (context) =>
   runCommand(
     context,
     parseTransactionsOptions(context.argv, context.profile),
-    (options) =>
-      runAction({ context, admin: openAdmin(context, options.bootstrapServer, options.commandConfig) }, options),
+    (options) => {
+      const admin = outsideTryBlock(() => openAdmin(context, options.bootstrapServer, options.commandConfig));
+      runAction({ context, admin }, options);
+    },
     fail,
   );
 
 /** Prints an error (TransactionsCommand.printErrorAndExit). `options` is undefined if their parsing failed. */
-function fail(context: ToolContext, thrown: JavaException, _phase: ThrownIn, options?: TransactionsOptions): number {
+function fail(context: ToolContext, thrown: JavaException, phase: ThrownIn, options?: TransactionsOptions): number {
   if (!options) return failUncaught(context, thrown);
+  if (phase === 'options') return failAsJvmDoes(context, thrown);
   context.err(`${failureMessages[options.command]}: ${thrown.message}. Enable debug logging for additional detail.`);
   return 1;
 }

@@ -20,6 +20,7 @@ import { isElrEnabled } from '../../cluster/kraft/features';
 import { brokerConfigState, catalogOf, effectiveControllerConfigs, firstLiveBroker } from '../../cluster/nodeConfigs';
 import { controllerProfile } from '../../model/controllerProfile';
 import { storedConfigs } from '../../model/storedConfigs';
+import { topicNameProblem } from '../../model/topicNames';
 import type { ClusterView, Turn } from '../../model/turn';
 import type { BrokerConnection, Handler } from '../handler';
 
@@ -189,6 +190,8 @@ function validateChanges(
   // The catalog has the release's definitions of all configurations. "Texts" are unparsed values by configuration name.
   const catalog = catalogOf(turn);
   if (type === 'topic') {
+    const nameProblem = topicNameProblem(name, turn.profile.messages.topicNameInvalid);
+    const illegal = nameProblem === undefined ? undefined : failure('INVALID_TOPIC_EXCEPTION', nameProblem);
     const topic = turn.topic(name);
     const missing =
       topic && !topic.deleting
@@ -200,7 +203,7 @@ function validateChanges(
       changes,
       controllerTexts: effectiveControllerConfigs(turn),
     });
-    return catalog.rules.checksTopicExistsFirst ? (missing ?? invalid) : (invalid ?? missing);
+    return catalog.rules.checksTopicExistsFirst ? (missing ?? invalid) : (illegal ?? invalid ?? missing);
   }
   if (type === 'broker') {
     const change = brokerConfigChange(turn, name, changes);

@@ -1,5 +1,5 @@
 import { compareTexts } from '../../../base/compareTexts';
-import { noError } from '../../../base/protocol/errors';
+import { failure, noError } from '../../../base/protocol/errors';
 import type { ComponentData, EntityData } from '../../../base/protocol/messages/configs';
 import { validateQuotas } from '../../cluster/configs/validateQuotas';
 import { catalogOf } from '../../cluster/nodeConfigs';
@@ -40,6 +40,11 @@ export const alterClientQuotasHandler: Handler<'AlterClientQuotas'> = {
   answer: (turn, { entries, validateOnly }) => ({
     entries: entries.map(({ entity, ops }) => {
       const changes = new Map(ops.map(({ key, value, remove }) => [key, remove ? null : value]));
+      if (changes.size < ops.length && catalogOf(turn).rules.refusesRepeatedQuotas) {
+        const parts = Object.entries(entityOf(entity)).map(([type, name]) => `${type}=${name}`);
+        const message = `Ignoring duplicate entity ClientQuotaEntity(entries={${parts.join(', ')}})`;
+        return { entity, ...failure('INVALID_REQUEST', message) };
+      }
       const error = validateQuotas(catalogOf(turn), entityOf(entity), changes);
       if (error || validateOnly) return { entity, ...(error ?? noError) };
       for (const [key, value] of changes)

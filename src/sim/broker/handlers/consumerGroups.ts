@@ -123,7 +123,7 @@ export const consumerGroupDescribeHandler: Handler<'ConsumerGroupDescribe'> = {
 function describe(view: ClusterView, groupId: string, nodeId: number): ConsumerDescribedGroup {
   const emptyGroup = { groupId, groupState: '', groupEpoch: 0, assignmentEpoch: 0, assignorName: '', members: [] };
   if (!supportsConsumerProtocol(view)) return { ...emptyGroup, ...failure('UNSUPPORTED_VERSION') };
-  const problem = coordinatorProblem(view, groupId, nodeId);
+  const problem = groupId === '' ? 'INVALID_GROUP_ID' : coordinatorProblem(view, groupId, nodeId);
   if (problem !== 'NONE') return { ...emptyGroup, ...failure(problem) };
   const found = readableGroup(view, groupId); // The group without changes that are not replicated yet.
   const group = found?.consumer;

@@ -61,9 +61,9 @@ function describerOf(view: ClusterView, type: ConfigResourceType): Describer {
         const nameProblem = topicNameProblem(name, view.profile.messages.topicNameInvalid);
         if (nameProblem !== undefined) return failure('INVALID_TOPIC_EXCEPTION', nameProblem);
         const topic = view.topic(name);
-        return topic && !topic.deleting
-          ? describeTopic(view.configs('topic', name))
-          : failure('UNKNOWN_TOPIC_OR_PARTITION', '');
+        if (!topic || topic.deleting) return failure('UNKNOWN_TOPIC_OR_PARTITION', '');
+        const configs = describeTopic(view.configs('topic', name));
+        return configs.some(hasInvalidDefault) ? failure('UNKNOWN_SERVER_ERROR') : configs;
       };
     }
     case 'broker':
@@ -92,6 +92,11 @@ function describerOf(view: ClusterView, type: ConfigResourceType): Describer {
       return (name) =>
         describeGroupConfigs(catalog, brokerConfigState(view, firstLiveBroker(view)), view.configs(type, name));
   }
+}
+
+/** A broker accepts some defaults that are invalid for topics. Such an entry has no value. */
+function hasInvalidDefault({ value, isSensitive, source }: DescribedConfig): boolean {
+  return value === null && !isSensitive && source !== 'DEFAULT_CONFIG';
 }
 
 /** The broker's loggers with their initial levels. Some appear only after the first change of a config or quota. */

@@ -6,7 +6,7 @@ import type {
 } from '../../../base/protocol/messages/metadata';
 import { noLeader } from '../../model/cluster';
 import { partitionsKnownTo } from '../../model/linkedNodes';
-import { isInternalTopic } from '../../model/topicNames';
+import { isInternalTopic, unknownTopicError } from '../../model/topicNames';
 import type { ClusterView } from '../../model/turn';
 import { brokersWithoutListener } from '../advertisedBrokers';
 import type { BrokerConnection, Handler } from '../handler';
@@ -84,7 +84,7 @@ function* describe(
       ? partitions.filter(({ partition }) => !hiddenPartitions.has(partition))
       : partitions;
     if (!topic || knownPartitions.length === 0)
-      yield { errorCode: 'UNKNOWN_TOPIC_OR_PARTITION', name, topicId: zeroUuid, partitions: [] };
+      yield { errorCode: unknownTopicError(view.profile, name), name, topicId: zeroUuid, partitions: [] };
     else {
       yield {
         errorCode: 'NONE',

@@ -19,6 +19,16 @@ const firstVersionWithMaxTimestamp = 7;
 /** From this version on, clients know the error OFFSET_NOT_AVAILABLE. */
 const firstVersionWithNotAvailable = 5;
 
+/** The first version of ListOffsets that supports each special timestamp (KafkaApis.handleListOffsetRequest). */
+export const firstVersionByTimestamp: Readonly<Record<number, number>> = {
+  [-1]: 0, // latest
+  [-2]: 0, // earliest
+  [-3]: 7, // max timestamp
+  [-4]: 8, // earliest local
+  [-5]: 9, // latest tiered
+  [-6]: 11, // earliest pending upload
+};
+
 const noOffset = { offset: -1, timestamp: -1, leaderEpoch: -1 };
 
 /** ListOffsets: the offset for a timestamp in each partition. A negative timestamp asks for a special offset. */
@@ -45,6 +55,10 @@ function listOffset(
   replicaId: number,
   isolation: IsolationLevel,
 ): ListOffsetsPartitionResponse {
+  const isSpecial =
+    timestamp < offsetTimestamps.earliest && hasApiVersion(view, 'ListOffsets', firstVersionWithMaxTimestamp);
+  if (isSpecial && !hasApiVersion(view, 'ListOffsets', firstVersionByTimestamp[timestamp] ?? Infinity))
+    return { partitionIndex, errorCode: 'UNSUPPORTED_VERSION' };
   const findLocalPartition = replicaId === debuggingReplicaId ? partitionIfReplica : partitionIfLeader;
   const partition = findLocalPartition(view, nodeId, { topic: name, partition: partitionIndex }, currentLeaderEpoch);
   // A string is an error code.

@@ -7,7 +7,7 @@ import { copyReplicas, futureReplicaStatus, futureReplicasOn, nextCopyMs } from 
 import { bytesOfLog } from '../../log/segments';
 import type { ClusterNode, Partition } from '../../model/cluster';
 import { findPartition } from '../../model/findPartition';
-import { logDirsOf } from '../../model/logDirs';
+import { logDirsOf, reportedDir } from '../../model/logDirs';
 import type { FutureReplica } from '../../model/replicaDirs';
 import type { ClusterView, Turn } from '../../model/turn';
 import type { Handler } from '../handler';
@@ -36,7 +36,8 @@ export const describeLogDirsHandler: Handler<'DescribeLogDirs'> = {
     return {
       errorCode: 'NONE',
       results: dirs.map((logDir) => {
-        if (failedDirs.has(logDir)) return { errorCode: 'KAFKA_STORAGE_ERROR', logDir, topics: [] };
+        if (failedDirs.has(logDir))
+          return { errorCode: 'KAFKA_STORAGE_ERROR', logDir: reportedDir(logDir), topics: [] };
         const replicas = [
           ...partitions.filter(isIn(logDir)).map((partition) => describeReplica(view, broker, partition)),
           ...futureReplicas.filter(({ dir }) => dir === logDir).map((copy) => describeFutureReplica(view, copy)),
@@ -44,7 +45,7 @@ export const describeLogDirsHandler: Handler<'DescribeLogDirs'> = {
         const isCordoned = cordonedDirsOf(view, broker).includes(logDir);
         return {
           errorCode: 'NONE',
-          logDir,
+          logDir: reportedDir(logDir),
           isCordoned,
           topics: topicEntries(replicas, ({ topic: _, ...fields }) => fields),
         };
@@ -91,10 +92,11 @@ export const alterReplicaLogDirsHandler: Handler<'AlterReplicaLogDirs'> = {
   },
 };
 
-function alterDir(turn: Turn, broker: ClusterNode, partition: Partition | undefined, dir: string): ErrorCode {
+function alterDir(turn: Turn, broker: ClusterNode, partition: Partition | undefined, path: string): ErrorCode {
   const dirs = logDirsOf(broker);
   const failedDirs = turn.failedDirs(broker.id);
-  if (!dirs.includes(dir)) return 'LOG_DIR_NOT_FOUND';
+  const dir = dirs.find((each) => reportedDir(each) === path);
+  if (dir === undefined) return 'LOG_DIR_NOT_FOUND';
   if (failedDirs.has(dir)) return 'KAFKA_STORAGE_ERROR';
   if (cordonedDirsOf(turn, broker).includes(dir)) return 'INVALID_REPLICA_ASSIGNMENT';
   if (!partition) return 'REPLICA_NOT_AVAILABLE';

@@ -8,7 +8,7 @@ import { createTopicOnDemand } from '../../coordinators/internalTopics';
 import { noLeader, type Topic } from '../../model/cluster';
 import { hasStaleMetadata, knowsTopic, partitionsKnownTo } from '../../model/linkedNodes';
 import { isBroker, isConsideredAlive } from '../../model/liveness';
-import { isInternalTopic, topicNameProblem } from '../../model/topicNames';
+import { isInternalTopic, unknownTopicError } from '../../model/topicNames';
 import type { ClusterView, Turn } from '../../model/turn';
 import { metadataForListener } from '../advertisedBrokers';
 import type { Handler } from '../handler';
@@ -23,7 +23,7 @@ export const metadataHandler: Handler<'Metadata'> = {
   answeredBy: 'receiving-node-read-only',
   answer: (view, request, { connection }) =>
     metadataForListener(view, connection, request, () =>
-      respond(view, connection.nodeId, request, (name) => unknownTopicError(view, name)),
+      respond(view, connection.nodeId, request, (name) => unknownTopicError(view.profile, name)),
     ),
 };
 
@@ -103,14 +103,8 @@ function describe(
   };
 }
 
-function unknownTopicError(view: ClusterView, name: string): ErrorCode {
-  return topicNameProblem(name, view.profile.messages.topicNameInvalid) === undefined
-    ? 'UNKNOWN_TOPIC_OR_PARTITION'
-    : 'INVALID_TOPIC_EXCEPTION';
-}
-
 function createMissingTopic(turn: Turn, nodeId: number, name: string): ErrorCode {
-  const problem = unknownTopicError(turn, name);
+  const problem = unknownTopicError(turn.profile, name);
   return problem === 'INVALID_TOPIC_EXCEPTION' || turn.topic(name)
     ? problem
     : createTopicOnDemand(turn, name, nodeId).errorCode;

@@ -1,6 +1,6 @@
 import { illegalArgument, type JavaException } from '../../../base/jvm/exception';
 import type { ConfigCatalog } from '../../../base/profiles/configs/configCatalog';
-import { logDirsOf } from '../../model/logDirs';
+import { logDirsOf, reportedDir } from '../../model/logDirs';
 import { brokerValue } from './brokerConfigState';
 import { checkBrokerConfigs } from './checkBrokerConfigs';
 import { requirementFailed } from './configFailure';
@@ -23,7 +23,7 @@ export function checkServerProperties(catalog: ConfigCatalog, texts: ConfigTexts
 
 /** No log directory may be listed twice. Trailing slashes are ignored (LogManager.createAndValidateLogDirs). */
 function checkLogDirs(texts: ConfigTexts): JavaException<string> | undefined {
-  const dirs = logDirsOf({ properties: Object.fromEntries(texts) }).map((dir) => dir.replace(/(?<=.)\/+$/, ''));
+  const dirs = logDirsOf({ properties: Object.fromEntries(texts) }).map(reportedDir);
   return new Set(dirs).size < dirs.length
     ? illegalArgument(`Duplicate log directory found: ${dirs.join(', ')}`)
     : undefined;

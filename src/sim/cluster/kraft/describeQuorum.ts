@@ -4,6 +4,7 @@ import { controllerHost } from '../../model/containerNetwork';
 import { unlinkedSinceMs } from '../../model/linkedNodes';
 import { controllerPort } from '../../model/ports';
 import type { ClusterView } from '../../model/turn';
+import { listedVoters } from '../configs/checkNodeFile';
 import { isDynamicQuorum } from './features';
 import { lastNoOpMs, metadataEndOffset } from './metadataLog';
 import { isSameVoter, voters } from './quorum';
@@ -67,6 +68,8 @@ export function describeQuorum(view: ClusterView): QuorumDescription {
     };
   };
   const allVoters = voters(view);
+  const listed = isDynamic ? [] : listedVoters(view.node(leaderId)?.properties ?? {});
+  const hostOf = (node: ClusterNode) => listed.find(({ id }) => id === node.id)?.host ?? controllerHost(view, node);
   const hasObserverSession = (node: ClusterNode): boolean => {
     const silentSinceMs = lastFetchEndMs(view, node, leaderId);
     if (silentSinceMs === undefined) return true;
@@ -87,7 +90,7 @@ export function describeQuorum(view: ClusterView): QuorumDescription {
           hasObserverSession(node),
       )
       .map((node) => replicaState(node, node.directoryId)),
-    nodes: allVoters.map((node) => ({ id: node.id, host: controllerHost(view, node), port: controllerPort(node) })),
+    nodes: allVoters.map((node) => ({ id: node.id, host: hostOf(node), port: controllerPort(node) })),
   };
 }
 
