@@ -132,8 +132,9 @@ function partitionOf(fields: Fields): SavedPartition | undefined {
 /** Why a partition cannot be in this state; undefined if it can. */
 export function contradictionIn({ leader, replicas, isr, addingReplicas }: SavedPartition): Message | undefined {
   if (leader !== noLeader && !isr.includes(leader)) return ['The leader {0} is not in the ISR', String(leader)];
-  // A broker can stay in the ELR after a reassignment has removed its replica.
-  const stranger = [...isr, ...addingReplicas].find((id) => !replicas.includes(id));
+  // After a reassignment has removed its replica, a broker can stay in the ELR, or as the last member of the ISR.
+  const checkedIsr = leader === noLeader && isr.length === 1 ? [] : isr;
+  const stranger = [...checkedIsr, ...addingReplicas].find((id) => !replicas.includes(id));
   if (stranger !== undefined) return ['Broker {0} is not one of the replicas', String(stranger)];
   const hasRepeats = [replicas, isr].some((ids) => new Set(ids).size < ids.length);
   return hasRepeats ? ['A list names a broker twice'] : undefined;

@@ -57,9 +57,11 @@ export function partitionViolations(partition: Partition, facts: InvariantFacts)
     (facts.mayLackReplicas || replicas.length > 0) && areDistinct(replicas),
     () => `replicas ${replicas}`,
   );
+  // With ZooKeeper, the last member stays in the ISR even if a cancelled reassignment removes its replica.
+  const keepsLastMember = facts.mayLackReplicas && leader === noLeader && isr.length === 1;
   verify(
     'isrSubsetOfReplicas',
-    isr.every((id) => replicas.includes(id)) && areDistinct(isr),
+    (keepsLastMember || isr.every((id) => replicas.includes(id))) && areDistinct(isr),
     () => `ISR ${isr}, replicas ${replicas}`,
   );
   verify(

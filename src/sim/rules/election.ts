@@ -86,6 +86,8 @@ export function electInZooKeeper(
   if (isr.length === 0) return electForNewPartition(replicas, isOnline);
   const leader = firstInSync(replicas, isr, isOnline);
   if (leader !== undefined) return { leader, isr: isr.filter(isOnline) };
+  // After a cancelled reassignment, the last member of the ISR may have no replica. It still forbids an unclean election.
+  if (isr.some(isOnline)) return undefined;
   return allowsUnclean ? { leader: firstOnline, isr: [firstOnline], unclean: true } : undefined;
 }
 

@@ -124,3 +124,9 @@ describe('ZooKeeper', () => {
     expect(electForReassignmentInZooKeeper(partition(state), [3, 2], only(online))).toEqual(expected);
   });
 });
+
+test('ZooKeeper has no unclean election while a member of the ISR runs, even one without a replica', () => {
+  const cancelled = { replicas: [2], isr: [1] };
+  expect(electInZooKeeper(cancelled, () => true, true)).toBeUndefined();
+  expect(electInZooKeeper(cancelled, (id) => id === 2, true)).toEqual({ leader: 2, isr: [2], unclean: true });
+});

@@ -16,6 +16,7 @@ export const faults: Readonly<Record<string, readonly Fault[]>> = {
     ['the election of the last leader is clean', 'lastLeader, unclean: true', 'lastLeader, unclean: false'],
     ['a preferred election may be unclean', "election === 'unclean'", "election !== 'online'"],
     ['ZooKeeper always allows an unclean election', 'return allowsUnclean ?', 'return true ?'],
+    ['a live ISR member without a replica is ignored', 'if (isr.some(isOnline))', 'if (false)'],
     ['an unclean election keeps the old ISR', 'isr: [firstOnline]', 'isr: [...isr, firstOnline]'],
     ['ZooKeeper keeps offline replicas in the ISR', 'isr: isr.filter(isOnline)', 'isr'],
     ['a partition that never had a leader gets none', 'if (isr.length === 0) return', 'if (false) return'],

@@ -95,7 +95,7 @@ function requireAllowedThroughZooKeeper(
       ),
     );
   }
-  const dynamic = type === 'brokers' ? [...added.keys()].filter((key) => !throttles.has(key)) : [];
+  const dynamic = type === 'brokers' ? javaPropertiesOrder([...added.keys()]).filter((key) => !throttles.has(key)) : [];
   if (dynamic.length === 0) return;
   const message =
     'requirement failed: --bootstrap-server option must be specified to update broker configs ' +

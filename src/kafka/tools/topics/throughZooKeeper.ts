@@ -1,3 +1,5 @@
+import { javaStringHash } from '../../../base/jvm/hashOrder';
+import { scalaMutableOrder } from '../../../base/jvm/scalaOrder';
 import { illegalArgument } from '../../../base/jvm/exception';
 import { javaHashMapOrder } from '../../../base/jvm/hashOrder';
 import type { Failure } from '../../../base/protocol/errors';
@@ -115,7 +117,7 @@ function describeTopic(
   const deletionMark = topic.markedForDeletion ? '\tMarkedForDeletion: true' : '';
   const hasNoPartitionFilter = showsWholeTopics(options);
   if (hasNoPartitionFilter && !(options.topicsWithOverrides && topic.configs.size === 0)) {
-    const configs = javaHashMapOrder([...topic.configs.keys()]).map((key) => ({
+    const configs = javaHashMapOrder(scalaMutableOrder([...topic.configs.keys()], javaStringHash)).map((key) => ({
       name: key,
       value: topic.configs.get(key)!,
     }));

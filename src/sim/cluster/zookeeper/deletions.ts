@@ -6,7 +6,7 @@ import { isBeingReassigned } from './reassignment';
 
 /**
  * TopicDeletionManager: deletes the topics that are marked for deletion. A topic must wait until every broker has
- * deleted its replicas of the topic, and until no partition of the topic is being reassigned.
+ * deleted its replicas of the topic. A reassignment alone does not delay that.
  */
 export function resumeDeletions(turn: Turn): void {
   const stateWriter = partitionWriter(turn);
@@ -16,12 +16,9 @@ export function resumeDeletions(turn: Turn): void {
     partition.replicas.every(stateWriter.onlineIn(partition)) && partition.replicas.every((id) => servingIds.has(id));
   for (const topic of turn.deletingTopics()) {
     const partitions = turn.partitions(topic);
-    if (partitions.some(isBeingReassigned)) continue;
-    if (!partitions.every(canDelete)) {
+    if (partitions.every(canDelete)) removeTopic(turn, topic);
+    else if (!partitions.some(isBeingReassigned))
       for (const partition of partitions) takeOffline(turn, stateWriter, partition);
-      continue;
-    }
-    removeTopic(turn, topic);
   }
 }
 

@@ -136,7 +136,7 @@ describe.each(zooKeeper)('%s, the steps of KafkaController', (profile) => {
     });
   });
 
-  test('delays the deletion of its topic', () => {
+  test('delays the deletion of its topic while a new replica is frozen', () => {
     lab = new TestCluster(profile);
     lab.create('t', [1, 2]);
     lab.applyToNode(3, pauseNode);

@@ -33,6 +33,19 @@ describe.each(['2.8-zk', '3.9-zk'] as const)(
       expect(remainingTopics()).toEqual([]);
     });
 
+    test('a new controller finishes a deletion', () => {
+      const cluster = new TestCluster(profile, 3);
+      lab = cluster;
+      cluster.create('t', [2, 3]);
+      cluster.applyToNode(3, pauseNode);
+      cluster.ask('DeleteTopics', { topics: [{ name: 't', topicId: '' }], timeoutMs: 0 });
+      cluster.applyToNode(1, killNode);
+      cluster.applyToNode(3, resumeNode);
+      expect(cluster.session.read((view) => view.topic('t')?.deleting)).toBe(true);
+      cluster.session.advance(25_000);
+      expect(cluster.session.read((view) => view.topic('t'))).toBeUndefined();
+    });
+
     test('a frozen broker deletes its replicas after it resumes', () => {
       const { cluster, remainingTopics } = deleteAfterFault(profile, (each) => each.applyToNode(3, pauseNode));
       cluster.session.advance(5000);
