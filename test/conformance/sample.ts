@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { type Recording, recordings } from './transcript';
 
 /**
@@ -22,5 +23,24 @@ export function dividedRecordings(
 ): { core: Recording[]; others: Recording[] } {
   const all = recordings(folder);
   const isCore = ({ name }: Recording) => scenarios.includes(name);
+  return { core: all.filter(isCore), others: all.filter((each) => !isCore(each)) };
+}
+
+/** Recordings of commands and faults that were drawn at random. A name has the subject and the seed. */
+export const generatedFolder = join(import.meta.dirname, 'generated');
+
+const coreOfGenerated = [
+  '2.8-zk/elections-1',
+  '3.9-zk/walk-1',
+  '3.9-zk/entities-1',
+  '3.9-kraft/topics-601',
+  '4.3-kraft/walk-1',
+  '4.3-kraft/entities-1',
+];
+
+/** Like `dividedRecordings`, for the generated ones. */
+export function dividedGenerated(): { core: Recording[]; others: Recording[] } {
+  const all = recordings(generatedFolder);
+  const isCore = ({ profile, name }: Recording) => coreOfGenerated.includes(`${profile}/${name}`);
   return { core: all.filter(isCore), others: all.filter((each) => !isCore(each)) };
 }

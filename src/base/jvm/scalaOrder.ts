@@ -1,3 +1,4 @@
+import { javaStringHash } from './hashOrder';
 /** Scala's `##`, the hash for collections. For a string, an `Int` and Kafka's Java classes it equals `hashCode()`. */
 export type ScalaHash<T> = (item: T) => number;
 
@@ -74,4 +75,18 @@ export function scalaMutableOrder<T>(items: readonly T[], hash: ScalaHash<T>, ca
  */
 export function scalaSetText(ordered: readonly unknown[], isTrie = ordered.length > 4): string {
   return `${isTrie ? 'HashSet' : 'Set'}(${ordered.join(', ')})`;
+}
+
+/** The hash of a pair of strings: MurmurHash3 of the class name and both elements. */
+export function scalaPairHash(pair: readonly [string, string]): number {
+  const rotate = (bits: number, by: number) => (bits << by) | (bits >>> (32 - by));
+  let hash = 0xcafebabe;
+  for (const text of ['Tuple2', ...pair]) {
+    const block = Math.imul(rotate(Math.imul(javaStringHash(text), 0xcc9e2d51), 15), 0x1b873593);
+    hash = Math.imul(rotate(hash ^ block, 13), 5) + 0xe6546b64;
+  }
+  hash ^= pair.length;
+  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
+  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
+  return hash ^ (hash >>> 16);
 }

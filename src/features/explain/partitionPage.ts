@@ -106,7 +106,13 @@ function* offlineLines(answer: PartitionAnswer, offline: OfflineStatus): Iterabl
           brokersPhrase(mayLead),
         ]
       : ['Last in the ISR: {0}. No broker can lead without losing committed records.', brokersPhrase(lastInIsr)];
-  if (aliveOutOfSync.length > 0) {
+  const removed = partition.isr.filter((id) => !partition.replicas.includes(id));
+  if (removed.length > 0)
+    yield [
+      'A cancelled reassignment has removed the replica of {0}. While that broker runs, every election fails.',
+      brokersPhrase(removed),
+    ];
+  else if (aliveOutOfSync.length > 0) {
     const { value, isTopics: isSetForTopic } = uncleanElection;
     yield [
       'Alive, but not in sync: {0}. {1}',

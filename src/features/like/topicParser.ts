@@ -124,7 +124,9 @@ function partitionOf(fields: Fields): SavedPartition | undefined {
     'addingreplicas',
     'removingreplicas',
   ].map((name) => idList(fields.get(name)));
-  if (!replicas?.length || !isr || !elr || !lastKnownElr || !addingReplicas || !removingReplicas) return undefined;
+  if (!replicas || !isr || !elr || !lastKnownElr || !addingReplicas || !removingReplicas) return undefined;
+  // With ZooKeeper, `--replica-assignment :` creates a partition without replicas.
+  if (replicas.length === 0 && !(fields.has('replicas') && hasNoLeader && isr.length === 0)) return undefined;
   const leaderId = hasNoLeader ? noLeader : Number(leader);
   return { replicas, leader: leaderId, isr, elr, lastKnownElr, addingReplicas, removingReplicas };
 }

@@ -110,7 +110,12 @@ describe('a broker that cannot reach the controller', () => {
   test.each([
     ['4.3-kraft', 'lab controller kill 101 102', 60, 'unable to register with the controller quorum'],
     ['3.9-kraft', 'lab fault cut 2 controllers', 60, 'unable to register with the controller quorum'],
-    ['2.8-zk', 'lab fault cut 2 zookeeper', 18, 'Timed out waiting for connection'],
+    [
+      '2.8-zk --broker-config zookeeper.connection.timeout.ms=7000',
+      'lab fault cut 2 zookeeper',
+      7,
+      'Timed out waiting for connection',
+    ],
   ])('%s: gives up its start after "%s"', async (profile, fault, seconds, line) => {
     await run(init(profile), 'lab broker stop 2', fault, 'lab broker start 2 --no-wait');
     await run(`lab clock advance ${seconds - 1}s`);

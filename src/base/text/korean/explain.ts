@@ -136,6 +136,8 @@ export const explainSentences = {
     '마지막까지 ISR에 있던 레플리카: {0}. 커밋된 레코드를 잃지 않고 리더가 될 수 있는 레플리카: {1}.',
   'Last in the ISR: {0}. No broker can lead without losing committed records.':
     '마지막까지 ISR에 있던 레플리카: {0}. 커밋된 레코드를 잃지 않고 리더가 될 수 있는 브로커는 없습니다.',
+  'A cancelled reassignment has removed the replica of {0}. While that broker runs, every election fails.':
+    '재할당이 취소되면서 {0}의 레플리카가 삭제되었습니다. 이 브로커가 실행 중이면 모든 리더 선출이 실패합니다.',
   'Alive, but not in sync: {0}. {1}': '살아 있지만 ISR에 없는 레플리카: {0}. {1}',
   'It becomes the leader at the next check of the controller, because of {0} ({1}).':
     '{0}({1})이므로 컨트롤러가 다음에 확인할 때 리더가 됩니다.',

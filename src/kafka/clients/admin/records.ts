@@ -1,4 +1,3 @@
-import { javaTopicPartitionOrder } from '../../../base/jvm/hashOrder';
 import { type Failure, failure } from '../../../base/protocol/errors';
 import { consumerReplicaId, offsetTimestamps, type SpecialOffset } from '../../../base/protocol/fields';
 import { topicEntries } from '../../../base/protocol/perTopic';

@@ -24,9 +24,10 @@ export function describe(context: ToolContext, admin: AdminClient, options: Conf
 function describeResources(context: ToolContext, admin: AdminClient, type: string, options: ConfigsOptions): void {
   const [entityName] = options.entityNames;
   const singularType = type.slice(0, -1);
-  const needsExistingNames =
-    entityName === undefined || (versions[context.profile.toolVersion].checksEntityExists && !options.all);
-  if (entityName !== undefined && needsExistingNames) validateNameIfTopic(context.profile, type, entityName);
+  const { checksEntityExists, checksNamesFirst } = versions[context.profile.toolVersion];
+  const needsExistingNames = entityName === undefined || (checksEntityExists && !options.all);
+  if (entityName !== undefined && (needsExistingNames || checksNamesFirst))
+    validateNameIfTopic(context.profile, type, entityName);
   const existingNames = needsExistingNames ? getOrExecutionException(() => entityNames(admin, type)) : [];
   if (entityName !== undefined && needsExistingNames && !existingNames.includes(entityName)) {
     context.out(`The ${singularType} '${entityName}' doesn't exist and doesn't have dynamic config.`);

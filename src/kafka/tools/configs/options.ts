@@ -152,10 +152,9 @@ export function parseConfigsOptions(argv: readonly string[], profile: ToolProfil
         bootstrapServer: line.text('bootstrap-server'),
         bootstrapController: line.text('bootstrap-controller'),
       };
-      line.markClientCreation(connection);
-      if (line.has('alter') && !line.has('zookeeper') && types.length !== names.length) {
-        line.illegalArgument('An entity name must be specified for every entity type');
-      }
+      const lacksName = line.has('alter') && !line.has('zookeeper') && types.length !== names.length;
+      if (!(lacksName && version.checksNamesFirst)) line.markClientCreation(connection);
+      if (lacksName) line.illegalArgument('An entity name must be specified for every entity type');
       const addConfig = readAddConfig(line, version);
       if (
         line.has('alter') &&

@@ -64,6 +64,8 @@ export interface ConfigsVersion {
   readonly invalidPairMessage: string;
   /** The tool is written in Scala. Its messages have "requirement failed: ", and the class names of collections. */
   readonly isScala: boolean;
+  /** The tool counts the names before it creates its client, and checks a topic's name before it prints a title. */
+  readonly checksNamesFirst: boolean;
   /** Valid names of configurations. Undefined if the tool leaves this check to the cluster. */
   readonly configNamePattern: RegExp | undefined;
   /** Options that select one entity, such as --topic, each with its entity type. */
@@ -149,6 +151,7 @@ export const versions = factsByRelease<ConfigsVersion>({
     missingNameMessageStart: 'an entity',
     invalidPairMessage: 'all configs to be added must be in the format "key=val".',
     isScala: true,
+    checksNamesFirst: false,
     configNamePattern: undefined,
     entityOptions: commonEntityOptions,
     sortsEntries: false,
@@ -211,6 +214,7 @@ export const versions = factsByRelease<ConfigsVersion>({
   '4.3': { configNamePattern: /^[$a-zA-Z0-9._-]*$/, checksDeletions: false },
   '4.4': {
     isScala: false,
+    checksNamesFirst: true,
     checkEntityTypes: checkWithoutZooKeeper(['broker-loggers', ...commonTypes, 'client-metrics', 'groups']),
   },
 });

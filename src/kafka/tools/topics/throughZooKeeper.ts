@@ -1,11 +1,10 @@
-import { javaStringHash } from '../../../base/jvm/hashOrder';
-import { scalaMutableOrder } from '../../../base/jvm/scalaOrder';
 import { illegalArgument } from '../../../base/jvm/exception';
-import { javaHashMapOrder } from '../../../base/jvm/hashOrder';
+import { scalaMutableOrder, scalaPairHash } from '../../../base/jvm/scalaOrder';
 import type { Failure } from '../../../base/protocol/errors';
 import { hasCollisionChars, isInternalTopic } from '../../../sim/model/topicNames';
 import { exceptionOf } from '../../clients/exceptions';
 import { outOfMemoryMessage, type ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
+import { inHashMapOrder } from '../hashMapOrder';
 import { Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
 import { checkConfigs } from './checkConfigs';
@@ -117,10 +116,9 @@ function describeTopic(
   const deletionMark = topic.markedForDeletion ? '\tMarkedForDeletion: true' : '';
   const hasNoPartitionFilter = showsWholeTopics(options);
   if (hasNoPartitionFilter && !(options.topicsWithOverrides && topic.configs.size === 0)) {
-    const configs = javaHashMapOrder(scalaMutableOrder([...topic.configs.keys()], javaStringHash)).map((key) => ({
-      name: key,
-      value: topic.configs.get(key)!,
-    }));
+    // Names in one bucket keep the order in which they were written. We assume that --create sent them to a broker.
+    const written = scalaMutableOrder([...topic.configs], scalaPairHash).map(([key, value]) => ({ name: key, value }));
+    const configs = inHashMapOrder(written, (config) => config.name);
     const replicationFactor = replicationFactorOf(topic.partitions[0]!, /* reassignment */ undefined);
     context.out(topicLine(topic, replicationFactor, configs) + deletionMark);
   }

@@ -1,0 +1,3 @@
+import { testReleasedOutput } from './testOutput';
+
+testReleasedOutput('others');
