@@ -48,7 +48,8 @@ const slowReassignment = [
   create('t', '2'),
   `kafka-configs ${server} --alter --broker 3 --add-config follower.replication.throttled.rate=100`,
   `kafka-configs ${server} --alter --topic t --add-config follower.replication.throttled.replicas=0:3`,
-  'kafka-producer-perf-test --topic t --num-records 200 --record-size 1000 --throughput -1 --producer-props bootstrap.servers=localhost:9092',
+  'kafka-producer-perf-test --topic t --num-records 200 --record-size 1000 --throughput -1 ' +
+    '--producer-props bootstrap.servers=localhost:9092',
   `echo '{"partitions":[{"topic":"t","partition":0,"replicas":[1,3]}]}' > plan.json`,
   `${reassign} --execute`,
   'kafka-lab clock advance 15s',

@@ -86,7 +86,7 @@ export function electInZooKeeper(
   if (isr.length === 0) return electForNewPartition(replicas, isOnline);
   const leader = firstInSync(replicas, isr, isOnline);
   if (leader !== undefined) return { leader, isr: isr.filter(isOnline) };
-  // After a cancelled reassignment, the last member of the ISR may have no replica. It still forbids an unclean election.
+  // A cancelled reassignment can remove the replica of the ISR's last member. That broker still prevents an election.
   if (isr.some(isOnline)) return undefined;
   return allowsUnclean ? { leader: firstOnline, isr: [firstOnline], unclean: true } : undefined;
 }

@@ -53,6 +53,8 @@ function check(command: RecordedCommand): void {
   const everything = [...command.stdout, ...command.stderr].join('\n');
   // kafka-consumer-groups of 2.8 prints an exception but returns 0.
   const failsWithExitCode0 = everything.includes('Error: Executing consumer group command failed');
+  // The client's failure hides a later mistake. test/conformance compares that output.
+  if (outcome.kind !== 'ok' && outcome.client && everything.includes('Failed to create new KafkaAdminClient')) return;
   switch (outcome.kind) {
     case 'usage':
       expect(streamOf(outcome.lines, 'stdout')).toEqual(withoutHelp(command.stdout));

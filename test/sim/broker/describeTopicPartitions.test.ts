@@ -1,4 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { describeTopics } from '../../../src/kafka/clients/admin/topics';
+import { stopNode } from '../../../src/sim/cluster/nodes';
 import { TestCluster } from '../cluster/testCluster';
 
 let lab: TestCluster;
@@ -27,4 +29,23 @@ test('DescribeTopicPartitions returns topics sorted by name, the requested numbe
   expect(page(['b', 'a'], 3)).toEqual(['a-0 a-1 a-2', 'b-0']);
   expect(page(['b', 'a'], 2000, ['b', 0])).toEqual(['b-0 b-1 b-2', null]);
   expect(page(['b', 'no'], 2000)).toEqual(['b-0 b-1 b-2 no: UNKNOWN_TOPIC_OR_PARTITION', null]);
+});
+
+test('with ZooKeeper, brokers do not know a partition that has never had a leader', () => {
+  lab.remove();
+  lab = new TestCluster('3.9-zk', 3);
+  lab.applyToNode(3, stopNode);
+  lab.ask('CreateTopics', {
+    topics: [
+      {
+        name: 't',
+        numPartitions: -1,
+        replicationFactor: -1,
+        configs: [],
+        assignments: [1, 3].map((id, partitionIndex) => ({ partitionIndex, brokerIds: [id] })),
+      },
+    ],
+    timeoutMs: 0,
+  });
+  expect(describeTopics(lab.admin, ['t'], ([topic]) => topic!.partitions)).toMatchObject([{ partition: 0 }]);
 });

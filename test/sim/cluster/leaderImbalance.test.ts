@@ -5,6 +5,8 @@ import { TestCluster } from './testCluster';
 test.each([
   ['3.9-zk', 'true', 2],
   ['3.9-zk', 'false', 3],
+  ['3.9-kraft', 'true', 2],
+  ['3.9-kraft', 'false', 3],
   ['4.3-kraft', 'true', 2],
   ['4.3-kraft', 'false', 3],
 ] as const)('%s with auto.leader.rebalance.enable=%s: broker %i leads after five minutes', (profile, value, leader) => {

@@ -214,6 +214,7 @@ export function parseConsumerGroupsOptions(
       const connection = { commandConfig: line.text('command-config'), bootstrapServer: line.text('bootstrap-server') };
       line.markClientCreation(connection);
       line.endOptionChecks(); // Releases with `exceptionsShowUsage` end their checks only here.
+      if (rules.readsTargetFirst && action === 'reset-offsets') readScenario(line);
       const isList = action === 'list';
       return {
         action,
@@ -242,8 +243,8 @@ export function parseConsumerGroupsOptions(
 /** Reads the target of a reset. Undefined if no option sets it. */
 function readScenario(line: CommandLine<OptionName>): ResetScenario | undefined {
   const kind = scenarios.find((name) => line.has(name));
-  const { acceptsRepeatedTarget } = consumerGroupsRules[line.version];
-  const target = (name: OptionName) => (acceptsRepeatedTarget ? line.texts(name)[0]! : line.text(name)!);
+  const { readsTargetFirst } = consumerGroupsRules[line.version];
+  const target = (name: OptionName) => (readsTargetFirst ? line.texts(name)[0]! : line.text(name)!);
   switch (kind) {
     case undefined:
       return undefined;

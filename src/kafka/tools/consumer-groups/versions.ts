@@ -74,8 +74,8 @@ export interface ConsumerGroupsRules {
   readonly statesIgnoreCase: boolean;
   /** The tool has its own messages for a malformed "topic:partitions". 2.8 shows Java's exceptions. */
   readonly validatesTopicArgument: boolean;
-  /** --to-offset, --to-datetime and --from-file may be repeated. The first value counts. */
-  readonly acceptsRepeatedTarget: boolean;
+  /** The tool reads a reset's target before the topics. Of several offsets, dates or files, it uses the first. */
+  readonly readsTargetFirst: boolean;
   readonly types: readonly string[];
 }
 
@@ -100,7 +100,7 @@ export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
     states: classicStates,
     statesIgnoreCase: false,
     validatesTopicArgument: false,
-    acceptsRepeatedTarget: false,
+    readsTargetFirst: false,
     types: [],
   },
   '3.9': {
@@ -125,7 +125,7 @@ export const consumerGroupsRules = factsByRelease<ConsumerGroupsRules>({
     optionOrder: keepOrder,
     scenarioOrder: keepOrder,
     dryRunWarning: newDryRunWarning,
-    acceptsRepeatedTarget: true,
+    readsTargetFirst: true,
   },
   '4.4': { about: 'This tool helps to list, describe, delete and manage the offsets of consumer groups.' },
 });
