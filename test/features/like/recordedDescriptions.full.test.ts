@@ -5,13 +5,24 @@ import { ReplayShell } from '../../conformance/replayShell';
 import { generatedFolder } from '../../conformance/sample';
 import { commandsOf, readTranscript, recordings } from '../../conformance/transcript';
 
+/** ZooKeeper accepts a replica on broker -1. A copy refuses such a topic, because it cannot have that broker. */
+function withoutNegativeIds(lines: readonly string[]): readonly string[] {
+  const topicOf = (line: string) => /Topic: (\S+)/.exec(line)?.[1];
+  const refused = lines.filter((line) => line.includes('Replicas: -')).map(topicOf);
+  return lines.filter((line) => !refused.includes(topicOf(line)));
+}
+
 /** The different outputs of `kafka-topics --describe` that no other program has edited. */
 function descriptionsOf(profile: string): ReadonlySet<string> {
   const commands = [...recordings(), ...recordings(generatedFolder)]
     .filter((recording) => recording.profile === profile)
     .flatMap(({ path }) => commandsOf(readTranscript(path)))
     .filter(({ text, exitCode }) => /^kafka-topics[^|;]* --describe[^|;]*$/.test(text) && exitCode === 0);
-  return new Set(commands.map(({ out }) => `${out.join('\n')}\n`).filter((text) => text.includes('\tPartition: ')));
+  return new Set(
+    commands
+      .map(({ out }) => `${withoutNegativeIds(out).join('\n')}\n`)
+      .filter((text) => text.includes('\tPartition: ')),
+  );
 }
 
 test.each(Object.keys(profiles))('every recorded description of %s loads', async (profile) => {
