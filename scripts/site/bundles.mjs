@@ -29,6 +29,19 @@ export function isSocketFile(path) {
 }
 
 /**
+ * Minifies a script once more. With Rolldown's names for variables, gzip makes it about 3% smaller.
+ * @param {string} script
+ */
+export async function withCompressibleNames(script) {
+  // npm installs Rolldown's binary only from Node 20.19 on. The site also works without this step.
+  const rolldown = await import('rolldown/utils').catch(() => undefined);
+  if (!rolldown) return script;
+  const { code, errors } = await rolldown.minify('script.js', script, { compress: { target: 'es2023' } });
+  if (errors.length > 0) throw new Error(errors[0]?.message);
+  return code;
+}
+
+/**
  * Bundles code for a browser. An import of one of Node's modules is an error.
  * @param {import('esbuild').BuildOptions} options
  */

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { jqSource } from '../build/jq.mjs';
 import { buildWithUsedSentences } from '../build/usedSentences.mjs';
-import { bundle, projectFolder } from './bundles.mjs';
+import { bundle, projectFolder, withCompressibleNames } from './bundles.mjs';
 import { buildLateModules, zstdFolder } from './lateModules.mjs';
 
 /** @typedef {{ name: string, content: string | Buffer, isLate: boolean, isLibrary?: boolean }} Part */
@@ -53,7 +53,7 @@ export async function buildParts() {
   const index = Object.fromEntries(folders.map(({ name, texts }) => [name, Object.keys(texts)]));
   /** @type {Part[]} */
   const parts = [
-    { name: 'worker', content: worker.script, isLate: false },
+    { name: 'worker', content: await withCompressibleNames(worker.script), isLate: false },
     binary('sqlite', 'node_modules/@sqlite.org/sqlite-wasm/dist/sqlite3.wasm', false),
     { name: 'package-index', content: JSON.stringify(index), isLate: false },
     ...folders.map(({ name, texts }) => ({ name, content: JSON.stringify(texts), isLate: name !== 'manifest' })),
