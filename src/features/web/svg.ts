@@ -26,8 +26,8 @@ const minLabelledBarWidth = 70;
 export const svgMarker = '.lead{fill:#2a74c9}.sync{fill:#a9c9ee}.out{fill:#e4e1d8}.off{fill:#f3b9c2}';
 
 /**
- * The classes of bars: `lead` is a leader, `sync` a follower in the ISR, `out` a follower outside the ISR, and `off` an
- * offline leader. `on` is the text on a bar, and `moment` is a vertical line.
+ * The classes of bars: `lead` is a leader, `sync` a follower in the ISR, `out` a follower outside the ISR, and `off` a
+ * leader that does not answer. `on` is the text on a bar, and `moment` is a vertical line.
  */
 const style =
   'text{font:20px system-ui,"Noto Sans",sans-serif;fill:#1b2130}.small{font-size:16px;fill:#5f6779}' +
@@ -44,7 +44,8 @@ export function timelineSvg({ moments, partitions }: Timeline, translate: Transl
   const x = (momentIndex: number) => margin + labelWidth + momentIndex * momentWidth;
   const parts: string[] = [];
   let y = headerHeight;
-  for (const [name, periods] of partitions) {
+  for (const [name, wholePeriods] of partitions) {
+    const periods = wholePeriods.flatMap((period) => splitAtSilence(period, moments));
     const replicas = [...new Set(periods.flatMap((each) => each.replicas))].sort((one, other) => one - other);
     parts.push(text(margin, y + baseline, name, 'name'));
     for (const broker of replicas) {
@@ -80,6 +81,18 @@ export function timelineSvg({ moments, partitions }: Timeline, translate: Transl
     `<rect width="${width}" height="${y}" fill="#fff"/>` +
     `${momentMarks.join('')}${parts.join('')}</svg>\n`
   );
+}
+
+/** A dead or frozen leader keeps its role until the controller notices. The picture draws that time as offline. */
+function splitAtSilence(period: Period, moments: Timeline['moments']): readonly Period[] {
+  const parts: Period[] = [];
+  for (let at = period.from; at < period.to; at++) {
+    const leader = moments[at]!.scene.brokers.find(({ id }) => id === period.leader);
+    const offline = period.offline || leader?.process !== 'running';
+    const from = parts.at(-1)?.offline === offline ? parts.pop()!.from : at;
+    parts.push({ ...period, offline, from, to: at + 1 });
+  }
+  return parts;
 }
 
 function bar(

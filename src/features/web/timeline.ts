@@ -14,7 +14,7 @@ export interface Period extends Pick<ScenePartition, 'leader' | 'isr' | 'replica
 
 /** Leaders and ISRs over time. It has only the moments at which a leader, an ISR or a broker's process changed. */
 export interface Timeline {
-  readonly moments: readonly Pick<Frame, 'timeMs' | 'why'>[];
+  readonly moments: readonly Pick<Frame, 'timeMs' | 'why' | 'scene'>[];
   /** By partition, such as "orders-0". */
   readonly partitions: ReadonlyMap<string, readonly Period[]>;
 }

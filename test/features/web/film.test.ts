@@ -87,6 +87,8 @@ describe('kafka-lab timeline', () => {
     const [svg, html] = [join(sandbox.folder, 'a.svg'), join(sandbox.folder, 'a.html')];
     expect(sandbox.run(`kafka-lab timeline --svg ${svg} --html ${html}`)).toMatchObject({ stderr: '', exitCode: 0 });
     expect(readFileSync(svg, 'utf8').match(/class="lead"/g)).toHaveLength(4);
+    // The killed leader is red until the election.
+    expect(readFileSync(svg, 'utf8').match(/class="off"/g)).toHaveLength(1);
     const page = readFileSync(html, 'utf8');
     expect(page).toContain("connect-src 'none'");
     expect(page).not.toMatch(/(?:src|href)="(?!data:)/);
