@@ -157,6 +157,11 @@ describe.skipIf(!browserPath)('the page', () => {
     });
     expect(flaws).toEqual([]);
     expect(await guide.locator('.site-sample').textContent()).toContain('Isr: 2');
+
+    const heightOf = async (pane: string) => (await page.locator(`.site-${pane}-pane`).boundingBox())!.height;
+    expect(await heightOf('guide')).toBeGreaterThan(400);
+    await visitor.runNext();
+    await expect.poll(() => heightOf('terminal')).toBeGreaterThan(250);
   });
 
   test('copies a pasted cluster and imports an export, and keeps the previous cluster each time', async () => {

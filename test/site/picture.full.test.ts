@@ -8,7 +8,7 @@ describe.skipIf(!browserPath)('the picture in the site', () => {
   const browser = new SiteBrowser();
   let page: Page;
   const run = async (line: string, tab = page) => expect(await runInEngine(tab, line)).toMatchObject({ exitCode: 0 });
-  const broker = (id: number, status: string) => page.locator(`[data-broker="${id}"].${status}`);
+  const broker = (id: number, status: string) => page.locator(`[data-broker="${id}"][data-status="${status}"]`);
   const choose = async (id: number, action: string) => {
     await page.locator(`[data-broker="${id}"] .opener`).click();
     await page.getByRole('button', { name: `broker ${id} ${action}` }).click();
@@ -27,7 +27,7 @@ describe.skipIf(!browserPath)('the picture in the site', () => {
 
     await choose(2, 'stop');
     await broker(2, 'stopped').waitFor();
-    expect(await page.locator('.cluster-picture .answer code').textContent()).toBe('$ kafka-lab broker stop 2');
+    await new SiteTerminal(page).waitForText('$ kafka-lab broker stop 2');
     expect(await pictureFlaws(page, '.cluster-picture')).toEqual([]);
 
     const other = await openTab(page.context());
@@ -40,6 +40,39 @@ describe.skipIf(!browserPath)('the picture in the site', () => {
     await page.locator('.cluster-picture .drawer', { hasText: '명령: kafka-lab broker start 2' }).waitFor();
     await page.getByRole('button', { name: 'English' }).click();
     await page.locator('.cluster-picture .drawer', { hasText: 'by kafka-lab broker start 2' }).waitFor();
+  });
+
+  test('lets the mouse alone lose a record, and leads back to the story', async () => {
+    const terminal = new SiteTerminal(page);
+    await choose(2, 'slow');
+    await page.locator('.producer .opener').click();
+    await page.getByRole('button', { name: /^acks=1/ }).click();
+    await choose(1, 'kill');
+    await page.locator('.advance').click();
+    await page.locator('.remark', { hasText: '1 record lost m3' }).waitFor();
+    await terminal.waitForText(/slow-follower 2\n.*produce orders m3 --acks 1\n[\s\S]*kill 1\n[\s\S]*advance 10s/);
+    await page.getByTitle('kafka-lab undo 4').click();
+    await page.locator('.site-story-button', { hasText: 'orders paid' }).waitFor();
+  });
+
+  test('shows no old acknowledgement after a write that reached no leader', async () => {
+    const action = page.locator('.cluster-picture .action');
+    await action.getByText('✓ acknowledged').waitFor();
+    const producer = 'kafka-console-producer --bootstrap-server localhost:9099 --topic orders';
+    expect((await runInEngine(page, producer, { input: 'late\n' })).output).toContain('TimeoutException');
+    await expect.poll(() => action.textContent()).not.toContain('acknowledge');
+  });
+
+  test('shows the second leader only after the question about it', async () => {
+    await run('kafka-lab lab start 30');
+    await page.getByRole('button', { name: 'Begin the lab' }).click();
+    await run('kafka-lab fault cut 1 controllers');
+    await run('kafka-lab clock advance 20s');
+    await page.locator('[data-replica="orders-0@2"][data-leads="true"]').waitFor();
+    const signs = page.locator('[data-replica="orders-0@1"][data-leads="true"], .watermark.apart');
+    expect(await signs.count()).toBe(0);
+    await run('kafka-lab lab answer 2');
+    await expect.poll(() => signs.count()).toBe(2);
   });
 
   test('gives a consumer without commits a cursor, while it runs and until the next command', async () => {
@@ -58,8 +91,8 @@ describe.skipIf(!browserPath)('the picture in the site', () => {
   });
 
   test('reads nothing while it is hidden', async () => {
-    // A phone shows the picture beside the story. A change of the cluster ends the story.
-    await new SiteTerminal(page).run('kafka-lab broker stop 2');
+    // A phone shows the picture beside the story. A new cluster ends the story.
+    await new SiteTerminal(page).run('kafka-lab init --force');
     await page.setViewportSize({ width: 360, height: 740 });
     await page.locator('.cluster-picture').waitFor({ state: 'hidden' });
     // The page sees its new size in one frame, and stops reading after the next one.
@@ -93,7 +126,7 @@ describe.skipIf(!browserPath)('the picture in the site', () => {
     await terminal.waitFor('prompt');
     await page.workers()[0]!.evaluate('void setTimeout(() => { for (;;); })');
     await choose(1, 'kill');
-    await terminal.enter('kafka-lab status');
+    await terminal.waitFor('running');
     await Promise.all([page.waitForEvent('worker'), terminal.press('Control+c')]);
     await choose(3, 'stop');
     await broker(3, 'stopped').waitFor();

@@ -16,18 +16,18 @@ export interface StaleLeader {
 
 const maxListedPartitions = 3;
 
+/** The ids of the brokers that get no metadata updates, and that have not restarted since they registered. */
+export function isolatedBrokers(view: ClusterView): readonly number[] {
+  const nodes = view.cuts().length > 0 ? view.nodes() : [];
+  return nodes.filter((node) => node.metadataCutSinceMs !== undefined && isSameIncarnation(node)).map(({ id }) => id);
+}
+
 /**
  * Finds brokers that still lead some of these partitions although another leader was elected. This happens only if a
  * network link is cut, so that the broker gets no metadata updates.
  */
 export function staleLeaders(view: ClusterView, partitions: readonly PartitionInfo[]): readonly StaleLeader[] {
-  const cutLinks = view.cuts();
-  if (cutLinks.length === 0) return [];
-  // Brokers that get no metadata updates, and that have not restarted since they registered.
-  const isolatedBrokers = view
-    .nodes()
-    .filter((node) => node.metadataCutSinceMs !== undefined && isSameIncarnation(node));
-  return isolatedBrokers.flatMap(({ id }) =>
+  return isolatedBrokers(view).flatMap((id) =>
     partitions.flatMap(({ topic, partition, leader, replicas }) => {
       const topicState = view.topic(topic);
       const current =

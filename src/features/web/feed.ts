@@ -69,12 +69,6 @@ export class PictureFeed {
 
   constructor(private readonly owner: FeedOwner) {}
 
-  /** The address of a broker for a button's command. If possible, that broker is alive. */
-  get bootstrapServer(): string {
-    const brokers = this.present?.kind === 'cluster' ? this.present.scene.brokers : [];
-    return (brokers.find(({ state }) => state === 'alive') ?? brokers[0])?.address ?? 'localhost:9092';
-  }
-
   /** The `commandSeenMs` that a scene would have now. The scenes that were sent may be older. */
   currentCommandSeenMs({ path, withCluster }: ClusterAccess): number {
     try {

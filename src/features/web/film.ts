@@ -12,6 +12,7 @@ import { causePhrase, causeText } from '../../sim/story/causeText';
 import { type EventOverview, eventOverview, isProblem } from '../overview/events';
 import type { TopicPartitions } from '../overview/partitions';
 import { TopicCache } from '../overview/topicCache';
+import { PastStaleLeaders } from './pastStaleLeaders';
 import { type Scene, type ScenePartition, sceneOf } from './scene';
 import type { Beat, TruncationStep } from './step';
 import { StepRecorder } from './stepRecorder';
@@ -70,7 +71,7 @@ export class Film {
   private past: PastCluster | undefined;
   /** The index of each state of a partition that was already sent (see `Frame.partitions`), by its JSON text. */
   private indices = new Map<string, number>();
-  /** The previous scene as JSON. The same scene gets another frame only if there are new events or log lines. */
+  /** The previous scene as JSON. The same scene gets another frame only if there are new steps, events or log lines. */
   private lastSceneJson = '';
   /** Events that no frame shows yet, by the ids of their causes. */
   private readonly events = new Map<number, readonly EventGroup[]>();
@@ -80,6 +81,7 @@ export class Film {
   private readonly exitedIds = new Set<number>();
   /** Undefined for the text or SVG of `kafka-lab timeline`. */
   private steps: StepRecorder | undefined;
+  private staleLeaders = new PastStaleLeaders();
   private metadataLog = new MetadataLogReader();
   /** The latest records of the metadata log since the previous frame. */
   private metadata: readonly MetadataEntry[] = [];
@@ -115,6 +117,7 @@ export class Film {
       this.exitedIds.clear();
       this.lastEventRow = 0;
       this.steps = this.logs && new StepRecorder(this.hasTopic ?? ((name) => !isInternalTopic(name)));
+      this.staleLeaders = new PastStaleLeaders();
       this.metadataLog = new MetadataLogReader();
       this.metadata = [];
       this.overviewCache = new TopicCache();
@@ -149,7 +152,7 @@ export class Film {
     };
     // A moment is the state after the last record of one cause.
     for (const { offset, timeMs, cause } of past.moments(view, onRecord, pauses)) {
-      const moment = sceneOf(past.view, { ...scope, replay: { containers } });
+      const moment = this.staleLeaders.addTo(sceneOf(past.view, { ...scope, replay: { containers } }), past.view);
       const { partitions: scenePartitions, ...scene } = this.withExits(moment);
       const beats = this.steps?.finish(moment) ?? [];
       const events = (this.events.get(cause.id) ?? []).map((group) => eventOverview(group, this.translate));
@@ -160,7 +163,7 @@ export class Film {
       const shownLines = this.logLines;
       this.logLines = this.logs?.linesAt(view, offset) ?? [];
       const logLines = this.logLines.filter((line) => !shownLines.includes(line));
-      if (sceneJson !== this.lastSceneJson || events.length > 0 || logLines.length > 0)
+      if (sceneJson !== this.lastSceneJson || beats.length > 0 || events.length > 0 || logLines.length > 0)
         frames.push({
           timeMs,
           why: this.translate === english ? causeText(cause) : this.translate(causePhrase(cause)),

@@ -44,6 +44,16 @@ export function stepsOf(
   return steps;
 }
 
+/** The fetch of stepwise replication that brought no record. Such a fetch is all that its command or timer does. */
+export function* emptyFetchOf(before: ScenePartition | undefined, [record]: readonly StepRecord[]): Iterable<Step> {
+  if (!before || record?.type !== 'ReplicaLogsRecord' || record.deletion || record.compaction) return;
+  for (const { broker, endOffset: from, highWatermark: learned } of record.logs) {
+    const { endOffset, highWatermark } = logOf(before, broker);
+    if (broker === before.leader || from !== endOffset || record.truncations?.length) continue;
+    yield { kind: 'empty-fetch', partition: nameOf(before), broker, from, ...(learned > highWatermark && { learned }) };
+  }
+}
+
 function* stepsOfRecord(state: ScenePartition, record: StepRecord): Iterable<Step> {
   const partition = nameOf(state);
   switch (record.type) {

@@ -52,7 +52,7 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
     isActionRunning = true;
     try {
       return await runAction(action, {
-        bootstrap: feed.bootstrapServer,
+        present: sent.present,
         run: (name, argv) => {
           const { home } = context;
           const input = new Uint8Array();

@@ -1,6 +1,6 @@
 import type { Acks } from '../../base/protocol/fields';
 import type { LogOverview } from '../overview/partitions';
-import type { ScenePartition, SceneRecord } from './scene';
+import type { Scene, ScenePartition, SceneRecord } from './scene';
 
 /** Offsets of a log. `to` is exclusive. */
 export interface OffsetRange {
@@ -20,6 +20,8 @@ interface Membership {
 export type Step = { readonly partition: string } & (
   | ({ readonly kind: 'write'; readonly broker: number; readonly epoch: number; readonly acks: Acks } & OffsetRange)
   | ({ readonly kind: 'fetch'; readonly broker: number } & OffsetRange)
+  /** A fetch that gets no record. `learned` is the follower's new high watermark. Only stepwise replication has it. */
+  | { readonly kind: 'empty-fetch'; readonly broker: number; readonly from: number; readonly learned?: number }
   /** The leader's high watermark moved. */
   | ({ readonly kind: 'watermark'; readonly broker: number } & OffsetRange)
   | ({
@@ -54,6 +56,11 @@ export type Beat = readonly Step[];
 /** The name of a partition, as in `Step.partition`. */
 export function nameOf({ topic, partition }: Pick<ScenePartition, 'topic' | 'partition'>): string {
   return `${topic}-${partition}`;
+}
+
+/** Whether followers fetch one at a time, so that a learner can watch. */
+export function isStepwise({ faults }: Scene): boolean {
+  return faults.some(({ kind }) => kind === 'stepwise');
 }
 
 /** A partition before its first write. */
@@ -128,7 +135,11 @@ export function applyStep(partition: ScenePartition, step: Step, final: ScenePar
         ...partition,
         logs: partition.logs.map((log) => ({
           ...log,
-          highWatermark: Math.min(step.to, log.endOffset, logOf(final, log.broker).highWatermark),
+          highWatermark: Math.min(
+            Math.max(step.to, log.highWatermark),
+            log.endOffset,
+            logOf(final, log.broker).highWatermark,
+          ),
         })),
         records: changeRecords(
           step,
@@ -143,6 +154,7 @@ export function applyStep(partition: ScenePartition, step: Step, final: ScenePar
           (record) => record.epoch === step.epoch && { acknowledged: finalOf(record).acknowledged },
         ),
       };
+    case 'empty-fetch':
     case 'refusal':
     case 'read':
       return partition;

@@ -1,7 +1,7 @@
 import type { ClusterRecord } from '../../sim/model/records';
-import { beatsOf, isStepRecord, type StepRecord, stepsOf } from './historySteps';
+import { beatsOf, emptyFetchOf, isStepRecord, type StepRecord, stepsOf } from './historySteps';
 import type { Scene, ScenePartition } from './scene';
-import { type Beat, nameOf, type Step, type TruncationStep, withTruncations } from './step';
+import { type Beat, isStepwise, nameOf, type Step, type TruncationStep, withTruncations } from './step';
 
 /** A command or timer with more records or beats is too long to watch. The picture shows only its result. */
 const maxRecords = 1000;
@@ -40,7 +40,7 @@ export class StepRecorder {
   /** Ends a command or timer, and returns what it did. @param scene the cluster after it */
   finish(scene: Scene): readonly Beat[] {
     const { partitions } = scene;
-    const steps = this.recordCount > 0 && this.recordCount <= maxRecords ? this.stepsByPartition(partitions) : [];
+    const steps = this.recordCount > 0 && this.recordCount <= maxRecords ? this.stepsByPartition(scene) : [];
     this.previous = partitions;
     this.recordsByPartition.clear();
     this.recordCount = 0;
@@ -66,10 +66,12 @@ export class StepRecorder {
     }
   }
 
-  private stepsByPartition(partitions: readonly ScenePartition[]) {
+  private stepsByPartition(scene: Scene) {
     const before = new Map(this.previous.map((partition) => [nameOf(partition), partition]));
-    return partitions.map((after) =>
-      stepsOf(before.get(nameOf(after)), this.recordsByPartition.get(nameOf(after)) ?? [], after),
-    );
+    return scene.partitions.map((after) => {
+      const earlier = before.get(nameOf(after));
+      const records = this.recordsByPartition.get(nameOf(after)) ?? [];
+      return [...(isStepwise(scene) ? emptyFetchOf(earlier, records) : []), ...stepsOf(earlier, records, after)];
+    });
   }
 }

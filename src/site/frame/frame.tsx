@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { RequestedEditor } from '../files/editorDialog';
 import { FilesButton } from '../files/filesDialog';
-import { currentLesson, refreshLesson } from '../lesson/currentLesson';
+import { currentLesson } from '../lesson/currentLesson';
 import { Guide } from '../lesson/guide';
 import { LinkDialog } from '../link/linkDialog';
 import { LinkBar } from '../link/openedLinks';
@@ -17,10 +17,9 @@ import { TerminalPane } from '../terminal/page/terminalPane';
 import { GuideDivider, guideShare, TerminalDivider, upperShare } from './divider';
 import './frame.css';
 import { Header } from './header';
+import { largePane, type PaneName } from './largePane';
 
 const paneTitles = { guide: 'Guide', picture: 'Picture', terminal: 'Terminal' } as const;
-
-type PaneName = keyof typeof paneTitles;
 
 /** The whole page. */
 export function Frame() {
@@ -29,7 +28,10 @@ export function Frame() {
   const guidePercent = useObservable(guideShare.percent);
   const lesson = useObservable(currentLesson);
   const kind = lesson?.ok ? lesson.value.kind : undefined;
-  const isStory = lesson?.ok && lesson.value.kind === 'own' && lesson.value.story !== undefined;
+  const own = lesson?.ok && lesson.value.kind === 'own' ? lesson.value : undefined;
+  // A tap in the picture leaves the story, and must not close the picture.
+  const isStory = Boolean(own?.story ?? own?.detourLength);
+  const large = useObservable(largePane);
   const [view, setView] = useState<PaneName>('guide');
   const focusGuide = () => {
     setView('guide');
@@ -63,6 +65,7 @@ export function Frame() {
       <main
         class="site-panes"
         data-view={view}
+        data-large={kind === 'lab' ? large : undefined}
         data-drill={kind === 'drill'}
         data-needs-picture={isStory || kind === 'lab' || kind === 'finishedDrill'}
         style={{
@@ -76,7 +79,7 @@ export function Frame() {
         </Pane>
         <GuideDivider />
         <Pane name="picture">
-          <Picture onAction={refreshLesson} />
+          <Picture />
         </Pane>
         <TerminalDivider />
         <Pane name="terminal">
@@ -92,8 +95,12 @@ export function Frame() {
 }
 
 function Pane({ name, children }: { readonly name: PaneName; readonly children: ComponentChildren }) {
+  const enlarge = ({ target }: Event) => {
+    // A button's command chooses the pane itself.
+    if (!(target as Element).closest('button')) largePane.set(name);
+  };
   return (
-    <section class={`site-pane site-${name}-pane`} aria-labelledby={`${name}-title`}>
+    <section onClickCapture={enlarge} class={`site-pane site-${name}-pane`} aria-labelledby={`${name}-title`}>
       <h2 id={`${name}-title`} class="site-unseen">
         {translate([paneTitles[name]])}
       </h2>

@@ -35,7 +35,7 @@ export function followLessons(): void {
 }
 
 /** Reads the lesson again if it may have changed. */
-export async function refreshLesson(): Promise<void> {
+async function refreshLesson(): Promise<void> {
   if (isReading) return;
   isReading = true;
   try {

@@ -1,5 +1,6 @@
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { Message } from '../../base/text/phrase';
+import { largePane } from '../frame/largePane';
 import { translate } from '../page/preferences';
 import { Folded, HandInForm, RunButton, StepBar } from './commands';
 import { AfterLab } from './course';
@@ -15,6 +16,14 @@ export function LabView({ lab, isPlaying }: { readonly lab: LabLesson; readonly 
   const ticks = useTicks(lab);
   const [hasReadIntro, setReadIntro] = useState(lab.intro.length === 0);
   const [showsSummary, setShowsSummary] = useState(end !== undefined);
+  useEffect(
+    () => largePane.set('guide'),
+    [step.awaits === 'answer', step.hints.length, step.solution.length, showsSummary],
+  );
+  useEffect(() => {
+    // The picture has finished its replay, but the learner may still be reading the terminal.
+    if (step.isDone && largePane.value === 'picture') largePane.set('guide');
+  }, [step.isDone]);
   if (isFirstStep && !hasReadIntro && ticks.length === 0 && isUntouched(step))
     return <Intro lab={lab} onBegin={() => setReadIntro(true)} />;
   if (end && showsSummary) return <Summary lab={lab} end={end} />;
@@ -135,6 +144,7 @@ function StepButtons({ step: { number, awaits, isDone, failedChecks }, command, 
 }
 
 function focusQuestion(): void {
+  largePane.set('guide');
   document.querySelector('.site-open-question')?.scrollIntoView({ block: 'nearest' });
   document.querySelector<HTMLElement>('.site-open-question :is(.site-choice, input)')?.focus({ preventScroll: true });
 }

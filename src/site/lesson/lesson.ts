@@ -18,7 +18,9 @@ export interface OwnCluster {
   readonly hasCluster: boolean;
   readonly isFromLink: boolean;
   /** Undefined if the cluster is not that of the first visit's story. */
-  readonly story: StoryPlace | undefined;
+  readonly story?: StoryPlace | undefined;
+  /** An undo of this many commands leads back into the story. */
+  readonly detourLength?: number;
 }
 
 export interface QuestionPart {

@@ -137,8 +137,8 @@ export class LessonService {
 function ownCluster(context: CliContext): OwnCluster {
   const hasCluster = fileSystem().exists(context.path);
   const isFromLink = context.home !== baseHome();
-  const story = hasCluster && !isFromLink ? context.withCluster(context.path, storyPlaceOf) : undefined;
-  return { kind: 'own', hasCluster, isFromLink, story };
+  const place = hasCluster && !isFromLink ? context.withCluster(context.path, storyPlaceOf) : undefined;
+  return { kind: 'own', hasCluster, isFromLink, ...place };
 }
 
 function finishedDrill(context: CliContext): FinishedDrill {

@@ -26,10 +26,12 @@ export interface StoryStep extends StoryText {
   readonly report?: string;
 }
 
-/** The controller elects a new leader when the session of the dead one has expired. */
-const killLeader = ['kafka-lab broker kill 1', 'kafka-lab clock advance 10s'];
+const slowFollowers = 'kafka-lab fault slow-follower 2 3';
 
-/** The first visit: an acknowledged record gets lost, and two settings save the next one. */
+/** A producer that retries prints Java's warnings. */
+const withoutWarnings = ' 2>/dev/null';
+
+/** The first visit: the same accident happens twice. It loses a record with acks=1, and none with acks=all. */
 export const storySteps: readonly StoryStep[] = [
   {
     title: ['Lose a record in one minute'],
@@ -40,7 +42,7 @@ export const storySteps: readonly StoryStep[] = [
       ['With `acks=1`, the producer waits only for the leader.'],
     ],
     button: ['Write the record'],
-    commands: ['kafka-lab fault slow-follower 2 3', 'kafka-lab produce orders paid --acks 1'],
+    commands: [slowFollowers, 'kafka-lab produce orders paid --acks 1'],
   },
   {
     title: ['Acknowledged, but on one broker'],
@@ -49,7 +51,8 @@ export const storySteps: readonly StoryStep[] = [
       ['But look at the picture: only broker 1 has it.'],
     ],
     button: ['Kill the leader'],
-    commands: killLeader,
+    // The controller elects a new leader when the session of the dead one has expired.
+    commands: ['kafka-lab broker kill 1', 'kafka-lab clock advance 10s'],
     report: 'kafka-lab ledger orders',
   },
   {
@@ -63,36 +66,42 @@ export const storySteps: readonly StoryStep[] = [
     commands: ['kafka-lab fault clear', 'kafka-lab broker start 1'],
   },
   {
-    title: ['Two settings prevent this'],
+    title: ['Try it again'],
     sentences: [
       ['It did not help.'],
       ['Broker 1 follows the new leader, so it deleted `paid`.'],
-      ['Try again with a new topic. `min.insync.replicas=2` demands at least two brokers in sync.'],
+      ['Start again with a new topic that has the same settings.'],
     ],
     button: ['Replace the topic'],
     commands: [
       `kafka-topics ${server} --delete --topic orders`,
-      `kafka-topics ${server} --create --topic gifts --replica-assignment 1:2:3 --config min.insync.replicas=2`,
+      `kafka-topics ${server} --create --topic gifts --replica-assignment 1:2:3`,
     ],
   },
   {
-    title: ['Wait for the copies'],
+    title: ['The same accident'],
     sentences: [
-      ['The second setting is `acks=all`: the producer waits for all brokers that are in sync (the ISR).'],
+      ['Again the followers are slow, the leader dies, and the followers recover too late.'],
+      ['Timers do this, because the next producer will still be waiting.'],
+    ],
+    button: ['Prepare the accident'],
+    commands: [slowFollowers, 'kafka-lab broker kill 1 --after 1s', 'kafka-lab fault clear --after 15s'],
+  },
+  {
+    title: ['Change only acks'],
+    sentences: [
+      ['With `acks=all`, the producer waits for all brokers that are in sync (the ISR).'],
       ['Write the record `book`, and watch when the answer comes.'],
     ],
     button: ['Write the record'],
-    commands: ['kafka-lab produce gifts book --acks all'],
-  },
-  {
-    title: ['Acknowledged, and on three brokers'],
-    sentences: [['The leader answered only after both followers had copied `book`.'], ['Now the same broker dies.']],
-    button: ['Kill the leader'],
-    commands: killLeader,
+    commands: [`kafka-lab produce gifts book --acks all${withoutWarnings}`],
   },
   {
     title: ['The record survives'],
-    sentences: [['Broker 2 is the new leader, and it has `book`.'], ['This time, broker 1 has nothing to delete.']],
+    sentences: [
+      ['Broker 1 died with the only copy again, but it had not acknowledged `book`.'],
+      ['So the producer still had the record, and sent it to the new leader.'],
+    ],
     button: ['Bring broker 1 back'],
     commands: ['kafka-lab broker start 1'],
     report: 'kafka-lab ledger gifts',
@@ -103,9 +112,9 @@ export const storySteps: readonly StoryStep[] = [
 export const storyEnd: StoryText = {
   title: ['One record lost, one saved'],
   sentences: [
-    ['All three brokers have `book`.'],
-    ['With `acks=all` and `min.insync.replicas=2`, a record is on at least two brokers before Kafka acknowledges it.'],
-    ['The labs explain each part.'],
+    ['Broker 1 replaced the first attempt with the second, so all three brokers have `book` once.'],
+    ['With `acks=all`, the producer keeps a record until the whole ISR has it.'],
+    ['The ISR can shrink to one broker, so the labs add `min.insync.replicas`.'],
   ],
 };
 
@@ -117,8 +126,16 @@ export interface StoryPlace {
   readonly commandsDone: number;
 }
 
-/** All commands that change the cluster after `storyInit`. */
-export const storyCommands: readonly string[] = [...storySetUp, ...storySteps.flatMap(({ commands }) => commands)];
+/** All commands that change the cluster after `storyInit`, as the cluster stores them. */
+export const storyCommands: readonly string[] = [...storySetUp, ...storySteps.flatMap(({ commands }) => commands)].map(
+  (line) => line.replace(withoutWarnings, ''),
+);
+
+/** The number of commands since the cluster left the story. 0 if it is in the story, never was, or has finished it. */
+export function detourLength(commands: readonly string[]): number {
+  const first = commands.findIndex((line, at) => line !== storyCommands[at]);
+  return first < storySetUp.length || first >= storyCommands.length ? 0 : commands.length - first;
+}
 
 /** Undefined if other commands have changed the cluster, because the story's texts may then be wrong. */
 export function placeAfter(commands: readonly string[]): StoryPlace | undefined {

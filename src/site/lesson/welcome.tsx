@@ -4,7 +4,7 @@ import { engine } from '../page/engineClient';
 import { showNotice } from '../page/notices';
 import { translate } from '../page/preferences';
 import { activePlace, runInTerminal } from '../terminal/page/openTerminals';
-import { Command } from './commands';
+import { Command, RunButton } from './commands';
 import { CourseCard } from './course';
 import type { OwnCluster } from './lesson';
 import { storyInit, storySetUp } from './story';
@@ -13,9 +13,19 @@ import { CourseFoldersOffer } from './storyView';
 /** One thing to type on a cluster that is not in the story, and the way into the labs. */
 export function Welcome({ cluster }: { readonly cluster: OwnCluster }) {
   const [text, command] = suggestionFor(cluster);
+  const { detourLength = 0 } = cluster;
   return (
     <div class="site-guide-text site-stack site-welcome">
       <h3 tabIndex={-1}>{translate(['A Kafka cluster that you may break'])}</h3>
+      {detourLength > 0 && (
+        <div class="site-actions">
+          <RunButton
+            command={`kafka-lab undo ${detourLength}`}
+            label={['Undo, and go back to the story']}
+            look="primary"
+          />
+        </div>
+      )}
       <p>{translate(text)}</p>
       <Command command={command} />
       <CourseCard />

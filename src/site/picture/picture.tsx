@@ -2,23 +2,21 @@ import { proxy } from 'comlink';
 import type { RefObject } from 'preact';
 import { useEffect, useReducer, useRef, useState } from 'preact/hooks';
 import { translatorFor } from '../../base/text/language';
-import type { ActionAnswer, PageAction } from '../../features/web/actions';
+import { commandOf, type PageAction } from '../../features/web/actions';
 import { ClusterPicture, type PictureProgress } from '../../features/web/page/clusterPicture';
 import { nothingReceived, withUpdate } from '../../features/web/page/story';
 import { currentLesson } from '../lesson/currentLesson';
 import { commandsIn } from '../lesson/finishedCommands';
 import type { LabLesson } from '../lesson/lesson';
-import { engine, onEngineStart } from '../page/engineClient';
+import { onEngineStart } from '../page/engineClient';
 import { useObservable } from '../page/observable';
 import { language } from '../page/preferences';
-import { renewPrompts } from '../terminal/page/openTerminals';
+import { activePlace, runInTerminal } from '../terminal/page/openTerminals';
 import { isPictureLoading, pictureProgress } from './progress';
 
-/**
- * The live picture of the cluster that commands use. It fills its parent, which must have a height.
- * @param onAction called after a button of the picture has run its command
- */
-export function Picture({ onAction }: { readonly onAction: () => void }) {
+/** The live picture of the cluster that commands use. It fills its parent, which must have a height. */
+export function Picture() {
+  const place = useObservable(activePlace);
   const code = useObservable(language);
   const answer = useObservable(currentLesson);
   const lesson = answer?.ok ? answer.value : undefined;
@@ -27,17 +25,22 @@ export function Picture({ onAction }: { readonly onAction: () => void }) {
   const [received, receive] = useReducer(withUpdate, nothingReceived);
   const pane = useRef<HTMLDivElement>(null);
   const isVisible = useIsVisible(pane);
+  useEffect(() => onEngineStart(({ picture }) => void picture.setPlace(place)), [place]);
   useEffect(() => onEngineStart(({ picture }) => void picture.follow(code, proxy(receive))), [code]);
   useEffect(() => onEngineStart(({ picture }) => void picture.setVisible(isVisible)), [isVisible]);
   useEffect(() => pictureProgress.set(isVisible ? progress : undefined), [isVisible, progress]);
   const isLoading = isVisible && !received.story.isComplete;
   useEffect(() => isPictureLoading.set(isLoading), [isLoading]);
+  const runAction = async (action: PageAction): Promise<undefined> => {
+    const command = commandOf(action, received.present);
+    if (command !== undefined) runInTerminal(command);
+  };
   return (
     <div ref={pane} style={{ height: '100%' }}>
       <ClusterPicture
         received={received}
         translate={translatorFor(code)}
-        runAction={(action) => runAction(action).finally(onAction)}
+        runAction={runAction}
         isBesideLab={lab !== undefined}
         subject={lab?.subject}
         isQuestionOpen={lab?.step.awaits === 'answer'}
@@ -56,18 +59,6 @@ const metadataTools = /zookeeper-shell|kafka-metadata-(?:shell|quorum)|kafka-lab
 /** Whether the current step of a lab has a command that reads ZooKeeper or the metadata log. */
 function isAboutMetadata({ step }: LabLesson): boolean {
   return commandsIn(step.parts).some((command) => metadataTools.test(command));
-}
-
-/** Returns undefined if the engine restarts before it answers. */
-function runAction(action: PageAction): Promise<ActionAnswer | undefined> {
-  const asked = engine();
-  let stopListening = (): void => undefined;
-  const restarted = new Promise<undefined>((resolve) => {
-    stopListening = onEngineStart((running) => running !== asked && resolve(undefined));
-  });
-  return Promise.race([asked.picture.act(action), restarted])
-    .finally(stopListening)
-    .finally(renewPrompts);
 }
 
 /** False while the element is not displayed, or the tab is in the background. */

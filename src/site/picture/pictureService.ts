@@ -1,23 +1,19 @@
 import { type Remote, releaseProxy } from 'comlink';
 import { translatorFor } from '../../base/text/language';
-import { runCaptured } from '../../commands';
-import { type ActionAnswer, type PageAction, runAction } from '../../features/web/actions';
 import { type ClusterAccess, PictureFeed, type PictureUpdate } from '../../features/web/feed';
 import { homeFolder } from '../../host/browser/browserHost';
 import { runProcess } from '../../host/browser/scheduler';
 import { currentHost } from '../../host/host';
-import { innerCommandState } from '../../host/process/commandState';
 import { Output } from '../../host/terminal/output';
 import { currentPaths } from '../../storage/locations/clusterPaths';
 import { withSession } from '../../storage/sessions/openSessions';
+import type { Place } from '../worker/serviceCommand';
 
 /** Receives the updates on the page. */
 export type UpdateListener = (update: PictureUpdate) => void;
 
 /** Reading the log lines of more records would delay a typed command noticeably. */
 const maxLogRecords = 1500;
-
-const place = { folder: homeFolder, environment: {} };
 
 const clusterAccess: ClusterAccess = {
   get path() {
@@ -27,16 +23,17 @@ const clusterAccess: ClusterAccess = {
   withCluster: (path, action) => withSession(path, new Output(() => undefined), action),
 };
 
-/** The worker's side of the picture. It shows the cluster that commands in the user's folder use. */
+/** The worker's side of the picture. It shows the cluster that commands in the active terminal use. */
 export class PictureService {
-  private current: { readonly feed: PictureFeed; readonly language: string } | undefined;
+  private feed: PictureFeed | undefined;
+  private place: NonNullable<Place> = { folder: homeFolder, environment: {} };
   private isVisible = false;
   /** Lets a feed continue that waits while the picture is hidden. */
   private wake: () => void = () => undefined;
 
   /** Sends the present and the whole past in this language, and then each change. It replaces an earlier listener. */
   follow(language: string, listener: UpdateListener): void {
-    const isReplaced = (): boolean => this.current?.feed !== feed;
+    const isReplaced = (): boolean => this.feed !== feed;
     const feed = new PictureFeed({
       packageFolder: currentHost().packageFolder,
       wallClock: Date.now,
@@ -48,13 +45,18 @@ export class PictureService {
       },
       runSlice: async (work) => {
         while (!this.isVisible && !isReplaced()) await this.nextWakeUp();
-        await runProcess(place, () => isReplaced() || work(clusterAccess));
+        await runProcess(this.place, () => isReplaced() || work(clusterAccess));
       },
       send: (update) => listener(update),
     });
-    this.current = { feed, language };
+    this.feed = feed;
     this.wake();
     void feed.run().finally(() => (listener as Remote<UpdateListener>)[releaseProxy]());
+  }
+
+  /** The picture's buttons type into the terminal at this place, so both must mean the same cluster. */
+  setPlace(place: Place): void {
+    this.place = place ?? this.place;
   }
 
   /** While the picture is hidden, nothing is read. */
@@ -65,26 +67,7 @@ export class PictureService {
 
   /** The `commandSeenMs` of the picture once it shows the last command. */
   commandSeenMs(): Promise<number> {
-    return runProcess(place, () => this.current?.feed.currentCommandSeenMs(clusterAccess) ?? 0);
-  }
-
-  /** Runs the command of a button. */
-  async act(action: PageAction): Promise<ActionAnswer | undefined> {
-    if (!this.current) return undefined;
-    const { feed, language } = this.current;
-    return runAction(action, {
-      bootstrap: feed.bootstrapServer,
-      run: (name, argv) =>
-        runProcess(place, () =>
-          runCaptured(innerCommandState({ ...place, ownsProcess: false }), {
-            name,
-            argv,
-            input: new Uint8Array(),
-            language,
-          }),
-        ),
-      commandSeenMs: () => this.commandSeenMs(),
-    });
+    return runProcess(this.place, () => this.feed?.currentCommandSeenMs(clusterAccess) ?? 0);
   }
 
   private nextWakeUp(): Promise<void> {

@@ -34,10 +34,11 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     await leader('orders-0').waitFor();
   });
 
-  const leader = (partition: string) => page.locator(`[data-replica^="${partition}@"].leader`);
+  const leader = (partition: string) => page.locator(`[data-replica^="${partition}@"][data-role="leader"]`);
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
   const open = (name: string) => page.locator('.partition-name', { hasText: name }).click();
-  const broker = (id: number, status: string) => page.locator(`.brokers [data-broker="${id}"].${status}`);
+  const broker = (id: number, status: string) =>
+    page.locator(`.brokers [data-broker="${id}"][data-status="${status}"]`);
 
   test('shows brokers, leaders and records, and describes the element under the pointer', async () => {
     expect(await leader('orders-0').getAttribute('data-replica')).toBe('orders-0@1');
@@ -91,8 +92,8 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     sandbox.run('kafka-lab broker kill 1');
     sandbox.run('kafka-lab clock advance 20s');
     const movedMs = performance.now();
-    await page.locator('[data-replica="orders-0@2"].leader').waitFor();
-    await page.locator('[data-replica="orders-0@1"]:not(.in-sync):not(.leader)').waitFor();
+    await page.locator('[data-replica="orders-0@2"][data-role="leader"]').waitFor();
+    await page.locator('[data-replica="orders-0@1"]:not([data-role="in-sync"]):not([data-role="leader"])').waitFor();
     expectWithinTimeLimit(performance.now() - movedMs, /* limit, ms */ 1000, /* label */ undefined, 'wall');
 
     await page.getByRole('button', { name: '● live' }).waitFor();
@@ -112,7 +113,7 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     await broker(1, 'stopped').locator('.opener').click();
     await press('broker 1 start');
     await broker(1, 'alive').waitFor();
-    await page.locator('[data-replica="orders-0@1"].in-sync').waitFor();
+    await page.locator('[data-replica="orders-0@1"][data-role="in-sync"]').waitFor();
     expect(sandbox.run('kafka-lab events').stdout).toContain('by kafka-lab broker start 1');
 
     expect(await page.locator('.answer code').textContent()).toBe('$ kafka-lab broker start 1');

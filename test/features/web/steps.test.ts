@@ -74,6 +74,21 @@ describe('the steps of a command', () => {
     expect(caption(shown[0]!)).toBe('The leader, broker 1, writes "tea" at offset 0 (acks=all).');
   });
 
+  test('show the empty fetches of stepwise replication', async () => {
+    await create('1:2');
+    await run('kafka-lab replication stepwise', 'kafka-lab produce orders tea --acks 1');
+    const shown = await played(...Array(3).fill('kafka-lab clock step'));
+    expect(kinds(shown)).toEqual(['fetch 2', 'empty-fetch 2', 'watermark 1', 'empty-fetch 2']);
+    expect(caption(shown[3]!)).toContain('It learns the high watermark 1');
+  });
+
+  test('show a stale leader also in the past', async () => {
+    await create('1:2:3');
+    const shown = await played('kafka-lab fault cut 1 controllers', 'kafka-lab clock advance 20s');
+    expect(present().staleLeaders).toHaveLength(1);
+    expect(shown.at(-1)!.scene.staleLeaders).toEqual(present().staleLeaders);
+  });
+
   test('show that acks=1 waits for no follower, and that acks=0 gets no acknowledgement', async () => {
     await create('1:2');
     expect(kinds(await played('kafka-lab produce orders a --acks 1', 'kafka-lab produce orders b --acks 0'))).toEqual([

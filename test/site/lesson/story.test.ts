@@ -1,16 +1,24 @@
 import { createRequire } from 'node:module';
 import { expect, onTestFinished, test } from 'vitest';
-import { placeAfter, storyCommands, storyInit, storySetUp, storySteps } from '../../../src/site/lesson/story';
+import {
+  detourLength,
+  placeAfter,
+  storyCommands,
+  storyInit,
+  storySetUp,
+  storySteps,
+} from '../../../src/site/lesson/story';
 
 const { createCluster } = createRequire(import.meta.url)('kafka-lab');
 
 /** Plays the story's first steps. */
-async function play(stepCount: number) {
+async function play(stepCount: number, acks = 'all') {
   const cluster = await createCluster({ seed: Number(storyInit.split(' ').at(-1)) });
   onTestFinished(cluster.close);
   const failed: string[] = [];
-  for (const command of [...storySetUp, ...storySteps.slice(0, stepCount).flatMap(({ commands }) => commands)]) {
-    if ((await cluster.run(command)).exitCode !== 0) failed.push(command);
+  const count = storySetUp.length + storySteps.slice(0, stepCount).flatMap(({ commands }) => commands).length;
+  for (const command of storyCommands.slice(0, count)) {
+    if ((await cluster.run(command.replace('--acks all', `--acks ${acks}`))).exitCode !== 0) failed.push(command);
   }
   const ledger: string = (await cluster.run(`kafka-lab ledger ${stepCount < 4 ? 'orders' : 'gifts'}`)).stdout;
   return { cluster, failed, ledger };
@@ -21,15 +29,26 @@ test.each([
   [1, ['orders-0 leader 1'], /^paid .* acks=1: the leader got it +on 1 /m],
   [2, ['orders-0 leader 2'], /^paid .* on 1 +lost$/m],
   [3, ['orders-0 isr 1,2,3', 'happened truncation of orders-0'], /^paid .* on none +lost$/m],
-  [4, ['gifts-0 leader 1', 'topic gifts config min.insync.replicas 2'], /0 records written/],
-  [5, ['gifts-0 isr 1,2,3'], /^book .* acks=all: the ISR got it +on 1,2,3 +committed$/m],
-  [6, ['gifts-0 leader 2', 'gifts-0 log-end of 2 1'], /^book .* committed$/m],
-  [7, ['gifts-0 isr 1,2,3', 'records gifts lost none'], /^book .* on 1,2,3 +committed$/m],
+  [4, ['gifts-0 leader 1'], /0 records written/],
+  [5, ['gifts-0 isr 1,2,3', 'broker 1 alive'], /0 records written/],
+  [6, ['gifts-0 leader 2'], /^book .* no answer +on 1 +gone\nbook .* the ISR got it +on 2,3 +committed$/m],
+  [7, ['gifts-0 isr 1,2,3', 'records gifts lost none'], /on none +gone\nbook .* on 1,2,3 +committed$/m],
 ])('after %i steps, the cluster is as the text says', async (stepCount, checks, fate) => {
   const { cluster, failed, ledger } = await play(stepCount);
   expect(await cluster.run(['kafka-lab', 'assert', ...checks])).toMatchObject({ exitCode: 0 });
   expect(ledger).toMatch(fate);
   expect(failed).toEqual([]);
+});
+
+test('the second accident also loses its record with acks=1', async () => {
+  const { cluster } = await play(6, '1');
+  await cluster.run('kafka-lab clock advance 20s');
+  expect((await cluster.run('kafka-lab ledger gifts')).stdout).toMatch(/^book .* lost$/m);
+});
+
+test('only a story that has begun and not ended has a way back', () => {
+  const after = (count: number) => detourLength([...storyCommands.slice(0, count), 'one', 'two']);
+  expect([1, 2, 5, storyCommands.length].map(after)).toEqual([0, 2, 2, 0]);
 });
 
 test('the place in the story follows the commands that have changed the cluster', () => {

@@ -25,6 +25,14 @@ export const pageSentences = {
   'Start broker {0}. It joins and catches up (kafka-lab broker start {0}).':
     '브로커 {0}{을/를} 시작합니다. 클러스터에 참여해 리더를 따라잡습니다(kafka-lab broker start {0}).',
   'Resume broker {0} (kafka-lab fault resume {0}).': '브로커 {0}{을/를} 재개합니다(kafka-lab fault resume {0}).',
+  'Broker {0} stops fetching, so it falls behind (kafka-lab fault slow-follower {0}).':
+    '브로커 {0}{이/가} fetch를 멈추고 뒤처집니다(kafka-lab fault slow-follower {0}).',
+  'End the faults of broker {0} (kafka-lab fault clear {0}).':
+    '브로커 {0}의 장애를 해제합니다(kafka-lab fault clear {0}).',
+  'Write a record to {0}, and wait for no answer.': '{0}에 레코드를 쓰고 응답을 기다리지 않습니다.',
+  'Write a record to {0}, and wait only for the leader.': '{0}에 레코드를 쓰고 리더만 기다립니다.',
+  'Write a record to {0}, and wait for the whole ISR.': '{0}에 레코드를 쓰고 ISR 전체를 기다립니다.',
+  repair: '복구',
   stop: '종료',
   kill: '강제 종료',
   pause: '일시 정지',
@@ -110,6 +118,12 @@ export const pageSentences = {
   'offset {0}': '오프셋 {0}',
   'offsets {0} to {1}': '오프셋 {0}~{1}',
   'The leader, broker {0}, writes {1} at {2} ({3}).': '리더인 브로커 {0}{이/가} {2}에 씁니다({3}): {1}',
+  'Broker {0} fetches from offset {1}: nothing new. So the leader learns where its log ends.':
+    '브로커 {0}{이/가} 오프셋 {1}부터 fetch합니다. 새 레코드는 없지만 리더는 어디까지 복제됐는지 알게 됩니다.',
+  'Broker {0} fetches again: nothing new. It learns the high watermark {1}.':
+    '브로커 {0}{이/가} 다시 fetch합니다. 새 레코드는 없고 하이 워터마크 {1}{을/를} 전달받습니다.',
+  'Broker {0} is elected. The producer got no acknowledgement, so it sends its write again.':
+    '브로커 {0}{이/가} 리더로 선출됩니다. 성공 응답을 못 받은 프로듀서는 레코드를 다시 보냅니다.',
   'The follower on broker {0} fetches {1} from the leader.':
     '팔로워인 브로커 {0}{이/가} 리더에서 {1}{을/를} 가져옵니다.',
   'The whole ISR has {0}, so the high watermark moves to {1}. Committed.':

@@ -49,30 +49,36 @@ export const siteSentences = {
   'The record is still on the disk of broker 1.': '브로커 1의 디스크에는 아직 남아 있습니다.',
   'Does that help?': '되살릴 수 있을까요?',
   'Bring broker 1 back': '브로커 1 다시 시작',
-  'Two settings prevent this': '설정 두 개로 막을 수 있습니다',
+  'Try it again': '다시 해 보기',
   'It did not help.': '되살리지 못했습니다.',
   'Broker 1 follows the new leader, so it deleted `paid`.':
     '브로커 1은 새 리더의 로그에 맞추느라 `paid`를 삭제했습니다.',
-  'Try again with a new topic. `min.insync.replicas=2` demands at least two brokers in sync.':
-    '새 토픽으로 다시 해 보세요. `min.insync.replicas=2`는 동기화된 브로커가 두 대 이상이어야 한다는 뜻입니다.',
+  'Start again with a new topic that has the same settings.': '설정이 같은 새 토픽으로 다시 시작합니다.',
   'Replace the topic': '토픽 바꾸기',
-  'Wait for the copies': '복제될 때까지 기다리기',
-  'The second setting is `acks=all`: the producer waits for all brokers that are in sync (the ISR).':
-    '두 번째 설정은 `acks=all`입니다. 프로듀서가 동기화된 브로커(ISR)를 모두 기다립니다.',
+  'The same accident': '같은 장애 재현하기',
+  'Again the followers are slow, the leader dies, and the followers recover too late.':
+    '이번에도 팔로워가 느려지고, 리더가 죽고, 팔로워는 뒤늦게 복구됩니다.',
+  'Timers do this, because the next producer will still be waiting.':
+    '프로듀서가 응답을 기다리는 도중에 일어나도록 타이머로 예약합니다.',
+  'Prepare the accident': '장애 예약',
+  'Change only acks': 'acks만 바꾸기',
+  'With `acks=all`, the producer waits for all brokers that are in sync (the ISR).':
+    '`acks=all`이면 프로듀서는 동기화된 브로커(ISR)를 모두 기다립니다.',
   'Write the record `book`, and watch when the answer comes.': '`book` 레코드를 쓰고 응답이 언제 오는지 보세요.',
-  'Acknowledged, and on three brokers': '성공 응답을 받았고 브로커 세 대에 있습니다',
-  'The leader answered only after both followers had copied `book`.':
-    '리더는 팔로워 두 대가 `book`을 복제한 뒤에야 응답했습니다.',
-  'Now the same broker dies.': '이제 같은 브로커를 다시 종료합니다.',
   'The record survives': '레코드가 남아 있습니다',
-  'Broker 2 is the new leader, and it has `book`.': '새 리더인 브로커 2에 `book`이 있습니다.',
-  'This time, broker 1 has nothing to delete.': '이번에는 브로커 1이 삭제할 레코드가 없습니다.',
+  'Broker 1 died with the only copy again, but it had not acknowledged `book`.':
+    '이번에도 복제 전에 브로커 1이 죽었지만, `book`의 성공 응답은 보내지 않은 상태였습니다.',
+  'So the producer still had the record, and sent it to the new leader.':
+    '그래서 프로듀서가 보관하던 레코드를 새 리더에 다시 보냈습니다.',
   'Watch the picture…': '그림을 보세요…',
   'One record lost, one saved': '첫 레코드는 유실했지만 다음 레코드는 지켰습니다',
-  'All three brokers have `book`.': '이제 `book`은 브로커 세 대에 모두 있습니다.',
-  'With `acks=all` and `min.insync.replicas=2`, a record is on at least two brokers before Kafka acknowledges it.':
-    '`acks=all`과 `min.insync.replicas=2`를 함께 쓰면 Kafka는 레코드가 두 대 이상에 저장된 뒤에만 성공 응답을 보냅니다.',
-  'The labs explain each part.': '자세한 원리는 실습에서 배웁니다.',
+  'Broker 1 replaced the first attempt with the second, so all three brokers have `book` once.':
+    '브로커 1이 처음 받은 레코드를 지우고 재전송된 레코드를 복제해서, 세 대 모두 `book`이 하나씩 있습니다.',
+  'With `acks=all`, the producer keeps a record until the whole ISR has it.':
+    '`acks=all`이면 프로듀서는 ISR 전체에 복제될 때까지 레코드를 보관합니다.',
+  'The ISR can shrink to one broker, so the labs add `min.insync.replicas`.':
+    'ISR은 한 대로 줄어들 수도 있으므로 실습에서는 `min.insync.replicas`도 설정합니다.',
+  'Undo, and go back to the story': '되돌리고 체험 이어서 하기',
   'Start lab 1': '실습 1 시작',
   'Skip to lab 1': '건너뛰고 실습 1 시작',
 

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Phrase } from '../../../base/text/phrase';
+import { isStepwise } from '../step';
 import { useClusterTime } from './clusterTime';
 import { healthOf } from './health';
 import { Menu, type MenuItem } from './menu';
@@ -47,12 +48,10 @@ export function Bar(props: BarProps) {
   const [isDrawerOpen, setDrawerOpen] = props.drawer;
   // A replay must not say "all is well", and must not name a problem before it has shown it.
   const health = healthOf(scene).filter(({ level }) => {
-    if (playback.position) return playback.isPast && level !== 'good';
-    return !isQuestionOpen || level !== 'bad';
+    if (isQuestionOpen && level === 'bad') return false;
+    return !playback.position || (playback.isPast && level !== 'good');
   });
-  // With the fault 'stepwise', followers fetch one at a time, so that a learner can watch.
-  const canStep = scene.faults.some(({ kind }) => kind === 'stepwise');
-  const items = clusterItems.filter(({ action }) => canStep || action.name !== 'step');
+  const items = clusterItems.filter(({ action }) => isStepwise(scene) || action.name !== 'step');
   const [time, zone] = clockText(useClusterTime(scene, isClockRunning)).split(' ');
   return (
     <div class="bar">
@@ -65,7 +64,7 @@ export function Bar(props: BarProps) {
         aria-label={translate(['Problems of the cluster'])}
       >
         {health.map(({ level, text }) => (
-          <span key={translate(text)} class={`chip ${level}`}>
+          <span key={translate(text)} class="chip" data-level={level}>
             {translate(text)}
           </span>
         ))}

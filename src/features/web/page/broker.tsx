@@ -29,12 +29,14 @@ const actionHints = {
   stop: 'Shut broker {0} down cleanly. Other brokers take over its partitions first (kafka-lab broker stop {0}).',
   kill: 'Kill broker {0}. The cluster notices later (kafka-lab broker kill {0}).',
   pause: 'Freeze broker {0}, like a long garbage collection (kafka-lab fault pause {0}).',
+  slow: 'Broker {0} stops fetching, so it falls behind (kafka-lab fault slow-follower {0}).',
+  repair: 'End the faults of broker {0} (kafka-lab fault clear {0}).',
   start: 'Start broker {0}. It joins and catches up (kafka-lab broker start {0}).',
   resume: 'Resume broker {0} (kafka-lab fault resume {0}).',
 } as const;
 
-function actionsFor(process: SceneBroker['process']): readonly (keyof typeof actionHints)[] {
-  if (process === 'running') return ['stop', 'kill', 'pause'];
+function actionsFor({ process, fault }: SceneBroker): readonly (keyof typeof actionHints)[] {
+  if (process === 'running') return ['stop', 'kill', 'pause', fault === 'slow-follower' ? 'repair' : 'slow'];
   return process === 'paused' ? ['resume', 'kill'] : ['start'];
 }
 
@@ -51,7 +53,7 @@ export function Broker({ broker, role, shown, onAction, isQuestionOpen }: Broker
   const { controller, controllers } = shown.scene;
   const name: Phrase = ['broker {0}', id];
   const trouble = troubleOf(broker, isQuestionOpen);
-  const items = actionsFor(broker.process).map((action) => ({
+  const items = actionsFor(broker).map((action) => ({
     label: [action] as const,
     action: { name: action, id },
     hint: [actionHints[action], id] as const,
@@ -66,7 +68,9 @@ export function Broker({ broker, role, shown, onAction, isQuestionOpen }: Broker
   ];
   return (
     <div
-      class={`broker ${brokerStatus(broker)} ${trouble ? 'troubled' : ''}`}
+      class="broker"
+      data-status={brokerStatus(broker)}
+      data-troubled={trouble !== undefined}
       data-broker={id}
       data-hint={translate(withLastEvent(describeBroker(broker), shown, ({ node }) => node === id))}
     >

@@ -2,7 +2,7 @@ import { useRef, useState } from 'preact/hooks';
 import type { ActionAnswer, PageAction } from '../actions';
 import type { Scene } from '../scene';
 
-/** Runs a button's command. Returns undefined if no command ran. */
+/** Runs a button's command. Returns undefined if no command ran, or if a terminal shows its output. */
 export type ActionRunner = (action: PageAction) => Promise<ActionAnswer | undefined>;
 
 /** The command of the last button and its output. Another command, an undo or another cluster removes them. */

@@ -54,6 +54,14 @@ function describeStep(step: Step, partition: ScenePartition | undefined): Phrase
     }
     case 'fetch':
       return ['The follower on broker {0} fetches {1} from the leader.', broker, offsetsPhrase(step)];
+    case 'empty-fetch':
+      return step.learned === undefined
+        ? [
+            'Broker {0} fetches from offset {1}: nothing new. So the leader learns where its log ends.',
+            broker,
+            step.from,
+          ]
+        : ['Broker {0} fetches again: nothing new. It learns the high watermark {1}.', broker, step.learned];
     case 'watermark':
       return ['The whole ISR has {0}, so the high watermark moves to {1}. Committed.', offsetsPhrase(step), step.to];
     case 'acknowledgement':
@@ -104,6 +112,11 @@ export function describeBeat(beat: Beat, partitions: readonly ScenePartition[]):
 export function describeOutcome(steps: readonly Step[], partition: ScenePartition, frame: Frame): Phrase | undefined {
   const { topic, leader, replicas, isr, elr, records, lostRecords, minIsr, requiredIsr } = partition;
   const [step] = steps;
+  const resent = steps.flatMap((each) => writtenBy(each, partition)).filter(({ acknowledged }) => acknowledged);
+  const wasUnanswered = (record: SceneRecord) =>
+    records.some((old) => old.fate === 'never acknowledged' && recordText(old) === recordText(record));
+  if (step?.kind === 'election' && resent.some(wasUnanswered))
+    return ['Broker {0} is elected. The producer got no acknowledgement, so it sends its write again.', step.broker];
   if (step?.kind === 'election' && lostRecords === 0 && records.some((each) => each.acknowledged))
     return ['{0} It has every acknowledged record.', describeStep(step, partition)];
   if (step?.kind === 'leave' && steps.find((each) => 'acks' in each)?.kind === 'acknowledgement')

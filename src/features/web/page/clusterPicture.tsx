@@ -139,7 +139,7 @@ function Cluster(props: ClusterPictureProps & { readonly present: Scene }) {
       </Bar>
       <div class="action">
         <Caption shown={shown} playback={playback} />
-        <Producer shown={shown} position={position} />
+        <Producer shown={shown} position={position} onAction={onAction} />
       </div>
       <Stage
         {...common}

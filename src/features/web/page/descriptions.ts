@@ -145,7 +145,7 @@ export function copiesPhrase({ heldBy }: SceneRecord): Phrase {
   return heldBy.length === 1 ? ['1 copy'] : ['{0} copies', heldBy.length];
 }
 
-/** A sentence below a partition. `level` is also the name of a CSS class. */
+/** A sentence below a partition. */
 export interface PartitionNote {
   readonly level: 'lost' | 'bad' | 'warning';
   readonly text: Phrase;

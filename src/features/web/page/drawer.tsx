@@ -72,7 +72,8 @@ function Quorum({ onAction, ...shown }: DrawerProps) {
           return (
             <li
               key={id}
-              class={`voter ${process} ${isActive ? 'active' : ''}`}
+              class={isActive ? 'voter active' : 'voter'}
+              data-status={process}
               {...hinted(translate(isActive ? withLastElection(description) : description))}
             >
               <Menu owner={['controller {0}', id]} items={[controllerItem(node)]} onAction={onAction}>
@@ -180,7 +181,7 @@ function Events({ story, frameIndex }: Shown) {
       <h2>{translate(['What happened'])}</h2>
       <ol>
         {frames.map((frame) => (
-          <li key={frame.events[0]!.offset} class={frame.weight}>
+          <li key={frame.events[0]!.offset} data-weight={frame.weight}>
             {frame.weight === 'trouble' && (
               <b class="sign" role="img" aria-label={translate(['alert'])}>
                 ▲

@@ -85,7 +85,7 @@ function Timeline({
         <svg viewBox={`0 0 ${Math.max(1, last)} 10`} preserveAspectRatio="none" aria-hidden="true">
           {frames.map(({ weight }, index) =>
             weight === 'quiet' ? null : (
-              <path key={index} class={weight} d={`M${index} ${weight === 'trouble' ? '0V10' : '2V8'}`} />
+              <path key={index} data-weight={weight} d={`M${index} ${weight === 'trouble' ? '0V10' : '2V8'}`} />
             ),
           )}
         </svg>

@@ -2,7 +2,7 @@ import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { brokersPhrase } from '../../../sim/story/basicEvents';
 import type { Scene } from '../scene';
 
-/** A short statement about the cluster's health. `level` is also the name of a CSS class. */
+/** A short statement about the cluster's health. */
 export interface Finding {
   readonly level: 'good' | 'warning' | 'bad';
   readonly text: Phrase;

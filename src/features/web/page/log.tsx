@@ -30,6 +30,9 @@ export function Log(props: PartitionProps & { readonly broker: number; readonly 
   const translate = useTranslate();
   const { partition, broker, ruler, shown, isQuestionOpen } = props;
   const { startOffset, endOffset, highWatermark } = logOf(partition, broker);
+  // A follower in the ISR has committed records before it learns that they are.
+  const leaderLog = logOf(partition, partition.isr.includes(broker) ? (partition.leader ?? broker) : broker);
+  const committedEnd = Math.min(endOffset, leaderLog.highWatermark);
   const isOwn = (each: { readonly partition: string; readonly broker: number }) =>
     each.partition === nameOf(partition) && each.broker === broker;
   const step = shown.beat.find(isOwn);
@@ -51,11 +54,6 @@ export function Log(props: PartitionProps & { readonly broker: number; readonly 
     const { offset, epoch, fate, heldBy, acknowledged } = record;
     const isVeiled = isQuestionOpen && fate === 'lost';
     const absence = offset >= endOffset ? 'removed' : 'gap';
-    const classes = [
-      isVeiled ? 'veiled' : fate.replaceAll(' ', '-'),
-      acknowledged ? 'acknowledged' : 'unacknowledged',
-      heldBy.includes(broker) ? '' : absence,
-    ];
     const text = recordText(record);
     return (
       <i
@@ -68,7 +66,14 @@ export function Log(props: PartitionProps & { readonly broker: number; readonly 
         aria-label={translate(['{0}: {1}, {2}', text, isVeiled ? '?' : fateName(record), copiesPhrase(record)])}
         {...hinted(translate(describeRecord(record)))}
       >
-        <span class={`tile ${classes.join(' ')}`} data-offset={offset} style={{ '--letters': text.length }}>
+        <span
+          class="tile"
+          data-fate={isVeiled ? 'veiled' : fate}
+          data-acknowledged={String(acknowledged)}
+          data-absence={heldBy.includes(broker) ? undefined : absence}
+          data-offset={offset}
+          style={{ '--letters': text.length }}
+        >
           <span>
             {record.key ?? text}
             {record.key !== null && <span class="value">{text.slice(record.key.length)}</span>}
@@ -81,18 +86,23 @@ export function Log(props: PartitionProps & { readonly broker: number; readonly 
     <div class={range.from > startOffset ? 'log continued' : 'log'}>
       <span class="unseen">{translate(['log end offset {0}, high watermark {1}', endOffset, highWatermark])}</span>
       {props.children}
-      {!ruler.drawsRecords && <i class="tile committed" style={span(ruler, startOffset, highWatermark)} />}
-      {!ruler.drawsRecords && highWatermark < endOffset && (
-        <i class="tile waiting" style={span(ruler, highWatermark, endOffset)} />
+      {!ruler.drawsRecords && <i class="tile" data-fate="committed" style={span(ruler, startOffset, committedEnd)} />}
+      {!ruler.drawsRecords && committedEnd < endOffset && (
+        <i class="tile" data-fate="waiting" style={span(ruler, committedEnd, endOffset)} />
       )}
       {[...records, ...removed].map(tile)}
       {markers.map(({ offset, control }) => (
         <i key={offset} class="record" style={span(ruler, offset)} {...hinted(translate([markerHint, control]))}>
-          <span class={`tile marker ${control}`} style={{ '--letters': 9 }}>
+          <span class="tile marker" data-control={control} style={{ '--letters': 9 }}>
             <span>{control.toUpperCase()}</span>
           </span>
         </i>
       ))}
+      {step?.kind === 'empty-fetch' && (
+        <i class="empty-answer" style={span(ruler, step.from)} data-from="leader" aria-hidden="true">
+          ∅
+        </i>
+      )}
       {cut && (
         <i
           class="cut"

@@ -26,7 +26,7 @@ export function Monitor({ scene, story, frameIndex }: Shown) {
       </div>
       <div class="node-logs">
         {lines.map(({ timeMs, node, level, message }, index) => (
-          <div key={`${index} ${message}`} class={level} {...hinted(`kafka-lab log ${node}: ${message}`)}>
+          <div key={`${index} ${message}`} data-level={level} {...hinted(`kafka-lab log ${node}: ${message}`)}>
             {clockText(timeMs)} <b>{node}</b> {level} {message}
           </div>
         ))}

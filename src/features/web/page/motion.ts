@@ -10,8 +10,8 @@ const minFlightMs = 300;
 function originOf(element: HTMLElement, picture: Element): Element | null {
   if (element.dataset.from === 'producer') return picture.querySelector('.producer');
   const lanes = element.closest('.lanes');
-  if (lanes) return lanes.querySelector(`.leader .record[data-offset="${element.dataset.offset}"]`);
-  return picture.querySelector('.lane.acting .record:last-of-type') ?? picture.querySelector('.acting');
+  if (lanes) return lanes.querySelector('[data-role="leader"] .log');
+  return picture.querySelector('.lane[data-step] .record:last-of-type') ?? picture.querySelector('[data-step]');
 }
 
 /** Brings a new beat into view, and lets its records or its acknowledgement fly to their place. */
@@ -21,12 +21,14 @@ export function useFlights(stage: RefObject<HTMLElement | null>, beat: Beat, ste
     const picture = stage.current!.closest('.layout')!;
     // The stage must not move while the user is about to click on it.
     if (!stage.current!.querySelector('button:hover'))
-      picture.querySelector('.acting')?.scrollIntoView({ block: 'nearest' });
+      picture.querySelector('[data-step]')?.scrollIntoView({ block: 'nearest' });
     if (stepMs < minFlightMs || matchMedia('(prefers-reduced-motion: reduce)').matches) return undefined;
     const flights = [...picture.querySelectorAll<HTMLElement>('[data-from]')].map((element) => {
       const to = element.getBoundingClientRect();
       const from = originOf(element, picture)?.getBoundingClientRect() ?? to;
-      return { element, start: `translate(${from.x - to.x}px, ${from.y - to.y}px)` };
+      // A fetched record keeps its offset.
+      const x = element.matches('.lane [data-from="leader"]') ? 0 : from.x - to.x;
+      return { element, start: `translate(${x}px, ${from.y - to.y}px)` };
     });
     const animations = flights.map(({ element, start }) =>
       element.animate(

@@ -5,9 +5,10 @@ import { nameOf } from '../step';
 import { isrPhrase, recordText } from './captions';
 import { describePartition, partitionNotes } from './descriptions';
 import { hinted } from './hints';
-import { Lanes, SingleLane } from './lanes';
+import { Lanes } from './lanes';
 import type { PartitionProps } from './log';
 import { percentAt } from './ruler';
+import { SingleLane } from './singleLane';
 import { withLastEvent } from './story';
 import { useTranslate } from './translation';
 
@@ -90,7 +91,7 @@ export function Partition(props: PartitionProps & Opening) {
         </p>
       ))}
       {notes.map(({ level, text, lost = [] }) => (
-        <p key={level} class={isOpen || level === 'lost' ? `remark ${level}` : 'unseen'}>
+        <p key={level} class={isOpen || level === 'lost' ? 'remark' : 'unseen'} data-level={level}>
           {level === 'lost' && <b>{translate(['{0} lost', countPhrase(partition.lostRecords, 'record')])} </b>}
           {lost.slice(0, maxLostRecordsShown).map((record) => (
             <i key={`${record.epoch}-${record.offset}`}>{recordText(record)}</i>

@@ -1,9 +1,10 @@
 import type { Phrase } from '../../../base/text/phrase';
-import { nameOf, type Step } from '../step';
+import { isPlainTopic } from '../actions';
+import { isInRange, nameOf, type Step } from '../step';
 import { acksText } from './captions';
-import { hinted } from './hints';
+import { type ActionHandler, Menu, type MenuItem } from './menu';
 import type { Position } from './position';
-import { type Shown, type Story, sceneAt } from './story';
+import { mayHaveTimedOutSince, type Shown, type Story, sceneAt } from './story';
 import { useTranslate } from './translation';
 
 type ProducerStep = Extract<Step, { readonly kind: 'write' | 'acknowledgement' | 'refusal' }>;
@@ -16,14 +17,21 @@ function endOffsetSum(story: Story, frameIndex: number): number {
   return partitions.reduce((sum, { logs }) => sum + Math.max(0, ...logs.map(({ endOffset }) => endOffset)), 0);
 }
 
-/** The last thing that a producer did or heard. Undefined if it is unknown, or a broker or an ISR changed since. */
-function lastStep({ story, frameIndex, partitions }: Shown, position: Position | undefined): ProducerStep | undefined {
+/** The last thing that a producer did or heard. Undefined if it is unknown, or may no longer be the last one. */
+function lastStep(shown: Shown, position: Position | undefined): ProducerStep | undefined {
+  const { story, frameIndex, partitions } = shown;
+  let hasClusterChanged = false;
   for (let index = frameIndex; index >= Math.max(0, frameIndex - maxFrames); index--) {
     const { beats, weight } = story.frames[index]!;
     const steps = beats.slice(0, position && index === frameIndex ? position.beat + 1 : undefined).flat();
-    const step = steps.findLast((each) => ['write', 'acknowledgement', 'refusal'].includes(each.kind));
-    if (step) return partitions.some((each) => nameOf(each) === step.partition) ? (step as ProducerStep) : undefined;
-    if (weight !== 'quiet') break;
+    const step = steps.findLast((each): each is ProducerStep => each.kind in answers);
+    if (step) {
+      const records = partitions.find((each) => nameOf(each) === step.partition)?.records;
+      if (!records || (step.kind === 'acknowledgement' && mayHaveTimedOutSince(index, shown))) return undefined;
+      const isUnanswered = step.kind === 'write' && records.some((each) => isInRange(each, step) && !each.acknowledged);
+      return hasClusterChanged && !isUnanswered ? undefined : step;
+    }
+    hasClusterChanged ||= weight !== 'quiet';
     // A command with very many writes has no beats.
     if (beats.length === 0 && endOffsetSum(story, index) > endOffsetSum(story, index - 1)) break;
   }
@@ -36,24 +44,53 @@ const answers: Readonly<Record<ProducerStep['kind'], readonly [sign: string, tex
   refusal: ['✗', ['refused']],
 };
 
-/** The producer, with the setting and the answer of its last write. New records fly from here. */
-export function Producer({ shown, position }: { readonly shown: Shown; readonly position: Position | undefined }) {
+const writeHints = {
+  'acks=0': 'Write a record to {0}, and wait for no answer.',
+  'acks=1': 'Write a record to {0}, and wait only for the leader.',
+  'acks=all': 'Write a record to {0}, and wait for the whole ISR.',
+} as const;
+const maxMenuTopics = 3;
+
+function writeItems({ scene: { partitions } }: Shown): readonly MenuItem[] {
+  const topics = [...new Set(partitions.map(({ topic }) => topic))].filter(isPlainTopic).slice(0, maxMenuTopics);
+  // Lost records count too, so that each value is new.
+  const counts = partitions.map(({ records, logs }) => Math.max(records.length, ...logs.map((log) => log.endOffset)));
+  const id = counts.reduce((sum, count) => sum + count, 1);
+  return topics.flatMap((topic) =>
+    Object.entries(writeHints).map(
+      ([name, hint]): MenuItem => ({ label: name, action: { name, id, topic }, hint: [hint, topic] }),
+    ),
+  );
+}
+
+interface ProducerProps {
+  readonly shown: Shown;
+  readonly position: Position | undefined;
+  readonly onAction: ActionHandler;
+}
+
+/** The producer, with the setting and the answer of its last write, and a menu that writes. Records fly from here. */
+export function Producer({ shown, position, onAction }: ProducerProps) {
   const translate = useTranslate();
   const step = lastStep(shown, position);
   const answer = step && answers[step.kind];
+  const items = writeItems(shown);
   return (
-    <p
-      class={`producer ${step?.kind ?? ''}`}
-      {...hinted(translate(['The producer, and the answer to its last write.']))}
+    <div
+      class="producer"
+      data-answer={step?.kind}
+      data-hint={translate(['The producer, and the answer to its last write.'])}
     >
-      <b>
-        {translate(['producer'])} {step && step.kind !== 'refusal' && <code>{acksText(step.acks)}</code>}
-      </b>
-      {answer && (
-        <span data-from={step.kind !== 'write' && shown.beat.includes(step) ? 'leader' : undefined}>
-          {answer[0]} {translate(answer[1])}
-        </span>
-      )}
-    </p>
+      <Menu items={items} onAction={items.length > 0 ? onAction : undefined}>
+        <b>
+          {translate(['producer'])} {step && step.kind !== 'refusal' && <code>{acksText(step.acks)}</code>}
+        </b>
+        {answer && (
+          <span class="reply" data-from={step.kind !== 'write' && shown.beat.includes(step) ? 'leader' : undefined}>
+            {answer[0]} {translate(answer[1])}
+          </span>
+        )}
+      </Menu>
+    </div>
   );
 }

@@ -40,6 +40,7 @@ const maxCues = 40;
 const ranks: Readonly<Record<Step['kind'], number>> = {
   write: 1,
   fetch: 1,
+  'empty-fetch': 1,
   watermark: 1,
   acknowledgement: 2,
   read: 3,
@@ -82,8 +83,10 @@ export function scriptOf(story: Story, firstNewFrame: number, previous?: Script)
   const topIndex = topRank === 0 ? 0 : places.findLastIndex((place) => rankOf(place) === topRank);
   const keyIndex = keysCaption ? places.length - 1 : topIndex;
   const isRepeat = hasOnlyWrites && !keysCaption && patternOf(places) === patternOf(previous?.cues ?? []);
+  // A second write after another event, such as a retry after an election, takes other steps than the first one.
+  const firstRepeat = writeIndices.slice(1).find((index) => isPartOfWrite(places[index - 1]!));
   // The lesson of records with keys is their partition, not their replication.
-  const firstQuick = isRepeat || keysCaption ? 0 : (writeIndices[1] ?? places.length);
+  const firstQuick = isRepeat || keysCaption ? 0 : (firstRepeat ?? places.length);
   const isQuick = places.map((place, index) => index >= firstQuick && isPartOfWrite(place));
   const times = places.map((_, index) => {
     if (!isQuick[index]) return beatMs;

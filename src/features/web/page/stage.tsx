@@ -3,10 +3,12 @@ import { nameOf } from '../step';
 import { Broker } from './broker';
 import { partitionNotes } from './descriptions';
 import { moveThroughLanes } from './hints';
+import { lanesApart } from './lanes';
 import { useFlights } from './motion';
 import { cursorsOf, Partition } from './partition';
 import { rulerOf, widened } from './ruler';
 import type { Setting } from './setting';
+import { ColumnLegend, columnsOf } from './singleLane';
 import { useSize } from './size';
 import type { Shown } from './story';
 import { useTranslate } from './translation';
@@ -25,12 +27,15 @@ const replicaSubjects = ['isr', 'high-watermark', 'truncation'];
 /** The partition whose replicas are shown until the user chooses. Undefined if each partition gets one lane. */
 function firstOpen({ partitions, story, frameIndex }: Shown, subject = ''): string | undefined {
   if (!replicaSubjects.includes(subject)) return undefined;
-  const lastAction = story.frames.findLast(({ beats }, index) => index <= frameIndex && beats.length > 0);
-  return lastAction?.beats[0]?.[0]?.partition ?? (partitions[0] && nameOf(partitions[0]));
+  const firstSteps = story.frames.slice(0, frameIndex + 1).map(({ beats }) => beats[0]?.[0]);
+  // A broker's failure concerns many partitions. The lesson is about the one with the newest records.
+  const step =
+    firstSteps.findLast((each) => each?.kind === 'write' || each?.kind === 'refusal') ?? firstSteps.findLast(Boolean);
+  return step?.partition ?? (partitions[0] && nameOf(partitions[0]));
 }
 
 /** Heights in em, as in lanes.css. */
-const heights = { frame: 3.6, lane: 2.7, single: 2.3, cursor: 1.4, remark: 2, brokers: 2.5 };
+const heights = { frame: 3.6, lane: 2.7, single: 2.3, cursor: 1.4, remark: 2, brokers: 2.5, label: 1.6 };
 const minFontPx = 13;
 /** The stage is at least this many em wide, unless the font would be too small. */
 const widthEm = 40;
@@ -39,8 +44,9 @@ const [singleEm, recordEm, headEm] = [28, 2.6, 13];
 const maxStretch = 1.45;
 
 /** The largest font with which everything fits, the columns for single lanes, and a factor for the lanes' height. */
-function sizesFor({ scene }: Shown, open: string | undefined, hasBrokers: boolean, width: number, height: number) {
-  let openEm = 0.4 + (hasBrokers ? heights.brokers : 0);
+function sizesFor(setting: Setting, open: string | undefined, hasBrokers: boolean, width: number, height: number) {
+  const { scene } = setting.shown;
+  let openEm = 0.4 + (hasBrokers ? heights.brokers : 0) + (open ? 0 : heights.label);
   let singlesEm = 0;
   for (const partition of scene.partitions) {
     const cursorsEm = cursorsOf(scene, partition).length * heights.cursor;
@@ -48,6 +54,7 @@ function sizesFor({ scene }: Shown, open: string | undefined, hasBrokers: boolea
       // One sentence always has room, so that the first problem does not change the size of the lanes.
       const remarks = Math.max(1, partitionNotes(partition).length);
       openEm += cursorsEm + heights.frame + partition.replicas.length * heights.lane + (remarks + 0.3) * heights.remark;
+      openEm += lanesApart(setting, partition).length * heights.label;
     } else singlesEm += cursorsEm + heights.single + (partition.lostRecords > 0 ? heights.remark : 0);
   }
   const heightEm = (columns: number) => openEm + singlesEm / columns;
@@ -74,7 +81,7 @@ export function Stage({ subject, stepMs, hasTopicOption, suggestsTopic, ...setti
   const open = partitions.find((partition) => nameOf(partition) === openName);
   const isAlone = open !== undefined && partitions.length === 1;
   const brokers = scene.brokers.filter(({ id }) => !isAlone || !open.replicas.includes(id));
-  const { columns, fontPx, stretch } = sizesFor(shown, openName, brokers.length > 0, width, height);
+  const { columns, fontPx, stretch } = sizesFor(setting, openName, brokers.length > 0, width, height);
   const rulers = partitions.map((partition, index) => {
     const name = nameOf(partition);
     // The ruler has room for the command's result from its first step on.
@@ -89,7 +96,8 @@ export function Stage({ subject, stepMs, hasTopicOption, suggestsTopic, ...setti
     );
   });
   const singleRulers = rulers.filter((_, index) => partitions[index] !== open);
-  const replicaCount = Math.max(1, ...partitions.map(({ replicas }) => replicas.length));
+  const replicaCount = Math.max(1, ...partitions.map((partition) => columnsOf(scene, partition).length));
+  const idLength = Math.max(1, ...scene.brokers.map(({ id }) => String(id).length));
   const nameLength = Math.max(1, ...partitions.map((partition) => nameOf(partition).length));
   const hiddenCount = scene.partitionCount - partitions.length;
   return (
@@ -100,6 +108,7 @@ export function Stage({ subject, stepMs, hasTopicOption, suggestsTopic, ...setti
         '--stretch': stretch,
         '--columns': columns,
         '--replicas': replicaCount,
+        '--digits': idLength,
         '--name': nameLength,
       }}
       ref={section}
@@ -117,6 +126,7 @@ export function Stage({ subject, stepMs, hasTopicOption, suggestsTopic, ...setti
           ))}
         </div>
       )}
+      {!open && partitions.length > 0 && <ColumnLegend />}
       <div class="partitions">
         {partitions.map((partition, index) => (
           <Partition

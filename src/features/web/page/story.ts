@@ -73,6 +73,14 @@ export function sceneAt({ partitions, frames }: Story, frameIndex: number): Scen
   return frame && { ...frame.scene, partitions: frame.partitions.map((index) => partitions[index]!) };
 }
 
+/** With a live clock, a command takes up to this cluster time after its last write. */
+const liveSlackMs = 1000;
+
+/** A write that reaches no leader is not in the history. Only the clock shows that a producer may have waited. */
+export function mayHaveTimedOutSince(frameIndex: number, { story, scene }: Shown): boolean {
+  return scene.nowMs - story.frames[frameIndex]!.timeMs > (scene.clockMode === 'live' ? liveSlackMs : 0);
+}
+
 /** Adds the latest matching event up to the shown frame to a description, with its cause. */
 export function withLastEvent(
   description: Phrase,

@@ -230,6 +230,9 @@ export class TerminalView {
     if (!size || (size.cols === terminal.cols && size.rows === terminal.rows)) return;
     this.display.resize(() => {
       const { cols, rows } = this.xterm.fittingSize() ?? size;
+      // xterm.js fills new rows from the scrollback only if no empty row is below the cursor.
+      const { type, cursorY, baseY } = terminal.buffer.active;
+      if (type === 'normal' && baseY > 0 && rows > terminal.rows) terminal.resize(terminal.cols, cursorY + 1);
       terminal.resize(cols, rows);
       this.send({ type: 'settings', settings: this.settings() });
     });
