@@ -26,7 +26,7 @@ function describeResources(context: ToolContext, admin: AdminClient, type: strin
   const singularType = type.slice(0, -1);
   const { checksEntityExists, checksNamesFirst } = versions[context.profile.toolVersion];
   const needsExistingNames = entityName === undefined || (checksEntityExists && !options.all);
-  if (entityName !== undefined && (needsExistingNames || checksNamesFirst))
+  if (entityName !== undefined && (needsExistingNames || (checksNamesFirst && entityName !== '')))
     validateNameIfTopic(context.profile, type, entityName);
   const existingNames = needsExistingNames ? getOrExecutionException(() => entityNames(admin, type)) : [];
   if (entityName !== undefined && needsExistingNames && !existingNames.includes(entityName)) {

@@ -15,6 +15,7 @@ import { configsToAdd } from './alter';
 import type { ConfigsOptions } from './options';
 import { parseZooKeeperPasswords } from './passwords';
 import { isScram, quotaTypes } from './quotaNames';
+import { validateNameIfTopic } from './resources';
 import { versions } from './versions';
 
 /** The only broker configurations that ConfigCommand of 2.8 sets through ZooKeeper while the broker runs. */
@@ -140,6 +141,7 @@ function writeConfigs(
 ): void {
   const { type, name } = entity[0]!;
   if (type === 'topics') {
+    validateNameIfTopic(context.profile, type, name ?? '');
     if (!admin.topicNames().includes(name ?? ''))
       throw new Thrown({
         exception: 'org.apache.kafka.common.errors.UnknownTopicOrPartitionException',

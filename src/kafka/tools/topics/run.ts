@@ -1,4 +1,5 @@
 import { illegalArgument, type JavaException } from '../../../base/jvm/exception';
+import { javaHashMapOrder } from '../../../base/jvm/hashOrder';
 import { hasCollisionChars } from '../../../sim/model/topicNames';
 import {
   createPartitions,
@@ -80,7 +81,9 @@ function alter(session: Session, options: TopicsOptions): void {
     count: options.partitions ?? 0,
     assignments: options.replicaAssignment?.slice(counts?.get(name)),
   }));
-  throwFirstFailure(createPartitions(session.admin, requested));
+  const results = new Map(createPartitions(session.admin, requested).map((result, index) => [names[index], result]));
+  // The client keeps the results in a hash map, whose order decides which failure is reported.
+  throwFirstFailure(javaHashMapOrder(names, names.length).map((name) => results.get(name)!));
 }
 
 function partitionCounts(described: Iterable<TopicDescription>): ReadonlyMap<string, number> {
