@@ -162,6 +162,10 @@ describe.skipIf(!browserPath)('the page', () => {
     expect(await heightOf('guide')).toBeGreaterThan(400);
     await visitor.runNext();
     await expect.poll(() => heightOf('terminal')).toBeGreaterThan(250);
+    await page.locator('.site-picture-pane .ruler').tap();
+    await expect.poll(() => heightOf('picture')).toBeGreaterThan(300);
+    await terminal.enter('kafka-console-consumer --bootstrap-server localhost:9092 --topic payments');
+    await expect.poll(() => heightOf('terminal')).toBeGreaterThan(250);
   });
 
   test('copies a pasted cluster and imports an export, and keeps the previous cluster each time', async () => {

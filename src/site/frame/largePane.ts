@@ -1,7 +1,7 @@
 import { engine } from '../page/engineClient';
 import { Observable } from '../page/observable';
 import { pictureProgress } from '../picture/progress';
-import { onCommandEnd } from '../terminal/page/openTerminals';
+import { onCommandEnd, waitingCommands } from '../terminal/page/openTerminals';
 
 export type PaneName = 'guide' | 'picture' | 'terminal';
 
@@ -10,6 +10,8 @@ export const largePane = new Observable<PaneName>('guide');
 
 /** These tools may change the cluster, but the learner runs them for their output. */
 const readingTools = /console-consumer|kafka-configs/;
+
+waitingCommands.subscribe(() => largePane.set('terminal'));
 
 let lastChangeMs: number | undefined;
 

@@ -1,8 +1,9 @@
 import { describe, test } from 'vitest';
 import { browserPath, SiteBrowser } from '../browser';
-import { laptop, phone, Viewer, viewedLabs } from './viewer';
+import { furtherLabs, laptop, mainLabs, phone, Viewer } from './viewer';
 
 describe.skipIf(!browserPath).each([
+  ['a laptop', laptop],
   ['a phone', phone],
   ['a Korean phone', { ...phone, locale: 'ko-KR' }],
   ['a Korean laptop', { ...laptop, locale: 'ko-KR' }],
@@ -11,5 +12,7 @@ describe.skipIf(!browserPath).each([
 
   test('of the story', async () => (await Viewer.open(browser, screen)).viewStory());
 
-  test.each(viewedLabs)('of lab %i', async (number) => (await Viewer.open(browser, screen)).viewLab(number));
+  test.each([...mainLabs, ...furtherLabs])('of lab %i', async (number) =>
+    (await Viewer.open(browser, screen)).viewLab(number),
+  );
 });

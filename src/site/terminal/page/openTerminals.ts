@@ -19,6 +19,9 @@ export const activeTerminal = new Observable<TerminalView | undefined>(undefined
 /** The folder and the environment of the active terminal. Undefined until its first prompt. */
 export const activePlace = new Observable<TerminalPlace | undefined>(undefined);
 
+/** Grows whenever a command begins to wait, as a consumer does. */
+export const waitingCommands = new Observable(0);
+
 /** A command that waits for the editor. */
 export interface EditRequest {
   readonly file: EditedFile;
@@ -127,6 +130,7 @@ function openTerminal(place: TerminalPlace | undefined): TerminalView {
       for (const listener of [...commandEndListeners]) listener(end);
     },
     onCommandWaits: () => {
+      waitingCommands.set(waitingCommands.value + 1);
       for (const { text, runs } of view.dialogue.takeOffered()) freeTerminal().offer(text, { runs });
     },
     onEdit: requestEditor,
