@@ -100,8 +100,11 @@ export class Play {
     const environment = { ...inherited, KAFKA_LAB_HOME: this.folder, KAFKA_LAB_FROM: from };
     const state: CommandState = { ...innerCommandState({ folder, environment, ownsProcess }), readFile };
     shareHeldFile(state);
+    // Kafka 4.3 refuses an empty entry in a list of servers. Older hand-ins may have one, and must keep their points.
+    const isServerList = (word: string) => /^(?:\S*bootstrap\S*=)?[, ]*localhost:\d/.test(word);
+    const words = argv.map((word) => (isServerList(word) ? word.replaceAll(/(?<=^|=)[, ]+|, *(?=,|$)/g, '') : word));
     return runWithState(state, () =>
-      this.host.runAsProgram(name, argv, { ...streams, replacedSentences: sentencesInDrill }),
+      this.host.runAsProgram(name, words, { ...streams, replacedSentences: sentencesInDrill }),
     );
   }
 
