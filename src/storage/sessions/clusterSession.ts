@@ -1,5 +1,4 @@
 import type { ProfileId } from '../../base/profiles/profile';
-import type { Pacing } from '../../base/protocol/network';
 import { pollUntil } from '../../host/process/pollUntil';
 import type { ClusterHost } from '../../sim/broker/host';
 import type { Cause } from '../../sim/model/causes';
@@ -162,7 +161,7 @@ export class ClusterSession implements ClusterHost {
   }
 
   /** In cluster time, only a pending action needs an even rate: its failure must find records on their way. */
-  beginPacing(canWaitInRealTime: boolean): Pacing | undefined {
+  beginPacing(canWaitInRealTime: boolean): 'real-time' | 'cluster-time' | undefined {
     const isLive = canWaitInRealTime && this.clock().mode === 'live' && (this.hooks.replay?.isPaced ?? true);
     if (isLive) this.hooks.recorder?.notePacing();
     this.isPaced = isLive || this.view.scheduledActions().some(({ problem }) => !problem);
