@@ -15,6 +15,7 @@ import { type Application, work } from './applications';
 import { kindOf, type Move } from './moves';
 import { type Diagnosis, parseRequest, type Request } from './requests';
 import { sentencesInDrill } from './rewording';
+import { withoutEmptyServers } from './serverLists';
 
 // The learner's commands, the set-up, the solution and the replay all run through `Play`. The score replays the moves
 // and the solution on two copies of a new cluster. So a command must depend on nothing but its move: it gets no
@@ -100,11 +101,8 @@ export class Play {
     const environment = { ...inherited, KAFKA_LAB_HOME: this.folder, KAFKA_LAB_FROM: from };
     const state: CommandState = { ...innerCommandState({ folder, environment, ownsProcess }), readFile };
     shareHeldFile(state);
-    // Kafka 4.3 refuses an empty entry in a list of servers. Older hand-ins may have one, and must keep their points.
-    const isServerList = (word: string) => /^(?:\S*bootstrap\S*=)?[, ]*localhost:\d/.test(word);
-    const words = argv.map((word) => (isServerList(word) ? word.replaceAll(/(?<=^|=)[, ]+|, *(?=,|$)/g, '') : word));
     return runWithState(state, () =>
-      this.host.runAsProgram(name, words, { ...streams, replacedSentences: sentencesInDrill }),
+      this.host.runAsProgram(name, withoutEmptyServers(argv), { ...streams, replacedSentences: sentencesInDrill }),
     );
   }
 

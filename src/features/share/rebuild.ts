@@ -8,6 +8,7 @@ import { clusterFileIn } from '../../storage/locations/clusterPaths';
 import type { Stretch } from '../../storage/sessions/stretches';
 import { type CliContext, CliRefusal } from '../command/context';
 import { createPlannedCluster } from '../compose/applyProject';
+import { refusesEmptyServers, withoutEmptyServers } from '../drills/serverLists';
 import { groupOverviews } from '../overview/groups';
 import type { ClusterLink } from './link';
 import { shortHash } from './linkText';
@@ -83,7 +84,9 @@ async function runStretches(context: CliContext, world: ReplayWorld, link: Clust
       if (stretch.words) {
         await letUserInterrupt();
         setRandomGenerator(world, stretch);
-        commands.set(id, new ReplayedCommand(context, world, stretch));
+        const needsCleaning = stretch.words[0] !== 'kafka-lab' && refusesEmptyServers(profiles[link.plan.profile]);
+        const words = needsCleaning ? withoutEmptyServers(stretch.words) : stretch.words;
+        commands.set(id, new ReplayedCommand(context, world, { ...stretch, words }));
       }
       const command = commands.get(id)!;
       await (stretch.words ? command.start() : command.resume(stretch));

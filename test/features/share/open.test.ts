@@ -223,3 +223,9 @@ describe('an opened link', () => {
     });
   });
 });
+
+test('an older link keeps a command with a stray comma in its servers', async () => {
+  const steps = [step(`kafka-topics ${server}, --create --topic a`)];
+  const link = linkWith(steps, { plan: { ...plan, profile: '4.3-kraft' } });
+  expect(await new User().ok(`kafka-lab open --yes ${link}`, listTopics)).toBe('a\n');
+});
