@@ -241,7 +241,9 @@ type Call = Pick<OddCommand, 'tool' | 'argv'>;
 /** The calls that `oddCommand` starts from, by tool. The extra calls are added twice, so they are picked more often. */
 const calls = new Map<string, Call[]>();
 const extraCalls = extraLines.map((line) => ({ tool: line.split(' ')[0]!, argv: line.split(' ').slice(1) }));
-for (const call of [...recordedCommands().filter(({ tool }) => tool in tools), ...extraCalls, ...extraCalls])
+// The start and stop scripts need a computer, which `runHere` does not have.
+const runsHere = ({ tool }: Call) => tool in tools && !tool.includes('-server-');
+for (const call of [...recordedCommands().filter(runsHere), ...extraCalls, ...extraCalls])
   calls.set(call.tool, [...(calls.get(call.tool) ?? []), call]);
 const files = recordedFiles();
 
