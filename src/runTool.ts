@@ -120,7 +120,14 @@ async function runTool(
   const cluster = reachableCluster(session, [name, ...argv], (line) => printLine(2, line));
   const context: ToolContext = {
     argv,
-    ...cluster,
+    profile,
+    openJmx: cluster.openJmx,
+    get disks() {
+      return cluster.disks;
+    },
+    get zooKeeper() {
+      return cluster.zooKeeper;
+    },
     environment: {
       ...cluster.environment,
       noteClient: watcher?.noteClient,

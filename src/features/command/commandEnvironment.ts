@@ -61,11 +61,21 @@ export function reachableCluster(
   words: readonly string[],
   log: (line: string) => void,
 ): ReachableCluster {
+  const location = clientLocation();
+  let disks: Disks | undefined;
+  let zooKeeper: ZooKeeperServer | undefined;
   return {
     profile: session.view.profile,
     environment: commandEnvironment(session, words, log),
-    disks: new Disks(session, { kind: 'command', words }, clientLocation()),
-    zooKeeper: new ZooKeeperServer(session, { kind: 'command', words }, clientLocation()),
+    // Most tools need neither, and start faster without their code.
+    get disks() {
+      disks ??= new Disks(session, { kind: 'command', words }, location);
+      return disks;
+    },
+    get zooKeeper() {
+      zooKeeper ??= new ZooKeeperServer(session, { kind: 'command', words }, location);
+      return zooKeeper;
+    },
     openJmx: async () => new (await import('../../sim/metrics/jmxServers')).JmxServers(session),
   };
 }

@@ -10,10 +10,9 @@ import type { ClockMode, ClockState } from './clock';
 import type { CommandRecorder } from './commandRecorder';
 import { EndlessEventsGuard } from './endlessEvents';
 import { FileChanges } from './fileChanges';
-import { OwnTime } from './ownTime';
 import type { ReplayControl } from './replayControl';
 import { RunningMembers } from './runningMembers';
-import { SessionTime } from './sessionTime';
+import { OwnTime, SessionTime } from './sessionTime';
 import { type ChangeCounts, TransactionWriter } from './writer';
 
 /** What follows the transactions of a command, for `kafka-lab share` and `kafka-lab open`. */
