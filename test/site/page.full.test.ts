@@ -223,7 +223,6 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.press('Start the lab: stranger.md');
     await visitor.waitForText(guide, /<b>A stranger's lab<\/b>[\s\S]*here \(javascript:void\(0\)\)/);
     expect(await guide.locator('img, a, b').count()).toBe(0);
-    await terminal.enter('cat notes.txt notes-2.txt');
-    await terminal.waitForText('firstthird');
+    expect(await terminal.run('cat notes.txt notes-2.txt')).toContain('firstthird');
   });
 });

@@ -66,15 +66,25 @@ export class SiteTerminal {
 
   /** Enters a command or an answer, and returns what is printed until the next prompt. It ends early at a question. */
   async run(line: string): Promise<string> {
-    await this.waitFor('prompt', 'reading');
-    const earlier = (await this.text()).replace(/[^\n]*$/, '');
+    const earlier = (await this.textAtRest()).replace(/[^\n]*$/, '');
     await this.enter(line);
-    await this.waitFor('prompt', 'reading');
-    const text = await this.text();
+    const text = await this.textAtRest();
     // A full scrollback drops its oldest lines, so the command is no longer where the prompt was.
     const commandStart = text.startsWith(earlier) ? earlier.length : Math.max(0, text.lastIndexOf(`$ ${line}`));
     const lines = text.slice(commandStart).split('\n').slice(line.split('\n').length);
-    const isAtPrompt = (await this.screen.getAttribute('data-state')) === 'prompt';
-    return (isAtPrompt ? lines.slice(0, -1) : lines).join('\n');
+    return ((await this.isAtPrompt()) ? lines.slice(0, -1) : lines).join('\n');
+  }
+
+  private async isAtPrompt(): Promise<boolean> {
+    return (await this.screen.getAttribute('data-state')) === 'prompt';
+  }
+
+  /** The text when the terminal waits for the user. A terminal hides its prompt while it changes its size. */
+  private async textAtRest(): Promise<string> {
+    await this.waitFor('prompt', 'reading');
+    if (!(await this.isAtPrompt())) return this.text();
+    let text = '';
+    await expect.poll(async () => (text = await this.text())).toMatch(/(?:^|\s)\$(?: [^\n]*)?$/);
+    return text;
   }
 }
