@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
+import { maxLevel } from '../../../src/features/drills/scenario';
 import { framed, readLink } from '../../../src/features/share/linkText';
 import { server, User } from './user';
 
@@ -210,6 +211,14 @@ describe('an opened link', () => {
     await receiver.ok('kafka-lab drill finish --give-up');
     expect(await receiver.link()).toBe(link);
     expect(await receiver.ok('kafka-lab open --back', 'kafka-lab drill --format json')).toBe(ownBriefing);
+  });
+
+  test('a link can carry the highest level of a drill', async () => {
+    const sender = new User();
+    const start = `kafka-lab drill start 17 --seed 42 --level ${maxLevel}`;
+    const briefing = await sender.ok(start, 'kafka-lab drill --format json');
+    const open = `kafka-lab open --yes ${await sender.link()}`;
+    expect(await new User().ok(open, 'kafka-lab drill --format json')).toBe(briefing);
   });
 
   test('the drill of an exam gets no link', async () => {
