@@ -71,7 +71,7 @@ export const siteSentences = {
   'Watch the picture…': '그림을 보세요…',
   'One record lost, one saved': '첫 레코드는 유실했지만 다음 레코드는 지켰습니다',
   'Broker 1 replaced the first attempt with the second, so all three brokers have `paid` once.':
-    '브로커 1이 처음 받은 레코드를 지우고 재전송된 레코드를 복제해서, 세 대 모두 `paid`이 하나씩 있습니다.',
+    '브로커 1이 처음 받은 레코드를 지우고 재전송된 레코드를 복제해서, 세 대 모두 `paid`가 하나씩 있습니다.',
   'With `acks=all`, the producer keeps a record until the whole ISR has it.':
     '`acks=all`이면 프로듀서는 ISR 전체에 복제될 때까지 레코드를 보관합니다.',
   'The ISR can shrink to one broker, so the labs add `min.insync.replicas`.':
