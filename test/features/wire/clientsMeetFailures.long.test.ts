@@ -108,9 +108,8 @@ describe.skipIf(skipReason !== undefined)(
       },
       400_000,
     );
-    test.skipIf(missing.length === 0)(
-      `all client libraries are installed (without ${missing}: see test/features/wire/installClients.sh)`,
-      () => undefined,
-    );
+    test('all client libraries are installed', () => {
+      expect(missing, 'Run test/features/wire/installClients.sh').toEqual([]);
+    });
   },
 );
