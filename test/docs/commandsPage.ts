@@ -60,14 +60,16 @@ function commandsBelow(lines) {
 const optionsOf = (name) =>
   (sections(helps.get(name)).get('Options:') ?? []).flatMap((line) => {
     const option = /--[a-z-]+/.exec(line)?.[0];
-    return option && option !== '--help' ? [`\`${option}\``] : [];
+    return option && option !== '--help' ? [option] : [];
   });
 
-/** The table rows of a command and its subcommands. */
-function rowsOf({ name, description }) {
-  const own = [`\`${name}\``, cell(description), optionsOf(name).join(' ')];
-  const inner = commandsBelow(sections(helps.get(name)).get('Commands:') ?? []);
-  return [own, ...inner.flatMap((each) => rowsOf({ ...each, name: `${name} ${each.name}` }))];
+/** A command's table row. Only the help describes its subcommands and options. */
+function rowOf({ name, description }) {
+  const subcommands = commandsBelow(sections(helps.get(name)).get('Commands:') ?? []).map((each) =>
+    [each.name, ...optionsOf(`${name} ${each.name}`)].join(' '),
+  );
+  const forms = [...optionsOf(name), ...subcommands].map((form) => `\`${form}\``);
+  return [`\`${name}\``, cell(description), forms.join(', ')];
 }
 
 function profilesWith(tool) {
@@ -89,13 +91,13 @@ export function commandsPage() {
     '',
     '## kafka-lab',
     '',
-    '`kafka-lab help COMMAND` explains the arguments and options of a command and shows examples. A command that has',
-    '`--format` in the tables can print JSON with `--format json`.',
+    '`kafka-lab help COMMAND` explains the subcommands, arguments and options, and shows examples. A command with',
+    '`--format` can print JSON.',
     ...groups.flatMap(([heading, lines]) => [
       '',
       `### ${heading.replace(/:$/, '')}`,
       '',
-      ...table(['Command', 'What it does', 'Options'], commandsBelow(lines).flatMap(rowsOf)),
+      ...table(['Command', 'What it does', 'Options and subcommands'], commandsBelow(lines).map(rowOf)),
     ]),
     '',
     "## Kafka's tools",

@@ -24,7 +24,10 @@ const plainLine = /^[\w ./:=-]*$/;
 
 const commandsPage = readFileSync(join(settings.projectFolder, 'docs/reference/commands.md'), 'utf8');
 for (const section of commandsPage.split("\n## Kafka's tools")[0]!.split('\n### ').slice(1)) {
-  const listed = section.match(/(?<=^\| `)[a-z -]+(?=`)/gm)!;
+  const listed = [...section.matchAll(/^\| `([a-z-]+)` \|.*\|(.*)\|$/gm)].flatMap(([, command, forms]) => {
+    const subcommands = forms!.match(/(?<= `)[a-z][a-z-]*/g) ?? [];
+    return [command!, ...subcommands.map((subcommand) => `${command} ${subcommand}`)];
+  });
   const names = listed.filter((name) => ![...longRunning, ...shellCommands].includes(name));
   test(`the examples of "${section.split('\n')[0]}"`, (computer) => sweep(computer, names));
 }
