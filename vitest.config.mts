@@ -29,7 +29,7 @@ const unitTests = ['base', 'sim', 'host', 'storage', 'kafka']
   )
   .filter((path) => !slowImport.test(readFileSync(join(import.meta.dirname, path), 'utf8')));
 
-function project(name: string, { exclude = [], ...settings }: NonNullable<ViteUserConfig['test']>) {
+export function project(name: string, { exclude = [], ...settings }: NonNullable<ViteUserConfig['test']>) {
   return {
     resolve: { alias: { 'better-sqlite3': sqlitePackage } },
     test: {

@@ -25,7 +25,6 @@ function largerTestsIn(...folders) {
 
 /** `needs` has a list for each needed program, with the names under which it may be installed. */
 const suites = {
-  faults: { description: 'a fault in each core rule', argv: node('sim/rules/tryFaults.ts') },
   stress: {
     description: 'random commands, kills and big clusters',
     argv: vitest(...largerTestsIn('test/process', 'test/property', 'test/host/shell', 'test/sim/log')),

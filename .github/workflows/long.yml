@@ -11,7 +11,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        name: [faults, stress, drills, fuzz, page, site, firefox, install, clients, windows, real-labs]
+        name: [stress, drills, fuzz, page, site, firefox, install, clients, windows, real-labs]
     runs-on: ubuntu-latest
     timeout-minutes: 300
     defaults:

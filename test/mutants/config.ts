@@ -1,0 +1,56 @@
+/** Only `npm run test:mutants` needs this package, and installs it. Version 10 needs Node 22. */
+export const instrumenterPackage = '@stryker-mutator/instrumenter@9.6.1';
+
+/** The files and folders in src that get mutants, by the subject of their decisions. */
+export const targets: Readonly<Record<string, readonly string[]>> = {
+  rules: ['sim/rules/'],
+  elections: [
+    'sim/broker/handlers/electLeaders.ts',
+    'sim/broker/wakingLeader.ts',
+    'sim/cluster/kraft/partitionChanger.ts',
+    'sim/cluster/kraft/partitions.ts',
+    'sim/cluster/leaderImbalance.ts',
+    'sim/cluster/zookeeper/partitionWriter.ts',
+    'sim/cluster/zookeeper/partitions.ts',
+  ],
+  isr: ['sim/cluster/isr.ts', 'sim/log/confirmation.ts', 'sim/log/replication.ts'],
+  disks: [
+    'sim/cluster/fullDisks.ts',
+    'sim/cluster/replicaDirs.ts',
+    'sim/log/pageCaches.ts',
+    'sim/operations/disks.ts',
+    'sim/operations/power.ts',
+  ],
+  losses: [
+    'storage/store/acknowledgements.ts',
+    'storage/store/decidingLogs.ts',
+    'storage/store/losses.ts',
+    'storage/store/lostRecords.ts',
+    'storage/store/recordFates.ts',
+  ],
+  reasons: ['features/labs/checks/reasons.ts'],
+  consumer: ['kafka/clients/consumer/classicMembership.ts'],
+  search: ['features/tolerance/'],
+};
+
+/** These files of the targets only put a result into words. */
+export const excludedFiles = ['features/tolerance/report.ts', 'features/tolerance/story.ts'];
+
+/** An emptied string is mostly a changed message, and no wrong decision. */
+export const excludedMutators = ['StringLiteral'];
+
+/** Test files that begin like this run first, because a mutant that a fast test catches costs little time. */
+export const nearestTests = [
+  'test/sim/rules/',
+  'test/sim/scenarios',
+  'test/sim/log/',
+  'test/sim/cluster/',
+  'test/sim/broker/',
+  'test/storage/store/',
+  'test/kafka/clients/',
+  'test/features/labs/checks',
+  'test/features/tolerance/',
+  'test/sim/',
+  'test/property/',
+  'test/conformance/',
+];

@@ -1,0 +1,89 @@
+// npm run test:mutants -- [--seed N] [--count N] [--source PATTERN] [--together N] [TEST_PATH...]
+// Makes small wrong changes in a copy of src, and lists those that the tests of `npm test` do not notice.
+import { execFileSync } from 'node:child_process';
+import { chmodSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
+import { parseArgs } from 'node:util';
+import { nearestTests, targets } from './config';
+import { findCaught } from './findCaught';
+import { describeMutant, type Mutant, shuffledMutants, subjectOf, writeMutatedCopy } from './mutatedCopy';
+import { TestProcess } from './testProcess';
+
+const { values, positionals: testPaths } = parseArgs({
+  allowPositionals: true,
+  options: {
+    seed: { type: 'string', default: '1' },
+    count: { type: 'string', default: '200' },
+    source: { type: 'string', default: '' },
+    // If a sample has many mutants of one file, they hide each other. A small number prevents that.
+    together: { type: 'string', default: '1000' },
+  },
+});
+
+function positiveNumber(option: 'count' | 'together'): number {
+  if (/^[1-9]\d*$/.test(values[option])) return Number(values[option]);
+  console.error(`--${option} must be a positive whole number`);
+  process.exit(2);
+}
+
+/** The files of `npm test`, with the nearest first. */
+function testFilesIn(copy: string): readonly { readonly file: string; readonly projectName: string }[] {
+  const projects = ['unit', 'program', 'isolated'].map((name) => `--project=${name}`);
+  const listing = ['list', ...testPaths, ...projects, '--filesOnly', '--json'];
+  const files = JSON.parse(execFileSync('node_modules/.bin/vitest', listing, { cwd: copy, encoding: 'utf8' }));
+  const rankOf = (file: string) => [...nearestTests, ''].findIndex((start) => relative(copy, file).startsWith(start));
+  return files.sort((one, other) => rankOf(one.file) - rankOf(other.file) || one.file.localeCompare(other.file));
+}
+
+function printResult(sample: readonly Mutant[], survivors: readonly Mutant[]): void {
+  const byPlace = new Intl.Collator('en', { numeric: true }).compare;
+  console.log(['', 'Survivors:', ...survivors.map(describeMutant).sort(byPlace), ''].join('\n'));
+  for (const subject of Object.keys(targets)) {
+    const countIn = (mutants: readonly Mutant[]) =>
+      mutants.filter((each) => subjectOf(each.fileName) === subject).length;
+    if (countIn(sample) > 0) console.log(`${subject}: ${countIn(sample) - countIn(survivors)} of ${countIn(sample)}`);
+  }
+  const caught = sample.length - survivors.length;
+  const percent = ((100 * caught) / sample.length).toFixed(1);
+  console.log(`figure: the tests catch ${caught} of ${sample.length} mutants (${percent} %) with seed ${values.seed}`);
+}
+
+const [count, together] = [positiveNumber('count'), positiveNumber('together')];
+const all = await shuffledMutants(values.seed, new RegExp(values.source));
+if (all.length === 0) {
+  console.error('--source matches none of the targets in test/mutants/config.ts');
+  process.exit(2);
+}
+
+const folder = realpathSync(mkdtempSync(join(tmpdir(), 'kafka-lab-mutants-')));
+// Some tests run commands as another user.
+chmodSync(folder, 0o755);
+const copy = join(folder, 'project');
+const vitest = new TestProcess(folder);
+process.on('exit', () => {
+  vitest.stop();
+  rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+});
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
+
+const sample = await writeMutatedCopy(folder, all.slice(0, count));
+console.log(`The sample has ${sample.length} of ${all.length} mutants.`);
+let survivors = sample;
+for (const { file, projectName } of testFilesIn(copy)) {
+  const startedMs = performance.now();
+  const groups = Math.ceil(survivors.length / together);
+  const caught: Mutant[] = [];
+  if (projectName === 'isolated') vitest.stop();
+  for (let group = 0; group < groups; group++) {
+    // Neighbours in the code get into different groups.
+    const mutants = survivors.filter((_, index) => index % groups === group);
+    caught.push(...(await findCaught(vitest, file, mutants)));
+  }
+  if (projectName === 'isolated') vitest.stop();
+  survivors = survivors.filter((mutant) => !caught.includes(mutant));
+  const seconds = ((performance.now() - startedMs) / 1000).toFixed(1);
+  console.log(`${relative(copy, file)}: ${seconds} s, ${caught.length} caught, ${survivors.length} left`);
+}
+printResult(sample, survivors);
+process.exit();
