@@ -25,22 +25,28 @@ export interface PartitionSurvey {
   readonly inSyncIds: ReadonlySet<number>;
   /** The brokers that are missing from at least one ISR. */
   readonly outOfSyncIds: ReadonlySet<number>;
+  /** The names of the partitions whose ISR and ELR have only brokers of `lostIds`. */
+  readonly onlyCopies: readonly string[];
 }
 
 /** Reads every partition once. */
-export function surveyPartitions(view: ClusterView): PartitionSurvey {
+export function surveyPartitions(view: ClusterView, lostIds: readonly number[] = []): PartitionSurvey {
   const serving = servingBrokerIds(view);
-  const [refusing, inSyncIds, outOfSyncIds] = [[] as string[], new Set<number>(), new Set<number>()];
+  const [refusing, onlyCopies] = [[] as string[], [] as string[]];
+  const [inSyncIds, outOfSyncIds] = [new Set<number>(), new Set<number>()];
   for (const topic of view.topics()) {
-    for (const { partition, leader, replicas, isr } of view.partitionTexts(topic)) {
+    for (const { partition, leader, replicas, isr, elr } of view.partitionTexts(topic)) {
       const [replicaIds, isrIds] = [brokerIdList(replicas), brokerIdList(isr)];
       for (const id of replicaIds) (isrIds.includes(id) ? inSyncIds : outOfSyncIds).add(id);
       const hasEnough = isrIds.length >= requiredIsrSize(view, topic.name, leader, replicaIds.length);
       if (!serving.has(leader) || !hasEnough || !isrIds.every((id) => serving.has(id)))
         refusing.push(`${topic.name}-${partition}`);
+      const holders = [...isrIds, ...brokerIdList(elr)];
+      if (holders.length > 0 && holders.every((id) => lostIds.includes(id)))
+        onlyCopies.push(`${topic.name}-${partition}`);
     }
   }
-  return { refusing, inSyncIds, outOfSyncIds };
+  return { refusing, inSyncIds, outOfSyncIds, onlyCopies };
 }
 
 /** The partitions that have an outage before the rehearsal begins. */
@@ -91,18 +97,6 @@ export function reassignmentRisks(view: ClusterView): readonly Phrase[] {
   return [
     ['The reassignment of {0} is unfinished. It must finish before broker {1} restarts.', names, sources.join(', ')],
   ];
-}
-
-/** The partitions that have no member of the ISR or the ELR on any other broker. */
-export function partitionsOnlyOn(view: ClusterView, ids: readonly number[]): readonly string[] {
-  const names: string[] = [];
-  for (const topic of view.topics()) {
-    for (const { partition, isr, elr } of view.partitionTexts(topic)) {
-      const holders = [...brokerIdList(isr), ...brokerIdList(elr)];
-      if (holders.length > 0 && holders.every((id) => ids.includes(id))) names.push(`${topic.name}-${partition}`);
-    }
-  }
-  return names;
 }
 
 /** A rehearsal keeps the disks, so its result does not show this risk. */

@@ -12,7 +12,7 @@ import { CliRefusal } from '../command/context';
 import { safeOrder, shrunkPartitions } from './order';
 import { type Outage, OutageTracker } from './outages';
 import { worstFirst } from './ranking';
-import { brokerRisks, outageRisks, partitionsOnlyOn, reassignmentRisks, surveyPartitions } from './risks';
+import { brokerRisks, outageRisks, reassignmentRisks, surveyPartitions } from './risks';
 import { TestWrites } from './testWrites';
 import {
   followersOn,
@@ -71,12 +71,10 @@ export interface RollingRestart {
 /** Kills brokers at the same time, and waits until the cluster has settled. @throws CliRefusal for an unknown id */
 export function loseBrokers(session: ClusterSession, cause: CommandCause, brokers: readonly number[]): BrokerLoss {
   const tracker = session.read((view) => new OutageTracker(view));
-  const risks = session.read((view) => {
-    const survey = surveyPartitions(view);
-    // A broker outside all ISRs does not replace a lost broker, so its faults do not matter.
-    return [...outageRisks(survey), ...brokerRisks(view, (id) => survey.inSyncIds.has(id) && !brokers.includes(id))];
-  });
-  const onlyCopies = session.read((view) => partitionsOnlyOn(view, brokers));
+  const survey = session.read((view) => surveyPartitions(view, brokers));
+  // A broker outside all ISRs does not replace a lost broker, so its faults do not matter.
+  const canReplace = (id: number): boolean => survey.inSyncIds.has(id) && !brokers.includes(id);
+  const risks = [...outageRisks(survey), ...session.read((view) => brokerRisks(view, canReplace))];
   changeNodes(session, cause, 'broker', brokers, killNode);
   session.settle();
   const writes = new TestWrites(session, cause);
@@ -89,7 +87,7 @@ export function loseBrokers(session: ClusterSession, cause: CommandCause, broker
       ...quorumLagUnknowns(view, brokers),
     ];
     const judgement = judge(!hasController || outages.some(isWorseThanElection), risks, unknowns, writes.risks);
-    return { brokers, hasController, outages, judgement, onlyCopies };
+    return { brokers, hasController, outages, judgement, onlyCopies: survey.onlyCopies };
   });
 }
 
