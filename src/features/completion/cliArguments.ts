@@ -66,7 +66,10 @@ const argumentSources: Readonly<Record<string, Source>> = {
   'controller config': nodesWhere(isController),
   ...faultSources,
   'metadata files': allNodes,
-  explain: fromCluster(liveValues.topicPartitions),
+  explain: fromCluster((view, prefix) => [
+    ...liveValues.topics(view, prefix),
+    ...liveValues.topicPartitions(view, prefix).filter(({ isPartial }) => !isPartial),
+  ]),
   'replication show': fromCluster(liveValues.topicPartitions),
   produce: fromCluster(liveValues.topics),
   tolerance: fromCluster(liveValues.topics),

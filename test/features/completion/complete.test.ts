@@ -67,7 +67,7 @@ describe('Tab offers', () => {
     ['kafka-lab broker stop ', ['1', '3']],
     ['kafka-lab broker stop 1 ', ['3']],
     ['kafka-lab broker start ', ['2']],
-    ['kafka-lab explain pay', ['payments-0', 'payments-1']],
+    ['kafka-lab explain pay', ['payments', 'payments-0', 'payments-1']],
     ['kafka-lab explain orders-', ['orders-0', 'orders-1']],
     ['kafka-lab snapshot restore ', ['healthy']],
     ['kafka-lab init --clock ', ['live', 'manual']],
@@ -82,9 +82,10 @@ describe('Tab offers', () => {
       'kafka-topics',
       ...'--bootstrap-server localhost:9092 --create --topic wide --partitions 1001'.split(' '),
     );
-    expect(await offered('kafka-lab explain ')).toEqual(['orders-', 'payments-', 'wide-']);
+    expect(await offered('kafka-lab replication show ')).toEqual(['orders-', 'payments-', 'wide-']);
+    expect(await offered('kafka-lab explain ')).toEqual(['orders', 'payments', 'wide']);
     expect(await offered('kafka-lab explain wide-100')).toEqual(['wide-1000']);
-    expect(await offered('kafka-lab explain o')).toEqual(['orders-0', 'orders-1']);
+    expect(await offered('kafka-lab explain o')).toEqual(['orders', 'orders-0', 'orders-1']);
   });
 
   test('only groups whose names need no quotes', async () => {
