@@ -1,71 +1,30 @@
 import { toText } from '../../src/base/bytes';
 import type { PartitionAnswer } from '../../src/features/explain/partition';
 import type { LedgerEntry } from '../../src/features/ledger/ledgerLines';
-import type { Effect } from '../../src/features/overview/effects';
-import type { ClusterOverview } from '../../src/features/overview/overview';
-import { leaderLog } from '../../src/sim/log/read';
-import { hasActiveLeader } from '../../src/sim/log/replication';
-import { findPartition } from '../../src/sim/model/findPartition';
-import type { StoredCluster } from '../../src/sim/model/storedCluster';
+import { noLeader } from '../../src/sim/model/cluster';
 import { neededEvents } from '../../src/sim/story/lossText';
-import { brokerIds, servers, uncleanElection } from './claimsWalk';
+import {
+  advanceTo,
+  brokersOf,
+  check,
+  confirmsWrite,
+  consume,
+  type Expect,
+  fatesOf,
+  json,
+  judgeFix,
+  play,
+  read,
+  restore,
+  runRepair,
+  type Status,
+  sorted,
+  stateOf,
+  wait,
+} from './claimsProbes';
+import { rarerJudges } from './claimsRarer';
+import { servers, uncleanElection } from './claimsWalk';
 import { Console } from './console';
-
-type Status = ClusterOverview & { readonly effects?: readonly Effect[] };
-type Words = readonly string[];
-
-const read = <T>(lab: Console, action: (view: StoredCluster) => T): T =>
-  lab.withSession((session) => session.read(action));
-const json = async (lab: Console, line: string) => JSON.parse(await lab.ok(`kafka-lab ${line} --format json`)).data;
-const check = (lab: Console, text: string) => lab.run(`kafka-lab assert ${text.replaceAll(' ', '␠')}`);
-const advanceTo = (lab: Console, atMs: number) =>
-  lab.withSession((session) => session.advance(Math.max(0, atMs - session.view.nowMs)));
-const wait = (lab: Console, ms = 12 * 60_000) => lab.withSession((session) => session.advance(ms));
-const brokersOf = (line: string) => line.split(' ').slice(3);
-const sorted = (values: readonly unknown[]) => values.toSorted().join();
-
-function stateOf(lab: Console, topic = 't') {
-  return read(lab, (view) => {
-    const partition = findPartition(view, { topic, partition: 0 })!;
-    const isMoving = partition.addingReplicas.length + partition.removingReplicas.length > 0;
-    const answers = hasActiveLeader(view, partition);
-    return { ...partition, isMoving, answers, log: leaderLog(view, partition), logs: view.replicaLogs(partition) };
-  });
-}
-
-/** The records of the topic t by value. A retry can write a value twice. Then the copy that is not lost counts. */
-function fatesOf(lab: Console) {
-  const fates = read(lab, (view) => (view.topic('t') ? [...view.ledger.fates(view.topic('t')!)] : []));
-  const lostFirst = fates.toSorted((one, other) => Number(!one.lostBy) - Number(!other.lostBy));
-  return new Map(lostFirst.map((each) => [toText(each.record.value!), each]));
-}
-
-async function play(lab: Console, lines: readonly string[], afterEach?: () => void): Promise<void> {
-  for (const line of lines) {
-    const { err } = await lab.run(line);
-    if (err.includes('bug in kafka-lab')) throw new Error(`${line}\n${err}`);
-    afterEach?.();
-  }
-}
-
-async function consume(lab: Console, isolation = 'read_uncommitted'): Promise<readonly string[]> {
-  const address = `localhost:${9091 + stateOf(lab).leader}`;
-  const options = `--topic t --partition 0 --offset earliest --timeout-ms 1000 --isolation-level ${isolation}`;
-  return (
-    (await lab.run(`kafka-console-consumer --bootstrap-server ${address} ${options}`)).out.match(/^[ab]\d+$/gm) ?? []
-  );
-}
-
-/** Brings back all links, and the nodes that do not run. */
-async function restore(lab: Console, ids: readonly number[] = [101, 102, 103, ...brokerIds]): Promise<void> {
-  await lab.run('kafka-lab fault clear');
-  for (const { id, process, role } of read(lab, (view) => ids.flatMap((id) => view.node(id) ?? []))) {
-    if (process === 'running') continue;
-    wait(lab, 20_000);
-    await lab.run(`kafka-lab ${process === 'paused' ? 'fault resume' : `${role} start`} ${id}`);
-  }
-  wait(lab, 45_000);
-}
 
 /** Plays a walk, and then tests what kafka-lab says about the cluster. */
 export class Judge {
@@ -90,6 +49,7 @@ export class Judge {
       if (answer.writes.outcome === 'deleting') return;
       await this.judgeLeader(answer);
       await this.judgeSolutions(answer);
+      await this.judgeCandidate(answer);
       await this.judgeWrites(answer, status);
       await this.judgeMove(answer);
       await this.judgeLogs(answer);
@@ -97,22 +57,17 @@ export class Judge {
       await this.judgeLag(status);
       await this.judgeReasons(answer, status);
       await this.judgeLosses();
+      const rarerJudge = rarerJudges[this.walk.join().length % rarerJudges.length]!;
+      await lab.withCopy((copy) => rarerJudge(copy, this.expect));
     } finally {
       lab.remove();
     }
   }
 
-  private expect(kind: string, isTrue: boolean, details: unknown = ''): void {
+  private readonly expect: Expect = (kind, isTrue, details = '') => {
     this.tested.push(kind);
     if (!isTrue) this.falseClaims.push(`${kind}: ${JSON.stringify(details)}`);
-  }
-
-  private async runRepair(copy: Console, commands: readonly Words[]): Promise<void> {
-    for (const words of commands) {
-      const { exitCode, err } = await copy.run(words.join(' '));
-      this.expect('a command of a repair succeeds', exitCode === 0, [words.join(' '), err]);
-    }
-  }
+  };
 
   private async judgeTexts(): Promise<void> {
     const lang = this.walk.length % 2 ? 'ko' : 'en';
@@ -215,15 +170,7 @@ export class Judge {
     if (!waysOut) return;
     for (const solution of waysOut) {
       await this.lab.withCopy(async (copy) => {
-        await this.runRepair(copy, [solution.command, ...(solution.then ?? [])]);
-        copy.withSession((session) =>
-          session.advanceUntil((view) => hasActiveLeader(view, findPartition(view, partition)!), 720_000),
-        );
-        // A first leader that fails at once, for example on a full disk, does not count.
-        const isElected = (view) => findPartition(view, partition)!.leader === solution.leader;
-        copy.withSession((session) => session.advanceUntil(isElected, 60_000));
-        const { leader, answers } = stateOf(copy);
-        this.expect('a fix elects its leader', answers && leader === solution.leader, { leader, solution });
+        await judgeFix(copy, partition, solution, this.expect);
         await this.judgePrice(copy, solution.lost, solution);
       });
     }
@@ -246,24 +193,32 @@ export class Judge {
     }
   }
 
+  /** "Only broker N can lead without losing committed records." */
+  private async judgeCandidate({ offline, partition }: PartitionAnswer): Promise<void> {
+    const id = offline?.mayLead.at(-1);
+    if (id === undefined || partition.leader !== noLeader) return;
+    await this.lab.withCopy(async (copy) => {
+      for (const other of partition.replicas) if (other !== id) await copy.run(`kafka-lab broker kill ${other}`);
+      await restore(copy, [101, 102, 103, id]);
+      const after = fatesOf(copy);
+      const lost = [...this.fatesByLine.at(-1)!].filter(
+        ([value, { fate }]) => fate === 'committed' && after.get(value)?.fate === 'lost',
+      );
+      if (stateOf(copy).answers) this.expect('a complete replica loses nothing', lost.length === 0, offline);
+    });
+  }
+
   private async judgeWrites(
     { writes: { outcome, recovery }, unreachable }: PartitionAnswer,
     { faults }: Status,
   ): Promise<void> {
     if (outcome === 'no-leader' || unreachable.some((text) => !String(text).startsWith('The follower'))) return;
-    const produce = (copy: Console) => {
-      const options = '--topic t --max-messages 1 --acks -1 --producer.config plan:retries=0';
-      const address = `localhost:${9091 + stateOf(copy).leader}`;
-      return copy
-        .run(`kafka-verifiable-producer --bootstrap-server ${address} ${options}`)
-        .then(({ out }) => out.includes('producer_send_success'));
-    };
     await this.lab.withCopy(async (copy) => {
       // The wait for a follower can take longer than a request may.
       const isWritten =
         outcome === 'succeeds-later'
           ? (await copy.run('kafka-lab produce t probe --acks all')).exitCode === 0
-          : await produce(copy);
+          : await confirmsWrite(copy);
       if (outcome.startsWith('succeeds')) this.expect(`a write ${outcome}`, isWritten, faults);
       else if (outcome === 'refused' || recovery?.endsAtMs === null)
         this.expect(`a write ${outcome}`, !isWritten, faults);
@@ -272,7 +227,7 @@ export class Judge {
     await this.lab.withCopy(async (copy) => {
       if (recovery.endsAtMs !== null) advanceTo(copy, recovery.endsAtMs);
       else {
-        await this.runRepair(copy, recovery.repair ?? []);
+        await runRepair(copy, recovery.repair ?? [], this.expect);
         wait(copy);
       }
       const isExpected = recovery.endsAtMs !== null || recovery.repair !== undefined;
@@ -282,7 +237,7 @@ export class Judge {
         read(copy, (view) => view.cuts()).some(({ node, other }) => node === leader && typeof other === 'string')
       )
         return;
-      this.expect('writes recover as predicted', (answers && (await produce(copy))) === isExpected, recovery);
+      this.expect('writes recover as predicted', (answers && (await confirmsWrite(copy))) === isExpected, recovery);
     });
   }
 
@@ -298,7 +253,7 @@ export class Judge {
     });
     if (!recovery.repair) return;
     await this.lab.withCopy(async (copy) => {
-      await this.runRepair(copy, recovery.repair!);
+      await runRepair(copy, recovery.repair!, this.expect);
       wait(copy);
       this.expect('a repair ends a move', !stateOf(copy).isMoving, recovery);
     });

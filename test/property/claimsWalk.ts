@@ -30,7 +30,7 @@ const creation = fc
 
 /** `VALUES` stands for two new values. */
 const write = lab(
-  one('produce t VALUES'),
+  one('produce t VALUES --key k'),
   one(
     '--acks all',
     '--acks all',
@@ -41,15 +41,30 @@ const write = lab(
 const consume = one(1, 9).map((count) => [
   `kafka-console-consumer ${servers} --topic t --group g --from-beginning --max-messages ${count} --timeout-ms 5000`,
 ]);
+const alter = one(
+  ...['min.insync.replicas=1', 'min.insync.replicas=2', 'min.insync.replicas=3', 'retention.ms=604800000'].map(
+    (config) => `--topic t --add-config ${config}`,
+  ),
+  '--topic t --add-config unclean.leader.election.enable=true',
+  '--broker-defaults --add-config min.insync.replicas=2',
+  '--broker-defaults --add-config unclean.leader.election.enable=true',
+  '--broker 2 --add-config min.insync.replicas=2',
+  '--broker 2 --add-config log.retention.ms=900000',
+).map((options) => [`kafka-configs ${servers} --alter ${options}`]);
 const weighted = (weight: number, arbitrary: fc.Arbitrary<string[]>) => ({ weight, arbitrary });
 
 const step = fc.oneof(
   weighted(7, write),
   weighted(2, consume),
+  weighted(3, alter),
   weighted(6, lab(one('broker stop', 'broker stop', 'broker kill', 'fault pause'), brokers)),
   weighted(4, lab(one('fault power-off'), brokers)),
   weighted(6, lab(one('broker start', 'broker start', 'broker start', 'fault resume'), broker)),
   weighted(1, lab(one('broker start --no-wait'), broker)),
+  weighted(
+    1,
+    broker.map((id) => [`kafka-lab broker stop ${id}`, `kafka-lab broker start ${id} --broker-config broker.rack=r3`]),
+  ),
   weighted(
     2,
     broker.map((id) => [`kafka-lab broker stop ${id}`, `kafka-lab fault lose-disk ${id}`]),
@@ -103,6 +118,7 @@ export const walks: fc.Arbitrary<readonly string[]> = fc
       'offsets.topic.num.partitions=1',
       'transaction.state.log.num.partitions=1',
       'auto.create.topics.enable=false',
+      'broker.rack=r{id}',
     ];
     const init = [`kafka-lab init --seed 7 --brokers 4 --profile ${profile}`, ...settings].join(' --broker-config ');
     return [init, create, ...firstWrite, ...firstRead, ...steps.flat()].map((line, index) =>

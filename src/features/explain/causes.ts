@@ -61,7 +61,10 @@ export function causesOf(view: StoredCluster, partition: Partition, translate: T
     const after = applyChange(state, record);
     if (after.isr.length > 0) lastIsr = after.isr;
     else if (isPartOfCopying(cause)) lastIsr = partition.lastKnownElr;
-    for (const id of state.isr) if (!after.isr.includes(id)) isrRemovals.set(id, event);
+    for (const id of after.replicas) {
+      const wasNewOrInSync = state.isr.includes(id) || !state.replicas.includes(id);
+      if (wasNewOrInSync && !after.isr.includes(id)) isrRemovals.set(id, event);
+    }
     state = after;
   }
   // If the cause of an event names a node, the chain continues with that node's last event, such as its crash.
@@ -98,7 +101,7 @@ export function causesOf(view: StoredCluster, partition: Partition, translate: T
         (id): Explanation => ({
           about: ['Broker {0} is not in the ISR', id],
           outOfSyncId: id,
-          // A replica that was never in the ISR has no removal. The leader's event is shown instead.
+          // A replica that has been outside the ISR since the creation has no event of its own.
           chain: chain(isrRemovals.get(id) ?? leaderEvent),
         }),
       ),

@@ -1,7 +1,7 @@
 import type { Phrase } from '../../base/text/phrase';
 import { timeText } from '../../base/text/timeText';
-import { compactableAtMs } from '../../sim/log/compaction';
-import { batchesOf, leaderLog } from '../../sim/log/read';
+import { compactableAtMs, firstDirtyOffsetOf } from '../../sim/log/compaction';
+import { batchesOf, leaderLog, readableEndOffset } from '../../sim/log/read';
 import { hasActiveLeader } from '../../sim/log/replication';
 import { activeSegment, bytesOfLog, segmentsOf } from '../../sim/log/segments';
 import type { Partition } from '../../sim/model/cluster';
@@ -17,9 +17,20 @@ import { nextTickMs } from '../../sim/timers/ticks';
 export interface Retention {
   /** The cluster time (ms) of the check that deletes the oldest segment, if the leader and the log stay the same. */
   readonly deletesAtMs?: number;
+  readonly compaction?: Compaction;
   /** The log has lost its start, or has records that a user may expect to be gone. */
   readonly isNotable: boolean;
   readonly sentences: readonly Phrase[];
+}
+
+/** What the cleaner has done to a compacted log, and what it does next. */
+interface Compaction {
+  /** Before this offset, each key has one record at most. */
+  readonly cleanedOffset: number;
+  /** The start of the open segment. The cleaner removes nothing from here on. */
+  readonly openOffset: number;
+  /** The cluster time (ms) of the next compaction, if the leader and the log stay the same. Null if none comes. */
+  readonly cleansAtMs: number | null;
 }
 
 /** A copy of a real cluster has no records, so it gets no sentences. */
@@ -37,7 +48,7 @@ export function retentionOf(view: StoredCluster, partition: Partition): Retentio
     }
   }
   return {
-    ...parts.find(({ deletesAtMs }) => deletesAtMs !== undefined),
+    ...Object.assign({}, ...parts),
     isNotable: parts.some(({ isNotable }) => isNotable),
     sentences: parts.flatMap(({ sentences }) => sentences),
   };
@@ -132,21 +143,23 @@ function rollRule(config: LogConfig): Phrase {
 }
 
 function nextCompaction(view: StoredCluster, partition: Partition, log: ReplicaLog, config: LogConfig): Retention {
-  const { baseOffset } = activeSegment(view, partition, log);
+  const openOffset = activeSegment(view, partition, log).baseOffset;
+  const cleanedOffset = firstDirtyOffsetOf(log);
+  const dueMs = compactableAtMs(view, partition, log, config);
+  const check = checkAfter(view, partition, config, Math.max(view.nowMs, dueMs - 1));
+  const compaction = { cleanedOffset, openOffset, cleansAtMs: dueMs > lastPrintableMs ? null : check.atMs };
   const sentences: Phrase[] = [
-    ['Compaction leaves the open segment as it is, from offset {0} on. {1}', baseOffset, rollRule(config)],
+    ['Compaction leaves the open segment as it is, from offset {0} on. {1}', openOffset, rollRule(config)],
   ];
-  const cleanedOffset = Math.max(log.startOffset, log.cleaned?.endOffset ?? 0);
   if (cleanedOffset > log.startOffset)
     sentences.unshift(['Before offset {0}, compaction has kept only the last record of each key.', cleanedOffset]);
-  if (cleanedOffset >= baseOffset) return { isNotable: true, sentences };
-  const atMs = compactableAtMs(view, partition, log, config);
-  const waitsFor = atMs === Number.POSITIVE_INFINITY ? 'min.cleanable.dirty.ratio' : 'min.compaction.lag.ms';
-  const settings = [waitsFor, 'max.compaction.lag.ms'] as const;
-  const reason =
-    atMs <= view.nowMs
-      ? checkAfter(view, partition, config, view.nowMs).setting
-      : settings.map((name) => `${name}=${config.text(name)}`).join(', ');
-  sentences.push(['The closed segments from offset {0} on wait for the cleaner ({1}).', cleanedOffset, reason]);
-  return { isNotable: true, sentences };
+  const stableOffset = readableEndOffset(view, partition, 'read_committed');
+  const waitsFor = dueMs > lastPrintableMs ? 'min.cleanable.dirty.ratio' : 'min.compaction.lag.ms';
+  const settings = ([waitsFor, 'max.compaction.lag.ms'] as const).map((name) => `${name}=${config.text(name)}`);
+  const reason = dueMs <= view.nowMs ? check.setting : settings.join(', ');
+  if (stableOffset < openOffset)
+    sentences.push(['The cleaner stops at the last stable offset, {0}. Later records are not decided.', stableOffset]);
+  else if (cleanedOffset < openOffset)
+    sentences.push(['The closed segments from offset {0} on wait for the cleaner ({1}).', cleanedOffset, reason]);
+  return { compaction, isNotable: true, sentences };
 }

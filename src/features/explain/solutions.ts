@@ -7,6 +7,7 @@ import { servingBrokerIds } from '../../sim/model/liveness';
 import type { RecordCause } from '../../sim/model/records';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { type RecordText, recordText } from '../command/recordText';
+import { suggestedAddress } from '../command/suggestedServer';
 import { causeOfLastElection } from '../labs/checks/reasons';
 import { addressForElection, electionCommand, leaderCandidates, waitLimitMs } from './nextLeader';
 import { brokerRepair, faultClearing, quorumRepair, settleCommand } from './repairs';
@@ -82,9 +83,13 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
     ),
   ];
   const faults: readonly Part[] = clearing.length > 0 ? ['faults'] : [];
-  // The controller refuses an election while a dead leader still has its session.
-  const wait = partition.leader === noLeader ? [] : [settleCommand];
-  const electVia = (id: number) => [...wait, electionCommand(addressForElection(view, id), partition, 'UNCLEAN')];
+  const electVia = (id: number, restored: readonly Part[] = []): readonly Words[] => {
+    const broker = view.node(id)!;
+    const address = restored.includes('faults') ? suggestedAddress(view, broker) : addressForElection(view, id);
+    // The controller refuses an election while a dead leader has its session, or a woken broker has none.
+    const mustWait = partition.leader !== noLeader || broker.process === 'paused' || restored.includes('faults');
+    return [...(mustWait ? [settleCommand] : []), electionCommand(address, partition, 'UNCLEAN')];
+  };
   const written = [...recordsOf(view, partition)];
   // An unclean election can still save an acknowledged record that only a stopped replica has.
   const atRisk = written.filter(
@@ -105,7 +110,7 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
           ([, { batch, heldBy, removedBy }]) => batch.isAcknowledged && !removedBy && !heldBy.includes(id),
         ).length,
         attempts: stops.flatMap((stop) =>
-          subsetsOf(faults).map((parts) => [...stop, ...restore([...parts, id]), ...electVia(id)]),
+          subsetsOf(faults).map((parts) => [...stop, ...restore([...parts, id]), ...electVia(id, parts)]),
         ),
       };
     }),

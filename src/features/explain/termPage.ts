@@ -82,18 +82,17 @@ export function clusterValue({ name, places }: ConfigFacts, cluster: ExampleClus
 /** The values that differ from `clusterValue`, each with the brokers or the topics that have it. */
 export function valuesInUse(facts: ConfigFacts, cluster: ExampleCluster) {
   const usual = clusterValue(facts, cluster);
-  const others = (pairs: readonly (readonly [owner: string, value: string])[]) => {
+  const others = (pairs: readonly (readonly [owner: string, value: string])[], leftOut: string | undefined) => {
     const values = [...new Set(pairs.map(([, value]) => value))].filter(
-      (value) => usual !== undefined && value !== usual,
+      (value) => usual !== undefined && value !== leftOut,
     );
     return values.map((value) => ({ value, names: pairs.filter((pair) => pair[1] === value).map(([owner]) => owner) }));
   };
   const topicSetting = facts.places.some(({ scope }) => scope === 'topic') ? facts.name : facts.standsInFor[0];
-  return {
-    brokers: others(cluster.brokerValues(facts.name)),
-    topicSetting,
-    topics: others(topicSetting ? cluster.topicValues(topicSetting) : []),
-  };
+  const brokers = others(cluster.brokerValues(facts.name), usual);
+  // A topic's own value also holds on a broker with another value.
+  const topics = others(topicSetting ? cluster.topicValues(topicSetting) : [], brokers.length > 0 ? undefined : usual);
+  return { brokers, topicSetting, topics };
 }
 
 const scopeTexts = {

@@ -34,7 +34,7 @@ function cleanableRange(view: ClusterView, partition: Partition, log: ReplicaLog
 }
 
 /** The end offset of the last compaction. The log start offset if there was none, or if its end is outside the log. */
-function firstDirtyOffsetOf({ cleaned, startOffset, endOffset }: ReplicaLog): number {
+export function firstDirtyOffsetOf({ cleaned, startOffset, endOffset }: ReplicaLog): number {
   return cleaned && cleaned.endOffset >= startOffset && cleaned.endOffset <= endOffset
     ? cleaned.endOffset
     : startOffset;

@@ -264,3 +264,53 @@ test('a loss by a move names a power failure that also hit the replica that stay
   await run('produce t tea', 'fault power-off 3 4', move);
   expect(await run('ledger t --format json')).toContain('power failure of brokers 3, 4');
 });
+
+test('a fix waits until a woken broker has a session again', async () => {
+  const { run, data } = await clusterWith('2:3:4', '--profile 3.9-zk --brokers 4');
+  await run('produce t tea', 'fault power-off 4 2', 'fault pause 3', 'clock advance 1m');
+  expect((await data('explain t-0')).waysOut[0]).toMatchObject({ leader: 3, lost: [] });
+});
+
+test('a fix sends its election to a broker that it has not stopped', async () => {
+  const { run, data, plan } = await clusterWith('2 --config unclean.leader.election.enable=true', '--profile 2.8-zk');
+  plan('t', { replicas: [2, 1] });
+  await run('produce t tea', 'broker stop 3 2', 'broker start 2', 'fault cut 2', move, 'fault power-off 2');
+  const { next, waysOut } = await data('explain t-0');
+  expect(next).toMatchObject({ leader: 1, lost: [{ value: 'tea' }] });
+  expect(waysOut[0]).toMatchObject({ leader: 2, lost: [] });
+});
+
+test('a fix loses no more than waiting does', async () => {
+  const { run, data } = await clusterWith('1:2', '--profile 3.9-kraft');
+  await run('broker stop 2', 'produce t tea', 'broker stop 1', 'broker start 2', 'broker start 1 --no-wait');
+  const { next, waysOut } = await data('explain t-0');
+  expect(next).toMatchObject({ leader: 1, lost: [] });
+  expect(waysOut.flatMap(({ lost }) => lost)).toEqual([]);
+});
+
+test('a new replica is outside the ISR because of its move, and not because of the last election', async () => {
+  const { run, plan } = await clusterWith('1:2');
+  plan('t', { replicas: [2, 3] });
+  await run('produce t a', 'broker stop 1', 'fault slow-follower 3', move);
+  expect(await run('explain t-0')).toMatch(/Broker 3 is not in the ISR: \S+ \S+ UTC t-0: reassignment starts/);
+});
+
+test('an open transaction is the reason why closed segments are not compacted', async () => {
+  const { run, data } = await clusterWith('1 --config cleanup.policy=compact --config segment.ms=1000');
+  await run('produce t a --key k --transactional-id x --end none', 'clock advance 2s', 'produce t b --key k');
+  const page = await run('explain t');
+  expect(page).toContain('The cleaner stops at the last stable offset, 0.');
+  expect(page).not.toContain('min.cleanable.dirty.ratio');
+  expect((await data('explain t')).records[0].compaction).toEqual({
+    cleanedOffset: 0,
+    openOffset: 1,
+    cleansAtMs: null,
+  });
+});
+
+test("a topic's own value is shown if it hides the value of one broker", async () => {
+  const { run } = await clusterWith('2 --config retention.ms=604800000');
+  expect(await run('explain retention.ms')).not.toContain('for topic t');
+  await run(`kafka-configs ${servers} --alter --broker 2 --add-config log.retention.ms=5000`);
+  expect(await run('explain retention.ms')).toContain('5000 on broker 2 Here retention.ms=604800000 for topic t');
+});

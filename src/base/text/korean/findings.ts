@@ -33,7 +33,7 @@ export const findingSentences = {
   'broker {0} runs, but a throttle limits how fast it copies the missing {1} bytes ({2} on broker {3})':
     '브로커 {0}{은/는} 실행 중이지만 스로틀(브로커 {3}의 {2}) 때문에 남은 {1}바이트를 천천히 복제하는 중',
   'Group {0} had consumed {1} up to offset {2}. At {3}, the last of these records were lost: {4}.':
-    '{0} 그룹은 {1}의 오프셋 {2}까지 소비했습니다. 그중 마지막 레코드들이 {3}에 유실되었습니다: {4}.',
+    '{0} 그룹은 {1}에서 오프셋 {2}{을/를} 읽을 차례였습니다. 이미 읽은 레코드의 끝부분이 {3}에 유실되었습니다: {4}.',
 
   // The ledger, lags and checks.
   'at least {0}': '{0} 이상',
@@ -140,6 +140,8 @@ export const findingSentences = {
     '오프셋 {0}부터는 열려 있는 세그먼트라서 컴팩션하지 않습니다. {1}',
   'Before offset {0}, compaction has kept only the last record of each key.':
     '오프셋 {0} 이전에는 컴팩션으로 키마다 마지막 레코드만 남았습니다.',
+  'The cleaner stops at the last stable offset, {0}. Later records are not decided.':
+    '클리너는 last stable offset({0}) 앞에서 멈춥니다. 그 뒤의 레코드는 아직 확정되지 않았습니다.',
   'The closed segments from offset {0} on wait for the cleaner ({1}).':
     '오프셋 {0}부터의 닫힌 세그먼트는 클리너를 기다리고 있습니다({1}).',
 
