@@ -36,7 +36,7 @@ import {
   trySolutions,
 } from './solutions';
 import { withTrials } from './trials';
-import { type WriteStatus, writeStatus } from './writes';
+import { tryWaitingWrite, type WriteStatus, writeStatus } from './writes';
 
 /** In clusters with more partitions, `explain` does not try commands in a copy: copying takes too long. */
 const maxTrialPartitions = 5000;
@@ -163,8 +163,12 @@ export async function explainPartition(
       };
     }
     if (writeSteps) {
-      const recovery = await findRecovery(runTrial, partition, writeSteps, confirmsWrites);
-      result = { ...result, writes: { ...answer.writes, recovery } };
+      const { writes } = answer;
+      const tried = writes.outcome !== 'refused' && (await runTrial([], (copy) => tryWaitingWrite(copy, partition)));
+      const outcome = tried || writes.outcome;
+      const recovery =
+        outcome !== 'succeeds-later' && (await findRecovery(runTrial, partition, writeSteps, confirmsWrites));
+      result = { ...result, writes: { ...writes, outcome, ...(recovery && { recovery }) } };
     }
     if (moveSteps && answer.reassignment) {
       const recovery = await findRecovery(runTrial, partition, moveSteps, (_, each) => !reassignmentOf(each));
@@ -187,7 +191,7 @@ function planTrials(
 ): TrialPlan | undefined {
   if (view.topics().reduce((sum, each) => sum + view.partitionCount(each), 0) > maxTrialPartitions) return undefined;
   const steps = stepsThatRestore(view, partition, partition.replicas);
-  const doWritesFail = ['refused', 'fails-later', 'times-out'].includes(writes.outcome);
+  const mayWritesFail = ['refused', 'succeeds-later', 'fails-later', 'times-out'].includes(writes.outcome);
   // A throttled move can take hours. An offline partition needs a leader first, and `solutions` names the price.
   const canTryMove = reassignment && !offline && !reassignment.notInSync.some((id) => isThrottled(view, id));
   const newController: RepairStep = view.controller.quorum.brokersUseKraft
@@ -195,7 +199,7 @@ function planTrials(
     : [['zookeeper-shell', 'localhost:2181', 'delete', '/controller']];
   return {
     solutions: offline && writes.outcome !== 'deleting' ? planSolutions(view, partition) : undefined,
-    writeSteps: doWritesFail ? steps : undefined,
+    writeSteps: mayWritesFail ? steps : undefined,
     moveSteps: canTryMove ? [...stepsThatRestore(view, partition, reassignment.target), newController] : undefined,
   };
 }

@@ -1,11 +1,18 @@
+import { isFailure } from '../../base/protocol/errors';
 import { nextExpiryMs } from '../../sim/cluster/nodes';
+import { appendBatch } from '../../sim/log/append';
+import { leaderLog } from '../../sim/log/read';
 import { effectiveMinIsr } from '../../sim/log/replication';
 import type { Partition } from '../../sim/model/cluster';
 import { minInsyncReplicas } from '../../sim/model/effectiveConfig';
+import { findPartition } from '../../sim/model/findPartition';
 import { roundTripMs } from '../../sim/model/linkedNodes';
 import { cutSinceMs, type LinkEnd } from '../../sim/model/links';
 import type { StoredCluster } from '../../sim/model/storedCluster';
+import type { ClusterView } from '../../sim/model/turn';
+import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { hangingFollowers } from '../command/obstacles';
+import { smallestBatch } from '../command/smallestBatch';
 import { diskRepair, type Recovery } from './repairs';
 
 /** Whether the partition accepts writes, and why. */
@@ -103,4 +110,27 @@ export function writeStatus(view: StoredCluster, partition: Partition, isOffline
           : { broker, remedy: remedyFor(view, partition, broker) };
       }),
   };
+}
+
+/** The default of the producer's delivery.timeout.ms. */
+const deliveryTimeoutMs = 120_000;
+
+/**
+ * Writes a record in a copy, and waits for its answer. A follower that has all records stays in the ISR until then.
+ * Undefined if the leader refuses the record or is replaced.
+ */
+export function tryWaitingWrite(session: ClusterSession, partition: Partition): WriteStatus['outcome'] | undefined {
+  const result = session.change({ kind: 'command', words: [] }, (turn) =>
+    appendBatch(turn, partition, /* acks=all */ -1, smallestBatch(turn.nowMs)),
+  );
+  if (isFailure(result)) return undefined;
+  const { endOffset } = session.read((view) => leaderLog(view, partition));
+  const outcomeIn = (view: ClusterView): WriteStatus['outcome'] | undefined => {
+    const now = findPartition(view, partition);
+    if (now?.leader !== partition.leader) return undefined;
+    if (now.isr.length < effectiveMinIsr(view, now)) return 'fails-later';
+    return leaderLog(view, now).highWatermark < endOffset ? 'times-out' : 'succeeds-later';
+  };
+  session.advanceUntil((view) => outcomeIn(view) !== 'times-out', deliveryTimeoutMs);
+  return session.read(outcomeIn);
 }

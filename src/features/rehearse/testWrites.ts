@@ -1,13 +1,13 @@
 import { type ErrorCode, isFailure } from '../../base/protocol/errors';
-import { BatchBuilder } from '../../base/protocol/records';
 import { partitionText } from '../../base/protocol/topicPartition';
 import type { Phrase } from '../../base/text/phrase';
-import { appendBatch, type ProducedBatch } from '../../sim/log/append';
+import { appendBatch } from '../../sim/log/append';
 import { hasActiveLeader } from '../../sim/log/replication';
 import type { CommandCause } from '../../sim/model/causes';
 import { noLeader, type Partition, type Topic } from '../../sim/model/cluster';
 import type { Turn } from '../../sim/model/turn';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
+import { smallestBatch } from '../command/smallestBatch';
 
 /** What decides whether a partition accepts a write. */
 export interface WriteTarget {
@@ -73,21 +73,4 @@ export class TestWrites {
 function refusalOf(turn: Turn, partition: Partition): ErrorCode | undefined {
   const outcome = turn.dryRun(() => appendBatch(turn, partition, /* acks=all */ -1, smallestBatch(turn.nowMs)));
   return isFailure(outcome) ? outcome.errorCode : undefined;
-}
-
-function smallestBatch(nowMs: number): ProducedBatch {
-  const builder = new BatchBuilder(/* batchSize */ 0);
-  // A compacted topic needs a key.
-  builder.add(nowMs, /* key */ new Uint8Array(1), /* value */ null);
-  return {
-    recordCount: 1,
-    baseTimestampMs: nowMs,
-    maxTimestampMs: nowMs,
-    producerId: -1,
-    producerEpoch: -1,
-    baseSequence: -1,
-    isTransactional: false,
-    control: 'none',
-    records: builder.records(),
-  };
 }

@@ -314,3 +314,11 @@ test("a topic's own value is shown if it hides the value of one broker", async (
   await run(`kafka-configs ${servers} --alter --broker 2 --add-config log.retention.ms=5000`);
   expect(await run('explain retention.ms')).toContain('5000 on broker 2 Here retention.ms=604800000 for topic t');
 });
+
+test('a waiting write succeeds if the quorum elects a controller in time', async () => {
+  const { run, data } = await clusterWith('1:2');
+  await run('fault slow-follower 2', 'controller kill 101');
+  expect((await data('explain t-0')).writes).toMatchObject({ canChangeIsr: false, outcome: 'succeeds-later' });
+  await run('controller kill 102');
+  expect((await data('explain t-0')).writes.outcome).toBe('times-out');
+});
