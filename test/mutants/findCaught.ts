@@ -54,7 +54,7 @@ async function bisect(
   if (suspects.length === 0) return [];
   const { result, reached } = await vitest.run(tests, suspects, 3 * unchanged.tookMs + 3000);
   if (result === 'passed') return [];
-  // After a hang, this run also loads the sources into the new process.
+  // If a hang has ended the process, this run also loads the sources into the new one.
   if (suspects.length === 1 || result === 'hung') {
     if ((await vitest.run(tests, [], longestTestMs)).result !== 'passed') {
       vitest.stop();

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -32,6 +32,8 @@ export interface Outcome {
 
 /** A test file may take this long to load, ms. */
 const longestLoadMs = 60_000;
+/** An overdue test has this long to end by an error of switch.ts, ms. That saves the start of a new process. */
+const graceMs = 2000;
 
 /** Vitest in the mutated copy of the project. It runs tests with any of the mutants switched on. */
 export class TestProcess {
@@ -47,22 +49,31 @@ export class TestProcess {
     const startedMs = performance.now();
     socket.write(`${JSON.stringify(tests)}\n`);
     let last: Progress = {};
-    let watchdog = setTimeout(() => this.stop(), longestLoadMs);
+    let isOverdue = false;
+    const interrupt = () => {
+      isOverdue = true;
+      this.writeJob({ isOverdue });
+      watchdog = setTimeout(() => this.stop(), graceMs);
+    };
+    let watchdog = setTimeout(interrupt, longestLoadMs);
     const lines = createInterface({ input: socket });
     for await (const line of lines) {
-      last = { ...last, ...JSON.parse(line) };
+      const progress = JSON.parse(line) as Progress;
+      // The test that was overdue is the suspect, even if it ends after all.
+      last = { ...last, ...progress, ...(isOverdue && { test: last.test }) };
       if (last.hasPassed !== undefined) break;
+      if (isOverdue) continue;
       clearTimeout(watchdog);
-      watchdog = setTimeout(() => this.stop(), longestMs);
+      watchdog = setTimeout(interrupt, longestMs);
     }
     clearTimeout(watchdog);
     lines.close();
     const ids = readFileSync(join(this.folder, 'reached'), 'utf8').split('\n');
     const reached = mutants.filter(({ id }) => ids.includes(id));
     const facts = { test: last.test, reached, tookMs: performance.now() - startedMs };
-    if (last.hasPassed !== undefined) return { result: last.hasPassed ? 'passed' : 'failed', ...facts };
-    this.stop();
-    return { result: 'hung', ...facts };
+    if (last.hasPassed === undefined) this.stop();
+    if (last.hasPassed === undefined || isOverdue) return { result: 'hung', ...facts };
+    return { result: last.hasPassed ? 'passed' : 'failed', ...facts };
   }
 
   /** Ends Vitest and the processes that its tests started. The next run starts it again. */
@@ -72,11 +83,16 @@ export class TestProcess {
   }
 
   private switchOn(mutants: readonly Mutant[]): void {
-    const job = { number: this.jobs++, mutants: mutants.map(({ id }) => id) };
-    writeFileSync(join(this.folder, 'job'), JSON.stringify(job));
+    this.writeJob({ number: this.jobs++, mutants: mutants.map(({ id }) => id) });
     writeFileSync(join(this.folder, 'reached'), '');
     // Some tests run commands as another user.
     chmodSync(join(this.folder, 'reached'), 0o666);
+  }
+
+  private writeJob(job: object): void {
+    // A running test must not read half a file.
+    writeFileSync(join(this.folder, 'job.new'), JSON.stringify(job));
+    renameSync(join(this.folder, 'job.new'), join(this.folder, 'job'));
   }
 
   private async start(): Promise<Socket> {
