@@ -27,7 +27,9 @@ function largerTestsIn(...folders) {
 const suites = {
   stress: {
     description: 'random commands, kills and big clusters',
-    argv: vitest(...largerTestsIn('test/process', 'test/property', 'test/host/shell', 'test/sim/log')),
+    argv: vitest(
+      ...largerTestsIn('test/process', 'test/property', 'test/host/shell', 'test/sim/log', 'test/features/tolerance'),
+    ),
   },
   drills: { description: 'all trials of all drills', argv: vitest(...largerTestsIn('test/features/drills')) },
   releases: {

@@ -1,0 +1,63 @@
+import { join } from 'node:path';
+import { english } from '../../../src/base/text/phrase';
+import type { Member } from '../../../src/features/tolerance/shape';
+import { startsOf } from '../../../src/features/tolerance/starts';
+import { readSubject } from '../../../src/features/tolerance/subject';
+import type { ShapeGroup } from '../../../src/features/tolerance/survey';
+import { testScenarios } from '../../scenarioFiles';
+import { ClusterPlayer } from '../../sim/clusterPlayer';
+import { SmallClusterPlayer, stepsText } from './smallClusterPlayer';
+
+/** The further command `shapes [NAME]` shows what the search reads of the cluster, and how it builds that state. */
+class SurveyPlayer extends ClusterPlayer {
+  override async run(command: string): Promise<readonly string[]> {
+    const [name, subject] = command.split(' ');
+    if (name !== 'shapes') return super.run(command);
+    const { groups, unknowns } = this.read((view) => readSubject(view, subject, 1));
+    return [...groups.flatMap(groupLines), ...unknowns.map(english)];
+  }
+
+  override facts(): ReadonlyMap<string, string> {
+    return new Map([...super.facts()].filter(([subject]) => /-\d+$/.test(subject)));
+  }
+}
+
+function groupLines({ names, brokerIds, shape }: ShapeGroup): readonly string[] {
+  const { minInsyncReplicas, flushMessages, leaderPosition, members } = shape;
+  const settings = [
+    `leader ${brokerIds[leaderPosition] ?? 'none'}, minimum ${minInsyncReplicas}`,
+    shape.acks === -1 && 'acks=all',
+    shape.allowsUnclean && 'unclean',
+    flushMessages && `flush.messages=${flushMessages}`,
+    shape.isQuorumDown && 'no quorum',
+  ];
+  const starts = startsOf(shape).map(({ cluster, setUp }) => {
+    const ids = cluster.facts.positions.map((position) => brokerIds[position]);
+    return `  numbered ${ids}${setUp.length > 0 ? `, built by ${stepsText(setUp)}` : ''}`;
+  });
+  return [
+    `${names.join(' ')}: ${settings.filter(Boolean).join(', ')}`,
+    `  members ${members.map((member, position) => brokerIds[position] + memberText(member, brokerIds)).join(', ')}`,
+    ...(starts.length > 0 ? starts : ['  cannot be built']),
+  ];
+}
+
+function memberText({ hasReplica, isVoter, rack, trouble }: Member, brokerIds: readonly number[]): string {
+  const facts = [
+    !hasReplica && 'no replica',
+    isVoter && 'voter',
+    rack !== undefined && `rack ${rack}`,
+    trouble && `${trouble.process}, ${{ isr: 'in the ISR', elr: 'in the ELR', none: 'outside' }[trouble.membership]}`,
+    trouble?.hasSession === false && 'no session',
+    trouble?.lacksRecords && 'lacks records',
+    trouble?.isSlow && 'slow',
+    trouble?.hasMissedElection && 'missed the election',
+    trouble?.isCutFromControllers && 'unplugged',
+    trouble?.cutFrom.length && `cut from ${trouble.cutFrom.map((position) => brokerIds[position])}`,
+  ].filter(Boolean);
+  return facts.length > 0 ? ` (${facts.join(', ')})` : '';
+}
+
+// A long run (`isLong`) also compares the first folder's steps with the simulator.
+testScenarios(join(import.meta.dirname, 'scenarios/small'), () => new SmallClusterPlayer());
+testScenarios(join(import.meta.dirname, 'scenarios/real'), () => new SurveyPlayer());
