@@ -3,15 +3,7 @@ import type { Items, OptionalItems, Printable } from './values';
 
 /** For each passage, the values that its lines read. */
 export interface Passages {
-  'ahead-of-leader': {
-    dir: Printable;
-    endOffset: Printable;
-    files: Items<{ baseOffset: Printable; bytes: Printable; maxTimestampMs: Printable; modifiedMs: Printable }>;
-    id: Printable;
-    name: Printable;
-    offset: Printable;
-    peer: Items<{ id: Printable }>;
-  };
+  'ahead-of-leader': AheadOfLeader;
   'assignment-replayed': {
     before?: OptionalItems<{ isr: Printable; replicas: Printable }>;
     differences?: Printable | undefined;
@@ -105,41 +97,20 @@ export interface Passages {
     isInterrupted?: unknown;
     isLeaderAndIsr?: unknown;
     isStopReplica?: unknown;
-    liveBrokers?: OptionalItems<{
-      id: Printable;
-      listeners: Items<{ advertised: Items<{ host: Printable; name: Printable; port: Printable }> }>;
-      rack?: Printable | undefined;
-    }>;
+    liveBrokers?: OptionalItems<BrokerLostLiveBrokers>;
     liveLeaders?: OptionalItems<{
       address: Items<{ host: Printable; port: Printable }>;
       id: Printable;
       rack: Printable;
     }>;
-    partitions?: OptionalItems<{
-      addingReplicas: Printable;
-      controllerEpoch: Printable;
-      isNew: Printable;
-      isr: Printable;
-      leader: Printable;
-      leaderEpoch: Printable;
-      offlineReplicas: Printable;
-      partition: Printable;
-      partitionEpoch: Printable;
-      removingReplicas: Printable;
-      replicas: Printable;
-      topic: Printable;
-    }>;
+    partitions?: OptionalItems<BrokerLostPartitions>;
     peer: Items<{
       address: Items<{ host: Printable; port: Printable }>;
       brokerEpoch: Printable;
       id: Printable;
       rack: Printable;
     }>;
-    topics?: OptionalItems<{
-      partitions: Items<{ deletePartitions: Printable; leaderEpoch: Printable; partition: Printable }>;
-      topic: Printable;
-      topicId: Printable;
-    }>;
+    topics?: OptionalItems<BrokerLostTopics>;
     wasShutDown?: unknown;
   };
   'broker-refuses': {
@@ -281,24 +252,7 @@ export interface Passages {
     wasOffline?: unknown;
   };
   'elr-cleared': { count?: Printable | undefined; id?: Printable | undefined; topicName?: Printable | undefined };
-  'elr-election': {
-    before?: OptionalItems<{
-      addingReplicas: Printable;
-      directories: Printable;
-      elr: Printable;
-      isr: Printable;
-      lastKnownElr: Printable;
-      leader: Printable;
-      leaderEpoch: Printable;
-      partitionEpoch: Printable;
-      recovering?: unknown;
-      removingReplicas: Printable;
-      replicas: Printable;
-    }>;
-    leader: Printable;
-    partition: Printable;
-    topicId: Printable;
-  };
+  'elr-election': ElrElection;
   'epoch-diverges': {
     commonEpoch: Printable;
     id: Printable;
@@ -330,52 +284,8 @@ export interface Passages {
   };
   'event-fails': { id: Printable; isSlow?: unknown; ms: Printable; name: Printable };
   'exits-at-once': { exceptionClass: Printable; message: Printable };
-  'exits-early': {
-    cannotListen?: unknown;
-    clusterId?: Printable | undefined;
-    conflict?: Printable | undefined;
-    dir?: Printable | undefined;
-    hasFailedDir?: unknown;
-    hasNoZooKeeper?: unknown;
-    hasPendingShutdown?: unknown;
-    hasSockets?: unknown;
-    host?: Printable | undefined;
-    id: Printable;
-    isBroker?: unknown;
-    isControlled?: unknown;
-    isIdTaken?: unknown;
-    isLocked?: unknown;
-    isOtherOwner?: unknown;
-    isTaken?: unknown;
-    isUnanswered?: unknown;
-    isUnregistered?: unknown;
-    lacksZooKeeper?: unknown;
-    message?: Printable | undefined;
-    name?: Printable | undefined;
-    port?: Printable | undefined;
-    storedClusterId?: Printable | undefined;
-    storedId?: Printable | undefined;
-  };
-  'exits-without-id': {
-    cannotListen?: unknown;
-    clusterId?: Printable | undefined;
-    conflict?: Printable | undefined;
-    dir?: Printable | undefined;
-    hasNoZooKeeper?: unknown;
-    host?: Printable | undefined;
-    id?: Printable | undefined;
-    isIdTaken?: unknown;
-    isLocked?: unknown;
-    isOtherOwner?: unknown;
-    isTaken?: unknown;
-    isUnregistered?: unknown;
-    lacksZooKeeper?: unknown;
-    message?: Printable | undefined;
-    name?: Printable | undefined;
-    port?: Printable | undefined;
-    storedClusterId?: Printable | undefined;
-    storedId?: Printable | undefined;
-  };
+  'exits-early': ExitsEarly;
+  'exits-without-id': ExitsWithoutId;
   'feature-replayed': { featureLevel: Printable; id: Printable; name: Printable; version?: Printable | undefined };
   'fencing-ignored': {
     advertised: Items<{ host: Printable; name: Printable; port: Printable }>;
@@ -405,17 +315,7 @@ export interface Passages {
   };
   'fetch-fails': {
     fetchCount: Printable;
-    fetched?: OptionalItems<{
-      appliedState: Items<{ leaderEpoch: Printable }>;
-      log: Items<{
-        endOffset: Printable;
-        lastEpoch?: Printable | undefined;
-        lineage?: unknown;
-        startOffset: Printable;
-      }>;
-      name: Printable;
-      topicPartition: Items<{ topicId: Printable }>;
-    }>;
+    fetched?: OptionalItems<FetchFailsFetched>;
     id: Printable;
     isEnding?: unknown;
     peer: Items<{ address: Items<{ host: Printable; port: Printable }>; id: Printable }>;
@@ -426,17 +326,7 @@ export interface Passages {
   'fetch-fenced': { id: Printable; leaderEpoch: Printable; name: Printable; peer: Items<{ id: Printable }> };
   'fetch-refused': {
     fetchCount: Printable;
-    fetched?: OptionalItems<{
-      appliedState: Items<{ leaderEpoch: Printable }>;
-      log: Items<{
-        endOffset: Printable;
-        lastEpoch?: Printable | undefined;
-        lineage?: unknown;
-        startOffset: Printable;
-      }>;
-      name: Printable;
-      topicPartition: Items<{ topicId: Printable }>;
-    }>;
+    fetched?: OptionalItems<FetchFailsFetched>;
     id: Printable;
     ip?: unknown;
     isEnding?: unknown;
@@ -447,17 +337,7 @@ export interface Passages {
   };
   'fetch-times-out': {
     fetchCount: Printable;
-    fetched?: OptionalItems<{
-      appliedState: Items<{ leaderEpoch: Printable }>;
-      log: Items<{
-        endOffset: Printable;
-        lastEpoch?: Printable | undefined;
-        lineage?: unknown;
-        startOffset: Printable;
-      }>;
-      name: Printable;
-      topicPartition: Items<{ topicId: Printable }>;
-    }>;
+    fetched?: OptionalItems<FetchFailsFetched>;
     id: Printable;
     isCut?: unknown;
     isEnding?: unknown;
@@ -493,11 +373,7 @@ export interface Passages {
   };
   'fetchers-removed': { id: Printable; removed: Items<{ name: Printable }>; setName: Printable };
   'file-deleted': { dir: Printable; fileName: Printable; lacksIndex?: unknown; name: Printable; suffix: Printable };
-  'files-deleting': {
-    dir: Printable;
-    files: Items<{ baseOffset: Printable; bytes: Printable; maxTimestampMs: Printable; modifiedMs: Printable }>;
-    name: Printable;
-  };
+  'files-deleting': FilesDeleting;
   'followers-applied': { id?: Printable | undefined; started?: Printable | undefined; stopped?: Printable | undefined };
   'followers-stop-fetching': {
     controller: Items<{ id: Printable }>;
@@ -646,11 +522,7 @@ export interface Passages {
     settings: Items<{ key: Printable; value: Printable }>;
   };
   'log-deleted': { dir: Printable; name: Printable; suffix: Printable };
-  'log-deleting': {
-    dir: Printable;
-    files: Items<{ baseOffset: Printable; bytes: Printable; maxTimestampMs: Printable; modifiedMs: Printable }>;
-    name: Printable;
-  };
+  'log-deleting': FilesDeleting;
   'log-loading': {
     baseOffset?: Printable | undefined;
     count: Printable;
@@ -673,26 +545,7 @@ export interface Passages {
   'log-renamed': { dir: Printable; name: Printable; suffix: Printable };
   'logs-loaded': { count: Printable; retentionCheckMs: Printable; uncleanDirs?: Printable | undefined };
   'logs-loading': { liveDirs: Printable };
-  'logs-not-loaded': {
-    cannotListen?: unknown;
-    clusterId?: Printable | undefined;
-    conflict?: Printable | undefined;
-    dir?: Printable | undefined;
-    hasNoZooKeeper?: unknown;
-    host?: Printable | undefined;
-    id?: Printable | undefined;
-    isIdTaken?: unknown;
-    isLocked?: unknown;
-    isOtherOwner?: unknown;
-    isTaken?: unknown;
-    isUnregistered?: unknown;
-    lacksZooKeeper?: unknown;
-    message?: Printable | undefined;
-    name?: Printable | undefined;
-    port?: Printable | undefined;
-    storedClusterId?: Printable | undefined;
-    storedId?: Printable | undefined;
-  };
+  'logs-not-loaded': ExitsWithoutId;
   'main-exits': {
     cannotListen?: unknown;
     conflict?: Printable | undefined;
@@ -864,11 +717,7 @@ export interface Passages {
     currentEpoch: Printable;
     epoch: Printable;
     id: Printable;
-    liveBrokers?: OptionalItems<{
-      id: Printable;
-      listeners: Items<{ advertised: Items<{ host: Printable; name: Printable; port: Printable }> }>;
-      rack?: Printable | undefined;
-    }>;
+    liveBrokers?: OptionalItems<BrokerLostLiveBrokers>;
     topics?: OptionalItems<{
       partitions: Items<{
         controllerEpoch: Printable;
@@ -937,48 +786,8 @@ export interface Passages {
   'pre-vote-fails': {
     hadLeader?: unknown;
     id: Printable;
-    prospective: Items<{
-      controller?: OptionalItems<{ host: Printable; id: Printable; isRestored?: unknown; quorumPort: Printable }>;
-      directoryId?: Printable | undefined;
-      epoch: Printable;
-      epochStart?: Printable | undefined;
-      hasWatermark?: unknown;
-      host?: Printable | undefined;
-      id?: Printable | undefined;
-      isCandidate?: unknown;
-      isFollower?: unknown;
-      isLeader?: unknown;
-      isObserver?: unknown;
-      isProspective?: unknown;
-      isResigned?: unknown;
-      metadataOffset?: Printable | undefined;
-      others?: OptionalItems<{ id: Printable }>;
-      quorumPort?: Printable | undefined;
-      votedFor?: OptionalItems<{ directoryId: Printable; id: Printable }>;
-      voters: Items<{ id: Printable }>;
-      votes?: OptionalItems<{ id: Printable; isGranted: Printable }>;
-    }>;
-    resting: Items<{
-      controller?: OptionalItems<{ host: Printable; id: Printable; isRestored?: unknown; quorumPort: Printable }>;
-      directoryId?: Printable | undefined;
-      epoch: Printable;
-      epochStart?: Printable | undefined;
-      hasWatermark?: unknown;
-      host?: Printable | undefined;
-      id?: Printable | undefined;
-      isCandidate?: unknown;
-      isFollower?: unknown;
-      isLeader?: unknown;
-      isObserver?: unknown;
-      isProspective?: unknown;
-      isResigned?: unknown;
-      metadataOffset?: Printable | undefined;
-      others?: OptionalItems<{ id: Printable }>;
-      quorumPort?: Printable | undefined;
-      votedFor?: OptionalItems<{ directoryId: Printable; id: Printable }>;
-      voters: Items<{ id: Printable }>;
-      votes?: OptionalItems<{ id: Printable; isGranted: Printable }>;
-    }>;
+    prospective: Items<PreVoteFailsProspective>;
+    resting: Items<PreVoteFailsProspective>;
     votes: Items<{ id: Printable; isGranted?: unknown }>;
   };
   'process-ends': {
@@ -1040,50 +849,10 @@ export interface Passages {
     voters: Items<{ host: Printable; id: Printable; quorumPort: Printable }>;
   };
   'raft-transition': {
-    from?: OptionalItems<{
-      controller?: OptionalItems<{ host: Printable; id: Printable; isRestored?: unknown; quorumPort: Printable }>;
-      directoryId?: Printable | undefined;
-      epoch: Printable;
-      epochStart?: Printable | undefined;
-      hasWatermark?: unknown;
-      host?: Printable | undefined;
-      id?: Printable | undefined;
-      isCandidate?: unknown;
-      isFollower?: unknown;
-      isLeader?: unknown;
-      isObserver?: unknown;
-      isProspective?: unknown;
-      isResigned?: unknown;
-      metadataOffset?: Printable | undefined;
-      others?: OptionalItems<{ id: Printable }>;
-      quorumPort?: Printable | undefined;
-      votedFor?: OptionalItems<{ directoryId: Printable; id: Printable }>;
-      voters: Items<{ id: Printable }>;
-      votes?: OptionalItems<{ id: Printable; isGranted: Printable }>;
-    }>;
+    from?: OptionalItems<PreVoteFailsProspective>;
     id: Printable;
     isDurable?: unknown;
-    to: Items<{
-      controller?: OptionalItems<{ host: Printable; id: Printable; isRestored?: unknown; quorumPort: Printable }>;
-      directoryId?: Printable | undefined;
-      epoch: Printable;
-      epochStart?: Printable | undefined;
-      hasWatermark?: unknown;
-      host?: Printable | undefined;
-      id?: Printable | undefined;
-      isCandidate?: unknown;
-      isFollower?: unknown;
-      isLeader?: unknown;
-      isObserver?: unknown;
-      isProspective?: unknown;
-      isResigned?: unknown;
-      metadataOffset?: Printable | undefined;
-      others?: OptionalItems<{ id: Printable }>;
-      quorumPort?: Printable | undefined;
-      votedFor?: OptionalItems<{ directoryId: Printable; id: Printable }>;
-      voters: Items<{ id: Printable }>;
-      votes?: OptionalItems<{ id: Printable; isGranted: Printable }>;
-    }>;
+    to: Items<PreVoteFailsProspective>;
   };
   'reassignment-complete': {
     before?: OptionalItems<{
@@ -1143,41 +912,20 @@ export interface Passages {
     id: Printable;
     isLeaderAndIsr?: unknown;
     isStopReplica?: unknown;
-    liveBrokers: Items<{
-      id: Printable;
-      listeners: Items<{ advertised: Items<{ host: Printable; name: Printable; port: Printable }> }>;
-      rack?: Printable | undefined;
-    }>;
+    liveBrokers: Items<BrokerLostLiveBrokers>;
     liveLeaders?: OptionalItems<{
       address: Items<{ host: Printable; port: Printable }>;
       id: Printable;
       rack: Printable;
     }>;
-    partitions: Items<{
-      addingReplicas: Printable;
-      controllerEpoch: Printable;
-      isNew: Printable;
-      isr: Printable;
-      leader: Printable;
-      leaderEpoch: Printable;
-      offlineReplicas: Printable;
-      partition: Printable;
-      partitionEpoch: Printable;
-      removingReplicas: Printable;
-      replicas: Printable;
-      topic: Printable;
-    }>;
+    partitions: Items<BrokerLostPartitions>;
     peer: Items<{
       address: Items<{ host: Printable; port: Printable }>;
       brokerEpoch: Printable;
       id: Printable;
       rack: Printable;
     }>;
-    topics?: OptionalItems<{
-      partitions: Items<{ deletePartitions: Printable; leaderEpoch: Printable; partition: Printable }>;
-      topic: Printable;
-      topicId: Printable;
-    }>;
+    topics?: OptionalItems<BrokerLostTopics>;
   };
   'request-interrupted': {
     deletePartitions?: Printable | undefined;
@@ -1186,41 +934,20 @@ export interface Passages {
     isConnected?: unknown;
     isLeaderAndIsr?: unknown;
     isStopReplica?: unknown;
-    liveBrokers: Items<{
-      id: Printable;
-      listeners: Items<{ advertised: Items<{ host: Printable; name: Printable; port: Printable }> }>;
-      rack?: Printable | undefined;
-    }>;
+    liveBrokers: Items<BrokerLostLiveBrokers>;
     liveLeaders?: OptionalItems<{
       address: Items<{ host: Printable; port: Printable }>;
       id: Printable;
       rack: Printable;
     }>;
-    partitions: Items<{
-      addingReplicas: Printable;
-      controllerEpoch: Printable;
-      isNew: Printable;
-      isr: Printable;
-      leader: Printable;
-      leaderEpoch: Printable;
-      offlineReplicas: Printable;
-      partition: Printable;
-      partitionEpoch: Printable;
-      removingReplicas: Printable;
-      replicas: Printable;
-      topic: Printable;
-    }>;
+    partitions: Items<BrokerLostPartitions>;
     peer: Items<{
       address: Items<{ host: Printable; port: Printable }>;
       brokerEpoch: Printable;
       id: Printable;
       rack: Printable;
     }>;
-    topics?: OptionalItems<{
-      partitions: Items<{ deletePartitions: Printable; leaderEpoch: Printable; partition: Printable }>;
-      topic: Printable;
-      topicId: Printable;
-    }>;
+    topics?: OptionalItems<BrokerLostTopics>;
   };
   rolls: { dir: Printable; name: Printable; offset: Printable };
   'segment-expires': {
@@ -1251,41 +978,20 @@ export interface Passages {
     isInterrupted?: unknown;
     isLeaderAndIsr?: unknown;
     isStopReplica?: unknown;
-    liveBrokers?: OptionalItems<{
-      id: Printable;
-      listeners: Items<{ advertised: Items<{ host: Printable; name: Printable; port: Printable }> }>;
-      rack?: Printable | undefined;
-    }>;
+    liveBrokers?: OptionalItems<BrokerLostLiveBrokers>;
     liveLeaders?: OptionalItems<{
       address: Items<{ host: Printable; port: Printable }>;
       id: Printable;
       rack: Printable;
     }>;
-    partitions?: OptionalItems<{
-      addingReplicas: Printable;
-      controllerEpoch: Printable;
-      isNew: Printable;
-      isr: Printable;
-      leader: Printable;
-      leaderEpoch: Printable;
-      offlineReplicas: Printable;
-      partition: Printable;
-      partitionEpoch: Printable;
-      removingReplicas: Printable;
-      replicas: Printable;
-      topic: Printable;
-    }>;
+    partitions?: OptionalItems<BrokerLostPartitions>;
     peer?: OptionalItems<{
       address: Items<{ host: Printable; port: Printable }>;
       brokerEpoch: Printable;
       id: Printable;
       rack: Printable;
     }>;
-    topics?: OptionalItems<{
-      partitions: Items<{ deletePartitions: Printable; leaderEpoch: Printable; partition: Printable }>;
-      topic: Printable;
-      topicId: Printable;
-    }>;
+    topics?: OptionalItems<BrokerLostTopics>;
   };
   'sender-starts': {
     id: Printable;
@@ -1369,42 +1075,9 @@ export interface Passages {
   'shutdown-requested': { count?: Printable | undefined; id: Printable; peer: Items<{ id: Printable }> };
   'shutdown-unapproved': { id: Printable };
   'sockets-abandoned': { hasFailedDir?: unknown; id: Printable; isBroker?: unknown; isUnregistered?: unknown };
-  'start-aborted': {
-    cannotListen?: unknown;
-    clusterId?: Printable | undefined;
-    conflict?: Printable | undefined;
-    dir?: Printable | undefined;
-    hasFailedDir?: unknown;
-    hasNoZooKeeper?: unknown;
-    hasPendingShutdown?: unknown;
-    hasSockets?: unknown;
-    host?: Printable | undefined;
-    id: Printable;
-    isBroker?: unknown;
-    isControlled?: unknown;
-    isIdTaken?: unknown;
-    isLocked?: unknown;
-    isOtherOwner?: unknown;
-    isTaken?: unknown;
-    isUnanswered?: unknown;
-    isUnregistered?: unknown;
-    lacksZooKeeper?: unknown;
-    message?: Printable | undefined;
-    name?: Printable | undefined;
-    port?: Printable | undefined;
-    storedClusterId?: Printable | undefined;
-    storedId?: Printable | undefined;
-  };
+  'start-aborted': ExitsEarly;
   'start-raised': { dir: Printable; isLeader?: unknown; name: Printable; offset: Printable };
-  'starts-anew': {
-    dir: Printable;
-    endOffset: Printable;
-    files: Items<{ baseOffset: Printable; bytes: Printable; maxTimestampMs: Printable; modifiedMs: Printable }>;
-    id: Printable;
-    name: Printable;
-    offset: Printable;
-    peer: Items<{ id: Printable }>;
-  };
+  'starts-anew': AheadOfLeader;
   'stays-leader': {
     controller: Items<{ id: Printable }>;
     controllerEpoch: Printable;
@@ -1497,24 +1170,7 @@ export interface Passages {
     offset: Printable;
     peer: Items<{ id: Printable }>;
   };
-  'unclean-election': {
-    before?: OptionalItems<{
-      addingReplicas: Printable;
-      directories: Printable;
-      elr: Printable;
-      isr: Printable;
-      lastKnownElr: Printable;
-      leader: Printable;
-      leaderEpoch: Printable;
-      partitionEpoch: Printable;
-      recovering?: unknown;
-      removingReplicas: Printable;
-      replicas: Printable;
-    }>;
-    leader: Printable;
-    partition: Printable;
-    topicId: Printable;
-  };
+  'unclean-election': ElrElection;
   'unclean-replayed': { differences: Printable; id: Printable; name: Printable; topicId: Printable };
   'unregistration-replayed': { brokerEpoch: Printable; brokerId: Printable; id: Printable };
   'vote-granted': {
@@ -1566,3 +1222,142 @@ export interface Passages {
     zooKeeperConnect: Printable;
   };
 }
+
+type FetchFailsFetched = {
+  appliedState: Items<{ leaderEpoch: Printable }>;
+  log: Items<{ endOffset: Printable; lastEpoch?: Printable | undefined; lineage?: unknown; startOffset: Printable }>;
+  name: Printable;
+  topicPartition: Items<{ topicId: Printable }>;
+};
+
+type FilesDeleting = {
+  dir: Printable;
+  files: Items<{ baseOffset: Printable; bytes: Printable; maxTimestampMs: Printable; modifiedMs: Printable }>;
+  name: Printable;
+};
+
+type ExitsWithoutId = {
+  cannotListen?: unknown;
+  clusterId?: Printable | undefined;
+  conflict?: Printable | undefined;
+  dir?: Printable | undefined;
+  hasNoZooKeeper?: unknown;
+  host?: Printable | undefined;
+  id?: Printable | undefined;
+  isIdTaken?: unknown;
+  isLocked?: unknown;
+  isOtherOwner?: unknown;
+  isTaken?: unknown;
+  isUnregistered?: unknown;
+  lacksZooKeeper?: unknown;
+  message?: Printable | undefined;
+  name?: Printable | undefined;
+  port?: Printable | undefined;
+  storedClusterId?: Printable | undefined;
+  storedId?: Printable | undefined;
+};
+
+type BrokerLostLiveBrokers = {
+  id: Printable;
+  listeners: Items<{ advertised: Items<{ host: Printable; name: Printable; port: Printable }> }>;
+  rack?: Printable | undefined;
+};
+
+type PreVoteFailsProspective = {
+  controller?: OptionalItems<{ host: Printable; id: Printable; isRestored?: unknown; quorumPort: Printable }>;
+  directoryId?: Printable | undefined;
+  epoch: Printable;
+  epochStart?: Printable | undefined;
+  hasWatermark?: unknown;
+  host?: Printable | undefined;
+  id?: Printable | undefined;
+  isCandidate?: unknown;
+  isFollower?: unknown;
+  isLeader?: unknown;
+  isObserver?: unknown;
+  isProspective?: unknown;
+  isResigned?: unknown;
+  metadataOffset?: Printable | undefined;
+  others?: OptionalItems<{ id: Printable }>;
+  quorumPort?: Printable | undefined;
+  votedFor?: OptionalItems<{ directoryId: Printable; id: Printable }>;
+  voters: Items<{ id: Printable }>;
+  votes?: OptionalItems<{ id: Printable; isGranted: Printable }>;
+};
+
+type BrokerLostTopics = {
+  partitions: Items<{ deletePartitions: Printable; leaderEpoch: Printable; partition: Printable }>;
+  topic: Printable;
+  topicId: Printable;
+};
+
+type BrokerLostPartitions = {
+  addingReplicas: Printable;
+  controllerEpoch: Printable;
+  isNew: Printable;
+  isr: Printable;
+  leader: Printable;
+  leaderEpoch: Printable;
+  offlineReplicas: Printable;
+  partition: Printable;
+  partitionEpoch: Printable;
+  removingReplicas: Printable;
+  replicas: Printable;
+  topic: Printable;
+};
+
+type ExitsEarly = {
+  cannotListen?: unknown;
+  clusterId?: Printable | undefined;
+  conflict?: Printable | undefined;
+  dir?: Printable | undefined;
+  hasFailedDir?: unknown;
+  hasNoZooKeeper?: unknown;
+  hasPendingShutdown?: unknown;
+  hasSockets?: unknown;
+  host?: Printable | undefined;
+  id: Printable;
+  isBroker?: unknown;
+  isControlled?: unknown;
+  isIdTaken?: unknown;
+  isLocked?: unknown;
+  isOtherOwner?: unknown;
+  isTaken?: unknown;
+  isUnanswered?: unknown;
+  isUnregistered?: unknown;
+  lacksZooKeeper?: unknown;
+  message?: Printable | undefined;
+  name?: Printable | undefined;
+  port?: Printable | undefined;
+  storedClusterId?: Printable | undefined;
+  storedId?: Printable | undefined;
+};
+
+type AheadOfLeader = {
+  dir: Printable;
+  endOffset: Printable;
+  files: Items<{ baseOffset: Printable; bytes: Printable; maxTimestampMs: Printable; modifiedMs: Printable }>;
+  id: Printable;
+  name: Printable;
+  offset: Printable;
+  peer: Items<{ id: Printable }>;
+};
+
+type ElrElection = {
+  before?: OptionalItems<{
+    addingReplicas: Printable;
+    directories: Printable;
+    elr: Printable;
+    isr: Printable;
+    lastKnownElr: Printable;
+    leader: Printable;
+    leaderEpoch: Printable;
+    partitionEpoch: Printable;
+    recovering?: unknown;
+    removingReplicas: Printable;
+    replicas: Printable;
+  }>;
+  leader: Printable;
+  partition: Printable;
+  topicId: Printable;
+};

@@ -15,6 +15,9 @@ type Uses = Map<string, Use>;
 
 const maxLineLength = 120;
 
+/** Object types that occur several times, by their text. */
+type SharedTypes = ReadonlyMap<string, { readonly name: string; readonly uses: Uses }>;
+
 const header = `// Generated from fixtures/logs by \`npm run generate\`. Do not edit.
 import type { Items, OptionalItems, Printable } from './values';
 
@@ -23,12 +26,32 @@ import type { Items, OptionalItems, Printable } from './values';
 
 /** The content of src/sim/nodeLogs/passages.ts. */
 export function passageTypes(texts: LogTexts): string {
-  const entries = [...texts.passages.keys()].sort().map((name) => {
-    const key = name.includes('-') ? `'${name}'` : name;
-    return property(`${key}: `, usesOfPassage(texts, name), '', '  ');
-  });
-  return `${header}export interface Passages {\n${entries.join('\n')}\n}\n`;
+  const passages = new Map([...texts.passages.keys()].sort().map((name) => [name, usesOfPassage(texts, name)]));
+  const shared = sharedTypesIn(passages);
+  const entries = Array.from(passages, ([name, uses]) =>
+    property(`${name.includes('-') ? `'${name}'` : name}: `, uses, '', '  ', shared),
+  );
+  const aliases = Array.from(shared.values(), ({ name, uses }) => objectType(`type ${name} = `, uses, '', '', shared));
+  return `${header}export interface Passages {\n${entries.join('\n')}\n}\n\n${aliases.join('\n\n')}\n`;
 }
+
+/** A type of several lines is written once. It gets the name of its first place, such as `BecomesControllerPeer`. */
+function sharedTypesIn(passages: ReadonlyMap<string, Uses>): SharedTypes {
+  const firstNames = new Map<string, string>();
+  const shared = new Map<string, { name: string; uses: Uses }>();
+  const visit = (place: string, uses: Uses) => {
+    const text = textOf(uses);
+    if (!text.includes('\n')) return;
+    if (firstNames.has(text)) return void shared.set(text, { name: firstNames.get(text)!, uses });
+    firstNames.set(text, pascalCase(place));
+    for (const [name, { fields }] of uses) visit(`${place}-${name}`, fields);
+  };
+  for (const [name, uses] of passages) visit(name, uses);
+  return shared;
+}
+
+const pascalCase = (name: string) => name.replaceAll(/(?:^|-)(.)/g, (_, letter: string) => letter.toUpperCase());
+const textOf = (uses: Uses): string => objectType('', uses, '', '', new Map());
 
 /** The two modes may need different values. So a value is required only if each mode that has lines requires it. */
 function usesOfPassage(texts: LogTexts, passage: string): Uses {
@@ -113,20 +136,27 @@ function useOf(uses: Uses, name: string): Use {
   return uses.get(name)!;
 }
 
-/** Writes a property with an object type as Biome formats it: on one line if it fits. */
-function property(before: string, uses: Uses, after: string, indent: string): string {
+function property(before: string, uses: Uses, after: string, indent: string, shared: SharedTypes): string {
+  const name = shared.size > 0 ? shared.get(textOf(uses))?.name : undefined;
+  return name ? `${indent}${before}${name}${after};` : objectType(before, uses, after, indent, shared);
+}
+
+/** Writes an object type as Biome formats it: on one line if it fits. */
+function objectType(before: string, uses: Uses, after: string, indent: string, shared: SharedTypes): string {
   if (uses.size === 0) return `${indent}${before}Record<never, never>${after};`;
-  const members = [...uses].sort(([a], [b]) => (a < b ? -1 : 1)).map(([name, use]) => member(name, use, `${indent}  `));
+  const members = [...uses]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, use]) => member(name, use, `${indent}  `, shared));
   const oneLine = `${indent}${before}{ ${members.map((each) => each.trim().slice(0, -1)).join('; ')} }${after};`;
   if (oneLine.length <= maxLineLength && !oneLine.includes('\n')) return oneLine;
   return `${indent}${before}{\n${members.join('\n')}\n${indent}}${after};`;
 }
 
-function member(name: string, { isRequired, isPrinted, fields }: Use, indent: string): string {
+function member(name: string, { isRequired, isPrinted, fields }: Use, indent: string, shared: SharedTypes): string {
   const key = isRequired ? `${name}: ` : `${name}?: `;
   // `{list:text}` gives the name `item` to an element that is not an object.
   const hasFields = fields.size > 0 && !fields.has('item');
-  if (hasFields) return property(`${key}${isRequired ? 'Items' : 'OptionalItems'}<`, fields, '>', indent);
+  if (hasFields) return property(`${key}${isRequired ? 'Items' : 'OptionalItems'}<`, fields, '>', indent, shared);
   if (!isPrinted && fields.size === 0) return `${indent}${key}unknown;`;
   return `${indent}${key}${isRequired ? 'Printable' : 'Printable | undefined'};`;
 }
