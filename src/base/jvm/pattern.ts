@@ -4,8 +4,7 @@ import { javaIntMax } from './numbers';
 import { literal, readEscape, readGroupName, readProperty } from './patternEscape';
 import { createMatcher } from './patternMatch';
 import { alternatives, characterSet, neverMatches, type PatternNode, type RepeatCounts, sequence } from './patternNode';
-import type { PatternFlag } from './patternReader';
-import { PatternReader, PatternSyntaxError } from './patternReader';
+import { type PatternFlag, PatternReader, PatternSyntaxError } from './patternReader';
 
 export interface Pattern {
   /** Whether the whole text matches. */

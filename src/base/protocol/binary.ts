@@ -7,13 +7,8 @@ const int64Limit = 2 ** 63;
 
 /** Writes the fields of Kafka's generated message classes into a buffer that grows. */
 export class BinaryWriter {
-  private buffer: Uint8Array;
+  private buffer: Uint8Array = uninitializedBytes(256);
   private position = 0;
-
-  /** @param sizeHint first size of the buffer, bytes */
-  constructor(sizeHint = 256) {
-    this.buffer = uninitializedBytes(sizeHint);
-  }
 
   get length(): number {
     return this.position;

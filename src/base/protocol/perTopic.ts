@@ -14,6 +14,11 @@ export function groupByKey<T, K, P>(
   return [...valuesByKey];
 }
 
+/** Like `groupByKey`, but keeps the items as they are. */
+export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): ReadonlyMap<K, T[]> {
+  return new Map(groupByKey(items, keyOf, (item) => item));
+}
+
 /** Groups items by topic, as Kafka's requests and responses do. The topics have the order of their first items. */
 export function groupByTopic<T extends { readonly topic: string }, P>(
   items: Iterable<T>,

@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/protocol/perTopic';
 import { printEnvelope } from '../../base/text/envelope';
 import type { Phrase } from '../../base/text/phrase';
 import { tableLines } from '../../base/text/table';
@@ -71,13 +72,8 @@ function problemRows(nodes: readonly NodeReadings[], { paint, translate }: Canva
 
 /** Groups nodes that have the same metrics, such as all brokers or all KRaft controllers. */
 function nodesWithSameMetrics(nodes: readonly NodeReadings[]): Iterable<readonly NodeReadings[]> {
-  const nodesByMetricNames = new Map<string, NodeReadings[]>();
-  for (const node of nodes) {
-    if (node.metrics.length === 0) continue;
-    const names = node.metrics.map(({ name }) => name).join();
-    nodesByMetricNames.set(names, [...(nodesByMetricNames.get(names) ?? []), node]);
-  }
-  return nodesByMetricNames.values();
+  const withMetrics = nodes.filter(({ metrics }) => metrics.length > 0);
+  return groupBy(withMetrics, ({ metrics }) => metrics.map(({ name }) => name).join()).values();
 }
 
 function valueTable(nodes: readonly NodeReadings[], { paint, translate, columns: maxWidth }: Canvas): Iterable<string> {

@@ -1,9 +1,10 @@
 import { type Failure, failure } from '../../base/protocol/errors';
+import { groupBy } from '../../base/protocol/perTopic';
 import type { Field } from '../../base/protocol/schema';
 import { controllerProfile } from '../../sim/model/controllerProfile';
 import type { Message } from './messages';
 import { matchingLists, refusedParts } from './refusals';
-import { type RequestCheck, requestChecks } from './requestChecks';
+import { requestChecks } from './requestChecks';
 import type { CheckContext } from './requestConditions';
 import type { MessageData } from './versionConversion';
 
@@ -19,9 +20,7 @@ export interface PartlyRefused {
 
 type RequestContext = Pick<CheckContext, 'view' | 'nodeId' | 'listener' | 'version' | 'request'>;
 
-const checksByRequest = new Map<string, readonly RequestCheck[]>();
-for (const check of requestChecks)
-  checksByRequest.set(check.request, [...(checksByRequest.get(check.request) ?? []), check]);
+const checksByRequest = groupBy(requestChecks, ({ request }): string => request);
 
 /** Whether the table in requestChecks has checks for this request. */
 export function hasChecks(name: string): boolean {

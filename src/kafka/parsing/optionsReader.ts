@@ -1,5 +1,4 @@
-import type { JavaException } from '../../base/jvm/exception';
-import { fileReadError } from '../../base/jvm/exception';
+import { fileReadError, type JavaException } from '../../base/jvm/exception';
 import { parseProperties } from '../../base/jvm/properties';
 import { err, ok, type Result } from '../../base/result';
 import type { Properties } from './keyValues';

@@ -10,8 +10,7 @@ import {
   jsonString,
 } from '../../base/jvm/kafkaJson';
 import { duplicatesIn } from '../../base/protocol/duplicates';
-import type { TopicPartition } from '../../base/protocol/topicPartition';
-import { partitionText } from '../../base/protocol/topicPartition';
+import { partitionText, type TopicPartition } from '../../base/protocol/topicPartition';
 import { jacksonReleases } from '../parsing/toolVersion';
 import { runtimeException, unreadableFile } from './javaExceptions';
 import { adminOperationException, Thrown } from './thrown';

@@ -1,7 +1,6 @@
 import { fileReadError } from '../../base/jvm/exception';
 import type { JsonNode } from '../../base/jvm/jsonNode';
-import type { JsonMessageStyle } from '../../base/jvm/kafkaJson';
-import { JsonMappingError, jsonInt } from '../../base/jvm/kafkaJson';
+import { JsonMappingError, type JsonMessageStyle, jsonInt } from '../../base/jvm/kafkaJson';
 import { parseProperties } from '../../base/jvm/properties';
 import { unreadableFile } from './javaExceptions';
 import { adminOperationException, Thrown } from './thrown';

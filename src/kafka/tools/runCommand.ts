@@ -58,7 +58,7 @@ export function runCommand<O>(
     if (error instanceof CallFailed) return fail(context, error.thrown, 'command', options);
     if (!(error instanceof ToolExit)) throw error;
     print(context, error.lines);
-    return error.exitCode;
+    return 1;
   };
   try {
     const exitCode = run(options);

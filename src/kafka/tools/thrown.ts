@@ -22,12 +22,9 @@ export class Thrown extends Error {
   }
 }
 
-/** Stops the tool after these lines (System.exit, or a usage text that is printed while the command runs). */
+/** Stops the tool with exit code 1 after these lines (System.exit, or a usage text while the command runs). */
 export class ToolExit extends Error {
-  constructor(
-    readonly lines: readonly OutputLine[],
-    readonly exitCode = 1,
-  ) {
+  constructor(readonly lines: readonly OutputLine[]) {
     super(lines[0]?.text);
   }
 }

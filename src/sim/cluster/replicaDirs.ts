@@ -1,4 +1,4 @@
-import { groupByKey } from '../../base/protocol/perTopic';
+import { groupBy } from '../../base/protocol/perTopic';
 import type { Message } from '../../base/text/phrase';
 import { futureReplicasOn } from '../log/dirMoves';
 import type { ClusterNode, Partition } from '../model/cluster';
@@ -43,7 +43,7 @@ export function createReplicas(turn: Turn, broker: ClusterNode, topicIds?: Itera
     return { ...replica, dir: emptiest.dir };
   });
   const topicAndDir = ({ topicId, dir }: ReplicaLocation) => `${topicId} ${dir}`;
-  for (const [, group] of groupByKey(assigned, topicAndDir, (replica) => replica))
+  for (const group of groupBy(assigned, topicAndDir).values())
     turn.emit({
       type: 'AssignReplicasToDirsRecord',
       brokerId: broker.id,

@@ -1,6 +1,6 @@
 import { toBytes } from '../../base/bytes';
 import { crc32c } from '../../base/protocol/crc32c';
-import { groupByKey } from '../../base/protocol/perTopic';
+import { groupBy } from '../../base/protocol/perTopic';
 import type { ConsumerGroupRecord, ConsumerRecordValues, TopicPartitions } from './consumerGroupRecords';
 
 /** A partition of a member, with the epoch in which the member got it. */
@@ -55,8 +55,7 @@ export function isSamePartition(
 function byTopicId<P extends Pick<OwnedPartition, 'topicId' | 'partition'>>(
   partitions: readonly P[],
 ): readonly { readonly topicId: string; readonly partitions: readonly P[] }[] {
-  const topicIdOf = ({ topicId }: P) => topicId;
-  return groupByKey(partitions, topicIdOf, (each) => each).map(([topicId, topicPartitions]) => ({
+  return [...groupBy(partitions, ({ topicId }) => topicId)].map(([topicId, topicPartitions]) => ({
     topicId,
     partitions: topicPartitions.sort((a, b) => a.partition - b.partition),
   }));

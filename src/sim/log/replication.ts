@@ -15,8 +15,7 @@ import {
 import { mayJoinIsr } from '../rules/isr';
 import { truncateAndFetch } from '../rules/truncation';
 import { minIsrForWrites } from '../rules/writes';
-import type { LogChangeReason } from './logChanges';
-import { sameLog, writeLogs } from './logChanges';
+import { type LogChangeReason, sameLog, writeLogs } from './logChanges';
 import { throttledFetchRate } from './replicationThrottle';
 import { firstSegmentBase } from './segments';
 import { slowFetch } from './slowLinks';

@@ -38,13 +38,3 @@ export function hideIfSecret(key: string, value: string): string {
   const kind = kindOfSetting(key);
   return kind === 'password' || (kind === 'unknown' && value === placeholder) ? '[hidden]' : value;
 }
-
-/** Groups items by a key, in the order of the keys' first appearance. */
-export function groupBy<T, Key>(items: Iterable<T>, keyOf: (item: T) => Key): ReadonlyMap<Key, readonly T[]> {
-  const groups = new Map<Key, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
-  }
-  return groups;
-}

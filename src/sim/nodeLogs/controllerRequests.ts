@@ -1,6 +1,7 @@
 import { javaStringHash } from '../../base/jvm/hashOrder';
 import { scalaMutableOrder } from '../../base/jvm/scalaOrder';
-import { groupBy, mutableMapOrder } from './collections';
+import { groupBy } from '../../base/protocol/perTopic';
+import { mutableMapOrder } from './collections';
 import type { LoggedCluster } from './loggedCluster';
 import type { Values } from './passageValues';
 import type { LoggedNode, LoggedPartition, PartitionState, RequestValues } from './state';

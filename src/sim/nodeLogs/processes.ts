@@ -1,9 +1,10 @@
 import { settingIn } from '../../base/profiles/settingValues';
+import { groupBy } from '../../base/protocol/perTopic';
 import { firstSession } from '../cluster/zookeeper/zxids';
 import { reportedDir } from '../model/logDirs';
 import type { RecordOf } from '../model/records';
 import { isInternalTopic } from '../model/topicNames';
-import { groupBy, immutableMapOrder, mutableMapOrder, settingsOf } from './collections';
+import { immutableMapOrder, mutableMapOrder, settingsOf } from './collections';
 import { closeChannelsTo } from './controllerChannels';
 import { applyMetadata } from './kraftBroker';
 import type { LoggedCluster } from './loggedCluster';

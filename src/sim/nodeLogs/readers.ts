@@ -1,11 +1,12 @@
 import { topicPartitionHash } from '../../base/jvm/hashOrder';
+import { groupBy } from '../../base/protocol/perTopic';
 import { fencingChange } from '../cluster/kraft/metadataFields';
 import { producerIdBlockSize } from '../cluster/producerIdBlocks';
 import { parseFault } from '../model/faults';
 import { ignoredAccessRules, ignoredRecords } from '../model/ignoredRecords';
 import { reportedDir } from '../model/logDirs';
 import type { FaultRecord, RecordOf, RecordReaders } from '../model/records';
-import { groupBy, hideIfSecret } from './collections';
+import { hideIfSecret } from './collections';
 import { sendToController } from './controllerChannels';
 import { logDeletedOffsets, logGroup, logGroupRecords } from './groups';
 import { applyMetadata } from './kraftBroker';

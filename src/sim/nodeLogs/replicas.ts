@@ -1,7 +1,8 @@
 import { compareTexts } from '../../base/compareTexts';
+import { groupBy } from '../../base/protocol/perTopic';
 import { noLeader } from '../model/cluster';
 import type { PartitionChangeRecord } from '../model/records';
-import { groupBy, immutableMapOrder, mutableMapOrder, scalaClassName, settingsOf, trieOrder } from './collections';
+import { immutableMapOrder, mutableMapOrder, scalaClassName, settingsOf, trieOrder } from './collections';
 import { sendToController } from './controllerChannels';
 import type { LoggedCluster } from './loggedCluster';
 import { type LoggedNode, type LoggedPartition, type PartitionState, Replica, replicaLogOf } from './state';

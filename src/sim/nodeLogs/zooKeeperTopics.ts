@@ -1,5 +1,6 @@
+import { groupBy } from '../../base/protocol/perTopic';
 import { noLeader } from '../model/cluster';
-import { groupBy, immutableMapOrder, scalaClassName, settingsOf } from './collections';
+import { immutableMapOrder, scalaClassName, settingsOf } from './collections';
 import { logEarlyFetches } from './fetchRaces';
 import { logDeletedOffsets } from './groups';
 import type { LoggedCluster } from './loggedCluster';

@@ -1,5 +1,4 @@
-import type { JavaException } from '../../../base/jvm/exception';
-import { throwableText } from '../../../base/jvm/exception';
+import { type JavaException, throwableText } from '../../../base/jvm/exception';
 import { type Failure, failure, isFailure } from '../../../base/protocol/errors';
 import { groupByKey } from '../../../base/protocol/perTopic';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';

@@ -1,5 +1,4 @@
-import type { JavaException } from '../../../base/jvm/exception';
-import { illegalArgument } from '../../../base/jvm/exception';
+import { illegalArgument, type JavaException } from '../../../base/jvm/exception';
 import type { NodeConnection } from '../../../base/protocol/network';
 import { err, ok, type Result } from '../../../base/result';
 import { warnOfStaticBackoff } from '../backoff';

@@ -1,7 +1,7 @@
 import type { JavaException } from '../../../base/jvm/exception';
 import type { FetchResponse, PartitionData } from '../../../base/protocol/messages/fetch';
 import type { InFlight } from '../../../base/protocol/network';
-import { groupByKey, groupByTopic } from '../../../base/protocol/perTopic';
+import { groupBy, groupByTopic } from '../../../base/protocol/perTopic';
 import { CorruptBatchError, decodeBatches, type RecordBatch } from '../../../base/protocol/recordBatch';
 import { decodeRecords, type LogRecord } from '../../../base/protocol/records';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
@@ -47,9 +47,9 @@ export class Fetcher {
     const fetchable = positions.filter(
       ({ offset, needsValidation, records }) => offset !== undefined && !needsValidation && !records,
     );
-    const byNode = groupByKey(fetchable, nodeOf, (position) => position);
+    const byNode = groupBy(fetchable, nodeOf);
     const replicasBefore = fetchable.map(({ preferredReplica }) => preferredReplica);
-    const sent = byNode.flatMap(([node, nodePositions]) =>
+    const sent = [...byNode].flatMap(([node, nodePositions]) =>
       node === undefined ? [] : this.send(node, nodePositions, Math.min(limitMs, this.settings.fetchMaxWaitMs)),
     );
     if (sent.length > 0 && sent.every(({ request }) => request.state === 'waiting'))

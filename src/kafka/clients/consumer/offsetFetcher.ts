@@ -1,6 +1,6 @@
 import { consumerReplicaId, offsetTimestamps } from '../../../base/protocol/fields';
 import type { NodeConnection } from '../../../base/protocol/network';
-import { groupByKey, groupByTopic } from '../../../base/protocol/perTopic';
+import { groupBy, groupByTopic } from '../../../base/protocol/perTopic';
 import { logWithPrefix } from '../bootstrap';
 import type { ClusterMetadata, ConnectedNode } from '../clusterMetadata';
 import { type ClientVersion, clientVersions } from '../versions';
@@ -108,12 +108,8 @@ export class OffsetFetcher {
     const toValidate = positions
       .filter(({ offset, needsValidation }) => offset !== undefined && needsValidation)
       .filter(({ currentLeader, minLeaderEpoch = -1 }) => currentLeader!.epoch >= minLeaderEpoch);
-    const byLeader = groupByKey(
-      toValidate,
-      ({ currentLeader }) => currentLeader!.leader.nodeId,
-      (position) => position,
-    );
-    const truncations = byLeader.flatMap(([leader, leaderPositions]) =>
+    const byLeader = groupBy(toValidate, ({ currentLeader }) => currentLeader!.leader.nodeId);
+    const truncations = [...byLeader].flatMap(([leader, leaderPositions]) =>
       this.validateAtLeader(connection, leader, leaderPositions),
     );
     if (truncations.length > 0) throw new ConsumerFailure(truncationError(truncations, this.version));

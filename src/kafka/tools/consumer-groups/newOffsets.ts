@@ -7,8 +7,7 @@ import type { Session } from '../adminSession';
 import { committedOffsets, fetchOffsets } from './describe';
 import { ToolError } from './messages';
 import { type ConsumerGroupsOptions, resetScenarioMissing, usageError } from './options';
-import type { NewOffset } from './resetPlan';
-import { readPlan, resetError } from './resetPlan';
+import { type NewOffset, readPlan, resetError } from './resetPlan';
 import type { OutputRules } from './versions';
 
 /** Calculates the new offsets of one group (ConsumerGroupService.prepareOffsetsToReset). */

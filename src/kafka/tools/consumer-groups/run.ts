@@ -6,8 +6,7 @@ import { deleteGroup, deleteGroupOffsets, groupTypeText, listConsumerGroups } fr
 import { resultOrFailure } from '../../clients/admin/outcomes';
 import { exceptionOf } from '../../clients/exceptions';
 import { clientVersions } from '../../clients/versions';
-import type { Session } from '../adminSession';
-import { openAdmin } from '../adminSession';
+import { openAdmin, type Session } from '../adminSession';
 import { failAsJvmDoes, printError } from '../failures';
 import { inHashMapOrder } from '../hashMapOrder';
 import { runtimeException } from '../javaExceptions';

@@ -1,5 +1,4 @@
-import type { Row } from '../output';
-import { formatRow } from '../output';
+import { formatRow, type Row } from '../output';
 import type { ToolContext } from '../tool';
 
 /** The text of an empty cell (MISSING_COLUMN_VALUE). */

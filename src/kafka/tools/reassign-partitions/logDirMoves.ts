@@ -1,5 +1,5 @@
 import { failure } from '../../../base/protocol/errors';
-import { groupByKey } from '../../../base/protocol/perTopic';
+import { groupBy } from '../../../base/protocol/perTopic';
 import { partitionText } from '../../../base/protocol/topicPartition';
 import { alterReplicaLogDirs, describeReplicaLogDirs } from '../../clients/admin/logDirs';
 import { exceptionOf } from '../../clients/exceptions';
@@ -108,8 +108,7 @@ function alterLogDirs(session: AdminSession, moves: readonly LogDirMove[]): read
 }
 
 function byBroker<T extends Replica>(replicas: readonly T[]) {
-  const brokerOf = ({ broker }: T) => broker;
-  return groupByKey(replicas, brokerOf, (replica) => replica);
+  return groupBy(replicas, ({ broker }) => broker);
 }
 
 /** Prints the started moves. Depending on the release, they are together in one line, or each has its own line. */

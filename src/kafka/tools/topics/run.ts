@@ -9,8 +9,7 @@ import {
   type TopicDescription,
 } from '../../clients/admin/topics';
 import { ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
-import type { Session } from '../adminSession';
-import { openAdmin } from '../adminSession';
+import { openAdmin, type Session } from '../adminSession';
 import { failUncaught, logStackTrace } from '../failures';
 import { runCommand } from '../runCommand';
 import { orThrow, outsideTryBlock, Thrown, type ThrownIn, throwFirstFailure } from '../thrown';

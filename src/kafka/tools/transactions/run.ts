@@ -10,8 +10,7 @@ import {
   listTransactions,
   describeProducers as requestProducers,
 } from '../../clients/admin/transactions';
-import type { Session } from '../adminSession';
-import { openAdmin } from '../adminSession';
+import { openAdmin, type Session } from '../adminSession';
 import { failAsJvmDoes, failUncaught } from '../failures';
 import { inHashMapOrder } from '../hashMapOrder';
 import { prettyTable, printLines } from '../output';

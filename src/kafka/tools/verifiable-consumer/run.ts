@@ -1,5 +1,5 @@
 import { toText } from '../../../base/bytes';
-import { groupByKey } from '../../../base/protocol/perTopic';
+import { groupBy } from '../../../base/protocol/perTopic';
 import { byTopicPartition, type TopicPartition } from '../../../base/protocol/topicPartition';
 import { ConsumerClient } from '../../clients/consumer/consumerClient';
 import { ConsumerFailure } from '../../clients/consumer/consumerFailure';
@@ -131,12 +131,8 @@ function groupByPartition(
   maxCount: number,
 ): readonly (readonly ConsumedRecord[])[] {
   let remaining = maxCount;
-  const all = groupByKey(
-    records,
-    ({ topic, partition }) => `${topic}-${partition}`,
-    (record) => record,
-  );
-  return all.flatMap(([, batch]) => {
+  const all = groupBy(records, ({ topic, partition }) => `${topic}-${partition}`);
+  return [...all.values()].flatMap((batch) => {
     const selected = batch.slice(0, remaining);
     remaining -= selected.length;
     return selected.length === 0 ? [] : [selected];

@@ -1,6 +1,6 @@
 import { type Failure, failure, noError } from '../../../base/protocol/errors';
 import type { AclCreation } from '../../../base/protocol/messages/security';
-import { groupByKey } from '../../../base/protocol/perTopic';
+import { groupBy } from '../../../base/protocol/perTopic';
 import { addAcls, countedAcls, entryOf, hasAuthorizer, matchesAcl, removeAcls } from '../../cluster/acls';
 import type { Turn } from '../../model/turn';
 import type { Handler } from '../handler';
@@ -11,12 +11,11 @@ export const describeAclsHandler: Handler<'DescribeAcls'> = {
   answer: (view, filter) => {
     if (!hasAuthorizer(view))
       return { ...failure('SECURITY_DISABLED', 'No Authorizer is configured on the broker'), resources: [] };
-    const byResource = groupByKey(
+    const byResource = groupBy(
       countedAcls(view).filter((acl) => matchesAcl(filter, acl)),
       (acl) => JSON.stringify([acl.resourceType, acl.resourceName, acl.patternType]),
-      (acl) => acl,
     );
-    const resources = byResource.map(([, acls]) => {
+    const resources = [...byResource.values()].map((acls) => {
       const { resourceType, resourceName, patternType } = acls[0]!;
       return { resourceType, resourceName, patternType, acls: acls.map(entryOf) };
     });

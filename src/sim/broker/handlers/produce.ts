@@ -1,7 +1,6 @@
 import { codecNumber } from '../../../base/protocol/compression';
 import { type ErrorCode, type Failure, failure, isFailure, noError } from '../../../base/protocol/errors';
-import type { Acks } from '../../../base/protocol/fields';
-import { zeroUuid } from '../../../base/protocol/fields';
+import { type Acks, zeroUuid } from '../../../base/protocol/fields';
 import type { PartitionProduceResponse } from '../../../base/protocol/messages/records';
 import type { RequestHeader } from '../../../base/protocol/network';
 import { groupByTopic } from '../../../base/protocol/perTopic';

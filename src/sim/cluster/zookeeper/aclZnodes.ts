@@ -1,6 +1,7 @@
 import { javaHashMapOrder } from '../../../base/jvm/hashOrder';
 import { type Encodable, jacksonText } from '../../../base/jvm/jacksonText';
 import { settingIn } from '../../../base/profiles/settingValues';
+import { groupBy } from '../../../base/protocol/perTopic';
 import type { AclEntry, AclResource } from '../../../base/protocol/security';
 import type { RecordOf } from '../../model/records';
 import type { ClusterView } from '../../model/turn';
@@ -49,11 +50,8 @@ export function aclZnode(
     .flatMap((znode) => (znode.path.startsWith('/kafka-acl') ? [znode.path] : []));
   const paths = brokerPaths.length > 0 ? brokerPaths : userPaths;
   if (paths.length === 0) return undefined;
-  const notifications = new Map<string, string>();
-  const resources = new Map<string, AclEntry[]>();
-  for (const acl of view.acls()) resources.set(aclPath(acl), [...(resources.get(aclPath(acl)) ?? []), acl]);
-  if (path.includes('-changes'))
-    for (const [notificationPath, text] of aclNotifications(view)) notifications.set(notificationPath, text);
+  const resources = groupBy(view.acls(), aclPath);
+  const notifications = path.includes('-changes') ? aclNotifications(view) : new Map<string, string>();
   const entries = resources.get(path);
   const data = notifications.get(path) ?? (entries ? aclJson(entries, view.profile.znodes.aclFieldOrder) : null);
   if (data === null && !paths.includes(path)) return undefined;

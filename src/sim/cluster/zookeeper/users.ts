@@ -2,7 +2,7 @@ import { javaPropertiesOrder } from '../../../base/jvm/concurrentHashOrder';
 import { javaHashOrder, javaStringHash, quotaEntityHash } from '../../../base/jvm/hashOrder';
 import { sanitize } from '../../../base/jvm/sanitized';
 import { scalaMutableOrder, scalaSetOrder } from '../../../base/jvm/scalaOrder';
-import { groupByKey } from '../../../base/protocol/perTopic';
+import { groupBy } from '../../../base/protocol/perTopic';
 import type { QuotaEntity, UserControl } from '../../model/users';
 
 /** Users and quotas in znodes (kafka.server.ZkAdminManager). */
@@ -33,7 +33,7 @@ const childrenCapacity = 8;
  */
 function inReadOrder<T extends { readonly entity: QuotaEntity }>(quotas: readonly T[]): readonly T[] {
   const kindOf = ({ entity }: T) => Object.keys(entity).sort().join();
-  const byKind = new Map(groupByKey(quotas, kindOf, (quota) => quota));
+  const byKind = groupBy(quotas, kindOf);
   return entityKinds.flatMap((kind) => {
     // 'client-id,user' is sorted twice: by client id, then by user. So the clients of one user stay together.
     const sortBy = (found: T[], type: string) => inChildOrder(found, ({ entity }) => entity[type]!);
@@ -43,11 +43,7 @@ function inReadOrder<T extends { readonly entity: QuotaEntity }>(quotas: readonl
 
 /** Groups the items by their znode name, and sorts the groups as ZooKeeper lists these znodes. */
 function inChildOrder<T>(items: T[], nameOf: (item: T) => string | null): T[] {
-  const children = groupByKey(
-    items,
-    (item) => znodeName(nameOf(item)),
-    (item) => item,
-  );
+  const children = [...groupBy(items, (item) => znodeName(nameOf(item)))];
   return javaHashOrder(children, ([name]) => javaStringHash(name), childrenCapacity).flatMap(([, found]) => found);
 }
 

@@ -1,7 +1,7 @@
 import { javaComputedMapOrder, javaHashMapOrder } from '../../../../base/jvm/hashOrder';
 import { BinaryReader, BinaryWriter, BufferUnderflow } from '../../../../base/protocol/binary';
 import { readPartitions, writePartitions } from '../../../../base/protocol/consumerProtocol';
-import { groupByKey } from '../../../../base/protocol/perTopic';
+import { groupBy } from '../../../../base/protocol/perTopic';
 import type { TopicPartition } from '../../../../base/protocol/topicPartition';
 import type { Assignor, LastAssignment, MemberSubscription, PartitionCounts, Subscriptions } from '../assignor';
 import { generalAssign, initialFromClaims, initialFromOwnership } from './general';
@@ -101,13 +101,7 @@ function transferredPartitions(
 
 /** STICKY_ASSIGNOR_USER_DATA_V1: the previous assignment, and its generation. */
 function stickyUserData({ partitions, generation }: LastAssignment): Uint8Array {
-  const byTopic = new Map(
-    groupByKey(
-      partitions,
-      ({ topic }) => topic,
-      (each) => each,
-    ),
-  );
+  const byTopic = groupBy(partitions, ({ topic }) => topic);
   const ordered = javaComputedMapOrder([...byTopic.keys()]).flatMap((topic) => byTopic.get(topic)!);
   return writePartitions(new BinaryWriter(), ordered).int32(generation).toBuffer();
 }
