@@ -141,7 +141,6 @@ const newClusterOptions = [
   'brokerConfig',
 ];
 
-/** Parses the name of a time zone. */
 function timeZone(text: string): string {
   try {
     return new Intl.DateTimeFormat('en', { timeZone: text }).resolvedOptions().timeZone;

@@ -89,7 +89,6 @@ export function addLabCommand(program: Command, context: CliContext): void {
     });
 }
 
-/** The commands for learners. */
 function addLearnerCommands(lab: Command, context: CliContext): void {
   const add = (name: string, description: string, ...examples: readonly string[]) =>
     lab

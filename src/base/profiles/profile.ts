@@ -123,7 +123,6 @@ export interface Profile {
   readonly controllerProperties: Readonly<Record<string, string>>;
   /** The first and last profile of a migration from ZooKeeper to KRaft; null if the release does not support it. */
   readonly migration: { readonly from: ProfileId; readonly to: ProfileId } | null;
-  /** The format of the release's znodes. */
   readonly znodes: {
     /** When a broker claims a block of producer ids: at its start, or for the first request. */
     readonly producerIdBlocks: 'at-start' | 'when-needed';

@@ -32,7 +32,6 @@ export interface RecordBatch {
   readonly checksum: number;
 }
 
-/** The fields that are needed to calculate the checksum. */
 export type ChecksumFields = Omit<RecordBatch, 'leaderEpoch' | 'checksum'>;
 
 const corruptRecordException = 'org.apache.kafka.common.errors.CorruptRecordException';
@@ -129,7 +128,6 @@ export function isIntact(batch: RecordBatch): boolean {
   return batchChecksum(batch) === batch.checksum;
 }
 
-/** The part of the header that the checksum covers. */
 function checksummedHeader(batch: ChecksumFields): Uint8Array {
   const bytes = uninitializedBytes(batchOverheadBytes - fieldAt.attributes);
   const fields = dataView(bytes);

@@ -1,7 +1,6 @@
 import { toBytes } from '../bytes';
 import { batchOverheadBytes } from './recordBatch';
 
-/** A record's header. */
 export interface Header {
   readonly key: string;
   readonly value: Uint8Array | null;

@@ -11,7 +11,6 @@ export interface Field {
   readonly name: string;
   /** The name of the type. Undefined for a structure. */
   readonly type: string | undefined;
-  /** The fields of a structure. */
   readonly fields: readonly Field[];
   readonly isArray: boolean;
   readonly versions: Versions;

@@ -1,12 +1,10 @@
 import { compareTexts } from '../compareTexts';
 
-/** A partition by the name of its topic and its number. */
 export interface TopicPartition {
   readonly topic: string;
   readonly partition: number;
 }
 
-/** An offset in a partition. */
 export type PartitionOffset = TopicPartition & { readonly offset: number };
 
 /** Orders partitions by topic, then by number. */

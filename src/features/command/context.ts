@@ -32,7 +32,6 @@ export interface CliContext {
   readonly streams: Streams;
   /** Runs kafka-lab or a Kafka tool in this process, and returns its output. Closes every open session. */
   readonly runCaptured: (name: string, argv: readonly string[]) => Promise<ToolResult>;
-  /** Reads the whole standard input. */
   readonly readInput: () => Promise<Uint8Array>;
   /** Usually ~/.local/share/kafka-lab. This folder remains when clusters are deleted. Undefined if there is none. */
   readonly userFolder: string | undefined;

@@ -2,7 +2,6 @@ import type { StoredCluster } from '../../sim/model/storedCluster';
 import { CliRefusal } from './context';
 import { suggestedServer } from './suggestedServer';
 
-/** Which topics a command is about. */
 export interface TopicPattern {
   /** The pattern as the user typed it. */
   readonly text: string;

@@ -6,7 +6,6 @@ export type Family = 'confluent' | 'confluent-local' | 'apache' | 'bitnami' | 'w
 /** The first two numbers of a release of Kafka. */
 export type Release = readonly [major: number, minor: number];
 
-/** An image of Kafka. */
 export interface KafkaImage {
   readonly family: Family;
   readonly tools: ImageTools | undefined;
@@ -16,7 +15,6 @@ export interface KafkaImage {
   readonly volume?: string;
 }
 
-/** An image of ZooKeeper. */
 export interface ZooKeeperImage {
   readonly tools?: ImageTools;
   readonly dataDir: string;

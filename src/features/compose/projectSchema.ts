@@ -31,7 +31,6 @@ export interface PlannedContainer extends ContainerSpec {
 /** What the simulation uses of a compose file and the files around it. It has no passwords. */
 export interface PlannedProject extends Project<PlannedContainer> {
   readonly profile: ProfileId;
-  /** The user has chosen the profile with --profile. */
   readonly isProfileChosen?: boolean | undefined;
 }
 

@@ -13,7 +13,6 @@ import { continuesCommand, isCommandLine, parseCommand, type SavedCommand, unkno
 import { type SavedLine, savedLines } from './savedLines';
 import { topicParsers } from './topicParser';
 
-/** A text that the user saved. */
 export interface SavedText {
   /** The name of the text's file, for messages. */
   readonly name: string;

@@ -32,7 +32,6 @@ export interface ScreenInfo {
   readonly pageSize: number;
   /** Names of topics that the user can choose. */
   readonly topics: readonly string[];
-  /** The last offset of the history. */
   readonly lastOffset: number;
 }
 

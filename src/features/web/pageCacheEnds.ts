@@ -3,7 +3,6 @@ import type { HistoryEntry } from '../../sim/model/history';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import type { PartitionOverview } from '../overview/partitions';
 
-/** An offset for each of some brokers. */
 export type OffsetByBroker = Readonly<Record<number, number>>;
 
 /** Returns the first offset that each replica has only in memory. */

@@ -10,7 +10,6 @@ import { cspHeader } from './cspHeader';
 export interface PageSource {
   /** The page as HTML, with a nonce for its script and style. */
   page(nonce: string): string;
-  /** Events for a page that has just opened. */
   initialEvents(): readonly PageEvent[];
   /** Runs the action of a button. Undefined if the server is read-only. */
   readonly act: ((action: unknown) => Promise<unknown>) | undefined;

@@ -23,7 +23,6 @@ interface GroupMessage {
   readonly errorCode?: ErrorCode;
 }
 
-/** A member's last heartbeat. */
 interface Heartbeat {
   readonly group: string;
   readonly connection: BrokerConnection;

@@ -5,7 +5,6 @@ import type { MessageData } from './versionConversion';
 export interface AdvertiseOptions {
   /** The host name for all nodes. Undefined keeps each node's own. */
   readonly host: string | undefined;
-  /** This number is added to every port. */
   readonly portOffset: number;
 }
 

@@ -32,7 +32,6 @@ export interface Exchange {
 export interface EncodedResponse {
   /** The bytes with their length before them. Undefined if no response is sent. */
   readonly bytes: Uint8Array | undefined;
-  /** The first error in the response. */
   readonly errorCode: ErrorCode;
 }
 

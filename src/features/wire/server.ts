@@ -14,7 +14,6 @@ import { type RequestOptions, Requests } from './requests';
 
 export interface ServedCluster extends ClusterHost {
   readonly runningMembers: RunningMembers;
-  /** Runs an action in one SQLite transaction. */
   inOneTransaction<T>(action: () => T): T;
   /** The earliest cluster time (ms) at which a timer of the cluster can expire. Undefined if unknown. */
   readonly nextDueMs: number | undefined;
@@ -25,7 +24,6 @@ export interface ServedCluster extends ClusterHost {
 }
 
 export interface ServerOptions extends RequestOptions {
-  /** The address on which ports are opened. */
   readonly listenAddress: string;
   /** Maximum size of one request, bytes (socket.request.max.bytes). */
   readonly maxRequestBytes: number;

@@ -1,7 +1,6 @@
 import type { WorkBudget } from '../../base/workBudget';
 import type { FileSystem, Paths } from './files';
 
-/** Environment variables by name. */
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /**

@@ -110,7 +110,6 @@ export interface ScriptFile {
   readonly args: readonly string[];
 }
 
-/** The user's script. */
 export interface Script {
   /** Undefined if the script was read from standard input. Its commands then get an empty input. */
   readonly file?: ScriptFile | undefined;

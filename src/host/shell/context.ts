@@ -81,7 +81,6 @@ export interface Context {
   readonly loopDepth: number;
   /** The number of functions and scripts around the command. */
   readonly callDepth: number;
-  /** The aliases that are being expanded. */
   readonly activeAliases?: readonly string[];
 }
 

@@ -75,7 +75,6 @@ export class ShellSession {
     this.state.variables.export(name, value);
   }
 
-  /** The names of all commands, for the Tab key. */
   commandNames(): readonly string[] {
     const { functions, aliases } = this.state;
     const { tools, extraPrograms } = this.options;

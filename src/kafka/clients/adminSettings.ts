@@ -7,7 +7,6 @@ import { catchConfigError, checkOneOf, type Properties, readFlag, readNumber, re
 import { configException, constructionFailed } from './exceptions';
 import { securityProtocolOf } from './login';
 
-/** The bootstrap list and settings of an admin client. */
 export interface AdminClientSettings {
   readonly bootstrapServers: string;
   /** Whether the list has brokers or controllers; default: brokers. */

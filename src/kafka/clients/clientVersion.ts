@@ -11,7 +11,6 @@ export interface AdminClientDefinitions {
   readonly hasBootstrapControllers: boolean;
   /** Whether the release has auto.include.jmx.reporter (3.4 to 3.9). */
   readonly hasJmxReporterSetting: boolean;
-  /** The valid values of client.dns.lookup. */
   readonly dnsLookupValues: readonly string[];
 }
 

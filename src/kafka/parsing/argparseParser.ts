@@ -35,7 +35,6 @@ export interface ArgparseGroup {
   readonly arguments: readonly ArgparseArgument[];
 }
 
-/** An argparse4j parser, as data. */
 export interface ArgparseParser {
   readonly description?: string;
   /** Help texts end in "(default: x)". */

@@ -13,7 +13,6 @@ export interface ArgparseTool<O> {
   readonly parser: ArgparseParser;
   /** Exit status after the help text. Most of Kafka's tools return 1, as after an error. */
   readonly exitCodeAfterHelp: 0 | 1;
-  /** The output of --version. */
   readonly versionLine?: string;
   /** Prints a parser error in the tool's own format instead of argparse4j's. The exit status is always 1. */
   readonly showError?: (error: ArgparseError) => readonly OutputLine[];

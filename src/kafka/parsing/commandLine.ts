@@ -36,7 +36,6 @@ export class CommandLine<N extends string> extends OptionsReader {
     return names.filter((name) => this.has(name)).length;
   }
 
-  /** The first of these options that was given. */
   firstGiven<Name extends N>(...names: readonly Name[]): Name | undefined {
     return names.find((name) => this.has(name));
   }

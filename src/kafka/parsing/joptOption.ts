@@ -12,7 +12,6 @@ export interface JoptArgument {
   readonly oneOf?: readonly string[];
   /** How an error lists `oneOf`, if the tool has its own converter. Default: `[A,B]`. */
   readonly oneOfText?: string;
-  /** The placeholder in the usage text. */
   readonly placeholder?: string;
   /** The argument is a list with this separator. */
   readonly separator?: string;

@@ -18,7 +18,6 @@ export async function readInput(
 /** Standard input, read in chunks without waiting. A chunk is bytes, 'nothing' (no new bytes yet) or 'end'. */
 export class InputChunks {
   private peeked: ReturnType<ToolContext['pollInput']> = 'nothing';
-  /** The error that stopped reading. */
   readError: IOException | undefined;
 
   constructor(private readonly context: ToolContext) {}

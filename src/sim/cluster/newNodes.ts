@@ -25,7 +25,6 @@ export const firstControllerPort = 19092;
 /** How long a new cluster has already been running, so that the controller's start-up tasks are done. */
 const initialUptimeMs = 10_000;
 
-/** A node's id and port. */
 export interface IdAndPort {
   readonly id: number;
   readonly port: number;

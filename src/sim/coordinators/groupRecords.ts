@@ -7,7 +7,6 @@ import {
   encodeConsumerRecord,
 } from './consumerGroupRecords';
 
-/** A group's committed offset for one partition. */
 export interface CommittedOffset {
   readonly offset: number;
   readonly leaderEpoch: number;

@@ -42,7 +42,6 @@ export interface ProducedBatch {
   readonly wallMs?: number | undefined;
 }
 
-/** The result of a successful append. */
 export interface AppendResult {
   readonly position: WritePosition;
   /** The timestamp (ms) for the producer's response. Set for LogAppendTime and for a duplicate batch. */

@@ -19,7 +19,6 @@ export function jmxName({ domain, keys }: JmxName): string {
   return `${domain}:${keys.map(([key, value]) => `${key}=${value}`).join()}`;
 }
 
-/** The attributes of a JMX object, by name. */
 export type MetricAttributes = readonly (readonly [name: string, value: MetricValue])[];
 
 /** A JMX object of a node (MBean). Its values are computed when they are read. */

@@ -1,6 +1,5 @@
 import type { RandomGenerator } from './randomGenerator';
 
-/** A broker of a new cluster. */
 export interface PlannedBroker {
   readonly id: number;
   /** All lines of its server.properties; `{id}`, `{port}` and `{voters}` stand for its id, port and KRaft voters. */
@@ -22,7 +21,6 @@ export interface ControllerPlan {
   readonly properties?: Readonly<Record<string, string>> | undefined;
 }
 
-/** The settings of a new cluster. */
 export interface ClusterPlan {
   /**
    * The number of brokers. If `plannedBrokers` is not set, their ids count up from `firstId`. 0 means that the cluster

@@ -120,7 +120,6 @@ export class ContainerNetwork {
       : container.ports.map(({ hostPort }) => hostPort);
   }
 
-  /** The addresses at which a container's program listens. */
   boundAddresses(container: Container): readonly (Address & { readonly name?: string })[] {
     const { program } = container;
     if (program.kind === 'zookeeper') return [{ host: '', port: program.port }];

@@ -126,7 +126,6 @@ export interface ContainerSpec {
 /** A container's state in Docker's words. A 'removed' container is remembered for its volumes. */
 export type ContainerState = 'created' | 'running' | 'paused' | 'exited' | 'removed';
 
-/** A container of the cluster. */
 export interface Container extends ContainerSpec {
   readonly ip: string;
   /** Missing if it runs no Kafka, or if Kafka has never accepted its settings. */

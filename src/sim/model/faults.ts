@@ -68,7 +68,6 @@ export interface StoredFault {
   readonly target: string;
 }
 
-/** A fault that has not ended. */
 export interface ActiveFault extends StoredFault {
   /** Cluster time, ms. */
   readonly sinceMs: number;

@@ -4,7 +4,6 @@ import type { EventGroup } from './event';
 import type { FailedActionEntry } from './failedActions';
 import type { ClusterRecord, RecordCause, RecordType } from './records';
 
-/** A record of the history with its cause. */
 export interface HistoryEntry {
   readonly offset: number;
   /** Cluster time, ms. */
@@ -13,7 +12,6 @@ export interface HistoryEntry {
   readonly cause: RecordCause;
 }
 
-/** Selects records of the history. */
 export interface HistoryFilter {
   readonly firstOffset?: number;
   readonly lastOffset?: number;

@@ -17,7 +17,6 @@ import {
 import { controllerPort, isZooKeeperAt, zooKeeperPort } from './ports';
 import type { ClusterView } from './turn';
 
-/** The current settings of the brokers. */
 interface BrokerSettings {
   /** Whether a broker has dynamic settings of its own. */
   readonly areReconfigured: boolean;

@@ -41,7 +41,6 @@ export interface Network {
   reachesZooKeeper(location: ClientLocation, address: Address): boolean;
 }
 
-/** The interface at which a connection arrives. */
 export type NetworkInterface = 'loopback' | 'network';
 
 /** The host name of this computer. It resolves from every place. */

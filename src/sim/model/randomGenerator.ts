@@ -2,6 +2,5 @@
 export interface RandomGenerator {
   /** Uniform in 0..bound-1. */
   nextInt(bound: number): number;
-  /** Random bytes, as for a Uuid. */
   bytes(count: number): Uint8Array;
 }

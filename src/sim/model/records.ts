@@ -556,13 +556,11 @@ export interface RemoveUserScramCredentialRecord {
   readonly mechanism: ScramMechanism;
 }
 
-/** Adds an ACL. */
 export interface AccessControlEntryRecord extends AclBinding {
   readonly type: 'AccessControlEntryRecord';
   readonly id: string;
 }
 
-/** Deletes an ACL. */
 export interface RemoveAccessControlEntryRecord extends AclResource {
   readonly type: 'RemoveAccessControlEntryRecord';
   readonly id: string;
@@ -606,7 +604,6 @@ export function handledTypes(readers: RecordReaders<never, unknown>): readonly R
 /** Any record except PartitionChangeRecord, which has only the changed fields and so needs the earlier state too. */
 export type PlainRecord = Exclude<ClusterRecord, PartitionChangeRecord>;
 
-/** The cause of records, with its id. */
 export type RecordCause = Cause & { readonly id: number };
 
 /** A record in the history. */

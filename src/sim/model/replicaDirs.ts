@@ -26,7 +26,6 @@ export interface ReplicaLocation {
   readonly leader: number;
 }
 
-/** A log directory of a broker. */
 export interface BrokerDir {
   readonly broker: number;
   readonly dir: string;

@@ -25,7 +25,6 @@ export interface FormattedDir {
 
 /** The first records of a new cluster's metadata log, as `kafka-storage format` chose them. */
 export interface Bootstrap {
-  /** The levels of the features by name. */
   readonly features?: Readonly<Record<string, number>>;
   /** The voters of a dynamic quorum, from --standalone or --initial-controllers. */
   readonly voters?: readonly (QuorumVoter & { readonly port: number })[];

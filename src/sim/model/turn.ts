@@ -246,7 +246,6 @@ export interface QuorumControl {
   leader(view: ClusterView): ActiveController;
   /** Whether enough controllers run to elect one. Always true in ZooKeeper mode. */
   hasMajority(view: ClusterView): boolean;
-  /** The next election of a controller that is due. */
   nextElection(view: ClusterView): DueEvent | undefined;
   /** Called after a node's process or its links have changed: the quorum may have lost its leader. */
   onNodeChange(turn: Turn, node: ClusterNode): void;

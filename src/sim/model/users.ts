@@ -21,6 +21,5 @@ export interface UserControl {
   readonly mechanisms: readonly ScramMechanism[];
   /** The order of users in responses. `isAllUsers`: the request asked for all users, not for certain names. */
   userOrder(names: readonly string[], isAllUsers: boolean): readonly string[];
-  /** The quotas of the entities that the request selects. */
   quotas(state: ClusterState, matches: (entity: QuotaEntity) => boolean): DescribedQuotas;
 }

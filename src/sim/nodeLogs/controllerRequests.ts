@@ -11,7 +11,6 @@ import type { LoggedNode, LoggedPartition, PartitionState, RequestValues } from 
 /** The partitions of a request, with their states when the controller sent it. */
 export type SentStates = ReadonlyMap<LoggedPartition, PartitionState>;
 
-/** A request from the controller to a broker. */
 export interface ControllerRequest {
   readonly type: 'LeaderAndIsr' | 'StopReplica' | 'UpdateMetadata';
   /** This is a function, because the states are needed only if the request fails. */

@@ -241,7 +241,6 @@ function logMembers(
   }
 }
 
-/** The members of `all` that are not in `others`. */
 function membersExcept<T extends { readonly memberId: string }>(
   all: readonly T[] = [],
   others: readonly T[] = [],

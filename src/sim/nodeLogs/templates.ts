@@ -22,7 +22,6 @@ export interface LineKind {
 export type TemplateValues = readonly object[];
 type Renderer = (values: TemplateValues) => string;
 
-/** The compiled template of one log line. */
 export interface LineTemplate extends LineKind {
   /** Whether the line's conditions are true for these values. */
   readonly appliesTo: (values: TemplateValues) => boolean;

@@ -7,7 +7,6 @@ import type { Turn } from '../model/turn';
 
 // These operations put a cluster directly into a state that was observed in a real one. No controller decides.
 
-/** The fields of a partition that can be copied. */
 export type CopiedFields = Pick<
   PartitionChangeRecord,
   'leader' | 'isr' | 'elr' | 'lastKnownElr' | 'addingReplicas' | 'removingReplicas'

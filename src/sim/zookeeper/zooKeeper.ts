@@ -9,14 +9,12 @@ import type { AclFilter, ScramCredentialUpsertion } from '../../base/protocol/me
 import type { AclBinding, ScramMechanism } from '../../base/protocol/security';
 import type { Identity, ZnodeAcl, ZnodeError, ZnodeOutcome, ZnodeStat } from '../model/znode';
 
-/** A znode's data and children. */
 export interface ZnodeContent {
   readonly data: string | null;
   /** Sorted by name. */
   readonly children: readonly string[];
 }
 
-/** A znode to create. */
 export interface NewZnode {
   readonly path: string;
   readonly data: string | null;

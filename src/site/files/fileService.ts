@@ -14,7 +14,6 @@ import { drillLabId, isDrillRunning } from '../../storage/locations/drillFolder'
 import { asCommand, type Place, runUnseen } from '../worker/serviceCommand';
 import { type FileKind, fileKindOf } from './fileKinds';
 
-/** A file in the user's folder. */
 export interface UserFile {
   readonly path: string;
   /** The path from the user's folder. */

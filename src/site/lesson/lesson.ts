@@ -140,7 +140,6 @@ export interface ExamLesson {
       };
 }
 
-/** A lab in the list of the course. */
 export interface CourseEntry extends Pick<ListedLab, 'state' | 'isActive'> {
   readonly id: string;
   readonly number: number | undefined;

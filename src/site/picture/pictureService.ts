@@ -9,7 +9,6 @@ import { currentPaths } from '../../storage/locations/clusterPaths';
 import { withSession } from '../../storage/sessions/openSessions';
 import type { Place } from '../worker/serviceCommand';
 
-/** Receives the updates on the page. */
 export type UpdateListener = (update: PictureUpdate) => void;
 
 /** Reading the log lines of more records would delay a typed command noticeably. */

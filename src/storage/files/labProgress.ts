@@ -7,7 +7,6 @@ import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
 import { clusterFileIn, labFolder } from '../locations/clusterPaths';
 
-/** A learner's answer to a question. */
 export interface GivenAnswer {
   readonly text: string;
   /** For a value, null until the step is done. Only then can the right answer be read from the cluster. */

@@ -43,7 +43,6 @@ export class FileChanges {
     return hasChanged;
   }
 
-  /** Counts a change by this process. */
   countOwnChange(): void {
     this.changes++;
   }

@@ -7,7 +7,6 @@ export const bytesPerUnit = 100;
 export interface ReplayControl {
   /** See `Stretch.paced`. */
   readonly isPaced: boolean;
-  /** A transaction of the command begins. */
   beginTransaction(): void;
   /** The cluster's time, ms. */
   presentMs(clock: ClockState): number;

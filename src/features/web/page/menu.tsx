@@ -7,7 +7,6 @@ import { useTranslate } from './translation';
 /** Runs the action of a button. Undefined if the picture may not change the cluster: then it has no menus. */
 export type ActionHandler = ((action: PageAction) => void) | undefined;
 
-/** A command in a menu. */
 export interface MenuItem {
   readonly label: Phrase;
   readonly action: PageAction;

@@ -13,7 +13,6 @@ export type KeeperRequest = 'release' | 'refresh';
 
 /** What the worker calls on the page. */
 export interface KeeperLink {
-  /** Returns all files. */
   load(onRequest: (request: KeeperRequest) => void): Promise<readonly EntryChange[]>;
   /** Waits for the lease, and returns the changes of other tabs. The worker sends nothing meanwhile. */
   acquire(): Promise<readonly EntryChange[]>;

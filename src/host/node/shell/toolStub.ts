@@ -158,7 +158,6 @@ export class ToolStub {
     return { folder, environment, identity, ownsProcess: true, sleep: (ms, shouldWake) => this.sleep(ms, shouldWake) };
   }
 
-  /** Ends the stub with this exit code. */
   exit(exitCode: number): void {
     this.leave(`[ -z "$_kl_cat" ] || kill $_kl_cat 2>/dev/null; exit ${exitCode}`);
   }

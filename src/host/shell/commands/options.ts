@@ -6,7 +6,6 @@ export interface Arguments {
   readonly operands: readonly string[];
   /** The options in their order, also repeated ones. */
   readonly list: readonly (readonly [letter: string, value: string])[];
-  /** All values of a repeated option. */
   valuesOf(letter: string): readonly string[];
 }
 

@@ -7,7 +7,6 @@ import { BrokerLeft, CallFailed } from '../callFailures';
 import { RetryDeadline } from '../retryDeadline';
 import { clientVersions } from '../versions';
 
-/** The options of a call to one broker. */
 export type BrokerCall = CallOptions & { readonly nodeId: number };
 
 /** After these errors the client looks up the coordinator again and retries (CoordinatorStrategy). */

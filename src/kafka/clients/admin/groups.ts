@@ -60,7 +60,6 @@ export interface GroupDescription {
   readonly assignmentEpoch: number | null;
 }
 
-/** An offset that a group has committed. */
 export interface CommittedOffset extends TopicPartition {
   readonly offset: number;
   /** -1 if not known. */

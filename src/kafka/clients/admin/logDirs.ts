@@ -24,7 +24,6 @@ export interface LogDirDescription {
   readonly replicas: readonly ReplicaInfo[];
 }
 
-/** A replica that should move to a directory. */
 export interface ReplicaMove extends TopicPartition {
   readonly logDir: string;
 }

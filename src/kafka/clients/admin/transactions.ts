@@ -12,7 +12,6 @@ import { askEachBroker } from './everyBroker';
 import { askLeadersWithRetries, type LeaderAnswer, messageOf } from './leaders';
 import { describeNodes } from './topics';
 
-/** A transaction with its coordinator's id. */
 export interface ListedTransaction {
   readonly transactionalId: string;
   readonly coordinator: number;

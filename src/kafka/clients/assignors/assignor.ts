@@ -17,7 +17,6 @@ export type PartitionCounts = ReadonlyMap<string, number>;
 /** The partitions of each member. */
 export type Assignment = ReadonlyMap<string, readonly TopicPartition[]>;
 
-/** A member's last assignment, with its generation. */
 export interface LastAssignment {
   readonly partitions: readonly TopicPartition[];
   readonly generation: number;

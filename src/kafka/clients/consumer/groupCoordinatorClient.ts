@@ -56,7 +56,6 @@ export abstract class GroupCoordinatorClient {
   protected owned: readonly TopicPartition[] = [];
   /** By the offsets as JSON. Only a tool that waits in real time goes on before the answer has come. */
   private readonly openCommits = new Map<string, OpenCommit>();
-  /** The error in the last answer to a commit. */
   lastCommitError: ErrorCode = 'NONE';
 
   constructor(

@@ -6,7 +6,6 @@ import { ConsumerFailure } from './consumerFailure';
 import type { ConsumerSettings } from './consumerSettings';
 import type { LeaderAndEpoch } from './position';
 
-/** A consumer's subscription: topics by name, or by a pattern. */
 export type TopicSubscription =
   | { readonly kind: 'topics'; readonly topics: readonly string[] }
   | { readonly kind: 'pattern'; readonly matches: (topic: string) => boolean };

@@ -22,7 +22,6 @@ export interface ReadyBatch {
   readonly builder: BatchBuilder;
   /** When the batch was created (`ClientClock.ownMs`). */
   readonly createdMs: number;
-  /** The callback of each record. */
   readonly callbacks: readonly SendCallback[];
   /** The batch is a part of one that was too large. */
   readonly isPart?: true;

@@ -250,7 +250,6 @@ export function parseConsoleConsumerOptions(
   });
 }
 
-/** The deserializers from the options, as properties of the formatter. */
 function deserializerProperties(line: Line): readonly (readonly [string, string])[] {
   return (['key-deserializer', 'value-deserializer'] as const).flatMap((name) => {
     const value = line.text(name);

@@ -71,7 +71,6 @@ export const consumerPerfTestOptions = byRelease({
 interface ConsumerPerfTestVersion {
   /** Options have new names, such as --num-records for --messages. The old ones still work, with a warning. */
   readonly hasNewOptionNames: boolean;
-  /** The word for records in the output. */
   readonly recordNoun: 'messages' | 'records';
   /** The first line of the help text. */
   readonly about: string;

@@ -12,7 +12,6 @@ export interface Content {
 
 /** A type of record in a coordinator's log. Its readers throw BufferUnderflow or Thrown for bytes of another format. */
 export interface RecordType {
-  /** The highest version of the value. */
   readonly highestVersion: number;
   readonly readKey: (reader: BinaryReader) => object;
   /** Missing if the simulation never writes such values. */

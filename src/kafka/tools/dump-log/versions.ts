@@ -54,7 +54,6 @@ export interface DumpRules {
   readonly startOffsetLabel: string;
   /** Formats the deleteHorizonMs field of a batch. */
   readonly deleteHorizonText: (deleteHorizonMs: number | null) => string;
-  /** The name of a codec by its number. */
   readonly codecName: (compression: number) => string;
   readonly optionalOffsetText: (offset: number | undefined) => string;
   /** Producer snapshots show when each producer last wrote. */
@@ -175,7 +174,6 @@ interface DecoderClasses {
   readonly package: string;
   /** The old package of these classes. It still works, with a warning. */
   readonly movedFrom?: string;
-  /** The exception for a class that is not a decoder. */
   readonly invalidClassException: (className: string) => JavaException;
 }
 

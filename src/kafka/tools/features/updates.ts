@@ -7,7 +7,6 @@ import type { ToolContext } from '../tool';
 import type { FeaturesOptions } from './options';
 import { versions } from './versions';
 
-/** Options of the commands that change features. */
 export type UpdateOptions = FeaturesOptions & { command: 'upgrade' | 'downgrade' | 'disable' };
 
 /** The updates for upgrade, downgrade and disable (FeatureCommand.handleUpgradeOrDowngrade, handleDisable). */

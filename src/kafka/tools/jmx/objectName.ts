@@ -57,7 +57,6 @@ export function parseObjectName(text: string): Result<ObjectQuery, string> {
   });
 }
 
-/** Returns a function that tests a text against a pattern in which * and ? are wildcards. */
 function wildcardMatcher(pattern: string): (text: string) => boolean {
   if (!/[*?]/.test(pattern)) return (text) => text === pattern;
   const source = pattern

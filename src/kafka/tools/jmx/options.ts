@@ -15,7 +15,6 @@ export interface JmxOptions {
   readonly objectNames: readonly string[] | undefined;
   /** The names of the attributes to report; undefined for all attributes. */
   readonly attributes: readonly string[] | undefined;
-  /** Formats a time for the report. */
   readonly timeText: (timeMs: number) => string;
   /** --report-format. 'original' is Kafka's name for the default: one line of values with commas between them. */
   readonly format: (typeof formats)[number] | 'original';

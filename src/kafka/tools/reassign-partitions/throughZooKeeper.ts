@@ -26,7 +26,6 @@ import { statusLines } from './verify';
 const sessionTimeoutMs = 30_000;
 const noLogDirs: ReadonlyMap<string, string> = new Map();
 
-/** A run of the tool with `--zookeeper`. */
 class ToolRunOnZooKeeper extends Session {
   constructor(
     context: ToolContext,

@@ -43,7 +43,6 @@ type TransactionsCommand =
       readonly maxTransactionTimeoutMinutes: number;
     };
 
-/** The options of one command. */
 export type CommandOf<C extends TransactionsCommand['command']> = Extract<TransactionsCommand, { readonly command: C }>;
 
 type Line = ArgparseCommandLine<TransactionsOptions>;

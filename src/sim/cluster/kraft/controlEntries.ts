@@ -61,7 +61,6 @@ function votersAt(view: ClusterView, atMs: number): readonly number[] {
   return (found ?? voters(view)).map(({ id }) => id);
 }
 
-/** A voter as a VotersRecord stores it. */
 interface VoterKey {
   readonly voterId: number;
   readonly voterDirectoryId: string;

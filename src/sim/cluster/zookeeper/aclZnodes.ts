@@ -89,7 +89,6 @@ export function aclPaths(types: readonly string[]): readonly string[] {
   ];
 }
 
-/** The path of a resource's entries. */
 function aclPath({ patternType, resourceType, resourceName }: AclResource): string {
   return `${storeOf(patternType).entries}/${pascalCase(resourceType)}/${resourceName}`;
 }
@@ -116,7 +115,6 @@ function aclChangeText({ patternType, resourceType, resourceName }: AclResource)
     : jacksonText({ version: 1, resourceType, name: resourceName, patternType });
 }
 
-/** A record that adds or removes an ACL entry. */
 export type AclChange = RecordOf<'AccessControlEntryRecord' | 'RemoveAccessControlEntryRecord'>;
 
 /** Converts changes of access control lists to writes in ZooKeeper. */

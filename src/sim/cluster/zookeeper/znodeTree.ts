@@ -298,7 +298,6 @@ function leaf(data: string | null): Znode {
   return { data, children: () => [] };
 }
 
-/** A znode with children. */
 function folder(children: () => readonly string[], data: string | null = null): Znode {
   return { data, children };
 }

@@ -7,7 +7,6 @@ import { Menu } from './menu';
 import { safeText } from './safeOutput';
 import { pastedCommands } from './transcript';
 
-/** The messages of the worker that concern the dialogue. */
 export type DialogueMessage = Extract<ToPage, { type: 'read' | 'stopReading' | 'completions' }>;
 
 interface OpenReading {

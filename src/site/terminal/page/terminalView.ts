@@ -21,7 +21,6 @@ export const screenReaderMode = rememberedChoice('screenReader', ['off', 'on'], 
 /** What a terminal does: it shows a prompt, its command waits for typed text, or its command runs. */
 export type TerminalState = 'starting' | 'prompt' | 'reading' | 'running';
 
-/** What a terminal reports to the pane. */
 export interface TerminalEvents {
   onFocus(): void;
   onPlace(): void;

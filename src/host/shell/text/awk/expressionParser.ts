@@ -26,7 +26,6 @@ const binary = (operator: string, left: Expression, right: Expression): Expressi
 
 /** Reads the tokens and the expressions of a program. */
 export class ExpressionParser {
-  /** The names of all functions that the program calls. */
   readonly calledNames = new Set<string>();
   /** The next token; '' at the end. */
   protected token = '';

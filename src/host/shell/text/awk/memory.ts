@@ -72,7 +72,6 @@ export class Memory {
     return cell.array;
   }
 
-  /** A value as text. */
   readonly text = (value: Value): string =>
     typeof value === 'number' ? stringOf(value, this.setting('CONVFMT')) : stringOf(value);
 

@@ -1,4 +1,3 @@
-/** An expression of awk. */
 export type Expression =
   | { readonly kind: 'constant'; readonly value: string | number }
   | { readonly kind: 'pattern'; readonly source: string }
@@ -35,7 +34,6 @@ export interface Redirection {
 /** The statements that leave a loop, a record, a file, a function or the program. */
 export type Jump = 'break' | 'continue' | 'next' | 'nextfile' | 'return' | 'exit';
 
-/** A statement of awk. */
 export type Statement =
   | { readonly kind: 'block'; readonly body: readonly Statement[] }
   | { readonly kind: 'expression'; readonly expression: Expression }
@@ -59,7 +57,6 @@ export interface Rule {
   readonly action: Statement;
 }
 
-/** A whole program. */
 export interface Program {
   readonly begin: Statement[];
   readonly rules: Rule[];

@@ -3,7 +3,6 @@ import type { PartitionCounts } from '../assignor';
 import type { Ownership } from './owned';
 import { type PartitionPool, removeFrom, unassignedPartitions } from './partitions';
 
-/** The result of the sticky assignor. */
 export interface StickyAssignment {
   /** The partitions of each member, by member id. */
   readonly assignment: Map<string, TopicPartition[]>;
