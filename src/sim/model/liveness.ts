@@ -34,36 +34,26 @@ export function isController(node: Pick<ClusterNode, 'role'>): boolean {
   return node.role !== 'broker';
 }
 
+function brokerIdsWhere(view: ClusterView, matches: (node: ClusterNode) => boolean): Set<number> {
+  const brokers = view.nodes().filter((node) => isBroker(node) && matches(node));
+  return new Set(brokers.map(({ id }) => id));
+}
+
 /** The brokers that the cluster considers alive. Returns a new set, which the caller may change. */
 export function aliveBrokerIds(view: ClusterView): Set<number> {
-  return new Set(
-    view
-      .nodes()
-      .filter((node) => isBroker(node) && isConsideredAlive(node))
-      .map(({ id }) => id),
-  );
+  return brokerIdsWhere(view, isConsideredAlive);
 }
 
 /** Registered brokers, including fenced ones. Returns a new set, which the caller may change. */
 export function registeredBrokerIds(view: ClusterView): Set<number> {
-  return new Set(
-    view
-      .nodes()
-      .filter((node) => isBroker(node) && node.registered)
-      .map(({ id }) => id),
-  );
+  return brokerIdsWhere(view, (node) => node.registered);
 }
 
 /** Live brokers whose process runs and whose links to the active controller work in both directions. */
 export function servingBrokerIds(view: ClusterView): Set<number> {
   const isConnected = (node: ClusterNode) =>
     node.controllerCutSinceMs === undefined && node.metadataCutSinceMs === undefined;
-  return new Set(
-    view
-      .nodes()
-      .filter((node) => isBroker(node) && isConsideredAlive(node) && isHeartbeating(node) && isConnected(node))
-      .map(({ id }) => id),
-  );
+  return brokerIdsWhere(view, (node) => isConsideredAlive(node) && isHeartbeating(node) && isConnected(node));
 }
 
 /**

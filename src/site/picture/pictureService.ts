@@ -3,6 +3,7 @@ import { translatorFor } from '../../base/text/language';
 import { type ClusterAccess, PictureFeed, type PictureUpdate } from '../../features/web/feed';
 import { homeFolder } from '../../host/browser/browserHost';
 import { runProcess } from '../../host/browser/scheduler';
+import { WakeUp } from '../../host/files/wakeUp';
 import { currentHost } from '../../host/host';
 import { Output } from '../../host/terminal/output';
 import { currentPaths } from '../../storage/locations/clusterPaths';
@@ -28,7 +29,7 @@ export class PictureService {
   private place: NonNullable<Place> = { folder: homeFolder, environment: {} };
   private isVisible = false;
   /** Lets a feed continue that waits while the picture is hidden. */
-  private wake: () => void = () => undefined;
+  private readonly wakeUp = new WakeUp();
 
   /** Sends the present and the whole past in this language, and then each change. It replaces an earlier listener. */
   follow(language: string, listener: UpdateListener): void {
@@ -43,13 +44,13 @@ export class PictureService {
         return isReplaced() ? 'interrupted' : 'slept';
       },
       runSlice: async (work) => {
-        while (!this.isVisible && !isReplaced()) await this.nextWakeUp();
+        while (!this.isVisible && !isReplaced()) await this.wakeUp.next();
         await runProcess(this.place, () => isReplaced() || work(clusterAccess));
       },
       send: (update) => listener(update),
     });
     this.feed = feed;
-    this.wake();
+    this.wakeUp.trigger();
     void feed.run().finally(() => (listener as Remote<UpdateListener>)[releaseProxy]());
   }
 
@@ -61,17 +62,11 @@ export class PictureService {
   /** While the picture is hidden, nothing is read. */
   setVisible(isVisible: boolean): void {
     this.isVisible = isVisible;
-    this.wake();
+    this.wakeUp.trigger();
   }
 
   /** The `commandSeenMs` of the picture once it shows the last command. */
   commandSeenMs(): Promise<number> {
     return runProcess(this.place, () => this.feed?.currentCommandSeenMs(clusterAccess) ?? 0);
-  }
-
-  private nextWakeUp(): Promise<void> {
-    return new Promise((resolve) => {
-      this.wake = resolve;
-    });
   }
 }
