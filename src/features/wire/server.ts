@@ -1,8 +1,9 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Phrase } from '../../base/text/phrase';
-import type { Brokers } from '../../sim/broker/brokers';
+import { type Brokers, takesConnections } from '../../sim/broker/brokers';
 import type { ClusterHost } from '../../sim/broker/host';
 import { Addresses } from '../../sim/model/addresses';
+import type { ClusterNode } from '../../sim/model/cluster';
 import { roundTripMs } from '../../sim/model/linkedNodes';
 import { hasProcess } from '../../sim/model/liveness';
 import type { ClusterView } from '../../sim/model/turn';
@@ -54,6 +55,7 @@ const maxPort = 65_535;
 interface Port {
   readonly server: Server;
   readonly nodeId: number;
+  hasPower: boolean;
 }
 
 /**
@@ -213,28 +215,33 @@ export class WireServer implements ConnectionEvents {
   }
 
   /**
-   * Opens and closes ports to match the running nodes. If a node's process is frozen, its port stays open, because a
-   * real kernel still accepts connections.
+   * Opens and closes ports to match the nodes. The port of a frozen node stays open, because a real kernel still accepts
+   * connections. So does that of a node without power, which refuses none.
    */
   private updatePorts(): void {
-    const runningNodes = this.cluster.read(runningNodesByPort);
-    for (const [port, { server, nodeId }] of this.ports) {
-      if (runningNodes.get(port) === nodeId) continue;
-      this.ports.delete(port);
-      server.close();
+    const nodes = this.cluster.read(nodesByOpenPort);
+    for (const [number, port] of this.ports) {
+      const { server, nodeId, hasPower } = port;
+      const node = nodes.get(number);
+      port.hasPower = node !== undefined && hasProcess(node);
+      // A machine resets its old connections when its power is back.
+      if (node?.id === nodeId && (hasPower || !port.hasPower)) continue;
       this.requests.dropFetchSessions(nodeId);
       for (const connection of [...this.connections.keys()])
         if (connection.node.nodeId === nodeId) connection.end(['node {0} is down', nodeId]);
-      const realPort = port + this.options.portOffset;
-      this.events.portClosed(nodeId, realPort);
+      if (node?.id === nodeId) continue;
+      this.ports.delete(number);
+      server.close();
+      this.events.portClosed(nodeId, number + this.options.portOffset);
     }
-    for (const [port, nodeId] of runningNodes) if (!this.ports.has(port)) this.open(port, nodeId);
+    for (const [number, node] of nodes) if (!this.ports.has(number)) this.open(number, node);
   }
 
-  private open(simulatedPort: number, nodeId: number): void {
+  private open(simulatedPort: number, node: ClusterNode): void {
+    const nodeId = node.id;
     const realPort = simulatedPort + this.options.portOffset;
     const server = createServer((socket) => this.accept(socket, simulatedPort, nodeId));
-    this.ports.set(simulatedPort, { server, nodeId });
+    this.ports.set(simulatedPort, { server, nodeId, hasPower: hasProcess(node) });
     if (realPort > maxPort) {
       this.events.portFailed(nodeId, realPort, ['the highest port is {0}', maxPort]);
       return;
@@ -260,8 +267,8 @@ export class WireServer implements ConnectionEvents {
   }
 }
 
-function runningNodesByPort(view: ClusterView): ReadonlyMap<number, number> {
+function nodesByOpenPort(view: ClusterView): ReadonlyMap<number, ClusterNode> {
   const addresses = new Addresses(view);
-  const running = view.nodes().filter(hasProcess);
-  return new Map(running.flatMap((node) => addresses.portsOf(node).map((port) => [port, node.id] as const)));
+  const nodes = view.nodes().filter(({ id }) => takesConnections(view, id));
+  return new Map(nodes.flatMap((node) => addresses.portsOf(node).map((port) => [port, node] as const)));
 }

@@ -181,20 +181,15 @@ function isSilent(view: ClusterView, nodeId: number): boolean {
   return view.node(nodeId)?.process === 'paused' || !isOpenToClients(view, nodeId);
 }
 
-/** A machine without power sends no TCP reset. `serve` closes the sockets of real clients itself. */
-function isWithoutPower(view: ClusterView, { nodeId, isSocket }: BrokerConnection): boolean {
-  const node = view.node(nodeId);
-  if (node?.process !== 'killed' || isSocket || hasOldEffect(view, 'powerFailureClosesConnections')) return false;
-  for (const { record } of view.history(['NodeProcessRecord'], { sinceMs: node.processSinceMs })) {
-    const isEnd = record.type === 'NodeProcessRecord' && record.id === nodeId && record.process === 'killed';
-    if (isEnd) return record.hasLostPower === true;
-  }
-  return false;
+/** A machine without power sends no TCP reset, so old and new connections stay silent. */
+function isWithoutPower(view: ClusterView, nodeId: number): boolean {
+  if (isListening(view, nodeId) || !view.lastProcessRecord(nodeId)?.hasLostPower) return false;
+  return !hasOldEffect(view, 'powerFailureClosesConnections');
 }
 
 function whyUnread(view: ClusterView, connection: BrokerConnection): UnreadReason | 'closed' | undefined {
   const { nodeId } = connection;
-  if (isWithoutPower(view, connection)) return 'dead';
+  if (isWithoutPower(view, nodeId)) return 'dead';
   const process = view.node(nodeId)?.process;
   if (process === 'paused') return 'frozen';
   if (!isOpenToClients(view, nodeId)) return 'cut';
@@ -208,9 +203,9 @@ function answerIfUnreachable<T>(
   retry: () => Answer<T>,
 ): Answer<T> | undefined {
   const { nodeId } = connection;
-  if (isWithoutPower(view, connection)) {
+  if (isWithoutPower(view, nodeId)) {
     // The machine resets the connection when it runs again.
-    const isBack = (laterView: ClusterView) => laterView.node(nodeId)?.process !== 'killed';
+    const isBack = (laterView: ClusterView) => isListening(laterView, nodeId);
     const resume = () => ({ kind: 'closed' }) as const;
     return { kind: 'waiting', isReady: isBack, untilMs: Number.POSITIVE_INFINITY, waitsFor: 'cluster', resume };
   }
@@ -233,13 +228,18 @@ function isListening(view: ClusterView, nodeId: number): boolean {
   return node !== undefined && hasProcess(node);
 }
 
+/** Whether a client's connection to the node is not refused. */
+export function takesConnections(view: ClusterView, nodeId: number): boolean {
+  return isListening(view, nodeId) || isWithoutPower(view, nodeId);
+}
+
 function connectionTo(
   view: ClusterView,
   destination: Route['end'] | undefined,
   place: ClientLocation,
 ): BrokerConnection | undefined {
   // A string is the reason why no listener was reached. Only the listeners of brokers have a name.
-  if (typeof destination !== 'object' || !isListening(view, destination.node.id)) return undefined;
+  if (typeof destination !== 'object' || !takesConnections(view, destination.node.id)) return undefined;
   const listener = destination.name === undefined ? 'controller' : 'broker';
   return {
     nodeId: destination.node.id,

@@ -119,11 +119,7 @@ export function killNode(turn: Turn, node: ClusterNode): Refusal | undefined {
  * started it may end it, however long it has waited.
  */
 function refuseEnd(view: ClusterView, node: ClusterNode): Refusal | undefined {
-  let hasGivenUpStart = false;
-  for (const { record } of view.history(['NodeProcessRecord'])) {
-    if (record.type !== 'NodeProcessRecord' || record.id !== node.id) continue;
-    hasGivenUpStart = record.process === 'stopped' && record.hasExitedWithError === true;
-  }
+  const hasGivenUpStart = node.process === 'stopped' && view.lastProcessRecord(node.id)?.hasExitedWithError;
   return hasGivenUpStart ? undefined : wrongState(node, 'not running');
 }
 

@@ -5,7 +5,7 @@ import type { ActiveController, ClusterNode, Partition, PartitionKey, Topic } fr
 import type { Cut, Delay } from './faults';
 import type { ForwardedRequest } from './forwardedRequest';
 import type { LogView } from './logView';
-import type { LoggedRecord, MigrationPhase, RecordType } from './records';
+import type { LoggedRecord, MigrationPhase, NodeProcessRecord, RecordType } from './records';
 import type { FutureReplica, ReplicaLocation } from './replicaDirs';
 import type { FormattedDir, QuorumVoter } from './storage';
 import type { StoredConfigType } from './unusedConfigs';
@@ -104,6 +104,8 @@ export interface ClusterState extends LogView {
   partitionCounts(topic: Pick<Topic, 'name' | 'topicId'>): readonly PartitionCount[];
   /** The history's offset at which a node's latest process started. It is -1 if it started with the cluster. */
   startOffset(nodeId: number): number;
+  /** The last change of a node's process in an earlier turn, after the cluster's creation. */
+  lastProcessRecord(nodeId: number): NodeProcessRecord | undefined;
   /** For commands that only print the partitions. */
   partitionTexts(topic: Topic): readonly PartitionTexts[];
   /** Partitions with a replica on this broker, sorted by `topicKey` (the topic's number in the file) and partition. */

@@ -1,5 +1,7 @@
 import type { Topic } from '../../sim/model/cluster';
 import type { PartitionCount } from '../../sim/model/clusterState';
+import { hasProcess } from '../../sim/model/liveness';
+import type { ClusterRecord, NodeProcessRecord } from '../../sim/model/records';
 import type { Statements } from './connection';
 
 // The indexes of the table `event` lead to the few records that these functions need. So they miss the current turn.
@@ -16,16 +18,24 @@ export function partitionCounts(file: Statements, topic: Pick<Topic, 'name' | 't
   return file.cached('event', `counts ${topic.topicId}`, read);
 }
 
-/** The history's offset at which a node's latest process started. It is -1 if it started with the cluster. */
+/** The changes of a node's process, oldest first, without those of the cluster's creation. */
+function processChanges(file: Statements, nodeId: number): readonly { offset: number; record: ClusterRecord }[] {
+  const rows = file.sql(`SELECT r.offset, r.data FROM event e JOIN record r ON r.offset = e.last
+    WHERE e.node = ? AND e.kind = 'node' AND r.type IN ('RegisterNodeRecord', 'NodeProcessRecord') ORDER BY e.id`);
+  const changes = rows.raw().all(nodeId) as [number, string][];
+  return changes.map(([offset, data]) => ({ offset, record: JSON.parse(data) as ClusterRecord }));
+}
+
+export function lastProcessRecord(file: Statements, nodeId: number): NodeProcessRecord | undefined {
+  const record = file.cached('event', `process ${nodeId}`, () => processChanges(file, nodeId).at(-1)?.record);
+  return record?.type === 'NodeProcessRecord' ? record : undefined;
+}
+
 export function startOffset(file: Statements, nodeId: number): number {
   return file.cached('event', `start ${nodeId}`, () => {
-    const changes = file
-      .sql(`SELECT r.offset, r.data ->> 'process' FROM event e JOIN record r ON r.offset = e.last
-        WHERE e.node = ? AND e.kind = 'node' AND r.type IN ('RegisterNodeRecord', 'NodeProcessRecord') ORDER BY e.id`)
-      .raw()
-      .all(nodeId) as [offset: number, process: string | null][];
+    const changes = processChanges(file, nodeId);
     // A frozen process that resumes is still the same process.
-    const lastEnd = changes.findLastIndex(([, process]) => process !== 'running' && process !== 'paused');
-    return lastEnd === -1 ? -1 : (changes[lastEnd + 1] ?? changes[lastEnd]!)[0];
+    const lastEnd = changes.findLastIndex(({ record }) => record.type !== 'NodeProcessRecord' || !hasProcess(record));
+    return lastEnd === -1 ? -1 : (changes[lastEnd + 1] ?? changes[lastEnd]!).offset;
   });
 }

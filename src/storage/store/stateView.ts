@@ -13,11 +13,17 @@ import type {
 import type { Election } from '../../sim/model/elections';
 import type { ForwardedRequest } from '../../sim/model/forwardedRequest';
 import { withCutLinks } from '../../sim/model/links';
-import type { ClusterRecord, LoggedRecord, MigrationPhase, RecordType } from '../../sim/model/records';
+import type {
+  ClusterRecord,
+  LoggedRecord,
+  MigrationPhase,
+  NodeProcessRecord,
+  RecordType,
+} from '../../sim/model/records';
 import type { ClusterView, Controller } from '../../sim/model/turn';
 import type { StoredConfigType } from '../../sim/model/unusedConfigs';
 import { withWrongAddresses } from '../../sim/model/wrongAddresses';
-import { partitionCounts, startOffset } from './countsAndStarts';
+import { lastProcessRecord, partitionCounts, startOffset } from './countsAndStarts';
 import { EarlierPartitions } from './earlierPartitions';
 import { lastOffsetBefore } from './history';
 import { LogsView } from './logsView';
@@ -181,6 +187,10 @@ export class StateView extends LogsView implements ClusterView {
 
   partitionCounts(topic: Pick<Topic, 'name' | 'topicId'>): readonly PartitionCount[] {
     return partitionCounts(this, topic);
+  }
+
+  lastProcessRecord(nodeId: number): NodeProcessRecord | undefined {
+    return lastProcessRecord(this, nodeId);
   }
 
   startOffset(nodeId: number): number {

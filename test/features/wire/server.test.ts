@@ -3,6 +3,7 @@ import type { ProfileId } from '../../../src/base/profiles/profile';
 import { delayLink } from '../../../src/sim/cluster/linkChanges';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../../src/sim/cluster/nodes';
 import type { Turn } from '../../../src/sim/model/turn';
+import { powerOff } from '../../../src/sim/operations/power';
 import { expectWithinTimeLimit } from '../../soon';
 import { batchOf, produceTo } from './requests';
 import { type RawClient, Served } from './served';
@@ -120,6 +121,21 @@ describe('a port', () => {
     changeCluster(served, (turn) => startNode(turn, turn.node(2)!));
     await expect.poll(() => port(2), pollOptions).toBe('open');
     expect(await (await served.client(2)).ask('Metadata', 9, { topics: [] })).toMatchObject({ errorCode: 'NONE' });
+  });
+
+  test('of a node without power is silent, and resets its connections when the node starts', async () => {
+    const served = serve();
+    const idle = await served.client(1);
+    await serverCaughtUp(served);
+    changeCluster(served, (turn) => powerOff(turn, [1]));
+    await serverCaughtUp(served);
+    const asking = await served.client(1);
+    asking.send('Metadata', 9, { topics: [] });
+    await serverCaughtUp(served);
+    expect([idle.socket.destroyed, asking.socket.destroyed, asking.hasNoUnreadBytes]).toEqual([false, false, true]);
+    changeCluster(served, (turn) => startNode(turn, turn.node(1)!));
+    await Promise.all([idle.closed, asking.closed]);
+    expect(asking.hasNoUnreadBytes).toBe(true);
   });
 
   test('of a frozen node accepts connections, and answers after the node resumes', async () => {
