@@ -75,7 +75,10 @@ test('a machine without power refuses no connection, also if its broker was kill
 
 test.each(['kill', 'stop'])('a power failure after a %s counts once, and changes no process', async (verb) => {
   const user = await clusterWithTopic('--profile 3.9-zk');
-  const seen = async () => [await user.ok('kafka-lab status'), await user.ok('kafka-lab log 1')];
+  const seen = async () => [
+    (await user.ok('kafka-lab status')).split('What happened')[0],
+    await user.ok('kafka-lab log 1'),
+  ];
   await user.ok(`kafka-lab broker ${verb} 1`, 'kafka-lab clock advance 1m');
   const before = await seen();
   await user.ok('kafka-lab fault power-off 1', 'kafka-lab fault power-off 1', 'kafka-lab verify');

@@ -1,13 +1,16 @@
 import type { Phrase } from '../../base/text/phrase';
+import { PastLogs } from '../../sim/log/pastLogs';
 import type { Topic } from '../../sim/model/cluster';
+import type { ReplicaLog } from '../../sim/model/log';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 
 /** What the history has said about a partition so far. */
 interface Replication {
+  readonly topicId: string;
+  readonly partitionId: number;
   leader: number;
   isr: readonly number[];
   hasAcksOne: boolean;
-  readonly endOffsets: Map<number, number>;
 }
 
 /** Says why acks=1 lost nothing when a leader was killed. Undefined if no such leader had followers that kept up. */
@@ -18,13 +21,15 @@ export function whyKillLostNothing(view: StoredCluster, { topicId }: Topic): Phr
   if (kills.length === 0) return undefined;
   const partitions = new Map<number, Replication>();
   const entries = [...view.past.records({ topicId, lastOffset: kills.at(-1)!.offset }), ...kills];
+  const logs = new PastLogs();
   let lastLucky: number | undefined;
   for (const { record } of entries.sort((one, other) => one.offset - other.offset)) {
-    if (record.type === 'PartitionRecord')
-      partitions.set(record.partitionId, { ...record, hasAcksOne: false, endOffsets: new Map() });
+    logs.apply(record);
+    if (record.type === 'PartitionRecord') partitions.set(record.partitionId, { ...record, hasAcksOne: false });
     if (record.type === 'NodeProcessRecord') {
       const led = [...partitions.values()].filter(({ leader, hasAcksOne }) => leader === record.id && hasAcksOne);
-      if (led.length > 0) lastLucky = led.every(haveFollowersAll) ? record.id : undefined;
+      if (led.length > 0)
+        lastLucky = led.every((each) => haveFollowersAll(each, logs.of(each))) ? record.id : undefined;
     }
     const state = 'partitionId' in record ? partitions.get(record.partitionId) : undefined;
     if (!state) continue;
@@ -32,11 +37,7 @@ export function whyKillLostNothing(view: StoredCluster, { topicId }: Topic): Phr
       state.hasAcksOne &&= (record.leader ?? state.leader) === state.leader;
       state.leader = record.leader ?? state.leader;
       state.isr = record.isr ?? state.isr;
-    } else if (record.type === 'AppendRecord') {
-      state.endOffsets.set(record.leader, record.lastOffset + 1);
-      state.hasAcksOne ||= record.acks === 1;
-    } else if (record.type === 'ReplicaLogsRecord')
-      for (const { broker, endOffset } of record.logs) state.endOffsets.set(broker, endOffset);
+    } else if (record.type === 'AppendRecord') state.hasAcksOne ||= record.acks === 1;
   }
   if (lastLucky === undefined) return undefined;
   return [
@@ -46,6 +47,6 @@ export function whyKillLostNothing(view: StoredCluster, { topicId }: Topic): Phr
   ];
 }
 
-function haveFollowersAll({ leader, isr, endOffsets }: Replication): boolean {
-  return isr.length > 1 && isr.every((id) => endOffsets.get(id) === endOffsets.get(leader));
+function haveFollowersAll({ leader, isr }: Replication, logs: ReadonlyMap<number, ReplicaLog>): boolean {
+  return isr.length > 1 && isr.every((id) => logs.get(id)?.endOffset === logs.get(leader)?.endOffset);
 }

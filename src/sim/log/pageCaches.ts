@@ -3,10 +3,11 @@ import type { Partition } from '../model/cluster';
 import { emptyLog, type ReplicaLog } from '../model/log';
 import { firstLogTaskMs, LogConfig } from '../model/logConfig';
 import { PastConfigs } from '../model/pastConfigs';
-import type { ClusterRecord, LoggedRecord, RecordOf, RecordType } from '../model/records';
+import type { LoggedRecord, RecordOf } from '../model/records';
 import type { ClusterView } from '../model/turn';
 import { flushesAfterAppend, isWrittenBack, scheduledFlushMs, writeBackMs } from '../rules/flush';
-import { commonEndOffset, extendLineage } from '../rules/lineage';
+import { commonEndOffset } from '../rules/lineage';
+import { type LogChange, PastLogs, partitionKey } from './pastLogs';
 import { activeSegment } from './segments';
 
 type PartitionId = Pick<Partition, 'topicId' | 'partition'>;
@@ -26,23 +27,20 @@ interface CachedLog extends PartitionId {
 interface Broker {
   process: RecordOf<'NodeProcessRecord'>['process'];
   startMs: number;
-  /** The key of both maps is the result of `keyOf`. Only a broker with several directories has `dirs`. */
+  /** The key is the result of `partitionKey`. */
   readonly logs: Map<string, CachedLog>;
-  readonly dirs: Map<string, string>;
 }
-
-const keyOf = (topicId: string, partition: number): string => `${topicId}-${partition}`;
 
 /** Records before this offset of the history are from a release without page caches. They count as saved. */
 export const savedBeforeMeta = 'savedBeforeOffset';
 
 const writeTypes = ['AppendRecord', 'ReplicaLogsRecord'] as const;
-const followedTypes: readonly RecordType[] = [
-  ...writeTypes,
+const followedTypes = [
+  ...PastLogs.recordTypes,
   ...PastConfigs.recordTypes,
-  ...(['NodeProcessRecord', 'TopicRecord', 'PartitionChangeRecord'] as const),
-  ...(['AssignReplicasToDirsRecord', 'LogDirsLostRecord'] as const),
-];
+  'NodeProcessRecord',
+  'TopicRecord',
+] as const;
 
 /**
  * Follows the history, and knows how much of each replica's log is on its disk. Nothing is stored for this, so a write
@@ -53,10 +51,11 @@ export class PageCaches {
   private readonly topics = new Map<string, { readonly name: string; readonly createdMs: number }>();
   private readonly savedBeforeOffset: number;
   private readonly configs: PastConfigs;
+  private readonly logs = new PastLogs();
 
   /**
    * @param view has the batches of the records that will be applied
-   * @param isFollowed selects partitions by the result of `keyOf`. The others count as saved
+   * @param isFollowed selects partitions by the result of `partitionKey`. The others count as saved
    */
   constructor(
     private readonly view: ClusterView,
@@ -68,7 +67,7 @@ export class PageCaches {
 
   /** The offset of the first record that the replica has only in memory. Undefined if the whole log is on the disk. */
   firstUnsavedOffset({ topicId, partition }: PartitionId, brokerId: number, nowMs: number): number | undefined {
-    const cached = this.brokers.get(brokerId)?.logs.get(keyOf(topicId, partition));
+    const cached = this.brokers.get(brokerId)?.logs.get(partitionKey({ topicId, partitionId: partition }));
     if (!cached) return undefined;
     this.letTimePass(cached, nowMs);
     const [oldest] = cached.writes;
@@ -76,40 +75,18 @@ export class PageCaches {
   }
 
   apply({ record, offset, timeMs }: Omit<LoggedRecord, 'cause'>): void {
-    if (record.type === 'AppendRecord' || record.type === 'ReplicaLogsRecord') {
-      if (this.isFollowed(keyOf(record.topicId, record.partitionId))) this.applyWrites(record, offset, timeMs);
-    } else if (record.type === 'NodeProcessRecord') this.changeProcess(record);
+    if ('partitionId' in record && !this.isFollowed(partitionKey(record))) return;
+    for (const change of this.logs.apply(record)) this.changeLog(change, offset, timeMs);
+    if (record.type === 'NodeProcessRecord') this.changeProcess(record);
+    else if (record.type === 'RegisterNodeRecord')
+      this.brokers.set(record.id, { process: 'stopped', startMs: timeMs, logs: new Map() });
+    else if (record.type === 'TopicRecord') this.topics.set(record.topicId, { name: record.name, createdMs: timeMs });
     else if (record.type === 'ConfigRecord' && record.name.includes('flush.')) {
       // The old value applies until now.
       for (const { logs } of this.brokers.values())
         for (const cached of logs.values()) this.letTimePass(cached, timeMs);
-    } else this.applyLayout(record, timeMs);
-    this.configs.apply(record);
-  }
-
-  /** The records that say which brokers, topics and replicas exist. */
-  private applyLayout(record: ClusterRecord, timeMs: number): void {
-    switch (record.type) {
-      case 'RegisterNodeRecord':
-        this.brokers.set(record.id, { process: 'stopped', startMs: timeMs, logs: new Map(), dirs: new Map() });
-        return;
-      case 'TopicRecord':
-        this.topics.set(record.topicId, { name: record.name, createdMs: timeMs });
-        return;
-      case 'PartitionChangeRecord':
-        for (const [id, { logs }] of record.replicas ? this.brokers : [])
-          if (!record.replicas!.includes(id)) logs.delete(keyOf(record.topicId, record.partitionId));
-        return;
-      case 'AssignReplicasToDirsRecord':
-        for (const partition of record.future ? [] : record.partitions)
-          this.brokers.get(record.brokerId)!.dirs.set(keyOf(record.topicId, partition), record.dir);
-        return;
-      case 'LogDirsLostRecord': {
-        const broker = this.brokers.get(record.brokerId);
-        for (const key of broker?.logs.keys() ?? [])
-          if (record.dir === undefined || broker!.dirs.get(key) === record.dir) broker!.logs.delete(key);
-      }
     }
+    this.configs.apply(record);
   }
 
   private changeProcess({ id, process, sinceMs, hasExitedWithError }: RecordOf<'NodeProcessRecord'>): void {
@@ -125,30 +102,18 @@ export class PageCaches {
     broker.process = process;
   }
 
-  private applyWrites(record: RecordOf<(typeof writeTypes)[number]>, offset: number, nowMs: number): void {
-    const isOld = offset < this.savedBeforeOffset;
-    if (record.type === 'AppendRecord') {
-      const cached = this.cachedLog(record, record.leader, nowMs);
-      const lineage = extendLineage(cached.log.lineage, record.leaderEpoch, record.baseOffset);
-      this.write(cached, { ...cached.log, lineage, endOffset: record.lastOffset + 1 }, nowMs, isOld);
-      return;
-    }
-    for (const log of record.logs) {
-      // A log of `kafka-lab init --like` begins with offsets that have no records.
-      const isCopied = log.lineage.length === 0;
-      this.write(
-        this.cachedLog(record, log.broker, nowMs),
-        { ...emptyLog(log.broker), ...log },
-        nowMs,
-        isOld || isCopied,
-      );
-    }
+  private changeLog(change: LogChange, offset: number, nowMs: number): void {
+    const { broker, after } = change;
+    // A log of `kafka-lab init --like` begins with offsets that have no records, and so no lineage.
+    const isSaved = offset < this.savedBeforeOffset || after?.lineage.length === 0;
+    if (after) this.write(this.cachedLog(change, nowMs), after, nowMs, isSaved);
+    else this.brokers.get(broker)!.logs.delete(partitionKey(change));
   }
 
-  private cachedLog(record: RecordOf<(typeof writeTypes)[number]>, brokerId: number, nowMs: number): CachedLog {
-    const { topicId, partitionId: partition } = record;
+  private cachedLog(change: LogChange, nowMs: number): CachedLog {
+    const { topicId, partitionId: partition, broker: brokerId } = change;
     const { logs, startMs } = this.brokers.get(brokerId)!;
-    let cached = logs.get(keyOf(topicId, partition));
+    let cached = logs.get(partitionKey(change));
     if (!cached) {
       const lastFlushMs = Math.max(startMs, this.topics.get(topicId)!.createdMs);
       cached = {
@@ -160,7 +125,7 @@ export class PageCaches {
         lastFlushMs,
         seenMs: nowMs,
       };
-      logs.set(keyOf(topicId, partition), cached);
+      logs.set(partitionKey(change), cached);
     }
     return cached;
   }
@@ -228,8 +193,8 @@ export function unsavedRecords(view: ClusterView, topicId?: string): readonly Un
   // Only a partition with a recent write can have such records, so the rest of the history is usually not read.
   const recent = new Map<string, PartitionId>();
   for (const { record } of view.history(writeTypes, { sinceMs: view.nowMs - writeBackMs, topicId })) {
-    const { topicId: id, partitionId } = record as RecordOf<(typeof writeTypes)[number]>;
-    recent.set(keyOf(id, partitionId), { topicId: id, partition: partitionId });
+    const write = record as RecordOf<(typeof writeTypes)[number]>;
+    recent.set(partitionKey(write), { topicId: write.topicId, partition: write.partitionId });
   }
   if (recent.size === 0) return [];
   const caches = new PageCaches(view, (key) => recent.has(key));

@@ -1,3 +1,4 @@
+import { lagTimers } from '../model/causes';
 import { noLeader } from '../model/cluster';
 import type { ClusterRecord, RecordType } from '../model/records';
 import type { StoredCluster } from '../model/storedCluster';
@@ -48,7 +49,7 @@ export class NodeHistory {
 
   constructor(view: StoredCluster) {
     this.hasMetadataLog = view.controller.quorum.brokersUseKraft;
-    this.shrinksByLeaders = view.past.causeIdsOfTimers(['stopped-fetching', 'fell-behind']);
+    this.shrinksByLeaders = view.past.causeIdsOfTimers(lagTimers);
     for (const { record, timeMs, cause } of view.history(handledTypes)) this.applyRecord(record, timeMs, cause);
   }
 

@@ -119,3 +119,13 @@ export type Cause = CommandCause | DueCause | LegacyCause;
 export function isByCommand(cause: Cause): boolean {
   return cause.kind === 'command' || (cause.kind === 'due' && cause.rule === 'scheduled');
 }
+
+/** The timers with which a leader removes lagging followers from the ISR. */
+export const lagTimers = ['stopped-fetching', 'fell-behind'] as const;
+
+export type LagCause = Extract<DueCause, { readonly rule: (typeof lagTimers)[number] }>;
+
+export const isLagTimer = (rule: string | undefined): boolean => lagTimers.some((each) => each === rule);
+
+export const isLagCause = (cause: { readonly kind: string; readonly rule?: string }): cause is LagCause =>
+  isLagTimer(cause.rule);

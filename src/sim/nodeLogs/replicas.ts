@@ -1,5 +1,6 @@
 import { compareTexts } from '../../base/compareTexts';
 import { groupBy } from '../../base/protocol/perTopic';
+import { isLagTimer } from '../model/causes';
 import { noLeader } from '../model/cluster';
 import type { PartitionChangeRecord } from '../model/records';
 import { immutableMapOrder, mutableMapOrder, scalaClassName, settingsOf, trieOrder } from './collections';
@@ -84,8 +85,7 @@ export function isLeaderRequest(
   if (change.isr === undefined || change.leader !== undefined) return false;
   // In ZooKeeper mode (no quorum), the controller raises the leader epoch when it changes the ISR. A leader does not.
   if (!cluster.isControllerKraft) return change.leaderEpoch === before.leaderEpoch;
-  const isCausedByLag = cluster.causingTimer === 'stopped-fetching' || cluster.causingTimer === 'fell-behind';
-  return isCausedByLag || change.isr.some((id) => !before.isr.includes(id));
+  return isLagTimer(cluster.causingTimer) || change.isr.some((id) => !before.isr.includes(id));
 }
 
 /**

@@ -1,8 +1,9 @@
 import { toBytes, toText } from '../../base/bytes';
+import { logAfterAppend } from '../log/pastLogs';
 import { type Segment, segmentsOf } from '../log/segments';
 import type { Deletion, ReplicaLog } from '../model/log';
 import type { AppendRecord, ReplicaLogsRecord } from '../model/records';
-import { epochAt, extendLineage } from '../rules/lineage';
+import { epochAt } from '../rules/lineage';
 import type { LoggedCluster } from './loggedCluster';
 import { logFailedShrink } from './replicas';
 import { type LoggedNode, type LoggedPartition, type Replica, replicaLogOf } from './state';
@@ -40,8 +41,7 @@ export function logAppend(record: AppendRecord, cluster: LoggedCluster): void {
     partition.rollOffsets ??= [];
     partition.rollOffsets.push(startOffset);
   }
-  const lineage = extendLineage(before.lineage, epoch, startOffset);
-  updateLog(cluster, partition, { ...before, broker: writerId, endOffset, lineage });
+  updateLog(cluster, partition, logAfterAppend(before, record));
   // The writer has missed an election, so no follower fetches from it. It tries to shrink the ISR, and fails.
   if (writerId !== partition.state.leader) logFailedShrink(cluster, partition, writerId);
 }

@@ -1,6 +1,6 @@
 import { english, type Message, nodePhrase, type Phrase } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
-import { type Cause, type DueCause, isByCommand } from '../model/causes';
+import { type Cause, type DueCause, isByCommand, type LagCause } from '../model/causes';
 
 /** A cause with its preposition: "by kafka-topics --create ..." or "because broker 1 started". */
 export function causePhrase(cause: Cause): Phrase {
@@ -32,10 +32,7 @@ export function commandOrReason(cause: Cause): Phrase {
 
 type Reasons = { readonly [Kind in DueCause['rule']]: (cause: Extract<DueCause, { readonly rule: Kind }>) => Phrase };
 
-function lagReason(
-  sentence: Message[0],
-  { node, config, followerIds }: Extract<DueCause, { readonly rule: 'stopped-fetching' | 'fell-behind' }>,
-): Phrase {
+function lagReason(sentence: Message[0], { node, config, followerIds }: LagCause): Phrase {
   if (!followerIds) return [sentence, nodeName(node), config.name];
   return ['brokers {0} were behind the leader for longer than {1}', followerIds.join(', '), config.name];
 }

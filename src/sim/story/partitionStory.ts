@@ -1,6 +1,7 @@
 import { joinPhrases, type Phrase } from '../../base/text/phrase';
 import { noLeader, type Partition } from '../model/cluster';
 import type { EventKind } from '../model/event';
+import type { HistoryEntry } from '../model/history';
 import type { PartitionChangeRecord, PartitionRecord } from '../model/records';
 import type { StoryEvent } from './event';
 
@@ -154,8 +155,8 @@ function electionType(
 /** How an ISR changed, and which brokers left or joined it. Undefined if it has the same members. */
 function isrChange(before: PartitionState, after: PartitionState) {
   if (before.isr === after.isr) return undefined;
-  const leaving = before.isr.filter((id) => !after.isr.includes(id));
-  const joining = after.isr.filter((id) => !before.isr.includes(id));
+  const leaving = missingIn(after.isr, before.isr);
+  const joining = missingIn(before.isr, after.isr);
   const brokers = [...leaving, ...joining];
   if (brokers.length === 0) return undefined;
   if (joining.length === 0) return { verb: 'shrinks', brokers } as const;
@@ -166,6 +167,24 @@ function isrKey(before: PartitionState, after: PartitionState): string {
   const change = isrChange(before, after);
   return change ? `ISR ${change.verb} by ${change.brokers.join()}` : '';
 }
+
+/** The records among `entries` that removed brokers from the ISR of a partition, each with these brokers. */
+export function* isrRemovals(
+  entries: Iterable<HistoryEntry>,
+  { topicId, partition }: Pick<Partition, 'topicId' | 'partition'>,
+): Iterable<HistoryEntry & { readonly brokers: readonly number[] }> {
+  let before: readonly number[] = [];
+  for (const entry of entries) {
+    const { record } = entry;
+    if (record.type !== 'PartitionRecord' && record.type !== 'PartitionChangeRecord') continue;
+    if (record.topicId !== topicId || record.partitionId !== partition || !record.isr) continue;
+    const brokers = missingIn(record.isr, before);
+    if (brokers.length > 0) yield { ...entry, brokers };
+    before = record.isr;
+  }
+}
+
+const missingIn = (isr: readonly number[], ids: readonly number[]) => ids.filter((id) => !isr.includes(id));
 
 /** The brokers that the events with this `groupKey` have removed from an ISR. */
 export function brokersLeavingIsr(groupKey: string): readonly number[] {

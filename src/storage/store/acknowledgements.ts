@@ -1,7 +1,10 @@
+import { isLagCause } from '../../sim/model/causes';
 import type { Acknowledgement } from '../../sim/model/ledger';
 import type { AppendRecord } from '../../sim/model/records';
+import { isrRemovals } from '../../sim/story/partitionStory';
 import { history } from './history';
 import type { StateView } from './stateView';
+import { topicHistory } from './topicHistory';
 
 interface WaitingBatch {
   readonly record: AppendRecord;
@@ -21,7 +24,7 @@ interface WaitingBatch {
  */
 export function* acknowledgementsSince(view: StateView, firstOffset: number): Iterable<Acknowledgement> {
   const waiting = new Map<string, WaitingBatch>();
-  for (const { record, timeMs, cause } of history(view, { firstOffset })) {
+  for (const { record, offset, timeMs, cause } of history(view, { firstOffset })) {
     if (!('partitionId' in record)) continue;
     const key = `${record.topicId}-${record.partitionId}`;
     if (record.type === 'AppendRecord' && record.acks === -1)
@@ -43,11 +46,12 @@ export function* acknowledgementsSince(view: StateView, firstOffset: number): It
     } else if (record.type === 'PartitionChangeRecord' && record.isr && cause.kind === 'due' && 'node' in cause) {
       // A timer of a node has changed the ISR, for example because the node's session expired.
       if (!record.isr.includes(cause.node.id)) batch.leftIsr.add(cause.node.id);
-      if (cause.rule !== 'fell-behind' && cause.rule !== 'stopped-fetching') continue;
       // The leader removes all lagging followers at once, but the cause names only one.
-      const partition = view.partitionById(record.topicId, record.partitionId);
-      const earlierIsr = (partition && view.partitionAt(partition, timeMs - 1)?.isr) ?? [];
-      for (const id of earlierIsr) if (!record.isr.includes(id)) batch.leftIsr.add(id);
+      const partition = isLagCause(cause) && view.partitionById(record.topicId, record.partitionId);
+      const removals = partition
+        ? [...isrRemovals(topicHistory(view, partition.topic, partition.partition), partition)]
+        : [];
+      for (const id of removals.find((each) => each.offset === offset)?.brokers ?? []) batch.leftIsr.add(id);
     } else if (record.type === 'AcknowledgeRecord') {
       const isr = view.partitionById(record.topicId, record.partitionId)?.isr ?? [];
       yield {

@@ -1,4 +1,5 @@
 import { english, type Phrase, type Translator } from '../../base/text/phrase';
+import { isLagCause } from '../../sim/model/causes';
 import type { ClusterEvent, EventGroup, EventKind } from '../../sim/model/event';
 import type { StoryEvent } from '../../sim/story/event';
 import { brokersLeavingIsr } from '../../sim/story/partitionStory';
@@ -238,7 +239,7 @@ function groupsOf(rows: readonly EventRow[], translate = english): EventGroup[] 
 
 function eventsOf(row: EventRow, translate: Translator): ClusterEvent[] {
   let cause = causeOfText(row.cause, row.data);
-  if (cause.kind === 'due' && (cause.rule === 'stopped-fetching' || cause.rule === 'fell-behind')) {
+  if (isLagCause(cause)) {
     const followerIds = brokersLeavingIsr(row.shape);
     if (followerIds.length > 1) cause = { ...cause, followerIds };
   }

@@ -1,6 +1,6 @@
-import { emptyLog, type ReplicaLog } from '../../sim/model/log';
+import { logAfterAppend } from '../../sim/log/pastLogs';
+import type { ReplicaLog } from '../../sim/model/log';
 import type { AppendRecord } from '../../sim/model/records';
-import { extendLineage } from '../../sim/rules/lineage';
 import { cleanedText, type LogRow, lineageText } from './rows';
 import type { StateView } from './stateView';
 
@@ -13,10 +13,12 @@ export class LogTables {
    * offsets). The batch itself is stored separately.
    */
   append(topicKey: number, record: AppendRecord): void {
-    const { partitionId: partition, leader, leaderEpoch, baseOffset, lastOffset } = record;
-    const log = this.view.replicaLogs({ topicKey, partition }).get(leader) ?? emptyLog(leader);
-    const lineage = extendLineage(log.lineage, leaderEpoch, baseOffset);
-    this.setLog(topicKey, partition, { ...log, endOffset: lastOffset + 1, lineage });
+    const { partitionId: partition, leader } = record;
+    this.setLog(
+      topicKey,
+      partition,
+      logAfterAppend(this.view.replicaLogs({ topicKey, partition }).get(leader), record),
+    );
     if (record.acknowledged) this.acknowledge(topicKey, record);
   }
 

@@ -1,9 +1,11 @@
 import type { Phrase } from '../../base/text/phrase';
+import { type LogChange, PastLogs } from '../../sim/log/pastLogs';
 import { noLeader } from '../../sim/model/cluster';
 import type { HistoryEntry } from '../../sim/model/history';
 import type { LedgerBatch, LossEvent } from '../../sim/model/ledger';
-import { emptyLog, type ReplicaLog } from '../../sim/model/log';
-import { epochAt, extendLineage } from '../../sim/rules/lineage';
+import type { ReplicaLog } from '../../sim/model/log';
+import type { PartitionChangeRecord } from '../../sim/model/records';
+import { epochAt } from '../../sim/rules/lineage';
 import { brokersPhrase } from '../../sim/story/basicEvents';
 import { applyChange, initialPartitionState, type PartitionState } from '../../sim/story/partitionStory';
 
@@ -30,7 +32,7 @@ interface DestroyedLog {
   readonly by: 'disk' | 'reassignment';
   readonly log: ReplicaLog;
   /** The part of `log` that is left. */
-  readonly rest?: ReplicaLog;
+  readonly rest: ReplicaLog | undefined;
   readonly otherLogs: readonly ReplicaLog[];
 }
 
@@ -57,36 +59,12 @@ function withOtherCopies(last: DestroyedLog, destroyed: readonly DestroyedLog[],
 }
 
 /** The state of a partition while the history is read. */
-class PartitionHistory {
-  // The keys of these maps are broker ids. Only brokers with several log directories are in `dirs`.
-  readonly logs = new Map<number, ReplicaLog>();
-  readonly dirs = new Map<number, string>();
-  readonly destroyed: DestroyedLog[] = [];
-  readonly elections: Election[] = [];
-  lastLeaderFailure: LossEvent | undefined;
-
-  constructor(public state: PartitionState) {}
-
-  elect(event: LossEvent, isUnclean: boolean): void {
-    const { leader, leaderEpoch } = this.state;
-    // A big cluster has many partitions without records. Their older elections would only cost memory.
-    if (this.logs.size === 0 && this.destroyed.length === 0) this.elections.length = 0;
-    this.elections.push({ event, leaderEpoch, leader, isUnclean, log: this.logs.get(leader) });
-  }
-
-  destroy(broker: number, by: DestroyedLog['by'], event: LossEvent): void {
-    const log = this.logs.get(broker);
-    this.logs.delete(broker);
-    if (log) this.destroyed.push({ event, by, log, otherLogs: [...this.logs.values()] });
-  }
-
-  losePower(rests: readonly ReplicaLog[], event: LossEvent): void {
-    const logsBefore = new Map(this.logs);
-    for (const rest of rests) this.logs.set(rest.broker, rest);
-    const otherLogs = [...this.logs.values()];
-    for (const rest of rests)
-      this.destroyed.push({ event, by: 'disk', log: logsBefore.get(rest.broker)!, rest, otherLogs });
-  }
+interface PartitionHistory {
+  readonly id: Pick<LogChange, 'topicId' | 'partitionId'>;
+  state: PartitionState;
+  readonly destroyed: DestroyedLog[];
+  readonly elections: Election[];
+  lastLeaderFailure?: LossEvent;
 }
 
 /**
@@ -95,6 +73,14 @@ class PartitionHistory {
  */
 export class LossCauses {
   private readonly partitions = new Map<number, PartitionHistory>();
+  private readonly logs = new PastLogs();
+
+  /** The log of a partition's leader. Without one, the log with the highest high watermark. */
+  decidingLog(partition: number): ReplicaLog | undefined {
+    const { id, state } = this.partitions.get(partition)!;
+    const logs = this.logs.of(id);
+    return logs.get(state.leader) ?? [...logs.values()].sort((a, b) => b.highWatermark - a.highWatermark)[0];
+  }
 
   /** Why no possible leader has this batch. */
   causeOf(batch: BatchPlace): LossEvent | undefined {
@@ -126,49 +112,59 @@ export class LossCauses {
 
   apply({ record, offset, timeMs, cause }: HistoryEntry): void {
     const event = (description: Phrase): LossEvent => ({ record: offset, timeMs, what: description, cause });
-    if (record.type === 'LogDirsLostRecord') {
-      const { brokerId, dir } = record; // Without `dir`, the broker has lost all its directories.
-      for (const partitionHistory of this.partitions.values()) {
-        if (dir !== undefined && partitionHistory.dirs.get(brokerId) !== dir) continue;
-        partitionHistory.destroy(brokerId, 'disk', event(['disk of broker {0} lost', brokerId]));
-      }
-    }
-    // While a replica is copied to its future directory, it is still in the old one.
-    if (record.type === 'AssignReplicasToDirsRecord' && !record.future)
-      for (const partition of record.partitions) this.partitions.get(partition)?.dirs.set(record.brokerId, record.dir);
-    if (record.type === 'PartitionRecord')
-      this.partitions.set(record.partitionId, new PartitionHistory(initialPartitionState(record)));
-    const partitionHistory = 'partitionId' in record ? this.partitions.get(record.partitionId) : undefined;
-    if (!partitionHistory) return;
-    if (record.type === 'AppendRecord') {
-      const log = partitionHistory.logs.get(record.leader) ?? emptyLog(record.leader);
-      const lineage = extendLineage(log.lineage, record.leaderEpoch, record.baseOffset);
-      partitionHistory.logs.set(record.leader, { ...log, endOffset: record.lastOffset + 1, lineage });
+    const changes = this.logs.apply(record);
+    if (record.type === 'PartitionRecord') {
+      const id = { topicId: record.topicId, partitionId: record.partitionId };
+      this.partitions.set(id.partitionId, { id, state: initialPartitionState(record), destroyed: [], elections: [] });
+    } else if (record.type === 'LogDirsLostRecord') {
+      for (const change of changes)
+        this.noteDestroyed(change, 'disk', event(['disk of broker {0} lost', change.broker]));
     } else if (record.type === 'ReplicaLogsRecord' && record.lostWithPower) {
-      const brokers = brokersPhrase(record.logs.map(({ broker }) => broker));
-      partitionHistory.losePower(record.logs, event(['power failure of {0}', brokers]));
-    } else if (record.type === 'ReplicaLogsRecord')
-      for (const log of record.logs) partitionHistory.logs.set(log.broker, log);
-    else if (record.type === 'PartitionChangeRecord') {
-      const { isr, elr, replicas, addingReplicas, leader: oldLeader } = partitionHistory.state;
-      for (const id of replicas) {
-        if (record.replicas?.includes(id) ?? true) continue;
-        const what = addingReplicas.includes(id)
-          ? 'cancellation of the move to broker {0}'
-          : 'move away from broker {0}';
-        partitionHistory.destroy(id, 'reassignment', event([what, id]));
-      }
-      partitionHistory.state = applyChange(partitionHistory.state, record);
-      const { leader } = record;
-      if (leader === noLeader && oldLeader !== noLeader)
-        partitionHistory.lastLeaderFailure = event(['failure of the last leader, broker {0}', oldLeader]);
-      if (leader === undefined || leader === noLeader) return;
-      const isFromElr = !record.unclean && elr.includes(leader) && !isr.includes(leader);
-      const sentence = `${record.unclean ? 'unclean' : 'clean'} election of broker {0}` as const;
-      partitionHistory.elect(
-        event([isFromElr ? 'clean election of broker {0} from the ELR' : sentence, leader]),
-        record.unclean === true,
-      );
+      const failure = event(['power failure of {0}', brokersPhrase(record.logs.map(({ broker }) => broker))]);
+      for (const change of changes) this.noteDestroyed(change, 'disk', failure);
+    } else if (record.type === 'PartitionChangeRecord') this.changePartition(record, changes, event);
+  }
+
+  /** @param later the changes of the same record that count as later ones */
+  private noteDestroyed(
+    change: LogChange,
+    by: DestroyedLog['by'],
+    event: LossEvent,
+    later: readonly LogChange[] = [],
+  ): void {
+    const otherLogs = [...this.logs.of(change).values(), ...later.map(({ before }) => before!)];
+    this.partitions
+      .get(change.partitionId)
+      ?.destroyed.push({ event, by, log: change.before!, rest: change.after, otherLogs });
+  }
+
+  private changePartition(
+    record: PartitionChangeRecord,
+    changes: readonly LogChange[],
+    event: (what: Phrase) => LossEvent,
+  ): void {
+    const history = this.partitions.get(record.partitionId);
+    if (!history) return;
+    const { isr, elr, replicas, addingReplicas, leader: oldLeader } = history.state;
+    const dropped = replicas.flatMap((id) => changes.filter(({ broker }) => broker === id));
+    for (const [index, change] of dropped.entries()) {
+      const { broker } = change;
+      const what = addingReplicas.includes(broker)
+        ? 'cancellation of the move to broker {0}'
+        : 'move away from broker {0}';
+      this.noteDestroyed(change, 'reassignment', event([what, broker]), dropped.slice(index + 1));
     }
+    history.state = applyChange(history.state, record);
+    const { leader, unclean: isUnclean = false } = record;
+    if (leader === noLeader && oldLeader !== noLeader)
+      history.lastLeaderFailure = event(['failure of the last leader, broker {0}', oldLeader]);
+    if (leader === undefined || leader === noLeader) return;
+    const isFromElr = !isUnclean && elr.includes(leader) && !isr.includes(leader);
+    const sentence = `${isUnclean ? 'unclean' : 'clean'} election of broker {0}` as const;
+    const election = event([isFromElr ? 'clean election of broker {0} from the ELR' : sentence, leader]);
+    const [logs, { leaderEpoch }] = [this.logs.of(record), history.state];
+    // A big cluster has many partitions without records. Their older elections would only cost memory.
+    if (logs.size === 0 && history.destroyed.length === 0) history.elections.length = 0;
+    history.elections.push({ event: election, leaderEpoch, leader, isUnclean, log: logs.get(leader) });
   }
 }

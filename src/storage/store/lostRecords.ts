@@ -1,7 +1,13 @@
 import { CorruptBatchError } from '../../base/protocol/recordBatch';
 import { leaderLog } from '../../sim/log/read';
 import type { Partition, Topic } from '../../sim/model/cluster';
-import type { DeletedTopicLoss, Ledger, LedgerBatch, LossEvent } from '../../sim/model/ledger';
+import {
+  type DeletedTopicLoss,
+  hasOldChecks,
+  type Ledger,
+  type LedgerBatch,
+  type LossEvent,
+} from '../../sim/model/ledger';
 import type { ReplicaLog } from '../../sim/model/log';
 import { isInternalTopic } from '../../sim/model/topicNames';
 import { fateOf } from '../../sim/rules/fate';
@@ -154,9 +160,19 @@ export function* lossesOfDeletedTopics(view: StateView): Iterable<DeletedTopicLo
     }
     const past = storedPast(view, { name, topicId });
     const lostBy = new Map<number, LossEvent>();
+    const transactions = new Map<number, TransactionEnds>();
+    const lostCommitOf = (batch: LedgerBatch): LossEvent | undefined => {
+      const { partition } = batch;
+      const log = batch.isTransactional && !hasOldChecks(view) ? losses.decidingLog(partition) : undefined;
+      if (!log || !descendsFrom(log, batch)) return undefined;
+      if (!transactions.has(partition))
+        transactions.set(partition, new TransactionEnds(view, { topicKey: key, partition }));
+      const { lostCommit } = transactions.get(partition)!.endOf(batch, log);
+      return lostCommit && losses.causeOf(lostCommit);
+    };
     let lost = 0;
     for (const batch of isInternalTopic(name) ? [] : ledgerBatches(view, { key })) {
-      const loss = batch.control === 'none' && losses.provenLoss(batch);
+      const loss = batch.control === 'none' && (losses.provenLoss(batch) ?? lostCommitOf(batch));
       if (!loss) continue;
       const isAcknowledged = acknowledged.has(`${batch.partition} ${batch.leaderEpoch} ${batch.baseOffset}`);
       const count = lostCount(view, key, { ...batch, isAcknowledged }, past.removals());

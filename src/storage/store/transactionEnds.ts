@@ -17,7 +17,7 @@ export interface TransactionEnd {
 export class TransactionEnds {
   private readonly byProducer = new Map<number, Marker[]>();
 
-  constructor(view: StateView, { topicKey, partition }: Partition) {
+  constructor(view: StateView, { topicKey, partition }: Pick<Partition, 'topicKey' | 'partition'>) {
     const markers = view
       .sql(`SELECT partition, record, leader_epoch AS leaderEpoch, base_offset AS baseOffset, producer_id AS producerId,
         control FROM batch INDEXED BY batch_transactional

@@ -105,6 +105,9 @@ test.each([
   expect((await data('ledger t')).records[0].fate).toBe(fate);
   expect((await data('status')).lostRecords).toBe(fate === 'lost' ? 2 : 0);
   expect((await check('no record lost')).includes('power failure of broker 1')).toBe(fate === 'lost');
+  await run(`kafka-topics ${servers} --delete --topic t`);
+  expect((await check('no record lost')).includes('power failure of broker 1')).toBe(fate === 'lost');
+  expect((await run('ledger')).includes('2 lost')).toBe(fate === 'lost');
 });
 
 test('a loss names the power failure and the unclean election after it', async () => {

@@ -1,7 +1,7 @@
 import { partitionText } from '../../../base/protocol/topicPartition';
 import type { Phrase } from '../../../base/text/phrase';
 import { nextExpiryMs } from '../../../sim/cluster/nodes';
-import { isByCommand } from '../../../sim/model/causes';
+import { isByCommand, isLagCause } from '../../../sim/model/causes';
 import { type ClusterNode, noLeader, type Partition } from '../../../sim/model/cluster';
 import { uncleanElectionEnabled } from '../../../sim/model/effectiveConfig';
 import type { HistoryEntry } from '../../../sim/model/history';
@@ -9,6 +9,7 @@ import { isConsideredAlive } from '../../../sim/model/liveness';
 import type { RecordCause, RecordOf, RecordType } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { causePhrase, commandOrReason } from '../../../sim/story/causeText';
+import { isrRemovals } from '../../../sim/story/partitionStory';
 import { nodeProblem, type Obstacle, obstacleOf } from '../../command/obstacles';
 import { NotFoundError } from './notFoundError';
 
@@ -163,24 +164,11 @@ export function causeOfLast<Type extends RecordType>(
 }
 
 /** The broker's last removal from the ISR. */
-function lastIsrRemoval(
-  view: StoredCluster,
-  { topic, topicId, partition }: Partition,
-  id: number,
-): HistoryEntry | undefined {
-  let removal: HistoryEntry | undefined;
-  let isInIsr = false;
-  for (const entry of view.past.recordsOfTopic(topic, partition)) {
-    const { record } = entry;
-    if (record.type !== 'PartitionRecord' && record.type !== 'PartitionChangeRecord') continue;
-    if (record.topicId !== topicId || record.partitionId !== partition || record.isr === undefined) continue;
-    if (isInIsr && !record.isr.includes(id)) removal = entry;
-    isInIsr = record.isr.includes(id);
-  }
+function lastIsrRemoval(view: StoredCluster, partition: Partition, id: number): HistoryEntry | undefined {
+  const removals = isrRemovals(view.past.recordsOfTopic(partition.topic, partition.partition), partition);
+  const removal = [...removals].findLast(({ brokers }) => brokers.includes(id));
   const cause = removal?.cause;
-  if (!removal || cause?.kind !== 'due' || (cause.rule !== 'fell-behind' && cause.rule !== 'stopped-fetching'))
-    return removal;
+  if (!removal || !cause || !isLagCause(cause) || cause.node.id === id) return removal;
   // The timer of one follower removes all that lag.
-  if (cause.node.id === id) return removal;
   return { ...removal, cause: { ...cause, rule: 'fell-behind', node: { ...cause.node, id } } };
 }
