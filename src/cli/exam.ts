@@ -8,6 +8,7 @@ import {
   type StartOptions,
   showTask,
   startExam,
+  switchExamLanguage,
 } from '../features/exams/takeExam';
 import { handInExam } from '../features/exams/writeHandIn';
 import type { HandInOptions } from '../features/labs/commands/handIn';
@@ -23,6 +24,7 @@ export function addExamCommand(program: Command, context: CliContext): void {
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab exam start example'))
     .allowExcessArguments()
+    .hook('preAction', () => switchExamLanguage(context))
     .action((options: FormatOption, command: Command) => {
       refuseUnknownSubcommand(command);
       return showTask(context, options);

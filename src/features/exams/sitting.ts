@@ -8,13 +8,18 @@ import { CliRefusal } from '../command/context';
 import { type DrillPath, drillPathOf, presentPathOf } from '../drills/drillPath';
 import type { Move } from '../drills/moves';
 import { randomFor } from '../drills/random';
-import { type Exam, type Task, textIn } from './exam';
+import { type Exam, type Task, type Texts, textIn } from './exam';
 
-export interface AskedQuestion {
-  readonly kind: 'question';
+/** A text in the sitting's language. A sitting of a release before 1.5.0 lacks the other languages (`texts`). */
+interface AskedText {
   readonly text: string;
+  readonly texts?: Texts;
+}
+
+export interface AskedQuestion extends AskedText {
+  readonly kind: 'question';
   /** In this learner's order. `original` is the text without translation. */
-  readonly choices: readonly { readonly text: string; readonly original: string }[];
+  readonly choices: readonly (AskedText & { readonly original: string })[];
   /** The number of the learner's choice, from 1. */
   answer?: number;
 }
@@ -34,6 +39,7 @@ export interface AskedDrill extends DrillPath {
 export interface Sitting {
   readonly exam: string;
   readonly title: string;
+  readonly titles?: Texts;
   readonly language: string;
   readonly tasks: readonly (AskedQuestion | AskedDrill)[];
   /** The index of the current task. After the last task, it is the number of tasks. */
@@ -53,10 +59,21 @@ export function newSitting({ id, title, tasks }: Exam, language: string): Sittin
         seed: task.seed,
         level: task.level,
       };
-    const choices = task.choices.map((choice) => ({ text: textIn(choice, language), original: choice.en }));
-    return { kind: 'question', text: textIn(task.text, language), choices: random.shuffled(choices) };
+    const choices = task.choices.map((texts) => ({ text: texts.en, texts, original: texts.en }));
+    return { kind: 'question', text: task.text.en, texts: task.text, choices: random.shuffled(choices) };
   };
-  return { exam: id, title: textIn(title, language), language, tasks: tasks.map(asked), current: 0, isHandedIn: false };
+  const sitting = { exam: id, title: title.en, titles: title, language, tasks: tasks.map(asked) };
+  return inLanguage({ ...sitting, current: 0, isHandedIn: false }, language);
+}
+
+/** The order of the choices stays, and so do the answers. */
+export function inLanguage(sitting: Sitting, language: string): Sitting {
+  const translated = <T extends AskedText>(asked: T): T =>
+    asked.texts ? { ...asked, text: textIn(asked.texts, language) } : asked;
+  const tasks = sitting.tasks.map((task) =>
+    task.kind === 'drill' ? task : { ...translated(task), choices: task.choices.map(translated) },
+  );
+  return { ...sitting, title: sitting.titles ? textIn(sitting.titles, language) : sitting.title, language, tasks };
 }
 
 /** @throws CliRefusal if no exam was started, ClusterFileError if its file is damaged */

@@ -4,15 +4,16 @@ import { setActiveLab } from '../../storage/locations/clusterPaths';
 import { hasSitting, isDrillRunning } from '../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../command/context';
 import { isBesideGuide } from '../command/guide';
-import { userLanguage } from '../command/language';
+import { localized, userLanguage } from '../command/language';
 import type { FormatOption } from '../command/output';
 import { DrillCatalog } from '../drills/catalog';
+import { followChosenLanguage } from '../drills/commands/hint';
 import { DrillPrinter } from '../drills/commands/printer';
 import { printBriefing } from '../drills/commands/start';
 import { endDrill, RunningDrill } from '../drills/runningDrill';
 import { askedText } from './exam';
 import { readExam } from './readExam';
-import { type AskedDrill, loadSitting, newSitting, type Sitting, saveSitting } from './sitting';
+import { type AskedDrill, inLanguage, loadSitting, newSitting, type Sitting, saveSitting } from './sitting';
 
 export interface StartOptions extends FormatOption {
   readonly lang?: string;
@@ -37,6 +38,18 @@ export function startExam(context: CliContext, name: string, options: StartOptio
   const tasks = exam.tasks.map((task) => (task.kind === 'question' ? { ...task, text: askedText(task) } : task));
   saveSitting(home, newSitting({ ...exam, tasks }, language));
   return showTask(context, options);
+}
+
+/** Continues the exam in the language of --lang. */
+export async function switchExamLanguage(context: CliContext): Promise<void> {
+  const { home, chosenLanguage: language } = context;
+  const sitting = language && hasSitting(home) && loadSitting(home);
+  if (!sitting) return;
+  if (drillOf(context, sitting)) await followChosenLanguage(context);
+  if (language === sitting.language) return;
+  saveSitting(home, inLanguage(sitting, language));
+  if (!sitting.titles)
+    context.err(localized(context, ['An older kafka-lab began this exam, so its questions keep their language.']));
 }
 
 /** `kafka-lab exam` without a subcommand: shows the current task. If it is a drill that does not run, it begins. */

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { readExam } from '../../../src/features/exams/readExam';
-import { newSitting } from '../../../src/features/exams/sitting';
+import { loadSitting, newSitting, saveSitting } from '../../../src/features/exams/sitting';
 import { projectFolder, Sandbox } from '../../process/sandbox';
 
 const head = 'id: quiz\ntitle: Quiz\nseed: 7\ntasks:\n';
@@ -162,5 +162,29 @@ test('a hand-in that needs too much work gets no score, and the others get their
     stdout: expect.stringContaining('\nlee,'),
     stderr: 'kim.json has no score: its commands need more than 20000000 steps of calculation\n',
     exitCode: 1,
+  });
+});
+
+describe('--lang in a running exam', () => {
+  test('switches the questions and the drills, and keeps the answer', () => {
+    play('exam start quiz.yaml');
+    const answer = jsonOf('exam').question.choices.indexOf('No') + 1;
+    play(`exam answer ${answer}`);
+    const { question } = jsonOf('exam --lang ko');
+    expect([question.text, question.answer, question.choices[answer - 1]]).toEqual(['어느 것인가요?', answer, '둘']);
+    expect(jsonOf('exam next').alert).toMatch(/[가-힣]/);
+    expect(play('exam --lang en')).not.toMatch(/[가-힣]/);
+    play('exam hand-in --name kim --out kim.json');
+    expect(JSON.parse(readFileSync(pathOf('kim.json'), 'utf8')).data.tasks[0]).toEqual({ task: 1, answer: 'No' });
+  });
+
+  test('says that the questions of an older sitting stay as they are', () => {
+    play('exam start quiz.yaml');
+    const { home } = sandbox;
+    const withoutTexts = (key: string, value: unknown) => (key === 'texts' || key === 'titles' ? undefined : value);
+    saveSitting(home, JSON.parse(JSON.stringify(loadSitting(home), withoutTexts)));
+    const { stdout, stderr } = run('exam --lang ko');
+    expect(stdout).toContain('Which one?');
+    expect(stderr).toContain('문제의 언어는 바뀌지 않습니다');
   });
 });

@@ -118,6 +118,8 @@ export const labSentences = {
   'You have not reached step {0} yet. Finish this step, or run: kafka-lab lab skip':
     '{0}단계는 아직 시작하지 않았습니다. 현재 단계를 마치거나 건너뛰세요: kafka-lab lab skip',
   'This is the first step': '첫 단계입니다',
+  'An older kafka-lab began this exam, so its questions keep their language.':
+    '이전 버전의 kafka-lab에서 시작한 시험이라 문제의 언어는 바뀌지 않습니다.',
   'There is no question to answer now': '지금은 답할 질문이 없습니다',
   'Answer with a number': '숫자만 입력하세요',
   'Answer with ids such as 1,2,3': '1,2,3처럼 ID를 나열해 답하세요',
