@@ -7,6 +7,7 @@ import { drillLabId } from '../../storage/locations/drillFolder';
 import { isClusterFile, pathExists, requireCluster } from '../../storage/store/clusterFile';
 import { newClusterPath, requireNoLabHere } from '../command/clusterPath';
 import { type CliContext, CliRefusal } from '../command/context';
+import { keepsOldText } from '../command/oldText';
 import { printWrapped } from '../command/output';
 import { suggestedCommand } from '../command/suggestedCommand';
 import { mayBePackedLab, packLab, unpackLab } from '../labs/packedLab';
@@ -39,7 +40,7 @@ export function exportToFile(context: CliContext, file: string, options: ForceOp
 }
 
 function hintAtPrivateData(context: CliContext): void {
-  if (!context.streams.isTerminal(1)) return;
+  if (keepsOldText(context)) return;
   const { hasRecords, hasPasswordHashes } = privateDataOf(context.path);
   if (hasRecords) printWrapped(context, ['The file contains your records. It is not encrypted.']);
   if (hasPasswordHashes)

@@ -4,6 +4,7 @@ import { shellText } from '../../../base/text/shell';
 import { timeText } from '../../../base/text/timeText';
 import type { EventGroup, EventKind } from '../../../sim/model/event';
 import type { CliContext } from '../../command/context';
+import { keepsOldText } from '../../command/oldText';
 import { bundledLabTitle } from '../../labs/labCatalog';
 import { withHints } from '../../labs/replayedResult';
 import { inLanguage } from '../catalog';
@@ -187,9 +188,8 @@ export function printScore(printer: DrillOutput, { score, outcome, best, scenari
   );
 }
 
-/** A pipe gets no details that a release has added later. */
 function isForReader(context: CliContext, printer: DrillOutput): boolean {
-  return context.isInteractive || printer instanceof MarkdownPrinter;
+  return !keepsOldText(context) || printer instanceof MarkdownPrinter;
 }
 
 /** A pipe gets this section only if it explains why a cluster without alerts does not count as repaired. */

@@ -6,6 +6,7 @@ import { drillLabId, isDrillRunning } from '../../../storage/locations/drillFold
 import { confirm } from '../../command/ask';
 import { type CliContext, CliRefusal } from '../../command/context';
 import { isBesideGuide } from '../../command/guide';
+import { keepsOldText } from '../../command/oldText';
 import type { FormatOption } from '../../command/output';
 import { waitForNextPage } from '../../labs/commands/pages';
 import { DrillCatalog } from '../catalog';
@@ -45,7 +46,7 @@ export async function finishDrill(context: CliContext, { format, giveUp, full }:
   if (format === 'json') printEnvelope(context.print, 'drill-result', resultData(result, hints.length));
   else if (isBesideGuide(context))
     context.out(translatorFor(language)(['The guide shows the score and the debriefing.']));
-  else if (context.streams.isTerminal(1) && !full) await printSummary(context, language, result, hints.length);
+  else if (!keepsOldText(context) && !full) await printSummary(context, language, result, hints.length);
   else printDebriefing(context, await DrillPrinter.create(context, language), result, hints.length);
   const markdown = await MarkdownPrinter.create(language);
   printDebriefing(context, markdown, result, hints.length);

@@ -4,6 +4,7 @@ import { dirname } from '../../../host/paths';
 import { isDrillRunning } from '../../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../../command/context';
 import { userLanguage } from '../../command/language';
+import { keepsOldText } from '../../command/oldText';
 import type { FormatOption } from '../../command/output';
 import { DrillCatalog } from '../catalog';
 import { type PastResult, pastResults } from '../results';
@@ -52,20 +53,20 @@ export async function listDrills(context: CliContext, folder: string | undefined
   if (options.format === 'json') return printEnvelope(context.print, 'drills', drills);
   const printer = await DrillPrinter.create(context, language);
   const allLevels = Array.from({ length: maxLevel }, (_, index) => index + 1);
-  const isTerminal = context.streams.isTerminal(1);
+  const hasDetails = !keepsOldText(context);
   const rows = drills.map(({ name, alert, levels, best }) => [
     name,
-    isTerminal ? numberedAlert(drills, name) : alert,
+    hasDetails ? numberedAlert(drills, name) : alert,
     ...allLevels.map((level) => {
       const result = best.find((each) => each.level === level);
       if (!result) return levels.includes(level) ? '' : '-';
-      const score = `${result.total}${isTerminal && result.hints ? '*' : ''}`;
+      const score = `${result.total}${hasDetails && result.hints ? '*' : ''}`;
       return result.passed ? printer.paint.good(`${score} ✓`) : score;
     }),
   ]);
   printer.table([['Drill'], ['Alert'], ...allLevels.map((level): Phrase => ['Level {0}', level])], rows);
   printer.lines('', ['The table shows your best scores. Start a random drill: kafka-lab drill start']);
-  if (isTerminal) printer.prose(['Drills with the same alert have different causes. * marks a score with hints.']);
+  if (hasDetails) printer.prose(['Drills with the same alert have different causes. * marks a score with hints.']);
 }
 
 /** A title cannot name the cause, so drills with the same alert get a number, such as "(2/5)". */

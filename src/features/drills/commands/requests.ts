@@ -2,6 +2,7 @@ import { printEnvelope } from '../../../base/text/envelope';
 import type { Message } from '../../../base/text/phrase';
 import { type CliContext, CliRefusal } from '../../command/context';
 import { localized } from '../../command/language';
+import { keepsOldText } from '../../command/oldText';
 import type { FormatOption } from '../../command/output';
 import { ShownCommands } from '../../command/shownCommands';
 import { type Application, statePhrases } from '../applications';
@@ -47,7 +48,7 @@ export async function diagnose(context: CliContext, words: readonly string[]): P
       context.out(localized(context, ['The place is missing. Add the node, topic or group: {0}:WHERE', cause]));
     else if (place !== typed) context.out(localized(context, ['Your answer is understood as {0}', text]));
   }
-  if (!context.streams.isTerminal(1)) return;
+  if (keepsOldText(context)) return;
   const named = answers.map(({ text }) => text);
   const dropped = state.diagnoses.filter((each) => !named.includes(diagnosisText(each)));
   context.out(localized(context, ['Your diagnosis is now: {0}', named.join(' ')]));

@@ -9,6 +9,7 @@ import { drillLabId, isDrillRunning } from '../../../storage/locations/drillFold
 import { type CliContext, CliRefusal } from '../../command/context';
 import { isBesideGuide } from '../../command/guide';
 import { localized, userLanguage } from '../../command/language';
+import { keepsOldText } from '../../command/oldText';
 import type { FormatOption } from '../../command/output';
 import { usesWindowsShell } from '../../command/shownCommands';
 import { DrillCatalog, type DrillFile } from '../catalog';
@@ -148,7 +149,7 @@ export async function printBriefing(context: CliContext, drill: RunningDrill, { 
   // With the seed, a learner could play an exam's drill alone and read its debriefing.
   if (drill.record.exam === undefined)
     printer.lines(printer.paint.heading(printer.translate(['Drill with seed {0}, level {1}', seed, level])));
-  if (context.streams.isTerminal(1) && !isBesideGuide(context)) return printOnOneScreen(printer, briefing, alert);
+  if (!keepsOldText(context) && !isBesideGuide(context)) return printOnOneScreen(printer, briefing, alert);
   if (drill.record.exam === undefined) printer.lines('');
   if (isBesideGuide(context)) return printer.lines(['The guide shows the alert.']);
   printer.markdown(alert);

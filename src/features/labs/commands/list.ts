@@ -5,6 +5,7 @@ import type { Canvas } from '../../command/canvas';
 import type { CliContext } from '../../command/context';
 import { localized, userLanguage } from '../../command/language';
 import { printOtherFolders } from '../../command/noCluster';
+import { keepsOldText } from '../../command/oldText';
 import type { FormatOption } from '../../command/output';
 import { courseLabs, ownLabsFolder } from '../course';
 import { type ListedLab, withLabProgress } from '../listedLab';
@@ -31,7 +32,7 @@ export async function list(
   if (options.format === 'json') return printEnvelope(context.print, 'labs', labs.map(labJson));
   const translate = translatorFor(language);
   const canvas: Canvas = { paint: await loadPaint(context.colour), translate, columns: context.columns };
-  const linesOf = context.columns === undefined || options.all ? courseLines : currentTrackLines;
+  const linesOf = keepsOldText(canvas) || options.all ? courseLines : currentTrackLines;
   for (const line of linesOf(labs, canvas, context.wallClock())) context.out(line);
   printOtherLabs(context, labs);
   return undefined;

@@ -7,6 +7,7 @@ import type { Phrase, Translator } from '../../../base/text/phrase';
 import { fittedOutput } from '../../../base/text/tabs';
 import type { CliContext } from '../../command/context';
 import { isBesideGuide } from '../../command/guide';
+import { keepsOldText } from '../../command/oldText';
 import { ShownCommands } from '../../command/shownCommands';
 import { isRightChoice } from '../answers';
 import { checkResultText } from '../checks/check';
@@ -238,12 +239,12 @@ export class LabPrinter {
     const coreLabs = labs.filter(({ isCore }) => isCore);
     const nextCore = labAfter(coreLabs, id);
     // On a terminal, a learner on the core path gets only the next lab of that path.
-    const isTerminal = this.context.streams.isTerminal(1);
-    const followsCore = nextCore !== undefined && isTerminal;
+    const followsCore = nextCore !== undefined && !keepsOldText(this.context);
     const next = followsCore ? nextCore : labAfter(labs, id);
     const nextCommand = next ? startCommand(next) : 'kafka-lab lab list';
-    if (isTerminal) this.print(['The next one: {0}    Leave the lab: kafka-lab lab quit', nextCommand]);
-    else this.print(['The next one: {0}    Your own cluster: kafka-lab lab quit', nextCommand]);
+    if (keepsOldText(this.context))
+      this.print(['The next one: {0}    Your own cluster: kafka-lab lab quit', nextCommand]);
+    else this.print(['The next one: {0}    Leave the lab: kafka-lab lab quit', nextCommand]);
     if (followsCore) return;
     const number = labs.find(({ front }) => front.id === id)?.number;
     if (nextCore && nextCore !== next) this.print(['Next on the core path: {0}', startCommand(nextCore)]);

@@ -13,6 +13,7 @@ import { absolutePath, pathToOpen } from '../../../host/process/commandState';
 import { firstBytes } from '../../../storage/store/clusterFile';
 import { CheckFailed, type CliContext, CliRefusal } from '../../command/context';
 import { localized, userLanguage, userTranslator } from '../../command/language';
+import { keepsOldText } from '../../command/oldText';
 import { printWrapped } from '../../command/output';
 import { writeOutput } from '../../command/outputFile';
 import { byQuestion } from '../classAnswers';
@@ -175,7 +176,7 @@ async function printResults(
   }
   const paint = await loadPaint(context.colour);
   if (by === 'question') return printQuestions(context, paint, questions);
-  if (context.streams.isTerminal(1)) return printForTerminal(context, paint, results, replayed);
+  if (!keepsOldText(context)) return printForTerminal(context, paint, results, replayed);
   printTable(context, paint, titles, cells);
   if (results.length > 0 && replayed.length > 0) context.out('');
   if (replayed.length > 0) printReplayed(context, paint, replayed);
