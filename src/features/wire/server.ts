@@ -215,8 +215,8 @@ export class WireServer implements ConnectionEvents {
   }
 
   /**
-   * Opens and closes ports to match the nodes. The port of a frozen node stays open, because a real kernel still accepts
-   * connections. So does that of a node without power, which refuses none.
+   * Opens and closes ports to match the nodes. The port of a frozen node stays open, because a real kernel still
+   * accepts connections. So does that of a node without power, which refuses none.
    */
   private updatePorts(): void {
     const nodes = this.cluster.read(nodesByOpenPort);

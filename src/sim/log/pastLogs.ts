@@ -19,6 +19,7 @@ interface Replicas extends PartitionId {
 
 const noLogs: ReadonlyMap<number, ReplicaLog> = new Map();
 
+/** Identifies a partition in a map. */
 export const partitionKey = ({ topicId, partitionId }: PartitionId): string => `${topicId}-${partitionId}`;
 
 /** The leader's log with the appended batch. */

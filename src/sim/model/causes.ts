@@ -125,7 +125,9 @@ export const lagTimers = ['stopped-fetching', 'fell-behind'] as const;
 
 export type LagCause = Extract<DueCause, { readonly rule: (typeof lagTimers)[number] }>;
 
+/** Whether the kind of a timer is one of `lagTimers`. */
 export const isLagTimer = (rule: string | undefined): boolean => lagTimers.some((each) => each === rule);
 
+/** Whether one of `lagTimers` is the cause. */
 export const isLagCause = (cause: { readonly kind: string; readonly rule?: string }): cause is LagCause =>
   isLagTimer(cause.rule);

@@ -26,11 +26,13 @@ function processChanges(file: Statements, nodeId: number): readonly { offset: nu
   return changes.map(([offset, data]) => ({ offset, record: JSON.parse(data) as ClusterRecord }));
 }
 
+/** Undefined if the node has not changed since it was added. */
 export function lastProcessRecord(file: Statements, nodeId: number): NodeProcessRecord | undefined {
   const record = file.cached('event', `process ${nodeId}`, () => processChanges(file, nodeId).at(-1)?.record);
   return record?.type === 'NodeProcessRecord' ? record : undefined;
 }
 
+/** The history's offset at which a node's latest process started. It is -1 if it started with the cluster. */
 export function startOffset(file: Statements, nodeId: number): number {
   return file.cached('event', `start ${nodeId}`, () => {
     const changes = processChanges(file, nodeId);
