@@ -32,6 +32,18 @@ export const oldEffects = {
   producerNeedsNoTimeForMetadata: '1.3.0',
   /** A producer has one batch of a partition in flight, so a retry never changes the order. */
   producerSendsOneBatchAtATime: '1.3.0',
+  /** A running producer does not create its deleted topic again. */
+  producerLeavesTopicDeleted: '1.3.0',
+  /** buffer.memory does not limit a producer's unfinished batches. */
+  producerBufferIsEndless: '1.3.0',
+  /** A load tool with `--throughput 0` writes all its records. */
+  rateZeroIsUnlimited: '1.3.0',
+  /** A consumer with `--partition` does not create its topic. */
+  consumerCreatesNoAssignedTopic: '1.3.0',
+  /** A consumer accepts every group.instance.id. */
+  consumerAcceptsAnyInstanceId: '1.3.0',
+  /** A consumer reads on if its committed offset has a higher leader epoch than the partition. */
+  consumerIgnoresCommittedEpoch: '1.3.0',
   /** A leader removes its lagging followers one after the other, so only the last ones stay in the ELR. */
   isrShrinksOneByOne: '1.4.0',
   /** A new coordinator starts no timers for a transaction or a member whose end its log has lost. */

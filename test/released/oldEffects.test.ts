@@ -23,9 +23,13 @@ const links: Record<string, string> = JSON.parse(readFileSync(linksFile, 'utf8')
 /** Lets the release in KAFKA_LAB_RELEASE make the link, if it is the last one with this effect. */
 function record(effect: OldEffect, lines: readonly string[]): void {
   const release = process.env.KAFKA_LAB_RELEASE;
-  if (!release || versionIn(release) !== oldEffects[effect]) return;
+  if (!release || versionIn(release) !== oldEffects[effect] || lines[0]!.startsWith('#')) return;
   const user = new User();
   for (const [name, ...argv] of [...lines, 'kafka-lab share'].map((line) => line.split(' '))) {
+    if (name === 'file') {
+      user.write(argv[0]!, argv.slice(1).join('\n'));
+      continue;
+    }
     for (const plan of argv.filter((word) => word.startsWith('plan:'))) user.write(plan, planText(plan));
     const call = { folder: user.folder, name: name!, argv, input: '', language: 'en' };
     links[effect] = runnerOfRelease(resolve(release))(call).stdout.trim();

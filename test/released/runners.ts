@@ -26,7 +26,8 @@ export function runnerOfRelease(releaseFolder: string): Runner {
   const { bin } = JSON.parse(readFileSync(join(releaseFolder, 'package.json'), 'utf8'));
   return ({ folder, name, argv, input, language }) => {
     const link = join(folder, name);
-    if (!existsSync(link)) symlinkSync(join(releaseFolder, bin[name]), link);
+    // Under the name `docker`, kafka-lab is the simulated one.
+    if (!existsSync(link)) symlinkSync(join(releaseFolder, bin[name] ?? bin['kafka-lab']), link);
     const locale = language === 'ko' ? 'ko_KR.UTF-8' : 'en_US.UTF-8';
     const env = { HOME: join(folder, 'user'), PATH: process.env.PATH, TZ: 'UTC', LANG: locale };
     // A pipe's text can arrive after the command has begun to wait for it, and a link stores that wait.

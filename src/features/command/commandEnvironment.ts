@@ -1,3 +1,4 @@
+import { hasOldEffect } from '../../base/oldEffects';
 import type { Profile } from '../../base/profiles/profile';
 import { TranslatedCommandError } from '../../base/text/translatedCommandError';
 import { currentCommand } from '../../host/process/commandState';
@@ -27,6 +28,7 @@ export function commandEnvironment(
   const network = new CommandNetwork(session, cause, existingLocation(session));
   return {
     profile: session.view.profile,
+    hasOldEffect: (effect) => hasOldEffect(session.view, effect),
     network,
     clock: network,
     hasJaasFile: currentCommand().environment.KAFKA_OPTS?.includes('java.security.auth.login.config') ?? false,

@@ -3,7 +3,7 @@ import type { Profile } from '../../base/profiles/profile';
 import { clientVersions } from '../../kafka/clients/versions';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 
-// The simulation asks the cluster for its release (`base/oldEffects`). A tool cannot, so a replay changes its words.
+// The simulation and the clients ask `hasOldEffect`. For a tool's options, a replay changes the command's words.
 
 /** Lets the cluster follow the rules of a release, until the next call. */
 export function followRelease({ store }: ClusterSession, release: string): void {
@@ -16,7 +16,10 @@ export function wordsWithEffectOf(release: string, words: readonly string[]): re
   for (const [effect, setting] of settingsThatActedLikeOne) {
     if (releaseHad(release, effect)) replayed = replayed.map((word) => word.replace(setting, '1'));
   }
-  return replayed;
+  if (!releaseHad(release, 'rateZeroIsUnlimited')) return replayed;
+  return replayed.map((word, at) =>
+    /(?:^| )--throughput[ =]0$/.test(`${replayed[at - 1]} ${word}`) ? word.replace(/0$/, '-1') : word,
+  );
 }
 
 /** Values of a producer's settings that had the effect of the value 1. */

@@ -1,3 +1,4 @@
+import type { OldEffect } from '../../base/oldEffects';
 import type { Profile } from '../../base/profiles/profile';
 import type { Address, ClientClock, Network } from '../../base/protocol/network';
 import type { PartitionOffset } from '../../base/protocol/topicPartition';
@@ -11,6 +12,7 @@ export interface ClientEnvironment {
   /** The JVM's options name a file with login settings (java.security.auth.login.config). */
   readonly hasJaasFile?: boolean;
   readonly profile: Profile;
+  readonly hasOldEffect?: (effect: OldEffect) => boolean;
   readonly network: Network;
   readonly clock: ClientClock;
   readonly random: ClientRandom;

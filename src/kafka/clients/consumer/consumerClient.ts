@@ -87,7 +87,7 @@ export class ConsumerClient {
     const settings = read.value;
     warnOfStaticBackoff(environment, properties);
     const configError =
-      instanceIdProblem(settings, environment.profile) ??
+      instanceIdProblem(settings, environment) ??
       emptyGroupProblem(properties, environment) ??
       missingClassError(properties, 'consumer');
     if (configError) return err(configError);
@@ -256,7 +256,12 @@ export class ConsumerClient {
       if (!this.membership.pollAssignment(connection, topics, limitMs, beforeRejoin, mayRetry)) return false;
     } else if (this.subscription.offset === 'committed' && !this.membership.findCoordinator(connection)) return false;
     this.metadata.forgetLeaders(); // The cached leaders may have changed.
-    if (this.subscription.kind === 'partition' && this.metadata.isUnknown(connection, this.subscription.topic)) {
+    const mayCreate = !this.environment.hasOldEffect?.('consumerCreatesNoAssignedTopic');
+    if (
+      mayCreate &&
+      this.subscription.kind === 'partition' &&
+      this.metadata.isUnknown(connection, this.subscription.topic)
+    ) {
       // This request logs the error, and may create the topic.
       this.metadata.expire();
       this.metadata.subscribedTopics(connection, { kind: 'topics', topics: [this.subscription.topic] });

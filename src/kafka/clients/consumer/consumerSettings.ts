@@ -167,9 +167,10 @@ export function heartbeatProblem({
 /** A static member's id follows the rules for topic names (JoinGroupRequest.validateGroupInstanceId). */
 export function instanceIdProblem(
   { groupInstanceId: id }: ConsumerSettings,
-  { messages }: Profile,
+  { profile, hasOldEffect }: ClientEnvironment,
 ): JavaException | undefined {
-  const problem = id === null ? undefined : topicNameProblem(id, messages.topicNameInvalid);
+  if (id === null || hasOldEffect?.('consumerAcceptsAnyInstanceId')) return undefined;
+  const problem = topicNameProblem(id, profile.messages.topicNameInvalid);
   if (problem === undefined) return undefined;
   const message = problem
     .replace("is illegal, it can't be empty", 'must be non-empty string')

@@ -49,7 +49,8 @@ export class OffsetFetcher {
       }
       const commit =
         startAt === 'committed' ? found.find((one) => one.topic === topic && one.partition === partition) : undefined;
-      position.minLeaderEpoch = commit?.committedLeaderEpoch ?? -1;
+      if (!this.cluster.clientContext.environment.hasOldEffect?.('consumerIgnoresCommittedEpoch'))
+        position.minLeaderEpoch = commit?.committedLeaderEpoch ?? -1;
       if (commit) seek(position, commit.committedOffset, commit.committedLeaderEpoch);
       else this.reset(connection, position, startAt === 'committed' ? this.settings.offsetReset : startAt);
     }

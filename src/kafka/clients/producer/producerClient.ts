@@ -86,7 +86,8 @@ export class ProducerClient {
       () => this.ensureIdentity(),
       /* bumpEpoch */ () => (this.identity = this.identity && nextEpoch(this.identity)),
     );
-    this.buffer = new BufferPool(settings);
+    const isEndless = environment.hasOldEffect?.('producerBufferIsEndless');
+    this.buffer = new BufferPool(isEndless ? { ...settings, bufferMemory: Infinity } : settings);
     this.partitioner = new PartitionChooser(environment, settings);
   }
 

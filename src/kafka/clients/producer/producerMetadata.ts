@@ -102,8 +102,9 @@ export class ProducerMetadata {
       metadataSource && isAnswering(cluster.clientContext, metadataSource)
         ? metadataSource
         : cluster.connectToAnyNode();
-    const answer = connection && this.fetchTopic(connection, topic);
-    if (answer && answer.errorCode !== 'NONE' && this.topics.delete(topic)) {
+    const mayCreate = !cluster.clientContext.environment.hasOldEffect?.('producerLeavesTopicDeleted');
+    const answer = connection && this.fetchTopic(connection, topic, mayCreate);
+    if (mayCreate && answer && answer.errorCode !== 'NONE' && this.topics.delete(topic)) {
       cluster.warnOfTopicErrors(cluster.correlationId, `${topic}=${answer.errorCode}`);
       // The topic was deleted, and the first request may have created it again.
       this.fetchTopic(connection, topic);
@@ -113,8 +114,8 @@ export class ProducerMetadata {
   }
 
   /** Asks for a topic, which the broker may then create. Keeps its partitions and its id. */
-  private fetchTopic(connection: NodeConnection, topic: string): MetadataResponseTopic | undefined {
-    const options = { allowAutoTopicCreation: true, timeoutMs: this.requestTimeoutMs };
+  private fetchTopic(connection: NodeConnection, topic: string, mayCreate = true): MetadataResponseTopic | undefined {
+    const options = { allowAutoTopicCreation: mayCreate, timeoutMs: this.requestTimeoutMs };
     const [answer] = this.cluster.fetchTopics(connection, [topic], options);
     if (answer?.errorCode !== 'NONE') return answer;
     const known = answer.partitions.map(({ partitionIndex, leaderId }) => ({
