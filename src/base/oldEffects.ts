@@ -46,6 +46,8 @@ export const oldEffects = {
   consumerIgnoresCommittedEpoch: '1.3.0',
   /** A leader removes its lagging followers one after the other, so only the last ones stay in the ELR. */
   isrShrinksOneByOne: '1.4.0',
+  /** A leader that has never had a record adds a follower to the ISR before that has truncated its log. */
+  emptyLeaderAdmitsAnyLog: '1.4.0',
   /** A new coordinator starts no timers for a transaction or a member whose end its log has lost. */
   coordinatorLoadsOnlyUnfinishedWork: '1.4.0',
   /** The limits of timestamps do not apply to the records of tools. */

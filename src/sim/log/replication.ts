@@ -1,3 +1,4 @@
+import { hasOldEffect } from '../../base/oldEffects';
 import { noLeader, type Partition } from '../model/cluster';
 import { allowedLagMs, minInsyncReplicas } from '../model/effectiveConfig';
 import { knowsEpoch } from '../model/linkedNodes';
@@ -107,8 +108,9 @@ export function recordFetch(turn: Turn, partition: Partition, follower: ReplicaL
 export function isCaughtUp(view: ClusterView, partition: Partition, brokerId: number): boolean {
   if (!reachesBroker(view, brokerId, partition.leader) || !knowsEpoch(view, partition, brokerId)) return false;
   const logs = view.replicaLogs(partition);
-  const leader = logs.get(partition.leader);
-  if (!leader) return true;
+  if (!logs.has(partition.leader) && (!logs.has(brokerId) || hasOldEffect(view, 'emptyLeaderAdmitsAnyLog')))
+    return true;
+  const leader = logs.get(partition.leader) ?? emptyLog(partition.leader);
   const follower = logs.get(brokerId) ?? emptyLog(brokerId);
   const isFetching = isFetchingFrom(view, partition, brokerId);
   // A follower must not join if it would leave the ISR again at once. So its delay counts as if it had joined, if it
