@@ -4,7 +4,9 @@ import { expect, test } from 'vitest';
 import { type OldEffect, oldEffects, releaseHad, releaseOf, thisRelease } from '../../src/base/oldEffects';
 import type { ClusterLink } from '../../src/features/share/link';
 import { fragmentOf, readLink } from '../../src/features/share/linkText';
+import { placeNameOf } from '../../src/features/share/places';
 import { openStore } from '../../src/storage/store/sqliteStore';
+import { terminalFolder } from '../features/explain/terminalFolder';
 import { server, User } from '../features/share/user';
 import { planText } from '../property/commands';
 import { runnerOfRelease } from './runners';
@@ -74,4 +76,17 @@ test('releases are compared by their numbers', () => {
 
 test('links and hand-ins name the version of the package', () => {
   expect(thisRelease).toBe(versionIn(join(import.meta.dirname, '../..')));
+});
+
+test('a link names its release on a terminal, and in a pipe only if its cluster needs that', async () => {
+  const { succeed } = terminalFolder();
+  const shared = async (shownColumns?: number) =>
+    readLink((await succeed('kafka-lab share', { shownColumns })).out) as ClusterLink;
+  await succeed('kafka-lab init --seed 7');
+  await succeed(`kafka-topics ${server} --create --topic t --config message.timestamp.before.max.ms=60000`);
+  const [inPipe, onTerminal] = [await shared(), await shared(80)];
+  expect([inPipe.release, onTerminal.release]).toEqual([undefined, thisRelease]);
+  expect(placeNameOf(onTerminal)).toBe(placeNameOf(inPipe));
+  await succeed(`kafka-verifiable-producer ${server} --topic t --max-messages 1 --message-create-time 1000`);
+  expect((await shared()).release).toBe(thisRelease);
 });

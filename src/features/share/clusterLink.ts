@@ -17,7 +17,7 @@ import {
 } from '../../storage/sessions/stretches';
 import { type CliContext, CliRefusal } from '../command/context';
 import { firstForbiddenCommand } from './allowedCommands';
-import { type ClusterLink, type LinkPlan, type LinkStep, linkLimits } from './link';
+import { type ClusterLink, type LinkPlan, type LinkStep, linkLimits, withoutReleases } from './link';
 import { linkToJson } from './linkJson';
 import { fragmentOf, readLink } from './linkText';
 import { type ClusterDigests, digestsOf, TooMuchWork, withRebuiltCluster } from './rebuild';
@@ -35,26 +35,41 @@ export interface MadeLink {
   readonly notes: readonly Message[];
 }
 
-/** Makes the link of the current cluster, and tests it on a temporary one. @throws NoLinkPossible, ClusterFileError */
-export async function makeClusterLink(context: CliContext): Promise<MadeLink> {
+/**
+ * Makes the link of the current cluster, and tests it on a temporary one.
+ * @param mayOmitRelease the link names no release, unless that changes its cluster or its history
+ * @throws NoLinkPossible, ClusterFileError
+ */
+export async function makeClusterLink(context: CliContext, mayOmitRelease: boolean): Promise<MadeLink> {
   const { link, history } = context.withCluster(context.path, readCluster);
+  const unnamed = mayOmitRelease ? await testedLink(context, withoutReleases(link)) : undefined;
+  let best = unnamed?.history === history ? unnamed : undefined;
   // The oldest commands of a cluster may not name their release.
-  const releases = link.steps.every(({ release }) => release) ? [thisRelease] : unnamedReleases;
-  for (const assumedRelease of releases) {
+  for (const assumedRelease of link.steps.every(({ release }) => release) ? [thisRelease] : unnamedReleases) {
     const steps = link.steps.map(({ release = assumedRelease, ...step }) =>
       release === thisRelease ? step : { ...step, release },
     );
-    const withoutRandom = steps.map(({ random: _, ...step }) => step);
-    // The states of the random generator make a link longer, so it gets them only if it needs them.
-    for (const stretches of [withoutRandom, steps]) {
-      const fragment = fittingFragment({ ...link, steps: stretches });
-      const rebuilt = await digestsOfLink(context, fragment);
-      if (rebuilt.check === link.check) return { fragment, notes: notesOf(link, rebuilt.history === history) };
-    }
+    best ??= await testedLink(context, { ...link, steps });
   }
+  if (best?.history !== history) best = unnamed ?? best;
+  if (best) return { fragment: best.fragment, notes: notesOf(link, best.history === history) };
   throw new NoLinkPossible([
     'its commands give another cluster when they run again, for example because they ran at the same time',
   ]);
+}
+
+/** Undefined if the link gives another cluster. */
+async function testedLink(
+  context: CliContext,
+  link: ClusterLink,
+): Promise<{ fragment: string; history: string } | undefined> {
+  // The states of the random generator make a link longer, so it gets them only if it needs them.
+  for (const steps of [link.steps.map(({ random: _, ...step }) => step), link.steps]) {
+    const fragment = fittingFragment({ ...link, steps });
+    const { check, history } = await digestsOfLink(context, fragment);
+    if (check === link.check) return { fragment, history };
+  }
+  return undefined;
 }
 
 function readCluster(session: ClusterSession): { readonly link: ClusterLink; readonly history: string } {
@@ -124,7 +139,8 @@ function fittingFragment(link: ClusterLink): string {
 
 async function digestsOfLink(context: CliContext, fragment: string): Promise<ClusterDigests> {
   try {
-    return await withRebuiltCluster(context, readLink(fragment) as ClusterLink, (_, digests) => digests);
+    const link = readLink(fragment) as ClusterLink;
+    return await withRebuiltCluster(context, link, (_, digests) => digests, [link.release ?? unnamedReleases[0]]);
   } catch (error) {
     if (error instanceof TooMuchWork) throw new NoLinkPossible(error.limit);
     throw error instanceof CliRefusal ? new NoLinkPossible(['{0}', error.phrase]) : error;

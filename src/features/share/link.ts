@@ -47,7 +47,7 @@ export interface LinkStep extends Stretch {
 
 export interface ClusterLink {
   readonly kind: 'cluster';
-  /** The release that made the link. Undefined for one of `unnamedReleases`. */
+  /** The release that made the link. Without it, the link opens with the effects of one of `unnamedReleases`. */
   readonly release?: string | undefined;
   readonly plan: LinkPlan;
   readonly steps: readonly LinkStep[];
@@ -57,6 +57,11 @@ export interface ClusterLink {
   readonly running?: true | undefined;
   /** See `ClusterDigests`. */
   readonly check: string;
+}
+
+/** The link as releases before 1.5.0 wrote it. */
+export function withoutReleases({ release: _, ...link }: ClusterLink): ClusterLink {
+  return { ...link, steps: link.steps.map(({ release: _, ...step }) => step) };
 }
 
 /** A lab of the package. */

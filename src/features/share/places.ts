@@ -12,7 +12,7 @@ import {
   linksFolderName,
   setActiveLink,
 } from '../../storage/locations/clusterPaths';
-import type { Link } from './link';
+import { type Link, withoutReleases } from './link';
 import { linkToJson } from './linkJson';
 import { shortHash } from './linkText';
 
@@ -20,7 +20,7 @@ import { shortHash } from './linkText';
 
 /** The same link always gets the same place, so opening it again continues the work there. */
 export function placeNameOf(link: Link): string {
-  return `link-${shortHash(linkToJson(link), 8)}`;
+  return `link-${shortHash(linkToJson(link.kind === 'cluster' ? withoutReleases(link) : link), 8)}`;
 }
 
 /** Whether commands would find a cluster in this place. */

@@ -6,6 +6,7 @@ import { activeLab } from '../../storage/locations/clusterPaths';
 import { drillLabId } from '../../storage/locations/drillFolder';
 import { type CliContext, CliUsageError } from '../command/context';
 import { localized } from '../command/language';
+import { keepsOldText } from '../command/oldText';
 import { type MadeLink, makeClusterLink } from './clusterLink';
 import { labLink } from './labLinks';
 import type { DrillLink, DrillLinks, LabLink } from './link';
@@ -27,14 +28,22 @@ export const pageFileName = 'kafka-lab.html';
 /** `kafka-lab share`. Standard output gets only the link. */
 export async function share(context: CliContext, options: ShareOptions, drills: DrillLinks): Promise<void> {
   const site = siteAddress(options.site);
-  const { fragment, notes } = await makeLink(context, options, drills);
+  const { fragment, notes } = await makeLink(context, options, drills, keepsOldText(context));
   context.out(`${site ?? pageFileName}#${fragment}`);
   const usage: Message = ['To open it, paste it into the page kafka-lab.html, or run: kafka-lab open LINK'];
   for (const note of site === undefined ? [usage, ...notes] : notes) context.err(localized(context, note));
 }
 
 /** @throws NoLinkPossible, CliRefusal, CliUsageError */
-export async function makeLink(context: CliContext, options: ShareOptions, drills: DrillLinks): Promise<MadeLink> {
+export async function makeLink(
+  context: CliContext,
+  options: ShareOptions,
+  drills: DrillLinks,
+  mayOmitRelease = false,
+): Promise<MadeLink> {
+  // A lab or a drill always starts with the receiver's release, so its link names the sender's only for information.
+  const fragmentOfExercise = (link: LabLink | DrillLink) =>
+    framed(JSON.stringify(mayOmitRelease ? link : { ...link, release: thisRelease }));
   const { lab, drill, seed, level, profile } = options;
   if (seed !== undefined && lab === undefined && drill === undefined) throw needs('--seed', '--lab, --drill');
   if (level !== undefined && drill === undefined) throw needs('--level', '--drill');
@@ -48,7 +57,7 @@ export async function makeLink(context: CliContext, options: ShareOptions, drill
   }
   const namesDrill = typeof drill === 'string' || seed !== undefined || level !== undefined;
   const usesDrillCluster = activeLab(context.home) === drillLabId;
-  if (drill === undefined && !usesDrillCluster) return makeClusterLink(context);
+  if (drill === undefined && !usesDrillCluster) return makeClusterLink(context, mayOmitRelease);
   const link =
     usesDrillCluster && !namesDrill
       ? drills.activeDrillLink(context)
@@ -63,11 +72,6 @@ export async function makeLink(context: CliContext, options: ShareOptions, drill
       ],
     ],
   };
-}
-
-/** A lab or a drill always starts with the receiver's release, so the link names the sender's only for information. */
-function fragmentOfExercise(link: LabLink | DrillLink): string {
-  return framed(JSON.stringify({ ...link, release: thisRelease }));
 }
 
 function needs(option: string, other: string): CliUsageError {
