@@ -2,6 +2,7 @@ import { parsePartitionName, partitionText } from '../../base/protocol/topicPart
 import { countPhrase, english, type Phrase } from '../../base/text/phrase';
 import { timeText } from '../../base/text/timeText';
 import { effectiveMinIsr, hasActiveLeader } from '../../sim/log/replication';
+import { lagTimers } from '../../sim/model/causes';
 import { noLeader, type Partition } from '../../sim/model/cluster';
 import { findPartition } from '../../sim/model/findPartition';
 import type { StoredCluster } from '../../sim/model/storedCluster';
@@ -71,7 +72,7 @@ export function whyWritesWait(view: StoredCluster, partition: Partition): readon
 }
 
 /** The timers that remove a follower for which the leader has waited. */
-const timeouts: readonly string[] = ['stopped-fetching', 'fell-behind', 'session-expired'];
+const timeouts: readonly string[] = [...lagTimers, 'session-expired'];
 
 /** A follower has often left the ISR by the time that a user asks about the error. */
 function formerlyHanging(view: StoredCluster, partition: Partition): readonly Phrase[] {

@@ -41,19 +41,20 @@ function removedBatch({ log, rest }: DestroyedLog, batch: BatchPlace): boolean {
 }
 
 /** Adds the earlier accidents that reduced the number of copies for good. A repaired one is no reason. */
-function withOtherCopies(last: DestroyedLog, destroyed: readonly DestroyedLog[], batch: BatchPlace): LossEvent {
+function withOtherCopies(last: DestroyedLog, { destroyed, drops }: PartitionHistory, batch: BatchPlace): LossEvent {
   const { event } = last;
   const copiesLeft = ({ otherLogs }: DestroyedLog) => otherLogs.filter((log) => descendsFrom(log, batch)).length;
   const copies = destroyed.filter((each) => removedBatch(each, batch));
   // A move that drops a replica would have removed its copy anyway.
-  const dropped = destroyed.filter((each) => each.by === 'reassignment' && each.event.record === event.record);
+  const isDropped = (id: number, after: DestroyedLog): boolean =>
+    drops.some(({ broker, record }) => broker === id && record > after.event.record && record <= event.record);
   const alsoNeeded: LossEvent[] = [];
   let left = copiesLeft(last);
   for (const copy of copies.toReversed()) {
     if (copy.event.record >= event.record || copy.by !== 'disk' || copiesLeft(copy) <= left) continue;
     left = copiesLeft(copy);
     const hitBrokers = copies.filter((each) => each.event.record === copy.event.record).map(({ log }) => log.broker);
-    if (hitBrokers.some((id) => !dropped.some(({ log }) => log.broker === id))) alsoNeeded.unshift(copy.event);
+    if (hitBrokers.some((id) => !isDropped(id, copy))) alsoNeeded.unshift(copy.event);
   }
   return alsoNeeded.length > 0 ? { ...event, alsoNeeded } : event;
 }
@@ -63,6 +64,8 @@ interface PartitionHistory {
   readonly id: Pick<LogChange, 'topicId' | 'partitionId'>;
   state: PartitionState;
   readonly destroyed: DestroyedLog[];
+  /** The replicas that moves have removed, also those without a log. */
+  readonly drops: { readonly broker: number; readonly record: number }[];
   readonly elections: Election[];
   lastLeaderFailure?: LossEvent;
 }
@@ -84,14 +87,15 @@ export class LossCauses {
 
   /** Why no possible leader has this batch. */
   causeOf(batch: BatchPlace): LossEvent | undefined {
-    const { destroyed = [], lastLeaderFailure } = this.partitions.get(batch.partition) ?? {};
-    const last = destroyed.findLast((each) => removedBatch(each, batch));
-    return this.provenLoss(batch) ?? (last ? withOtherCopies(last, destroyed, batch) : lastLeaderFailure);
+    const history = this.partitions.get(batch.partition);
+    const last = history?.destroyed.findLast((each) => removedBatch(each, batch));
+    return this.provenLoss(batch) ?? (last ? withOtherCopies(last, history!, batch) : history?.lastLeaderFailure);
   }
 
   /** The event after which no leader had this batch, or which destroyed its last copy: the earlier of the two. */
   provenLoss(batch: BatchPlace): LossEvent | undefined {
-    const { elections = [], destroyed = [] } = this.partitions.get(batch.partition) ?? {};
+    const history = this.partitions.get(batch.partition);
+    const { elections = [], destroyed = [] } = history ?? {};
     const copies = destroyed.filter((each) => removedBatch(each, batch));
     const lastCopy = copies.find(({ otherLogs }) => !otherLogs.some((log) => descendsFrom(log, batch)));
     // If a later leader has the batch, an earlier loss was only temporary.
@@ -99,7 +103,7 @@ export class LossCauses {
       .slice(elections.findLastIndex(({ log }) => descendsFrom(log, batch)) + 1)
       .find(({ event, leaderEpoch }) => event.record > batch.record || leaderEpoch > batch.leaderEpoch);
     if (!election || (lastCopy && lastCopy.event.record <= election.event.record))
-      return lastCopy && withOtherCopies(lastCopy, destroyed, batch);
+      return lastCopy && withOtherCopies(lastCopy, history!, batch);
     const { event, leader } = election;
     if (event.record < batch.record)
       return { ...event, what: ['{0}, while the old leader still accepted writes', event.what] };
@@ -115,14 +119,15 @@ export class LossCauses {
     const changes = this.logs.apply(record);
     if (record.type === 'PartitionRecord') {
       const id = { topicId: record.topicId, partitionId: record.partitionId };
-      this.partitions.set(id.partitionId, { id, state: initialPartitionState(record), destroyed: [], elections: [] });
+      const state = initialPartitionState(record);
+      this.partitions.set(id.partitionId, { id, state, destroyed: [], drops: [], elections: [] });
     } else if (record.type === 'LogDirsLostRecord') {
       for (const change of changes)
         this.noteDestroyed(change, 'disk', event(['disk of broker {0} lost', change.broker]));
     } else if (record.type === 'ReplicaLogsRecord' && record.lostWithPower) {
       const failure = event(['power failure of {0}', brokersPhrase(record.logs.map(({ broker }) => broker))]);
       for (const change of changes) this.noteDestroyed(change, 'disk', failure);
-    } else if (record.type === 'PartitionChangeRecord') this.changePartition(record, changes, event);
+    } else if (record.type === 'PartitionChangeRecord') this.changePartition(record, offset, changes, event);
   }
 
   /** @param later the changes of the same record that count as later ones */
@@ -140,6 +145,7 @@ export class LossCauses {
 
   private changePartition(
     record: PartitionChangeRecord,
+    offset: number,
     changes: readonly LogChange[],
     event: (what: Phrase) => LossEvent,
   ): void {
@@ -155,6 +161,8 @@ export class LossCauses {
       this.noteDestroyed(change, 'reassignment', event([what, broker]), dropped.slice(index + 1));
     }
     history.state = applyChange(history.state, record);
+    for (const broker of replicas.filter((id) => !history.state.replicas.includes(id)))
+      history.drops.push({ broker, record: offset });
     const { leader, unclean: isUnclean = false } = record;
     if (leader === noLeader && oldLeader !== noLeader)
       history.lastLeaderFailure = event(['failure of the last leader, broker {0}', oldLeader]);

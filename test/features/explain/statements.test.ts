@@ -325,3 +325,12 @@ test('a waiting write succeeds if the quorum elects a controller in time', async
   await run('controller kill 102');
   expect((await data('explain t-0')).writes.outcome).toBe('times-out');
 });
+
+test('a loss names no lost disk of a replica that an earlier move has dropped', async () => {
+  const { run, plan } = await clusterWith('2:3', '--profile 3.9-zk');
+  plan('t', { replicas: [2] });
+  await run('produce t tea', 'broker stop 3', 'fault lose-disk 3', move, 'fault power-off 2');
+  const ledger = await run('ledger t --format json');
+  expect(ledger).toContain('power failure of broker 2');
+  expect(ledger).not.toContain('disk of broker 3');
+});
