@@ -63,30 +63,6 @@ test('a producer with acks=0 notices a kill, but writes on into a machine withou
   expect(await endOffsetAfter('fault power-off 1')).toBeLessThanOrEqual(3);
 });
 
-test('a machine without power refuses no connection, also if its broker was killed before', async () => {
-  const user = await clusterWithTopic();
-  const isRefused = async () =>
-    (await user.run(`kafka-topics ${servers} --list`)).stderr.includes('not be established');
-  await user.ok('kafka-lab broker kill 1');
-  expect(await isRefused()).toBe(true);
-  await user.ok('kafka-lab fault power-off 1');
-  expect(await isRefused()).toBe(false);
-});
-
-test.each(['kill', 'stop'])('a power failure after a %s counts once, and changes no process', async (verb) => {
-  const user = await clusterWithTopic('--profile 3.9-zk');
-  const seen = async () => [
-    (await user.ok('kafka-lab status')).split('What happened')[0],
-    await user.ok('kafka-lab log 1'),
-  ];
-  await user.ok(`kafka-lab broker ${verb} 1`, 'kafka-lab clock advance 1m');
-  const before = await seen();
-  await user.ok('kafka-lab fault power-off 1', 'kafka-lab fault power-off 1', 'kafka-lab verify');
-  expect(await seen()).toEqual(before);
-  expect((await user.ok('kafka-lab events')).match(/lost power/g)).toHaveLength(1);
-  await user.ok('kafka-lab assert "happened power failure of 1"');
-});
-
 test.each([
   ['2.8-zk', '--entity-default', '1,2,3'],
   ['2.8-zk', '--entity-name 2', '1,3'],

@@ -1,9 +1,8 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Phrase } from '../../base/text/phrase';
-import { type Brokers, takesConnections } from '../../sim/broker/brokers';
+import { type Brokers, isWithoutPower } from '../../sim/broker/brokers';
 import type { ClusterHost } from '../../sim/broker/host';
 import { Addresses } from '../../sim/model/addresses';
-import type { ClusterNode } from '../../sim/model/cluster';
 import { roundTripMs } from '../../sim/model/linkedNodes';
 import { hasProcess } from '../../sim/model/liveness';
 import type { ClusterView } from '../../sim/model/turn';
@@ -55,7 +54,6 @@ const maxPort = 65_535;
 interface Port {
   readonly server: Server;
   readonly nodeId: number;
-  hasPower: boolean;
 }
 
 /**
@@ -66,6 +64,8 @@ export class WireServer implements ConnectionEvents {
   private readonly requests: Requests;
   private readonly members: ConnectedMembers;
   private readonly ports = new Map<number, Port>();
+  /** Nodes without power. They reset their connections when they run again. */
+  private readonly silentNodeIds = new Set<number>();
   /** The open connections, each with its client's "address:port". */
   private readonly connections = new Map<Connection, string>();
   /** Connections that have received data since `answerRequests` last ran. */
@@ -215,33 +215,36 @@ export class WireServer implements ConnectionEvents {
   }
 
   /**
-   * Opens and closes ports to match the nodes. The port of a frozen node stays open, because a real kernel still
-   * accepts connections. So does that of a node without power, which refuses none.
+   * Opens and closes ports to match the running nodes. If a node's process is frozen, its port stays open, because a
+   * real kernel still accepts connections.
    */
   private updatePorts(): void {
-    const nodes = this.cluster.read(nodesByOpenPort);
-    for (const [number, port] of this.ports) {
-      const { server, nodeId, hasPower } = port;
-      const node = nodes.get(number);
-      port.hasPower = node !== undefined && hasProcess(node);
-      // A machine resets its old connections when its power is back.
-      if (node?.id === nodeId && (hasPower || !port.hasPower)) continue;
-      this.requests.dropFetchSessions(nodeId);
-      for (const connection of [...this.connections.keys()])
-        if (connection.node.nodeId === nodeId) connection.end(['node {0} is down', nodeId]);
-      if (node?.id === nodeId) continue;
-      this.ports.delete(number);
+    const runningNodes = this.cluster.read(runningNodesByPort);
+    for (const [port, { server, nodeId }] of this.ports) {
+      if (runningNodes.get(port) === nodeId) continue;
+      this.ports.delete(port);
       server.close();
-      this.events.portClosed(nodeId, number + this.options.portOffset);
+      this.resetConnections(nodeId);
+      const realPort = port + this.options.portOffset;
+      this.events.portClosed(nodeId, realPort);
     }
-    for (const [number, node] of nodes) if (!this.ports.has(number)) this.open(number, node);
+    for (const nodeId of [...this.silentNodeIds]) this.resetConnections(nodeId);
+    for (const [port, nodeId] of runningNodes) if (!this.ports.has(port)) this.open(port, nodeId);
   }
 
-  private open(simulatedPort: number, node: ClusterNode): void {
-    const nodeId = node.id;
+  private resetConnections(nodeId: number): void {
+    this.silentNodeIds.add(nodeId);
+    if (this.cluster.read((view) => isWithoutPower(view, nodeId))) return;
+    this.silentNodeIds.delete(nodeId);
+    this.requests.dropFetchSessions(nodeId);
+    for (const connection of [...this.connections.keys()])
+      if (connection.node.nodeId === nodeId) connection.end(['node {0} is down', nodeId]);
+  }
+
+  private open(simulatedPort: number, nodeId: number): void {
     const realPort = simulatedPort + this.options.portOffset;
     const server = createServer((socket) => this.accept(socket, simulatedPort, nodeId));
-    this.ports.set(simulatedPort, { server, nodeId, hasPower: hasProcess(node) });
+    this.ports.set(simulatedPort, { server, nodeId });
     if (realPort > maxPort) {
       this.events.portFailed(nodeId, realPort, ['the highest port is {0}', maxPort]);
       return;
@@ -267,8 +270,8 @@ export class WireServer implements ConnectionEvents {
   }
 }
 
-function nodesByOpenPort(view: ClusterView): ReadonlyMap<number, ClusterNode> {
+function runningNodesByPort(view: ClusterView): ReadonlyMap<number, number> {
   const addresses = new Addresses(view);
-  const nodes = view.nodes().filter(({ id }) => takesConnections(view, id));
-  return new Map(nodes.flatMap((node) => addresses.portsOf(node).map((port) => [port, node] as const)));
+  const running = view.nodes().filter(hasProcess);
+  return new Map(running.flatMap((node) => addresses.portsOf(node).map((port) => [port, node.id] as const)));
 }

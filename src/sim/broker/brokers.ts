@@ -181,8 +181,8 @@ function isSilent(view: ClusterView, nodeId: number): boolean {
   return view.node(nodeId)?.process === 'paused' || !isOpenToClients(view, nodeId);
 }
 
-/** A machine without power sends no TCP reset, so old and new connections stay silent. */
-function isWithoutPower(view: ClusterView, nodeId: number): boolean {
+/** A machine without power sends no TCP reset, so its open connections stay silent. */
+export function isWithoutPower(view: ClusterView, nodeId: number): boolean {
   if (isListening(view, nodeId) || !view.lastProcessRecord(nodeId)?.hasLostPower) return false;
   return !hasOldEffect(view, 'powerFailureClosesConnections');
 }
@@ -228,18 +228,13 @@ function isListening(view: ClusterView, nodeId: number): boolean {
   return node !== undefined && hasProcess(node);
 }
 
-/** Whether a client's connection to the node is not refused. */
-export function takesConnections(view: ClusterView, nodeId: number): boolean {
-  return isListening(view, nodeId) || isWithoutPower(view, nodeId);
-}
-
 function connectionTo(
   view: ClusterView,
   destination: Route['end'] | undefined,
   place: ClientLocation,
 ): BrokerConnection | undefined {
   // A string is the reason why no listener was reached. Only the listeners of brokers have a name.
-  if (typeof destination !== 'object' || !takesConnections(view, destination.node.id)) return undefined;
+  if (typeof destination !== 'object' || !isListening(view, destination.node.id)) return undefined;
   const listener = destination.name === undefined ? 'controller' : 'broker';
   return {
     nodeId: destination.node.id,

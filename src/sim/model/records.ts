@@ -105,7 +105,7 @@ export interface NodeProcessRecord {
   readonly sinceMs: number;
   /** The process ended itself: 'killed' if its disks failed, and 'stopped' if it gave up its start. */
   readonly hasExitedWithError?: true;
-  /** The node's machine lost power. If the process had ended before, the other fields repeat that end. */
+  /** Set with 'killed': the node's machine lost power. */
   readonly hasLostPower?: true;
   /** The process stopped, but could not write the file that proves a clean shutdown into every log directory. */
   readonly lacksCleanMarker?: true;

@@ -21,7 +21,7 @@ const notificationLifetimeMs = 900_000;
 export function logProcess(record: RecordOf<'NodeProcessRecord'>, cluster: LoggedCluster): void {
   const { id, process } = record;
   const node = cluster.nodes.get(id);
-  if (!node || (node.isDown && record.hasLostPower)) return;
+  if (!node) return;
   const { isDown: wasDown, sinceMs } = node;
   const hasGivenUpStart = process === 'stopped' && record.hasExitedWithError;
   if (hasGivenUpStart) giveUpStart(cluster, node);

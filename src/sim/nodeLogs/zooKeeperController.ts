@@ -38,8 +38,7 @@ const loadFactor = 0.75;
 /** Logs the pending decisions of the controller. `next` is the history record after the decisions. */
 export function logZooKeeperDecisions(cluster: LoggedCluster, next: ClusterRecord | undefined): void {
   logNewPartitions(cluster);
-  if (next?.type === 'NodeProcessRecord' && next.process === 'stopped' && !next.hasLostPower)
-    logControlledShutdown(cluster, next.id);
+  if (next?.type === 'NodeProcessRecord' && next.process === 'stopped') logControlledShutdown(cluster, next.id);
   while (cluster.pendingChanges.size > 0) {
     // First apply the ISR changes that leaders requested. Reassignments, elections and other changes follow.
     const withNewIsr = mutableMapOrder([...cluster.pendingChanges.keys()]).filter((partition) => {

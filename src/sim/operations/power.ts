@@ -1,6 +1,5 @@
 import { setProcess } from '../cluster/processes';
 import { unsavedRecords } from '../log/pageCaches';
-import type { ClusterNode } from '../model/cluster';
 import { hasProcess } from '../model/liveness';
 import type { ReplicaLog, Truncation } from '../model/log';
 import type { Turn } from '../model/turn';
@@ -14,10 +13,9 @@ import { nodeWithRole } from './nodes';
 export function powerOff(turn: Turn, ids: readonly number[]): void {
   for (const id of ids) nodeWithRole(turn, 'node', id);
   const unsaved = unsavedRecords(turn);
-  for (const id of new Set(ids)) {
+  for (const id of ids) {
     const node = turn.node(id)!;
     if (hasProcess(node)) setProcess(turn, node, 'killed', { hasLostPower: true });
-    else notePowerFailure(turn, node);
   }
   for (const { partition, firstOffsets } of unsaved) {
     const logs: ReplicaLog[] = [];
@@ -32,9 +30,4 @@ export function powerOff(turn: Turn, ids: readonly number[]): void {
     const { topicId, partition: partitionId } = partition;
     if (logs.length > 0) turn.emit({ type: 'ReplicaLogsRecord', topicId, partitionId, logs, lostWithPower });
   }
-}
-
-function notePowerFailure(turn: Turn, { id, process, processSinceMs: sinceMs }: ClusterNode): void {
-  const end = turn.lastProcessRecord(id);
-  if (!end?.hasLostPower) turn.emit({ type: 'NodeProcessRecord', ...end, id, process, sinceMs, hasLostPower: true });
 }

@@ -123,13 +123,12 @@ describe('a port', () => {
     expect(await (await served.client(2)).ask('Metadata', 9, { topics: [] })).toMatchObject({ errorCode: 'NONE' });
   });
 
-  test('of a node without power is silent, and resets its connections when the node starts', async () => {
+  test('of a node without power keeps its connections silent, and resets them when the node starts', async () => {
     const served = serve();
-    const idle = await served.client(1);
+    const [idle, asking] = [await served.client(1), await served.client(1)];
     await serverCaughtUp(served);
     changeCluster(served, (turn) => powerOff(turn, [1]));
     await serverCaughtUp(served);
-    const asking = await served.client(1);
     asking.send('Metadata', 9, { topics: [] });
     await serverCaughtUp(served);
     expect([idle.socket.destroyed, asking.socket.destroyed, asking.hasNoUnreadBytes]).toEqual([false, false, true]);

@@ -92,12 +92,25 @@ export const eventAspect: Aspect<EventFilter> = {
   },
   requireKnownSubject,
   read(view, { name, subjectName }) {
+    if (name === 'power failure')
+      return powerFailures(view).filter((id) => subjectName === '' || String(id) === subjectName).length;
     let count = 0;
     for (const [change, names] of transitionsOf(view))
       if (eventMatchers[name](change) && (subjectName === '' || names.includes(subjectName))) count++;
     return count;
   },
 };
+
+/** A node's id for each of its power failures. If it had no process, only the loss of its page cache shows that. */
+function powerFailures(view: StoredCluster): readonly number[] {
+  const failures = new Map<string, number>();
+  for (const { record, cause } of view.past.records()) {
+    if (record.type === 'NodeProcessRecord' && record.hasLostPower) failures.set(`${cause.id} ${record.id}`, record.id);
+    if (record.type === 'ReplicaLogsRecord')
+      for (const { broker } of record.lostWithPower ?? []) failures.set(`${cause.id} ${broker}`, broker);
+  }
+  return [...failures.values()];
+}
 
 function nodeNamesOf(record: ClusterRecord): readonly string[] {
   if (record.type === 'ControllerChangeRecord') return [String(record.controllerId)];
