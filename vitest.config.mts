@@ -19,7 +19,7 @@ export const isolatedTests = ['test/storage/sessions/runaway.test.ts', 'test/pro
 const otherProjectsTests = [...fullTests, ...longTests, ...isolatedTests];
 
 /** A file is no unit test if it imports something that runs programs, measures time or makes random input. */
-const slowImport = /from '(?:node:child_process|fast-check|.*\/(?:sandbox|replayShell|console|soon))';/;
+const slowImport = /from '(?:node:child_process|fast-check|.*\/(?:sandbox|replayShell|console|clusterPlayer|soon))';/;
 
 const unitTests = ['base', 'sim', 'host', 'storage', 'kafka']
   .flatMap((group) =>

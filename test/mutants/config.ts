@@ -42,7 +42,11 @@ export const excludedMutators = ['StringLiteral'];
 /** Test files that begin like this run first, because a mutant that a fast test catches costs little time. */
 export const nearestTests = [
   'test/sim/rules/',
+  'test/features/tolerance/answer',
+  'test/kafka/clients/scenarios',
+  'test/features/tolerance/scenarios',
   'test/sim/scenarios',
+  'test/features/tolerance/command',
   'test/sim/log/',
   'test/sim/cluster/',
   'test/sim/broker/',

@@ -18,7 +18,8 @@ import type { Player } from '../scenarioFiles';
 export class ClusterPlayer implements Player {
   private readonly console = new Console((name) => {
     const [, topic, partition, replicas] = name.split(':');
-    return `{"version":1,"partitions":[{"topic":"${topic}","partition":${partition},"replicas":[${replicas}]}]}`;
+    const move = { topic, partition: Number(partition), replicas: replicas!.split(',').map(Number) };
+    return JSON.stringify({ version: 1, partitions: [move] });
   });
   private servers = '';
 
@@ -71,7 +72,8 @@ export class ClusterPlayer implements Player {
       case 'assert':
         return `kafka-lab assert ${words.join('␠')}`;
       default:
-        return name!.startsWith('kafka-') ? tool(name!, words.join(' ')) : ['kafka-lab', name, ...words].join(' ');
+        if (!name!.startsWith('kafka-')) return ['kafka-lab', name, ...words].join(' ');
+        return `${name} ${words.join(' ')} --bootstrap-server ${this.servers}`;
     }
   }
 

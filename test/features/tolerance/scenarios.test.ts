@@ -10,11 +10,15 @@ import { SmallClusterPlayer, stepsText } from './smallClusterPlayer';
 
 /** The further command `shapes [NAME]` shows what the search reads of the cluster, and how it builds that state. */
 class SurveyPlayer extends ClusterPlayer {
+  private controllersText = '';
+
   override async run(command: string): Promise<readonly string[]> {
     const [name, subject] = command.split(' ');
     if (name !== 'shapes') return super.run(command);
-    const { groups, unknowns } = this.read((view) => readSubject(view, subject, 1));
-    return [...groups.flatMap(groupLines), ...unknowns.map(english)];
+    const { groups, unknowns, controllersText } = this.read((view) => readSubject(view, subject, 1));
+    const isNew = english(controllersText) !== this.controllersText;
+    this.controllersText = english(controllersText);
+    return [...groups.flatMap(groupLines), ...unknowns.map(english), isNew ? this.controllersText : ''];
   }
 
   override facts(): ReadonlyMap<string, string> {
