@@ -27,8 +27,13 @@ function positiveNumber(option: 'count' | 'together'): number {
   process.exit(2);
 }
 
+interface TestFile {
+  readonly file: string;
+  readonly projectName: string;
+}
+
 /** The files of `npm test`, with the nearest first. */
-function testFilesIn(copy: string): readonly { readonly file: string; readonly projectName: string }[] {
+function testFilesIn(copy: string): readonly TestFile[] {
   const projects = ['unit', 'program', 'isolated'].map((name) => `--project=${name}`);
   const listing = ['list', ...testPaths, ...projects, '--filesOnly', '--json'];
   const files = JSON.parse(execFileSync('node_modules/.bin/vitest', listing, { cwd: copy, encoding: 'utf8' }));
@@ -70,7 +75,9 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exi
 const sample = await writeMutatedCopy(folder, all.slice(0, count));
 console.log(`The sample has ${sample.length} of ${all.length} mutants.`);
 let survivors = sample;
-for (const { file, projectName } of testFilesIn(copy)) {
+
+/** Removes the mutants that a test file catches from `survivors`. Returns whether there were any. */
+async function runFile({ file, projectName }: TestFile): Promise<boolean> {
   const startedMs = performance.now();
   const groups = Math.ceil(survivors.length / together);
   const caught: Mutant[] = [];
@@ -84,6 +91,12 @@ for (const { file, projectName } of testFilesIn(copy)) {
   survivors = survivors.filter((mutant) => !caught.includes(mutant));
   const seconds = ((performance.now() - startedMs) / 1000).toFixed(1);
   console.log(`${relative(copy, file)}: ${seconds} s, ${caught.length} caught, ${survivors.length} left`);
+  return caught.length > 0;
 }
+
+const catchingFiles: TestFile[] = [];
+for (const file of testFilesIn(copy)) if (await runFile(file)) catchingFiles.push(file);
+// A mutant that a later test caught may have hidden others from these files.
+for (const file of catchingFiles) await runFile(file);
 printResult(sample, survivors);
 process.exit();
