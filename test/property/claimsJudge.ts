@@ -2,6 +2,7 @@ import { toText } from '../../src/base/bytes';
 import type { PartitionAnswer } from '../../src/features/explain/partition';
 import type { LedgerEntry } from '../../src/features/ledger/ledgerLines';
 import { noLeader } from '../../src/sim/model/cluster';
+import type { LossEvent } from '../../src/sim/model/ledger';
 import { neededEvents } from '../../src/sim/story/lossText';
 import {
   advanceTo,
@@ -373,7 +374,9 @@ export class Judge {
     const [value, last] = [...this.fatesByLine.at(-1)!].findLast(([, { lostBy }]) => lostBy) ?? [];
     if (!last) return;
     const fateAt = (line: number) => this.fatesByLine[line]?.get(value!);
-    const lossLine = this.walk.findIndex((_, line) => fateAt(line)?.lostBy?.record === last.lostBy!.record);
+    // A later election can make an earlier event needless. So the test begins where the reason got its last form.
+    const reasonOf = (loss?: LossEvent) => loss && sorted(neededEvents(loss).map(({ record }) => record));
+    const lossLine = this.walk.findIndex((_, line) => reasonOf(fateAt(line)?.lostBy) === reasonOf(last.lostBy));
     const named = neededEvents(last.lostBy!).flatMap(({ cause }) =>
       cause.kind === 'command' ? cause.words.join(' ') : [],
     );
@@ -400,8 +403,12 @@ export class Judge {
             (later) => /power-off|lose-disk/.test(later) && brokersOf(later).some((id) => brokersOf(text).includes(id)),
           );
         if (fate !== 'lost') this.expect('a loss names each needed event', named.includes(text) || !isSuspect, details);
-        else if (named.includes(text) && !isRepeated)
-          this.expect('a named event was needed', heldBy.length > fateAt(lossLine)!.heldBy.length, details);
+        else if (named.includes(text) && !isRepeated) {
+          // Until a leader without the record answers, an election of its last holder can save it.
+          const canBeSaved = text === uncleanElection && heldBy.length > 0 && !stateOf(other).answers;
+          const hasMoreCopies = heldBy.length > fateAt(lossLine)!.heldBy.length;
+          this.expect('a named event was needed', canBeSaved || hasMoreCopies, details);
+        }
       } finally {
         other.remove();
       }

@@ -125,10 +125,12 @@ async function judgeInternalRepairs(lab: Console, expect: Expect): Promise<void>
     await lab.withCopy(async (copy) => {
       await runRepair(copy, repair, expect);
       wait(copy);
-      const { effects = [] }: Status = await json(copy, 'status');
+      const { effects = [], faults }: Status = await json(copy, 'status');
       const kind = topic === '__consumer_offsets' ? 'no-commits' : 'no-transactions';
       expect('a repair ends the effect', !effects.some((each) => each.kind === kind), repair);
-      if (effects.length > 0 || !stateOf(copy).answers || !(await confirmsWrite(copy))) return;
+      // The probe also needs the topic, and a link from its leader to the coordinator.
+      if (effects.length > 0 || faults.some(({ kind }) => kind === 'cut')) return;
+      if (!stateOf(copy).answers || !(await confirmsWrite(copy))) return;
       const { exitCode, out, err } = await copy.run(probe);
       expect('a repaired coordinator serves clients', exitCode === 0 && !/Error/.test(out + err), [repair, out, err]);
     });
