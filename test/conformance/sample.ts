@@ -29,14 +29,7 @@ export function dividedRecordings(
 /** Recordings of commands and faults that were drawn at random. A name has the subject and the seed. */
 export const generatedFolder = join(import.meta.dirname, 'generated');
 
-const coreOfGenerated = [
-  '2.8-zk/elections-1',
-  '3.9-zk/walk-1',
-  '3.9-zk/entities-1',
-  '3.9-kraft/topics-601',
-  '4.3-kraft/walk-1',
-  '4.3-kraft/entities-1',
-];
+const coreOfGenerated = ['2.8-zk/elections-1', '4.3-kraft/entities-1'];
 
 /** Like `dividedRecordings`, for the generated ones. */
 export function dividedGenerated(): { core: Recording[]; others: Recording[] } {
