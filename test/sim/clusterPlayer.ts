@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import { parsePartitionName, partitionText } from '../../src/base/protocol/topicPartition';
 import { english } from '../../src/base/text/phrase';
+import { lagShrinkMs } from '../../src/sim/cluster/isr';
 import { savedBeforeMeta, unsavedRecords } from '../../src/sim/log/pageCaches';
 import { noLeader, type Partition } from '../../src/sim/model/cluster';
 import { findPartition } from '../../src/sim/model/findPartition';
@@ -26,6 +27,7 @@ export class ClusterPlayer implements Player {
   async run(command: string): Promise<readonly string[]> {
     const [name, ...words] = command.split(' ');
     if (name === 'loss-at') return [this.lossAt(words)];
+    if (name === 'leaves-isr') return [this.leavesIsr(words)];
     if (name === 'upgrade-from-1.3') {
       this.console.withSession((session) =>
         session.change({ kind: 'command', words: [name] }, (turn) =>
@@ -82,6 +84,13 @@ export class ClusterPlayer implements Player {
       view.ledger.lossAt(findPartition(view, parsePartitionName(name!)!)!, Number(offset), Number(epoch)),
     );
     return loss ? `the record of epoch ${loss.leaderEpoch}: ${lossText(loss.event)}` : 'no loss';
+  }
+
+  private leavesIsr([name, id]: readonly string[]): string {
+    return this.read((view) => {
+      const atMs = lagShrinkMs(view, findPartition(view, parsePartitionName(name!)!)!, Number(id));
+      return atMs === undefined ? 'never' : `in ${(atMs - view.nowMs) / 1000} s`;
+    });
   }
 
   facts(): ReadonlyMap<string, string> {

@@ -145,3 +145,49 @@ describe.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('%s: a replica mov
     await run('kafka-lab verify');
   });
 });
+
+describe('while a replica moves from directory a to b', () => {
+  beforeEach(async () => {
+    await createCluster('3.9-zk');
+    await reassign('b', 'execute --replica-alter-log-dirs-throttle 2000');
+  });
+  const copies = () => shell.withSession((session) => session.read((view) => view.futureReplicas().length));
+
+  it.each([
+    ['a', 0],
+    ['b', 0],
+    ['c', 1],
+  ])('the loss of %s leaves %i copies, also on a stopped broker', async (letter, count) => {
+    for (const disk of [`1 --dir /var/kafka/${letter}-1`, `/var/kafka/${letter}-1`]) {
+      await run('kafka-lab broker stop 1');
+      await shell.ok(`kafka-lab fault lose-disk ${disk}`);
+      expect(copies()).toBe(count);
+      await shell.ok('kafka-lab undo', 'kafka-lab undo');
+    }
+    await run(`kafka-lab fault lose-disk 1 --dir /var/kafka/${letter}-1`);
+    expect(copies()).toBe(count);
+  });
+
+  it('a new replica goes to c', async () => {
+    await run(`kafka-topics ${servers} --create --topic u --replica-assignment 1:2`);
+    const dirs = shell.withSession((session) =>
+      session.read((view) => [1, 2].map((id) => view.replicaDir(view.partition(view.topic('u')!, 0)!, id))),
+    );
+    expect(dirs).toEqual(['/var/kafka/c-1', '/var/kafka/b-2']);
+  });
+
+  it.each([
+    ['b', 1],
+    ['c', 0],
+  ])('a start after a kill with a full directory %s has the exit code %i', async (letter, exitCode) => {
+    await shell.ok('kafka-lab broker kill 1', `kafka-lab fault fill-disk 1 --dir /var/kafka/${letter}-1`);
+    await shell.ok('kafka-lab clock advance 20s');
+    await shell.expectExit(exitCode, 'kafka-lab broker start 1');
+  });
+
+  it('the loss of a is the loss of the replica', async () => {
+    await shell.ok('kafka-lab broker stop 2 1', 'kafka-lab fault lose-disk 2');
+    await shell.ok('kafka-lab fault lose-disk 1 --dir /var/kafka/a-1');
+    expect(await run('kafka-lab ledger t --summary')).toContain('10 lost: disk of broker 1 lost');
+  });
+});
