@@ -67,6 +67,14 @@ describe('a cell', () => {
     ['searches as far as --require needs', '3:>4', 4, [undefined, 4, '', '3:4-4']],
   ])('%s', (_, groups, requiredCount, expected) => expect(cell(groups, requiredCount)).toEqual(expected));
 
+  test('begins with the groups that have faults, because they are likely to be weak', () => {
+    const shapes = [false, true, false].map((isQuorumDown) => ({ ...shapeOf('3.9-kraft'), isQuorumDown }));
+    const asked = [];
+    const find = (shape) => ({ searchedUpTo: asked.push(shapes.indexOf(shape)) });
+    cellOf({ find }, [{ shape: shapes[0] }, { shape: shapes[1] }, { shape: shapes[2] }], {}, 0);
+    expect(asked).toEqual([1, 0, 2]);
+  });
+
   test('is the shortest if it is the first with the fewest failures', () => {
     const cells = [undefined, 3, 2, 2].map((count) => ({ accident: count && { failureCount: count } }));
     expect(shortestCell(cells)).toBe(cells[2]);
@@ -183,6 +191,17 @@ describe('the advice', () => {
   });
 });
 
+test.each([
+  ['roles', 3],
+  ['record', 2],
+] as const)(
+  'equal followers count as one for the detail %s, except the one that clients ask first',
+  (detail, count) => {
+    const followerFirst = newSmallCluster(layoutsOf(shapeOf('3.9-kraft replicas=4'))[1]);
+    expect(new Set(brokerKeys(followerFirst, detail)).size).toBe(count);
+  },
+);
+
 describe('two states are the same', () => {
   const written = (shape: string) =>
     afterStep(newSmallCluster(layoutsOf(shapeOf(shape))[0]), { kind: 'write', acks: -1 });
@@ -206,6 +225,7 @@ describe('two states are the same', () => {
     ['with another ELR', '4.3-kraft', withPartition({ elr: [3] }), details],
     ['with another last known ELR', '4.3-kraft', withPartition({ lastKnownElr: [3] }), details],
     ['with another preferred leader', '4.3-kraft', withPartition({ replicas: [3, 1, 2] }), details],
+    ['with another leader', '4.3-kraft', withPartition({ leader: 3 }), details],
     ['without a quorum', '4.3-kraft', (cluster) => ({ ...cluster, isQuorumDown: true }), details],
     ['with another controller of ZooKeeper', '3.9-zk', otherController, details],
     ['with another controller id in KRaft', '4.3-kraft', otherController, []],

@@ -25,6 +25,19 @@ test('the options describe the temporary cluster', async () => {
   expect(await console.ok(`${single} --combined --brokers 1 --script stop`)).toContain('--brokers 1 --combined');
 });
 
+test('it names the settings that change no number, and tells a loss before a stop', async () => {
+  const text = await console.ok(`${single} --brokers 1 --config retention.ms=5 --config flush.messages=1 --kind disk`);
+  expect(text).toMatch(/does not use: retention.ms$.*Shortest accident \(disk\).*No replica has/ms);
+  expect(await console.ok(`${single} --brokers 1 --kind crash`)).toMatch(/\(crash\).*has no working leader/);
+});
+
+test('--require makes only the search of its kind longer', async () => {
+  await createOrders(console, { replicas: '1' });
+  const { out } = await console.expectExit(1, 'kafka-lab tolerance orders --require 4 --format json');
+  const { crash, disk } = JSON.parse(out).data.kinds;
+  expect([crash.searchedUpTo, disk.searchedUpTo]).toEqual([4, 3]);
+});
+
 test("a script is for the chosen goal and kind, and names the cluster's topic and brokers", async () => {
   await console.ok('kafka-lab init --seed 7', `kafka-topics ${server} --create --topic pay --replica-assignment 3`);
   const script = await console.ok('kafka-lab tolerance --script lose --kind disk');

@@ -6,7 +6,6 @@ import { scriptOf, scriptTexts } from '../../../src/features/tolerance/script';
 import { search } from '../../../src/features/tolerance/search';
 import { layoutsOf, type Shape } from '../../../src/features/tolerance/shape';
 import {
-  hasAcknowledged,
   hasLostRecord,
   isServing,
   newSmallCluster,
@@ -48,7 +47,8 @@ export function shapeOf(text: string): Shape {
 
 /**
  * The cluster of the search. `shape SHAPE [layout=N]` creates it, and each step is a command. Further commands are
- * `failures KIND`, `script GOAL` for the steps so far, and `search KIND GOAL MIN MAX` from the present state.
+ * `failures KIND`, `search KIND GOAL MIN MAX` from the present state, and `script GOAL [N]` for the steps so far, of
+ * which the first N build the present state. The lists of the logs begin with broker 1.
  */
 export class SmallClusterPlayer implements Player {
   private cluster!: SmallCluster;
@@ -60,7 +60,11 @@ export class SmallClusterPlayer implements Player {
   async run(command: string): Promise<readonly string[]> {
     const [kind, ...words] = command.split(' ');
     if (kind === 'failures') return [stepsText(failureSteps(this.cluster, words[0] as never))];
-    if (kind === 'script') return this.script(words[0], [], this.steps).map((line) => line.replace(/^# /, '// '));
+    if (kind === 'script') {
+      const setUpCount = Number(words[1] ?? 0);
+      const lines = this.script(words[0], this.steps.slice(0, setUpCount), this.steps.slice(setUpCount));
+      return lines.map((line) => line.replace(/^# /, '// '));
+    }
     if (kind === 'search') return this.search(words);
     if (kind === 'shape') {
       const layouts = layoutsOf(shapeOf(words.join(' ')));
@@ -77,15 +81,19 @@ export class SmallClusterPlayer implements Player {
 
   facts(): ReadonlyMap<string, string> {
     const { cluster } = this;
-    const holders = cluster.brokers
-      .filter((broker) => hasAcknowledged(cluster, broker))
-      .map(({ id, unsaved }) => (unsaved.length > 0 ? `${id} (in memory)` : id));
-    const record = `offset ${cluster.acknowledged?.offset} on ${holders.join(', ') || 'no broker'}`;
+    const { acknowledged, brokers } = cluster;
+    const listOf = (offsetOf: (broker: SmallBroker) => number) => brokers.map(offsetOf).join(' ');
+    const logs = [
+      `end ${listOf(({ log }) => log.endOffset)}`,
+      `watermark ${listOf(({ log }) => log.highWatermark)}`,
+      `on disk ${listOf(({ log, unsaved }) => unsaved[0]?.offset ?? log.endOffset)}`,
+    ];
     const facts = {
       partition: stateText(cluster.partition),
       controller: cluster.facts.usesKraft ? '' : String(cluster.controllerId),
       ...Object.fromEntries(cluster.brokers.map((broker) => [`trouble of ${broker.id}`, troubleText(cluster, broker)])),
-      acknowledged: cluster.acknowledged ? record + (hasLostRecord(cluster) ? ', lost' : '') : '',
+      logs: this.steps.some(({ kind }) => kind.startsWith('write')) ? logs.join(', ') : '',
+      acknowledged: acknowledged ? `offset ${acknowledged.offset}${hasLostRecord(cluster) ? ', lost' : ''}` : '',
       'writes stop': whyWritesStop(cluster) ?? '',
       'free steps': stepsText(freeSteps(cluster)),
     };
