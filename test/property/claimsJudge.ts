@@ -381,7 +381,9 @@ export class Judge {
       cause.kind === 'command' ? cause.words.join(' ') : [],
     );
     for (const [line, text] of this.walk.slice(0, lossLine + 1).entries()) {
-      const hadMore = (fateAt(line - 1)?.heldBy.length ?? 0) > (fateAt(line)?.heldBy.length ?? 0);
+      // An accident is repaired once its brokers have fetched the record again.
+      const isBack = (id: number) => this.walk.some((_, at) => at >= line && fateAt(at)?.heldBy.includes(id));
+      const hadMore = fateAt(line - 1)?.heldBy.some((id) => !isBack(id)) ?? false;
       const isSuspect =
         (hadMore && /power-off|lose-disk/.test(text)) || (line === lossLine && text === uncleanElection);
       if (!isSuspect && !(named.includes(text) && line === lossLine)) continue;
