@@ -21,6 +21,9 @@ const { values, positionals: testPaths } = parseArgs({
   },
 });
 
+/** A test file that catches this many mutants is worth a second run. */
+const caughtByStrongFile = 4;
+
 function positiveNumber(option: 'count' | 'together'): number {
   if (/^[1-9]\d*$/.test(values[option])) return Number(values[option]);
   console.error(`--${option} must be a positive whole number`);
@@ -76,10 +79,10 @@ const sample = await writeMutatedCopy(folder, all.slice(0, count));
 console.log(`The sample has ${sample.length} of ${all.length} mutants.`);
 let survivors = sample;
 
-/** Removes the mutants that a test file catches from `survivors`. Returns whether there were any. */
-async function runFile({ file, projectName }: TestFile): Promise<boolean> {
+/** Removes the mutants that a test file catches from `survivors`. Returns their number. */
+async function runFile({ file, projectName }: TestFile, minGroups = 1): Promise<number> {
   const startedMs = performance.now();
-  const groups = Math.ceil(survivors.length / together);
+  const groups = Math.max(minGroups, Math.ceil(survivors.length / together));
   const caught: Mutant[] = [];
   if (projectName === 'isolated') vitest.stop();
   for (let group = 0; group < groups; group++) {
@@ -91,12 +94,13 @@ async function runFile({ file, projectName }: TestFile): Promise<boolean> {
   survivors = survivors.filter((mutant) => !caught.includes(mutant));
   const seconds = ((performance.now() - startedMs) / 1000).toFixed(1);
   console.log(`${relative(copy, file)}: ${seconds} s, ${caught.length} caught, ${survivors.length} left`);
-  return caught.length > 0;
+  return caught.length;
 }
 
-const catchingFiles: TestFile[] = [];
-for (const file of testFilesIn(copy)) if (await runFile(file)) catchingFiles.push(file);
-// A mutant that a later test caught may have hidden others from these files.
-for (const file of catchingFiles) await runFile(file);
+const strongFiles: TestFile[] = [];
+for (const file of testFilesIn(copy)) if ((await runFile(file)) >= caughtByStrongFile) strongFiles.push(file);
+// Mutants of one source file often hide each other, so the survivors get a second run in which they are apart.
+const neighbourCounts = survivors.map((one) => survivors.filter(({ fileName }) => fileName === one.fileName).length);
+for (const file of strongFiles) await runFile(file, Math.max(0, ...neighbourCounts));
 printResult(sample, survivors);
 process.exit();
