@@ -31,6 +31,12 @@ test('it names the settings that change no number, and tells a loss before a sto
   expect(await console.ok(`${single} --brokers 1 --kind crash`)).toMatch(/\(crash\).*has no working leader/);
 });
 
+test('the advice is for the weakest partition', async () => {
+  await createOrders(console, { replicas: '1:2', configs: ['flush.messages=1'] });
+  await console.ok(`kafka-topics ${server} --create --topic single --replica-assignment 3`);
+  expect(await console.ok('kafka-lab tolerance')).toMatch(/Helps most: 3 replicas .* rise from 1 to 2/);
+});
+
 test('--require makes only the search of its kind longer', async () => {
   await createOrders(console, { replicas: '1' });
   const { out } = await console.expectExit(1, 'kafka-lab tolerance orders --require 4 --format json');
