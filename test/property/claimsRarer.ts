@@ -86,7 +86,8 @@ async function judgeCompaction(lab: Console, expect: Expect): Promise<void> {
     const facts = ({ leaderEpoch, answers, log }) => [leaderEpoch, answers, log.endOffset, log.highWatermark].join();
     if (facts(onTime!) !== facts(before)) return;
     const isCleaned = ({ log }) => log.cleaned?.cleaning !== before.log.cleaned?.cleaning;
-    expect('the cleaner runs on time', !isCleaned(early!) && isCleaned(onTime!) === (cleansAtMs !== null), compaction);
+    const isOnTime = !isCleaned(early!) && isCleaned(onTime!) === (cleansAtMs !== null);
+    if (cleansAtMs !== undefined) expect('the cleaner runs on time', isOnTime, compaction);
     const values = await consume(lab);
     const isKept = ({ offset, value }) => offset < openOffset || values.includes(value);
     if (values.length > 0) expect('the open segment stays', stored.every(isKept), [compaction, values]);

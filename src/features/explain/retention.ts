@@ -29,8 +29,8 @@ interface Compaction {
   readonly cleanedOffset: number;
   /** The start of the open segment. The cleaner removes nothing from here on. */
   readonly openOffset: number;
-  /** The cluster time (ms) of the next compaction, if the leader and the log stay the same. Null if none comes. */
-  readonly cleansAtMs: number | null;
+  /** The cluster time (ms) of the next compaction without further writes. Null if none comes, missing if unknown. */
+  readonly cleansAtMs?: number | null;
 }
 
 /** A copy of a real cluster has no records, so it gets no sentences. */
@@ -147,7 +147,11 @@ function nextCompaction(view: StoredCluster, partition: Partition, log: ReplicaL
   const cleanedOffset = firstDirtyOffsetOf(log);
   const dueMs = compactableAtMs(view, partition, log, config);
   const check = checkAfter(view, partition, config, Math.max(view.nowMs, dueMs - 1));
-  const compaction = { cleanedOffset, openOffset, cleansAtMs: dueMs > lastPrintableMs ? null : check.atMs };
+  const cleansAtMs = dueMs > lastPrintableMs ? null : check.atMs;
+  // The cleaner first deletes the segments below the log's start, and that raises the dirty ratio.
+  const [oldest] = segmentsOf(view, partition, log);
+  const deletesFirst = !oldest!.isActive && oldest!.endOffset <= log.startOffset;
+  const compaction = { cleanedOffset, openOffset, ...(!deletesFirst && !config.hasDeletePolicy && { cleansAtMs }) };
   const sentences: Phrase[] = [
     ['Compaction leaves the open segment as it is, from offset {0} on. {1}', openOffset, rollRule(config)],
   ];
@@ -156,7 +160,7 @@ function nextCompaction(view: StoredCluster, partition: Partition, log: ReplicaL
   const stableOffset = readableEndOffset(view, partition, 'read_committed');
   const waitsFor = dueMs > lastPrintableMs ? 'min.cleanable.dirty.ratio' : 'min.compaction.lag.ms';
   const settings = ([waitsFor, 'max.compaction.lag.ms'] as const).map((name) => `${name}=${config.text(name)}`);
-  const reason = dueMs <= view.nowMs ? check.setting : settings.join(', ');
+  const reason = dueMs <= view.nowMs || deletesFirst ? check.setting : settings.join(', ');
   if (stableOffset < openOffset)
     sentences.push(['The cleaner stops at the last stable offset, {0}. Later records are not decided.', stableOffset]);
   else if (cleanedOffset < openOffset)

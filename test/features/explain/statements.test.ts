@@ -334,3 +334,12 @@ test('a loss names no lost disk of a replica that an earlier move has dropped', 
   expect(ledger).toContain('power failure of broker 2');
   expect(ledger).not.toContain('disk of broker 3');
 });
+
+test('the dirty ratio is no reason while a segment below the start of the log still counts as clean', async () => {
+  const { run, plan, data } = await clusterWith('1 --config cleanup.policy=compact,delete --config segment.ms=1000');
+  plan('t', { offset: 3 });
+  await run('produce t a b c --key k', 'clock advance 2s', 'produce t d --key k', 'clock advance 2s');
+  await run('produce t e --key k', `kafka-delete-records ${servers} --offset-json-file plan.json`);
+  expect(await run(alter('cleanup.policy=compact'), 'explain t')).toContain('the cleaner (log.cleaner.backoff.ms=');
+  expect((await data('explain t')).records[0].compaction).toEqual({ cleanedOffset: 3, openOffset: 4 });
+});
