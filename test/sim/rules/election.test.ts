@@ -128,5 +128,6 @@ describe('ZooKeeper', () => {
 test('ZooKeeper has no unclean election while a member of the ISR runs, even one without a replica', () => {
   const cancelled = { replicas: [2], isr: [1] };
   expect(electInZooKeeper(cancelled, () => true, true)).toBeUndefined();
+  expect(electInZooKeeper({ ...cancelled, isr: [1, 3] }, (id) => id !== 3, true)).toBeUndefined();
   expect(electInZooKeeper(cancelled, (id) => id === 2, true)).toEqual({ leader: 2, isr: [2], unclean: true });
 });
