@@ -76,10 +76,10 @@ export class AccidentPlayer {
     return this.run(`kafka-lab produce orders x --acks ${this.acks}`);
   }
 
-  /** Without a controller a new idempotent producer gets no id, although the partition accepts writes. */
+  /** A broker without a controller gives a new idempotent producer no id, although the partition accepts writes. */
   private async writeWithoutId() {
     const { brokers, hasController } = this.state();
-    if (hasController) return false;
+    if (hasController && brokers.every(({ controllerCutSinceMs }) => controllerCutSinceMs === undefined)) return false;
     const server = `--bootstrap-server ${brokers.map(({ port }) => `localhost:${port}`)}`;
     const options = `--topic orders --max-messages 1 --acks ${this.acks === 'all' ? -1 : 1}`;
     return (await this.console.run(`kafka-verifiable-producer ${server} ${options}`)).out.includes('send_success');
