@@ -45,14 +45,14 @@ export async function handIn(context: CliContext, lab: string | undefined, optio
 export async function learnerName(context: CliContext, { name }: HandInOptions): Promise<string> {
   const path = join(context.home, 'learner-name');
   const knownName = name ?? (textIfUsable(path)?.trim() || undefined);
-  const { user, terminal } = currentHost();
+  const { user } = currentHost();
   if (knownName !== undefined || !context.isInteractive) return knownName ?? user.name;
   const question = {
     type: 'input',
     name: 'name',
     message: localized(context, ['Your name for the trainer:']),
   } as const;
-  const answers = await runPrompt(context, () => terminal.ask([{ ...question, default: user.name }]));
+  const answers = await runPrompt(context, () => currentHost().terminal.ask([{ ...question, default: user.name }]));
   const typedName = String(answers.name).trim() || user.name;
   withFileErrors(path, 'written', () => replaceText(path, `${typedName}\n`));
   return typedName;
