@@ -191,7 +191,7 @@ function planTrials(
 ): TrialPlan | undefined {
   if (view.topics().reduce((sum, each) => sum + view.partitionCount(each), 0) > maxTrialPartitions) return undefined;
   const steps = stepsThatRestore(view, partition, partition.replicas);
-  const mayWritesFail = ['refused', 'succeeds-later', 'fails-later', 'times-out'].includes(writes.outcome);
+  const mayWritesFail = ['refused', 'succeeds-later', 'fails-later', 'may-time-out'].includes(writes.outcome);
   // A throttled move can take hours. An offline partition needs a leader first, and `solutions` names the price.
   const canTryMove = reassignment && !offline && !reassignment.notInSync.some((id) => isThrottled(view, id));
   const newController: RepairStep = view.controller.quorum.brokersUseKraft

@@ -281,6 +281,8 @@ function* writesLines(answer: PartitionAnswer): Iterable<Phrase> {
     const rest = countPhrase(isr.length - notFetching.length, 'broker');
     if (outcome === 'times-out')
       yield ['The ISR cannot shrink while the leader reaches no active controller. Until then these writes time out.'];
+    else if (outcome === 'may-time-out')
+      yield ['The ISR cannot shrink while the leader reaches no active controller. These writes may time out.'];
     else if (outcome === 'fails-later')
       yield ['They fail when the ISR shrinks to {0}, because min.insync.replicas is {1}.', rest, minIsr];
     else yield ['They succeed when the ISR has shrunk. Writes with acks=1 do not wait.'];

@@ -15,10 +15,13 @@ import { hangingFollowers } from '../command/obstacles';
 import { smallestBatch } from '../command/smallestBatch';
 import { diskRepair, type Recovery } from './repairs';
 
+/** Only a trial shows whether the leader reaches a controller in time. Without one, the write `may-time-out`. */
+type WaitingOutcome = 'succeeds-later' | 'fails-later' | 'times-out' | 'may-time-out';
+
 /** Whether the partition accepts writes, and why. */
 export interface WriteStatus {
   /** What becomes of a write with acks=all that arrives at the leader now. */
-  readonly outcome: 'succeeds' | 'succeeds-later' | 'fails-later' | 'times-out' | 'refused' | 'no-leader' | 'deleting';
+  readonly outcome: 'succeeds' | WaitingOutcome | 'refused' | 'no-leader' | 'deleting';
   /** How a failure of such writes ends. */
   readonly recovery?: Recovery;
   /** All writes are refused, even those with acks=1. */
@@ -88,7 +91,7 @@ export function writeStatus(view: StoredCluster, partition: Partition, isOffline
     if (isOffline) return 'no-leader';
     if (isUnderMinIsr) return 'refused';
     if (waitFor.length === 0) return 'succeeds';
-    if (!canChangeIsr) return 'times-out';
+    if (!canChangeIsr) return 'may-time-out';
     return isrAfterWait(view, partition, waitFor).length < required ? 'fails-later' : 'succeeds-later';
   };
   return {
@@ -119,13 +122,13 @@ const deliveryTimeoutMs = 120_000;
  * Writes a record in a copy, and waits for its answer. A follower that has all records stays in the ISR until then.
  * Undefined if the leader refuses the record or is replaced.
  */
-export function tryWaitingWrite(session: ClusterSession, partition: Partition): WriteStatus['outcome'] | undefined {
+export function tryWaitingWrite(session: ClusterSession, partition: Partition): WaitingOutcome | undefined {
   const result = session.change({ kind: 'command', words: [] }, (turn) =>
     appendBatch(turn, partition, /* acks=all */ -1, smallestBatch(turn.nowMs)),
   );
   if (isFailure(result)) return undefined;
   const { endOffset } = session.read((view) => leaderLog(view, partition));
-  const outcomeIn = (view: ClusterView): WriteStatus['outcome'] | undefined => {
+  const outcomeIn = (view: ClusterView): WaitingOutcome | undefined => {
     const now = findPartition(view, partition);
     if (now?.leader !== partition.leader) return undefined;
     if (now.isr.length < effectiveMinIsr(view, now)) return 'fails-later';

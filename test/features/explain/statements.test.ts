@@ -326,6 +326,13 @@ test('a waiting write succeeds if the quorum elects a controller in time', async
   expect((await data('explain t-0')).writes.outcome).toBe('times-out');
 });
 
+test('a cluster that is too big for trials does not claim that a waiting write times out', async () => {
+  const { run } = await clusterWith('1:2');
+  await run(`kafka-topics ${servers} --create --topic big --partitions 5000 --replication-factor 1`);
+  const text = await run('fault slow-follower 2', 'controller kill 101', 'explain t-0');
+  expect(text).toContain('These writes may time out.');
+});
+
 test('a loss names no lost disk of a replica that an earlier move has dropped', async () => {
   const { run, plan } = await clusterWith('2:3', '--profile 3.9-zk');
   plan('t', { replicas: [2] });

@@ -177,6 +177,8 @@ export const explainSentences = {
 
   'The ISR cannot shrink while the leader reaches no active controller. Until then these writes time out.':
     '리더가 활성 컨트롤러에 연결할 수 없는 동안에는 ISR이 줄어들지 않습니다. 그동안 이 쓰기는 타임아웃됩니다.',
+  'The ISR cannot shrink while the leader reaches no active controller. These writes may time out.':
+    '리더가 활성 컨트롤러에 연결할 수 없는 동안에는 ISR이 줄어들지 않습니다. 이 쓰기는 타임아웃될 수 있습니다.',
   'The ISR cannot grow while the leader reaches no active controller.':
     '리더가 활성 컨트롤러에 연결할 수 없는 동안에는 ISR이 늘어나지 않습니다.',
   'The ISR can never be large enough, because the replication factor is {0}.':
