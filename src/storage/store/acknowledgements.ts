@@ -1,4 +1,5 @@
 import { isLagCause } from '../../sim/model/causes';
+import type { Partition } from '../../sim/model/cluster';
 import type { Acknowledgement } from '../../sim/model/ledger';
 import type { AppendRecord } from '../../sim/model/records';
 import { isrRemovals } from '../../sim/story/partitionStory';
@@ -17,6 +18,11 @@ interface WaitingBatch {
   readonly leftIsr: Set<number>;
 }
 
+function removalsByOffset(view: StateView, partition: Partition): ReadonlyMap<number, readonly number[]> {
+  const removals = isrRemovals(topicHistory(view, partition.topic, partition.partition), partition);
+  return new Map(Array.from(removals, ({ offset, brokers }) => [offset, brokers]));
+}
+
 /**
  * Reports how long acknowledged batches with acks=all (-1) waited, and for which brokers. If several batches of a
  * partition wait at the same time, only the newest is reported. `isr` is the current ISR, not the ISR at the write.
@@ -24,6 +30,7 @@ interface WaitingBatch {
  */
 export function* acknowledgementsSince(view: StateView, firstOffset: number): Iterable<Acknowledgement> {
   const waiting = new Map<string, WaitingBatch>();
+  const removalsByPartition = new Map<string, ReadonlyMap<number, readonly number[]>>();
   for (const { record, offset, timeMs, cause } of history(view, { firstOffset })) {
     if (!('partitionId' in record)) continue;
     const key = `${record.topicId}-${record.partitionId}`;
@@ -48,10 +55,9 @@ export function* acknowledgementsSince(view: StateView, firstOffset: number): It
       if (!record.isr.includes(cause.node.id)) batch.leftIsr.add(cause.node.id);
       // The leader removes all lagging followers at once, but the cause names only one.
       const partition = isLagCause(cause) && view.partitionById(record.topicId, record.partitionId);
-      const removals = partition
-        ? [...isrRemovals(topicHistory(view, partition.topic, partition.partition), partition)]
-        : [];
-      for (const id of removals.find((each) => each.offset === offset)?.brokers ?? []) batch.leftIsr.add(id);
+      if (!partition) continue;
+      if (!removalsByPartition.has(key)) removalsByPartition.set(key, removalsByOffset(view, partition));
+      for (const id of removalsByPartition.get(key)!.get(offset) ?? []) batch.leftIsr.add(id);
     } else if (record.type === 'AcknowledgeRecord') {
       const isr = view.partitionById(record.topicId, record.partitionId)?.isr ?? [];
       yield {
