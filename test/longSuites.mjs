@@ -14,13 +14,15 @@ const inOwnNetwork = (argv) => ['unshare', '-rn', 'sh', '-c', 'ip link set lo up
 const chromium = ['chromium', 'chromium-browser', 'google-chrome'];
 const firefox = ['firefox-esr', 'firefox'];
 
+const testsIn = (...folders) =>
+  folders
+    .flatMap((folder) => readdirSync(join(projectFolder, folder)).map((name) => `${folder}/${name}`))
+    .filter((path) => path.endsWith('.test.ts') && !path.includes('/._'));
+
 /** The test files that do more in a long run. `.ci/run` has already done all that the others do. */
 function largerTestsIn(...folders) {
-  const paths = folders.flatMap((folder) =>
-    readdirSync(join(projectFolder, folder)).map((name) => `${folder}/${name}`),
-  );
   const growsWithSize = (path) => /isLong|testedProfiles/.test(readFileSync(join(projectFolder, path), 'utf8'));
-  return paths.filter((path) => path.endsWith('.test.ts') && !path.includes('/._') && growsWithSize(path));
+  return testsIn(...folders).filter(growsWithSize);
 }
 
 /** `needs` has a list for each needed program, with the names under which it may be installed. */
@@ -40,7 +42,7 @@ const suites = {
   fuzz: { description: 'random requests to kafka-lab serve', argv: node('features/wire/fuzz.ts') },
   page: {
     description: "the page's layouts, terminals and saving",
-    argv: vitest('--project=long', '--exclude=test/site/sameBytes/**', 'test/site'),
+    argv: vitest(...testsIn('test/site', 'test/site/frames').filter((path) => path.endsWith('.long.test.ts'))),
     needs: [chromium, firefox, ['WebKitWebDriver'], ['xvfb-run']],
   },
   site: {
@@ -78,8 +80,8 @@ const suites = {
  * again, so it may run only beside `install`, which has its own copy.
  */
 const rounds = [
-  [['faults', 'stress', 'drills', 'page', 'clients']],
-  [['site', 'fuzz', 'releases'], ['firefox']],
+  [['drills', 'clients', 'stress', 'page']],
+  [['fuzz', 'site', 'releases'], ['firefox']],
   [['install'], ['windows', 'real-labs']],
 ];
 
