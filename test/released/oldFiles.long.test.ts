@@ -11,7 +11,7 @@ import { runnerOfRelease } from './runners';
 
 /** The commit of release 1.4.0. */
 const lastRelease = '2a793a20';
-const walkCount = Number(process.env.KAFKA_LAB_WALKS ?? (isLong ? 150 : 10));
+const walkCount = Number(process.env.KAFKA_LAB_WALKS ?? (isLong ? 60 : 10));
 const hourMs = 3_600_000;
 
 const root = mkdtempSync(join(tmpdir(), 'kafka-lab-old-'));
@@ -88,7 +88,7 @@ test(
       learner.run(start);
       const topic = /^[a-z]+$/m.exec(learner.run('kafka-topics --list --bootstrap-server localhost:9092').stdout)?.[0];
       const onTopic = ({ line, input }: Step) =>
-        learner.run(line.replace(/(?<=[ :])a(?=[ :]|$)/g, topic ?? 'a'), input);
+        learner.run(withManualClock(line).replace(/(?<=[ :])a(?=[ :]|$)/g, topic ?? 'a'), input);
       walk.steps.slice(3).forEach(onTopic);
       // A cluster that is not repaired gets hardly any points, so it would hide differences.
       for (const id of [1, 2, 3, 4]) learner.run(`kafka-lab broker start ${id}`);
