@@ -11,7 +11,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        name: [stress, drills, fuzz, page, site, firefox, install, clients, windows, real-labs]
+        name: [stress, drills, releases, fuzz, page, site, firefox, install, clients, windows, real-labs]
     runs-on: ubuntu-latest
     timeout-minutes: 300
     defaults:
@@ -20,6 +20,9 @@ jobs:
         shell: bash
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The suite `releases` builds the commit of the last release.
+          fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 20
