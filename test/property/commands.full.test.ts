@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clusterViolations } from '../../src/sim/cluster/invariants';
 import { isLong, printFigure } from '../long';
-import { seed } from '../seed';
 import { hasFailedToShow, showingCommands, statusCommand } from '../showing';
 import { expectWithinTimeLimit } from '../soon';
 import { planText, type Walk, walks } from './commands';
@@ -85,7 +84,8 @@ describe('random commands', () => {
         commands += walk.steps.length;
         expect(await runWalk(walk)).toBe(first);
       }),
-      { numRuns, endOnFailure: seed !== undefined },
+      // Shrinking a long walk takes more than half an hour, and hides the failure until then.
+      { numRuns, endOnFailure: true },
     );
     printFigure(`${commands} random commands, each done twice: the invariants after each, the same bytes again`);
   }, 7_200_000);
