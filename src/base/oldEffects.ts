@@ -60,6 +60,10 @@ export const oldEffects = {
   defaultRateAlwaysThrottles: '1.4.0',
   /** `produce --epoch` ends its transaction although the leader has taken its records for a retry. */
   produceIgnoresDuplicate: '1.4.0',
+  /** A consumer joins again and again if the coordinator answers its SyncGroup with UNKNOWN_SERVER_ERROR. */
+  consumerRejoinsAfterServerError: '1.4.0',
+  /** While a running client is idle, periodic checks such as elections and retention do not happen. */
+  heartbeatSkipsTicks: '1.4.0',
   /** `docker compose up` keeps the containers beyond `deploy.replicas`. An inactive profile's are orphans. */
   composeUpRemovesOnlyOrphans: '1.4.0',
   /** The replay of a drill removes the empty entries of a list of servers, unless the move has `keepsEmptyServers`. */

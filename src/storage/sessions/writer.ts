@@ -1,3 +1,4 @@
+import { hasOldEffect } from '../../base/oldEffects';
 import { recordImbalance } from '../../sim/cluster/leaderImbalance';
 import type { Cause } from '../../sim/model/causes';
 import type { Partition } from '../../sim/model/cluster';
@@ -186,8 +187,10 @@ export class TransactionWriter {
       this.loopGuard.countEvent(event, this.view.nowMs, this.view.nodes().length);
       const before = this.emittedCount;
       this.turn(event.cause, run);
+      // A member's heartbeat gives no other event work. Otherwise a long wait would have one before every tick.
+      const isMemberHeartbeat = event.cause.rule === 'members-silent' && run !== event.run;
       if (this.emittedCount === before) noOpCauses.add(JSON.stringify(event.cause));
-      else noOpCauses.clear();
+      else if (!isMemberHeartbeat) noOpCauses.clear();
     };
     for (;;) {
       const due = dueEvents(this.view, limitMs);
@@ -200,7 +203,8 @@ export class TransactionWriter {
       }
       // A tick is an event at fixed intervals. Run all ticks that are due at the same instant now. `dueEvents` returns
       // only ticks that are later than now, so the next round of the loop would miss them.
-      const ticks = remaining.filter(({ atMs, cause }) => atMs === event.atMs && isTick(cause));
+      const ticksAt = (timeMs: number) => remaining.filter(({ atMs, cause }) => atMs === timeMs && isTick(cause));
+      const ticks = ticksAt(event.atMs);
       if (ticks.length > 0) {
         this.view.nowMs = Math.max(this.view.nowMs, event.atMs);
         for (const tick of ticks) runEvent(tick, tick.run);
@@ -212,6 +216,8 @@ export class TransactionWriter {
       const atMs = heartbeat ? Math.max(event.atMs, Math.min(limitMs, other?.atMs ?? limitMs)) : event.atMs;
       this.view.nowMs = Math.max(this.view.nowMs, atMs);
       runEvent(event, heartbeat ?? event.run);
+      // A heartbeat can move the clock to the time of a tick.
+      for (const tick of ticksAt(atMs)) if (!hasOldEffect(this.view, 'heartbeatSkipsTicks')) runEvent(tick, tick.run);
     }
   }
 

@@ -45,3 +45,15 @@ test('a drill of 1.4.0 overlooks a lost record below the start of the log', asyn
   const applications = ['producer', 'consumer'].map((role) => ({ role, name: role, topic: 't', values: ['read'] }));
   expect(todayAndBefore(user, (view) => lostRecordCount(view, applications as Application[]))).toEqual([1, 0]);
 });
+
+test('in a drill of 1.4.0, a consumer waits although its group does not fit into __consumer_offsets', async () => {
+  const user = await userWithTopic();
+  const consume = `kafka-console-consumer ${server} --topic t --group g --timeout-ms 2000`;
+  await user.ok(
+    consume,
+    `kafka-configs ${server} --alter --topic __consumer_offsets --add-config max.message.bytes=200`,
+  );
+  expect((await user.run(consume)).stderr).toContain('KafkaException: Unexpected error from SyncGroup');
+  todayAndBefore(user, () => undefined);
+  expect((await user.run(consume)).stderr).toContain('TimeoutException');
+});

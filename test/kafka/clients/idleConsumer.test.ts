@@ -62,3 +62,36 @@ describe('an idle consumer', () => {
     expect(count).toBeLessThan(40);
   });
 });
+
+describe.each([true, false])('while a consumer with enable.auto.commit=%s waits for records', (commits) => {
+  const wait = `${consumer} --timeout-ms 1000000 --consumer-property enable.auto.commit=${commits}`;
+
+  async function expectSameEventsAsWithoutIt(expected: RegExp): Promise<void> {
+    const alone = await console.withCopy((copy) =>
+      copy.ok('kafka-lab clock advance 1000s', 'kafka-lab events --all --topic u'),
+    );
+    expect(alone).toMatch(expected);
+    expect(await console.ok(wait, 'kafka-lab events --all --topic u')).toBe(alone);
+  }
+
+  test('the preferred leader is elected at the usual time', async () => {
+    await createTopic('auto.leader.rebalance.enable=true');
+    await console.ok(`kafka-topics ${server} --create --topic u --replica-assignment 2:1`);
+    await console.ok('kafka-lab broker stop 2', 'kafka-lab broker start 2');
+    await expectSameEventsAsWithoutIt(/preferred election/);
+  });
+
+  test('retention deletes records at the usual time', async () => {
+    await createTopic('log.retention.check.interval.ms=300000');
+    await console.ok(`kafka-topics ${server} --create --topic u --config retention.ms=400000`, 'kafka-lab produce u a');
+    await expectSameEventsAsWithoutIt(/records below offset 1 deleted/);
+  });
+});
+
+test('a long wait for an offline partition stores few heartbeats', async () => {
+  await createTopic('group.initial.rebalance.delay.ms=0');
+  await console.ok(`kafka-topics ${server} --create --topic u --replica-assignment 2`, 'kafka-lab broker kill 2');
+  await console.ok(`kafka-console-consumer ${server} --topic u --group g --timeout-ms 2147483647`);
+  const count = "SELECT count(*) FROM record WHERE type = 'GroupHeartbeatRecord'";
+  expect(console.withSession((session) => session.read(({ db }) => db.prepare(count).pluck().get()))).toBeLessThan(500);
+});

@@ -16,7 +16,7 @@ import type { InFlight, NodeConnection } from '../../../base/protocol/network';
 import { byTopicPartition, type TopicPartition } from '../../../base/protocol/topicPartition';
 import { type Assignor, type LastAssignment, type PartitionCounts, subscribedTopics } from '../assignors/assignor';
 import { logWithPrefix } from '../bootstrap';
-import { exceptionOf } from '../exceptions';
+import { exceptionOf, kafkaException } from '../exceptions';
 import { clientVersions } from '../versions';
 import { ConsumerFailure } from './consumerFailure';
 import { GroupCoordinatorClient } from './groupCoordinatorClient';
@@ -197,7 +197,8 @@ export class ClassicMembership extends GroupCoordinatorClient {
 
   /** Returns false if the member must wait for a later poll before it can continue. */
   private handleSyncResponse(limitMs: number): boolean {
-    const { clock } = this.cluster.clientContext.environment;
+    const { environment } = this.cluster.clientContext;
+    const { clock } = environment;
     const sinceMs = clock.nowMs;
     // The leader does not wait for other members, only for the coordinator's replicas.
     const isLeader = this.countsAtAssignment !== undefined;
@@ -205,6 +206,11 @@ export class ClassicMembership extends GroupCoordinatorClient {
     if (synced === 'waiting') return false;
     this.pendingSync = undefined;
     if (!synced) return false;
+    // The coordinator gives this answer if the group's record is too large for __consumer_offsets.
+    if (synced.errorCode === 'UNKNOWN_SERVER_ERROR' && !environment.hasOldEffect?.('consumerRejoinsAfterServerError')) {
+      const { message } = this.fatalError(synced.errorCode);
+      throw new ConsumerFailure(kafkaException(`Unexpected error from SyncGroup: ${message}`));
+    }
     this.hasJoinFailed = synced.errorCode !== 'NONE';
     if (synced.errorCode === 'NONE')
       this.applyAssignment(decodeAssignment(synced.assignment), synced.protocolName ?? '');
