@@ -64,6 +64,8 @@ export const oldEffects = {
   consumerRejoinsAfterServerError: '1.4.0',
   /** While a running client is idle, periodic checks such as elections and retention do not happen. */
   heartbeatSkipsTicks: '1.4.0',
+  /** A coordinator repeats the unconfirmed last state of a transaction also after an hour. */
+  coordinatorRepeatsEndForEver: '1.4.0',
   /** `docker compose up` keeps the containers beyond `deploy.replicas`. An inactive profile's are orphans. */
   composeUpRemovesOnlyOrphans: '1.4.0',
   /** The replay of a drill removes the empty entries of a list of servers, unless the move has `keepsEmptyServers`. */

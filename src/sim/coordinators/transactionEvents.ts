@@ -1,3 +1,4 @@
+import { hasOldEffect } from '../../base/oldEffects';
 import { isFailure } from '../../base/protocol/errors';
 import type { ClusterNode, Partition } from '../model/cluster';
 import { brokerSetting } from '../model/effectiveConfig';
@@ -55,7 +56,7 @@ function nextEvent(view: ClusterView, stored: TransactionMetadata, coordinator: 
   if (pending) {
     const isWaiting = replicationStatus(view, transactionalId, pending.place) === 'waiting';
     const overdueMs = pending.untilMs - stored.startMs - stored.timeoutMs;
-    if (isWaiting && pending.next.state === 'PrepareAbort' && overdueMs > maxRetriesMs) return undefined;
+    if (isWaiting && overdueMs > maxRetriesMs && isRepeated(view, pending.next)) return undefined;
     return {
       atMs: isWaiting ? Math.max(pending.untilMs, view.nowMs) : view.nowMs,
       cause: {
@@ -85,6 +86,12 @@ function nextEvent(view: ClusterView, stored: TransactionMetadata, coordinator: 
         },
         run: (turn) => sendMarkers(turn, transactionalId),
       };
+}
+
+/** Whether the coordinator writes this state again by itself if the followers do not confirm it. */
+function isRepeated(view: ClusterView, { state }: TransactionMetadata): boolean {
+  if (state === 'PrepareAbort') return true;
+  return state.startsWith('Complete') && !hasOldEffect(view, 'coordinatorRepeatsEndForEver');
 }
 
 /** A new coordinator loads the transaction from its log. If the log does not have it, the state Dead removes it. */

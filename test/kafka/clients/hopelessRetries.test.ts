@@ -1,5 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { replayedReleaseMeta, thisRelease } from '../../../src/base/oldEffects';
 import { Brokers } from '../../../src/sim/broker/brokers';
+import { openStore } from '../../../src/storage/store/sqliteStore';
 import { Console } from '../../property/console';
 
 const server = '--bootstrap-server localhost:9092';
@@ -91,3 +93,32 @@ test('a consumer that has paused between its joins reads when the slow follower 
   expect(out).toBe('x\n');
   expect(clusterMs).toBeGreaterThan(600_000);
 });
+
+// A write times out after a minute, and three earlier states are in the log.
+test.each([
+  { release: thisRelease, records: 62 },
+  { release: '1.4.0', records: 184 },
+])(
+  "in three hours, $release repeats a transaction's last state up to offset $records",
+  async ({ release, records }) => {
+    const settings = ['transaction.state.log.num.partitions=1', 'replica.lag.time.max.ms=999999999999'];
+    await console.ok(
+      `kafka-lab init --seed 7 --profile 3.9-kraft --brokers 4 --broker-config ${settings.join(' --broker-config ')}`,
+      `kafka-topics ${server} --create --topic __transaction_state --replica-assignment 1:2:3`,
+      `kafka-topics ${server} --create --topic t --replica-assignment 4`,
+      'kafka-lab produce t a --transactional-id x --end none',
+      ...['broker stop 4', 'clock advance 2m', 'fault slow-follower 3', 'broker start 4'].map(
+        (each) => `kafka-lab ${each}`,
+      ),
+    );
+    const store = openStore(console.file);
+    store.setMeta(replayedReleaseMeta, release);
+    store.close();
+    const list = `kafka-transactions ${server} list`;
+    expect(await console.ok('kafka-lab clock advance 3h', list)).toContain('PrepareAbort');
+    expect(await console.ok('kafka-lab fault clear', 'kafka-lab settle', list)).toContain('CompleteAbort');
+    expect(await console.ok(`kafka-get-offsets ${server} --topic __transaction_state`)).toBe(
+      `__transaction_state:0:${records}\n`,
+    );
+  },
+);
