@@ -9,6 +9,7 @@ import type { CommandState } from '../../src/host/interfaces/processes';
 import { innerCommandState, runWithState } from '../../src/host/process/commandState';
 import { Output } from '../../src/host/terminal/output';
 import type { ClusterSession } from '../../src/storage/sessions/clusterSession';
+import { EndlessEventsGuard } from '../../src/storage/sessions/endlessEvents';
 import { useKeptFile, withSession } from '../../src/storage/sessions/openSessions';
 import { KeptFile } from '../../src/storage/store/sqliteStore';
 
@@ -38,7 +39,7 @@ export class Console {
 
   /**
    * @param virtualFile provides the text when a tool reads a path that starts with "plan:", so that no file is needed
-   * @param longestMs maximum processor time of a command, ms; if it reads the clock after that, it fails
+   * @param longestMs maximum processor time of a command, ms; if it reads the clock or runs a timer later, it fails
    * @param tickMs how far the real-time clock moves whenever a command reads it, because some commands wait for it
    */
   constructor(
@@ -120,17 +121,27 @@ export class Console {
     return state;
   }
 
-  /** Lets `Date.now` return `wallMs`. Returns a function that undoes this. */
+  /** Lets `Date.now` return `wallMs`, and limits the command's time. Returns a function that undoes this. */
   private replaceClock(line: string): () => void {
     const { now } = Date;
+    const { countEvent } = EndlessEventsGuard.prototype;
     const endMs = cpuMs() + this.longestMs;
-    Date.now = () => {
+    const throwIfLate = () => {
       if (Number.isFinite(endMs) && cpuMs() > endMs) throw new Error(`it goes on for too long: ${line}`);
+    };
+    Date.now = () => {
+      throwIfLate();
       this.wallMs += this.tickMs;
       return this.wallMs;
     };
+    // A command that only runs timers never reads the clock.
+    EndlessEventsGuard.prototype.countEvent = function (...args) {
+      throwIfLate();
+      countEvent.apply(this, args);
+    };
     return () => {
       Date.now = now;
+      EndlessEventsGuard.prototype.countEvent = countEvent;
     };
   }
 }
