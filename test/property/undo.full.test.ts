@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isLong, printFigure } from '../long';
-import { seed } from '../seed';
 import { planText, walks as randomCommandLists, type Step } from './commands';
 import { Console } from './console';
 import { dumpOf } from './dump';
@@ -107,7 +106,7 @@ describe('random commands', () => {
           walker.console.remove();
         }
       }),
-      { numRuns, endOnFailure: seed !== undefined },
+      { numRuns, endOnFailure: true },
     );
     printFigure(`${numRuns} walks of ${length} random commands at most: taken back, brought back and done again`);
   }, 7_200_000);
