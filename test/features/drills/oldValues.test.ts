@@ -1,20 +1,23 @@
 import { expect, test } from 'vitest';
-import { replayedReleaseMeta } from '../../../src/base/oldEffects';
 import type { Application } from '../../../src/features/drills/applications';
 import { drillGroups } from '../../../src/features/drills/drillGroups';
 import { lostRecordCount } from '../../../src/features/drills/loss';
 import type { StoredCluster } from '../../../src/sim/model/storedCluster';
 import { openStore } from '../../../src/storage/store/sqliteStore';
+import { followRelease } from '../../released/followRelease';
 import { server, User } from '../share/user';
 
 /** What `read` finds in the user's cluster today, and in a replay of release 1.4.0. The replay's rules then remain. */
 function todayAndBefore<T>(user: User, read: (view: StoredCluster) => T): readonly T[] {
-  const store = openStore(user.file);
-  const today = read(store.view);
-  store.setMeta(replayedReleaseMeta, '1.4.0');
-  const before = read(store.view);
-  store.close();
-  return [today, before];
+  const readNow = () => {
+    const store = openStore(user.file);
+    const value = read(store.view);
+    store.close();
+    return value;
+  };
+  const today = readNow();
+  followRelease(user.file, '1.4.0');
+  return [today, readNow()];
 }
 
 async function userWithTopic(): Promise<User> {
@@ -54,6 +57,6 @@ test('in a drill of 1.4.0, a consumer waits although its group does not fit into
     `kafka-configs ${server} --alter --topic __consumer_offsets --add-config max.message.bytes=200`,
   );
   expect((await user.run(consume)).stderr).toContain('KafkaException: Unexpected error from SyncGroup');
-  todayAndBefore(user, () => undefined);
+  followRelease(user.file, '1.4.0');
   expect((await user.run(consume)).stderr).toContain('TimeoutException');
 });

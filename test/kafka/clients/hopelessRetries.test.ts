@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { replayedReleaseMeta, thisRelease } from '../../../src/base/oldEffects';
+import { thisRelease } from '../../../src/base/oldEffects';
 import { Brokers } from '../../../src/sim/broker/brokers';
-import { openStore } from '../../../src/storage/store/sqliteStore';
 import { Console } from '../../property/console';
+import { followRelease } from '../../released/followRelease';
 
 const server = '--bootstrap-server localhost:9092';
 const consume = `kafka-console-consumer ${server} --topic a --group g --from-beginning --max-messages 1`;
@@ -111,9 +111,7 @@ test.each([
         (each) => `kafka-lab ${each}`,
       ),
     );
-    const store = openStore(console.file);
-    store.setMeta(replayedReleaseMeta, release);
-    store.close();
+    followRelease(console.file, release);
     const list = `kafka-transactions ${server} list`;
     expect(await console.ok('kafka-lab clock advance 3h', list)).toContain('PrepareAbort');
     expect(await console.ok('kafka-lab fault clear', 'kafka-lab settle', list)).toContain('CompleteAbort');
