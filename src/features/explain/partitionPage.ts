@@ -285,7 +285,10 @@ function* writesLines(answer: PartitionAnswer): Iterable<Phrase> {
       yield ['The ISR cannot shrink while the leader reaches no active controller. These writes may time out.'];
     else if (outcome === 'fails-later')
       yield ['They fail when the ISR shrinks to {0}, because min.insync.replicas is {1}.', rest, minIsr];
-    else yield ['They succeed when the ISR has shrunk. Writes with acks=1 do not wait.'];
+    else
+      yield [
+        'They succeed when each such follower has the record or has left the ISR. Writes with acks=1 do not wait.',
+      ];
     return;
   }
   yield [

@@ -79,13 +79,17 @@ function isrAfterWait(view: StoredCluster, { leader, isr }: Partition, waitFor: 
   return isr.filter((id) => id === leader || !(waitFor.includes(id) || expiresMeanwhile(id)));
 }
 
+function reachesController(view: ClusterView, leader: number): boolean {
+  return view.controller.isAvailable(view) && view.node(leader)?.controllerCutSinceMs === undefined;
+}
+
 /** @param isOffline no leader answers */
 export function writeStatus(view: StoredCluster, partition: Partition, isOffline: boolean): WriteStatus {
   const { topic, leader, replicas, isr } = partition;
   const required = effectiveMinIsr(view, partition);
   const isUnderMinIsr = isr.length < required;
   const waitFor = isOffline ? [] : hangingFollowers(view, partition);
-  const canChangeIsr = view.controller.isAvailable(view) && view.node(leader)?.controllerCutSinceMs === undefined;
+  const canChangeIsr = reachesController(view, leader);
   const outcome = (): WriteStatus['outcome'] => {
     if (view.topic(topic)!.deleting) return 'deleting';
     if (isOffline) return 'no-leader';
@@ -132,7 +136,9 @@ export function tryWaitingWrite(session: ClusterSession, partition: Partition): 
     const now = findPartition(view, partition);
     if (now?.leader !== partition.leader) return undefined;
     if (now.isr.length < effectiveMinIsr(view, now)) return 'fails-later';
-    return leaderLog(view, now).highWatermark < endOffset ? 'times-out' : 'succeeds-later';
+    if (leaderLog(view, now).highWatermark < endOffset) return 'times-out';
+    // A slow follower that cannot be removed gets the record in the end, but a request may have timed out by then.
+    return reachesController(view, now.leader) ? 'succeeds-later' : 'may-time-out';
   };
   session.advanceUntil((view) => outcomeIn(view) !== 'times-out', deliveryTimeoutMs);
   return session.read(outcomeIn);

@@ -326,6 +326,14 @@ test('a waiting write succeeds if the quorum elects a controller in time', async
   expect((await data('explain t-0')).writes.outcome).toBe('times-out');
 });
 
+test('a write that waits for a slow link may time out while the ISR cannot shrink', async () => {
+  const { run, data } = await clusterWith('1:2');
+  await run('fault delay 1 2 20s');
+  expect((await data('explain t-0')).writes.outcome).toBe('succeeds-later');
+  await run('controller stop 101 102');
+  expect((await data('explain t-0')).writes).toMatchObject({ outcome: 'may-time-out', waitFor: [2] });
+});
+
 test('a cluster that is too big for trials does not claim that a waiting write times out', async () => {
   const { run } = await clusterWith('1:2');
   await run(`kafka-topics ${servers} --create --topic big --partitions 5000 --replication-factor 1`);

@@ -170,8 +170,8 @@ export const explainSentences = {
     'acks=all 쓰기는 대기합니다. {0}{이/가} 복제하지 않는데 아직 ISR에 있기 때문입니다.',
   'They fail when the ISR shrinks to {0}, because min.insync.replicas is {1}.':
     'min.insync.replicas가 {1}이므로 ISR에 {0}만 남으면 쓰기가 실패합니다.',
-  'They succeed when the ISR has shrunk. Writes with acks=1 do not wait.':
-    'ISR이 줄어든 뒤에 성공합니다. acks=1 쓰기는 대기하지 않습니다.',
+  'They succeed when each such follower has the record or has left the ISR. Writes with acks=1 do not wait.':
+    '해당 팔로워가 모두 레코드를 받거나 ISR에서 빠지면 성공합니다. acks=1 쓰기는 대기하지 않습니다.',
   'You can also lower min.insync.replicas or write with acks=1. These two choices make lost records more likely.':
     '또는 min.insync.replicas를 낮추거나 acks=1로 쓸 수 있습니다. 둘 다 유실 위험이 커집니다.',
 
