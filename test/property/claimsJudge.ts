@@ -35,13 +35,18 @@ export class Judge {
   private readonly lab = new Console((path) => path.slice('plan:'.length));
   /** The records after each line of the walk. */
   private readonly fatesByLine: ReturnType<typeof fatesOf>[] = [];
+  /** The cluster's time after each line of the walk. */
+  private readonly msByLine: number[] = [];
 
   constructor(private readonly walk: readonly string[]) {}
 
   async run(): Promise<void> {
     const { lab } = this;
     try {
-      await play(lab, this.walk, () => this.fatesByLine.push(fatesOf(lab)));
+      await play(lab, this.walk, () => {
+        this.fatesByLine.push(fatesOf(lab));
+        this.msByLine.push(read(lab, (view) => view.nowMs));
+      });
       const status: Status = await json(lab, 'status');
       await this.judgeStatus(status);
       if (status.partitions.length === 0) return;
@@ -389,11 +394,14 @@ export class Judge {
       if (!isSuspect && !(named.includes(text) && line === lossLine)) continue;
       // A power failure also ends the process. Only the loss of the page cache is in question.
       const ids = text.includes('power-off') ? brokersOf(text) : [];
+      // Sessions expire while an election waits for a controller. That happens without the election too.
+      const waitedMs = text === uncleanElection ? this.msByLine[line]! - this.msByLine[line - 1]! : 0;
       const other = new Console((path) => path.slice('plan:'.length));
       try {
         await play(other, [
           ...this.walk.slice(0, line),
           ...ids.map((id) => `kafka-lab broker kill ${id}`),
+          ...(waitedMs > 0 ? [`kafka-lab clock advance ${waitedMs}ms`] : []),
           ...this.walk.slice(line + 1, lossLine + 1),
         ]);
         const { fate, heldBy } = fatesOf(other).get(value!) ?? { heldBy: [] };
