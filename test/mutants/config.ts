@@ -47,6 +47,7 @@ export const nearestTests = [
   'test/features/tolerance/scenarios',
   'test/sim/scenarios',
   'test/features/tolerance/command',
+  'test/features/explain/',
   'test/sim/log/',
   'test/sim/cluster/',
   'test/sim/broker/',
@@ -58,3 +59,6 @@ export const nearestTests = [
   'test/property/',
   'test/conformance/',
 ];
+
+/** These tests take long, and are about processes, files and the browser. A run leaves them out. */
+export const unrelatedTests = ['test/base/', 'test/host/', 'test/process/', 'test/site/'];

@@ -1,11 +1,11 @@
 // npm run test:mutants -- [--seed N] [--count N] [--source PATTERN] [--together N] [TEST_PATH...]
-// Makes small wrong changes in a copy of src, and lists those that the tests of `npm test` do not notice.
+// Makes small wrong changes in a copy of src, and lists those that the tests of `.ci/run` do not notice.
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
-import { nearestTests, targets } from './config';
+import { nearestTests, targets, unrelatedTests } from './config';
 import { findCaught } from './findCaught';
 import { describeMutant, type Mutant, shuffledMutants, subjectOf, writeMutatedCopy } from './mutatedCopy';
 import { TestProcess } from './testProcess';
@@ -35,13 +35,17 @@ interface TestFile {
   readonly projectName: string;
 }
 
-/** The files of `npm test`, with the nearest first. */
+/** The files of `npm test`, and then those of `test:full`. The nearest come first. */
 function testFilesIn(copy: string): readonly TestFile[] {
-  const projects = ['unit', 'program', 'isolated'].map((name) => `--project=${name}`);
+  const projects = ['unit', 'program', 'isolated', 'full'].map((name) => `--project=${name}`);
   const listing = ['list', ...testPaths, ...projects, '--filesOnly', '--json'];
   const files = JSON.parse(execFileSync('node_modules/.bin/vitest', listing, { cwd: copy, encoding: 'utf8' }));
-  const rankOf = (file: string) => [...nearestTests, ''].findIndex((start) => relative(copy, file).startsWith(start));
-  return files.sort((one, other) => rankOf(one.file) - rankOf(other.file) || one.file.localeCompare(other.file));
+  const beginsWith = (file: string) => (start: string) => relative(copy, file).startsWith(start);
+  const rankOf = ({ file, projectName }: TestFile) =>
+    [...nearestTests, ''].findIndex(beginsWith(file)) + (projectName === 'full' ? nearestTests.length + 1 : 0);
+  return files
+    .filter(({ file }) => testPaths.length > 0 || !unrelatedTests.some(beginsWith(file)))
+    .sort((one, other) => rankOf(one) - rankOf(other) || one.file.localeCompare(other.file));
 }
 
 function printResult(sample: readonly Mutant[], survivors: readonly Mutant[]): void {
