@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig, type ViteUserConfig } from 'vitest/config';
+import { compiledSources } from './test/compiledSources.mts';
 import { SlowestFirst } from './test/slowestFirst.mts';
 import { sqlitePackage } from './test/sqlitePackage.mjs';
 
@@ -31,6 +32,8 @@ const unitTests = ['base', 'sim', 'host', 'storage', 'kafka']
 
 export function project(name: string, { exclude = [], ...settings }: NonNullable<ViteUserConfig['test']>) {
   return {
+    // Only Vitest's own loader can replace a module.
+    plugins: name === 'isolated' ? [] : [compiledSources],
     resolve: { alias: { 'better-sqlite3': sqlitePackage } },
     test: {
       name,
