@@ -55,29 +55,19 @@ export function textIfUsable(path: string): string | undefined {
   }
 }
 
-/** The readable labs of a folder. */
-export function labsIn(folder: string): readonly LabFile[] {
-  const labs = originalsIn(folder).flatMap((path) => {
-    const { lab } = readLab(textIfUsable(path) ?? '');
-    return lab ? [{ path, lab }] : [];
-  });
-  return sortByFollows(labs, ({ lab }) => lab.frontMatter);
-}
-
 /**
  * Puts each lab after the lab that its field `follows` names. The others keep their order. If the `follows` fields form
  * a cycle, the order does not change.
  */
-function sortByFollows<T>(labs: readonly T[], frontOfLab: (lab: T) => FrontMatter): readonly T[] {
-  const ids = new Set(labs.map((lab) => frontOfLab(lab).id));
+function sortByFollows(labs: readonly LabHead[]): readonly LabHead[] {
+  const ids = new Set(labs.map(({ front }) => front.id));
   const successors = (id: string | undefined) =>
-    labs.filter((lab) => {
-      const { follows } = frontOfLab(lab);
-      return (follows !== undefined && ids.has(follows) ? follows : undefined) === id;
-    });
-  const withSuccessors = (lab: T): readonly T[] => [lab, ...successors(frontOfLab(lab).id).flatMap(withSuccessors)];
-  const labsWithoutPredecessor = successors(undefined);
-  const ordered = labsWithoutPredecessor.flatMap(withSuccessors);
+    labs.filter(({ front: { follows } }) => (follows !== undefined && ids.has(follows) ? follows : undefined) === id);
+  const withSuccessors = (lab: LabHead): readonly LabHead[] => [
+    lab,
+    ...successors(lab.front.id).flatMap(withSuccessors),
+  ];
+  const ordered = successors(undefined).flatMap(withSuccessors);
   return ordered.length === labs.length ? ordered : labs;
 }
 
@@ -103,7 +93,7 @@ export function labHeadsIn(folder: string, language: string): readonly LabHead[]
     const title = frontMatterOf(translationOf(path, language))?.title ?? front.title;
     heads.push({ path, front: { ...front, title } });
   }
-  return sortByFollows(heads, ({ front }) => front);
+  return sortByFollows(heads);
 }
 
 /** The front matter of a folder's labs, with titles in a language if they were translated. */
@@ -111,11 +101,11 @@ export function frontMattersIn(folder: string, language: string): readonly Front
   return labHeadsIn(folder, language).map(({ front }) => front);
 }
 
+const bundledIdOf = (path: string): string => basename(path, '.md').replace(/^\d+-/, '');
+
 /** The title of the package's lab with this id, in a language if it was translated. It reads no other lab. */
 export function bundledLabTitle(packageFolder: string, id: string, language: string): string | undefined {
-  const path = originalsIn(bundledLabsFolder(packageFolder)).find(
-    (each) => basename(each).replace(/^\d+-/, '') === `${id}.md`,
-  );
+  const path = originalsIn(bundledLabsFolder(packageFolder)).find((each) => bundledIdOf(each) === id);
   return path && (frontMatterOf(translationOf(path, language)) ?? frontMatterOf(path))?.title;
 }
 
@@ -129,14 +119,14 @@ export function labTitles(folder: string, language: string): ReadonlyMap<number,
   );
 }
 
-/** Finds a lab by the number at the start of its file name, by its id, or by its file name without `.md`. */
-export function findLab(labs: readonly LabFile[], name: string): LabFile | undefined {
-  const number = /^(?:lab-?)?(\d+)$/i.exec(name)?.[1];
-  return labs.find(({ path, lab }) =>
-    number !== undefined
-      ? Number(/^\d+/.exec(basename(path))?.[0]) === Number(number)
-      : lab.frontMatter.id === name || basename(path, '.md') === name,
+/** Reads a lab of the package. `name` is its number, its id, or its file name without `.md`. */
+export function bundledLab(packageFolder: string, name: string): LabFile | undefined {
+  const number = Number(/^(?:lab-?)?(\d+)$/i.exec(name)?.[1]);
+  const path = originalsIn(bundledLabsFolder(packageFolder)).find(
+    (each) => labNumber(each) === number || bundledIdOf(each) === name || basename(each, '.md') === name,
   );
+  const lab = path && readLab(textIfUsable(path) ?? '').lab;
+  return lab ? { path, lab } : undefined;
 }
 
 /** A lab in the given language. Untranslated parts come from the original. */

@@ -3,14 +3,10 @@ import { progressOfLab } from '../../storage/files/labProgress';
 import { activeLab } from '../../storage/locations/clusterPaths';
 import { drillLabId } from '../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../command/context';
-import { bundledLabsFolder, findLab, type LabFile, labsIn } from '../labs/labCatalog';
+import { bundledLab } from '../labs/labCatalog';
 import type { LabLink } from './link';
 
 // A link names only labs of the package, because their set-up is trusted.
-
-function bundledLab(packageFolder: string, name: string): LabFile | undefined {
-  return findLab(labsIn(bundledLabsFolder(packageFolder)), name);
-}
 
 /**
  * @param name a lab's number or id; undefined for the active lab with its scenario and profile

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { answerCall } from '../../../src/commands';
 import { scenariosOf } from '../../../src/features/labs/lab';
-import { findLab, labsIn } from '../../../src/features/labs/labCatalog';
+import { bundledLab } from '../../../src/features/labs/labCatalog';
 import { Sandbox } from '../../../src/features/labs/sandbox';
 import { commandsIn, failedCheck, runAll, solutionOf } from '../../../src/features/labs/solutions';
 import { Output } from '../../../src/host/terminal/output';
@@ -33,7 +33,7 @@ function outcomeOf(view, showsAcks) {
 }
 
 describe.each(core)('lab %i', (number) => {
-  const { lab } = findLab(labsIn(labsFolder), String(number));
+  const { lab } = bundledLab(projectFolder, String(number));
 
   test('ends with a task that has hints, and shows no command', () => {
     const task = lab.steps.at(-1);

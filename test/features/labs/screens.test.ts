@@ -4,13 +4,13 @@ import { loadPaint } from '../../../src/base/text/paint';
 import { heightOf, pagesOf } from '../../../src/features/labs/commands/pages';
 import { ScreenPrinter } from '../../../src/features/labs/commands/screenPrinter';
 import { blocksIn, questionsOf, scenariosOf } from '../../../src/features/labs/lab';
-import { findLab, inLanguage, labsIn } from '../../../src/features/labs/labCatalog';
+import { bundledLab, inLanguage, labHeadsIn } from '../../../src/features/labs/labCatalog';
 import { projectFolder } from '../../process/sandbox';
 import { labsFolder } from './builtInLabs';
 
 const size = { columns: 80, rows: 24 };
 const paint = await loadPaint(undefined);
-const labFiles = labsIn(labsFolder);
+const labFiles = labHeadsIn(labsFolder, 'en').map(({ front }) => bundledLab(projectFolder, front.id));
 const done = { checkResults: [], isDone: true, answerResults: [], isLastStep: false };
 
 /** A learner at a step, without a cluster. */
@@ -99,7 +99,7 @@ test.each(['en', 'ko'])('in %s, every step comes in pages of 80 × 24, and ends 
 
 describe('on a terminal', () => {
   const at = (name, number) => {
-    const { lab } = findLab(labFiles, name);
+    const { lab } = bundledLab(projectFolder, name);
     return learnerAt(lab, lab.steps[number - 1]);
   };
   const textOf = async ({ read }) => wordsOf((await read()).flat().join('\n'));

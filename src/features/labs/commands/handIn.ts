@@ -15,7 +15,7 @@ import { writeOutput } from '../../command/outputFile';
 import { handInQuestions } from '../classAnswers';
 import { commandHistory, type HandIn, handInKind } from '../handIn';
 import { LabAttempt } from '../labAttempt';
-import { bundledLabsFolder, findLab, labsIn, textIfUsable } from '../labCatalog';
+import { bundledLab, textIfUsable } from '../labCatalog';
 import { requireAttempt } from './learnerActions';
 
 export interface HandInOptions {
@@ -59,7 +59,7 @@ export async function learnerName(context: CliContext, { name }: HandInOptions):
 }
 
 function namedAttempt(context: CliContext, name: string): LabAttempt {
-  const id = findLab(labsIn(bundledLabsFolder(context.packageFolder)), name)?.lab.frontMatter.id;
+  const id = bundledLab(context.packageFolder, name)?.lab.frontMatter.id;
   const find = (each: string | undefined) =>
     each && isLabId(each) ? LabAttempt.find(context, context.home, each) : undefined;
   const attempt = find(name) ?? find(id);

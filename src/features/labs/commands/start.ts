@@ -9,7 +9,7 @@ import { userLanguage } from '../../command/language';
 import type { FormatOption } from '../../command/output';
 import { courseLabs } from '../course';
 import { LabAttempt } from '../labAttempt';
-import { bundledLabsFolder, findLab, inLanguage, type LabFile, labsIn } from '../labCatalog';
+import { bundledLab, inLanguage, type LabFile } from '../labCatalog';
 import { LabError } from '../preparation';
 import { readLab } from '../readLab';
 import { isCompleted } from '../score';
@@ -105,7 +105,7 @@ function variantFor(seed: number | undefined, lastVariant: number | undefined, c
 }
 
 function findLabFile(context: CliContext, name: string): LabFile {
-  const shippedLab = findLab(labsIn(bundledLabsFolder(context.packageFolder)), name);
+  const shippedLab = bundledLab(context.packageFolder, name);
   if (shippedLab) return shippedLab;
   if (!/\.md$/i.test(name)) {
     const ownLab = courseLabs(context.packageFolder, 'en').find(({ front }) => front.id === name);
