@@ -3,7 +3,7 @@ import { progressOfLab } from '../../storage/files/labProgress';
 import { activeLab } from '../../storage/locations/clusterPaths';
 import { drillLabId } from '../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../command/context';
-import { bundledLab } from '../labs/labCatalog';
+import { bundledLab, type LabFile } from '../labs/labCatalog';
 import type { LabLink } from './link';
 
 // A link names only labs of the package, because their set-up is trusted.
