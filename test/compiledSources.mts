@@ -21,6 +21,7 @@ function compileOnce(): void {
     outdir: copyFolder,
     outExtension: { '.js': '.mjs' },
     format: 'esm',
+    define: { __filename: 'import.meta.filename' },
     target: 'node20',
     sourcemap: 'inline',
     sourcesContent: false,

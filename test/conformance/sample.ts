@@ -16,13 +16,16 @@ const coreScenarios = [
   ...['reassign', 'members', 'transactions', 'quorum'],
 ];
 
-/** Divides the recordings of a folder. `npm test` replays the core in each profile, and `test:full` the others. */
+/**
+ * Divides the recordings of a folder. `npm test` replays the core, and `test:full` the others.
+ * @param scenarios the core. A name without a profile stands for every profile
+ */
 export function dividedRecordings(
   folder?: string,
   scenarios = coreScenarios,
 ): { core: Recording[]; others: Recording[] } {
   const all = recordings(folder);
-  const isCore = ({ name }: Recording) => scenarios.includes(name);
+  const isCore = ({ profile, name }: Recording) => scenarios.includes(name) || scenarios.includes(`${profile}/${name}`);
   return { core: all.filter(isCore), others: all.filter((each) => !isCore(each)) };
 }
 
@@ -33,7 +36,5 @@ const coreOfGenerated = ['2.8-zk/elections-1', '4.3-kraft/entities-1'];
 
 /** Like `dividedRecordings`, for the generated ones. */
 export function dividedGenerated(): { core: Recording[]; others: Recording[] } {
-  const all = recordings(generatedFolder);
-  const isCore = ({ profile, name }: Recording) => coreOfGenerated.includes(`${profile}/${name}`);
-  return { core: all.filter(isCore), others: all.filter((each) => !isCore(each)) };
+  return dividedRecordings(generatedFolder, coreOfGenerated);
 }

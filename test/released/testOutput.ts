@@ -32,8 +32,8 @@ function withCorrection(stored: string, today: string): string {
 }
 
 /** The profiles share most of their code and sentences, so `npm test` runs only the oldest and the default one. */
-const isCore = ({ profile, language }: (typeof runs)[number]) =>
-  profile === '4.3-kraft' || (profile === '2.8-zk' && language === 'en');
+const isCore = ({ name, language }: (typeof runs)[number]) =>
+  language === 'en' && ['2.8-zk', '4.3-kraft', 'links'].includes(name);
 
 /** Defines a test for each run of a script in this part. */
 export function testReleasedOutput(part: 'core' | 'others'): void {

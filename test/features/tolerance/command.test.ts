@@ -157,7 +157,6 @@ describe('--require passes only on what is known', () => {
       expect((await console.run(`kafka-lab tolerance ${question} --controller-racks ${voters}`)).out).toContain(
         `the rack of broker ${id} loses`,
       );
-    await console.ok(`kafka-lab tolerance ${question} --controller-racks a,b,c`);
   });
 
   test('a single controller and one broker are two failures', async () => {

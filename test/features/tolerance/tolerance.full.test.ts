@@ -132,3 +132,8 @@ test('the topic for offsets will be spread over the racks', () => {
   sandbox.run(`kafka-topics ${server} --create --topic orders --replica-assignment 1:3:5`);
   expect(kinds('').rack.stopsWrites).toBe(2);
 });
+
+test('two racks survive the failure of one if the controllers are in three racks', () => {
+  const question = '--replication-factor 2 --racks a,b --require 1 --kind rack --controller-racks a,b,c';
+  expect(sandbox.run(`kafka-lab tolerance ${question}`).exitCode).toBe(0);
+});

@@ -2,4 +2,4 @@ import { dividedRecordings } from '../../conformance/sample';
 import { logRecordings } from './replayLogs';
 import { testLogRecordings } from './testLogRecordings';
 
-testLogRecordings(dividedRecordings(logRecordings, ['incidents']).others);
+testLogRecordings(dividedRecordings(logRecordings, ['4.3-kraft/incidents']).others);

@@ -7,7 +7,7 @@ import { namesIn } from '../../projectFiles';
 import { logRecordings } from './replayLogs';
 import { testLogRecordings } from './testLogRecordings';
 
-testLogRecordings(dividedRecordings(logRecordings, ['incidents']).core);
+testLogRecordings(dividedRecordings(logRecordings, ['4.3-kraft/incidents']).core);
 
 test('only one file defines each text, because a second definition would change the lines of the first file', () => {
   const folder = join(projectFolder, 'fixtures', 'logs');
