@@ -1,3 +1,5 @@
+import { unlessFailed } from './unlessFailed';
+
 // In a *pattern*, a backslash takes the special meaning from the next character.
 
 const namedClasses: Readonly<Record<string, string>> = {
@@ -40,12 +42,8 @@ function classSource(token: string): string {
     if (name !== undefined) return namedClasses[name] ?? '';
     return all === '^' || all === '-' ? all : `\\u{${character.codePointAt(0).toString(16)}}`;
   });
-  try {
-    return new RegExp(`[${members}]`, 'u').source;
-  } catch {
-    // A range such as [z-a] matches nothing.
-    return '[]';
-  }
+  // A range such as [z-a] matches nothing.
+  return unlessFailed(() => new RegExp(`[${members}]`, 'u').source) ?? '[]';
 }
 
 /** A regular expression that matches the same whole texts as a pattern. */

@@ -1,4 +1,5 @@
 import { type GenericSchema, maxValue, minValue, number, pipe, safeInteger } from 'valibot';
+import { unlessFailed } from './unlessFailed';
 
 // Data from outside is checked with valibot. Only the commands that read such data load it.
 
@@ -9,9 +10,5 @@ export function wholeNumber(min: number, max = Number.MAX_SAFE_INTEGER): Generic
 
 /** The value of a JSON text, for a schema to check. Undefined if the text is no JSON. */
 export function jsonValueOf(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  return unlessFailed(() => JSON.parse(text));
 }

@@ -1,3 +1,4 @@
+import { succeeds } from '../unlessFailed';
 import { alternatives, characterSet, type PatternNode, sequence } from './patternNode';
 import type { PatternReader } from './patternReader';
 
@@ -175,13 +176,5 @@ function propertyMembers(name: string): string | undefined {
   return forms
     .filter((form) => /^[\w=]+$/.test(form))
     .map((form) => `\\p{${form}}`)
-    .find(isKnownProperty);
-}
-
-function isKnownProperty(source: string): boolean {
-  try {
-    return new RegExp(source, 'v') !== undefined;
-  } catch {
-    return false;
-  }
+    .find((source) => succeeds(() => new RegExp(source, 'v')));
 }

@@ -1,6 +1,7 @@
 import { BinaryReader, BufferUnderflow } from '../../base/protocol/binary';
 import type { LogRecord } from '../../base/protocol/records';
 import { partitionText } from '../../base/protocol/topicPartition';
+import { unlessThrown } from '../../base/unlessFailed';
 import { decodeGroupRecord } from '../../sim/coordinators/groupRecords';
 import { offsetsTopic, transactionsTopic } from '../../sim/model/topicNames';
 
@@ -29,11 +30,6 @@ export function recordText(topic: string, { key, value }: Pick<LogRecord, 'key' 
 }
 
 function transactionalIdIn(key: Uint8Array): string | null {
-  try {
-    const reader = new BinaryReader(key);
-    return reader.int16() === 0 ? reader.text() : null;
-  } catch (error) {
-    if (error instanceof BufferUnderflow) return null;
-    throw error;
-  }
+  const reader = new BinaryReader(key);
+  return unlessThrown(BufferUnderflow, () => (reader.int16() === 0 ? reader.text() : null)) ?? null;
 }

@@ -1,5 +1,6 @@
 import type { Translator } from '../../base/text/phrase';
 import { isPlainWord, splitShellWords } from '../../base/text/typedWords';
+import { unlessFailed } from '../../base/unlessFailed';
 import { currentHost } from '../../host/host';
 import { join } from '../../host/paths';
 import { snapshotsOf } from '../../storage/files/snapshots';
@@ -88,14 +89,8 @@ function completionSources(ownHelp: OwnHelp, context: CliContext): CompletionSou
       const { texts } = await context.runCaptured(name, [...rest, '--help']);
       return readToolHelp(texts.map(({ text }) => text).join(''));
     },
-    read: (action) => {
-      try {
-        return context.withCluster(context.path, (session) => session.read(action));
-      } catch {
-        // Without a cluster, its topics, groups and brokers are not offered.
-        return undefined;
-      }
-    },
+    // Without a cluster, its topics, groups and brokers are not offered.
+    read: (action) => unlessFailed(() => context.withCluster(context.path, (session) => session.read(action))),
     commands: commandNames,
     snapshots: () => snapshotsOf(context.path).map(({ name }) => name),
     links: () => openedLinkNames(baseHome()),

@@ -1,4 +1,5 @@
 import { decodedText } from '../../base/text/textEncoding';
+import { unlessFailed } from '../../base/unlessFailed';
 import { readUnreportedBytes } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
 import type { SystemError } from '../../host/interfaces/files';
@@ -135,9 +136,5 @@ export function textOfFile(path: string): string {
 }
 
 function isFile(path: string): boolean {
-  try {
-    return fileSystem().status(absolutePath(path)).isFile();
-  } catch {
-    return false;
-  }
+  return unlessFailed(() => fileSystem().status(absolutePath(path)).isFile()) ?? false;
 }

@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../base/unlessFailed';
 import type { clusterKindCodes } from '../../host/process/dockerNames';
 import type { Output } from '../../host/terminal/output';
 import { projectMeta } from '../../sim/model/containers';
@@ -22,9 +23,5 @@ export function clusterKind(output: Output): keyof typeof clusterKindCodes {
 /** A cluster that does not open counts too. The simulated `docker` then reports the error. */
 export function mayBeFromCompose(path: string, output: Output): boolean {
   if (!pathExists(path)) return false;
-  try {
-    return withSession(path, output, ({ view }) => view.meta(projectMeta) !== undefined);
-  } catch {
-    return true;
-  }
+  return unlessFailed(() => withSession(path, output, ({ view }) => view.meta(projectMeta) !== undefined)) ?? true;
 }

@@ -1,3 +1,4 @@
+import { unlessThrown } from '../../base/unlessFailed';
 import { CliRefusal } from '../command/context';
 import { notSimulated } from './refusals';
 
@@ -67,7 +68,7 @@ export function dockerArguments(name: string, argv: readonly string[]): readonly
   if (name === 'docker') return argv;
   if (name === 'docker-compose') return ['compose', ...argv];
   if (name !== 'sudo') return undefined;
-  const operands = unlessRefused(() => parseWords(name, argv, sudoOptions, false).operands) ?? [];
+  const operands = unlessThrown(CliRefusal, () => parseWords(name, argv, sudoOptions, false).operands) ?? [];
   const start = operands.findIndex((word) => word !== 'env' && !/^\w+=/.test(word));
   return dockerArguments(operands[start]?.replace(/^\/.*\//, '') ?? '', operands.slice(start + 1));
 }
@@ -113,14 +114,5 @@ const changingCommands = [
 
 /** Whether these arguments of `docker` change the containers. */
 export function changesContainers(argv: readonly string[]): boolean {
-  return unlessRefused(() => changingCommands.includes(parseLine(argv).command)) ?? false;
-}
-
-function unlessRefused<T>(parse: () => T): T | undefined {
-  try {
-    return parse();
-  } catch (error) {
-    if (error instanceof CliRefusal) return undefined;
-    throw error;
-  }
+  return unlessThrown(CliRefusal, () => changingCommands.includes(parseLine(argv).command)) ?? false;
 }

@@ -1,4 +1,5 @@
 import { toBytes, toText } from '../../base/bytes';
+import { succeeds } from '../../base/unlessFailed';
 import { readFileFromDisk } from '../../host/files/wholeText';
 import { currentHost, fileSystem } from '../../host/host';
 import { MemoryFiles } from '../../host/memory/memoryFiles';
@@ -61,11 +62,7 @@ export class ContainerFiles {
 
   /** Adds a file that cannot be changed, unless another file is in its way. */
   private addImageFile(path: string, load: () => Uint8Array): void {
-    try {
-      this.files.makeFolder(posixPaths.dirname(path), { recursive: true });
-    } catch {
-      return;
-    }
+    if (!succeeds(() => this.files.makeFolder(posixPaths.dirname(path), { recursive: true }))) return;
     if (!this.files.exists(path)) this.files.addReadOnly(path, load);
   }
 }

@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../base/unlessFailed';
 import { fileSystem } from '../../host/host';
 import { posixPaths } from '../../host/memory/posixPaths';
 import { dirname, join } from '../../host/paths';
@@ -31,11 +32,8 @@ export function mountedFiles(call: DockerCall, { mounts }: Container): ReadonlyM
     if (!/^\.|[\\/]/.test(source)) continue;
     const typed = /^(?:[A-Za-z]:)?[\\/]/.test(source) ? source : composeFile && join(dirname(composeFile), source);
     if (typed === undefined) continue;
-    try {
-      add(posixPaths.resolve('/', path), system.realPath(absolutePath(typed)));
-    } catch {
-      // The source is missing or cannot be read. A tool reports the file that it lacks.
-    }
+    // The source may be missing or unreadable. A tool reports the file that it lacks.
+    unlessFailed(() => add(posixPaths.resolve('/', path), system.realPath(absolutePath(typed))));
   }
   return files;
 }

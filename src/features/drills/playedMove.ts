@@ -1,4 +1,5 @@
 import { english, PhraseError, type Translator } from '../../base/text/phrase';
+import { succeeds } from '../../base/unlessFailed';
 import type { EventGroup } from '../../sim/model/event';
 import type { Application } from './applications';
 import { controlsOf, type Effect, editsBetween, isEditOfData, offsetsOf, writesSince } from './controls';
@@ -73,7 +74,7 @@ export async function playMove(
   const controlsBefore = kind === 'run' && lostBefore !== undefined ? readControls() : undefined;
   let hasFailed = false;
   if (kind === 'run') hasFailed = move.wasRefused === true || (await play.runRecorded(move)).exitCode !== 0;
-  if (kind === 'request') hasFailed = isRefused(() => play.request(move.words));
+  if (kind === 'request') hasFailed = !succeeds(() => play.request(move.words), PhraseError);
   const ownEdits =
     controlsBefore && hasOwnRecords(play, before.offset)
       ? editsBetween(
@@ -97,16 +98,6 @@ export async function playMove(
     restored: namesOf('working').filter((name) => !before.working.includes(name)),
     hasFailed,
   };
-}
-
-function isRefused(action: () => unknown): boolean {
-  try {
-    action();
-    return false;
-  } catch (error) {
-    if (error instanceof PhraseError) return true;
-    throw error;
-  }
 }
 
 /** Whether the move names the cause. */

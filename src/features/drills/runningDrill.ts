@@ -1,4 +1,5 @@
 import { thisRelease, unnamedReleases } from '../../base/oldEffects';
+import { unlessThrown } from '../../base/unlessFailed';
 import { ClusterFileError, NoClusterError, withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { tryToLock } from '../../host/files/processLock';
@@ -214,12 +215,7 @@ function nextRecordFile(home: string): string {
 
 /** Empty if the file is missing. Another command may rename it at any time. */
 function textIfPresent(path: string): string {
-  try {
-    return withFileErrors(path, 'read', () => fileSystem().readText(path));
-  } catch (error) {
-    if (error instanceof NoClusterError) return '';
-    throw error;
-  }
+  return unlessThrown(NoClusterError, () => withFileErrors(path, 'read', () => fileSystem().readText(path))) ?? '';
 }
 
 function removeFile(path: string): void {

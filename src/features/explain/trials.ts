@@ -1,3 +1,4 @@
+import { succeeds } from '../../base/unlessFailed';
 import { inScratchFolder } from '../../host/files/scratchFolder';
 import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
@@ -59,7 +60,7 @@ export function withTrials<T>(context: CliContext, action: (runTrial: RunTrial) 
       // `folder` is the working directory of the commands. `home` is their KAFKA_LAB_HOME.
       for (const step of commands) {
         if (typeof step === 'function') {
-          if (!isAccepted(() => context.withCluster(clusterFileIn(home), (copy) => step(copy, folder))))
+          if (!succeeds(() => context.withCluster(clusterFileIn(home), (copy) => step(copy, folder)), RefusedOperation))
             return undefined;
           continue;
         }
@@ -77,14 +78,4 @@ export function withTrials<T>(context: CliContext, action: (runTrial: RunTrial) 
       return context.withCluster(clusterFileIn(home), inspect);
     });
   });
-}
-
-function isAccepted(change: () => void): boolean {
-  try {
-    change();
-    return true;
-  } catch (error) {
-    if (error instanceof RefusedOperation) return false;
-    throw error;
-  }
 }

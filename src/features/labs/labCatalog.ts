@@ -1,5 +1,6 @@
 import { isStrayFile } from '../../base/strayFiles';
 import { normalizedText } from '../../base/text/textEncoding';
+import { unlessFailed } from '../../base/unlessFailed';
 import { fileSystem } from '../../host/host';
 import { basename, join } from '../../host/paths';
 import { absolutePath, pathToOpen } from '../../host/process/commandState';
@@ -31,12 +32,7 @@ export function isBundledLab(path: string, packageFolder: string): boolean {
  * A translation has its language in its file name. For example, "x.ko.md" is the Korean translation of "x.md".
  */
 export function originalsIn(folder: string): readonly string[] {
-  let names: readonly string[];
-  try {
-    names = fileSystem().list(pathToOpen(folder));
-  } catch {
-    return [];
-  }
+  const names = unlessFailed(() => fileSystem().list(pathToOpen(folder))) ?? [];
   return names
     .filter((name) => name.endsWith('.md') && !isStrayFile(name) && languageOf(name) === undefined)
     .sort()
@@ -45,14 +41,11 @@ export function originalsIn(folder: string): readonly string[] {
 
 /** Undefined for a path that is missing, unreadable, too large or no file, so that it does not affect other labs. */
 export function textIfUsable(path: string): string | undefined {
-  try {
+  return unlessFailed(() => {
     const stats = fileSystem().status(pathToOpen(path));
-    return stats.isFile() && stats.size <= maxFileBytes
-      ? normalizedText(fileSystem().read(pathToOpen(path)))
-      : undefined;
-  } catch {
-    return undefined;
-  }
+    if (!stats.isFile() || stats.size > maxFileBytes) return undefined;
+    return normalizedText(fileSystem().read(pathToOpen(path)));
+  });
 }
 
 /**

@@ -1,6 +1,7 @@
 import { type InferOutput, is, literal, minValue, number, object, pipe, record, string } from 'valibot';
 import { equalBytes, toBytes, toText } from '../../base/bytes';
 import { gunzip, gzip } from '../../base/gzip';
+import { unlessFailed } from '../../base/unlessFailed';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
@@ -85,12 +86,7 @@ export function unpackLab(path: string, home: string, forceHint: string | undefi
 function readPackedLab(path: string): PackedLab {
   if (!mayBePackedLab(path)) throw damagedLab(path);
   const bytes = withFileErrors(path, 'read', () => fileSystem().read(path));
-  let packed: unknown;
-  try {
-    packed = JSON.parse(toText(gunzip(bytes, maxBytes)));
-  } catch {
-    throw damagedLab(path);
-  }
+  const packed: unknown = unlessFailed(() => JSON.parse(toText(gunzip(bytes, maxBytes))));
   if (is(packedLabSchema, packed)) return packed;
   const isNewer = is(object({ kind: packedLabSchema.entries.kind, version: pipe(number(), minValue(2)) }), packed);
   throw isNewer

@@ -1,5 +1,6 @@
 import type { Message } from '../../base/text/phrase';
 import { shellQuote } from '../../base/text/shell';
+import { unlessThrown } from '../../base/unlessFailed';
 import { currentHost } from '../../host/host';
 import { dirname } from '../../host/paths';
 import { currentCommand } from '../../host/process/commandState';
@@ -75,14 +76,10 @@ function safePathCommand(context: CliContext, realTool: string): string {
   if (shell === 'cmd' && dirname(realTool) === currentCommand().folder)
     return `set "NoDefaultCurrentDirectoryInExePath=1" & ${pathCommand(context, shell)}`;
   if (shell !== 'sh' || usesScripts()) return pathCommand(context, shell);
-  try {
-    // No variable tells whether the shell is fish, which cannot run the usual output of `kafka-lab env`.
-    return putFirstInSh(shellQuote(linkFolder(context)));
-  } catch (error) {
-    // `kafka-lab env` then reports why there is no folder of links.
-    if (error instanceof CliRefusal) return pathCommand(context, shell);
-    throw error;
-  }
+  // No variable tells whether the shell is fish, which cannot run the usual output of `kafka-lab env`.
+  const command = unlessThrown(CliRefusal, () => putFirstInSh(shellQuote(linkFolder(context))));
+  // If there is no folder of links, `kafka-lab env` reports why.
+  return command ?? pathCommand(context, shell);
 }
 
 /** Like `probableShell`, but it also knows PowerShell on Linux and macOS, which sets PSModulePath. */

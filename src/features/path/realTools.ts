@@ -1,5 +1,6 @@
 import { toText } from '../../base/bytes';
 import { spellingsOf } from '../../base/text/commandNames';
+import { unlessFailed } from '../../base/unlessFailed';
 import { fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
 import { absolutePath, currentCommand } from '../../host/process/commandState';
@@ -68,7 +69,7 @@ function searchedFolders(): readonly string[] {
 }
 
 function absoluteFolders(folders: readonly string[]): readonly string[] {
-  return [...new Set(folders.flatMap((folder) => unlessUnreadable(() => absolutePath(folder)) ?? []))];
+  return [...new Set(folders.flatMap((folder) => unlessFailed(() => absolutePath(folder)) ?? []))];
 }
 
 function typedSpellings(name: string): readonly string[] {
@@ -87,7 +88,7 @@ function fileNamesFor(spelling: string): readonly string[] {
 /** Tells which names a folder may have. One listing is faster than a look at each of many names. */
 function quickFilter(folder: string): (name: string) => boolean {
   if (!fileSystem().exists(folder)) return () => false;
-  const names = unlessUnreadable(
+  const names = unlessFailed(
     () =>
       new Set(
         fileSystem()
@@ -99,7 +100,7 @@ function quickFilter(folder: string): (name: string) => boolean {
 }
 
 function isProgram(path: string): boolean {
-  const status = unlessUnreadable(() => fileSystem().statusIfExists(path));
+  const status = unlessFailed(() => fileSystem().statusIfExists(path));
   return status?.isFile() === true && (usesScripts() || (status.mode & 0o111) !== 0);
 }
 
@@ -113,14 +114,14 @@ const ownScriptMarks: readonly RegExp[] = [
 ];
 const maxShimBytes = 1 << 14;
 
-/** Whether a program starts kafka-lab: this installation or another one. */
+/** Whether a program starts kafka-lab: this installation or another one. A bad PATH entry is no error. */
 function isOwnProgram(path: string): boolean {
-  const target = unlessUnreadable(() => fileSystem().realPath(path));
+  const target = unlessFailed(() => fileSystem().realPath(path));
   if (target === undefined) return false;
   if (/[/\\]kafka-lab\.c?js$/.test(target)) return true;
   // One program may serve all names, as the stub of `kafka-lab shell` and the shim of Volta do.
-  if (target === unlessUnreadable(() => fileSystem().realPath(join(dirname(path), 'kafka-lab')))) return true;
-  const text = unlessUnreadable(() => beginningOf(target)) ?? '';
+  if (target === unlessFailed(() => fileSystem().realPath(join(dirname(path), 'kafka-lab')))) return true;
+  const text = unlessFailed(() => beginningOf(target)) ?? '';
   return ownScriptMarks.some((mark) => mark.test(text));
 }
 
@@ -131,14 +132,5 @@ function beginningOf(path: string): string {
     return toText(bytes.subarray(0, file.read(bytes)), 'latin1');
   } finally {
     file.close();
-  }
-}
-
-/** A bad entry of the PATH must not make a command fail. */
-function unlessUnreadable<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
   }
 }

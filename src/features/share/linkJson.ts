@@ -21,6 +21,7 @@ import type { ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
 import { jsonValueOf, wholeNumber } from '../../base/schemas';
 import type { Message } from '../../base/text/phrase';
+import { succeeds } from '../../base/unlessFailed';
 import { controllerOf } from '../../sim/cluster/controllers';
 import { maxBrokers, maxControllers } from '../../sim/cluster/newNodes';
 import { parseClientLocation } from '../../sim/model/addresses';
@@ -186,9 +187,5 @@ function isLocation(text: string): boolean {
 }
 
 function isTimeZone(text: string): boolean {
-  try {
-    return Boolean(new Intl.DateTimeFormat('en', { timeZone: text }));
-  } catch {
-    return false;
-  }
+  return succeeds(() => new Intl.DateTimeFormat('en', { timeZone: text }));
 }

@@ -3,6 +3,7 @@ import type { Phrase } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import { tableLines } from '../../base/text/table';
 import { timeText } from '../../base/text/timeText';
+import { unlessThrown } from '../../base/unlessFailed';
 import { DamagedFileError } from '../../host/files/fileErrors';
 import { fileSystem } from '../../host/host';
 import {
@@ -72,12 +73,7 @@ export function removeSnapshot(context: CliContext, name: string): void {
 
 /** The profile, time and last command of a snapshot. Undefined if its file is damaged. */
 function summaryOf({ path }: Snapshot): FileSummary | undefined {
-  try {
-    return readFileSummary(path);
-  } catch (error) {
-    if (error instanceof DamagedFileError) return undefined;
-    throw error;
-  }
+  return unlessThrown(DamagedFileError, () => readFileSummary(path));
 }
 
 /** A snapshot for `--format json`. `moment` summarizes the saved state. It is null if the file is damaged. */

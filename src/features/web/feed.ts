@@ -1,4 +1,5 @@
 import { phraseOf, type Translator } from '../../base/text/phrase';
+import { unlessFailed } from '../../base/unlessFailed';
 import { fileFingerprint } from '../../host/files/fileFingerprint';
 import { WakeUp } from '../../host/files/wakeUp';
 import type { StoredCluster } from '../../sim/model/storedCluster';
@@ -70,12 +71,9 @@ export class PictureFeed {
 
   /** The `commandSeenMs` that a scene would have now. The scenes that were sent may be older. */
   currentCommandSeenMs({ path, withCluster }: ClusterAccess): number {
-    try {
-      return withCluster(path, (session) => session.read((view) => this.noteLastCommand(path, view)));
-    } catch {
-      // The next slice says why the cluster cannot be read.
-      return this.lastCommand.seenMs;
-    }
+    // If the cluster cannot be read, the next slice says why.
+    const read = () => withCluster(path, (session) => session.read((view) => this.noteLastCommand(path, view)));
+    return unlessFailed(read) ?? this.lastCommand.seenMs;
   }
 
   /** Runs until a pause of the owner is interrupted. */

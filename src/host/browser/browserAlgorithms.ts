@@ -4,6 +4,7 @@ import { pbkdf2 } from '@noble/hashes/pbkdf2.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { toBytes } from '../../base/bytes';
 import type { Algorithms, Hash } from '../../base/platform';
+import { succeeds } from '../../base/unlessFailed';
 import { type ZstdLibrary, zstdCompressor } from '../zstd';
 
 const hashes = { sha1, sha256, sha512 };
@@ -35,10 +36,5 @@ function withTexts(hash: { update(bytes: Uint8Array): unknown; digest(): Uint8Ar
 }
 
 function isUtf8(bytes: Uint8Array): boolean {
-  try {
-    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    return true;
-  } catch {
-    return false;
-  }
+  return succeeds(() => new TextDecoder('utf-8', { fatal: true }).decode(bytes));
 }

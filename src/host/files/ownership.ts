@@ -1,5 +1,6 @@
 import type { Message } from '../../base/text/phrase';
 import { shellQuote } from '../../base/text/shell';
+import { unlessFailed } from '../../base/unlessFailed';
 import { currentHost, fileSystem } from '../host';
 import { journalSuffixes } from '../interfaces/databases';
 import type { FileStatus } from '../interfaces/files';
@@ -121,11 +122,8 @@ export function whyClusterUntrusted(cluster: string, home = dirname(cluster)): M
 
 /** SQLite follows a symbolic link, and puts its journals beside the target. */
 function resolveLink(path: string): string {
-  try {
-    return fileSystem().entryIfExists(path)?.isSymbolicLink() ? fileSystem().realPath(path) : path;
-  } catch {
-    return path;
-  }
+  const target = () => (fileSystem().entryIfExists(path)?.isSymbolicLink() ? fileSystem().realPath(path) : path);
+  return unlessFailed(target) ?? path;
 }
 
 function isTrusted(path: string, { trustedPaths }: ProcessUser): boolean {

@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../base/unlessFailed';
 import { currentHost, fileSystem } from '../host';
 import type { FileLock, SystemError } from '../interfaces/files';
 import { currentCommand } from '../process/commandState';
@@ -24,11 +25,8 @@ export function tryToLock(path: string): FileLock | undefined {
 }
 
 function isOwnerRunning(link: string): boolean {
-  try {
-    return currentHost().processes.isRunning(fileSystem().readLink(link));
-  } catch {
-    return true; // The owner has just released the lock.
-  }
+  // The link is gone if the owner has just released the lock.
+  return unlessFailed(() => currentHost().processes.isRunning(fileSystem().readLink(link))) ?? true;
 }
 
 /** The lock that a process holds while it puts another file at `path`, on a host that cannot remove open files. */

@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../base/unlessFailed';
 import type { FileStatus, FileSystem, OpenFile, SystemError, WriteOptions } from '../interfaces/files';
 import { type Entry, FileEntry, FolderEntry, LinkEntry } from './entries';
 import { posixPaths } from './posixPaths';
@@ -60,11 +61,7 @@ export class MemoryFiles implements FileSystem {
   }
 
   exists(path: string): boolean {
-    try {
-      return this.locate(path, 'access', 'follow').entry !== undefined;
-    } catch {
-      return false;
-    }
+    return unlessFailed(() => this.locate(path, 'access', 'follow').entry !== undefined) ?? false;
   }
 
   changeMark(path: string): string {

@@ -1,4 +1,5 @@
 import { concatBytes } from '../../base/bytes';
+import { succeeds } from '../../base/unlessFailed';
 import { maxInputBytes } from '../files/wholeText';
 import type { FileSystem } from '../interfaces/files';
 import type { InputChunk, Streams } from '../terminal/streams';
@@ -172,12 +173,7 @@ export class OwnOutput implements Sink {
   }
 
   get isReaderGone(): boolean {
-    try {
-      if (this.stream === 1) this.streams.output.requireReader();
-      return false;
-    } catch {
-      return true;
-    }
+    return this.stream === 1 && !succeeds(() => this.streams.output.requireReader());
   }
 
   write(bytes: Uint8Array): void {

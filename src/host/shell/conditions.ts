@@ -1,4 +1,5 @@
 import { escapePattern, extendedRegex, patternRegex } from '../../base/patterns';
+import { succeeds, unlessFailed } from '../../base/unlessFailed';
 import type { FileStatus } from '../interfaces/files';
 import { calculate } from './arithmetic';
 import { isTerminal } from './channels';
@@ -12,24 +13,17 @@ import { VisibleFiles } from './visibleFiles';
 
 /** Undefined if the file does not exist or cannot be examined. */
 function statusOf(context: Context, name: string, { followsLink = true } = {}): FileStatus | undefined {
-  try {
+  return unlessFailed(() => {
     const path = hostPath(context.state, name);
     if (name === '') return undefined;
     const { files } = context.state.system;
     const real = followsLink ? files.statusIfExists(path) : files.entryIfExists(path);
     return real ?? new VisibleFiles(context).simulatedStatus(path);
-  } catch {
-    return undefined;
-  }
+  });
 }
 
 function hasAccess(context: Context, name: string, access: 'read' | 'write'): boolean {
-  try {
-    context.state.system.files.requireAccess(hostPath(context.state, name), access);
-    return name !== '';
-  } catch {
-    return false;
-  }
+  return succeeds(() => context.state.system.files.requireAccess(hostPath(context.state, name), access)) && name !== '';
 }
 
 type UnaryTest = (context: Context, operand: string) => boolean | undefined;

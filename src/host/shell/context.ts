@@ -1,4 +1,5 @@
 import { toBytes } from '../../base/bytes';
+import { unlessFailed } from '../../base/unlessFailed';
 import type { CommandState } from '../interfaces/processes';
 import type { ShellTools } from '../interfaces/shell';
 import type { Streams } from '../terminal/streams';
@@ -109,13 +110,9 @@ export async function printLines(context: Context, lines: readonly string[]): Pr
   return 0;
 }
 
-/** Writes to standard error. A failure is ignored, because there is no place to report it. */
+/** Writes to standard error. A failure, such as a full disk, is ignored: there is no place to report it. */
 export function printError({ channels }: Context, text: string): void {
-  try {
-    if (text !== '') channels.get(2)?.sink?.write(toBytes(text));
-  } catch {
-    // The disk is full.
-  }
+  if (text !== '') unlessFailed(() => channels.get(2)?.sink?.write(toBytes(text)));
 }
 
 /** Prints a message of the shell itself. */

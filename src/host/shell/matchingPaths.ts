@@ -1,4 +1,5 @@
 import { candidatePaths, hasWildcard } from '../../base/patterns';
+import { unlessFailed } from '../../base/unlessFailed';
 import type { Context } from './context';
 import { hostPath } from './shellPaths';
 import { VisibleFiles } from './visibleFiles';
@@ -8,13 +9,7 @@ export function matchingPaths(context: Context, pattern: string, matchesOnDisks:
   if (!hasWildcard(pattern)) return undefined;
   const { state } = context;
   const files = matchesOnDisks ? new VisibleFiles(context) : state.system.files;
-  const namesIn = (path: string) => {
-    try {
-      return files.list(hostPath(state, path));
-    } catch {
-      return [];
-    }
-  };
+  const namesIn = (path: string) => unlessFailed(() => files.list(hostPath(state, path))) ?? [];
   return candidatePaths(pattern, namesIn, state.options.has('dotglob')).filter((path) => {
     const found = hostPath(state, path);
     return files.exists(found) && (!path.endsWith('/') || files.status(found).isDirectory());

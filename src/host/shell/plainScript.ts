@@ -1,4 +1,5 @@
 import { type ShellPiece, scanShell } from '../../base/text/typedWords';
+import { unlessThrown } from '../../base/unlessFailed';
 import {
   literalOf,
   type Pipeline,
@@ -21,12 +22,7 @@ class NotPlain {}
 
 /** The syntax tree of one statement; undefined if the text needs the full parser. */
 export function parsePlainScript(text: string): readonly Statement[] | undefined {
-  try {
-    return [new PlainParser(text).statement()];
-  } catch (error) {
-    if (error instanceof NotPlain) return undefined;
-    throw error;
-  }
+  return unlessThrown(NotPlain, () => [new PlainParser(text).statement()]);
 }
 
 function expect(isPlain: boolean): void {

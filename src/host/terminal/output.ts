@@ -1,5 +1,6 @@
 import { toBytes, uninitializedBytes, writeUtf8 } from '../../base/bytes';
 import { escapeControls } from '../../base/text/visible';
+import { unlessFailed } from '../../base/unlessFailed';
 import { currentBudget, workUnitsPer } from '../../base/workBudget';
 import type { SystemError } from '../interfaces/files';
 
@@ -67,11 +68,8 @@ export class Output {
   }
 
   private sendStatus(line: string): void {
-    try {
-      this.sink(2, toBytes(`\r${line}${eraseToLineEnd}`));
-    } catch {
-      // The terminal was closed. The command can finish without it.
-    }
+    // The terminal may have been closed. The command can finish without it.
+    unlessFailed(() => this.sink(2, toBytes(`\r${line}${eraseToLineEnd}`)));
   }
 
   flush(): void {

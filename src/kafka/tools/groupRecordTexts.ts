@@ -5,6 +5,7 @@ import { BufferUnderflow } from '../../base/protocol/binary';
 import { decodeAssignment, decodeSubscription } from '../../base/protocol/consumerProtocol';
 import { groupByTopic } from '../../base/protocol/perTopic';
 import type { TopicPartition } from '../../base/protocol/topicPartition';
+import { unlessThrown } from '../../base/unlessFailed';
 import {
   type CommittedOffset,
   type GroupMetadataValue,
@@ -100,12 +101,7 @@ function formatBytes(
 ): object | string {
   const base64 = () => toText(value, 'base64');
   if (bytesFormat === 'base64') return base64();
-  try {
-    return read(value);
-  } catch (error) {
-    if (error instanceof BufferUnderflow) return base64();
-    throw error;
-  }
+  return unlessThrown(BufferUnderflow, () => read(value)) ?? base64();
 }
 
 function subscriptionData(bytes: Uint8Array): object {

@@ -1,5 +1,6 @@
 import { toBytes, toText } from '../../base/bytes';
 import { BinaryReader, BinaryWriter, BufferUnderflow } from '../../base/protocol/binary';
+import { unlessThrown } from '../../base/unlessFailed';
 import {
   type ConsumerGroupRecord,
   consumerKeyVersions,
@@ -140,12 +141,7 @@ function encodeGroup(group: GroupMetadataValue): Uint8Array {
  * key with version").
  */
 export function decodeGroupRecord(key: Uint8Array, value: Uint8Array | null): GroupRecord | undefined {
-  try {
-    return decodeOrThrow(key, value);
-  } catch (error) {
-    if (error instanceof BufferUnderflow) return undefined;
-    throw error;
-  }
+  return unlessThrown(BufferUnderflow, () => decodeOrThrow(key, value));
 }
 
 function decodeOrThrow(key: Uint8Array, value: Uint8Array | null): GroupRecord | undefined {

@@ -3,6 +3,7 @@ import { decodeSubscription } from '../../base/protocol/consumerProtocol';
 import { type ErrorCode, type Failure, failure, isFailure, noError } from '../../base/protocol/errors';
 import type { ProducerIdentity } from '../../base/protocol/fields';
 import { partitionText, type TopicPartition } from '../../base/protocol/topicPartition';
+import { unlessThrown } from '../../base/unlessFailed';
 import { hasActiveLeader } from '../log/replication';
 import type { GroupMetadata } from '../model/groups';
 import { offsetsTopic } from '../model/topicNames';
@@ -238,12 +239,7 @@ export function subscribedTopics(view: ClusterView, { id, consumer }: Group): Re
 
 /** The topics of a classic member's subscription; undefined if it is malformed. */
 export function subscriptionTopics(subscription: Uint8Array): readonly string[] | undefined {
-  try {
-    return decodeSubscription(subscription).topics;
-  } catch (error) {
-    if (error instanceof BufferUnderflow) return undefined;
-    throw error;
-  }
+  return unlessThrown(BufferUnderflow, () => decodeSubscription(subscription).topics);
 }
 
 function offsetTombstones(group: Group, partitions: readonly TopicPartition[]): GroupRecord[] {

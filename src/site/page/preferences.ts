@@ -1,5 +1,6 @@
 import { translatorFor } from '../../base/text/language';
 import type { Translator } from '../../base/text/phrase';
+import { unlessFailed } from '../../base/unlessFailed';
 import { Observable } from './observable';
 import { loadSentences } from './sentences';
 
@@ -18,11 +19,7 @@ export function rememberedChoice<T extends string | number>(
 
 /** Uses the browser's small storage. Returns undefined if that is blocked or full. */
 export function withStorage<T>(use: (storage: Storage) => T): T | undefined {
-  try {
-    return use(localStorage);
-  } catch {
-    return undefined;
-  }
+  return unlessFailed(() => use(localStorage));
 }
 
 const languages = ['en', 'ko'] as const;

@@ -2,6 +2,7 @@ import { uuidText } from '../../base/jvm/uuid';
 import type { Profile, ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
 import type { Message } from '../../base/text/phrase';
+import { unlessFailed } from '../../base/unlessFailed';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { requireKeptRights, requireTrusted } from '../../host/files/ownership';
 import { fileSystem } from '../../host/host';
@@ -158,11 +159,7 @@ export function makeTrustedFolder(folder: string): readonly string[] {
 
 /** Deletes a folder if it is empty. */
 export function removeEmptyFolder(folder: string): void {
-  try {
-    fileSystem().removeEmptyFolder(folder);
-  } catch {
-    // The folder is not empty.
-  }
+  unlessFailed(() => fileSystem().removeEmptyFolder(folder));
 }
 
 function writeAndSync(path: string, bytes: Uint8Array): void {

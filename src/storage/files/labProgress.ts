@@ -1,5 +1,6 @@
 import type { ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
+import { unlessFailed } from '../../base/unlessFailed';
 import { withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { replaceText } from '../../host/files/wholeText';
@@ -114,11 +115,7 @@ export function writeProgress(path: string, progress: Progress): void {
 
 /** Reads the stored progress from the text that `read` returns. Undefined if there is none, or if it is damaged. */
 export function readProgress(read: () => string | undefined): Progress | undefined {
-  try {
-    return parseProgress(JSON.parse(read() ?? ''));
-  } catch {
-    return undefined;
-  }
+  return unlessFailed(() => parseProgress(JSON.parse(read() ?? '')));
 }
 
 /** Validates parsed JSON from an untrusted source. Undefined if it is not a valid Progress. */

@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../base/unlessFailed';
 import { ClusterFileError } from '../../host/files/fileErrors';
 import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
@@ -40,10 +41,6 @@ export function hasSitting(home: string): boolean {
 
 /** The language of the running drill. */
 export function languageOfDrill(home: string): string | undefined {
-  try {
-    const { language } = JSON.parse(fileSystem().readText(runningDrillFile(home))) as { language: unknown };
-    return typeof language === 'string' ? language : undefined;
-  } catch {
-    return undefined;
-  }
+  const language: unknown = unlessFailed(() => JSON.parse(fileSystem().readText(runningDrillFile(home))).language);
+  return typeof language === 'string' ? language : undefined;
 }

@@ -1,5 +1,6 @@
 import type { Message } from '../../base/text/phrase';
 import { shellQuote, windowsQuote } from '../../base/text/shell';
+import { unlessFailed } from '../../base/unlessFailed';
 import { replaceText } from '../../host/files/wholeText';
 import { currentHost, fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
@@ -22,11 +23,7 @@ const listFile = (): string => join(userFolder(), 'clusters');
  * is not listed.
  */
 function recentFolders(): readonly string[] {
-  try {
-    return fileSystem().readText(listFile()).split('\n').filter(Boolean);
-  } catch {
-    return [];
-  }
+  return unlessFailed(() => fileSystem().readText(listFile()).split('\n').filter(Boolean)) ?? [];
 }
 
 const hasCluster = (folder: string): boolean => fileSystem().exists(clusterFileIn(join(folder, homeFolderName)));

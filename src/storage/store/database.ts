@@ -1,3 +1,4 @@
+import { succeeds, unlessThrown } from '../../base/unlessFailed';
 import {
   ClusterFileError,
   DamagedFileError,
@@ -111,12 +112,7 @@ function withSharingRetries<T>(path: string, open: (mayRetry: boolean) => T): T 
 }
 
 function isMarkedReadOnly(path: string): boolean {
-  try {
-    fileSystem().requireAccess(path, 'write');
-    return false;
-  } catch {
-    return true;
-  }
+  return !succeeds(() => fileSystem().requireAccess(path, 'write'));
 }
 
 /** Throws SQLITE_READONLY for a connection that cannot write. It changes nothing, and waits for no other writer. */
@@ -206,12 +202,8 @@ export function withRemovableFile(
   let lock: FileLock | undefined;
   try {
     withExclusiveLock(path, (db) => {
-      try {
-        if (db) withSqliteErrors(path, () => prepare?.(db));
-      } catch (error) {
-        // Some damage shows only after the lock was taken.
-        if (!(error instanceof DamagedFileError)) throw error;
-      }
+      // Some damage shows only after the lock was taken.
+      if (db) unlessThrown(DamagedFileError, () => withSqliteErrors(path, () => prepare?.(db)));
       if (fileSystem().canRemoveOpenFiles) return action();
       // Windows needs the file closed, and that ends SQLite's lock. The replacement lock takes over before that.
       lock = tryToLock(replacementLockOf(path));
@@ -276,12 +268,10 @@ function tryExclusiveLock(path: string, action: (db: Connection | undefined) => 
  * rollback journal. In that mode readers and writers block each other.
  */
 function switchToWal(path: string): void {
-  try {
-    withExclusiveLock(path, (db) => db?.pragma('journal_mode = WAL'), /* waitMs */ 0);
-  } catch (error) {
-    // Another process uses the file, or it is read-only. The file also works with a rollback journal.
-    if (!(error instanceof ClusterFileError)) throw error;
-  }
+  // Another process may use the file, or it may be read-only. The file also works with a rollback journal.
+  unlessThrown(ClusterFileError, () =>
+    withExclusiveLock(path, (db) => db?.pragma('journal_mode = WAL'), /* waitMs */ 0),
+  );
 }
 
 /** Moves all commits from the write-ahead log into the file itself. */

@@ -1,5 +1,6 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import { CorruptBatchError } from '../../base/protocol/recordBatch';
+import { unlessThrown } from '../../base/unlessFailed';
 import { leaderLog } from '../../sim/log/read';
 import type { Partition, Topic } from '../../sim/model/cluster';
 import {
@@ -111,12 +112,9 @@ function remainingIfIntact(view: StateView, topicKey: number, batch: BatchPlace)
   const row = view
     .sql('SELECT * FROM batch WHERE topic = ? AND partition = ? AND leader_epoch = ? AND base_offset = ?')
     .get(topicKey, partition, leaderEpoch, baseOffset) as BatchRow;
-  try {
-    return remainingRecordsOf(view, { topicKey, partition }, batchFromRow(row));
-  } catch (error) {
-    if (!(error instanceof CorruptBatchError)) throw error;
-    return [];
-  }
+  return (
+    unlessThrown(CorruptBatchError, () => remainingRecordsOf(view, { topicKey, partition }, batchFromRow(row))) ?? []
+  );
 }
 
 /** See `Ledger.lossAt`. It needs at most two index searches for each leader epoch. */

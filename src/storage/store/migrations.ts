@@ -1,5 +1,6 @@
 import { batchOverheadBytes, CorruptBatchError } from '../../base/protocol/recordBatch';
 import { decodeRecords } from '../../base/protocol/records';
+import { succeeds } from '../../base/unlessFailed';
 import { currentHost } from '../../host/host';
 import type { Connection } from '../../host/interfaces/databases';
 import { savedBeforeMeta } from '../../sim/log/pageCaches';
@@ -203,13 +204,9 @@ function addChecksums(db: Connection): void {
 }
 
 function canBeDecoded(batch: StoredBatch): boolean {
-  try {
+  return succeeds(() => {
     for (const _ of decodeRecords(batch));
-    return true;
-  } catch (error) {
-    if (error instanceof CorruptBatchError) return false;
-    throw error;
-  }
+  }, CorruptBatchError);
 }
 
 /**

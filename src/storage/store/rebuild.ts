@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../base/unlessFailed';
 import type { Connection } from '../../host/interfaces/databases';
 import type { HistoryEntry } from '../../sim/model/history';
 import { EventRebuilder } from '../../sim/story/eventRebuilder';
@@ -84,11 +85,7 @@ export function fileProblems(view: StateView): string[] {
  * a replay of the records gives a different state.
  */
 export function isDamaged(view: StateView): boolean {
-  try {
-    return fileProblems(view).length > 0 || tablesThatDifferFromReplay(view).length > 0;
-  } catch {
-    return true;
-  }
+  return unlessFailed(() => fileProblems(view).length > 0 || tablesThatDifferFromReplay(view).length > 0) ?? true;
 }
 
 /** Drops indexes, because replaying finds its rows by primary key. */

@@ -1,6 +1,7 @@
 import { releaseOf } from '../../base/oldEffects';
 import type { Profile, ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
+import { unlessFailed } from '../../base/unlessFailed';
 import { damagedFileError, withSqliteErrors } from '../../host/files/fileErrors';
 import type { Connection } from '../../host/interfaces/databases';
 import { controllerOf } from '../../sim/cluster/controllers';
@@ -54,20 +55,13 @@ export class KeptFile {
 
 /** Whether the connection is open, and has no unfinished transaction or read. */
 function isIdle(db: Connection): boolean {
-  try {
-    return !db.exec('').inTransaction;
-  } catch {
-    return false;
-  }
+  return unlessFailed(() => !db.exec('').inTransaction) ?? false;
 }
 
 /** Closes a connection, and discards its open transaction. */
 export function closeConnection(db: Connection): void {
-  try {
-    db.close();
-  } catch {
-    // An unfinished read keeps the journal open. The next command merges it.
-  }
+  // An unfinished read keeps the journal open. The next command merges it.
+  unlessFailed(() => db.close());
 }
 
 /** Creates a store in memory, lets `fill` write its first records, and returns the bytes for the file at `path`. */

@@ -7,6 +7,7 @@ import {
   type Phrase,
   type Translator,
 } from '../../../base/text/phrase';
+import { unlessThrown } from '../../../base/unlessFailed';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { Aspect } from './aspect';
 import { requireKnownNode } from './knownNames';
@@ -127,14 +128,11 @@ function mergeResults(check: Check, results: readonly CheckResult[]): CheckResul
 
 /** The value of a query, as text. Undefined if its subject does not exist. */
 export function queryValue(view: StoredCluster, query: ValueQuery): string | undefined {
-  try {
-    return targetsOf(view, query)
+  return unlessThrown(NotFoundError, () =>
+    targetsOf(view, query)
       .map(({ aspect, subject, argument }) => valueText(aspect.read(view, subject, argument)))
-      .join(' ');
-  } catch (error) {
-    if (error instanceof NotFoundError) return undefined;
-    throw error;
-  }
+      .join(' '),
+  );
 }
 
 /**
@@ -182,12 +180,8 @@ export function isRightAnswer(view: StoredCluster, query: ValueQuery, answer: st
 
 /** False if the subject does not exist. */
 function hasMatchingValue(view: StoredCluster, { aspect, subject, argument }: CheckTarget, pattern: Pattern): boolean {
-  try {
-    return matchesPattern(aspect.read(view, subject, argument), pattern, aspect.kind);
-  } catch (error) {
-    if (error instanceof NotFoundError) return false;
-    throw error;
-  }
+  const matches = () => matchesPattern(aspect.read(view, subject, argument), pattern, aspect.kind);
+  return unlessThrown(NotFoundError, matches) ?? false;
 }
 
 function evaluateOne(view: StoredCluster, check: Check, { aspect, subject, argument }: CheckTarget): CheckResult {

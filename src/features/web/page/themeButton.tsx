@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
+import { unlessFailed } from '../../../base/unlessFailed';
 import { useTranslate } from './translation';
 
 const themes = ['auto', 'light', 'dark'] as const;
@@ -9,11 +10,8 @@ export function ThemeButton() {
   const [theme, setTheme] = useState(() => storedTheme() ?? 'auto');
   useEffect(() => {
     document.documentElement.dataset.theme = theme;
-    try {
-      localStorage.setItem('theme', theme);
-    } catch {
-      // A page that was opened from a file may have no storage.
-    }
+    // A page that was opened from a file may have no storage.
+    unlessFailed(() => localStorage.setItem('theme', theme));
   }, [theme]);
   const next = themes[(themes.indexOf(theme) + 1) % themes.length]!;
   // A value in its own brackets, such as `[theme]`, is translated too.
@@ -26,9 +24,5 @@ export function ThemeButton() {
 }
 
 function storedTheme(): (typeof themes)[number] | undefined {
-  try {
-    return themes.find((theme) => theme === localStorage.getItem('theme'));
-  } catch {
-    return undefined;
-  }
+  return unlessFailed(() => themes.find((theme) => theme === localStorage.getItem('theme')));
 }

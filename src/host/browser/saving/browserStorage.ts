@@ -1,4 +1,5 @@
 import { type DBSchema, type IDBPDatabase, type IDBPTransaction, openDB } from 'idb';
+import { unlessFailed } from '../../../base/unlessFailed';
 import { changedPaths, type EntryFacts, type SavedEntry, type SavedTree, uniqueId } from './savedTree';
 
 const databaseName = 'kafka-lab';
@@ -142,11 +143,8 @@ async function whole<T>(
   work: () => Promise<T>,
 ): Promise<T> {
   const abort = (error: unknown) => {
-    try {
-      transaction.abort();
-    } catch {
-      // It has ended already.
-    }
+    // It may have ended already.
+    unlessFailed(() => transaction.abort());
     throw error;
   };
   try {

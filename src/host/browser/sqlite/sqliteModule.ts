@@ -1,3 +1,4 @@
+import { succeeds } from '../../../base/unlessFailed';
 import { resultCodes, sqliteError } from './resultCodes';
 
 // SQLite's WebAssembly is used without its JavaScript. That code is as large as SQLite itself, starts slowly, and has
@@ -208,11 +209,7 @@ export class SqliteModule {
   private growTo(length: number): boolean {
     const pages = this.bytes.length / pageBytes;
     const wantedPages = Math.max(Math.ceil(length / pageBytes), Math.min(Math.ceil(pages * 1.5), maxPages));
-    try {
-      this.memory.grow(wantedPages - pages);
-    } catch {
-      return false;
-    }
+    if (!succeeds(() => this.memory.grow(wantedPages - pages))) return false;
     this.bytes = new Uint8Array(this.memory.buffer);
     this.view = new DataView(this.memory.buffer);
     return true;

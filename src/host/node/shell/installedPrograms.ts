@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { accessSync, constants, statSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
+import { succeeds, unlessFailed } from '../../../base/unlessFailed';
 import { currentHost, fileSystem } from '../../host';
 import { cannotExecuteExitCode, interruptedExitCode, notFoundExitCode } from '../../process/exitCodes';
 import { isScript } from '../../shell/commands/scripts';
@@ -54,12 +55,7 @@ function candidates(name: string, folder: string, searchPath = ''): readonly str
 
 /** On Windows, every file is executable. */
 function isExecutable(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
+  return succeeds(() => accessSync(path, constants.X_OK)) && unlessFailed(() => statSync(path).isFile()) === true;
 }
 
 /** The command line with which cmd runs a batch file. @throws CommandError if cmd would change a word */

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Duplex, Writable } from 'node:stream';
 import { spellingsOf } from '../../../base/text/commandNames';
 import { shellQuote } from '../../../base/text/shell';
+import { unlessFailed } from '../../../base/unlessFailed';
 import {
   type LabShell,
   type LabTool,
@@ -92,11 +93,8 @@ export class LabBash implements LabShell {
   /** Kills the shell with everything that it has started. The caller may delete the shell's folder at once. */
   close(): void {
     this.stopAnswering();
-    try {
-      if (this.bash.pid !== undefined) process.kill(-this.bash.pid, 'SIGKILL');
-    } catch {
-      // The shell has already exited.
-    }
+    // The shell may have exited already.
+    if (this.bash.pid !== undefined) unlessFailed(() => process.kill(-this.bash.pid!, 'SIGKILL'));
   }
 
   /** Reports the end of the current command. An undefined `exitCode` means that the shell itself has ended. */

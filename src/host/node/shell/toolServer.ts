@@ -4,6 +4,7 @@ import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { succeeds } from '../../../base/unlessFailed';
 import { ClusterFileError } from '../../files/fileErrors';
 import type { Environment } from '../../interfaces/processes';
 import type { ShellTools, StubCall } from '../../interfaces/shell';
@@ -139,10 +140,5 @@ export function replaceEnvironment(environment: Environment): void {
 
 /** Creates an empty file. Returns false if it exists. */
 function createdFile(path: string): boolean {
-  try {
-    writeFileSync(path, '', { flag: 'wx' });
-    return true;
-  } catch {
-    return false;
-  }
+  return succeeds(() => writeFileSync(path, '', { flag: 'wx' }));
 }

@@ -1,4 +1,5 @@
 import { constants, fstatSync, openSync, readSync } from 'node:fs';
+import { unlessFailed } from '../../../base/unlessFailed';
 import { type InputChunk, wholeInputReader } from '../../terminal/streams';
 
 const chunkBytes = 1 << 16;
@@ -18,12 +19,9 @@ export function nonBlockingInputReader(readAll: () => Uint8Array): () => InputCh
  * terminal. Returns undefined if that fails: it works only on Linux.
  */
 function pollingReader(): (() => InputChunk) | undefined {
-  let descriptor: number;
-  try {
-    descriptor = openSync('/proc/self/fd/0', constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOCTTY);
-  } catch {
-    return undefined;
-  }
+  const flags = constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOCTTY;
+  const descriptor = unlessFailed(() => openSync('/proc/self/fd/0', flags));
+  if (descriptor === undefined) return undefined;
   const chunk = Buffer.allocUnsafe(chunkBytes);
   return () => {
     try {

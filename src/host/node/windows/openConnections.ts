@@ -1,4 +1,5 @@
 import type Database from 'better-sqlite3';
+import { unlessFailed } from '../../../base/unlessFailed';
 
 let connections: readonly Database.Database[] = [];
 
@@ -9,11 +10,6 @@ export function rememberConnection(connection: Database.Database): void {
 
 /** Closes the databases of a process that is about to end, so that Windows can remove their files. */
 export function closeAllConnections(): void {
-  for (const connection of connections) {
-    try {
-      connection.close();
-    } catch {
-      // An unfinished read keeps the file open.
-    }
-  }
+  // An unfinished read keeps the file open.
+  for (const connection of connections) unlessFailed(() => connection.close());
 }

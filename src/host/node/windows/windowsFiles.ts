@@ -1,5 +1,6 @@
 import { closeSync, constants, openSync, readdirSync, realpathSync, renameSync, rmdirSync, unlinkSync } from 'node:fs';
 import { join, toNamespacedPath } from 'node:path';
+import { unlessFailed } from '../../../base/unlessFailed';
 import type { FileLock, FileSystem, SystemError } from '../../interfaces/files';
 import { nodeFiles } from '../nodeFiles';
 import { sleepSync } from '../runningProcess';
@@ -23,14 +24,8 @@ export const windowsFiles: FileSystem = withWindowsRules(
     removeTree,
     tryToLock,
     // Only the native function expands short names such as C:\Users\RUNNER~1, which TEMP often contains.
-    realPath: (path) => {
-      try {
-        return realpathSync.native(path);
-      } catch {
-        // It fails on some RAM disks and virtual drives.
-        return realpathSync(path);
-      }
-    },
+    // It fails on some RAM disks and virtual drives.
+    realPath: (path) => unlessFailed(() => realpathSync.native(path)) ?? realpathSync(path),
   },
   sleepSync,
 );

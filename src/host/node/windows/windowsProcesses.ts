@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { unlessFailed } from '../../../base/unlessFailed';
 import { currentCommand } from '../../process/commandState';
 import { processExists } from '../runningProcess';
 import { windowsFiles } from './windowsFiles';
@@ -19,11 +20,7 @@ export function windowsIdentity(): string {
 
 function createMark(): string {
   const name = Math.random().toString(36).slice(2);
-  try {
-    return windowsFiles.tryToLock?.(markPath(name)) ? name : '';
-  } catch {
-    return '';
-  }
+  return unlessFailed(() => (windowsFiles.tryToLock?.(markPath(name)) ? name : '')) ?? '';
 }
 
 /** Whether the process with this identity runs. The identity may come from another computer, in a copied cluster. */

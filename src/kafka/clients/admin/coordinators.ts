@@ -1,6 +1,7 @@
 import { type ErrorCode, errorOf, type Failure, failure } from '../../../base/protocol/errors';
 import type { CoordinatorType } from '../../../base/protocol/fields';
 import type { Coordinator } from '../../../base/protocol/messages/groups';
+import { unlessThrown } from '../../../base/unlessFailed';
 import type { AdminClient } from '../adminClient';
 import type { CallOptions } from '../adminSettings';
 import { BrokerLeft, CallFailed } from '../callFailures';
@@ -61,12 +62,7 @@ export function askCoordinator<T>(
 
 /** A broker's answer; undefined if the broker left the cluster before the request. */
 export function unlessBrokerLeft<T>(ask: () => T): T | undefined {
-  try {
-    return ask();
-  } catch (error) {
-    if (error instanceof BrokerLeft) return undefined;
-    throw error;
-  }
+  return unlessThrown(BrokerLeft, ask);
 }
 
 /** The TimeoutException after the last retry. It has the release's message for a call that found no node in time. */

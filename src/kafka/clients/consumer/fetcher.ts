@@ -5,6 +5,7 @@ import { groupBy, groupByTopic } from '../../../base/protocol/perTopic';
 import { CorruptBatchError, decodeBatches, type RecordBatch } from '../../../base/protocol/recordBatch';
 import { decodeRecords, type LogRecord } from '../../../base/protocol/records';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
+import { unlessThrown } from '../../../base/unlessFailed';
 import type { ClusterMetadata } from '../clusterMetadata';
 import { ConsumerFailure } from './consumerFailure';
 import type { ConsumerSettings } from './consumerSettings';
@@ -180,12 +181,7 @@ export class Fetcher {
  * poll reports the error.
  */
 function skipRecord(records: Iterator<LogRecord>): boolean {
-  try {
-    return !records.next().done;
-  } catch (error) {
-    if (error instanceof ConsumerFailure) return false;
-    throw error;
-  }
+  return unlessThrown(ConsumerFailure, () => !records.next().done) ?? false;
 }
 
 /** The exception for damaged data (CompletedFetch.fetchRecords). */

@@ -1,6 +1,7 @@
 import { BinaryReader, BufferUnderflow } from '../../../base/protocol/binary';
 import { fixedTypes } from '../../../base/protocol/fixedTypes';
 import type { LogRecord } from '../../../base/protocol/records';
+import { unlessThrown } from '../../../base/unlessFailed';
 import { Thrown } from '../thrown';
 import { type DumpRules, tombstoneText, versionedJson } from './versions';
 
@@ -95,13 +96,8 @@ export function remoteLogContent({ offset, value }: LogRecord, rules: DumpRules)
 
 /** Checks the frame version at the start of a value, which must be 1 (AbstractApiMessageSerde.read). */
 function frameError(value: Uint8Array): string | undefined {
-  let version: number;
-  try {
-    version = new BinaryReader(value).unsignedVarint() | 0;
-  } catch (error) {
-    if (error instanceof BufferUnderflow) return 'Error while reading frame version';
-    throw error;
-  }
+  let version = unlessThrown(BufferUnderflow, () => new BinaryReader(value).unsignedVarint() | 0);
+  if (version === undefined) return 'Error while reading frame version';
   if (version > 0x7fff) return 'Value for frame version was too large.';
   // Java casts the number to a short.
   version = (version << 16) >> 16;
