@@ -1,4 +1,5 @@
 import { parseSetting } from '../../base/profiles/settingValues';
+import { groupBy } from '../../base/protocol/perTopic';
 import { hasAuthorizer } from '../../sim/cluster/acls';
 import { Addresses } from '../../sim/model/addresses';
 import { controllerListenerNames } from '../../sim/model/listeners';
@@ -74,9 +75,7 @@ function inRunningNodes(view: StoredCluster, table: NoEffectTable): Iterable<Fin
 function notice(context: CliContext, search: Search): string | undefined {
   const find = ({ view }: { readonly view: StoredCluster }) => {
     const table = new NoEffectTable(context.packageFolder, view.profile);
-    const bySubject = new Map<string, Finding[]>();
-    for (const finding of search(view, table))
-      bySubject.set(finding.subject, [...(bySubject.get(finding.subject) ?? []), finding]);
+    const bySubject = groupBy(search(view, table), ({ subject }) => subject);
     return [...bySubject.values()].map((findings) => {
       const name = [...new Set(findings.map((each) => each.name))].join(', ');
       return table.text({ ...findings[0]!, name }, userLanguage(context));

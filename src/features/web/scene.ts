@@ -1,4 +1,5 @@
 import { partitionOfKey } from '../../base/jvm/murmur2';
+import { appendTo } from '../../base/lists';
 import type { Acks } from '../../base/protocol/fields';
 import { byTopicPartition } from '../../base/protocol/topicPartition';
 import { english, type Phrase, type Translator } from '../../base/text/phrase';
@@ -197,11 +198,10 @@ function addRecords(
       const { partition, batch, record, heldBy, fate } = written;
       const loss = isForTimeline ? undefined : written.lostBy;
       const key = `${name}-${partition.partition}`;
-      const list = result.get(key);
       if (batch.isTransactional) transactional.set(key, partition);
       const isPlacedByKey =
         partitionCount > 1 && record.key !== null && partitionOfKey(record.key, partitionCount) === partition.partition;
-      const sceneRecord: SceneRecord = {
+      appendTo(result, key, {
         offset: record.offset,
         epoch: batch.leaderEpoch,
         key: record.key && utf8.decode(record.key.subarray(0, maxValueBytes)),
@@ -212,9 +212,7 @@ function addRecords(
         acks: batch.acks,
         ...(loss && { lostBy: translate(lossPhrase(loss)) }),
         ...(isPlacedByKey && { isPlacedByKey }),
-      };
-      if (list) list.push(sceneRecord);
-      else result.set(key, [sceneRecord]);
+      });
     }
     for (const [key, partition] of transactional) markers.set(key, [...markersOf(view, partition)]);
   } catch (error) {

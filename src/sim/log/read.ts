@@ -1,3 +1,4 @@
+import { appendTo, firstIndexAfter } from '../../base/lists';
 import { noLeader, type Partition } from '../model/cluster';
 import { type BatchHeader, emptyLog, type ReplicaLog, type StoredBatch } from '../model/log';
 import type { ClusterView } from '../model/turn';
@@ -77,26 +78,14 @@ export class EndMarkers {
 
   /** @param batches transactional batches and markers, sorted by offset */
   constructor(batches: readonly BatchHeader[]) {
-    for (const batch of batches) {
-      if (batch.control === 'none') continue;
-      const known = this.byProducer.get(batch.producerId);
-      if (known) known.push(batch);
-      else this.byProducer.set(batch.producerId, [batch]);
-    }
+    for (const batch of batches) if (batch.control !== 'none') appendTo(this.byProducer, batch.producerId, batch);
   }
 
   /** Whether the transaction of a batch was aborted, according to the first marker after the batch. */
   isAborted({ producerId, baseOffset, isTransactional }: BatchHeader): boolean {
     const markers = isTransactional ? this.byProducer.get(producerId) : undefined;
     if (!markers) return false;
-    // Binary search for that marker.
-    let [low, high] = [0, markers.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (markers[middle]!.baseOffset > baseOffset) high = middle;
-      else low = middle + 1;
-    }
-    return markers[low]?.control === 'abort';
+    return markers[firstIndexAfter(markers, (marker) => marker.baseOffset > baseOffset)]?.control === 'abort';
   }
 }
 

@@ -1,5 +1,6 @@
 /** The record that changes a partition in each mode, and when its leader epoch and partition epoch grow. */
 
+import { sameItems } from '../../base/lists';
 import type { Profile } from '../../base/profiles/profile';
 import type { Partition } from '../model/cluster';
 import type { PartitionChangeRecord } from '../model/records';
@@ -127,7 +128,7 @@ export function changeInKraft(
   if (uncleanIsr || !rules.hasElr) elr = [];
   // Without ELR the ISR never becomes empty: its last member stays.
   const keepsLastIsr = isr.length === 0 && !rules.hasElr;
-  const newIsr = uncleanIsr ?? (keepsLastIsr || sameIds(isr, partition.isr) ? undefined : isr);
+  const newIsr = uncleanIsr ?? (keepsLastIsr || sameItems(isr, partition.isr) ? undefined : isr);
   const shrinks = newIsr !== undefined && !partition.isr.every((id) => newIsr.includes(id));
   if (leader === undefined && shrinks && rules.shrinkStartsEpoch) leader = partition.leader;
   const newLastKnownElr = rules.hasElr ? nextLastKnownElr(partition, leader) : [];
@@ -135,11 +136,11 @@ export function changeInKraft(
   const fields: ChangedFields = {};
   if (newIsr) fields.isr = newIsr;
   if (leader !== undefined) fields.leader = leader;
-  if (!sameIds(plan.replicas, partition.replicas)) fields.replicas = plan.replicas;
-  if (!sameIds(plan.adding, partition.addingReplicas)) fields.addingReplicas = plan.adding;
-  if (!sameIds(plan.removing, partition.removingReplicas)) fields.removingReplicas = plan.removing;
-  if (!sameIds(elr, partition.elr)) fields.elr = elr;
-  if (!sameIds(newLastKnownElr, partition.lastKnownElr)) fields.lastKnownElr = newLastKnownElr;
+  if (!sameItems(plan.replicas, partition.replicas)) fields.replicas = plan.replicas;
+  if (!sameItems(plan.adding, partition.addingReplicas)) fields.addingReplicas = plan.adding;
+  if (!sameItems(plan.removing, partition.removingReplicas)) fields.removingReplicas = plan.removing;
+  if (!sameItems(elr, partition.elr)) fields.elr = elr;
+  if (!sameItems(newLastKnownElr, partition.lastKnownElr)) fields.lastKnownElr = newLastKnownElr;
   if (recovering !== undefined && recovering !== partition.recovering) fields.recovering = recovering;
   if (elected.unclean) fields.unclean = true;
   if (Object.keys(fields).length === 0) return undefined;
@@ -183,8 +184,4 @@ function completeReassignment(plan: Assignment, completion: Profile['reassignmen
   const isDone =
     completion === 'all-in-sync' ? areInSync(replicas) : areInSync(plan.adding) && (!shrinks || areInSync(replicas));
   return isDone ? { isr, replicas, adding: [], removing: [] } : plan;
-}
-
-function sameIds(a: readonly number[], b: readonly number[]): boolean {
-  return a === b || (a.length === b.length && a.every((id, index) => id === b[index]));
 }

@@ -1,3 +1,4 @@
+import { sameItems } from '../../base/lists';
 import { joinPhrases, type Phrase } from '../../base/text/phrase';
 import { noLeader, type Partition } from '../model/cluster';
 import type { EventKind } from '../model/event';
@@ -66,7 +67,7 @@ export class PartitionChangeEvent implements StoryEvent {
     const election = leaderKey(before, this.after, record.unclean === true);
     const reassignment = reassignmentKey(before, this.after);
     const isr = isrKey(before, this.after);
-    const elr = sameIds(before.elr, this.after.elr) ? '' : 'ELR';
+    const elr = sameItems(before.elr, this.after.elr) ? '' : 'ELR';
     if (election !== '') this.kind = this.electionKind();
     else if (reassignment !== '') this.kind = 'reassignment';
     else this.kind = isr + elr === '' ? 'partition' : 'isr';
@@ -98,7 +99,7 @@ export class PartitionChangeEvent implements StoryEvent {
       leaderText(before, after, this.record.unclean === true),
       reassignmentText(before, after),
       isrText(before, after),
-      sameIds(before.elr, after.elr) ? undefined : ['ELR {0} -> {1}', idsPhrase(before.elr), idsPhrase(after.elr)],
+      sameItems(before.elr, after.elr) ? undefined : ['ELR {0} -> {1}', idsPhrase(before.elr), idsPhrase(after.elr)],
     ];
     return joinPhrases(phrases.filter((phrase) => phrase !== undefined)) ?? '';
   }
@@ -205,7 +206,7 @@ function isrText(before: PartitionState, after: PartitionState): Phrase | undefi
 function reassignmentKey(before: PartitionState, after: PartitionState): string {
   if (isReassigning(after) && !isReassigning(before)) return 'reassignment starts';
   if (isReassigning(before) && !isReassigning(after)) return 'reassignment ends';
-  return sameIds(before.replicas, after.replicas) ? '' : 'replicas';
+  return sameItems(before.replicas, after.replicas) ? '' : 'replicas';
 }
 
 function reassignmentText(before: PartitionState, after: PartitionState): Phrase | undefined {
@@ -230,10 +231,6 @@ function isReassigning({ addingReplicas, removingReplicas }: PartitionState): bo
 
 function joinKeys(one: string, other: string): string {
   return one === '' || other === '' ? one + other : `${one}; ${other}`;
-}
-
-function sameIds(one: readonly number[], other: readonly number[]): boolean {
-  return one === other || (one.length === other.length && one.every((id, index) => id === other[index]));
 }
 
 function idsPhrase(ids: readonly number[]): Phrase {

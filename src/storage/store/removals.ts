@@ -1,3 +1,4 @@
+import { firstIndexAfter } from '../../base/lists';
 import { requireIntact } from '../../base/protocol/recordBatch';
 import { decodeRecords } from '../../base/protocol/records';
 import { asRecordBatch } from '../../sim/log/storedBatch';
@@ -87,13 +88,7 @@ export class RemovalCauses {
   /** The first deletion that removed this record, and not only another record with the same offset. */
   deletion({ partition, leaderEpoch }: BatchPlace, offset: number): LossEvent | undefined {
     const events = this.deletions.get(`${partition} ${leaderEpoch}`) ?? [];
-    let [low, high] = [0, events.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (events[middle]!.endOffset > offset) high = middle;
-      else low = middle + 1;
-    }
-    return events[low]?.event;
+    return events[firstIndexAfter(events, ({ endOffset }) => endOffset > offset)]?.event;
   }
 
   /** The cleaning that removed the record at `offset`: the first cleaning that did not keep it. */

@@ -1,3 +1,4 @@
+import { appendTo, firstIndexAfter } from '../../base/lists';
 import type { Partition } from '../../sim/model/cluster';
 import type { LedgerBatch } from '../../sim/model/ledger';
 import type { ReplicaLog } from '../../sim/model/log';
@@ -23,11 +24,7 @@ export class TransactionEnds {
         control FROM batch INDEXED BY batch_transactional
         WHERE topic = ? AND partition = ? AND transactional = 1 AND control != 'none' ORDER BY record`)
       .all(topicKey, partition) as Marker[];
-    for (const marker of markers) {
-      const known = this.byProducer.get(marker.producerId);
-      if (known) known.push(marker);
-      else this.byProducer.set(marker.producerId, [marker]);
-    }
+    for (const marker of markers) appendTo(this.byProducer, marker.producerId, marker);
   }
 
   hasLostCommit(log: ReplicaLog): boolean {
@@ -37,12 +34,7 @@ export class TransactionEnds {
   /** The producer's next marker in the log decides, even if it was written for another transaction. */
   endOf(batch: LedgerBatch, log: ReplicaLog): TransactionEnd {
     const markers = this.byProducer.get(batch.producerId) ?? [];
-    let [own, high] = [0, markers.length];
-    while (own < high) {
-      const middle = (own + high) >> 1;
-      if (markers[middle]!.record > batch.record) high = middle;
-      else own = middle + 1;
-    }
+    const own = firstIndexAfter(markers, ({ record }) => record > batch.record);
     let deciding = own;
     while (deciding < markers.length && !descendsFrom(log, markers[deciding]!)) deciding++;
     const marker = markers[deciding];

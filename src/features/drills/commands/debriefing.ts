@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../base/text/korean/sentences';
+import { groupBy } from '../../../base/protocol/perTopic';
 import { countPhrase, joinPhrases, type Phrase } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import { timeText } from '../../../base/text/timeText';
@@ -199,7 +199,7 @@ function printNextFailure(context: CliContext, printer: DrillOutput, result: Res
   const weaknesses = outcome.weaknesses.filter((each) => hasDetails || isReported(each));
   if (weaknesses.length === 0 && !(score.repaired && hasDetails)) return;
   printer.heading(['What the next failure would do']);
-  for (const [risk, same] of groupedByRisk(weaknesses)) {
+  for (const [risk, same] of groupBy(weaknesses, ({ risk }) => risk)) {
     for (const { problem } of same.filter((each) => !isReported(each)))
       printer.prose(`${printer.paint.bad('✗')} ${printer.translate(problem)}`);
     printer.prose([risk]);
@@ -208,12 +208,6 @@ function printNextFailure(context: CliContext, printer: DrillOutput, result: Res
   for (const { after } of hasDetails ? outcome.leftovers.flatMap(({ edits }) => edits) : [])
     if (/^(?:segment|log\.roll)\.ms$/.test(after?.setting ?? '') && Number(after!.value) < 60_000)
       printer.prose(['{0} starts new segments so often that a broker can run out of open files.', after!.subject]);
-}
-
-function groupedByRisk(weaknesses: readonly Weakness[]): ReadonlyMap<Sentence, readonly Weakness[]> {
-  const groups = new Map<Sentence, readonly Weakness[]>();
-  for (const each of weaknesses) groups.set(each.risk, [...(groups.get(each.risk) ?? []), each]);
-  return groups;
 }
 
 const freeNotes: Readonly<Record<FreeReason, Phrase>> = {

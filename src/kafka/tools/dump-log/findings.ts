@@ -1,3 +1,4 @@
+import { appendTo } from '../../../base/lists';
 import type { DumpRules } from './versions';
 
 type Pair = readonly [number, number];
@@ -14,17 +15,17 @@ export class Findings {
 
   /** An entry of an offset index points to a batch with a different last offset. */
   indexMismatch(file: string, indexOffset: number, logOffset: number): void {
-    addPair(this.indexMismatches, file, [indexOffset, logOffset]);
+    appendTo(this.indexMismatches, file, [indexOffset, logOffset]);
   }
 
   /** An entry of a time index has a different timestamp (ms) than its batch. */
   timeMismatch(file: string, indexTimestampMs: number, logTimestampMs: number): void {
-    addPair(this.timeMismatches, file, [indexTimestampMs, logTimestampMs]);
+    appendTo(this.timeMismatches, file, [indexTimestampMs, logTimestampMs]);
   }
 
   /** A timestamp (ms) in a time index is not higher than the one before it. */
   timeOutOfOrder(file: string, timestampMs: number, previousMs: number): void {
-    addPair(this.outOfOrder, file, [timestampMs, previousMs]);
+    appendTo(this.outOfOrder, file, [timestampMs, previousMs]);
   }
 
   /**
@@ -32,12 +33,12 @@ export class Findings {
    * @param logOffset the last offset of the first batch that ends after `indexOffset`; -1 if there is no such batch
    */
   offsetNotFound(file: string, indexOffset: number, logOffset: number): void {
-    addPair(this.notFound, file, [indexOffset, logOffset]);
+    appendTo(this.notFound, file, [indexOffset, logOffset]);
   }
 
   /** The next record does not have the next offset. */
   gap(file: string, offset: number, nextOffset: number): void {
-    addPair(this.gaps, file, [offset, nextOffset]);
+    appendTo(this.gaps, file, [offset, nextOffset]);
   }
 
   *lines(): Iterable<string> {
@@ -65,10 +66,4 @@ export class Findings {
         yield `  ${offset} is followed by ${nextOffset}`;
     }
   }
-}
-
-function addPair(pairs: Map<string, Pair[]>, file: string, pair: Pair): void {
-  const filePairs = pairs.get(file);
-  if (filePairs) filePairs.push(pair);
-  else pairs.set(file, [pair]);
 }

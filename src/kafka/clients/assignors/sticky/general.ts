@@ -1,4 +1,5 @@
 import { javaTopicPartitionOrder } from '../../../../base/jvm/hashOrder';
+import { appendTo } from '../../../../base/lists';
 import { byTopicPartition, type TopicPartition } from '../../../../base/protocol/topicPartition';
 import type { PartitionCounts } from '../assignor';
 import { Balancer } from './balance';
@@ -62,9 +63,7 @@ export function initialFromClaims(claimants: readonly Claimant[], pool: Partitio
       .sort(([a], [b]) => b - a)
       .map(([, memberId]) => memberId);
     if (latestOwner === undefined) continue;
-    const memberPartitions = current.get(latestOwner);
-    if (memberPartitions) memberPartitions.push(partition);
-    else current.set(latestOwner, [partition]);
+    appendTo(current, latestOwner, partition);
     if (previousOwner !== undefined) previous.set(partition, previousOwner);
   }
   return { current, previous };
