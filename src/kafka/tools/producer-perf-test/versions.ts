@@ -1,49 +1,26 @@
 import { factsByRelease } from '../../../base/profiles/releases';
+import { integer, long, text } from '../../parsing/argparseOption';
 import type { ArgparseArgument, ArgparseParser } from '../../parsing/argparseParser';
 
-const topic = { flags: ['--topic'], metavar: 'TOPIC', required: true, help: 'topic to write to' } as const;
-const numRecords = {
-  flags: ['--num-records'],
-  metavar: 'NUM-RECORDS',
-  type: 'Long',
-  required: true,
-  help: 'how many records to write',
-} as const;
-const delimiter = {
-  flags: ['--payload-delimiter'],
-  metavar: 'PAYLOAD-DELIMITER',
+const topic = text('--topic', 'TOPIC', 'topic to write to', { required: true });
+const numRecords = long('--num-records', 'NUM-RECORDS', 'how many records to write', { required: true });
+const delimiter = text('--payload-delimiter', 'PAYLOAD-DELIMITER', 'separator between the payloads in a file', {
   defaultValue: '\\n',
-  help: 'separator between the payloads in a file',
-} as const;
-const throughput = {
-  flags: ['--throughput'],
-  metavar: 'THROUGHPUT',
-  required: true,
-  help: 'records per second; -1 for no limit',
-} as const;
+});
+const throughput = text('--throughput', 'THROUGHPUT', 'records per second; -1 for no limit', { required: true });
 const propertyPairs = { metavar: 'PROP-NAME=PROP-VALUE', many: true } as const; // `many`: one or more values.
 const configFile = { metavar: 'CONFIG-FILE', help: 'properties file for the producer' } as const;
 const printMetrics = { flags: ['--print-metrics'], action: 'store-true', help: 'print metrics at the end' } as const;
 const configsHelp = 'configurations of the producer, as key=value';
-const transactionalId = {
-  flags: ['--transactional-id'],
-  metavar: 'TRANSACTIONAL-ID',
-  help: 'id of the transactions',
-} as const;
-const duration = {
-  flags: ['--transaction-duration-ms'],
-  metavar: 'TRANSACTION-DURATION',
-  type: 'Long',
-  help: 'maximum time that a transaction stays open; 0 for no transactions',
-} as const;
+const transactionalId = text('--transactional-id', 'TRANSACTIONAL-ID', 'id of the transactions');
+const duration = long(
+  '--transaction-duration-ms',
+  'TRANSACTION-DURATION',
+  'maximum time that a transaction stays open; 0 for no transactions',
+);
 
-const recordSize = {
-  flags: ['--record-size'],
-  metavar: 'RECORD-SIZE',
-  type: 'Integer',
-  help: 'bytes of a record',
-} as const;
-const payloadFile = { flags: ['--payload-file'], metavar: 'PAYLOAD-FILE', help: 'file to take payloads from' } as const;
+const recordSize = integer('--record-size', 'RECORD-SIZE', 'bytes of a record');
+const payloadFile = text('--payload-file', 'PAYLOAD-FILE', 'file to take payloads from');
 const monotonic = {
   flags: ['--payload-monotonic'],
   action: 'store-true',
@@ -59,10 +36,12 @@ function payloadGroup(...payloads: readonly ArgparseArgument[]) {
   } as const;
 }
 
-const parserDefaults = {
-  defaultHelp: true, // Help texts end in "(default: x)".
-  description: 'Measures how fast records are written.',
-} as const;
+const allPayloads = payloadGroup(recordSize, payloadFile, monotonic);
+
+function parserOf(...options: ArgparseParser['arguments']): ArgparseParser {
+  // With `defaultHelp`, help texts end in "(default: x)".
+  return { defaultHelp: true, description: 'Measures how fast records are written.', arguments: options };
+}
 
 function argumentsUpTo41(throughputType: 'Integer' | 'Double') {
   return [
@@ -81,55 +60,33 @@ const transactionArgumentsUpTo39 = [
   { ...duration, defaultValue: 0 },
 ] as const;
 
-const parser43: ArgparseParser = {
-  ...parserDefaults,
-  arguments: [
-    { flags: ['--bootstrap-server'], metavar: 'BOOTSTRAP-SERVER', help: 'brokers to connect to' },
-    topic,
-    numRecords,
-    delimiter,
-    { ...throughput, type: 'Double' },
-    { ...propertyPairs, flags: ['--producer-props'], help: '(DEPRECATED) use --command-property' },
-    { ...propertyPairs, flags: ['--command-property'], help: configsHelp },
-    { ...configFile, flags: ['--producer.config'], help: '(DEPRECATED) use --command-config' },
-    { ...configFile, flags: ['--command-config'] },
-    printMetrics,
-    transactionalId,
-    duration,
-    {
-      flags: ['--warmup-records'],
-      metavar: 'WARMUP-RECORDS',
-      type: 'Long',
-      defaultValue: 0,
-      help: 'number of warm-up records, which the steady state omits',
-    },
-    {
-      flags: ['--reporting-interval'],
-      metavar: 'INTERVAL-MS',
-      type: 'Long',
-      defaultValue: 5000,
-      help: 'milliseconds between reports',
-    },
-    payloadGroup(recordSize, payloadFile, monotonic),
-  ],
-};
+const arguments43: ArgparseParser['arguments'] = [
+  text('--bootstrap-server', 'BOOTSTRAP-SERVER', 'brokers to connect to'),
+  topic,
+  numRecords,
+  delimiter,
+  { ...throughput, type: 'Double' },
+  { ...propertyPairs, flags: ['--producer-props'], help: '(DEPRECATED) use --command-property' },
+  { ...propertyPairs, flags: ['--command-property'], help: configsHelp },
+  { ...configFile, flags: ['--producer.config'], help: '(DEPRECATED) use --command-config' },
+  { ...configFile, flags: ['--command-config'] },
+  printMetrics,
+  transactionalId,
+  duration,
+  long('--warmup-records', 'WARMUP-RECORDS', 'number of warm-up records, which the steady state omits', {
+    defaultValue: 0,
+  }),
+  long('--reporting-interval', 'INTERVAL-MS', 'milliseconds between reports', { defaultValue: 5000 }),
+  allPayloads,
+];
 
 const keyArguments: readonly ArgparseArgument[] = [
-  { flags: ['--record-key-range'], metavar: 'KEY-RANGE', type: 'Integer', help: 'number of different keys' },
-  {
-    flags: ['--key-distribution'],
-    metavar: 'KEY-DISTRIBUTION',
+  integer('--record-key-range', 'KEY-RANGE', 'number of different keys'),
+  text('--key-distribution', 'KEY-DISTRIBUTION', 'no keys, keys in turn, or random keys', {
     choices: ['none', 'range', 'random'],
     defaultValue: 'none',
-    help: 'no keys, keys in turn, or random keys',
-  },
-  {
-    flags: ['--random-seed'],
-    metavar: 'RANDOM-SEED',
-    type: 'Long',
-    defaultValue: 0,
-    help: 'seed of random keys and payloads',
-  },
+  }),
+  long('--random-seed', 'RANDOM-SEED', 'seed of random keys and payloads', { defaultValue: 0 }),
 ];
 
 interface PerfTestVersion {
@@ -157,10 +114,11 @@ interface PerfTestVersion {
 export const versions = factsByRelease<PerfTestVersion>({
   '2.8': {
     prog: 'producer-performance',
-    parser: {
-      ...parserDefaults,
-      arguments: [...argumentsUpTo41('Integer'), ...transactionArgumentsUpTo39, payloadGroup(recordSize, payloadFile)],
-    },
+    parser: parserOf(
+      ...argumentsUpTo41('Integer'),
+      ...transactionArgumentsUpTo39,
+      payloadGroup(recordSize, payloadFile),
+    ),
     hasOldOptions: true,
     hasNewOptionNames: false,
     recordNoun: 'messages',
@@ -169,36 +127,21 @@ export const versions = factsByRelease<PerfTestVersion>({
     countsFailures: true,
   },
   '3.9': {
-    parser: {
-      ...parserDefaults,
-      arguments: [
-        ...argumentsUpTo41('Double'),
-        ...transactionArgumentsUpTo39,
-        payloadGroup(recordSize, payloadFile, monotonic),
-      ],
-    },
+    parser: parserOf(...argumentsUpTo41('Double'), ...transactionArgumentsUpTo39, allPayloads),
     setsDefaultClientId: true,
     countsFailures: false,
   },
   '4.1': {
-    parser: {
-      ...parserDefaults,
-      arguments: [
-        ...argumentsUpTo41('Double'),
-        transactionalId,
-        duration,
-        payloadGroup(recordSize, payloadFile, monotonic),
-      ],
-    },
+    parser: parserOf(...argumentsUpTo41('Double'), transactionalId, duration, allPayloads),
     hasOldOptions: false,
     rateDecimals: 1,
   },
   '4.3': {
     prog: 'kafka-producer-perf-test',
-    parser: parser43,
+    parser: parserOf(...arguments43),
     hasNewOptionNames: true,
     recordNoun: 'records',
     rateDecimals: 6,
   },
-  '4.4': { parser: { ...parser43, arguments: [...parser43.arguments, ...keyArguments] } },
+  '4.4': { parser: parserOf(...arguments43, ...keyArguments) },
 });

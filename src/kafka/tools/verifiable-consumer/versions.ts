@@ -1,4 +1,5 @@
 import { factsByRelease } from '../../../base/profiles/releases';
+import { integer, text } from '../../parsing/argparseOption';
 import type { ArgparseArgument, ArgparseParser } from '../../parsing/argparseParser';
 import { verifiableClientConnection } from '../sharedOptions';
 
@@ -10,40 +11,30 @@ import { verifiableClientConnection } from '../sharedOptions';
  */
 function parser({ hasProtocols = true, hasOldOptions = false, hasNewOptionNames = false }): ArgparseParser {
   const placeholder = (name: string) => name.replaceAll('-', hasNewOptionNames ? '-' : '_');
-  const text = (flag: string, name: string, help: string): ArgparseArgument => ({
-    flags: [flag],
-    metavar: placeholder(name),
-    help,
-  });
+  const configFile = (flag: string) => text(flag, placeholder('CONFIG-FILE'), 'properties file for the consumer');
   const protocols: readonly ArgparseArgument[] = [
-    { ...text('--group-protocol', 'GROUP-PROTOCOL', 'classic or consumer'), defaultValue: 'classic' },
-    text('--group-remote-assignor', 'GROUP-REMOTE-ASSIGNOR', 'assignor of the coordinator'),
+    { ...text('--group-protocol', placeholder('GROUP-PROTOCOL'), 'classic or consumer'), defaultValue: 'classic' },
+    text('--group-remote-assignor', placeholder('GROUP-REMOTE-ASSIGNOR'), 'assignor of the coordinator'),
   ];
-  const sessionTimeout = text('--session-timeout', 'TIMEOUT-MS', 'session.timeout.ms');
+  const sessionTimeout = text('--session-timeout', placeholder('TIMEOUT-MS'), 'session.timeout.ms');
   const assignor = 'org.apache.kafka.clients.consumer.RangeAssignor';
   return {
     defaultHelp: true,
     description: 'Reads a topic in a consumer group, and prints each event as JSON.',
     arguments: [
       verifiableClientConnection({ hasBrokerList: hasOldOptions }),
-      { flags: ['--topic'], metavar: 'TOPIC', required: true, help: 'topic to read' },
+      text('--topic', 'TOPIC', 'topic to read', { required: true }),
       ...(hasProtocols ? protocols : []),
-      { ...text('--group-id', 'GROUP-ID', 'consumer group'), required: true },
-      text('--group-instance-id', 'GROUP-INSTANCE-ID', 'id for static membership'),
-      {
-        flags: ['--max-messages'],
-        metavar: 'MAX-MESSAGES',
-        type: 'Integer',
-        defaultValue: -1,
-        help: 'how many records to read',
-      },
+      { ...text('--group-id', placeholder('GROUP-ID'), 'consumer group'), required: true },
+      text('--group-instance-id', placeholder('GROUP-INSTANCE-ID'), 'id for static membership'),
+      integer('--max-messages', 'MAX-MESSAGES', 'how many records to read', { defaultValue: -1 }),
       { ...sessionTimeout, type: 'Integer', ...(hasOldOptions && { defaultValue: 30000 }) },
       { flags: ['--verbose'], action: 'store-true', help: 'print each record' },
       { flags: ['--enable-autocommit'], action: 'store-true', help: 'commit offsets automatically' },
       { flags: ['--reset-policy'], defaultValue: 'earliest', help: 'auto.offset.reset' },
       { flags: ['--assignment-strategy'], defaultValue: assignor, help: 'partition.assignment.strategy' },
-      text('--consumer.config', 'CONFIG-FILE', 'properties file for the consumer'),
-      ...(hasNewOptionNames ? [text('--command-config', 'CONFIG-FILE', 'properties file for the consumer')] : []),
+      configFile('--consumer.config'),
+      ...(hasNewOptionNames ? [configFile('--command-config')] : []),
     ],
   };
 }

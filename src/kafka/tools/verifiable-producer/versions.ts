@@ -1,60 +1,29 @@
 import { factsByRelease } from '../../../base/profiles/releases';
+import { integer, long, text } from '../../parsing/argparseOption';
 import type { ArgparseParser } from '../../parsing/argparseParser';
 import { verifiableClientConnection } from '../sharedOptions';
 
 function parser({ hasBrokerList = false, hasNewOptionNames = false }): ArgparseParser {
-  const file = hasNewOptionNames ? 'CONFIG-FILE' : 'CONFIG_FILE';
+  const configFile = (flag: string) =>
+    text(flag, hasNewOptionNames ? 'CONFIG-FILE' : 'CONFIG_FILE', 'properties file for the producer');
+  const createTime = hasNewOptionNames ? 'CREATE-TIME' : 'CREATETIME';
   return {
     defaultHelp: true,
     description: 'Writes increasing numbers to a topic, and prints the result of each write as JSON.',
     arguments: [
-      { flags: ['--topic'], metavar: 'TOPIC', required: true, help: 'topic to write to' },
+      text('--topic', 'TOPIC', 'topic to write to', { required: true }),
       verifiableClientConnection({ hasBrokerList }), // --bootstrap-server, and in old releases --broker-list
-      {
-        flags: ['--max-messages'],
-        metavar: 'MAX-MESSAGES',
-        type: 'Integer',
-        defaultValue: -1,
-        help: 'how many records to write; -1 for no limit',
-      },
-      {
-        flags: ['--throughput'],
-        metavar: 'THROUGHPUT',
-        type: 'Integer',
-        defaultValue: -1,
-        help: 'records per second; -1 for no limit',
-      },
-      {
-        flags: ['--acks'],
-        metavar: 'ACKS',
-        type: 'Integer',
+      integer('--max-messages', 'MAX-MESSAGES', 'how many records to write; -1 for no limit', { defaultValue: -1 }),
+      integer('--throughput', 'THROUGHPUT', 'records per second; -1 for no limit', { defaultValue: -1 }),
+      integer('--acks', 'ACKS', 'which replicas the producer waits for: none, the leader, or all in the ISR', {
         choices: [0, 1, -1],
         defaultValue: -1,
-        help: 'which replicas the producer waits for: none, the leader, or all in the ISR',
-      },
-      { flags: ['--producer.config'], metavar: file, help: 'properties file for the producer' },
-      {
-        flags: ['--message-create-time'],
-        metavar: hasNewOptionNames ? 'CREATE-TIME' : 'CREATETIME',
-        type: 'Long',
-        defaultValue: -1,
-        help: 'timestamp of the first record, in milliseconds',
-      },
-      {
-        flags: ['--value-prefix'],
-        metavar: 'VALUE-PREFIX',
-        type: 'Integer',
-        help: 'prefix of each value, followed by a dot',
-      },
-      {
-        flags: ['--repeating-keys'],
-        metavar: 'REPEATING-KEYS',
-        type: 'Integer',
-        help: 'number of different keys, starting at 0; default: no keys',
-      },
-      ...(hasNewOptionNames
-        ? [{ flags: ['--command-config'], metavar: file, help: 'properties file for the producer' } as const]
-        : []),
+      }),
+      configFile('--producer.config'),
+      long('--message-create-time', createTime, 'timestamp of the first record, in milliseconds', { defaultValue: -1 }),
+      integer('--value-prefix', 'VALUE-PREFIX', 'prefix of each value, followed by a dot'),
+      integer('--repeating-keys', 'REPEATING-KEYS', 'number of different keys, starting at 0; default: no keys'),
+      ...(hasNewOptionNames ? [configFile('--command-config')] : []),
     ],
   };
 }
