@@ -15,3 +15,8 @@ export function runtimeException(cause: JavaException | string): JavaException {
   const exception = 'java.lang.RuntimeException';
   return typeof cause === 'string' ? { exception, message: cause } : wrappedIn(exception, cause);
 }
+
+/** java.lang.NullPointerException */
+export function nullPointerException(message: string | null): JavaException {
+  return { exception: 'java.lang.NullPointerException', message };
+}

@@ -2,7 +2,7 @@ import type { JavaException } from '../../../base/jvm/exception';
 import type { Profile } from '../../../base/profiles/profile';
 import { parseSetting } from '../../../base/profiles/settingValues';
 import { err, ok, type Result } from '../../../base/result';
-import { constructionFailed, kafkaException } from '../exceptions';
+import { configException, constructionFailed, kafkaException } from '../exceptions';
 import { clientVersions } from '../versions';
 import type { Assignor } from './assignor';
 import { rangeAssignor } from './range';
@@ -47,10 +47,7 @@ export function readAssignors(text: string | undefined, profile: Profile): Resul
   return ok(assignors);
 }
 
-const emptyNameError: JavaException = {
-  exception: 'org.apache.kafka.common.config.ConfigException',
-  message: "Configuration 'partition.assignment.strategy' values must not be empty.",
-};
+const emptyNameError = configException("Configuration 'partition.assignment.strategy' values must not be empty.");
 
 function missingAssignor(className: string): JavaException {
   const notFound = { exception: 'java.lang.ClassNotFoundException', message: className };

@@ -7,6 +7,7 @@ import { decodeRecords, type LogRecord } from '../../../base/protocol/records';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
 import { unlessThrown } from '../../../base/unlessFailed';
 import type { ClusterMetadata } from '../clusterMetadata';
+import { kafkaException } from '../exceptions';
 import { ConsumerFailure } from './consumerFailure';
 import type { ConsumerSettings } from './consumerSettings';
 import type { Position } from './position';
@@ -189,13 +190,10 @@ function corruptRecordError(
   { topic, partition }: TopicPartition,
   { exception, message }: CorruptBatchError,
 ): JavaException {
-  return {
-    exception: 'org.apache.kafka.common.KafkaException',
-    message:
-      `Received exception when fetching the next record from ${topic}-${partition}. ` +
-      'If needed, please seek past the record to continue consumption.',
-    cause: { exception, message },
-  };
+  const text =
+    `Received exception when fetching the next record from ${topic}-${partition}. ` +
+    'If needed, please seek past the record to continue consumption.';
+  return kafkaException(text, { exception, message });
 }
 
 function* recordsFrom(position: Position, batch: RecordBatch): Iterable<LogRecord> {

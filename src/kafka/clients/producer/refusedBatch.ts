@@ -2,7 +2,7 @@ import type { JavaException } from '../../../base/jvm/exception';
 import type { Profile } from '../../../base/profiles/profile';
 import { type Failure, failure } from '../../../base/protocol/errors';
 import type { PartitionProduceResponse } from '../../../base/protocol/messages/records';
-import { exceptionOf } from '../exceptions';
+import { exceptionOf, kafkaException } from '../exceptions';
 import { type ClientVersion, clientVersions } from '../versions';
 
 /** After these errors (InvalidMetadataException, or a timeout), a producer looks up the leader and retries. */
@@ -48,12 +48,11 @@ export function exceptionByRecordIndex(
   if (recordErrors.length === 0 || !clientVersions[version].reportsRecordErrors) return () => batchException;
   return (recordIndex) => {
     const recordError = recordErrors.find(({ batchIndex }) => batchIndex === recordIndex);
+    // The typo "one more more" is Kafka's.
     if (!recordError)
-      return {
-        exception: 'org.apache.kafka.common.KafkaException',
-        // The typo "one more more" is Kafka's.
-        message: 'Failed to append record because it was part of a batch which had one more more invalid records',
-      };
+      return kafkaException(
+        'Failed to append record because it was part of a batch which had one more more invalid records',
+      );
     // The response has only one error code. If several records failed, it may not fit all, so Kafka uses
     // INVALID_RECORD.
     const errorCode = recordErrors.length === 1 ? failed.errorCode : 'INVALID_RECORD';

@@ -3,6 +3,7 @@ import { type JavaException, stackTraceText } from '../../../base/jvm/exception'
 import type { AclBinding, AclEntry, AclResource } from '../../../base/protocol/security';
 import { aclFilter } from '../../clients/admin/acls';
 import { failAsJvmDoes, failOnStdout, failUncaught } from '../failures';
+import { nullPointerException } from '../javaExceptions';
 import { runCommand } from '../runCommand';
 import { readInput } from '../standardInput';
 import { Thrown, type ThrownIn } from '../thrown';
@@ -93,10 +94,7 @@ async function isConfirmed(session: Session, question: string): Promise<boolean>
   const { context, version } = session;
   context.out(question);
   const nullPointer = (call: string, source: string) =>
-    new Thrown({
-      exception: 'java.lang.NullPointerException',
-      message: `Cannot invoke "${call}" because the return value of "${source}" is null`,
-    });
+    new Thrown(nullPointerException(`Cannot invoke "${call}" because the return value of "${source}" is null`));
   if (version.requiresTerminal && !context.isTerminal)
     throw nullPointer('java.io.Console.readLine()', 'java.lang.System.console()');
   const answer = context.isTerminal ? await context.readLine('') : await nextPipedLine(session);

@@ -2,7 +2,7 @@ import { illegalArgument, type JavaException, wrappedIn } from '../../../base/jv
 import type { AclFilter } from '../../../base/protocol/messages/security';
 import type { AclBinding } from '../../../base/protocol/security';
 import { createAcls, deleteAcls, describeAcls } from '../../clients/admin/acls';
-import { exceptionOf } from '../../clients/exceptions';
+import { configException, exceptionOf } from '../../clients/exceptions';
 import { connectToZooKeeper } from '../../clients/zooKeeperConnection';
 import { openAdminFor } from '../adminSession';
 import { getOrExecutionException } from '../futureCalls';
@@ -53,10 +53,7 @@ function authorizerService(
   if (!authorizerClasses.has(className)) throw new Thrown(classNotFound(className));
   const connectString = properties.get('authorizer.zookeeper.url') ?? properties.get('zookeeper.connect');
   if (connectString === undefined)
-    throw new Thrown({
-      exception: 'org.apache.kafka.common.config.ConfigException',
-      message: 'Missing required configuration "zookeeper.connect" which has no default value.',
-    });
+    throw new Thrown(configException('Missing required configuration "zookeeper.connect" which has no default value.'));
   const { chroot } = orThrow(connectToZooKeeper(context, connectString));
   const zooKeeper = context.zooKeeper.forChroot(chroot);
   zooKeeper.createAclPaths();

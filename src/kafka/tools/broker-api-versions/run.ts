@@ -8,6 +8,7 @@ import { clientVersions } from '../../clients/versions';
 import { clientSettings } from '../adminSession';
 import { apiVersionsText } from '../apiVersionsText';
 import { failAsJvmDoes, failUncaught } from '../failures';
+import { runtimeException } from '../javaExceptions';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -33,10 +34,7 @@ function run(context: ToolContext, { bootstrapServer, commandConfig }: BrokerApi
       .map((node) => nodeText(node, clientVersions[context.profile.toolVersion]))
       .join(', ');
     const nodes = versions[context.profile.toolVersion].isScala ? `List(${triedNodes})` : `[${triedNodes}]`;
-    throw new Thrown({
-      exception: 'java.lang.RuntimeException',
-      message: `Request METADATA failed on brokers ${nodes}`,
-    });
+    throw new Thrown(runtimeException(`Request METADATA failed on brokers ${nodes}`));
   }
   // LimitReached ends a command that kafka-lab does not simulate, here an endless wait.
   if (brokers.length === 0)

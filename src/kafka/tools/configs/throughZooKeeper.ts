@@ -8,6 +8,7 @@ import { ipQuotaRows, userAndClientQuotaRows } from '../../../base/profiles/conf
 import { checkTopicConfigs } from '../../../sim/cluster/configs/checkTopicConfigs';
 import { invalidConfiguration } from '../../../sim/cluster/configs/configFailure';
 import type { NewPassword } from '../../clients/admin/scramCredentials';
+import { configException } from '../../clients/exceptions';
 import { ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
 import { orThrow, Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
@@ -174,10 +175,7 @@ function writeConfigs(
     if (isScram(key)) continue;
     const value = parseJavaDouble(text);
     if (!value.ok)
-      throw new Thrown({
-        exception: 'org.apache.kafka.common.config.ConfigException',
-        message: `Invalid value ${text} for configuration ${key}: Not a number of type DOUBLE`,
-      });
+      throw new Thrown(configException(`Invalid value ${text} for configuration ${key}: Not a number of type DOUBLE`));
     changes.set(key, value.value);
   }
   if (canHavePasswords) admin.setCredentials(name, deleted.filter(isScram), passwords);

@@ -15,6 +15,7 @@ import {
   fetchMetrics,
 } from '../../clients/metrics/versions';
 import type { ToolVersion } from '../../parsing/toolVersion';
+import { nullPointerException } from '../javaExceptions';
 import { type PausingWork, runWithPauses } from '../pausingWork';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
@@ -45,8 +46,7 @@ function* runTest(context: ToolContext, options: ConsumerPerfTestOptions): Pausi
       `${options.showsDetailedStats ? 'time, threadId' : 'start.time, end.time'}, data.consumed.in.MB, ${rateColumns}`,
     );
   // 4.1 does not check that --bootstrap-server is given.
-  if (options.consumerProperties.get('bootstrap.servers') === undefined)
-    throw new Thrown({ exception: 'java.lang.NullPointerException', message: null });
+  if (options.consumerProperties.get('bootstrap.servers') === undefined) throw new Thrown(nullPointerException(null));
   const { clock } = context.environment;
   const startMs = clock.nowMs;
   const consumer = orThrow(

@@ -2,6 +2,7 @@ import { topicPartitionHash } from '../../../base/jvm/hashOrder';
 import { scalaMutableOrder } from '../../../base/jvm/scalaOrder';
 import { BinaryReader, BufferUnderflow } from '../../../base/protocol/binary';
 import type { LogRecord } from '../../../base/protocol/records';
+import { nullPointerException } from '../javaExceptions';
 import { Thrown } from '../thrown';
 import { type Content, type RecordType, readKeyText } from './internalRecords';
 import { type DumpRules, tombstoneText } from './versions';
@@ -64,10 +65,7 @@ export function scalaTransactionContent(record: LogRecord, rules: DumpRules): Co
 
 function scalaContent({ key, value }: LogRecord, rules: DumpRules): Content {
   if (!key)
-    throw new Thrown({
-      exception: 'java.lang.NullPointerException',
-      message: 'Cannot invoke "java.nio.ByteBuffer.getShort()" because "buffer" is null',
-    });
+    throw new Thrown(nullPointerException('Cannot invoke "java.nio.ByteBuffer.getShort()" because "buffer" is null'));
   const unknownVersion = (version: number, part: string) =>
     new Thrown({
       exception: 'java.lang.IllegalStateException',

@@ -3,8 +3,10 @@ import { byRelease, factsByRelease } from '../../../base/profiles/releases';
 import type { CorruptBatchError } from '../../../base/protocol/recordBatch';
 import { recordsRemainMessage, TruncatedRecordError } from '../../../base/protocol/records';
 import type { CommittedOffset, GroupRecord } from '../../../sim/coordinators/groupRecords';
+import { kafkaException } from '../../clients/exceptions';
 import { defaultOptions, flag, integer, text } from '../../parsing/joptOption';
 import { groupKey, groupValue, scalaDumpLogGroupText } from '../groupRecordTexts';
+import { classNotFound, runtimeException } from '../javaExceptions';
 import { isExistingClassOfWrongType } from '../namedClass';
 
 /** The Java packages of the decoder classes: in 2.8, and since 3.9. */
@@ -106,10 +108,8 @@ const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 const optionalLong = (value: number | null | undefined) =>
   typeof value === 'number' ? `OptionalLong[${value}]` : 'OptionalLong.empty';
 
-const missingKey = (decoder: string) => (offset: number) => ({
-  exception: 'java.lang.RuntimeException',
-  message: `Failed to decode message at offset ${offset} using ${decoder} decoder (message had a missing key)`,
-});
+const missingKey = (decoder: string) => (offset: number) =>
+  runtimeException(`Failed to decode message at offset ${offset} using ${decoder} decoder (message had a missing key)`);
 
 /** Each release sets only its differences from the previous one. */
 export const dumpRules = factsByRelease<DumpRules>({
@@ -130,10 +130,7 @@ export const dumpRules = factsByRelease<DumpRules>({
     recordFields: 'with-batch',
     printsLeaderChanges: false,
     corruptionMessage: (error) => (error instanceof TruncatedRecordError ? recordsRemainMessage : error.message),
-    missingKey: () => ({
-      exception: 'org.apache.kafka.common.KafkaException',
-      message: 'Failed to decode message using offset topic decoder (message had a missing key)',
-    }),
+    missingKey: () => kafkaException('Failed to decode message using offset topic decoder (message had a missing key)'),
     groupKey: (record) =>
       record.kind === 'offset'
         ? `offset_commit::group=${record.group},partition=${record.topic}-${record.partition}`
@@ -182,7 +179,7 @@ function oldDecoderError(className: string): JavaException {
         exception: 'java.lang.NoSuchMethodException',
         message: `${className}.<init>(kafka.utils.VerifiableProperties)`,
       }
-    : { exception: 'java.lang.ClassNotFoundException', message: className };
+    : classNotFound(className);
 }
 
 const classCastError = (className: string) => ({
@@ -204,10 +201,6 @@ export const decoderClasses = byRelease<DecoderClasses>({
     invalidClassException: (className) =>
       isExistingClassOfWrongType(className)
         ? classCastError(className)
-        : {
-            exception: 'java.lang.RuntimeException',
-            message: 'Failed to load decoder class',
-            cause: { exception: 'java.lang.ClassNotFoundException', message: className },
-          },
+        : { ...runtimeException('Failed to load decoder class'), cause: classNotFound(className) },
   },
 });

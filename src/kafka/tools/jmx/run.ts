@@ -1,6 +1,7 @@
 import { type JavaException, stackTraceText, throwableText } from '../../../base/jvm/exception';
 import type { JmxServers } from '../../../sim/metrics/jmxServers';
 import { usageLines } from '../../parsing/commandLine';
+import { nullPointerException } from '../javaExceptions';
 import { printLines } from '../output';
 import { runCommand } from '../runCommand';
 import { exitError, Thrown, ToolExit } from '../thrown';
@@ -99,10 +100,7 @@ function findObjects(
   const hasPattern = queries?.some(({ isPattern }) => isPattern) === true;
   // Only a release in which wildcards do not work (2.8) has a `wildcardErrorMessage`.
   if (hasPattern && wildcardErrorMessage && !waits)
-    throw new Thrown({
-      exception: 'java.lang.NullPointerException',
-      message: wildcardErrorMessage(attributes !== undefined),
-    });
+    throw new Thrown(nullPointerException(wildcardErrorMessage(attributes !== undefined)));
   const giveUp = (missing: readonly ObjectQuery[]): never => {
     const names = missing.map(({ text }) => text).join(missingSeparator);
     const reason = `Could not find all requested object names after ${timeoutMs} ms.`;

@@ -2,7 +2,7 @@ import { parseArgparse } from '../../parsing/argparse4j';
 import { argparseHelp } from '../../parsing/argparseHelp';
 import type { ArgparseCommand } from '../../parsing/argparseParser';
 import type { ArgparseValue } from '../../parsing/argparseValues';
-import { runtimeException } from '../javaExceptions';
+import { nullPointerException, runtimeException } from '../javaExceptions';
 import { printLines } from '../output';
 import { Thrown } from '../thrown';
 import type { ToolContext } from '../tool';
@@ -12,10 +12,7 @@ import { commands, versions } from './versions';
 
 const nodePackage = 'org.apache.kafka.image.node';
 const printMethod = `${nodePackage}.MetadataNode.print(${nodePackage}.printer.MetadataNodePrinter)`;
-const nullNodeException = {
-  exception: 'java.lang.NullPointerException',
-  message: `Cannot invoke "${printMethod}" because "child" is null`,
-};
+const nullNodeException = nullPointerException(`Cannot invoke "${printMethod}" because "child" is null`);
 
 /**
  * Runs commands such as `ls` and `cat` on the metadata, shown as a tree of files. A `ShellNode` is a string (a file's

@@ -1,5 +1,6 @@
 import { parseUuid, randomUuid } from '../../../base/jvm/uuid';
 import type { MetaProperties } from '../../../sim/broker/disks';
+import { configException } from '../../clients/exceptions';
 import { failAsJvmDoes } from '../failures';
 import { featureDependencies, versionMapping } from '../featureMapping';
 import { loadProperties } from '../inputFiles';
@@ -107,8 +108,7 @@ function formatKraftPreview(context: ToolContext, config: Config, options: Forma
 
 /** KafkaConfig's checks for a KRaft node. */
 function checkConfig(context: ToolContext, config: Config): void {
-  const refuse = (message: string) =>
-    new Thrown({ exception: 'org.apache.kafka.common.config.ConfigException', message });
+  const refuse = (message: string) => new Thrown(configException(message));
   const { requiredConfigs, numPartitionsWarning } = versions[context.profile.toolVersion];
   // Kafka copies broker.id to a missing node.id.
   const isSet = (name: string) => config.has(name) || (name === 'node.id' && config.has('broker.id'));
