@@ -1,3 +1,4 @@
+import { acksText } from '../../base/text/acksText';
 import { printEnvelope } from '../../base/text/envelope';
 import { countPhrase, english, joinPhrases, type Phrase, type Translator } from '../../base/text/phrase';
 import type { Topic } from '../../sim/model/cluster';
@@ -220,11 +221,6 @@ function refusedEntry(
 function translateLoss({ alsoNeeded, ...loss }: LossEvent, translate: Translator): TranslatedLoss {
   const others = alsoNeeded?.map((other) => translateLoss(other, translate));
   return { ...loss, what: translate(loss.what), ...(others && { alsoNeeded: others }) };
-}
-
-function acksText(acks: number): LedgerEntry['acks'] {
-  if (acks === -1) return 'all';
-  return acks === 0 ? '0' : '1';
 }
 
 function* summaryTexts(summary: TopicSummary, canvas: Canvas): Iterable<string> {

@@ -1,4 +1,5 @@
 import { modeNames, profiles } from '../../base/profiles/profiles';
+import { acksText } from '../../base/text/acksText';
 import { countPhrase, english, joinPhrases, type Message, type Phrase, type Translator } from '../../base/text/phrase';
 import { tableLines } from '../../base/text/table';
 import { offsetsTopic } from '../../sim/model/topicNames';
@@ -7,7 +8,7 @@ import { sentenceLines } from '../rehearse/layout';
 import type { Advice, Effect } from './advice';
 import { fewestOf } from './answer';
 import type { ProvedCell } from './proofs';
-import { acksText } from './scriptWriter';
+
 import type { Finding } from './search';
 import { replicaCount, type Shape } from './shape';
 import { type Naming, namesPhrase, storyOf, storyText } from './story';

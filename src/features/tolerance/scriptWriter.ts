@@ -1,3 +1,4 @@
+import { acksText } from '../../base/text/acksText';
 import type { Phrase } from '../../base/text/phrase';
 import { setLinks } from './links';
 import { heldBackIds, type Scene } from './scenes';
@@ -28,11 +29,6 @@ export const advance = (ms: number): ScriptCommand =>
   lab(`clock advance ${ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`}`);
 /** The option that sends a tool to this broker. */
 export const serverOption = (id: number): string => `--bootstrap-server localhost:${9091 + id}`;
-
-/** The value of `--acks`. */
-export function acksText(acks: AwaitedAcks | 0): string {
-  return acks === -1 ? 'all' : String(acks);
-}
 
 /** Turns scenes into commands. It follows the simulator's clock and its lasting faults. */
 export class ScriptWriter {

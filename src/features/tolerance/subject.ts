@@ -1,7 +1,7 @@
 import type { NumberSetting } from '../../base/profiles/settingValues';
 import { parsePartitionName, partitionText } from '../../base/protocol/topicPartition';
 import { countPhrase, type Phrase } from '../../base/text/phrase';
-import type { Partition } from '../../sim/model/cluster';
+import { isBeingReassigned, type Partition } from '../../sim/model/cluster';
 import { brokerSetting } from '../../sim/model/effectiveConfig';
 import { findUndeletedPartition } from '../../sim/model/findPartition';
 import { knowledgeOf } from '../../sim/model/knowledge';
@@ -116,7 +116,7 @@ function fitsSearch({ shape }: ShapeGroup): boolean {
 function addPartitions(survey: ShapeSurvey, partitions: Iterable<Partition>): readonly Doubt[] {
   let movingCount = 0;
   for (const partition of partitions) {
-    if (partition.addingReplicas.length + partition.removingReplicas.length > 0) movingCount++;
+    if (isBeingReassigned(partition)) movingCount++;
     if (partition.replicas.length > 0) survey.add(partition, partitionText(partition));
   }
   if (movingCount === 0) return [];

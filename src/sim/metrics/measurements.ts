@@ -4,7 +4,7 @@ import { checkQuorumTimeoutMs } from '../cluster/kraft/quorumTimeouts';
 import { lastControllerEpoch } from '../cluster/zookeeper/sessions';
 import { producersOn } from '../log/producers';
 import { hasActiveLeader, isFetching } from '../log/replication';
-import type { ClusterNode, Partition } from '../model/cluster';
+import { type ClusterNode, isBeingReassigned, type Partition } from '../model/cluster';
 import { brokerSetting } from '../model/effectiveConfig';
 import { hasStaleMetadata, knowsEpoch } from '../model/linkedNodes';
 import { isBroker, isConsideredAlive, isController } from '../model/liveness';
@@ -107,7 +107,7 @@ export class Measurements {
     for (const page of hasStaleMetadata(view, id) ? view.partitionsOnBroker(id) : view.reassigningPartitions()) {
       for (const current of page) {
         const known = view.partitionKnownTo(id, current);
-        if (known?.leader === id && known.addingReplicas.length + known.removingReplicas.length > 0) count++;
+        if (known?.leader === id && isBeingReassigned(known)) count++;
       }
     }
     return count;

@@ -94,6 +94,11 @@ export interface Partition {
   readonly recovering: boolean;
 }
 
+/** Whether a reassignment is adding or removing replicas. */
+export function isBeingReassigned(partition: Pick<Partition, 'addingReplicas' | 'removingReplicas'>): boolean {
+  return partition.addingReplicas.length > 0 || partition.removingReplicas.length > 0;
+}
+
 /** The replicas that a partition has after its reassignment. */
 export function targetReplicas(partition: Pick<Partition, 'replicas' | 'removingReplicas'>): readonly number[] {
   return partition.replicas.filter((id) => !partition.removingReplicas.includes(id));

@@ -1,6 +1,6 @@
 import { sameItems } from '../../base/lists';
 import { joinPhrases, type Phrase } from '../../base/text/phrase';
-import { noLeader, type Partition } from '../model/cluster';
+import { isBeingReassigned, noLeader, type Partition } from '../model/cluster';
 import type { EventKind } from '../model/event';
 import type { HistoryEntry } from '../model/history';
 import type { PartitionChangeRecord, PartitionRecord } from '../model/records';
@@ -204,8 +204,8 @@ function isrText(before: PartitionState, after: PartitionState): Phrase | undefi
 }
 
 function reassignmentKey(before: PartitionState, after: PartitionState): string {
-  if (isReassigning(after) && !isReassigning(before)) return 'reassignment starts';
-  if (isReassigning(before) && !isReassigning(after)) return 'reassignment ends';
+  if (isBeingReassigned(after) && !isBeingReassigned(before)) return 'reassignment starts';
+  if (isBeingReassigned(before) && !isBeingReassigned(after)) return 'reassignment ends';
   return sameItems(before.replicas, after.replicas) ? '' : 'replicas';
 }
 
@@ -223,10 +223,6 @@ function reassignmentText(before: PartitionState, after: PartitionState): Phrase
     idsPhrase(before.replicas),
     idsPhrase(after.replicas),
   ];
-}
-
-function isReassigning({ addingReplicas, removingReplicas }: PartitionState): boolean {
-  return addingReplicas.length + removingReplicas.length > 0;
 }
 
 function joinKeys(one: string, other: string): string {

@@ -1,3 +1,4 @@
+import { acksText } from '../../../base/text/acksText';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { brokersPhrase } from '../../../sim/story/basicEvents';
 import type { Frame } from '../film';
@@ -5,11 +6,6 @@ import type { ScenePartition, SceneRecord } from '../scene';
 import { type Beat, isInRange, logOf, nameOf, type OffsetRange, type Step } from '../step';
 
 const maxQuotedRecords = 3;
-
-/** The producer's setting, as the user writes it. */
-export function acksText(acks: SceneRecord['acks']): string {
-  return `acks=${acks === -1 ? 'all' : acks}`;
-}
 
 /** A record as "key:value", or its value alone. A record without both is named by its offset. */
 export function recordText({ key, value, offset }: SceneRecord): string {
@@ -55,7 +51,7 @@ function describeStep(step: Step, partition: ScenePartition | undefined): Phrase
         broker,
         what,
         offsetsPhrase(step),
-        acksText(step.acks),
+        `acks=${acksText(step.acks)}`,
       ];
     }
     case 'fetch':

@@ -1,8 +1,9 @@
+import { acksText } from '../../../base/text/acksText';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { brokersPhrase } from '../../../sim/story/basicEvents';
 import type { SceneBroker as Broker, Scene, ScenePartition, SceneRecord } from '../scene';
 import { nameOf } from '../step';
-import { acksText, recordText } from './captions';
+import { recordText } from './captions';
 
 /**
  * Whether the broker runs but has no session, because a link is cut. Its state is 'fenced' if it is still registered,
@@ -183,7 +184,7 @@ export function partitionNotes(partition: ScenePartition): readonly PartitionNot
 
 function describeLoss(lost: readonly SceneRecord[], isOffline: boolean): Phrase {
   const distinct = (texts: readonly string[]) => [...new Set(texts)].join(', ');
-  const acks = distinct(lost.map((record) => acksText(record.acks)));
+  const acks = distinct(lost.map((record) => `acks=${acksText(record.acks)}`));
   const loss: Phrase = [
     isOffline
       ? 'Acknowledged{0}, but missing on every possible leader.'

@@ -1,7 +1,8 @@
+import { acksText } from '../../../base/text/acksText';
 import type { Phrase } from '../../../base/text/phrase';
 import { isPlainTopic } from '../actions';
 import { isInRange, nameOf, type Step } from '../step';
-import { acksText } from './captions';
+
 import { type ActionHandler, Menu, type MenuItem } from './menu';
 import type { Position } from './position';
 import { mayHaveTimedOutSince, type Shown, type Story, sceneAt } from './story';
@@ -83,7 +84,7 @@ export function Producer({ shown, position, onAction }: ProducerProps) {
     >
       <Menu items={items} onAction={items.length > 0 ? onAction : undefined}>
         <b>
-          {translate(['producer'])} {step && step.kind !== 'refusal' && <code>{acksText(step.acks)}</code>}
+          {translate(['producer'])} {step && step.kind !== 'refusal' && <code>{`acks=${acksText(step.acks)}`}</code>}
         </b>
         {answer && (
           <span class="reply" data-from={step.kind !== 'write' && shown.beat.includes(step) ? 'leader' : undefined}>

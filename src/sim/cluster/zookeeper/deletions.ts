@@ -1,8 +1,7 @@
-import { noLeader, type Partition, type Topic } from '../../model/cluster';
+import { isBeingReassigned, noLeader, type Partition, type Topic } from '../../model/cluster';
 import { servingBrokerIds } from '../../model/liveness';
 import type { Turn } from '../../model/turn';
 import { type PartitionWriter, partitionWriter } from './partitionWriter';
-import { isBeingReassigned } from './reassignment';
 
 /**
  * TopicDeletionManager: deletes the topics that are marked for deletion. A topic must wait until every broker has

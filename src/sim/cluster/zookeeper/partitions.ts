@@ -1,7 +1,7 @@
 import { javaStringHash } from '../../../base/jvm/hashOrder';
 import { scalaMutableOrder } from '../../../base/jvm/scalaOrder';
 import { failure } from '../../../base/protocol/errors';
-import type { Partition } from '../../model/cluster';
+import { isBeingReassigned, type Partition } from '../../model/cluster';
 import { controllerSetting } from '../../model/effectiveConfig';
 import type { PartitionControl } from '../../model/turn';
 import { isElectionNeeded } from '../../rules/election';
@@ -15,7 +15,6 @@ import {
   areTargetReplicasInSync,
   cancelReassignment,
   hasReassignment,
-  isBeingReassigned,
   startReassignment,
 } from './reassignment';
 

@@ -1,6 +1,6 @@
 import { type Failure, failure } from '../../../base/protocol/errors';
 import { isSamePartition } from '../../../base/protocol/topicPartition';
-import { type Partition, targetReplicas } from '../../model/cluster';
+import { isBeingReassigned, type Partition, targetReplicas } from '../../model/cluster';
 import type { ClusterView, Turn } from '../../model/turn';
 import { electForReassignmentInZooKeeper } from '../../rules/election';
 import type { PartitionWriter } from './partitionWriter';
@@ -100,11 +100,6 @@ export function advanceReassignment(
       request.partition === partition.partition &&
       request.replicas.join() === target.join(),
   );
-}
-
-/** Whether a reassignment is adding or removing replicas. */
-export function isBeingReassigned({ addingReplicas, removingReplicas }: Assignment): boolean {
-  return addingReplicas.length > 0 || removingReplicas.length > 0;
 }
 
 /** Whether all target replicas are in the ISR (isReassignmentComplete). Always true if no reassignment runs. */

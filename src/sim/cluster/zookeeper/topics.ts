@@ -1,4 +1,5 @@
 import { type Failure, failure } from '../../../base/protocol/errors';
+import { isBeingReassigned } from '../../model/cluster';
 import { aliveBrokerIds, isBroker, isConsideredAlive } from '../../model/liveness';
 import type { Assignments, ClusterView, TopicControl, Turn } from '../../model/turn';
 import { placeShifted, type ShiftStart } from '../placement/shiftedPlacer';
@@ -10,7 +11,6 @@ import {
   unknownBrokersProblem,
 } from './assignments';
 import { resumeDeletions } from './deletions';
-import { isBeingReassigned } from './reassignment';
 import { hasPartitionZnodes } from './znodeTree';
 
 /** Partitions that fit into the memory of a broker with the default heap of 1 GB. Each needs about 150 bytes. */
