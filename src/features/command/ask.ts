@@ -4,11 +4,11 @@ import { currentHost } from '../../host/host';
 import { type CliContext, CliRefusal } from './context';
 import { localized } from './language';
 
-/** Asks a yes-or-no question. Enter means no. */
-export async function confirm(context: CliContext, question: Phrase): Promise<boolean> {
+/** Asks a yes-or-no question. Enter gives `defaultAnswer`. */
+export async function confirm(context: CliContext, question: Phrase, defaultAnswer = false): Promise<boolean> {
   const message = escapeControls(localized(context, question));
   const { yes } = await runPrompt(context, () =>
-    currentHost().terminal.ask([{ type: 'confirm', name: 'yes', message, default: false }]),
+    currentHost().terminal.ask([{ type: 'confirm', name: 'yes', message, default: defaultAnswer }]),
   );
   return yes === true;
 }

@@ -1,5 +1,6 @@
 import { translatorFor } from '../../base/text/language';
 import { type Phrase, type Translator, withSentences } from '../../base/text/phrase';
+import { unlessThrown } from '../../base/unlessFailed';
 import { ClusterFileError } from '../../host/files/fileErrors';
 import { progressOfLab } from '../../storage/files/labProgress';
 import { activeLab } from '../../storage/locations/clusterPaths';
@@ -27,14 +28,11 @@ export function userLanguage(context: CliContext): string {
 }
 
 function languageOfLab(context: CliContext): string | undefined {
-  try {
+  // Without a working directory there is no lab. Commands that need the directory report the error themselves.
+  return unlessThrown(ClusterFileError, () => {
     const { home } = context;
     const id = activeLab(home);
     if (id === drillLabId) return languageOfDrill(home);
     return id === undefined ? undefined : progressOfLab(home, id)?.language;
-  } catch (error) {
-    // Without a working directory there is no lab. Commands that need the directory report the error themselves.
-    if (error instanceof ClusterFileError) return undefined;
-    throw error;
-  }
+  });
 }

@@ -1,7 +1,7 @@
 import { lastZooKeeperProfile } from '../../base/profiles/profiles';
-import { currentHost } from '../../host/host';
+import type { Phrase } from '../../base/text/phrase';
 import type { ContainerSpec } from '../../sim/model/containers';
-import { runPrompt } from '../command/ask';
+import { confirm } from '../command/ask';
 import type { CliContext } from '../command/context';
 import { localized } from '../command/language';
 import { type ReadOptions, type ReadProject, readProject } from './readProject';
@@ -23,9 +23,7 @@ export async function readOfferingOlderImage(
   const container = read.project.containers.find(needsOlderImage);
   if (!container || !context.isInteractive || options.profile !== undefined) return read;
   context.err(localized(context, ['Today {0} has Kafka 4, which cannot use ZooKeeper.', container.image]));
-  const message = localized(context, ['Start the file with Kafka 3.9, the last release with ZooKeeper?']);
-  const { yes } = await runPrompt(context, () =>
-    currentHost().terminal.ask([{ type: 'confirm', name: 'yes', message, default: true }]),
-  );
-  return yes === true ? readProject(file, { ...options, profile: lastZooKeeperProfile }) : read;
+  const question: Phrase = ['Start the file with Kafka 3.9, the last release with ZooKeeper?'];
+  const isWanted = await confirm(context, question, /* defaultAnswer */ true);
+  return isWanted ? readProject(file, { ...options, profile: lastZooKeeperProfile }) : read;
 }

@@ -41,9 +41,7 @@ export interface Identity {
 }
 
 /** An entry of a znode's access control list (org.apache.zookeeper.data.ACL). */
-export interface ZnodeAcl {
-  readonly scheme: string;
-  readonly id: string;
+export interface ZnodeAcl extends Identity {
   /** Letters of "cdrwa": create, delete, read, write, administer. */
   readonly permissions: string;
 }

@@ -8,9 +8,7 @@ import type { EpochStart, ReplicaLog } from '../model/log';
  */
 
 /** A range of a log with one leader epoch. `endOffset` is exclusive. */
-export interface EpochRange {
-  readonly epoch: number;
-  readonly startOffset: number;
+export interface EpochRange extends EpochStart {
   readonly endOffset: number;
 }
 

@@ -5,7 +5,7 @@ import {
   encodeSubscription,
 } from '../../../base/protocol/consumerProtocol';
 import { type ErrorCode, failure } from '../../../base/protocol/errors';
-import type { Response } from '../../../base/protocol/messages';
+import type { Request, Response } from '../../../base/protocol/messages';
 import type {
   JoinGroupRequestProtocol,
   JoinGroupResponse,
@@ -107,18 +107,18 @@ export class ClassicMembership extends GroupCoordinatorClient {
    */
   private mustRejoin(connection: NodeConnection, topics: readonly string[]): boolean {
     const heartbeat = this.cluster.clientContext.environment.network.asRoutine(() =>
-      this.sendAndWait('Heartbeat', {
-        groupId: this.group,
-        generationId: this.generation,
-        memberId: this.memberId,
-        groupInstanceId: this.settings.groupInstanceId,
-      }),
+      this.sendAndWait('Heartbeat', { ...this.identity, generationId: this.generation }),
     );
     if (heartbeat?.errorCode === 'UNKNOWN_MEMBER_ID') this.forgetMembership();
     if (heartbeat?.errorCode === 'FENCED_INSTANCE_ID') throw this.fatalError(heartbeat.errorCode);
     if (heartbeat && heartbeat.errorCode !== 'NONE') return true;
     if (topics.join() !== this.topics.join()) return true;
     return this.countsAtAssignment !== undefined && this.countsAtAssignment !== this.partitionCountsText(connection);
+  }
+
+  /** The fields by which the coordinator recognizes the member. */
+  private get identity(): Pick<Request<'Heartbeat'>, 'groupId' | 'memberId' | 'groupInstanceId'> {
+    return { groupId: this.group, memberId: this.memberId, groupInstanceId: this.settings.groupInstanceId };
   }
 
   /** The member gets a new id when it rejoins. */
@@ -138,9 +138,7 @@ export class ClassicMembership extends GroupCoordinatorClient {
     const { owned, generation, lastAssignments: last } = this;
     const { assignors } = this.settings;
     this.pendingJoin = this.send('JoinGroup', {
-      groupId: this.group,
-      memberId: this.memberId,
-      groupInstanceId: this.settings.groupInstanceId,
+      ...this.identity,
       protocolType: 'consumer',
       sessionTimeoutMs: this.settings.sessionTimeoutMs,
       rebalanceTimeoutMs: this.settings.rebalanceTimeoutMs,
@@ -173,10 +171,8 @@ export class ClassicMembership extends GroupCoordinatorClient {
     const isLeader = joined.leader === joined.memberId;
     this.countsAtAssignment = isLeader ? this.partitionCountsText(connection) : undefined;
     this.pendingSync = this.send('SyncGroup', {
-      groupId: this.group,
+      ...this.identity,
       generationId: this.generation,
-      memberId: this.memberId,
-      groupInstanceId: this.settings.groupInstanceId,
       protocolType: 'consumer',
       protocolName: joined.protocolName,
       assignments: isLeader ? this.assign(connection, joined) : [],

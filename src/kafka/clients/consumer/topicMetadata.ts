@@ -51,10 +51,7 @@ export class TopicMetadata {
     const isByName = subscription.kind === 'topics';
     const names = isByName ? subscription.topics : this.matchingTopics(connection, subscription.matches);
     for (let attempt = 0; ; attempt++) {
-      const answers = this.cluster.fetchTopics(connection, names, {
-        allowAutoTopicCreation: isByName && this.settings.allowsAutoCreateTopics,
-        timeoutMs: this.settings.requestTimeoutMs,
-      });
+      const answers = this.fetchTopics(connection, names, isByName && this.settings.allowsAutoCreateTopics);
       const failed = answers.filter(({ errorCode }) => errorCode !== 'NONE');
       const errors = failed.map(({ name, errorCode }) => `${name}=${errorCode}`).join(', ');
       if (errors !== '' && errors !== this.lastLoggedErrors)
@@ -91,13 +88,7 @@ export class TopicMetadata {
   /** The number of partitions of each existing topic. Requests the metadata of topics that are not subscribed. */
   partitionCounts(connection: NodeConnection, names: readonly string[]): ReadonlyMap<string, number> {
     const others = names.filter((name) => !this.topics.has(name));
-    const answers =
-      others.length > 0
-        ? this.cluster.fetchTopics(connection, others, {
-            allowAutoTopicCreation: false,
-            timeoutMs: this.settings.requestTimeoutMs,
-          })
-        : [];
+    const answers = others.length > 0 ? this.fetchTopics(connection, others) : [];
     const knownTopics = new Map([...answers.map((topic) => [topic.name ?? '', topic] as const), ...this.topics]);
     return new Map(
       names.flatMap((name) => {
@@ -147,10 +138,7 @@ export class TopicMetadata {
   ): MetadataResponsePartition | undefined {
     let partitions = this.leaders.get(topic);
     if (!partitions) {
-      const [answer] = this.cluster.fetchTopics(connection, [topic], {
-        allowAutoTopicCreation: false,
-        timeoutMs: this.settings.requestTimeoutMs,
-      });
+      const [answer] = this.fetchTopics(connection, [topic]);
       if (answer) this.throwIfInvalid([answer]);
       if (answer?.errorCode === 'UNKNOWN_TOPIC_OR_PARTITION') this.unknownTopics.add(topic);
       else this.unknownTopics.delete(topic);
@@ -158,6 +146,11 @@ export class TopicMetadata {
       this.leaders.set(topic, partitions);
     }
     return partitions.get(partition);
+  }
+
+  private fetchTopics(connection: NodeConnection, names: readonly string[], allowAutoTopicCreation = false) {
+    const timeoutMs = this.settings.requestTimeoutMs;
+    return this.cluster.fetchTopics(connection, names, { allowAutoTopicCreation, timeoutMs });
   }
 
   private matchingTopics(connection: NodeConnection, matches: (topic: string) => boolean): readonly string[] {

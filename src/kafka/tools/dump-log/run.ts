@@ -50,20 +50,14 @@ function dumpFile(context: ToolContext, options: DumpLogOptions, file: string, f
     context.out(firstLine());
     printBatches(context, rules, { ...options, decode }, file, required(disks.batches(file)), findings);
   };
+  const indexFile = () => ({ file, baseOffset: baseOffset() });
   switch (suffix) {
     case '.log':
       return printLogFile(() => `${rules.startOffsetLabel} offset: ${baseOffset()}`);
     case '.index':
-      return dumpIndex(context, options, { file, baseOffset: baseOffset() }, required(disks.indexes(file)), findings);
+      return dumpIndex(context, options, indexFile(), required(disks.indexes(file)), findings);
     case '.timeindex':
-      return dumpTimeIndex(
-        context,
-        rules,
-        options,
-        { file, baseOffset: baseOffset() },
-        required(disks.indexes(file)),
-        findings,
-      );
+      return dumpTimeIndex(context, rules, options, indexFile(), required(disks.indexes(file)), findings);
     case '.snapshot':
       return dumpProducers(context, rules, required(disks.producerSnapshot(file)));
     case '.txnindex':

@@ -1,12 +1,7 @@
 import type { ZooKeeperClient } from '../../clients/zooKeeper';
-import type { CommonsOptions, OptionGroup } from '../../parsing/commonsCli';
+import type { CommonsLine, CommonsOptions, OptionGroup } from '../../parsing/commonsCli';
 
-/** A parsed command line: options by letter, and the other words, starting with the command's name. */
-export interface ShellCommandLine {
-  readonly options: ReadonlyMap<string, string>;
-  readonly args: readonly string[];
-}
-
+/** The `args` of a command's line start with the command's name. */
 export interface ShellCommand {
   /** The text after the command's name in usage messages, such as "[-s] path". */
   readonly usage: string;
@@ -23,7 +18,7 @@ export interface ShellCommand {
   readonly deprecatedArgument?: 'watch' | 'version';
   /** The shell passes the arguments to the command without parsing or checking them. */
   readonly skipsParsing?: true;
-  run(shell: Shell, line: ShellCommandLine): void;
+  run(shell: Shell, line: CommonsLine): void;
 }
 
 /** Differences between ZooKeeper's releases. */

@@ -2,10 +2,10 @@ import { throwableText } from '../../../base/jvm/exception';
 import { zooKeeperSocketText } from '../../clients/bootstrap';
 import { type ConnectString, parseConnectString } from '../../clients/connectString';
 import { ZooKeeperClient, zooKeeperAnswers } from '../../clients/zooKeeper';
-import { optionGroupProblem, parseCommonsCli } from '../../parsing/commonsCli';
+import { type CommonsLine, optionGroupProblem, parseCommonsCli } from '../../parsing/commonsCli';
 import { printLog } from '../output';
 import type { ToolContext } from '../tool';
-import type { Shell, ShellCommandLine, ShellRelease, WatchKind } from './command';
+import type { Shell, ShellRelease, WatchKind } from './command';
 import { parseIntOption, ShellCrash, ShellFailure } from './failures';
 import { Watches } from './watches';
 
@@ -243,9 +243,9 @@ export class InteractiveShell implements Shell {
     if (command) command.run(this, this.parse(name, argv));
   }
 
-  private parse(name: string, argv: readonly string[]): ShellCommandLine {
+  private parse(name: string, argv: readonly string[]): CommonsLine {
     const command = this.release.commands[name]!;
-    const read = (words: readonly string[]): ShellCommandLine => {
+    const read = (words: readonly string[]): CommonsLine => {
       const parsed = parseCommonsCli(command.options, words);
       if (!parsed.ok) throw new ShellFailure(throwableText(parsed.error));
       return parsed.value;

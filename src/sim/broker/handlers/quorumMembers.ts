@@ -1,6 +1,6 @@
 import { javaHashOrder } from '../../../base/jvm/hashOrder';
 import { uuidHash } from '../../../base/jvm/uuid';
-import { failure } from '../../../base/protocol/errors';
+import { type Failure, failure } from '../../../base/protocol/errors';
 import { zeroUuid } from '../../../base/protocol/fields';
 import { isDynamicQuorum } from '../../cluster/kraft/features';
 import { changeVoters, voters } from '../../cluster/kraft/quorum';
@@ -17,11 +17,7 @@ export const addRaftVoterHandler: Handler<'AddRaftVoter'> = {
   changesMetadata: false,
   errorResponse: (_view, _request, failed) => failed,
   answer: (turn, { voterId: id, voterDirectoryId: directoryId }) => {
-    if (!isDynamicQuorum(turn))
-      return failure(
-        'UNSUPPORTED_VERSION',
-        "Cluster doesn't support adding voter because the kraft.version feature is 0",
-      );
+    if (!isDynamicQuorum(turn)) return staticQuorumFailure('adding');
     const voter = turn.profile.messages.voter(id, directoryId);
     if (voters(turn).some((node) => node.id === id))
       return failure(
@@ -46,11 +42,7 @@ export const removeRaftVoterHandler: Handler<'RemoveRaftVoter'> = {
   answer: (turn, { voterId: id, voterDirectoryId: directoryId }) => {
     if (directoryId === zeroUuid)
       return failure('INVALID_REQUEST', "Remove voter request didn't include a valid voter");
-    if (!isDynamicQuorum(turn))
-      return failure(
-        'UNSUPPORTED_VERSION',
-        "Cluster doesn't support removing voter because the kraft.version feature is 0",
-      );
+    if (!isDynamicQuorum(turn)) return staticQuorumFailure('removing');
     const others = voters(turn).filter((node) => node.id !== id || node.directoryId !== directoryId);
     if (others.length < voters(turn).length && others.length > 0) {
       changeVoters(turn, others);
@@ -62,6 +54,10 @@ export const removeRaftVoterHandler: Handler<'RemoveRaftVoter'> = {
     );
   },
 };
+
+function staticQuorumFailure(verb: 'adding' | 'removing'): Failure {
+  return failure('UNSUPPORTED_VERSION', `Cluster doesn't support ${verb} voter because the kraft.version feature is 0`);
+}
 
 /** The voters in the order of a Java HashSet of their keys. */
 function voterKeys(view: ClusterView): string {
