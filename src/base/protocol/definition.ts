@@ -142,3 +142,8 @@ type ScalarOf<Text> = Text extends keyof Scalars
     : Text extends `[]${infer Element}`
       ? readonly ScalarOf<Element>[]
       : never;
+
+/** The two fields by which most messages report an error. */
+export const errorFields = { errorCode: 'error', errorMessage: 'string?' } as const;
+/** Like `errorFields`, for messages in which the text's default is null. */
+export const errorFieldsWithDefault = { errorCode: 'error', errorMessage: 'string?=null' } as const;

@@ -1,4 +1,4 @@
-import { type Definitions, list } from '../definition';
+import { type Definitions, errorFields, list } from '../definition';
 
 // For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
 /** SASL and delegation tokens. */
@@ -12,7 +12,7 @@ export const authenticationMessages = {
     key: 36,
     flexibleFrom: 2,
     request: { authBytes: 'bytes' },
-    response: { errorCode: 'error', errorMessage: 'string?', authBytes: 'bytes', sessionLifetimeMs: 'int64@1+' },
+    response: { ...errorFields, authBytes: 'bytes', sessionLifetimeMs: 'int64@1+' },
   },
   CreateDelegationToken: {
     key: 38,

@@ -1,4 +1,4 @@
-import { type Definitions, lazyList, list, type ValuesOf } from '../definition';
+import { type Definitions, errorFields, lazyList, list, type ValuesOf } from '../definition';
 
 // For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
 const describeConfigsResource = {
@@ -22,8 +22,7 @@ const describeConfigsResourceResult = {
 export type DescribeConfigsResourceResult = ValuesOf<typeof describeConfigsResourceResult>;
 
 const describeConfigsResult = {
-  errorCode: 'error',
-  errorMessage: 'string?',
+  ...errorFields,
   resourceType: 'resourceType',
   resourceName: 'string',
   configs: list(describeConfigsResourceResult),
@@ -42,12 +41,7 @@ export type ConfigResource = ValuesOf<typeof configResource>;
 
 const alterConfigsResponse = {
   throttleTimeMs: 'int32',
-  responses: list({
-    errorCode: 'error',
-    errorMessage: 'string?',
-    resourceType: 'resourceType',
-    resourceName: 'string',
-  }),
+  responses: list({ ...errorFields, resourceType: 'resourceType', resourceName: 'string' }),
 } as const;
 
 /** Configurations and quotas. */
@@ -93,8 +87,7 @@ export const configMessages = {
     request: { components: list(componentData), strict: 'bool' },
     response: {
       throttleTimeMs: 'int32',
-      errorCode: 'error',
-      errorMessage: 'string?',
+      ...errorFields,
       entries: list({ entity: list(entityData), values: list({ key: 'string', value: 'float64' }) }).with('?'),
     },
   },
@@ -107,7 +100,7 @@ export const configMessages = {
     },
     response: {
       throttleTimeMs: 'int32',
-      entries: list({ errorCode: 'error', errorMessage: 'string?', entity: list(entityData) }),
+      entries: list({ ...errorFields, entity: list(entityData) }),
     },
   },
   /** An empty `resourceTypes` means all types. */

@@ -1,14 +1,7 @@
-import { type Definitions, list, type ValuesOf } from '../definition';
+import { type Definitions, errorFields, list, type ValuesOf } from '../definition';
 
 // For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
-const coordinator = {
-  key: 'string',
-  nodeId: 'int32',
-  host: 'string',
-  port: 'int32',
-  errorCode: 'error',
-  errorMessage: 'string?',
-} as const;
+const coordinator = { key: 'string', nodeId: 'int32', host: 'string', port: 'int32', ...errorFields } as const;
 export type Coordinator = ValuesOf<typeof coordinator>;
 
 const joinGroupRequestProtocol = { name: 'string', metadata: 'bytes' } as const;

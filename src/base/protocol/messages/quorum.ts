@@ -1,4 +1,4 @@
-import { type Definitions, list, type ValuesOf } from '../definition';
+import { type Definitions, errorFields, list, type ValuesOf } from '../definition';
 
 // For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
 const replicaState = {
@@ -56,9 +56,8 @@ export const quorumMessages = {
     /** Up to version 1 there is one result for each feature. Later versions have one error for all. */
     response: {
       throttleTimeMs: 'int32',
-      errorCode: 'error',
-      errorMessage: 'string?',
-      results: list({ feature: 'string', errorCode: 'error', errorMessage: 'string?' }).with('@0-1'),
+      ...errorFields,
+      results: list({ feature: 'string', ...errorFields }).with('@0-1'),
     },
   },
   /** Removes a stopped broker from the metadata. */
@@ -66,7 +65,7 @@ export const quorumMessages = {
     key: 64,
     flexibleFrom: 0,
     request: { brokerId: 'int32' },
-    response: { throttleTimeMs: 'int32', errorCode: 'error', errorMessage: 'string?' },
+    response: { throttleTimeMs: 'int32', ...errorFields },
   },
   AddRaftVoter: {
     key: 80,
@@ -79,12 +78,12 @@ export const quorumMessages = {
       listeners: list(listener),
       ackWhenCommitted: 'bool@1+=true',
     },
-    response: { throttleTimeMs: 'int32', errorCode: 'error', errorMessage: 'string?' },
+    response: { throttleTimeMs: 'int32', ...errorFields },
   },
   RemoveRaftVoter: {
     key: 81,
     flexibleFrom: 0,
     request: { clusterId: 'string?', voterId: 'int32', voterDirectoryId: 'uuid' },
-    response: { throttleTimeMs: 'int32', errorCode: 'error', errorMessage: 'string?' },
+    response: { throttleTimeMs: 'int32', ...errorFields },
   },
 } as const satisfies Definitions;

@@ -1,4 +1,4 @@
-import { type Definitions, list, type ValuesOf } from '../definition';
+import { type Definitions, errorFields, list, type ValuesOf } from '../definition';
 
 // For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
 /** Elections, reassignments and log directories. */
@@ -54,7 +54,7 @@ export const replicaMessages = {
       errorCode: 'error!@1+',
       replicaElectionResults: list({
         topic: 'string',
-        partitionResult: list({ partitionId: 'int32', errorCode: 'error', errorMessage: 'string?' }),
+        partitionResult: list({ partitionId: 'int32', ...errorFields }),
       }),
     },
   },
@@ -70,11 +70,10 @@ export const replicaMessages = {
     response: {
       throttleTimeMs: 'int32',
       allowReplicationFactorChange: 'bool@1+=true',
-      errorCode: 'error',
-      errorMessage: 'string?',
+      ...errorFields,
       responses: list({
         name: 'string',
-        partitions: list({ partitionIndex: 'int32', errorCode: 'error', errorMessage: 'string?' }),
+        partitions: list({ partitionIndex: 'int32', ...errorFields }),
       }),
     },
   },
@@ -88,8 +87,7 @@ export const replicaMessages = {
     request: { timeoutMs: 'int32=60000', topics: list({ name: 'string', partitionIndexes: '[]int32' }).with('?=null') },
     response: {
       throttleTimeMs: 'int32',
-      errorCode: 'error',
-      errorMessage: 'string?',
+      ...errorFields,
       topics: list({
         name: 'string',
         partitions: list({

@@ -1,14 +1,24 @@
-import { type Definitions, list, type ValuesOf } from '../definition';
+import { type Definitions, errorFields, list, type ValuesOf } from '../definition';
 
 // For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
-const aclCreation = {
+const aclResource = {
   resourceType: 'aclResourceType',
   resourceName: 'string',
-  resourcePatternType: 'patternType!@1+=3',
+  patternType: 'patternType!@1+=3',
+} as const;
+
+const aclEntry = {
   principal: 'string',
   host: 'string',
   operation: 'aclOperation',
   permissionType: 'aclPermissionType',
+} as const;
+
+const aclCreation = {
+  resourceType: 'aclResourceType',
+  resourceName: 'string',
+  resourcePatternType: 'patternType!@1+=3',
+  ...aclEntry,
 } as const;
 export type AclCreation = ValuesOf<typeof aclCreation>;
 
@@ -26,8 +36,7 @@ export type AclFilter = ValuesOf<typeof aclFilter>;
 
 const describeUserScramCredentialsResult = {
   user: 'string',
-  errorCode: 'error',
-  errorMessage: 'string?',
+  ...errorFields,
   credentialInfos: list({ mechanism: 'scramMechanism', iterations: 'int32' }),
 } as const;
 export type DescribeUserScramCredentialsResult = ValuesOf<typeof describeUserScramCredentialsResult>;
@@ -55,26 +64,15 @@ export const securityMessages = {
     request: aclFilter,
     response: {
       throttleTimeMs: 'int32',
-      errorCode: 'error',
-      errorMessage: 'string?',
-      resources: list({
-        resourceType: 'aclResourceType',
-        resourceName: 'string',
-        patternType: 'patternType!@1+=3',
-        acls: list({
-          principal: 'string',
-          host: 'string',
-          operation: 'aclOperation',
-          permissionType: 'aclPermissionType',
-        }),
-      }),
+      ...errorFields,
+      resources: list({ ...aclResource, acls: list(aclEntry) }),
     },
   },
   CreateAcls: {
     key: 30,
     flexibleFrom: 2,
     request: { creations: list(aclCreation) },
-    response: { throttleTimeMs: 'int32', results: list({ errorCode: 'error', errorMessage: 'string?' }) },
+    response: { throttleTimeMs: 'int32', results: list(errorFields) },
   },
   DeleteAcls: {
     key: 31,
@@ -83,19 +81,8 @@ export const securityMessages = {
     response: {
       throttleTimeMs: 'int32',
       filterResults: list({
-        errorCode: 'error',
-        errorMessage: 'string?',
-        matchingAcls: list({
-          errorCode: 'error',
-          errorMessage: 'string?',
-          resourceType: 'aclResourceType',
-          resourceName: 'string',
-          patternType: 'patternType!@1+=3',
-          principal: 'string',
-          host: 'string',
-          operation: 'aclOperation',
-          permissionType: 'aclPermissionType',
-        }),
+        ...errorFields,
+        matchingAcls: list({ ...errorFields, ...aclResource, ...aclEntry }),
       }),
     },
   },
@@ -104,12 +91,7 @@ export const securityMessages = {
     key: 50,
     flexibleFrom: 0,
     request: { users: list({ name: 'string' }).with('?') },
-    response: {
-      throttleTimeMs: 'int32',
-      errorCode: 'error',
-      errorMessage: 'string?',
-      results: list(describeUserScramCredentialsResult),
-    },
+    response: { throttleTimeMs: 'int32', ...errorFields, results: list(describeUserScramCredentialsResult) },
   },
   /** The request never contains the password, because the client salts and hashes it. */
   AlterUserScramCredentials: {
@@ -118,7 +100,7 @@ export const securityMessages = {
     request: { deletions: list(scramCredentialDeletion), upsertions: list(scramCredentialUpsertion) },
     response: {
       throttleTimeMs: 'int32',
-      results: list({ user: 'string', errorCode: 'error', errorMessage: 'string?' }),
+      results: list({ user: 'string', ...errorFields }),
     },
   },
 } as const satisfies Definitions;

@@ -1,4 +1,4 @@
-import { type Definitions, list, struct } from '../definition';
+import { type Definitions, errorFieldsWithDefault, list, struct } from '../definition';
 
 // For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
 
@@ -16,8 +16,7 @@ export const shareGroupMessages = {
     },
     response: {
       throttleTimeMs: 'int32',
-      errorCode: 'error',
-      errorMessage: 'string?=null',
+      ...errorFieldsWithDefault,
       memberId: 'string?=null',
       memberEpoch: 'int32',
       heartbeatIntervalMs: 'int32',
@@ -31,8 +30,7 @@ export const shareGroupMessages = {
     response: {
       throttleTimeMs: 'int32',
       groups: list({
-        errorCode: 'error',
-        errorMessage: 'string?=null',
+        ...errorFieldsWithDefault,
         groupId: 'string',
         groupState: 'string',
         groupEpoch: 'int32',
@@ -79,15 +77,13 @@ export const shareGroupMessages = {
     },
     response: {
       throttleTimeMs: 'int32',
-      errorCode: 'error',
-      errorMessage: 'string?=null',
+      ...errorFieldsWithDefault,
       acquisitionLockTimeoutMs: 'int32@1+',
       responses: list({
         topicId: 'uuid',
         partitions: list({
           partitionIndex: 'int32',
-          errorCode: 'error',
-          errorMessage: 'string?=null',
+          ...errorFieldsWithDefault,
           acknowledgeErrorCode: 'error',
           acknowledgeErrorMessage: 'string?=null',
           currentLeader: struct({ leaderId: 'int32', leaderEpoch: 'int32' }),
@@ -116,15 +112,13 @@ export const shareGroupMessages = {
     },
     response: {
       throttleTimeMs: 'int32',
-      errorCode: 'error',
-      errorMessage: 'string?=null',
+      ...errorFieldsWithDefault,
       acquisitionLockTimeoutMs: 'int32@2+',
       responses: list({
         topicId: 'uuid',
         partitions: list({
           partitionIndex: 'int32',
-          errorCode: 'error',
-          errorMessage: 'string?=null',
+          ...errorFieldsWithDefault,
           currentLeader: struct({ leaderId: 'int32', leaderEpoch: 'int32' }),
         }),
       }),
@@ -149,12 +143,10 @@ export const shareGroupMessages = {
             startOffset: 'int64',
             leaderEpoch: 'int32',
             lag: 'int64@1+=-1',
-            errorCode: 'error',
-            errorMessage: 'string?=null',
+            ...errorFieldsWithDefault,
           }),
         }),
-        errorCode: 'error',
-        errorMessage: 'string?=null',
+        ...errorFieldsWithDefault,
       }),
     },
   },
@@ -167,12 +159,11 @@ export const shareGroupMessages = {
     },
     response: {
       throttleTimeMs: 'int32',
-      errorCode: 'error',
-      errorMessage: 'string?=null',
+      ...errorFieldsWithDefault,
       responses: list({
         topicName: 'string',
         topicId: 'uuid',
-        partitions: list({ partitionIndex: 'int32', errorCode: 'error', errorMessage: 'string?=null' }),
+        partitions: list({ partitionIndex: 'int32', ...errorFieldsWithDefault }),
       }),
     },
   },
@@ -182,9 +173,8 @@ export const shareGroupMessages = {
     request: { groupId: 'string', topics: list({ topicName: 'string' }) },
     response: {
       throttleTimeMs: 'int32',
-      errorCode: 'error',
-      errorMessage: 'string?=null',
-      responses: list({ topicName: 'string', topicId: 'uuid', errorCode: 'error', errorMessage: 'string?=null' }),
+      ...errorFieldsWithDefault,
+      responses: list({ topicName: 'string', topicId: 'uuid', ...errorFieldsWithDefault }),
     },
   },
 } as const satisfies Definitions;

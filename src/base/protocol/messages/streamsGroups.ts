@@ -1,4 +1,4 @@
-import { type Definitions, list, struct } from '../definition';
+import { type Definitions, errorFieldsWithDefault, list, struct } from '../definition';
 
 // For the notation of field types, such as 'int32@3+=-1', see ../definition.ts.
 const internalTopic = {
@@ -55,8 +55,7 @@ export const streamsGroupMessages = {
     },
     response: {
       throttleTimeMs: 'int32',
-      errorCode: 'error',
-      errorMessage: 'string?=null',
+      ...errorFieldsWithDefault,
       memberId: 'string',
       memberEpoch: 'int32',
       heartbeatIntervalMs: 'int32',
@@ -81,8 +80,7 @@ export const streamsGroupMessages = {
     response: {
       throttleTimeMs: 'int32',
       groups: list({
-        errorCode: 'error',
-        errorMessage: 'string?=null',
+        ...errorFieldsWithDefault,
         groupId: 'string',
         groupState: 'string',
         groupEpoch: 'int32',

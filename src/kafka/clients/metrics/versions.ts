@@ -8,24 +8,26 @@ export interface MetricNames {
   readonly only?: Readonly<Record<Release, string>>;
 }
 
+/** The metrics of the network layer, which producers and consumers share. */
+const networkMetrics = `
+  connection-close-rate connection-close-total connection-count connection-creation-rate
+  connection-creation-total failed-authentication-rate failed-authentication-total
+  failed-reauthentication-rate failed-reauthentication-total incoming-byte-rate incoming-byte-total
+  io-ratio io-time-ns-avg io-wait-ratio io-wait-time-ns-avg network-io-rate network-io-total
+  outgoing-byte-rate outgoing-byte-total reauthentication-latency-avg reauthentication-latency-max
+  request-rate request-size-avg request-size-max request-total response-rate response-total
+  select-rate select-total successful-authentication-no-reauth-total successful-authentication-rate
+  successful-authentication-total successful-reauthentication-rate successful-reauthentication-total`;
+
 /** The metric group producer-metrics. */
 export const producerMetrics: MetricNames = {
-  all: `
+  all: `${networkMetrics}
     batch-size-avg batch-size-max batch-split-rate batch-split-total buffer-available-bytes
     buffer-exhausted-rate buffer-exhausted-total buffer-total-bytes bufferpool-wait-ratio
-    compression-rate-avg connection-close-rate connection-close-total connection-count
-    connection-creation-rate connection-creation-total failed-authentication-rate
-    failed-authentication-total failed-reauthentication-rate failed-reauthentication-total
-    incoming-byte-rate incoming-byte-total io-ratio io-time-ns-avg io-wait-ratio io-wait-time-ns-avg
-    metadata-age network-io-rate network-io-total outgoing-byte-rate outgoing-byte-total
-    produce-throttle-time-avg produce-throttle-time-max reauthentication-latency-avg
-    reauthentication-latency-max record-error-rate record-error-total record-queue-time-avg
-    record-queue-time-max record-retry-rate record-retry-total record-send-rate record-send-total
-    record-size-avg record-size-max records-per-request-avg request-latency-avg request-latency-max
-    request-rate request-size-avg request-size-max request-total requests-in-flight response-rate
-    response-total select-rate select-total successful-authentication-no-reauth-total
-    successful-authentication-rate successful-authentication-total successful-reauthentication-rate
-    successful-reauthentication-total waiting-threads`,
+    compression-rate-avg metadata-age produce-throttle-time-avg produce-throttle-time-max
+    record-error-rate record-error-total record-queue-time-avg record-queue-time-max record-retry-rate
+    record-retry-total record-send-rate record-send-total record-size-avg record-size-max
+    records-per-request-avg request-latency-avg request-latency-max requests-in-flight waiting-threads`,
   only: byRelease({
     '2.8': 'bufferpool-wait-time-total io-waittime-total iotime-total',
     '3.9': `
@@ -43,17 +45,8 @@ export const producerMetrics: MetricNames = {
 
 /** The metric group consumer-metrics. */
 export const consumerMetrics: MetricNames = {
-  all: `
-    connection-close-rate connection-close-total connection-count connection-creation-rate
-    connection-creation-total failed-authentication-rate failed-authentication-total
-    failed-reauthentication-rate failed-reauthentication-total incoming-byte-rate
-    incoming-byte-total io-ratio io-time-ns-avg io-wait-ratio io-wait-time-ns-avg
-    last-poll-seconds-ago network-io-rate network-io-total outgoing-byte-rate outgoing-byte-total
-    poll-idle-ratio-avg reauthentication-latency-avg reauthentication-latency-max request-rate
-    request-size-avg request-size-max request-total response-rate response-total select-rate
-    select-total successful-authentication-no-reauth-total successful-authentication-rate
-    successful-authentication-total successful-reauthentication-rate
-    successful-reauthentication-total time-between-poll-avg time-between-poll-max`,
+  all: `${networkMetrics}
+    last-poll-seconds-ago poll-idle-ratio-avg time-between-poll-avg time-between-poll-max`,
   only: byRelease({
     '2.8': 'io-waittime-total iotime-total',
     '3.9': `
