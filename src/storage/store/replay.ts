@@ -11,6 +11,8 @@ import { securityReaders } from './securityRows';
 import type { StateView } from './stateView';
 import { writeTransaction } from './transactionRows';
 
+const noCatchUp = 'catch_up_since_ms = NULL, throttled_since_ms = NULL';
+
 /** Applies the history's records to the state tables. `kafka-lab undo` reverts these changes (see RowRestorer). */
 export class Replay {
   private readonly logs: LogTables;
@@ -39,6 +41,12 @@ export class Replay {
 
   flush(): void {
     this.partitions.flush();
+  }
+
+  /** @param columns SQL that sets columns of the node's row, with a `?` for each value */
+  private updateNode(id: number, columns: string, ...values: readonly (string | number | null)[]): void {
+    this.view.invalidateNode(id);
+    this.view.sql(`UPDATE node SET ${columns} WHERE id = ?`).run(...values, id);
   }
 
   /** A "reader" is the function that applies one record type. 'nothing' means that the type changes no state table. */
@@ -84,41 +92,19 @@ export class Replay {
           lacksMarker: Number(record.lacksCleanMarker ?? false),
         });
     },
-    RegisterBrokerRecord: (record) => {
-      this.view.invalidateNode(record.brokerId);
+    RegisterBrokerRecord: ({ brokerId, fenced, brokerEpoch }) => {
       // A broker takes a new block of producer ids when it starts.
-      this.view.sql('DELETE FROM counter WHERE name = ?').run(lastProducerIdCounter(record.brokerId));
-      this.view
-        .sql(
-          'UPDATE node SET registered = 1, fenced = ?, broker_epoch = ?, unclean_shutdown = 0, ' +
-            'incarnation_registered = 1 WHERE id = ?',
-        )
-        .run(Number(record.fenced), record.brokerEpoch, record.brokerId);
+      this.view.sql('DELETE FROM counter WHERE name = ?').run(lastProducerIdCounter(brokerId));
+      const columns = 'registered = 1, fenced = ?, broker_epoch = ?, unclean_shutdown = 0, incarnation_registered = 1';
+      this.updateNode(brokerId, columns, Number(fenced), brokerEpoch);
     },
-    UnregisterBrokerRecord: (record) => {
-      this.view.invalidateNode(record.brokerId);
-      // `byHand`: a user deleted a running broker's znode. `fenced` then keeps this process from registering again.
-      this.view
-        .sql(`UPDATE node SET registered = 0, fenced = ?, catch_up_since_ms = NULL, throttled_since_ms = NULL
-          WHERE id = ?`)
-        .run(Number(record.byHand ?? false), record.brokerId);
-    },
-    BrokerRegistrationChangeRecord: (record) => {
-      this.view.invalidateNode(record.brokerId);
-      this.view.sql('UPDATE node SET fenced = ? WHERE id = ?').run(Number(record.fenced), record.brokerId);
-      if (record.fenced)
-        this.view
-          .sql('UPDATE node SET catch_up_since_ms = NULL, throttled_since_ms = NULL WHERE id = ?')
-          .run(record.brokerId);
-    },
-    BrokerCatchUpRecord: (record) => {
-      this.view.invalidateNode(record.brokerId);
-      this.view.sql('UPDATE node SET catch_up_since_ms = ? WHERE id = ?').run(record.sinceMs, record.brokerId);
-    },
-    ThrottledFetchRecord: (record) => {
-      this.view.invalidateNode(record.brokerId);
-      this.view.sql('UPDATE node SET throttled_since_ms = ? WHERE id = ?').run(record.sinceMs, record.brokerId);
-    },
+    // `byHand`: a user deleted a running broker's znode. `fenced` then keeps this process from registering again.
+    UnregisterBrokerRecord: ({ brokerId, byHand = false }) =>
+      this.updateNode(brokerId, `registered = 0, fenced = ?, ${noCatchUp}`, Number(byHand)),
+    BrokerRegistrationChangeRecord: ({ brokerId, fenced }) =>
+      this.updateNode(brokerId, fenced ? `fenced = 1, ${noCatchUp}` : 'fenced = 0'),
+    BrokerCatchUpRecord: ({ brokerId, sinceMs }) => this.updateNode(brokerId, 'catch_up_since_ms = ?', sinceMs),
+    ThrottledFetchRecord: ({ brokerId, sinceMs }) => this.updateNode(brokerId, 'throttled_since_ms = ?', sinceMs),
     ControllerChangeRecord: (record) => {
       this.view.invalidateController();
       // `unlisted` counts the records that a real KRaft log has but the simulation does not store, such as NoOpRecords.
@@ -213,15 +199,12 @@ export class Replay {
           .sql('INSERT OR REPLACE INTO fault (kind, target, since_ms) VALUES (?, ?, ?)')
           .run(record.kind, record.target, record.sinceMs);
     },
-    NodeConfigRecord: (record) => {
-      this.view.invalidateNode(record.id);
+    NodeConfigRecord: ({ id, properties, directoryId, port, host, rack }) => {
       this.view.logCache.clear();
-      this.view
-        .sql(`UPDATE node SET properties = ?, directory_id = coalesce(?, directory_id), port = coalesce(?, port)
-          WHERE id = ?`)
-        .run(JSON.stringify(record.properties), record.directoryId ?? null, record.port ?? null, record.id);
-      if (record.host !== undefined) this.view.sql('UPDATE node SET host = ? WHERE id = ?').run(record.host, record.id);
-      if (record.rack !== undefined) this.view.sql('UPDATE node SET rack = ? WHERE id = ?').run(record.rack, record.id);
+      const columns = 'properties = ?, directory_id = coalesce(?, directory_id), port = coalesce(?, port)';
+      this.updateNode(id, columns, JSON.stringify(properties), directoryId ?? null, port ?? null);
+      if (host !== undefined) this.updateNode(id, 'host = ?', host);
+      if (rack !== undefined) this.updateNode(id, 'rack = ?', rack);
     },
     MigrationRecord: (record) => {
       // The table has at most one row. Its key is the column `one`, which is always 1.
