@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../base/unlessFailed';
 import { fileSystem } from '../../host/host';
 import type { ShellClock } from '../../host/interfaces/shell';
 import type { Output } from '../../host/terminal/output';
@@ -8,7 +9,8 @@ const advance = (ms: number): string[] => ['kafka-lab', 'clock', 'advance', `${m
 
 /** The clock of the cluster that the current command would use. Undefined without a usable cluster. */
 export function shellClock(output: Output): ShellClock | undefined {
-  try {
+  // The user needs the shell's commands to repair a cluster that does not open.
+  return unlessFailed(() => {
     if (!fileSystem().exists(currentPaths.path)) return undefined;
     return withSession(currentPaths.path, output, (session) =>
       session.read((view) => ({
@@ -17,8 +19,5 @@ export function shellClock(output: Output): ShellClock | undefined {
         ...(session.clock().mode === 'manual' && { advance }),
       })),
     );
-  } catch {
-    // The user needs the shell's commands to repair a cluster that does not open.
-    return undefined;
-  }
+  });
 }

@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../base/unlessFailed';
 import { fileSystem } from '../../host/host';
 import type { ShellDisks } from '../../host/interfaces/shell';
 import { dirname } from '../../host/paths';
@@ -16,13 +17,11 @@ export function shellDisks(output: Output, nodeId?: number): ShellDisks {
     withSession(currentPaths.path, output, (session) => session.read((view) => action(simulatedDirs(view, nodeId))));
   return {
     dirs: () => {
-      try {
+      // The user needs the shell's commands to repair a cluster that does not open.
+      return unlessFailed(() => {
         if (!fileSystem().exists(currentPaths.path)) return undefined;
         return { paths: read((dirs) => dirs.map(({ path }) => path)), relativeTo: dirname(clusterHome()) };
-      } catch {
-        // The user needs the shell's commands to repair a cluster that does not open.
-        return undefined;
-      }
+      });
     },
     status: (path) =>
       read((dirs) => {

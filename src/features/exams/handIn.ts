@@ -18,19 +18,15 @@ import { releasePattern } from '../../base/oldEffects';
 import { jsonValueOf, wholeNumber } from '../../base/schemas';
 import { isMoveList, type Move } from '../drills/moves';
 import { maxLevel } from '../drills/scenario';
+import type { Attempt } from '../drills/score';
 
 /** The values of `kind` in the JSON files of the hand-ins that `lab report` replays. */
 export const replayedKinds = { exam: 'exam-hand-in', drill: 'drill-hand-in' } as const;
 
 /** Everything that the replay of a drill needs. */
-export interface PlayedDrill {
+export interface PlayedDrill extends Omit<Attempt, 'file'> {
   /** The drill's id. */
   readonly drill: string;
-  readonly seed: number;
-  readonly level: number;
-  readonly moves: readonly Move[];
-  /** See `Attempt`. */
-  readonly release?: string | undefined;
 }
 
 export interface DrillHandIn extends PlayedDrill {

@@ -2,13 +2,9 @@ import type { Translator } from '../../base/text/phrase';
 import type { DueCause } from './causes';
 import type { EventGroup } from './event';
 import type { FailedActionEntry } from './failedActions';
-import type { ClusterRecord, RecordCause, RecordType } from './records';
+import type { LoggedRecord, RecordCause, RecordType } from './records';
 
-export interface HistoryEntry {
-  readonly offset: number;
-  /** Cluster time, ms. */
-  readonly timeMs: number;
-  readonly record: ClusterRecord;
+export interface HistoryEntry extends Omit<LoggedRecord, 'cause'> {
   readonly cause: RecordCause;
 }
 

@@ -1,4 +1,5 @@
 import type { Address } from '../../base/protocol/network';
+import type { PartitionTexts } from '../model/clusterState';
 /*
  * Types of ZooKeeper as its clients see it: requests, answers, and the data that Kafka keeps there.
  * `zooKeeperServer.ts` implements them.
@@ -35,16 +36,8 @@ export interface TopicInZooKeeper {
   readonly configs: ReadonlyMap<string, string>;
 }
 
-export interface PartitionInZooKeeper {
-  readonly partition: number;
-  /** The leader's broker id; -1 if there is no leader. */
-  readonly leader: number;
-  readonly replicas: string;
-  readonly isr: string;
-  /** Eligible leader replicas (KIP-966) exist only with KRaft. So this list and the next one are empty. */
-  readonly elr: string;
-  readonly lastKnownElr: string;
-}
+/** Eligible leader replicas (KIP-966) exist only with KRaft, so `elr` and `lastKnownElr` are empty. */
+export type PartitionInZooKeeper = Omit<PartitionTexts, 'leaderEpoch' | 'adding'>;
 
 /** Names by entity type, such as { user: 'alice', 'client-id': null }. Null means the default entity of that type. */
 export type QuotaEntity = Readonly<Record<string, string | null>>;

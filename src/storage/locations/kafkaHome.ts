@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../base/unlessFailed';
 import { isLabScratchFolder } from '../../host/files/scratchFolder';
 import { fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
@@ -35,12 +36,9 @@ export function clusterHomeOfTool(tool: string): string | undefined {
   const folder = dirname(dirname(tool));
   if (!fileSystem().exists(kafkaHomeMarker(folder))) return undefined;
   const home = join(folder, homeFolderName);
-  try {
-    return fileSystem().exists(baseHome()) || !fileSystem().exists(clusterFileIn(home)) ? undefined : home;
-  } catch {
-    // The command itself reports a working directory that was deleted.
-    return undefined;
-  }
+  // The command itself reports a working directory that was deleted.
+  const isChosen = () => !fileSystem().exists(baseHome()) && fileSystem().exists(clusterFileIn(home));
+  return unlessFailed(isChosen) ? home : undefined;
 }
 
 /** One of Kafka's own jars, if Apache's or Confluent's download was unpacked into the folder. @throws SystemError */

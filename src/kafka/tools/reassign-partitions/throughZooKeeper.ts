@@ -1,5 +1,6 @@
 import type { ConfigResource } from '../../../base/protocol/messages/configs';
 import { partitionText } from '../../../base/protocol/topicPartition';
+import { changedTexts } from '../../../sim/cluster/configs/validateTopicConfigs';
 import {
   parseReassignments,
   reassignmentsJson,
@@ -52,12 +53,7 @@ class ToolRunOnZooKeeper extends Session {
     changes: ReadonlyMap<string, string | null>,
   ): void {
     if (type !== 'topic' && type !== 'broker') return;
-    const configs = new Map(this.zooKeeper.configs(type, name));
-    for (const [key, value] of changes) {
-      if (value === null) configs.delete(key);
-      else configs.set(key, value);
-    }
-    this.zooKeeper.writeConfigs(type, name, configs);
+    this.zooKeeper.writeConfigs(type, name, changedTexts(this.zooKeeper.configs(type, name), changes));
   }
 }
 

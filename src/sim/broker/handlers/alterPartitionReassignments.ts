@@ -47,15 +47,9 @@ function reassign(
   allowsReplicationFactorChange: boolean,
 ): Failure {
   const partition = findUndeletedPartition(turn, { topic: name, partition: partitionIndex });
-  const problem = partition
-    ? turn.controller.partitions.reassign(turn, partition, replicas, allowsReplicationFactorChange)
-    : failure(
-        'UNKNOWN_TOPIC_OR_PARTITION',
-        controllerProfile(turn).messages.noSuchPartitionToReassign(
-          name,
-          partitionIndex,
-          /* topicExists */ turn.topic(name) !== undefined,
-        ),
-      );
-  return problem ?? noError;
+  if (partition)
+    return turn.controller.partitions.reassign(turn, partition, replicas, allowsReplicationFactorChange) ?? noError;
+  const topicExists = turn.topic(name) !== undefined;
+  const message = controllerProfile(turn).messages.noSuchPartitionToReassign(name, partitionIndex, topicExists);
+  return failure('UNKNOWN_TOPIC_OR_PARTITION', message);
 }

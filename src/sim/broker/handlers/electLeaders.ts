@@ -71,12 +71,8 @@ function runElections(turn: Turn, { electionType, topicPartitions }: ElectLeader
 
 function elect(turn: Turn, type: ElectionType, name: string, partitionIndex: number): ElectionResult {
   const partition = findUndeletedPartition(turn, { topic: name, partition: partitionIndex });
-  const missingMessage = () =>
-    controllerProfile(turn).messages.noSuchPartition(
-      name,
-      partitionIndex,
-      /* topicExists */ turn.topic(name) !== undefined,
-    );
+  const topicExists = () => turn.topic(name) !== undefined;
+  const missingMessage = () => controllerProfile(turn).messages.noSuchPartition(name, partitionIndex, topicExists());
   const error = partition
     ? turn.controller.partitions.elect(turn, partition, type)
     : failure('UNKNOWN_TOPIC_OR_PARTITION', missingMessage());
