@@ -1,5 +1,6 @@
 import { parseSetting } from '../../base/profiles/settingValues';
 import { nodePhrase, type Phrase } from '../../base/text/phrase';
+import { useAndClose } from '../../base/useAndClose';
 import { targetReplicas } from '../../sim/model/cluster';
 import { hasProcess } from '../../sim/model/liveness';
 import type { StoredCluster } from '../../sim/model/storedCluster';
@@ -72,13 +73,10 @@ export function momentOf(view: ClusterView, applications: readonly Application[]
 
 /** The moment just before the history's record with this offset. It has no applications. */
 export function momentBefore(view: StoredCluster, offset: number): Moment {
-  const past = view.emptyCopyForReplay();
-  try {
+  return useAndClose(view.emptyCopyForReplay(), (past) => {
     for (const moment of past.moments(view, () => undefined)) if (moment.offset >= offset - 1) break;
     return momentOf(past.view, []);
-  } finally {
-    past.close();
-  }
+  });
 }
 
 /** Reads everything that a move can change, except records and offsets. */

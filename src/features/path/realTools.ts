@@ -1,6 +1,7 @@
 import { toText } from '../../base/bytes';
 import { spellingsOf } from '../../base/text/commandNames';
 import { unlessFailed } from '../../base/unlessFailed';
+import { useAndClose } from '../../base/useAndClose';
 import { fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
 import { absolutePath, currentCommand } from '../../host/process/commandState';
@@ -127,10 +128,5 @@ function isOwnProgram(path: string): boolean {
 
 function beginningOf(path: string): string {
   const bytes = new Uint8Array(maxShimBytes);
-  const file = fileSystem().open(path, 'read');
-  try {
-    return toText(bytes.subarray(0, file.read(bytes)), 'latin1');
-  } finally {
-    file.close();
-  }
+  return useAndClose(fileSystem().open(path, 'read'), (file) => toText(bytes.subarray(0, file.read(bytes)), 'latin1'));
 }

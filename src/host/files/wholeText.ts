@@ -2,6 +2,7 @@ import { concatBytes, toText, uninitializedBytes } from '../../base/bytes';
 import { LimitReached } from '../../base/jvm/limit';
 import type { Phrase } from '../../base/text/phrase';
 import { TranslatedCommandError } from '../../base/text/translatedCommandError';
+import { useAndClose } from '../../base/useAndClose';
 import { fileSystem } from '../host';
 import type { SystemError } from '../interfaces/files';
 import type { CommandState } from '../interfaces/processes';
@@ -59,8 +60,7 @@ export function onFileRead(command: CommandState, listener: (path: string, bytes
 
 /** Like `readBytes`, also if the command has its own `readFile`. */
 export function readFileFromDisk(path: string): Uint8Array {
-  const file = fileSystem().open(pathToOpen(path), 'read');
-  try {
+  return useAndClose(fileSystem().open(pathToOpen(path), 'read'), (file) => {
     const pieces = new ChunkCollector(path);
     for (;;) {
       const piece = uninitializedBytes(pieceBytes);
@@ -68,9 +68,7 @@ export function readFileFromDisk(path: string): Uint8Array {
       if (length === 0) return pieces.bytes();
       pieces.add(piece.subarray(0, length));
     }
-  } finally {
-    file.close();
-  }
+  });
 }
 
 /** The text of a file, or undefined if it can't be read. @throws LimitReached when it is too long */

@@ -1,6 +1,7 @@
 import type { Result } from '../../base/result';
 import { translatorFor } from '../../base/text/language';
 import { type Phrase, PhraseError, verbatim } from '../../base/text/phrase';
+import { useAndClose } from '../../base/useAndClose';
 import type { CliContext } from '../../features/command/context';
 import type { FailureKind } from '../../features/tolerance/terms';
 import { Film, type FilmPart } from '../../features/web/film';
@@ -71,13 +72,10 @@ function filmOf(context: CliContext, commands: readonly string[], language: stri
   return inScratchFolder('accident', async (folder) => {
     for (const [name, ...argv] of commands.map((command) => command.split(' ')))
       await context.runCall({ folder, home: folder, name: name!, argv, input: new Uint8Array(), language });
-    const film = new Film(undefined, translatorFor(language), new LogTail(context.packageFolder));
-    try {
+    return useAndClose(new Film(undefined, translatorFor(language), new LogTail(context.packageFolder)), (film) => {
       const path = clusterFileIn(folder);
       const part = context.withCluster(path, (session) => session.read((view) => film.framesSinceLastCall(view)));
       return { ...part, frames: part.frames.filter(({ partitions }) => partitions.length > 0) };
-    } finally {
-      film.close();
-    }
+    });
   });
 }

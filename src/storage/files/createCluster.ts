@@ -3,6 +3,7 @@ import type { Profile, ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
 import type { Message } from '../../base/text/phrase';
 import { unlessFailed } from '../../base/unlessFailed';
+import { useAndClose } from '../../base/useAndClose';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { requireKeptRights, requireTrusted } from '../../host/files/ownership';
 import { fileSystem } from '../../host/host';
@@ -163,13 +164,10 @@ export function removeEmptyFolder(folder: string): void {
 }
 
 function writeAndSync(path: string, bytes: Uint8Array): void {
-  const file = fileSystem().open(path, 'create', fileMode);
-  try {
+  useAndClose(fileSystem().open(path, 'create', fileMode), (file) => {
     file.write(bytes);
     file.sync();
-  } finally {
-    file.close();
-  }
+  });
 }
 
 function moveIntoPlace(draft: string, path: string, mayReplace: boolean, forceCommand: string): void {

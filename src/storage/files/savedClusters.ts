@@ -1,3 +1,4 @@
+import { useAndClose } from '../../base/useAndClose';
 import { requireTrusted } from '../../host/files/ownership';
 import { fileSystem } from '../../host/host';
 import { wallClock } from '../../host/process/wallClock';
@@ -18,16 +19,13 @@ import { installClusterFile } from './createCluster';
  */
 export function saveCluster(path: string, copy: string, now = wallClock, forceCommand?: string): void {
   requireTrusted(path);
-  const store = openStore(path);
-  try {
+  useAndClose(openStore(path), (store) => {
     const session = new ClusterSession(store, now);
     // A live clock follows the real time. Advancing it by 0 ms brings the stored cluster time up to date.
     if (session.clock().mode === 'live') session.advance(0);
     const mayReplace = forceCommand === undefined;
     installClusterFile(copy, (temporaryPath) => copyInto(store.db, temporaryPath), mayReplace, forceCommand);
-  } finally {
-    store.close();
-  }
+  });
 }
 
 /**
@@ -76,10 +74,5 @@ export function bytesToExport(path: string): Uint8Array {
 
 /** What the receiver of an export can read. @throws ClusterFileError */
 export function privateDataOf(path: string): PrivateData {
-  const store = openStore(path);
-  try {
-    return privateDataIn(store.db);
-  } finally {
-    store.close();
-  }
+  return useAndClose(openStore(path), (store) => privateDataIn(store.db));
 }

@@ -1,4 +1,5 @@
 import { unlessFailed } from '../../base/unlessFailed';
+import { useAndClose } from '../../base/useAndClose';
 import { currentHost, fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
 import { currentCommand } from '../../host/process/commandState';
@@ -69,15 +70,12 @@ export function followScripts(
   const files = fileSystem();
   for (const { file, id, role, start, identity, aliveMs } of tiesIn(folderOf(clusterPath))) {
     const send = (signal: typeof killNode, words: readonly string[], untilMs = Number.POSITIVE_INFINITY) => {
-      const session = open(words, untilMs);
-      try {
+      useAndClose(open(words, untilMs), (session) =>
         session.change({ kind: 'command', words }, (turn) => {
           const node = turn.node(id);
           if (node && hasProcess(node) && lastStartOf(turn, id) === start) signal(turn, node);
-        });
-      } finally {
-        session.close();
-      }
+        }),
+      );
     };
     const isFrozen = files.exists(file + frozenEnding);
     if (processes.isRunning(identity)) {

@@ -1,4 +1,5 @@
 import { dataView, toText } from '../../base/bytes';
+import { useAndClose } from '../../base/useAndClose';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { fileSystem } from '../../host/host';
 import { journalSuffixes } from '../../host/interfaces/databases';
@@ -110,12 +111,7 @@ export function pathExists(path: string): boolean {
 
 /** The first `length` bytes of a file, or all of them if it is shorter. */
 export function firstBytes(path: string, length: number): Uint8Array {
-  const file = fileSystem().open(path, 'read');
-  try {
-    return firstBytesOf(file, length);
-  } finally {
-    file.close();
-  }
+  return useAndClose(fileSystem().open(path, 'read'), (file) => firstBytesOf(file, length));
 }
 
 /** The first bytes of an open file, or all of them if it is shorter. */

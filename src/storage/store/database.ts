@@ -1,4 +1,5 @@
 import { succeeds, unlessThrown } from '../../base/unlessFailed';
+import { useAndClose } from '../../base/useAndClose';
 import {
   ClusterFileError,
   DamagedFileError,
@@ -241,8 +242,7 @@ function isStillInPlace(path: string, fileId: string): boolean {
 function tryExclusiveLock(path: string, action: (db: Connection | undefined) => void): void {
   if (isBeingReplaced(path)) throw fileReplacedError(path);
   const fileId = fileIdAt(path);
-  const db = currentHost().databases.open(path, { timeoutMs: 0 });
-  try {
+  useAndClose(currentHost().databases.open(path, { timeoutMs: 0 }), (db) => {
     try {
       withSqliteErrors(path, () => {
         // In exclusive mode the lock outlives the transaction, and SQLite needs no shared-memory file.
@@ -258,9 +258,7 @@ function tryExclusiveLock(path: string, action: (db: Connection | undefined) => 
     }
     if (!isStillInPlace(path, fileId)) throw fileReplacedError(path);
     withSqliteErrors(path, () => action(db));
-  } finally {
-    db.close();
-  }
+  });
 }
 
 /**

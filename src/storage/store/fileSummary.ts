@@ -1,3 +1,4 @@
+import { useAndClose } from '../../base/useAndClose';
 import { currentHost } from '../../host/host';
 import type { Cause } from '../../sim/model/causes';
 import { withJournalFallback } from './database';
@@ -21,8 +22,7 @@ export interface FileSummary {
  */
 export function readFileSummary(path: string): FileSummary {
   return withJournalFallback(path, () => {
-    const db = currentHost().databases.open(path, { isReadOnly: true });
-    try {
+    return useAndClose(currentHost().databases.open(path, { isReadOnly: true }), (db) => {
       const meta = (name: string) =>
         db.prepare('SELECT value FROM meta WHERE name = ?').pluck().get(name) as string | undefined;
       const last = db
@@ -37,8 +37,6 @@ export function readFileSummary(path: string): FileSummary {
         nowMs: Number(meta('nowMs')),
         lastCommand: cause?.kind === 'command' ? cause.words : [],
       };
-    } finally {
-      db.close();
-    }
+    });
   });
 }

@@ -1,4 +1,5 @@
 import { equalBytes, toText } from '../../base/bytes';
+import { useAndClose } from '../../base/useAndClose';
 import { ClusterFileError, DamagedFileError, withFileErrors, withSqliteErrors } from '../../host/files/fileErrors';
 import { currentHost, fileSystem } from '../../host/host';
 import type { Connection } from '../../host/interfaces/databases';
@@ -100,16 +101,13 @@ export function copyFile(from: string, to: string): CopyResult {
 export function prepareCopy(path: string, from: string, action: (db: Connection) => void): void {
   try {
     withSqliteErrors(path, () => {
-      const db = currentHost().databases.open(path);
-      try {
+      useAndClose(currentHost().databases.open(path), (db) => {
         db.exec('PRAGMA trusted_schema = OFF; PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF');
         if (!hasOnlyTables(db)) throw damagedCopyError(from);
         migrate(db);
         if (!hasCurrentSchema(db)) throw damagedCopyError(from);
         action(db);
-      } finally {
-        db.close();
-      }
+      });
     });
   } catch (error) {
     throw error instanceof DamagedFileError ? damagedCopyError(from) : error;
@@ -128,13 +126,10 @@ export function inCurrentLayout(saved: Uint8Array): Uint8Array {
   const bytes = Uint8Array.from(saved).fill(0, sealOffset, sealOffset + sealBytes);
   // A database in memory cannot use a write-ahead log.
   bytes.set(journalMode.rollbackJournal, journalMode.offset);
-  const db = currentHost().databases.inMemory(bytes);
-  try {
+  return useAndClose(currentHost().databases.inMemory(bytes), (db) => {
     migrate(db);
     return db.serialize();
-  } finally {
-    db.close();
-  }
+  });
 }
 
 /** The error for a copy whose content is not a valid cluster. */
@@ -170,13 +165,10 @@ function hasOnlyTables(db: Connection): boolean {
 
 /** Every table has the same columns as in a new file. */
 function hasCurrentSchema(db: Connection): boolean {
-  const fresh = memoryDatabase();
-  try {
+  return useAndClose(memoryDatabase(), (fresh) => {
     fresh.exec(schema);
     return JSON.stringify(layoutOf(db)) === JSON.stringify(layoutOf(fresh));
-  } finally {
-    fresh.close();
-  }
+  });
 }
 
 function layoutOf(db: Connection): unknown {
@@ -187,10 +179,5 @@ function layoutOf(db: Connection): unknown {
 }
 
 function withFile<T>(path: string, purpose: 'read' | 'change' | 'create', action: (file: OpenFile) => T): T {
-  const file = fileSystem().open(path, purpose, fileMode);
-  try {
-    return action(file);
-  } finally {
-    file.close();
-  }
+  return useAndClose(fileSystem().open(path, purpose, fileMode), action);
 }

@@ -1,5 +1,6 @@
 import type { FileContent, FsStat, IFileSystem } from 'just-bash/browser';
 import { toBytes, toText } from '../../../base/bytes';
+import { useAndClose } from '../../../base/useAndClose';
 import type { FileStatus } from '../../interfaces/files';
 import type { ShellSystem } from '../../interfaces/shell';
 import type { Context } from '../context';
@@ -86,14 +87,7 @@ export function programFiles(context: Context, readInput: () => Uint8Array): IFi
     cp: async (from, to) =>
       isDevice(from) ? files.write(at(to), read(from)) : copyTree(system, visible, at(from), at(to)),
     mv: async (from, to) => files.rename(at(from), at(to)),
-    chmod: async (path, mode) => {
-      const file = files.open(at(path), 'read');
-      try {
-        file.setMode(mode);
-      } finally {
-        file.close();
-      }
-    },
+    chmod: async (path, mode) => useAndClose(files.open(at(path), 'read'), (file) => file.setMode(mode)),
     symlink: async (target, path) => files.makeLink(target, at(path)),
     link: () => Promise.reject(new Error('this shell makes only symbolic links')),
     readlink: async (path) => files.readLink(at(path)),

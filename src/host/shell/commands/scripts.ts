@@ -1,5 +1,7 @@
 import { toText } from '../../../base/bytes';
 import { decodedText, isWindowsText } from '../../../base/text/textEncoding';
+import { unlessFailed } from '../../../base/unlessFailed';
+import { useAndClose } from '../../../base/useAndClose';
 import type { FileSystem } from '../../interfaces/files';
 import { cannotExecuteExitCode, notFoundExitCode } from '../../process/exitCodes';
 import { isTerminal, readWholeFile } from '../channels';
@@ -26,16 +28,8 @@ export function findScript(state: ShellState, name: string): string | undefined 
 /** Whether this shell can run the file. */
 export function isScript(files: FileSystem, path: string): boolean {
   const start = new Uint8Array(256);
-  try {
-    const file = files.open(path, 'read');
-    try {
-      return isScriptText(decodedText(start.subarray(0, file.read(start))));
-    } finally {
-      file.close();
-    }
-  } catch {
-    return false;
-  }
+  const readStart = () => useAndClose(files.open(path, 'read'), (file) => start.subarray(0, file.read(start)));
+  return unlessFailed(() => isScriptText(decodedText(readStart()))) ?? false;
 }
 
 const isScriptText = (text: string): boolean => !text.includes('\0') && (!text.startsWith('#!') || bashLine.test(text));
