@@ -11,13 +11,9 @@ import { pathExists } from '../../storage/store/clusterFile';
  * @param output gets the cluster's notices
  */
 export function clusterKind(output: Output): keyof typeof clusterKindCodes {
-  try {
-    const paths = new Set([currentPaths.path, clusterFileIn(clusterHome()), clusterFileIn(baseHome())]);
-    return [...paths].some((path) => mayBeFromCompose(path, output)) ? 'compose' : 'other';
-  } catch {
-    // The working directory was removed.
-    return 'other';
-  }
+  const paths = () => new Set([currentPaths.path, clusterFileIn(clusterHome()), clusterFileIn(baseHome())]);
+  // `paths` fails if the working directory was removed.
+  return unlessFailed(() => [...paths()].some((path) => mayBeFromCompose(path, output))) ? 'compose' : 'other';
 }
 
 /** A cluster that does not open counts too. The simulated `docker` then reports the error. */

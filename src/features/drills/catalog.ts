@@ -1,6 +1,5 @@
 import { parse } from 'yaml';
-import type { Translations } from '../../base/text/language';
-import { translationOf as inLanguageOf } from '../../base/text/language';
+import { translationOf as inLanguageOf, type Translations } from '../../base/text/language';
 import { fileSystem } from '../../host/host';
 import { basename, dirname, join } from '../../host/paths';
 import { absolutePath } from '../../host/process/commandState';

@@ -1,5 +1,5 @@
 import { thisRelease, unnamedReleases } from '../../base/oldEffects';
-import { unlessThrown } from '../../base/unlessFailed';
+import { unlessFailed, unlessThrown } from '../../base/unlessFailed';
 import { ClusterFileError, NoClusterError, withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { tryToLock } from '../../host/files/processLock';
@@ -223,13 +223,11 @@ function removeFile(path: string): void {
 }
 
 function parseRecord(text: string): DrillRecord | undefined {
-  try {
+  return unlessFailed(() => {
     const record = JSON.parse(text) as DrillRecord;
     if (!isMoveList(record.moves) || !Array.isArray(record.state.applications)) return undefined;
     return { ...record, path: presentPathOf(record) };
-  } catch {
-    return undefined;
-  }
+  });
 }
 
 /** Opens all commands again. They still use the drill's cluster. */

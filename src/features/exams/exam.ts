@@ -1,5 +1,4 @@
-import type { Translations } from '../../base/text/language';
-import { languageCodes, translationOf } from '../../base/text/language';
+import { languageCodes, type Translations, translationOf } from '../../base/text/language';
 import type { DrillCatalog, DrillFile } from '../drills/catalog';
 
 /** A text of the exam's file (`en`), and its translations. */

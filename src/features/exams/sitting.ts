@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../base/unlessFailed';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { replaceText } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
@@ -87,16 +88,14 @@ export function loadSitting(home: string): Sitting {
 }
 
 function parseSitting(text: string): Sitting | undefined {
-  try {
+  return unlessFailed(() => {
     const sitting = JSON.parse(text) as Sitting;
     const isTask = (task: AskedQuestion | AskedDrill) =>
       task.kind === 'drill' ? typeof task.path === 'string' : Array.isArray(task.choices);
     if (!sitting.tasks.every(isTask) || !Number.isInteger(sitting.current)) return undefined;
     const tasks = sitting.tasks.map((task) => (task.kind === 'drill' ? { ...task, path: presentPathOf(task) } : task));
     return { ...sitting, tasks };
-  } catch {
-    return undefined;
-  }
+  });
 }
 
 /** @throws ClusterFileError */

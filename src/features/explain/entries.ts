@@ -1,8 +1,7 @@
 import { diffChars } from 'diff';
 import { parse } from 'yaml';
 import { type ProfileId, profilesSince } from '../../base/profiles/releases';
-import type { Translations } from '../../base/text/language';
-import { languageCodes } from '../../base/text/language';
+import { languageCodes, type Translations } from '../../base/text/language';
 import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
 import type { Finder } from './findings';

@@ -1,5 +1,4 @@
-import type { Translations } from '../../base/text/language';
-import { languageCodes, translationOf } from '../../base/text/language';
+import { languageCodes, type Translations, translationOf } from '../../base/text/language';
 import type { Progress } from '../../storage/files/labProgress';
 import { questionsOf } from './lab';
 import type { LabAttempt } from './labAttempt';

@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../base/unlessFailed';
 import { whyUntrusted } from '../../host/files/ownership';
 import { fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
@@ -30,16 +31,15 @@ export class ShellHistory {
     if (line.trim() === '' || line === this.entries.at(-1)) return;
     this.entries.push(line);
     if (this.isUntrusted()) return;
-    try {
+    // If the file cannot be written, the history only lasts for this run.
+    unlessFailed(() => {
       if (!fileSystem().exists(this.file)) fileSystem().write(this.file, `${header}\n`, { mode: 0o600 });
       if (!this.isOurs()) return;
       fileSystem().write(this.file, `${line}\n`, { ifExists: 'append' });
       if (this.entries.length <= 2 * maxLines) return;
       this.entries.splice(0, this.entries.length - maxLines);
       fileSystem().write(this.file, `${[header, ...this.entries].join('\n')}\n`);
-    } catch {
-      // If the file cannot be written, the history only lasts for this run.
-    }
+    });
   }
 
   remove(): void {

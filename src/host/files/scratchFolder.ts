@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../base/unlessFailed';
 import { currentHost, fileSystem } from '../host';
 import type { SystemError } from '../interfaces/files';
 import { basename, join } from '../paths';
@@ -72,7 +73,8 @@ function isDiskFull(error: unknown, folder: string): boolean {
 /** Deletes this user's folders whose process was killed before it could delete them. */
 function removeAbandonedFolders(purpose: string): void {
   const pattern = new RegExp(`^kafka-lab-${purpose}-(\\d+)-\\w{6}$`);
-  try {
+  // The temporary folder may not be readable, or another command has just deleted the same folder.
+  unlessFailed(() => {
     for (const name of fileSystem().list(currentHost().user.tempFolder)) {
       const pid = pattern.exec(name)?.[1];
       if (pid === undefined || currentHost().processes.exists(Number(pid))) continue;
@@ -80,9 +82,7 @@ function removeAbandonedFolders(purpose: string): void {
       const stats = fileSystem().entryIfExists(path);
       if (stats?.isDirectory() && stats.uid === (currentHost().user.id ?? 0)) fileSystem().removeTree(path);
     }
-  } catch {
-    // The temporary folder may not be readable, or another command has just deleted the same folder.
-  }
+  });
 }
 
 /** Creates a temporary folder, which the caller must delete. @throws ClusterFileError */

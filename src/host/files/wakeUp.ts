@@ -1,3 +1,4 @@
+import { succeeds } from '../../base/unlessFailed';
 import { fileSystem } from '../host';
 
 /** Wakes a sleeping command when a watched folder changes, or when other code calls `trigger` (after a key press). */
@@ -20,12 +21,9 @@ export class WakeUp {
     if (this.watcher && folder === this.folder) return true;
     this.stop();
     this.folder = folder;
-    try {
+    return succeeds(() => {
       this.watcher = fileSystem().watch(folder, this.trigger, () => this.stop());
-      return true;
-    } catch {
-      return false;
-    }
+    });
   }
 
   stop(): void {

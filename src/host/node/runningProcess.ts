@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { unlessFailed } from '../../base/unlessFailed';
 
 /** A text that identifies a process, for `isRunning`. The process id alone may be reused. */
 export function processIdentity(pid: number): string {
@@ -40,15 +41,12 @@ function stateFromPs(pid: number): string {
 
 /** A process's start time on Linux, in ticks since the machine started, and its state. */
 function readProcessStat(pid: number): { readonly state: string; readonly startTime: string } | undefined {
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
-    // Skip the process name, which may have spaces and parentheses. In proc(5), the state is field 3 (here index 0),
-    // and the start time is field 22 (here index 19).
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    return { state: fields[0]!, startTime: fields[19]! };
-  } catch {
-    return undefined;
-  }
+  const stat = unlessFailed(() => readFileSync(`/proc/${pid}/stat`, 'latin1'));
+  if (stat === undefined) return undefined;
+  // Skip the process name, which may have spaces and parentheses. In proc(5), the state is field 3 (here index 0),
+  // and the start time is field 22 (here index 19).
+  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return { state: fields[0]!, startTime: fields[19]! };
 }
 
 /** Whether a process with this id exists. */

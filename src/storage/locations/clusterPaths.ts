@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../base/unlessFailed';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { isLabScratchFolder } from '../../host/files/scratchFolder';
@@ -73,16 +74,10 @@ export function activeLab(home: string): string | undefined {
 }
 
 function idIn(home: string, file: string): string | undefined {
-  let text: string;
-  try {
-    const path = join(home, file);
-    // Most folders have no lab, and the exception of a missing file would delay every command.
-    if (!mayExist(path)) return undefined;
-    text = fileSystem().readText(path).trim();
-  } catch {
-    return undefined;
-  }
-  return isLabId(text) ? text : undefined;
+  const path = join(home, file);
+  // Most folders have no lab, and the exception of a missing file would delay every command.
+  const text = unlessFailed(() => (mayExist(path) ? fileSystem().readText(path).trim() : undefined));
+  return text !== undefined && isLabId(text) ? text : undefined;
 }
 
 /** Makes a lab the active one, or returns to the user's own cluster. @throws ClusterFileError */

@@ -62,7 +62,8 @@ export function withRecentFolders(message: Message, isBrief = false): Message {
  */
 export function rememberCluster(findHome: () => string | undefined): void {
   if (currentCommand().environment.KAFKA_LAB_HOME) return;
-  try {
+  // An error does not matter, because the list only helps to find clusters.
+  unlessFailed(() => {
     const home = findHome();
     if (!home?.endsWith(homeFolderName)) return;
     const folder = dirname(home);
@@ -71,7 +72,5 @@ export function rememberCluster(findHome: () => string | undefined): void {
     fileSystem().makeFolder(userFolder(), { recursive: true });
     const others = known.filter((each) => each !== folder && (hasCluster(each) || hasLabs(each)));
     replaceText(listFile(), [folder, ...others].slice(0, maxRecentFolders).join('\n'));
-  } catch {
-    // An error does not matter, because the list only helps to find clusters.
-  }
+  });
 }

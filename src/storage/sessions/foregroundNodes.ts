@@ -44,12 +44,11 @@ const ownFile = (clusterPath: string, id: number): string =>
 /** Ties a node to the current command's process. Returns a function that unties it. */
 export function tieToProcess(clusterPath: string, node: ForegroundNode): () => void {
   const file = ownFile(clusterPath, node.id);
-  try {
+  // Without the file, the node survives `kill -9`.
+  unlessFailed(() => {
     fileSystem().makeFolder(folderOf(clusterPath), { recursive: true, mode: 0o755 });
     fileSystem().write(file, JSON.stringify({ ...node, identity: currentCommand().identity }));
-  } catch {
-    // Without the file, the node survives `kill -9`.
-  }
+  });
   return () => remove(file);
 }
 

@@ -1,6 +1,5 @@
 import { emptyLog } from '../../sim/model/log';
-import type { ZnodeRecord } from '../../sim/model/records';
-import { type ClusterRecord, type RecordReaders, readRecord } from '../../sim/model/records';
+import { type ClusterRecord, type RecordReaders, readRecord, type ZnodeRecord } from '../../sim/model/records';
 import { unusedConfigTypes } from '../../sim/model/unusedConfigs';
 import type { Statements } from './connection';
 import { brokerAndDirCondition, lostDirs } from './disksView';

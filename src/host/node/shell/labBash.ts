@@ -110,12 +110,11 @@ export class LabBash implements LabShell {
     if (this.hasExited) return;
     this.hasExited = true;
     if (this.answerPipe === undefined) return;
-    try {
-      const reader = openSync(this.answerPipe, constants.O_RDONLY | constants.O_NONBLOCK);
+    // If the caller has just read the answer, the pipe may already be deleted. Then there is nothing to unblock.
+    unlessFailed(() => {
+      const reader = openSync(this.answerPipe!, constants.O_RDONLY | constants.O_NONBLOCK);
       this.callQueue = this.callQueue.finally(() => closeSync(reader));
-    } catch {
-      // If the caller has just read the answer, the pipe may already be deleted. Then there is nothing to unblock.
-    }
+    });
   }
 
   /** Handles the script's messages: "call PIPE" asks to run a tool, and "end CODE" reports the end of a command. */

@@ -6,6 +6,7 @@ import { isAbsolute, join, relative } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { PhraseError } from '../../../base/text/phrase';
 import { shellQuote } from '../../../base/text/shell';
+import { unlessFailed } from '../../../base/unlessFailed';
 import type { PromptShell, Script, ShellTools } from '../../interfaces/shell';
 import { signalExitCodes } from '../../process/exitCodes';
 import { noticeCompose, replaceEnvironment, type ToolServer, withToolServer } from './toolServer';
@@ -65,7 +66,7 @@ function originalFile(size: number, file: Script['file']): string | undefined {
 
 /** The path of standard input, if it is a file of this size. Without /proc, it must be in the working directory. */
 function inputFile(size: number): string | undefined {
-  try {
+  return unlessFailed(() => {
     const input = fstatSync(0);
     if (!input.isFile() || input.size !== size) return undefined;
     const link = '/proc/self/fd/0';
@@ -76,9 +77,7 @@ function inputFile(size: number): string | undefined {
     });
     if (path === undefined || !isAbsolute(path)) return path;
     return relative('.', path).startsWith('..') ? path : relative('.', path);
-  } catch {
-    return undefined;
-  }
+  });
 }
 
 /** With these functions, ./kafka-topics.sh works outside Kafka's bin folder too. An existing file wins. */

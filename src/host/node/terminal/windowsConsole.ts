@@ -1,6 +1,7 @@
 import { fstatSync, writeSync } from 'node:fs';
 import type { Interface, Key } from 'node:readline';
 import { isatty } from 'node:tty';
+import { unlessFailed } from '../../../base/unlessFailed';
 import { ConsoleInput } from './consoleInput';
 
 // How the standard streams of Windows differ from those of Unix.
@@ -16,13 +17,9 @@ export function isConsole(stream: 0 | 1 | 2): boolean {
 /** What a standard stream is. `fstat` fails for some pipes, and for a stream that the parent has not opened. */
 export function windowsStreamKind(stream: 0 | 1 | 2): 'file' | 'pipe' | 'device' {
   if (isConsole(stream)) return 'device';
-  try {
-    const status = fstatSync(stream);
-    if (status.isFile()) return 'file';
-    return status.isCharacterDevice() ? 'device' : 'pipe';
-  } catch {
-    return 'pipe';
-  }
+  const status = unlessFailed(() => fstatSync(stream));
+  if (status?.isFile()) return 'file';
+  return status?.isCharacterDevice() ? 'device' : 'pipe';
 }
 
 /**
