@@ -1,3 +1,4 @@
+import type { Sentence } from '../../base/text/korean/sentences';
 import type { Message } from '../../base/text/phrase';
 import { type Lab, type Question, questionsOf } from './lab';
 
@@ -47,31 +48,24 @@ export function guessingScores(questions: Questions, strategies = allStrategies)
 
 /** A warning for each strategy that succeeds too often. */
 export function guessingWarnings(questions: Questions): readonly Message[] {
-  return tooSuccessful(questions, allStrategies).map(({ strategy, rightAnswers }) => [
-    '{0} is right in {1} of {2} questions, so a learner can guess. Change the order or the length of the choices',
-    strategy,
-    Math.round(rightAnswers),
-    questions.length,
-  ]);
+  const sentence =
+    '{0} is right in {1} of {2} questions, so a learner can guess. Change the order or the length of the choices';
+  return warnIfTooSuccessful(questions, allStrategies, sentence);
 }
 
 /** Like `guessingWarnings`, for choices that each learner gets in another order. */
 export function lengthGuessingWarnings(questions: Questions): readonly Message[] {
-  return tooSuccessful(questions, lengthStrategies).map(({ strategy, rightAnswers }) => [
-    '{0} is right in {1} of {2} questions, so a learner can guess. Change the length of the choices',
-    strategy,
-    Math.round(rightAnswers),
-    questions.length,
-  ]);
+  const sentence = '{0} is right in {1} of {2} questions, so a learner can guess. Change the length of the choices';
+  return warnIfTooSuccessful(questions, lengthStrategies, sentence);
 }
 
 /** A strategy may beat random guessing by one answer, because two choices could never meet `maxPercent`. */
-function tooSuccessful(questions: Questions, strategies: readonly Strategy[]): readonly GuessingScore[] {
+function warnIfTooSuccessful(questions: Questions, strategies: readonly Strategy[], sentence: Sentence): Message[] {
   const randomScore = expectedScore(questions, (choices) => choices);
   const limit = Math.max((questions.length * maxPercent) / 100, randomScore + 1);
-  return guessingScores(questions, strategies).filter(
-    ({ rightAnswers }) => rightAnswers > limit && rightAnswers >= minRightGuesses,
-  );
+  return guessingScores(questions, strategies)
+    .filter(({ rightAnswers }) => rightAnswers > limit && rightAnswers >= minRightGuesses)
+    .map(({ strategy, rightAnswers }) => [sentence, strategy, Math.round(rightAnswers), questions.length]);
 }
 
 function expectedScore(questions: Questions, select: Strategy['select']): number {
