@@ -1,5 +1,3 @@
-import { appendTo } from '../lists';
-
 /** Groups items by key, in the order of each key's first item. Takes linear time. */
 export function groupByKey<T, K, P>(
   items: Iterable<T>,
@@ -7,7 +5,12 @@ export function groupByKey<T, K, P>(
   toValue: (item: T) => P,
 ): readonly (readonly [key: K, values: P[]])[] {
   const valuesByKey = new Map<K, P[]>();
-  for (const item of items) appendTo(valuesByKey, keyOf(item), toValue(item));
+  for (const item of items) {
+    const key = keyOf(item);
+    const values = valuesByKey.get(key);
+    if (values) values.push(toValue(item));
+    else valuesByKey.set(key, [toValue(item)]);
+  }
   return [...valuesByKey];
 }
 

@@ -74,9 +74,11 @@ export function activeLab(home: string): string | undefined {
 }
 
 function idIn(home: string, file: string): string | undefined {
-  const path = join(home, file);
-  // Most folders have no lab, and the exception of a missing file would delay every command.
-  const text = unlessFailed(() => (mayExist(path) ? fileSystem().readText(path).trim() : undefined));
+  const text = unlessFailed(() => {
+    const path = join(home, file);
+    // Most folders have no lab, and the exception of a missing file would delay every command.
+    return mayExist(path) ? fileSystem().readText(path).trim() : undefined;
+  });
   return text !== undefined && isLabId(text) ? text : undefined;
 }
 

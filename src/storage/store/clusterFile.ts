@@ -1,5 +1,4 @@
 import { dataView, toText } from '../../base/bytes';
-import { useAndClose } from '../../base/useAndClose';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { fileSystem } from '../../host/host';
 import { journalSuffixes } from '../../host/interfaces/databases';
@@ -111,7 +110,12 @@ export function pathExists(path: string): boolean {
 
 /** The first `length` bytes of a file, or all of them if it is shorter. */
 export function firstBytes(path: string, length: number): Uint8Array {
-  return useAndClose(fileSystem().open(path, 'read'), (file) => firstBytesOf(file, length));
+  const file = fileSystem().open(path, 'read');
+  try {
+    return firstBytesOf(file, length);
+  } finally {
+    file.close();
+  }
 }
 
 /** The first bytes of an open file, or all of them if it is shorter. */
