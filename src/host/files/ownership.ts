@@ -2,11 +2,13 @@ import type { Message } from '../../base/text/phrase';
 import { shellQuote } from '../../base/text/shell';
 import { unlessFailed } from '../../base/unlessFailed';
 import { currentHost, fileSystem } from '../host';
-import { journalSuffixes } from '../interfaces/databases';
 import type { FileStatus } from '../interfaces/files';
 import { dirname } from '../paths';
 import { currentCommand } from '../process/commandState';
 import { ClusterFileError } from './fileErrors';
+
+/** The suffixes of SQLite's journals, which follow the name of the database file. */
+export const journalSuffixes = ['-wal', '-shm', '-journal'] as const;
 
 const stickyBit = 0o1000;
 

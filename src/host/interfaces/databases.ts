@@ -35,6 +35,3 @@ export interface Databases {
   /** All connections are in one thread, so none can release a lock while a command blocks that thread. */
   readonly isWaitingUseless?: true;
 }
-
-/** The suffixes of SQLite's journals, which follow the name of the database file. */
-export const journalSuffixes = ['-wal', '-shm', '-journal'] as const;

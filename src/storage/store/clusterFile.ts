@@ -1,7 +1,7 @@
 import { dataView, toText } from '../../base/bytes';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
+import { journalSuffixes } from '../../host/files/ownership';
 import { fileSystem } from '../../host/host';
-import { journalSuffixes } from '../../host/interfaces/databases';
 import type { OpenFile, SystemError } from '../../host/interfaces/files';
 import { applicationId } from './fileLayout';
 
