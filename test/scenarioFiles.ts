@@ -39,6 +39,19 @@ export function testScenarios(folder: string, newPlayer: () => Player): void {
   });
 }
 
+/** The titles of the scenarios that have no comment directly above a command. */
+export function titlesWithoutComment(text: string): string[] {
+  const scenarios = text.split(/^== /m).slice(1);
+  return scenarios.filter((scenario) => !/^# \S.*\n> /m.test(scenario)).map((scenario) => scenario.split('\n')[0]!);
+}
+
+/** UPDATE_SCENARIOS=1 accepts any result. A comment lets a reader of the diff see that a new result is wrong. */
+export function testComments(folder: string): void {
+  test.each(namesIn(folder))('each scenario of %s says why its main result is right', (name) => {
+    expect(titlesWithoutComment(readFileSync(join(folder, name), 'utf8'))).toEqual([]);
+  });
+}
+
 async function play(scenario: string, player: Player): Promise<string> {
   const lines: string[] = [];
   let before: ReadonlyMap<string, string> = new Map();
