@@ -14,10 +14,10 @@ const fullTests = ['test/**/*.full.test.ts'];
 /** Only `npm run test:long` runs these files. */
 const longTests = ['test/**/*.long.test.ts'];
 
-/** These files replace a module or measure the peak memory of a process, so they share no process with others. */
-export const isolatedTests = ['test/storage/sessions/runaway.test.ts', 'test/property/oddArguments.test.ts'];
+/** These files of `test:full` replace a module or measure the peak memory, so they share no process with others. */
+export const isolatedTests = ['test/storage/sessions/runaway.full.test.ts', 'test/property/oddArguments.full.test.ts'];
 
-const otherProjectsTests = [...fullTests, ...longTests, ...isolatedTests];
+const otherProjectsTests = [...fullTests, ...longTests];
 
 /** A file is no unit test if it imports something that runs programs, measures time or makes random input. */
 const slowImport = /from '(?:node:child_process|fast-check|.*\/(?:sandbox|replayShell|console|clusterPlayer|soon))';/;
@@ -69,7 +69,7 @@ export default defineConfig({
       project('unit', { include: unitTests, exclude: otherProjectsTests, globalSetup: [] }),
       project('program', { include: ['test/**/*.test.ts'], exclude: [...unitTests, ...otherProjectsTests] }),
       project('isolated', { include: isolatedTests, isolate: true }),
-      project('full', { include: fullTests }),
+      project('full', { include: fullTests, exclude: isolatedTests }),
       project('long', { include: longTests, isolate: true }),
     ],
   },

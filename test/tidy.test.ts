@@ -485,7 +485,7 @@ test('a test that measures the peak memory of its own process shares that proces
     .filter(({ text }) => /\b(?:maxRSS|peakMegabytes|memoryUsage)\b/.test(withoutCommentsAndStrings(text)))
     .map(({ path }) => path.replace('../', ''))
     .filter((path) => path.endsWith('.test.ts') && path !== 'test/tidy.test.ts');
-  expect(measuring).toContain('test/property/oddArguments.test.ts');
+  expect(measuring).toContain('test/property/oddArguments.full.test.ts');
   expect(isolatedTests).toEqual(expect.arrayContaining(measuring));
 });
 

@@ -2,9 +2,22 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { marked } from 'marked';
+import { shellQuote } from '../../src/base/text/shell';
 import { projectFolder, type Sandbox } from '../process/sandbox';
 
 export const tokensOf = (page: string) => marked.lexer(readFileSync(join(projectFolder, page), 'utf8'));
+
+/** The shell lines that a reader of a page types on Linux, from top to bottom. */
+export function linesOf(page: string): string[] {
+  const tokens = tokensOf(page).filter(({ type }) => type !== 'space');
+  return tokens.flatMap((token, index) => {
+    if (token.type !== 'code') return [];
+    if (token.lang === 'console') return token.text.match(/(?<=^\$ ).*/gm);
+    if (token.lang !== 'js') return token.text.split('\n');
+    const [, file] = /`(.*?)`/.exec(tokens[index - 1].text);
+    return [`echo ${shellQuote(token.text)} > ${file}`];
+  });
+}
 
 /** Saves a page's JavaScript as `file` in a new project, and runs Node there. Returns the output. */
 export function runJavaScript(sandbox: Sandbox, page: string, file: string, argv: readonly string[]): string {

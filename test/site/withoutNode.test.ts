@@ -6,7 +6,7 @@ test('the commands need nothing of Node, and use socket files only after require
   // This fails if our code imports one of Node's modules.
   const { inputs } = (await bundle({ entryPoints: ['src/commands.ts'], minify: false })).metafile;
   expect(Object.keys(inputs)).toContain('src/kafka/tools/topics/run.ts');
-  // In the site, a socket file exports nothing. test/host/browser/scheduler.test.ts runs the refusals.
+  // In the site, a socket file exports nothing. test/host/browser/scheduler.full.test.ts runs the refusals.
   const importers = Object.keys(inputs).filter((file) =>
     inputs[file]!.imports.some(({ path }) => isSocketFile(join(projectFolder, path))),
   );

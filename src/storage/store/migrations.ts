@@ -26,7 +26,7 @@ const lastVersionWithPasswords = 10;
 
 /**
  * The migration from each earlier version to the next, by the version that it starts from. The result equals a new
- * file's `schema`, including the order of columns. test/storage/store/migrations.test.ts checks this, and opens a
+ * file's `schema`, including the order of columns. test/storage/store/migrations.full.test.ts checks this, and opens a
  * file of each version.
  */
 const migrations: Readonly<Record<number, Migration>> = {

@@ -13,8 +13,8 @@ const guide = namesIn(join(projectFolder, 'docs/guide'))
 
 /** The first example of these pages is no console block. Each entry names the file that runs it. */
 const otherLanguages = {
-  'docs/guide/install.md': 'sh', // readme.test.ts
-  'docs/guide/follow-a-course.md': 'sh', // test/process/kafkaHome.test.ts
+  'docs/guide/install.md': 'sh', // readme.full.test.ts
+  'docs/guide/follow-a-course.md': 'sh', // test/process/kafkaHome.full.test.ts
   'docs/guide/docker.md': 'sh', // this file
   'docs/guide/testing.md': 'js', // this file
   'docs/guide/clients.md': 'js', // this file
@@ -25,7 +25,7 @@ test.each(guide)('%s begins with an example', (page) => {
   expect(first.lang).toBe(otherLanguages[page] ?? 'console');
 });
 
-test.each(['README.md', ...guide].filter((page) => tokensOf(page).some(({ lang }) => lang === 'console')))(
+test.each(guide.filter((page) => tokensOf(page).some(({ lang }) => lang === 'console')))(
   'the console blocks of %s show the real output (lab run --yes --shell --update writes it)',
   (page) => {
     const answer = sandbox.run(['kafka-lab', 'lab', 'run', join(projectFolder, page), '--yes', '--shell', '--strict']);
