@@ -1,6 +1,6 @@
 import { ClusterPlayer } from '../../sim/clusterPlayer';
 
-/** `explain` shows its whole page. The state of the partitions stands beside it, so that a reader can judge the page. */
+/** `explain` shows its whole page. With the state of the partitions beside it, a reader can judge the page. */
 export class PagePlayer extends ClusterPlayer {
   override async run(command: string): Promise<readonly string[]> {
     if (!command.startsWith('explain')) return super.run(command);
