@@ -272,6 +272,23 @@ function switchToWal(path: string): void {
   );
 }
 
+/** How many times a writer waits 1 ms for the lock, before SQLite waits in its own way. */
+const quickAttempts = 200;
+
+/** Takes the write lock. SQLite soon tries only every 100 ms, and then misses the short gaps that a load tool leaves. */
+export function beginImmediate(db: Connection): void {
+  for (let attempt = 0; attempt < quickAttempts && !currentHost().databases.isWaitingUseless; attempt++) {
+    try {
+      db.exec(`PRAGMA busy_timeout = 1; BEGIN IMMEDIATE; PRAGMA busy_timeout = ${busyTimeoutMs}`);
+      return;
+    } catch (error) {
+      db.exec(`PRAGMA busy_timeout = ${busyTimeoutMs}`);
+      if (!(error as SystemError).code?.startsWith('SQLITE_BUSY')) throw error;
+    }
+  }
+  db.exec('BEGIN IMMEDIATE');
+}
+
 /** Moves all commits from the write-ahead log into the file itself. */
 export function mergeJournal(db: Connection): void {
   db.pragma('wal_checkpoint(TRUNCATE)');

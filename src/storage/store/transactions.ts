@@ -1,5 +1,5 @@
 import type { Statements } from './connection';
-import { enlargeCache } from './database';
+import { beginImmediate, enlargeCache } from './database';
 
 /** How a store's transactions reach SQLite. They keep the connection's cached results true. */
 export interface Transactions {
@@ -31,7 +31,8 @@ export class FileTransactions implements Transactions {
     const { db, reads } = this.file;
     if (access === 'write' && !this.hasLargeCache) enlargeCache(db);
     this.hasLargeCache ||= access === 'write';
-    db.exec(access === 'write' ? 'BEGIN IMMEDIATE' : 'BEGIN');
+    if (access === 'write') beginImmediate(db);
+    else db.exec('BEGIN');
     const { version } = this;
     // `isCurrent` is still set if SQLite has rolled the last transaction back by itself.
     const isOutdated = version !== this.seenVersion || reads.isCurrent;

@@ -1,5 +1,6 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { ClusterSession } from '../../../src/storage/sessions/clusterSession';
+import { beginImmediate, openDatabase } from '../../../src/storage/store/database';
 import { openStore } from '../../../src/storage/store/sqliteStore';
 import { server, User } from '../../features/share/user';
 
@@ -26,6 +27,27 @@ test('a slice is stored after its time, before a read, and not at all after an e
   expect(() => writer!.change(cause, () => JSON.parse(''))).toThrow(SyntaxError);
   writer!.useSlices(false);
   expect(stored()).toEqual(['c', 3]);
+});
+
+test('another writer takes the lock in the first gap, and can then wait long again', async () => {
+  const user = new User();
+  await user.ok('kafka-lab init --seed 1');
+  const [loader, other] = [openDatabase(user.file), openDatabase(user.file)];
+  onTestFinished(() => [loader, other].forEach((each) => void each.close()));
+  const longTimeout = other.pragma('busy_timeout', { simple: true });
+  beginImmediate(loader);
+  let attempts = 0;
+  const exec = other.exec.bind(other);
+  vi.spyOn(other, 'exec').mockImplementation((sql) => {
+    if (sql.includes('BEGIN') && ++attempts === 5) loader.exec('COMMIT');
+    return exec(sql);
+  });
+  beginImmediate(other);
+  expect([attempts, other.inTransaction, other.pragma('busy_timeout', { simple: true })]).toEqual([
+    5,
+    true,
+    longTimeout,
+  ]);
 });
 
 test.each(['--seed 1', '--clock live'])(
