@@ -2,9 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { english } from '../../../src/base/text/phrase';
 import { adviceFor } from '../../../src/features/tolerance/advice';
 import { cellOf, Searches } from '../../../src/features/tolerance/answer';
+import { isOneCutAtATime, search } from '../../../src/features/tolerance/search';
 import { maxMembers, SeenStates } from '../../../src/features/tolerance/seenStates';
 import { hasRacks, layoutsOf, replicaCount } from '../../../src/features/tolerance/shape';
 import { newSmallCluster } from '../../../src/features/tolerance/smallCluster';
+import { presentStates } from '../../../src/features/tolerance/starts';
 import { afterStep } from '../../../src/features/tolerance/steps';
 import { searches } from './numbers';
 import { shapeOf } from './smallClusterPlayer';
@@ -24,6 +26,39 @@ describe('a search', () => {
     expect([2, 3].map((failures) => isNew('', 'crash', 'stop', failures))).toEqual([true, false]);
     expect(isNew(' racks=0,1', 'crash', 'stop', 2), 'racks matter only to their own kinds').toBe(false);
     expect([' racks=0,1', ' racks=0,0'].map((racks) => isNew(racks, 'rack', 'stop', 2))).toEqual([true, true]);
+  });
+
+  test('for an early accident allows a cut only while no link is cut', () => {
+    const whole = presentStates(shapeOf('3.9-kraft'))[0];
+    const cut = afterStep(whole, { kind: 'cut', ids: [1], links: [[1, 2]] });
+    const areAllowed = (cluster) => ['cut', 'crash'].map((kind) => isOneCutAtATime({ kind }, cluster));
+    expect([...areAllowed(whole), ...areAllowed(cut)]).toEqual([true, true, false, true]);
+  });
+
+  test('gives up early beyond its minimum', () => {
+    const shape = shapeOf('3.9-zk replicas=5 exact');
+    expect(search(presentStates(shape), 'crash', 'stop', bounds(0, 1))).toEqual({ searchedUpTo: 1 });
+    // Five crashes would stop the writes, but the states before that are too many.
+    const { failureCount, searchedUpTo } = search(presentStates(shape), 'crash', 'stop', bounds(0, 5));
+    expect([failureCount, searchedUpTo]).toEqual([undefined, 2]);
+  });
+
+  test('that gave up runs again only with a higher minimum or with more patience', () => {
+    const shape = shapeOf('3.9-kraft replicas=1');
+    const isNewAfter = (first, second) => {
+      let count = 0;
+      const counting = new Searches(() => count++);
+      // A maximum of 0 ends each search below its minimum.
+      for (const each of [first, second]) counting.find(shape, 'crash', 'lose', { ...bounds(2, 0), ...each });
+      return count === 2;
+    };
+    const [patient, higher] = [{ isPatient: true }, { minFailures: 3 }];
+    expect([isNewAfter({}, {}), isNewAfter(higher, {}), isNewAfter({}, higher)]).toEqual([false, false, true]);
+    expect([isNewAfter({}, patient), isNewAfter(patient, {}), isNewAfter(patient, patient)]).toEqual([
+      true,
+      false,
+      false,
+    ]);
   });
 
   test.each([
@@ -160,6 +195,21 @@ describe('a state', () => {
     const differ = (cluster) =>
       isNewAfter(withNode({ isSlow: true }, 1)(cluster), withNode({ isSlow: true }, 2)(cluster));
     expect(['4.3-kraft', '4.3-kraft exact'].map(written).map(differ)).toEqual([false, true]);
+  });
+
+  test('keeps node 1 apart from an equal follower only on request', () => {
+    const cluster = newSmallCluster(layoutsOf(shapeOf('4.3-kraft'))[1]);
+    const differ = (seen) => [0, 2].map((index) => seen.add(withNode({ isSlow: true }, index)(cluster)));
+    expect([differ(new SeenStates()), differ(new SeenStates(true))]).toEqual([
+      [true, false],
+      [true, true],
+    ]);
+  });
+
+  test('stays known after a state that neither covers it nor is covered', () => {
+    const states = [{ cutTo: 0b10 }, { record: 'none' }].map((change) => withNode(change)(written('4.3-kraft exact')));
+    const seen = new SeenStates();
+    expect([...states, ...states].map((state) => seen.add(state))).toEqual([true, true, false, false]);
   });
 
   test('has a key that fits the most members, and refuses more', () => {

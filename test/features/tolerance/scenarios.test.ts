@@ -1,23 +1,36 @@
 import { join } from 'node:path';
 import { english } from '../../../src/base/text/phrase';
+import type { Doubt } from '../../../src/features/tolerance/doubts';
 import { type Member, replicaCount } from '../../../src/features/tolerance/shape';
 import { builtStarts } from '../../../src/features/tolerance/starts';
 import { readSubject } from '../../../src/features/tolerance/subject';
 import type { ShapeGroup } from '../../../src/features/tolerance/survey';
-import { testScenarios } from '../../scenarioFiles';
+import { failureKinds, goals } from '../../../src/features/tolerance/terms';
+import { testComments, testScenarios } from '../../scenarioFiles';
 import { ClusterPlayer } from '../../sim/clusterPlayer';
+import { AccidentPlayer } from './accidentPlayer';
 import { SmallClusterPlayer, stepsText } from './smallClusterPlayer';
 
-/** The further command `shapes [NAME]` shows what the search reads of the cluster, and how it builds that state. */
+/**
+ * The further command `shapes [NAME]` shows what the search reads of the cluster, and how it builds that state.
+ * `doubts [NAME]` shows what it does not know. Both accept `acks=1`, `racks=a,b` and `controllerRacks=a,b,c`.
+ */
 class SurveyPlayer extends ClusterPlayer {
   private controllersText = '';
 
   override async run(command: string): Promise<readonly string[]> {
-    const [name, subject] = command.split(' ');
-    if (name !== 'shapes') return super.run(command);
+    const [name, subject] = command.split(' ').filter((word) => !word.includes('='));
+    if (name !== 'shapes' && name !== 'doubts') return super.run(command);
+    const option = (key: string) => new RegExp(` ${key}=(\\S+)`).exec(command)?.[1].split(',');
+    const options = {
+      acks: option('acks') ? 1 : -1,
+      racks: option('racks'),
+      controllerRacks: option('controllerRacks'),
+    };
     const { groups, comingGroups, doubts, notes, controllersText } = this.read((view) =>
-      readSubject(view, subject, { acks: -1 }),
+      readSubject(view, subject, options),
     );
+    if (name === 'doubts') return [...doubts.map(doubtText), ...notes.map(english)];
     const remarks = [...doubts.filter(({ affects }) => !affects).map(({ text }) => text), ...notes];
     const coming = comingGroups.map(({ shape }) => `coming offsets: ${replicaCount(shape)} replicas`).slice(0, 1);
     const isNew = english(controllersText) !== this.controllersText;
@@ -30,6 +43,17 @@ class SurveyPlayer extends ClusterPlayer {
   }
 }
 
+/** Such as "[rack stop 1]", which says that the doubt can lower this number to 1. */
+function doubtText({ text, affects, isQuiet }: Doubt): string {
+  const lowered = failureKinds.flatMap((kind) =>
+    goals.flatMap((goal) => {
+      const count = [0, 1, 2, 3, 4].find((each) => affects?.(kind, goal, each));
+      return count === undefined ? [] : `${kind} ${goal} ${count}`;
+    }),
+  );
+  return `${english(text)} [${affects ? lowered.join(', ') : 'every number'}]${isQuiet ? ' [quiet]' : ''}`;
+}
+
 function groupLines({ names, brokerIds, shape }: ShapeGroup): readonly string[] {
   const { minInsyncReplicas, flushMessages, leaderPosition, members } = shape;
   const settings = [
@@ -37,6 +61,9 @@ function groupLines({ names, brokerIds, shape }: ShapeGroup): readonly string[] 
     shape.allowsUnclean && 'unclean',
     flushMessages && `flush.messages=${flushMessages}`,
     shape.isQuorumDown && 'no quorum',
+    shape.acks === 1 && 'acks=1',
+    shape.hasExactOrder && 'exact order',
+    shape.controllerPosition !== undefined && `controller ${brokerIds[shape.controllerPosition] ?? 'none'}`,
   ];
   const starts = builtStarts(shape)
     .slice(0, 2)
@@ -51,21 +78,30 @@ function groupLines({ names, brokerIds, shape }: ShapeGroup): readonly string[] 
   ];
 }
 
-function memberText({ hasReplica, isVoter, rack, trouble, record }: Member, brokerIds: readonly number[]): string {
+function memberText(member: Member, brokerIds: readonly number[]): string {
+  const { hasReplica, isVoter, isSeparate, rack, trouble, record } = member;
   const facts = [
     !hasReplica && 'no replica',
-    isVoter && 'voter',
+    isVoter && (isSeparate ? 'separate voter' : 'voter'),
     rack !== undefined && `rack ${rack}`,
     trouble && `${trouble.process}, ${{ isr: 'in the ISR', elr: 'in the ELR', none: 'outside' }[trouble.membership]}`,
     trouble?.hasSession === false && 'no session',
     record && `record: ${record}`,
     trouble?.isSlow && 'slow',
-    trouble?.oldView && 'missed the election',
+    trouble?.silentRank && `its session ends as number ${trouble.silentRank}`,
+    trouble?.isLastKnownLeader && 'last known leader',
+    trouble?.oldView && oldViewText(trouble.oldView, brokerIds),
     trouble?.isCutFromStore && 'unplugged',
     trouble?.cutTo.length && `cut from ${trouble.cutTo.map((position) => brokerIds[position])}`,
   ].filter(Boolean);
   return facts.length > 0 ? ` (${facts.join(', ')})` : '';
 }
 
+function oldViewText({ age, leader, isr }, brokerIds: readonly number[]): string {
+  return `knows leader ${brokerIds[leader] ?? 'none'} and ISR ${isr.map((position) => brokerIds[position])} of age ${age}`;
+}
+
 testScenarios(join(import.meta.dirname, 'scenarios/small'), () => new SmallClusterPlayer());
 testScenarios(join(import.meta.dirname, 'scenarios/real'), () => new SurveyPlayer());
+testScenarios(join(import.meta.dirname, 'scenarios/accidents'), () => new AccidentPlayer());
+testComments(join(import.meta.dirname, 'scenarios/accidents'));

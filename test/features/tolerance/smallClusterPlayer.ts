@@ -17,7 +17,7 @@ import type { Player } from '../../scenarioFiles';
 import { stateText } from '../../sim/clusterPlayer';
 
 /** Such as "shrink 2 3 (repairs 1>0)". */
-function stepText({ kind, ids, repairs }: Step): string {
+export function stepText({ kind, ids, repairs }: Step): string {
   return [
     kind,
     ...ids,

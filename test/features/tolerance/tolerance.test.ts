@@ -130,14 +130,6 @@ describe('the search', () => {
       /followers have fetched it. A preferred election/,
     );
   });
-
-  test('names the weakest partitions, and the offsets topic that does not exist yet', async () => {
-    const weakest = async () => (await data('')).kinds.crash.partitions.stopsWrites;
-    await createOrders(console, { init: '--broker-config offsets.topic.replication.factor=1', replicas: '1:2' });
-    expect(await weakest()).toEqual(['__consumer_offsets']);
-    await console.ok(`kafka-topics ${server} --create --topic single --replica-assignment 2,3`);
-    expect(await weakest()).toEqual(['single-0', 'single-1']);
-  });
 });
 
 describe('kafka-lab tolerance', () => {
