@@ -1,7 +1,7 @@
-import type { Phrase, Translator } from '../../base/text/phrase';
+import { english, type Phrase, type Translator } from '../../base/text/phrase';
 import { noLeader, type Partition } from '../../sim/model/cluster';
 import type { ClusterEvent, EventKind } from '../../sim/model/event';
-import { isPartOfCopying } from '../../sim/model/knowledge';
+import { isPartOfCopying, knowledgeOf } from '../../sim/model/knowledge';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import {
   applyChange,
@@ -106,4 +106,11 @@ export function causesOf(view: StoredCluster, partition: Partition, translate: T
       ),
     ],
   };
+}
+
+/** Says that the replica was already outside the ISR in the real cluster. A copy does not know why. */
+export function copiedOutsideIsr(view: StoredCluster, partition: Partition, id: number): Phrase | undefined {
+  if (!knowledgeOf(view)) return undefined;
+  const fact = causesOf(view, partition, english).explanations.find(({ outOfSyncId }) => outOfSyncId === id);
+  return fact?.chain.length === 0 ? ['broker {0} was outside the ISR when the cluster was copied', id] : undefined;
 }

@@ -20,7 +20,7 @@ import { type LayoutRisk, layoutRisks } from '../overview/layoutRisks';
 import { type Reassignment, reassignmentOf } from '../overview/reassignments';
 import { type StaleLeader, staleLeaders } from '../overview/staleLeaders';
 import { linkWarnings, unreachableLeader } from './broker';
-import { type Causes, causesOf } from './causes';
+import { type Causes, causesOf, copiedOutsideIsr } from './causes';
 import { type Diagnosis, diagnose } from './diagnosis';
 import { addressForElection, electionCommand, leaderCandidates } from './nextLeader';
 import { partitionNotes } from './partitionNotes';
@@ -210,12 +210,8 @@ function inspectPartition(
   const copy = knowledgeOf(view);
   const outOfSyncReasons = (id: number): readonly Phrase[] => {
     const obstacle = view.node(id)?.process === 'running' && presentObstacle(view, partition, id);
-    if (obstacle) return [obstacle];
-    const wasCopiedSo =
-      copy && causes.explanations.some(({ outOfSyncId, chain }) => outOfSyncId === id && !chain.length);
-    return wasCopiedSo
-      ? [['broker {0} was outside the ISR when the cluster was copied', id]]
-      : whyOutOfSync(view, partition, [id]);
+    const reason = obstacle || copiedOutsideIsr(view, partition, id);
+    return reason ? [reason] : whyOutOfSync(view, partition, [id]);
   };
   const hasController = view.controller.isAvailable(view);
   const reassignment = reassignmentOf(partition);

@@ -277,7 +277,7 @@ function* writesLines(answer: PartitionAnswer): Iterable<Phrase> {
     return yield ['The leader of {0} refuses every record as too large.', partitionText(answer.partition)];
   if (outcome !== 'succeeds' && !refusesAcksAll) {
     yield ['Writes with acks=all wait. Still in the ISR, but not fetching: {0}.', brokersPhrase(notFetching)];
-    const rest = countPhrase(isr.length - notFetching.length, 'broker');
+    const rest = countPhrase(Math.min(isr.length - notFetching.length, minIsr - 1), 'broker');
     if (outcome === 'times-out')
       yield ['The ISR cannot shrink while the leader reaches no active controller. Until then these writes time out.'];
     else if (outcome === 'may-time-out')

@@ -13,6 +13,7 @@ import { lostMajority, moveEffects } from '../overview/effects';
 import { creationProblems, outageOf, storesState } from '../overview/internalTopics';
 import { reassignmentOf, reassignmentText } from '../overview/reassignments';
 import { unreachableBroker } from './broker';
+import { copiedOutsideIsr } from './causes';
 import { leaderCandidates } from './nextLeader';
 import { deletionText } from './topicOrigin';
 
@@ -60,7 +61,10 @@ const partitionFacts = {
   'small-isr': (view, partition) =>
     partition.replicas
       .filter((id) => !partition.isr.includes(id) && !partition.addingReplicas.includes(id))
-      .map((id) => ['Replica {0} is missing: {1}.', id, presentObstacle(view, partition, id) ?? ['it is catching up']]),
+      .map((id) => {
+        const reason = presentObstacle(view, partition, id) ?? copiedOutsideIsr(view, partition, id);
+        return ['Replica {0} is missing: {1}.', id, reason ?? ['it is catching up']];
+      }),
 } satisfies Record<string, (view: StoredCluster, partition: Partition) => readonly Phrase[]>;
 
 function whyNoneTakesOver(view: StoredCluster, partition: Partition): readonly Phrase[] {
