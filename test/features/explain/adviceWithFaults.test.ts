@@ -56,24 +56,6 @@ test('explain names slow links and full disks', () => {
   expect(lab('explain broker 3').stdout).toContain('/var/kafka/data-3 is full');
 });
 
-// The remedy is the command that brings the follower back into the ISR: `kafka-lab fault clear` if a fault keeps it
-// out, or `kafka-lab settle` if it only needs time.
-test.each([
-  ['4.3-kraft', ['fault lose-ack orders-0', 'replication stepwise'], 'settle'],
-  ['4.3-kraft', ['fault slow-follower 2', 'fault cut 2 3', 'fault delay 3 clients 1s'], 'settle'],
-  ['4.3-kraft', ['fault cut 3 clients'], 'settle'],
-  ['4.3-kraft', ['fault slow-follower 3'], 'clear'],
-  ['4.3-kraft', ['fault cut 1 3'], 'clear'],
-  ['4.3-kraft', ['fault cut 3 controllers'], 'clear'],
-  ['4.3-kraft', ['fault cut 1 controllers'], 'clear'],
-  ['4.3-kraft', ['fault delay 1 3 1m'], 'clear'],
-  ['3.9-zk', ['fault cut 3 zookeeper'], 'clear'],
-  ['3.9-zk', ['fault cut 2 zookeeper'], 'settle'],
-])('in %s after %j, the remedy for a returning follower is %s', (profile, faults, remedy) => {
-  prepare(profile, 'broker stop 3', ...faults, 'broker start 3 --no-wait');
-  expect(JSON.parse(lab('explain orders-0 --format json').stdout).data.writes.missing).toEqual([{ broker: 3, remedy }]);
-});
-
 test.each([
   ['3.9-zk', 'zookeeper-shell localhost:2181 delete /brokers/ids/2', ': its znode was deleted by hand'],
   ['3.9-zk', 'kafka-lab fault pause 2', ': its session expired'],

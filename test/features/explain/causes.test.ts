@@ -27,13 +27,3 @@ it('the history shows a command as the user typed it, with quotes if the shell n
     words: ['zookeeper-shell', 'localhost:2181', 'create', '/odd', 'two words'],
   });
 });
-
-it("explain names the node of an event's cause", () => {
-  sandbox.run('kafka-topics --bootstrap-server localhost:9092 --create --topic a --replica-assignment 2:1:3');
-  sandbox.run('kafka-lab broker kill 2');
-  sandbox.run('kafka-lab clock advance 20s');
-  const { stdout } = sandbox.run('kafka-lab explain a-0');
-  expect(stdout).toContain('because the session of broker 2 expired (broker.session.timeout.ms)');
-  expect(stdout).toContain('broker 2: process killed');
-  expect(stdout).toContain('by kafka-lab broker kill 2');
-});

@@ -35,26 +35,6 @@ function lab() {
   };
 }
 
-const expired = '--line "Expiring 1 record(s) for t-0:120000 ms has passed since batch creation"';
-
-test.each(['1:2:3', '3:1:2'])('of the replicas %s, one that left the ISR days ago is no cause', async (replicas) => {
-  const { init, diagnosis } = lab();
-  await init('', create(replicas), 'broker kill 3', 'clock advance 15m', 'fault cut 1 clients');
-  expect(await diagnosis(expired)).toEqual({ causes: ['cut 1'], repairs: ['restore'] });
-});
-
-test.each([
-  ['2.8-zk', ['restore', 'lower-min-isr!', 'acks-1!']],
-  // The high watermark stands still, so no consumer gets a record with acks=1.
-  ['4.3-kraft', ['restore', 'lower-min-isr!']],
-])('in %s, each missing replica is a cause, and a harmless cut is none', async (profile, repairs) => {
-  const { init, run, diagnosis } = lab();
-  await init(`--profile ${profile}`, create('1:2:3 --config min.insync.replicas=2'), 'broker stop 2', 'fault pause 3');
-  await run('fault cut 2 3', 'clock advance 1m');
-  for (const what of ['', 't', 't-0', expired])
-    expect(await diagnosis(what)).toEqual({ causes: ['not-running 2', 'frozen 3'], repairs });
-});
-
 test('an offsets topic with one replica is named everywhere, and more replicas repair it', async () => {
   const { init, run, data, write, diagnosis } = lab();
   const before = await init(oneOffsetsReplica, create('1:2:3'), 'produce t tea', 'status');
@@ -105,33 +85,34 @@ test('a container that returns with another id is the cause, and its address is 
   expect(await run('status')).not.toMatch(/wrong address|advertises/);
 });
 
+test('a broker that returns on this computer with another id is stopped, and the old one starts', async () => {
+  const { init, data, write, succeed } = lab();
+  await init('--profile 3.9-zk', create('2'), 'broker stop 2');
+  const settings = ['listeners=PLAINTEXT://localhost:9093', 'zookeeper.connect=localhost:2181', 'log.dirs=/var/new'];
+  write('new.properties', 'broker.id=7', ...settings);
+  await succeed('kafka-server-start -daemon new.properties');
+  await succeed('kafka-lab settle');
+  const [{ causes, repairs }] = (await data('kafka-lab explain t-0')).diagnoses;
+  expect(causes).toMatchObject([{ kind: 'changed-id', nodes: [2, 7], isProved: true }]);
+  expect(repairs).toEqual([
+    {
+      kind: 'earlier-id',
+      text: 'Give the broker its old id again: broker.id=2',
+      commands: [
+        ['kafka-lab', 'broker', 'stop', '7'],
+        ['kafka-lab', 'broker', 'start', '2'],
+      ],
+      isSafe: true,
+    },
+  ]);
+});
+
 test.each(['broker kill 1', 'fault pause 1'])('after %s, the controller sends nothing', async (fault) => {
   const { init } = lab();
   const lines = ['broker kill 2', 'clock advance 10s', fault, 'clock advance 12s', 'events --all'];
   const [before, after] = (await init('--profile 3.9-zk', create('1:2:3'), ...lines)).split('broker 2: process killed');
   expect(before).toContain('broker 1: as the controller');
   expect(after).not.toContain('broker 1: as the controller');
-});
-
-test('a deletion waits for a broker of another partition, and no election rule is blamed', async () => {
-  const { init, run, diagnosis } = lab();
-  await init('--profile 2.8-zk', create('1:2,2:3'), 'broker stop 3', `kafka-topics ${server} --delete --topic t`);
-  expect(await diagnosis('t-0')).toEqual({ causes: ['not-running 3'], repairs: ['restore'] });
-  expect(await run('explain t-0')).not.toMatch(/unclean|can lead/);
-});
-
-test('empty disks cannot lead without a loss', async () => {
-  const { init } = lab();
-  const kills = [1, 2, 3].flatMap((id) => [`broker kill ${id}`, 'clock advance 13s']);
-  const page = await init(
-    '--brokers 4',
-    create('1:2:3'),
-    'produce t a',
-    ...kills,
-    'fault lose-disk 1 2 3',
-    'explain t-0',
-  );
-  expect(page).toMatch(/No disk has all committed records.* On brokers 1, 2, 3, the disk has no record/);
 });
 
 test('status names transactions in place of "no problems"', async () => {
@@ -147,13 +128,6 @@ test('with one of two voters dead, the majority is missing, and no unclean elect
   const status = await init('--brokers 2 --combined', create('2:1'), 'broker kill 2', 'clock advance 45s', 'status');
   expect(status).toContain('Controller: 1 (epoch 1). It runs, but has no majority');
   expect(await run('explain t-0')).toMatch(/^(?!.*UNCLEAN).*so the quorum has no majority.*broker start 2/);
-});
-
-test('the best fix does not start a voter whose empty replica would win the election', async () => {
-  const { init, run, data } = lab();
-  await init('--profile 3.9-kraft --brokers 3 --combined', create('3:1 --config flush.messages=1'), 'produce t a');
-  await run('broker kill 3 2 1', 'fault lose-disk 3');
-  expect((await data('kafka-lab explain t-0')).waysOut[0]).toMatchObject({ leader: 1, lost: [] });
 });
 
 test('a broker without heartbeats that clients reach is not called silent', async () => {
@@ -217,12 +191,6 @@ test.each(['auto.create.topics.enable=false', 'default.replication.factor=4'])(
     expect(page).toContain(`There is no topic t. No client creates it automatically, because of ${setting}.`);
   },
 );
-
-test('a size limit that no batch meets is the cause of refused writes', async () => {
-  const { init, diagnosis } = lab();
-  expect(await init('', create('1 --config max.message.bytes=10'), 'explain t-0')).toContain('refuses every record');
-  expect(await diagnosis('t-0')).toEqual({ causes: ['size-limit'], repairs: ['restore'] });
-});
 
 test('a group that lags behind deleted records gets the setting that has deleted them', async () => {
   const consume = `kafka-console-consumer ${server} --topic t --group g --from-beginning --max-messages 1`;

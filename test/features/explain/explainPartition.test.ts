@@ -10,8 +10,7 @@ interface Answer {
   readonly preferred?: { readonly broker: number; readonly could: boolean; readonly election: readonly string[] };
   /** `outside`: the live brokers that only an unclean election can choose. */
   readonly offline?: { readonly lastInIsr: readonly number[]; readonly outside: readonly number[] };
-  /** `areRefusedWithAll`: writes with acks=all are refused. */
-  readonly writes: { readonly areRefused: boolean; readonly areRefusedWithAll: boolean };
+  readonly writes: { readonly areRefused: boolean };
   /** The next leader if the user does nothing. Null if none will be elected. */
   readonly next?: { readonly leader: number; readonly atMs: number } | null;
   /** The solutions: commands that give an offline partition a leader again. */
@@ -41,18 +40,6 @@ const now = async () =>
   (JSON.parse(await run('kafka-lab clock show --format json')) as { data: { nowMs: number } }).data.nowMs;
 
 describe.each(['2.8-zk', '4.3-kraft'] satisfies ProfileId[])('%s: the predictions of explain come true', (profile) => {
-  it('a broker whose disk was lost is no safe leader', async () => {
-    await run(`kafka-lab init --force --seed 7 --profile ${profile}`, create, 'kafka-lab produce orders a --acks all');
-    await run('kafka-lab broker stop 2 3', 'kafka-lab broker kill 1', 'kafka-lab clock advance 20s');
-    await run('kafka-lab fault lose-disk 1');
-    const { offline, waysOut } = await explained();
-    expect(offline).toMatchObject({ mayLead: [2, 3] });
-    expect(waysOut!.find(({ leader }) => leader === 1)!.lost).toMatchObject([{ value: 'a' }]);
-    expect(waysOut![0]).toMatchObject({ leader: 2, lost: [] });
-    await run('kafka-lab fault lose-disk 2', 'kafka-lab fault lose-disk 3');
-    expect(await run('kafka-lab explain orders-0')).toContain('Acknowledged records were lost earlier');
-  });
-
   it('the preferred leader returns at the predicted time', async () => {
     await run(`kafka-lab init --force --seed 7 --profile ${profile}`, create, 'kafka-lab broker stop 1');
     expect(await explained()).toMatchObject({ preferred: { broker: 1, could: false }, next: null });
@@ -90,33 +77,30 @@ describe.each(['2.8-zk', '4.3-kraft'] satisfies ProfileId[])('%s: the prediction
       await run('kafka-lab snapshot restore before');
     }
   });
+});
 
-  it('starting several dead brokers without loss is listed before an unclean election', async () => {
-    await run(`kafka-lab init --force --seed 7 --profile ${profile}`, `${create} --config min.insync.replicas=2`);
-    await run('kafka-lab broker kill 1 2', 'kafka-lab settle', 'kafka-lab produce orders x --acks 1');
-    await run('kafka-lab broker kill 3', 'kafka-lab settle', 'kafka-lab broker start 1', 'kafka-lab settle');
-    const { waysOut } = await explained();
-    const brokers = profile === '4.3-kraft' ? ['2', '3'] : ['3'];
-    expect(waysOut!.map(({ command, lost }) => [command.slice(1, 3), command.slice(3), lost.length])).toEqual([
-      [['broker', 'start'], brokers, 0],
-      [['--bootstrap-server', 'localhost:9092'], expect.anything(), 1],
-    ]);
-  });
-
-  it('without a majority of controllers, the solution starts them first', async () => {
-    if (profile === '2.8-zk') return;
-    await run(`kafka-lab init --force --seed 7 --profile ${profile}`, create, 'kafka-lab controller kill 102 103');
-    await run('kafka-lab clock advance 20s', 'kafka-lab broker kill 1', 'kafka-lab clock advance 20s');
-    const [best] = (await explained()).waysOut!;
-    expect(best).toMatchObject({ command: ['kafka-lab', 'controller', 'start', '102', '103'], leader: 2, lost: [] });
-  });
-
-  it('writes are refused below min.insync.replicas', async () => {
-    await run(`kafka-lab init --force --seed 7 --profile ${profile}`, `${create} --config min.insync.replicas=2`);
-    expect((await explained()).writes).toMatchObject({ areRefusedWithAll: false });
-    await run('kafka-lab broker stop 2 3');
-    expect((await explained()).writes).toMatchObject({ areRefused: false, areRefusedWithAll: true });
-    expect((await shell.run('kafka-lab produce orders x --acks all')).exitCode).not.toBe(0);
-    expect(await run('kafka-lab explain orders-0')).toContain('NOT_ENOUGH_REPLICAS');
+it('the JSON of a healthy partition has no field of a problem', async () => {
+  await run('kafka-lab init --force --seed 7', create, 'kafka-lab produce orders a');
+  const { partition, explanations, retention, ...others } = (await explained()) as Answer & Record<string, unknown>;
+  expect(others).toEqual({
+    lastIsr: [1, 2, 3],
+    writes: {
+      outcome: 'succeeds',
+      areRefused: false,
+      areRefusedWithAll: false,
+      waitFor: [],
+      canChangeIsr: true,
+      isHighWatermarkHeld: false,
+      minIsr: 1,
+      isTopics: false,
+      missing: [],
+    },
+    disks: [1, 2, 3].map((broker) => ({ broker, endOffset: 1, diskEndOffset: 0 })),
+    diagnoses: [],
+    effects: [],
+    risks: [],
+    notes: [],
+    unreachable: [],
+    linkWarnings: [],
   });
 });

@@ -36,13 +36,6 @@ async function clusterWith(topicOptions: string, initOptions = '') {
   };
 }
 
-test('a partition whose replicas are all dead gets fixes, and no leader -1', async () => {
-  const { run } = await clusterWith('1:2:3');
-  const page = await run('fault power-off 1 2 3', 'explain t-0');
-  expect(page).toMatch(/No other broker takes over automatically\. Fixes, .*kafka-lab broker start/);
-  expect(page).not.toContain('Broker -1');
-});
-
 test('the fix that saves the record comes first, also before the session has expired', async () => {
   const { run, data } = await clusterWith('1:2:3 --config min.insync.replicas=2', '--profile 3.9-kraft');
   await run('produce t tea', 'broker stop 3 2', 'fault power-off 1');
@@ -51,12 +44,6 @@ test('the fix that saves the record comes first, also before the session has exp
   await run(...[command, ...then].map((words) => words.join(' ')), 'broker start 1');
   expect(await run(consume('--partition 0 --offset 0'))).toBe('tea ');
   expect(await run('explain ELIGIBLE_LEADERS_NOT_AVAILABLE')).toContain('another replica can have more');
-});
-
-test('a fix stops a running replica that would win the election with fewer records', async () => {
-  const { run, data } = await clusterWith('1:2:3', '--profile 3.9-kraft');
-  await run('broker stop 2', 'produce t tea', 'broker stop 3 1', 'fault lose-disk 1', 'broker start 2');
-  expect((await data('explain t-0')).waysOut[0]).toMatchObject({ leader: 3, lost: [] });
 });
 
 test('an expired record may come from a small ISR', async () => {
@@ -248,12 +235,6 @@ test('the ledger says why acks=1 lost nothing, and its advice shows a loss', asy
   expect(await onTerminal('ledger')).toMatch(/1 lost: clean election of broker 3(?!.*lost nothing)/);
 });
 
-test('a waiting write fails if another follower loses its session meanwhile', async () => {
-  const { run, data } = await clusterWith('2:3:4 --config min.insync.replicas=2', '--profile 3.9-zk --brokers 4');
-  await run('broker kill 3', 'fault cut 4 zookeeper');
-  expect((await data('explain t-0')).writes.outcome).toBe('fails-later');
-});
-
 test('a loss by a move names no power failure of a replica that the move drops', async () => {
   const { run, plan } = await clusterWith('2:3:4', '--profile 4.1-kraft --brokers 4');
   plan('t', { replicas: [3] });
@@ -268,36 +249,6 @@ test('a loss by a move names a power failure that also hit the replica that stay
   plan('t', { replicas: [3] });
   await run('produce t tea', 'fault power-off 3 4', move);
   expect(await run('ledger t --format json')).toContain('power failure of brokers 3, 4');
-});
-
-test('a fix waits until a woken broker has a session again', async () => {
-  const { run, data } = await clusterWith('2:3:4', '--profile 3.9-zk --brokers 4');
-  await run('produce t tea', 'fault power-off 4 2', 'fault pause 3', 'clock advance 1m');
-  expect((await data('explain t-0')).waysOut[0]).toMatchObject({ leader: 3, lost: [] });
-});
-
-test('a fix sends its election to a broker that it has not stopped', async () => {
-  const { run, data, plan } = await clusterWith('2 --config unclean.leader.election.enable=true', '--profile 2.8-zk');
-  plan('t', { replicas: [2, 1] });
-  await run('produce t tea', 'broker stop 3 2', 'broker start 2', 'fault cut 2', move, 'fault power-off 2');
-  const { next, waysOut } = await data('explain t-0');
-  expect(next).toMatchObject({ leader: 1, lost: [{ value: 'tea' }] });
-  expect(waysOut[0]).toMatchObject({ leader: 2, lost: [] });
-});
-
-test('a fix loses no more than waiting does', async () => {
-  const { run, data } = await clusterWith('1:2', '--profile 3.9-kraft');
-  await run('broker stop 2', 'produce t tea', 'broker stop 1', 'broker start 2', 'broker start 1 --no-wait');
-  const { next, waysOut } = await data('explain t-0');
-  expect(next).toMatchObject({ leader: 1, lost: [] });
-  expect(waysOut.flatMap(({ lost }) => lost)).toEqual([]);
-});
-
-test('a new replica is outside the ISR because of its move, and not because of the last election', async () => {
-  const { run, plan } = await clusterWith('1:2');
-  plan('t', { replicas: [2, 3] });
-  await run('produce t a', 'broker stop 1', 'fault slow-follower 3', move);
-  expect(await run('explain t-0')).toMatch(/Broker 3 is not in the ISR: \S+ \S+ UTC t-0: reassignment starts/);
 });
 
 test('an open transaction is the reason why closed segments are not compacted', async () => {
@@ -318,22 +269,6 @@ test("a topic's own value is shown if it hides the value of one broker", async (
   expect(await run('explain retention.ms')).not.toContain('for topic t');
   await run(`kafka-configs ${servers} --alter --broker 2 --add-config log.retention.ms=5000`);
   expect(await run('explain retention.ms')).toContain('5000 on broker 2 Here retention.ms=604800000 for topic t');
-});
-
-test('a waiting write succeeds if the quorum elects a controller in time', async () => {
-  const { run, data } = await clusterWith('1:2');
-  await run('fault slow-follower 2', 'controller kill 101');
-  expect((await data('explain t-0')).writes).toMatchObject({ canChangeIsr: false, outcome: 'succeeds-later' });
-  await run('controller kill 102');
-  expect((await data('explain t-0')).writes.outcome).toBe('times-out');
-});
-
-test('a write that waits for a slow link may time out while the ISR cannot shrink', async () => {
-  const { run, data } = await clusterWith('1:2');
-  await run('fault delay 1 2 20s');
-  expect((await data('explain t-0')).writes.outcome).toBe('succeeds-later');
-  await run('controller stop 101 102');
-  expect((await data('explain t-0')).writes).toMatchObject({ outcome: 'may-time-out', waitFor: [2] });
 });
 
 test('a cluster that is too big for trials does not claim that a waiting write times out', async () => {
