@@ -98,7 +98,8 @@ function memberText(member: Member, brokerIds: readonly number[]): string {
 }
 
 function oldViewText({ age, leader, isr }, brokerIds: readonly number[]): string {
-  return `knows leader ${brokerIds[leader] ?? 'none'} and ISR ${isr.map((position) => brokerIds[position])} of age ${age}`;
+  const isrIds = isr.map((position) => brokerIds[position]);
+  return `knows leader ${brokerIds[leader] ?? 'none'} and ISR ${isrIds} of age ${age}`;
 }
 
 testScenarios(join(import.meta.dirname, 'scenarios/small'), () => new SmallClusterPlayer());
