@@ -71,6 +71,8 @@ export class ClusterPlayer implements Player {
         const port = 9091 + Number(first);
         return `kafka-verifiable-producer --bootstrap-server localhost:${port} --topic ${second}${rest}`;
       }
+      case 'zookeeper':
+        return `zookeeper-shell localhost:2181 ${words.join(' ')}`;
       case 'assert':
         return `kafka-lab assert ${words.join('␠')}`;
       default:
