@@ -53,11 +53,11 @@ export function bootstrapFacts({ words }: ToolRun, view: ClusterView, failedStar
   if (option === undefined || typed === undefined) return {};
   const wantsController = option === '--bootstrap-controller';
   const [addresses, location, list] = [new Addresses(view), clientLocation(), typedAddresses(typed)];
-  const nodesReachedFrom = (from: ClientLocation) =>
+  const nodesReachedFrom = (from: ClientLocation, asController = wantsController) =>
     list.flatMap((address) => {
       const { end } = addresses.route(from, address, /* assumesAllRun */ true);
       // A controller's listener has no name.
-      return typeof end === 'object' && (end.name === undefined) === wantsController ? [end.node] : [];
+      return typeof end === 'object' && (end.name === undefined) === asController ? [end.node] : [];
     });
   const reached = nodesReachedFrom(location);
   if (wantsController ? reached.some(isRunning) : list.some((each) => addresses.isUsable(location, each))) return {};
@@ -79,6 +79,7 @@ export function bootstrapFacts({ words }: ToolRun, view: ClusterView, failedStar
   return {
     otherAddresses,
     ...(isWrong && (worksElsewhere ? { unreachableAddress: typed } : { wrongAddress: typed })),
+    otherRole: isWrong && nodesReachedFrom(location, !wantsController).length > 0 ? typed : undefined,
     downNode: down && String(down.id),
     startNode: down && !isZooKeeperStopped(view) ? startCommand(down) : undefined,
     startScript: nodes.length === 0 && !wantsController && !projectOf(view) ? 'kafka-server-start' : undefined,

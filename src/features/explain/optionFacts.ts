@@ -9,7 +9,7 @@ import { nearestProfiles, usesZooKeeper } from './hintFacts';
 /** Returns the help of the running tool in a profile. `words` is its subcommand, if any. */
 export type HelpReader = (profile: Profile, words: readonly string[]) => Promise<string>;
 
-const rejectedOption = /(\S+) is not a recognized option|unrecognized arguments: '(\S+?)['= ]/i;
+const rejectedOption = /(\S+) is not a recognized option|unrecognized\s+arguments:\s+'(\S+?)['= ]/i;
 
 /**
  * The facts about an option that the tool has rejected. The tool's help in each profile shows which options exist, so
@@ -21,7 +21,8 @@ export async function optionFacts(
   replacedOptions: NonNullable<ToolError['replacedOptions']>,
   readHelp: HelpReader,
 ): Promise<Facts> {
-  const [, joptName, argparseName] = rejectedOption.exec(lines.join('\n')) ?? [];
+  // argparse4j fills the lines of its error with blanks, and breaks them after a dash.
+  const [, joptName, argparseName] = rejectedOption.exec(lines.join('\n').replaceAll('-\n', '-')) ?? [];
   const rejected = (joptName ?? argparseName)?.replace(/^-+/, '');
   if (rejected === undefined) return {};
   const optionsIn = async (profile: Profile): Promise<ReadonlySet<string>> => {

@@ -121,15 +121,13 @@ export function configRows(
   reader: SettingsOfKafkaClass | undefined,
 ): readonly Row[] {
   const { name, places, standsInFor } = facts;
-  const values = [
-    ...new Set(
-      places.map(({ defaultValue }) => (defaultValue === null ? printer.translate(['none']) : valueText(defaultValue))),
-    ),
-  ];
+  const emptyText = places.some(({ defaultValue }) => defaultValue === null) ? printer.translate(['none']) : '""';
+  const valueText = (text: string | null | undefined) => text || emptyText;
+  const values = [...new Set(places.map(({ defaultValue }) => valueText(defaultValue)))];
   const rows: Row[] = [{ label: ['Default'], text: values.join(' / '), isPlainText: true }];
   const value = clusterValue(facts, cluster);
   const { brokers, topicSetting, topics } = valuesInUse(facts, cluster);
-  const usual = valueText(value ?? '');
+  const usual = valueText(value);
   const here: readonly Phrase[] = [
     topics.length > 0 ? ["{0} (the brokers' value)", usual] : usual,
     ...brokers.map((each): Phrase => ['{0} on broker {1}', valueText(each.value), nameList(each.names)]),
@@ -151,5 +149,3 @@ export function configRows(
   if (reader) rows.push(readerRow(reader));
   return rows;
 }
-
-const valueText = (value: string) => (value === '' ? '""' : value);

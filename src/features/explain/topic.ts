@@ -85,7 +85,9 @@ function inspectTopic(view: StoredCluster, topic: Topic, summaryOf: (setting: st
 }
 
 function problemsOf(view: StoredCluster, partition: Partition): readonly Phrase[] {
-  const kinds = partitionSymptomKinds.filter((kind) => kind !== 'deletion' && kind !== 'no-leader');
+  // A deletion stops the replicas on purpose, so they are not behind.
+  if (view.topic(partition.topic)!.deleting) return [deletionText];
+  const kinds = partitionSymptomKinds.filter((kind) => kind !== 'no-leader');
   return kinds.flatMap((kind) => partitionSymptom(view, [partition], [kind])).flatMap((each) => each.factsIn(view));
 }
 
