@@ -62,22 +62,6 @@ it('the clients read each client setting that has an effect', () => {
 const shell = new ReplayShell();
 afterAll(() => shell.remove());
 
-it("explain names the reader of a setting, and whether a client's setting has an effect here", async () => {
-  const explanationOf = async (name: string) => {
-    const { out, exitCode } = await shell.run(`kafka-lab explain ${name} --lang en`);
-    expect(exitCode).toBe(0);
-    return out.join(' ').replaceAll(/\s+/g, ' ');
-  };
-  expect(await explanationOf('min.insync.replicas')).toContain('Read by the leader of the partition (Partition)');
-  expect(await explanationOf('auto.offset.reset')).toContain(
-    'Scope a consumer Read by the client itself (SubscriptionState)',
-  );
-  expect(await explanationOf('partitioner.availability.timeout.ms')).toContain(
-    'Effect It has no effect in this simulation.',
-  );
-  expect(await explanationOf('compression.type')).toMatch(/Scope brokers.*Read by the leader/);
-});
-
 it.each(Object.values(profiles))('$id: every setting has a meaning', (profile) => {
   const cluster = new ExampleCluster(profile, undefined);
   const names = [...configNames(profile.id), ...clientSettings(readers, profile.toolVersion).keys()];

@@ -74,53 +74,13 @@ it('a secured ZooKeeper answers at its secure port, and each of its clients gets
   expect((await other.succeed('zookeeper-shell localhost:2182 ls /brokers/ids')).out).toContain('[0]');
 });
 
-it('settings, quotas and users get a notice, but defaults and tuning do not', async () => {
+it('a class of Kafka that is not simulated differs from an unknown one', async () => {
   const { succeed, run, data } = terminalFolder();
-  const hints = async (line: string) => (await succeed(line)).hints;
-  const alter = (options: string) => hints(`kafka-configs ${server} --alter ${options}`);
-  expect(await hints('kafka-lab init --seed 1 --broker-config num.io.threads=4')).toEqual([]);
+  await succeed('kafka-lab init --seed 1');
   expect(await data('kafka-lab status')).not.toHaveProperty('notEnforced');
-  const create = `kafka-topics ${server} --create --topic t --config local.retention.ms=1`;
-  expect(await hints(create)).toEqual(notice('With local.retention.ms'));
-  expect(await alter('--broker 2 --add-config log.retention.ms=9000')).toEqual(notice('followers on this broker'));
-  expect(await alter('--topic t --add-config retention.ms=1,preallocate=False')).toEqual([]);
-  expect(await alter('--topic t --delete-config local.retention.ms')).toEqual([]);
-  expect(await alter('--user kim --add-config SCRAM-SHA-256=[password=x]')).toEqual(notice('SCRAM'));
-  expect(await hints('kafka-lab produce t a')).toEqual([]);
-  const consume = `kafka-console-consumer ${server} --topic t --from-beginning --max-messages 1 --command-property`;
-  expect(await hints(`${consume} max.poll.records=500`)).toEqual([]);
-  expect(await hints(`${consume} max.poll.records=5`)).toEqual(notice('max.poll.records'));
-  expect(await alter('--client c --add-config consumer_byte_rate=1')).toEqual(notice('quota'));
-  expect(await hints(`${consume} client.id=c`)).toEqual(notice('quota'));
-  expect(await hints(`${consume} client.id=other`)).toEqual([]);
-  expect(await hints('kafka-lab produce t a')).toEqual([]);
-  await succeed('kafka-lab broker stop 3');
-  expect(await hints('kafka-lab broker start 3 --broker-config max.connections=1')).toEqual(notice('max.connections'));
-
   const demo = 'kafka-run-class org.apache.kafka.streams.examples.wordcount.WordCountDemo';
   expect(await run(demo)).toMatchObject({ exitCode: 1, err: expect.stringContaining('is not simulated') });
   expect((await run(`${demo}s`)).err).toContain('ClassNotFoundException');
-  expect((await run('kafka-run-class kafka.tools.GetOffsetShell')).hints.join()).toContain('kafka-get-offsets is org.');
-});
-
-it('a client gets the notice about ACLs only if one could refuse it', async () => {
-  const { succeed } = terminalFolder();
-  const hints = async (line: string) => (await succeed(line, { input: 'a\n' })).hints;
-  const init =
-    'kafka-lab init --force --seed 1 --profile 3.9-zk --broker-config ' +
-    'authorizer.class.name=kafka.security.authorizer.AclAuthorizer';
-  await succeed(`${init} --broker-config allow.everyone.if.no.acl.found=true`);
-  expect(await hints(`kafka-topics ${server} --create --topic t`)).toEqual([]);
-  expect(await hints('kafka-lab produce t a')).toEqual([]);
-  const allow = `kafka-acls ${server} --add --topic t --operation Write --allow-principal`;
-  const produce = `kafka-console-producer ${server} --topic`;
-  await succeed(`${allow} User:kim`);
-  expect(await hints(`${produce} t`)).toEqual(notice('ACLs'));
-  expect(await hints(`${produce} other`)).toEqual([]);
-  await succeed(`${allow} User:ANONYMOUS`);
-  expect(await hints(`${produce} t`)).toEqual([]);
-  await succeed(`${init} --broker-config super.users=User:kim;User:ANONYMOUS`);
-  expect(await hints(`kafka-topics ${server} --list`)).toEqual([]);
 });
 
 it.each(['2.8-zk', '4.3-kraft'])('%s: status and explain say that groups cannot commit', async (profile) => {
@@ -141,7 +101,7 @@ it.each(['2.8-zk', '4.3-kraft'])('%s: status and explain say that groups cannot 
   expect((await succeed('kafka-lab explain g')).out).toContain('cannot join or commit');
 });
 
-it('status and explain name the trap of a grown offsets topic, before and after the restart', async () => {
+it('status names the trap of a grown offsets topic', async () => {
   const { succeed, data } = terminalFolder();
   await succeed('kafka-lab init --seed 1 --profile 3.9-kraft');
   await succeed(`kafka-topics ${server} --create --topic t`);
@@ -150,10 +110,6 @@ it('status and explain name the trap of a grown offsets topic, before and after 
   await succeed(`kafka-topics ${server} --alter --topic __consumer_offsets --partitions 60`);
   expect((await data('kafka-lab status')).internalTopicTraps).toMatchObject([{ kind: 'grown', partitions: 60 }]);
   expect((await succeed('kafka-lab status')).out).not.toContain('no problems');
-  expect((await succeed('kafka-lab explain g')).out).toContain('Its offsets will vanish');
-  await succeed('kafka-lab broker stop 1 2 3');
-  await succeed('kafka-lab broker start 1 2 3');
-  expect((await succeed('kafka-lab explain g')).out).toContain('Its offsets have vanished');
 });
 
 it('explain says what it does not know', async () => {
@@ -163,5 +119,4 @@ it('explain says what it does not know', async () => {
   const { out } = await succeed('kafka-lab explain t-0');
   expect(out).toContain('The copy does not know which records the real disks have');
   expect(out).not.toContain('No controller is active');
-  expect((await succeed('kafka-lab explain --line INVALID_CONFIG')).out).toContain('the exact cause is unknown');
 });

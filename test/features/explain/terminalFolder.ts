@@ -12,20 +12,27 @@ export function terminalFolder() {
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const run = async (
     line: string,
-    { isTerminal = true, input = '', shownColumns = undefined as number | undefined } = {},
+    {
+      isTerminal = true,
+      input = '',
+      shownColumns = undefined as number | undefined,
+      variables = {},
+      language = 'en',
+    } = {},
   ) => {
     const [name = '', ...argv] = line.match(/"[^"]*"|\S+/g)!.map((word) => word.replaceAll('"', ''));
     const printed = { 1: '', 2: '' };
     const streams = capturingStreams(new TextEncoder().encode(input), (stream, text) => {
       printed[stream] += text;
     });
+    const environment = { HOME: folder, KAFKA_LAB_DEBUG: '1', ...variables };
     const state = {
-      ...innerCommandState({ folder, environment: { HOME: folder, KAFKA_LAB_DEBUG: '1' }, ownsProcess: false }),
+      ...innerCommandState({ folder, environment, ownsProcess: false }),
       sleep: async (ms: number) => (ms > 0 ? 130 : undefined),
     };
     const terminal = isTerminal && { isTerminal: (stream) => stream === 2 };
     const exitCode = await runWithState(state, () =>
-      runCommand(name, argv, { ...streams, language: 'en', shownColumns, ...terminal }),
+      runCommand(name, argv, { ...streams, language, shownColumns, ...terminal }),
     );
     streams.output.flush();
     const hints = printed[2].split('\n').filter((each) => each.startsWith('kafka-lab: '));
