@@ -81,11 +81,10 @@ export async function explainBroker(context: CliContext, id: number, { format, l
       printer.printText(['The disk of {0} is full. Free some space: kafka-lab fault clear {1}', dir, id]);
     if (advice) printAdvice(printer, advice);
     const hasAddressAdvice = advice?.mistakes.some(({ kind }) => kind !== 'replication');
-    if (
-      !hasAddressAdvice &&
-      [clientPlace(), ...reachability.peers].some((origin) => reachability.wrongAddress(origin, broker))
-    )
-      printRepair(printer, view, broker);
+    const origins = [clientPlace(), ...reachability.peers];
+    const hasWrongAddress = origins.some((origin) => reachability.wrongAddress(origin, broker));
+    // The address of a stopped broker may seem wrong only because another one has its port now.
+    if (hasWrongAddress && !hasAddressAdvice && broker.process === 'running') printRepair(printer, view, id);
     return undefined;
   });
 }
@@ -101,7 +100,7 @@ function placeText(view: ClusterView, { id, container, port }: ClusterNode): Phr
     : ['Broker {0} is on this computer', id];
 }
 
-function printRepair(printer: ExplainPrinter, view: ClusterView, { id, process }: ClusterNode): void {
+function printRepair(printer: ExplainPrinter, view: ClusterView, id: number): void {
   if (view.configs('broker', String(id)).has('advertised.listeners')) {
     printer.printText([
       'The address is a dynamic setting. Change or delete it with kafka-configs --alter --broker {0}',
@@ -110,7 +109,7 @@ function printRepair(printer: ExplainPrinter, view: ClusterView, { id, process }
     return;
   }
   printer.printText(['To change an address, start the broker with another setting:']);
-  if (process === 'running') printer.printCommands([`kafka-lab broker stop ${id}`]);
+  printer.printCommands([`kafka-lab broker stop ${id}`]);
   printer.printCommands([`kafka-lab broker start ${id} --broker-config advertised.listeners=NAME://HOST:PORT`]);
 }
 

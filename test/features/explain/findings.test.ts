@@ -182,7 +182,8 @@ describe('a line leads to', () => {
     check(['leader', "Topic 'x'", `There is no topic x. ${reason}`]);
     await console.ok(
       'kafka-lab broker stop 2',
-      'kafka-lab broker start 2 --broker-config auto.create.topics.enable=true --broker-config default.replication.factor=4',
+      'kafka-lab broker start 2 --broker-config auto.create.topics.enable=true ' +
+        '--broker-config default.replication.factor=4',
     );
     check(['leader', "Topic 'x'", 'There is no topic x.']);
   });
