@@ -48,9 +48,13 @@ function testFilesIn(copy: string): readonly TestFile[] {
     .sort((one, other) => rankOf(one) - rankOf(other) || one.file.localeCompare(other.file));
 }
 
-function printResult(sample: readonly Mutant[], survivors: readonly Mutant[]): void {
+function printSurvivors(survivors: readonly Mutant[]): void {
   const byPlace = new Intl.Collator('en', { numeric: true }).compare;
   console.log(['', 'Survivors:', ...survivors.map(describeMutant).sort(byPlace), ''].join('\n'));
+}
+
+function printResult(sample: readonly Mutant[], survivors: readonly Mutant[]): void {
+  printSurvivors(survivors);
   for (const subject of Object.keys(targets)) {
     const countIn = (mutants: readonly Mutant[]) =>
       mutants.filter((each) => subjectOf(each.fileName) === subject).length;
@@ -82,6 +86,7 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exi
 const sample = await writeMutatedCopy(folder, all.slice(0, count));
 console.log(`The sample has ${sample.length} of ${all.length} mutants.`);
 let survivors = sample;
+process.on('exit', (code) => code !== 0 && printSurvivors(survivors));
 
 /** Removes the mutants that a test file catches from `survivors`. Returns their number. */
 async function runFile({ file, projectName }: TestFile, minGroups = 1): Promise<number> {

@@ -275,7 +275,7 @@ function switchToWal(path: string): void {
 /** How many times a writer waits 1 ms for the lock, before SQLite waits in its own way. */
 const quickAttempts = 200;
 
-/** Takes the write lock. SQLite soon tries only every 100 ms, and then misses the short gaps that a load tool leaves. */
+/** Takes the write lock. SQLite alone soon tries only every 100 ms, and misses the short gaps of a load tool. */
 export function beginImmediate(db: Connection): void {
   for (let attempt = 0; attempt < quickAttempts && !currentHost().databases.isWaitingUseless; attempt++) {
     try {
