@@ -147,9 +147,9 @@ test('status and explain say that writes wait for a slow follower in the ISR', a
   const status = await lastOutputOf('kafka-lab fault slow-follower 3', 'kafka-lab status');
   expect(status).toContain('Broker 3 does not fetch, but is in the ISR of 1 partition');
   expect(status).not.toContain('no problems');
-  expect(await lastOutputOf('kafka-lab explain a-0')).toMatch(/not fetching: broker 3\.\s+They succeed when/);
+  expect(await lastOutputOf('kafka-lab explain a-0')).toMatch(/not keeping up: broker 3\.\s+They succeed when/);
   expect(await lastOutputOf('kafka-lab broker kill 2', 'kafka-lab explain a-0')).toContain(
-    'They fail when the ISR shrinks to 1 broker',
+    'They fail when the ISR has fewer than 2 brokers',
   );
 });
 

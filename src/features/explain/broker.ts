@@ -11,7 +11,7 @@ import type { ClusterView } from '../../sim/model/turn';
 import { unknownNode } from '../../sim/operations/operation';
 import { clientPhrases, Reachability } from '../../sim/story/reachability';
 import { clientPlace } from '../../storage/sessions/clientPlace';
-import type { CliContext } from '../command/context';
+import { type CliContext, CliRefusal } from '../command/context';
 import { translatedAdvice } from '../overview/compose/adviceText';
 import { replacedBrokers } from '../overview/replacedBrokers';
 import { adviceForAllClients, adviceForMistakes, printAdvice } from './composeFile';
@@ -34,6 +34,8 @@ export async function explainBroker(context: CliContext, id: number, { format, l
     if (!broker) {
       // A container that exits at its first start has no broker.
       if (advice?.mistakes.some(({ kind }) => kind === 'exit') && format !== 'json') printAdvice(printer, advice);
+      if (brokers.length === 0 && projectOf(view))
+        throw new CliRefusal(['There is no broker {0}. Start it in kafka-lab shell: docker compose up -d', id]);
       throw unknownNode(id, brokers, 'broker');
     }
     const { bound, advertised } = addresses.listenersOf(broker);
@@ -95,6 +97,7 @@ function placeText(view: ClusterView, { id, container, port }: ClusterNode): Phr
     const ports = fromFile.ports.map(({ hostPort, containerPort }) => `${hostPort}:${containerPort}`).join(', ');
     return ['Broker {0} is in the container {1}. Published ports: {2}', id, fromFile.name, ports || ['none']];
   }
+  if (projectOf(view)) return ['No container runs broker {0} any more', id];
   return container
     ? ['Broker {0} is in the container {1}, behind port {2} of this computer', id, container, port]
     : ['Broker {0} is on this computer', id];

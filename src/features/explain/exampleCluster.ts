@@ -56,9 +56,13 @@ export class ExampleCluster {
   value(name: string): string {
     const { view } = this;
     const ofController = view ? this.valueOn(view, decidingController(view), name) : this.profile.defaults[name];
-    const ofBrokers = this.brokerValues(name).map(([, value]) => value);
-    const isMajority = (value: string) => ofBrokers.filter((other) => other === value).length > ofBrokers.length / 2;
-    return ofBrokers.find(isMajority) ?? (ofController || this.defaultValue(name));
+    return this.majorityValue(name) ?? (ofController || this.defaultValue(name));
+  }
+
+  /** The value that more than half of the brokers have. */
+  majorityValue(name: string): string | undefined {
+    const values = this.brokerValues(name).map(([, value]) => value);
+    return values.find((value) => values.filter((other) => other === value).length > values.length / 2);
   }
 
   /** Each broker's value, after its id. */
@@ -83,6 +87,8 @@ export class ExampleCluster {
 
   /** A topic's setting gets its value from a setting of the broker, which may have another name and unit. */
   private valueOn(view: StoredCluster, node: ClusterNode | undefined, name: string): string {
+    // The settings lack an id that ZooKeeper has generated, or that comes from node.id.
+    if (name === 'broker.id' && node) return String(node.id);
     const catalog = configCatalog(this.profile.id);
     const isOnlyOfTopics = catalog.topic.has(name) && !catalog.broker.has(name);
     const text =

@@ -2,8 +2,9 @@ import { partitionText, type TopicPartition } from '../../base/protocol/topicPar
 import type { Phrase } from '../../base/text/phrase';
 import { timeText } from '../../base/text/timeText';
 import { type CommittedOffset, decodeGroupRecord } from '../../sim/coordinators/groupRecords';
-import { noLeader } from '../../sim/model/cluster';
+import { noLeader, type Partition } from '../../sim/model/cluster';
 import { findPartition } from '../../sim/model/findPartition';
+import type { LossEvent } from '../../sim/model/ledger';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { offsetsTopic } from '../../sim/model/topicNames';
 import { lossReason } from '../../sim/story/lossText';
@@ -11,6 +12,10 @@ import { lossReason } from '../../sim/story/lossText';
 interface Commit extends CommittedOffset, TopicPartition {
   readonly group: string;
 }
+
+const knownLoss = 'Group {0} had consumed {1} up to offset {2}. At {3}, the last of these records were lost: {4}.';
+const unknownLoss =
+  'Group {0} had consumed {1} up to offset {2}. The last of these records were lost, but it is unknown in which loss.';
 
 /** One sentence for each loss of records that a group had consumed, also if the group has gone on since. */
 export function lostAfterReading(view: StoredCluster, isWanted: (commit: Commit) => boolean): readonly Phrase[] {
@@ -20,19 +25,27 @@ export function lostAfterReading(view: StoredCluster, isWanted: (commit: Commit)
     const partition = findPartition(view, commit);
     if (!partition || partition.leader === noLeader || (commit.topicId ?? partition.topicId) !== partition.topicId)
       continue;
-    const event = view.ledger.lossAt(partition, offset - 1, leaderEpoch)?.event;
+    const losses = possibleLosses(view, partition, commit);
     // Without an epoch, only the time shows whether the group has read the lost record or its successor.
-    if (!event || (leaderEpoch < 0 && commitTimestampMs >= event.timeMs)) continue;
-    sentences.set(`${partitionText(commit)} ${event.record} ${group}`, [
-      'Group {0} had consumed {1} up to offset {2}. At {3}, the last of these records were lost: {4}.',
-      group,
-      partitionText(commit),
-      offset - 1,
-      timeText(event.timeMs),
-      lossReason(event),
-    ]);
+    const event = losses.find(({ timeMs }) => leaderEpoch >= 0 || commitTimestampMs < timeMs);
+    if (!event) continue;
+    const consumed = [group, partitionText(commit), offset - 1] as const;
+    const known: Phrase = [knownLoss, ...consumed, timeText(event.timeMs), lossReason(event)];
+    const sentence: Phrase = event === losses[0] ? known : [unknownLoss, ...consumed];
+    sentences.set(`${partitionText(commit)} ${event.record} ${group}`, sentence);
   }
   return [...sentences.values()];
+}
+
+/** The losses that can have removed the last consumed record, oldest first. Each epoch can lose an offset once. */
+function possibleLosses(view: StoredCluster, partition: Partition, commit: Commit): readonly LossEvent[] {
+  const lossIn = (epoch: number) => view.ledger.lossAt(partition, commit.offset - 1, epoch);
+  const last = lossIn(commit.leaderEpoch);
+  if (!last || commit.leaderEpoch >= 0) return last ? [last.event] : [];
+  return Array.from({ length: last.leaderEpoch + 1 }, (_, epoch) => lossIn(epoch)?.event ?? [])
+    .flat()
+    .filter(({ timeMs }) => timeMs >= commit.commitTimestampMs)
+    .sort((one, other) => one.timeMs - other.timeMs);
 }
 
 /** A loss removes the end of a log, so only the last commit before a new epoch or a step back can show it. */

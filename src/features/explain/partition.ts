@@ -33,7 +33,7 @@ import {
   type Solution,
   trySolutions,
 } from './solutions';
-import { keyedWrites, partitionSymptom } from './symptoms';
+import { keyedWrites, killedCandidates, partitionSymptom } from './symptoms';
 import { allowsTrials, withTrials } from './trials';
 import { type Recovery, tryWaitingWrite, type WriteStatus, writeStatus } from './writes';
 
@@ -239,7 +239,7 @@ function inspectPartition(
     ...(stale.length > 0 && { staleLeaders: stale }),
     linkWarnings: isOffline ? [] : [...linkWarnings(view, leader, replicas)],
     unreachable: unreachableLeader(view, leader, replicas),
-    notes: [...keyedWrites(view, partition), ...partitionNotes(view, partition)],
+    notes: [...killedCandidates(view, partition), ...keyedWrites(view, partition), ...partitionNotes(view, partition)],
     writes: writeStatus(view, partition, isOffline),
     retention: retentionOf(view, partition),
     effects: [...lostMajority(view), ...coordinatorEffects(view, [partition])],

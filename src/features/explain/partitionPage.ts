@@ -265,7 +265,7 @@ function valueText(value: string | null): string {
 function* writesLines(answer: PartitionAnswer): Iterable<Phrase> {
   const { isr, replicas } = answer.partition;
   const { writes } = answer;
-  const { outcome, minIsr, isTopics: isSetForTopic, waitFor: notFetching } = writes;
+  const { outcome, minIsr, isTopics: isSetForTopic, waitFor } = writes;
   const refusesAcksAll = outcome === 'refused';
   if (outcome === 'no-leader' || outcome === 'deleting') {
     yield outcome === 'deleting'
@@ -276,14 +276,14 @@ function* writesLines(answer: PartitionAnswer): Iterable<Phrase> {
   if (writes.areRefused)
     return yield ['The leader of {0} refuses every record as too large.', partitionText(answer.partition)];
   if (outcome !== 'succeeds' && !refusesAcksAll) {
-    yield ['Writes with acks=all wait. Still in the ISR, but not fetching: {0}.', brokersPhrase(notFetching)];
-    const rest = countPhrase(Math.min(isr.length - notFetching.length, minIsr - 1), 'broker');
+    yield ['Writes with acks=all wait. Still in the ISR, but not keeping up: {0}.', brokersPhrase(waitFor)];
+    const required = countPhrase(Math.min(minIsr, replicas.length), 'broker');
     if (outcome === 'times-out')
       yield ['The ISR cannot shrink while the leader reaches no active controller. Until then these writes time out.'];
     else if (outcome === 'may-time-out')
       yield ['The ISR cannot shrink while the leader reaches no active controller. These writes may time out.'];
     else if (outcome === 'fails-later')
-      yield ['They fail when the ISR shrinks to {0}, because min.insync.replicas is {1}.', rest, minIsr];
+      yield ['They fail when the ISR has fewer than {0}, because min.insync.replicas is {1}.', required, minIsr];
     else
       yield [
         'They succeed when each such follower has the record or has left the ISR. Writes with acks=1 do not wait.',

@@ -8,7 +8,13 @@ import { isBroker, registeredBrokerIds, servingBrokerIds } from '../../sim/model
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../../sim/model/topicNames';
 import { brokersPhrase } from '../../sim/story/basicEvents';
-import { confirmsWrites, hangingFollowers, presentObstacle, unmeetableSizeLimit } from '../command/obstacles';
+import {
+  confirmsWrites,
+  hangingFollowers,
+  nodeProblem,
+  presentObstacle,
+  unmeetableSizeLimit,
+} from '../command/obstacles';
 import { lostMajority, moveEffects } from '../overview/effects';
 import { creationProblems, outageOf, storesState } from '../overview/internalTopics';
 import { reassignmentOf, reassignmentText } from '../overview/reassignments';
@@ -35,10 +41,10 @@ const partitionFacts = {
   'no-leader'(view, partition) {
     const { leader } = partition;
     const name = partitionText(partition);
-    if (leader === noLeader)
-      return [['{0} has no leader.', name], ...whyNoneTakesOver(view, partition), ...keyedWrites(view, partition)];
+    const notes = [...killedCandidates(view, partition), ...keyedWrites(view, partition)];
+    if (leader === noLeader) return [['{0} has no leader.', name], ...whyNoneTakesOver(view, partition), ...notes];
     if (hasActiveLeader(view, partition)) return [];
-    return [['Broker {0} leads {1}, but does not answer.', leader, name], ...unreachableBroker(view, leader)];
+    return [['Broker {0} leads {1}, but does not answer.', leader, name], ...unreachableBroker(view, leader), ...notes];
   },
   'no-writes'(view, partition): readonly Phrase[] {
     const { topic, leader, isr } = partition;
@@ -50,7 +56,10 @@ const partitionFacts = {
     if ((isInternalTopic(topic) ? storesState : confirmsWrites)(view, partition)) return facts;
     const hanging = brokersPhrase(hangingFollowers(view, partition));
     if (isr.length >= minIsr)
-      return [...facts, ['Writes to {0} with acks=all wait. Still in the ISR, but not fetching: {1}.', name, hanging]];
+      return [
+        ...facts,
+        ['Writes to {0} with acks=all wait. Still in the ISR, but not keeping up: {1}.', name, hanging],
+      ];
     const sentence = 'The leader refuses acks=all: the ISR of {0} has {1}, but min.insync.replicas requires {2}.';
     return [...facts, [sentence, name, countPhrase(isr.length, 'broker'), minIsr]];
   },
@@ -63,7 +72,12 @@ const partitionFacts = {
       .filter((id) => !partition.isr.includes(id) && !partition.addingReplicas.includes(id))
       .map((id) => {
         const reason = presentObstacle(view, partition, id) ?? copiedOutsideIsr(view, partition, id);
-        return ['Replica {0} is missing: {1}.', id, reason ?? ['it is catching up']];
+        return [
+          'The ISR of {0} lacks replica {1}: {2}.',
+          partitionText(partition),
+          id,
+          reason ?? ['it is catching up'],
+        ];
       }),
 } satisfies Record<string, (view: StoredCluster, partition: Partition) => readonly Phrase[]>;
 
@@ -73,6 +87,16 @@ function whyNoneTakesOver(view: StoredCluster, partition: Partition): readonly P
     (id) => servingBrokerIds(view).has(id) && !leaderCandidates(partition).includes(id),
   );
   return behind.length > 0 ? [['Alive, but not in sync: {0}.', brokersPhrase(behind)]] : [];
+}
+
+/** A trial finds no cause in a killed broker if its start does not help, because the controller waits for the ELR. */
+export function killedCandidates(view: StoredCluster, partition: Partition): readonly Phrase[] {
+  const stopped = partition.elr.filter((id) => view.node(id)?.process === 'stopped');
+  if (stopped.length === 0 || hasActiveLeader(view, partition)) return [];
+  const sentence = 'Note: {0}. After its restart it is not in the ELR, so a clean election waits for {1}.';
+  return [...partition.isr, ...partition.elr]
+    .filter((id) => view.node(id)?.process === 'killed')
+    .map((id) => [sentence, nodeProblem(view, id)!, brokersPhrase(stopped)]);
 }
 
 export type PartitionSymptomKind = keyof typeof partitionFacts;

@@ -76,7 +76,8 @@ export function printTerm(
 /** The value of a configuration for the brokers and topics of this cluster. Passwords are not shown. */
 export function clusterValue({ name, places }: ConfigFacts, cluster: ExampleCluster): string | undefined {
   const isShown = places.some(({ scope, type }) => (scope === 'broker' || scope === 'topic') && type !== 'PASSWORD');
-  return isShown && !cluster.isHidden ? cluster.value(name) : undefined;
+  if (!isShown || cluster.isHidden) return undefined;
+  return cluster.majorityValue(name) ?? cluster.brokerValues(name)[0]?.[1] ?? cluster.value(name);
 }
 
 /** The values that differ from `clusterValue`, each with the brokers or the topics that have it. */
@@ -128,8 +129,11 @@ export function configRows(
   const value = clusterValue(facts, cluster);
   const { brokers, topicSetting, topics } = valuesInUse(facts, cluster);
   const usual = valueText(value);
+  const owners = cluster.brokerValues(name).flatMap(([id, own]) => (own === value ? id : []));
+  const shared: Phrase = topics.length > 0 ? ["{0} (the brokers' value)", usual] : usual;
+  const isShared = owners.length === 0 || cluster.majorityValue(name) !== undefined;
   const here: readonly Phrase[] = [
-    topics.length > 0 ? ["{0} (the brokers' value)", usual] : usual,
+    isShared ? shared : ['{0} on broker {1}', usual, nameList(owners)],
     ...brokers.map((each): Phrase => ['{0} on broker {1}', valueText(each.value), nameList(each.names)]),
     ...topics.map((each): Phrase => ['{0} for topic {1}', `${topicSetting}=${each.value}`, nameList(each.names)]),
   ];

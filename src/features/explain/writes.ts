@@ -36,7 +36,7 @@ export interface WriteStatus {
   readonly areRefused: boolean;
   /** Writes with acks=all are refused. */
   readonly areRefusedWithAll: boolean;
-  /** Followers in the ISR that do not fetch. Writes with acks=all wait for them. */
+  /** Followers in the ISR that do not fetch, or are too slow. Writes with acks=all wait for them. */
   readonly waitFor: readonly number[];
   /** The leader reaches an active controller. Without one, it cannot change the ISR. */
   readonly canChangeIsr: boolean;

@@ -1,17 +1,21 @@
+import { groupBy } from '../../base/protocol/perTopic';
 import type { Phrase } from '../../base/text/phrase';
+import { noLeader } from '../../sim/model/cluster';
 import { isSameIncarnation } from '../../sim/model/liveness';
 import type { ClusterView } from '../../sim/model/turn';
 import type { PartitionOverview } from './partitions';
 
 type PartitionInfo = Pick<PartitionOverview, 'topic' | 'partition' | 'leader' | 'replicas'>;
 
-/** A broker that still acts as the leader of a partition, because it does not know that another broker was elected. */
+/** A broker that still acts as the leader of a partition, because it does not know that it has lost this role. */
 export interface StaleLeader {
   readonly broker: number;
   readonly topic: string;
   readonly partition: number;
   /** The epoch in which the broker still leads. */
   readonly leaderEpoch: number;
+  /** Set if the controller has elected no successor. */
+  readonly isOffline?: true;
 }
 
 const maxListedPartitions = 3;
@@ -23,7 +27,7 @@ export function isolatedBrokers(view: ClusterView): readonly number[] {
 }
 
 /**
- * Finds brokers that still lead some of these partitions although another leader was elected. This happens only if a
+ * Finds brokers that still lead some of these partitions although they have lost this role. This happens only if a
  * network link is cut, so that the broker gets no metadata updates.
  */
 export function staleLeaders(view: ClusterView, partitions: readonly PartitionInfo[]): readonly StaleLeader[] {
@@ -33,18 +37,23 @@ export function staleLeaders(view: ClusterView, partitions: readonly PartitionIn
       const current =
         leader !== id && replicas.includes(id) && topicState ? view.partition(topicState, partition) : undefined;
       const knownState = current && view.partitionKnownTo(id, current);
-      return knownState?.leader === id ? [{ broker: id, topic, partition, leaderEpoch: knownState.leaderEpoch }] : [];
+      if (knownState?.leader !== id) return [];
+      const stale = { broker: id, topic, partition, leaderEpoch: knownState.leaderEpoch };
+      return [leader === noLeader ? { ...stale, isOffline: true as const } : stale];
     }),
   );
 }
 
-/** A sentence for each broker that still leads. */
+/** Sentences about each broker that still leads. */
 export function staleLeaderTexts(leaders: readonly StaleLeader[]): readonly Phrase[] {
-  return [...new Set(leaders.map(({ broker }) => broker))].map((id) => {
-    const names = leaders.filter(({ broker }) => broker === id).map(({ topic, partition }) => `${topic}-${partition}`);
+  return [...groupBy(leaders, ({ broker, isOffline }) => `${broker} ${isOffline}`).values()].map((alike) => {
+    const { broker: id, isOffline } = alike[0]!;
+    const names = alike.map(({ topic, partition }) => `${topic}-${partition}`);
     const nameList = names.slice(0, maxListedPartitions).join(', ');
     const more = names.length - maxListedPartitions;
     const all: Phrase = more > 0 ? ['{0} and {1} more', nameList, more] : nameList;
-    return ['Two leaders: broker {0} still leads {1}, because it does not know about the election', id, all];
+    return isOffline
+      ? ['Broker {0} still acts as the leader of {1}, although the controller lists no leader', id, all]
+      : ['Two leaders: broker {0} still leads {1}, because it does not know about the election', id, all];
   });
 }

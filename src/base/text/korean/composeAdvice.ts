@@ -1,6 +1,9 @@
 /** Sentences about the mistakes of a compose file. */
 export const composeAdviceSentences = {
   'Create the cluster': '클러스터 만들기',
+  'No container runs broker {0} any more': '{0}번 브로커를 실행하는 컨테이너가 이제 없습니다',
+  'There is no broker {0}. Start it in kafka-lab shell: docker compose up -d':
+    '{0}번 브로커가 없습니다. kafka-lab shell에서 시작하세요: docker compose up -d',
   'Broker {0} is in the container {1}. Published ports: {2}':
     '{0}번 브로커는 {1} 컨테이너에 있습니다. 공개된 포트: {2}',
 

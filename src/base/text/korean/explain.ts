@@ -160,10 +160,10 @@ export const explainSentences = {
     'acks=all을 포함해 모든 쓰기가 성공합니다. ISR의 레플리카는 {0}개이고 min.insync.replicas는 {1}입니다({2}).',
   'The leader refuses acks=all (NOT_ENOUGH_REPLICAS): the ISR size is {0}, but min.insync.replicas is {1} ({2}).':
     '리더가 acks=all 쓰기를 거부합니다(NOT_ENOUGH_REPLICAS). ISR 크기가 {0}인데 min.insync.replicas는 {1}입니다({2}).',
-  'Writes with acks=all wait. Still in the ISR, but not fetching: {0}.':
-    'acks=all 쓰기는 대기합니다. {0}{이/가} 복제하지 않는데 아직 ISR에 있기 때문입니다.',
-  'They fail when the ISR shrinks to {0}, because min.insync.replicas is {1}.':
-    'min.insync.replicas가 {1}이므로 ISR에 {0}만 남으면 쓰기가 실패합니다.',
+  'Writes with acks=all wait. Still in the ISR, but not keeping up: {0}.':
+    'acks=all 쓰기는 대기합니다. {0}{이/가} 리더를 따라가지 못하는데 아직 ISR에 있기 때문입니다.',
+  'They fail when the ISR has fewer than {0}, because min.insync.replicas is {1}.':
+    'min.insync.replicas가 {1}이므로 ISR이 {0}보다 적어지면 쓰기가 실패합니다.',
   'They succeed when each such follower has the record or has left the ISR. Writes with acks=1 do not wait.':
     '해당 팔로워가 모두 레코드를 받거나 ISR에서 빠지면 성공합니다. acks=1 쓰기는 대기하지 않습니다.',
 

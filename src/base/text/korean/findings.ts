@@ -17,16 +17,18 @@ export const findingSentences = {
   // Writes and commits that fail.
   '{0} has no leader.': '{0}에 리더가 없습니다.',
   'Broker {0} leads {1}, but does not answer.': '{1}의 리더인 브로커 {0}{이/가} 응답하지 않습니다.',
-  'Writes to {0} with acks=all wait. Still in the ISR, but not fetching: {1}.':
-    '{0}의 acks=all 쓰기가 대기합니다. ISR에 남아 있지만 fetch하지 않는 팔로워: {1}.',
+  'Writes to {0} with acks=all wait. Still in the ISR, but not keeping up: {1}.':
+    '{0}의 acks=all 쓰기가 대기합니다. ISR에 남아 있지만 리더를 따라가지 못하는 팔로워: {1}.',
   'Records whose key belongs to {0} fail. Records without a key go to the partitions that have a leader.':
     '키가 있는 레코드는 파티션이 정해져 있으므로, {0}에 속하는 키의 레코드는 실패합니다. 키가 없는 레코드는 리더가 있는 파티션으로 갑니다.',
 
   // Replicas and groups.
   'broker {0} runs, but a throttle limits how fast it copies the missing {1} bytes ({2} on broker {3})':
     '브로커 {0}{은/는} 실행 중이지만 스로틀(브로커 {3}의 {2}) 때문에 남은 {1}바이트를 천천히 복제하는 중',
+  'Group {0} had consumed {1} up to offset {2}. The last of these records were lost, but it is unknown in which loss.':
+    '{0} 그룹은 {1}에서 오프셋 {2}까지 읽었습니다. 이미 읽은 레코드의 끝부분이 유실되었지만, 어느 유실 때인지는 알 수 없습니다.',
   'Group {0} had consumed {1} up to offset {2}. At {3}, the last of these records were lost: {4}.':
-    '{0} 그룹은 {1}에서 오프셋 {2}{을/를} 읽을 차례였습니다. 이미 읽은 레코드의 끝부분이 {3}에 유실되었습니다: {4}.',
+    '{0} 그룹은 {1}에서 오프셋 {2}까지 읽었습니다. 이미 읽은 레코드의 끝부분이 {3}에 유실되었습니다: {4}.',
 
   // The ledger, lags and checks.
   'at least {0}': '{0} 이상',
@@ -209,7 +211,9 @@ export const findingSentences = {
     '토픽에 지정한 설정이 없어서 브로커의 값이 적용됩니다.',
   'Partitions with problems:': '문제가 있는 파티션:',
   'Every partition has a leader and a full ISR.': '모든 파티션에 리더가 있고, 모든 레플리카가 ISR에 있습니다.',
-  'Replica {0} is missing: {1}.': '레플리카 {0}{이/가} 빠져 있습니다: {1}.',
+  'Note: {0}. After its restart it is not in the ELR, so a clean election waits for {1}.':
+    '참고: {0}. 이 브로커는 재시작하면 ELR에서 빠지므로, 클린 선출을 하려면 {1}{이/가} 돌아와야 합니다.',
+  'The ISR of {0} lacks replica {1}: {2}.': '{0}의 ISR에 레플리카 {1}{이/가} 빠져 있습니다: {2}.',
   'Replicas:': '레플리카:',
   'Broker {0} in rack {1}': '브로커 {0}(랙 {1})',
   '{0} leads {1}. Its partitions: {2}': '{0}: 리더 {1}개, 보유 파티션 {2}',

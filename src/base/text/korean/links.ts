@@ -1,5 +1,7 @@
 /** Events about cut and slow links. */
 export const linkSentences = {
+  'Broker {0} still acts as the leader of {1}, although the controller lists no leader':
+    '컨트롤러에는 리더가 없는 것으로 기록되어 있지만, 브로커 {0}{은/는} {1}의 리더로 계속 동작합니다',
   'Two leaders: broker {0} still leads {1}, because it does not know about the election':
     '리더가 둘: 브로커 {0}{은/는} 새 리더 선출을 모르고 {1}의 리더로 계속 동작합니다',
   'two leaders of {0}': '{0}의 리더가 둘',

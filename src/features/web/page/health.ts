@@ -1,6 +1,7 @@
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { brokersPhrase } from '../../../sim/story/basicEvents';
 import type { Scene } from '../scene';
+import { nameOf } from '../step';
 
 /** A short statement about the cluster's health. */
 export interface Finding {
@@ -25,7 +26,8 @@ export function healthOf(scene: Scene): readonly Finding[] {
   if (!controller.available) add('bad', ['no controller']);
   if (offline > 0) add('bad', ['offline: {0}', countPhrase(offline, 'partition')]);
   // A stale leader still acts as the leader, although another broker was elected.
-  const withTwoLeaders = [...new Set(staleLeaders.map(({ topic, partition }) => `${topic}-${partition}`))];
+  const leaderless = new Set(scene.partitions.filter(({ leader }) => leader < 0).map(nameOf));
+  const withTwoLeaders = [...new Set(staleLeaders.map(nameOf))].filter((name) => !leaderless.has(name));
   if (withTwoLeaders.length > 0) add('bad', ['two leaders of {0}', withTwoLeaders.slice(0, 3).join(', ')]);
   if (lostRecords > 0) add('bad', ['{0} lost', countPhrase(lostRecords, 'record')]);
   // The count `underMinIsr` includes the offline partitions.
