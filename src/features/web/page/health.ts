@@ -26,7 +26,7 @@ export function healthOf(scene: Scene): readonly Finding[] {
   if (!controller.available) add('bad', ['no controller']);
   if (offline > 0) add('bad', ['offline: {0}', countPhrase(offline, 'partition')]);
   // A stale leader still acts as the leader, although another broker was elected.
-  const leaderless = new Set(scene.partitions.filter(({ leader }) => leader < 0).map(nameOf));
+  const leaderless = new Set(scene.partitions.filter(({ leader }) => leader === null).map(nameOf));
   const withTwoLeaders = [...new Set(staleLeaders.map(nameOf))].filter((name) => !leaderless.has(name));
   if (withTwoLeaders.length > 0) add('bad', ['two leaders of {0}', withTwoLeaders.slice(0, 3).join(', ')]);
   if (lostRecords > 0) add('bad', ['{0} lost', countPhrase(lostRecords, 'record')]);
