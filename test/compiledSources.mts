@@ -36,10 +36,14 @@ function compileOnce(): void {
   }
 }
 
-/** Node needs the extension in an import, and a module has no `require`. The line numbers stay the same. */
+/**
+ * Node needs the extension in an import, finds not all exports of CommonJS, and gives a module no `require`. The line
+ * numbers stay the same.
+ */
 function forNode(code: string): string {
   const withPaths = code
     .replaceAll(/(from |import\()"(\.\.?\/[^"]+)"/g, '$1"$2.mjs"')
+    .replaceAll(/import\("[^.][^"]*"\)/g, '$&.then((all) => ({ ...all.default, ...all }))')
     .replace('from "better-sqlite3"', `from "${sqlitePackage}"`);
   if (!/[^.] require\("/.test(code)) return withPaths;
   return `import { createRequire } from 'node:module'; const require = createRequire(import.meta.url); ${withPaths}`;
