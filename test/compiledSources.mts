@@ -45,7 +45,7 @@ function forNode(code: string): string {
     .replaceAll(/(from |import\()"(\.\.?\/[^"]+)"/g, '$1"$2.mjs"')
     .replaceAll(/import\("[^.][^"]*"\)/g, '$&.then((all) => ({ ...all.default, ...all }))')
     .replace('from "better-sqlite3"', `from "${sqlitePackage}"`);
-  if (!/[^.] require\("/.test(code)) return withPaths;
+  if (!/[^.\w]require\(/.test(code)) return withPaths;
   return `import { createRequire } from 'node:module'; const require = createRequire(import.meta.url); ${withPaths}`;
 }
 
