@@ -39,7 +39,10 @@ export const excludedFiles = ['features/tolerance/report.ts', 'features/toleranc
 /** An emptied string is mostly a changed message, and no wrong decision. */
 export const excludedMutators = ['StringLiteral'];
 
-/** Test files that begin like this run first, because a mutant that a fast test catches costs little time. */
+/**
+ * Test files that begin like this run first, because a mutant that a fast test catches costs little time. A file of
+ * `test:full` comes after all of `npm test`, unless it is named here.
+ */
 export const nearestTests = [
   'test/sim/rules/',
   'test/features/tolerance/answer',
@@ -48,7 +51,7 @@ export const nearestTests = [
   'test/sim/scenarios',
   'test/sim/cluster/scenarios',
   'test/features/explain/scenarios',
-  'test/features/explain/terminal',
+  'test/features/explain/terminal.full',
   'test/features/explain/',
   'test/features/tolerance/command',
   'test/sim/log/',

@@ -41,8 +41,11 @@ function testFilesIn(copy: string): readonly TestFile[] {
   const listing = ['list', ...testPaths, ...projects, '--filesOnly', '--json'];
   const files = JSON.parse(execFileSync('node_modules/.bin/vitest', listing, { cwd: copy, encoding: 'utf8' }));
   const beginsWith = (file: string) => (start: string) => relative(copy, file).startsWith(start);
-  const rankOf = ({ file }: TestFile) =>
-    [...nearestTests, ''].findIndex(beginsWith(file)) + (file.endsWith('.full.test.ts') ? nearestTests.length + 1 : 0);
+  const rankOf = ({ file }: TestFile) => {
+    const rank = [...nearestTests, ''].findIndex(beginsWith(file));
+    const isLate = file.endsWith('.full.test.ts') && !nearestTests[rank]?.endsWith('.full');
+    return isLate ? nearestTests.length + 1 + rank : rank;
+  };
   return files
     .filter(({ file }) => testPaths.length > 0 || !unrelatedTests.some(beginsWith(file)))
     .sort((one, other) => rankOf(one) - rankOf(other) || one.file.localeCompare(other.file));
