@@ -5,6 +5,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ServedCluster } from './servedCluster';
 
 const [brokers, topics, partitionsPerTopic, groups] = [300, 10_000, 10, 1000];
@@ -53,15 +54,27 @@ async function measure(home: 'home' | 'copy', command: string): Promise<void> {
   if (code !== 0) throw new Error(`${command} failed`);
 }
 
+/** The speed of a shared computer changes, so figures of two runs are comparable only with this fixed work. */
+const fixedWork = `node -e 'for (let i = 0; i < 3e6; i++) JSON.parse(JSON.stringify({ i }))'`;
+const describeOne = 'kafka-topics --bootstrap-server localhost:9092 --describe --topic topic-1';
+/** The default of log.cleaner.backoff.ms, the shortest interval of a broker's periodic checks. */
+const checkIntervalMs = 15_000;
+
 try {
+  await measure('home', fixedWork);
   await measure('home', 'kafka-lab init --profile 4.3-kraft --like saved.txt');
   await original.serve();
   await measure('copy', 'kafka-lab init --like localhost:9092');
   await measure('copy', `ps -o time=server -p ${original.pid}`);
-  await measure('copy', 'kafka-topics --bootstrap-server localhost:9092 --describe --topic topic-1');
+  // After a check, each command reads all logs until one stores the clock. Without the wait, chance would decide that.
+  await sleep(checkIntervalMs);
+  await measure('copy', describeOne);
   await measure('copy', 'kafka-lab rehearse lose 3');
   await measure('copy', 'kafka-lab rehearse reassign plan.json --throttle 50000000');
   await measure('copy', 'kafka-lab rehearse restart {100..129}');
+  await measure('copy', 'kafka-lab clock manual');
+  await measure('copy', describeOne);
+  await measure('home', fixedWork);
 } finally {
   await original.close();
 }
