@@ -42,6 +42,8 @@ export class LatestCommands {
   private ownCommand: { readonly id: number; readonly start: string } | undefined;
   /** The before-images of a single command exceeded `maxBytes`. This process then stores nothing more for undo. */
   private isOverLimit = false;
+  /** A command gets its row with its first effect. Its failed actions can come earlier, from this id on. */
+  private firstFailure: { readonly id: number; readonly lastStart: string | undefined } | undefined;
 
   constructor(private readonly view: StateView) {}
 
@@ -61,9 +63,12 @@ export class LatestCommands {
     const next = Object.fromEntries(
       historyTableNames.map((table) => [table, this.lastRowId(table) + 1]),
     ) as CommandStart['next'];
+    const lastStart = this.lastCommandRow()?.start;
+    if (!this.firstFailure || this.firstFailure.lastStart !== lastStart)
+      this.firstFailure = { id: next.failed_action, lastStart };
     const start = JSON.stringify({
       meta: { ...metaRows(this.view), ...meta },
-      next,
+      next: { ...next, failed_action: Math.min(next.failed_action, this.firstFailure.id) },
       topicKey: this.view.lastTopicKey(),
     } satisfies CommandStart);
     return { words: storedWords(words), start };

@@ -112,3 +112,12 @@ test('with ZooKeeper, the controller logs the failed and the successful election
   kafkaLab('undo');
   expect(failures()).toBeNull();
 });
+
+test('undo removes a refused write, also if its command has changed the cluster only later', () => {
+  prepare('3.9-kraft', 'produce orders a --transactional-id t', 'broker stop 2 3');
+  const before = kafkaLab('log 1').stdout;
+  kafkaLab('produce orders b --transactional-id t --end none');
+  expect(errorsOf(1)).toContain('Error processing append operation on partition __transaction_state');
+  kafkaLab('undo');
+  expect(kafkaLab('log 1').stdout).toBe(before);
+});
