@@ -1,4 +1,5 @@
 import { DefaultReporter, type TestCase, type TestModule, type TestSpecification } from 'vitest/node';
+import { isLong } from './long';
 
 /** Without a terminal, a run reports its progress this many times. */
 const progressLines = 10;
@@ -29,6 +30,9 @@ export default class QuietReporter extends DefaultReporter {
   }
 
   protected override printTestCase(moduleState: ReturnType<TestModule['state']>, test: TestCase): void {
-    if (test.result().state === 'failed') super.printTestCase(moduleState, test);
+    if (test.result().state !== 'failed') return;
+    super.printTestCase(moduleState, test);
+    // The summary of a long run can be half an hour away.
+    if (isLong) for (const { message, cause } of test.result().errors!) this.log(message, cause?.message ?? '');
   }
 }
