@@ -3,7 +3,7 @@ import type { TopicPartition } from '../../base/protocol/topicPartition';
 import type { Partition } from '../../sim/model/cluster';
 import { controllerSetting } from '../../sim/model/effectiveConfig';
 import { isOpenToClients } from '../../sim/model/linkedNodes';
-import { servingBrokerIds } from '../../sim/model/liveness';
+import { isBroker, servingBrokerIds } from '../../sim/model/liveness';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import type { ClusterView } from '../../sim/model/turn';
 import { suggestedAddress } from '../command/suggestedServer';
@@ -16,7 +16,9 @@ export function waitLimitMs(view: ClusterView): number {
 /** The address of this broker, or of a running one if clients are cut off from this one. */
 export function addressForElection(view: StoredCluster, brokerId: number): Address {
   const id = [brokerId, ...servingBrokerIds(view)].find((each) => isOpenToClients(view, each)) ?? brokerId;
-  return suggestedAddress(view, view.node(id)!);
+  // A partition without a leader names no broker.
+  const broker = view.node(id) ?? view.nodes().find(isBroker);
+  return broker ? suggestedAddress(view, broker) : { host: 'localhost', port: 9092 };
 }
 
 /** The words of the command that elects a partition's leader. It connects to an address of a running broker. */
