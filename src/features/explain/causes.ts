@@ -109,8 +109,14 @@ export function causesOf(view: StoredCluster, partition: Partition, translate: T
 }
 
 /** Says that the replica was already outside the ISR in the real cluster. A copy does not know why. */
-export function copiedOutsideIsr(view: StoredCluster, partition: Partition, id: number): Phrase | undefined {
+export function copiedOutsideIsr(
+  view: StoredCluster,
+  partition: Partition,
+  id: number,
+  causes?: Causes,
+): Phrase | undefined {
   if (!knowledgeOf(view)) return undefined;
-  const fact = causesOf(view, partition, english).explanations.find(({ outOfSyncId }) => outOfSyncId === id);
+  const { explanations } = causes ?? causesOf(view, partition, english);
+  const fact = explanations.find(({ outOfSyncId }) => outOfSyncId === id);
   return fact?.chain.length === 0 ? ['broker {0} was outside the ISR when the cluster was copied', id] : undefined;
 }

@@ -210,7 +210,7 @@ function inspectPartition(
   const copy = knowledgeOf(view);
   const outOfSyncReasons = (id: number): readonly Phrase[] => {
     const obstacle = view.node(id)?.process === 'running' && presentObstacle(view, partition, id);
-    const reason = obstacle || copiedOutsideIsr(view, partition, id);
+    const reason = obstacle || copiedOutsideIsr(view, partition, id, causes);
     return reason ? [reason] : whyOutOfSync(view, partition, [id]);
   };
   const hasController = view.controller.isAvailable(view);
