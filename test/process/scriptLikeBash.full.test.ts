@@ -212,6 +212,15 @@ until kafka-get-offsets ${servers} --topic a | grep -q :1; do sleep 0.1; done; k
     ));
 });
 
+test('a signal for the group reaches the script once, also if the shell notices it last', async () => {
+  const script = `trap 'echo INT' INT; trap 'echo TERM; exit 5' TERM
+witness() { pgrep -P $PPID -x cat; }
+first=$(witness); kill -INT $first $$; while kill -0 $first 2>/dev/null; do sleep 0.02; done
+kill -INT $PPID; until [ "$(witness)" ]; do sleep 0.02; done
+kill -TERM $PPID; while :; do sleep 0.02; done`;
+  expect(await run(inShell, script)).toMatchObject({ stdout: 'INT\nTERM\n', ending: 5 });
+});
+
 test('the tools of a script start no further Node process', async () => {
   const script = `mkdir fake; printf '#!/bin/sh\\nexit 99\\n' > fake/node; chmod +x fake/node
 PATH=$PWD/fake:$PATH; set -e

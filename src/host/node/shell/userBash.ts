@@ -112,6 +112,9 @@ async function endOf(bash: ChildProcess): Promise<number | NodeJS.Signals> {
   }
 }
 
+/** Node can report the death of a child before the signal that has reached both. The signal comes within this time. */
+const lateSignalMs = 5000;
+
 /**
  * Starts bash and waits for its end. A signal for this process alone is passed on. A signal for the whole process
  * group, such as Ctrl-C, has reached bash already. A `cat` tells them apart: it answers only if it has survived.
@@ -120,14 +123,17 @@ async function waitAndForwardSignals(start: () => ChildProcess): Promise<number 
   const startWitness = () => {
     const cat = spawn('cat', { stdio: ['pipe', 'pipe', 'ignore'] }).on('error', () => undefined);
     cat.stdin.on('error', () => undefined);
-    cat.stdout.setEncoding('utf8').on('data', (lines: string) => {
-      for (const signal of lines.trim().split('\n')) bash.kill(signal as NodeJS.Signals);
-    });
-    return cat.on('exit', () => {
-      if (!hasEnded) witness = startWitness();
-    });
+    cat.stdout.setEncoding('utf8').on('data', (signal: NodeJS.Signals) => bash.kill(signal));
+    // A script can also kill the witness alone, with `killall cat`.
+    return cat.on('exit', () => setTimeout(() => witness === cat && replaceWitness(), lateSignalMs).unref());
   };
-  const forward = (signal: NodeJS.Signals) => witness.stdin.write(`${signal}\n`);
+  const replaceWitness = () => {
+    if (!hasEnded) witness = startWitness();
+  };
+  const forward = (signal: NodeJS.Signals) => {
+    witness.stdin.end(signal);
+    replaceWitness();
+  };
   const signals = [...Object.keys(signalExitCodes), 'SIGQUIT', 'SIGUSR1', 'SIGUSR2'];
   let hasEnded = false;
   let witness = startWitness();
