@@ -23,7 +23,7 @@ export interface PlantedCause {
   /** What is typed after `kafka-lab explain`. Default: the partition, its topic, and nothing. */
   readonly questions?: readonly string[];
   /** Each answer must have exactly these causes, as `kind node...`. */
-  readonly causes: (roles: Roles) => readonly `${Suspect['kind']}${string}`[];
+  readonly causes: (roles: Roles, question: string) => readonly `${Suspect['kind']}${string}`[];
   /** Each answer must also say this. */
   readonly says?: RegExp;
 }
@@ -74,7 +74,10 @@ export const plantedCauses: readonly PlantedCause[] = [
       wait,
     ],
     questions: ['t-1', 't'],
-    causes: ({ follower }) => [`failed-dir ${follower}`],
+    // In KRaft, the first directory also has the metadata log. A broker exits if it loses that one.
+    causes: ({ follower, followersDirectory, kind }) => [
+      `${kind !== 'zookeeper' && followersDirectory.startsWith('/disk1') ? 'not-running' : 'failed-dir'} ${follower}`,
+    ],
   },
   {
     name: 'a link that is cut between two brokers',
@@ -111,7 +114,9 @@ export const plantedCauses: readonly PlantedCause[] = [
       'kafka-lab clock advance 6m',
     ],
     questions: ['t-1', 't', expiredWrite],
-    causes: ({ leader }) => [`wrong-address ${leader}`],
+    // With ZooKeeper, the controller cannot reach the broker either. So it never leads again, and writes succeed.
+    causes: ({ leader, kind }, question) =>
+      kind === 'zookeeper' && question === expiredWrite ? [] : [`wrong-address ${leader}`],
   },
   {
     name: 'a lost quorum',

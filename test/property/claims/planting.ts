@@ -31,7 +31,7 @@ export async function wrongAnswersTo(cause: PlantedCause, number: number, harmle
     const roles = rolesIn(cluster, layout);
     await play(cause.plant(roles));
     for (const question of (cause.questions ?? ['t-1', 't', '']).slice(0, isLong ? undefined : 1))
-      findings.push(...(await findingsOf(cluster, question, cause.causes(roles), cause.says)));
+      findings.push(...(await findingsOf(cluster, question, cause.causes(roles, question), cause.says)));
     return findings.length > 0 ? [`# ${cause.name}, number ${number}`, ...played, ...findings].join('\n') : '';
   } finally {
     cluster.remove();
