@@ -35,6 +35,8 @@ interface DestroyedLog {
   /** The part of `log` that is left. */
   readonly rest: ReplicaLog | undefined;
   readonly otherLogs: readonly ReplicaLog[];
+  /** See `PartitionHistory`. */
+  readonly lastServed: ServedLogs | undefined;
 }
 
 function removedBatch({ log, rest }: DestroyedLog, batch: BatchPlace): boolean {
@@ -65,6 +67,10 @@ interface ServedLogs {
   readonly record: number;
   readonly leaderEpoch: number;
   readonly logs: readonly (ReplicaLog | undefined)[];
+}
+
+function lacksBatch({ record, leaderEpoch, logs }: ServedLogs, batch: BatchPlace): boolean {
+  return (batch.record < record || batch.leaderEpoch < leaderEpoch) && !logs.some((log) => descendsFrom(log, batch));
 }
 
 interface PartitionHistory {
@@ -104,8 +110,7 @@ export class LossCauses {
     const history = this.partitions.get(batch.partition);
     if (!history) return false;
     if (![...this.logs.of(history.id).values()].some((log) => descendsFrom(log, batch))) return true;
-    const { record, leaderEpoch, logs } = history.lastServed ?? this.servedLogs(history, Number.POSITIVE_INFINITY);
-    return (batch.record < record || batch.leaderEpoch < leaderEpoch) && !logs.some((log) => descendsFrom(log, batch));
+    return lacksBatch(history.lastServed ?? this.servedLogs(history, Number.POSITIVE_INFINITY), batch);
   }
 
   /** @param undone a change of this moment that does not count yet */
@@ -137,7 +142,9 @@ export class LossCauses {
     const election = elections
       .slice(elections.findLastIndex(({ log }) => descendsFrom(log, batch)) + 1)
       .find(({ event, leaderEpoch }) => event.record > batch.record || leaderEpoch > batch.leaderEpoch);
-    if (!election || (lastCopy && lastCopy.event.record <= election.event.record))
+    // The election of a dead broker decides nothing, so the last copy could still have saved the batch.
+    const wasUndecided = lastCopy?.lastServed !== undefined && !lacksBatch(lastCopy.lastServed, batch);
+    if (!election || wasUndecided || (lastCopy && lastCopy.event.record <= election.event.record))
       return lastCopy && withOtherCopies(lastCopy, history!, batch);
     const { event, leader } = election;
     if (event.record < batch.record)
@@ -184,7 +191,8 @@ export class LossCauses {
   ): void {
     const otherLogs = [...this.logs.of(change).values(), ...later.map(({ before }) => before!)];
     const history = this.partitions.get(change.partitionId);
-    history?.destroyed.push({ event, by, log: change.before!, rest: change.after, otherLogs });
+    const { before, after: rest } = change;
+    history?.destroyed.push({ event, by, log: before!, rest, otherLogs, lastServed: history.lastServed });
     if (history?.state.leader === change.broker) history.lastServed ??= this.servedLogs(history, event.record, change);
   }
 
