@@ -92,6 +92,8 @@ export const oldEffects = {
   ledgerCallsLossEarly: '1.5.0',
   /** A follower takes the leader's log start also if it has deleted more. Retention then overlooks these records. */
   followerLowersLogStart: '1.5.0',
+  /** A broker without a link to ZooKeeper knows all decisions until a later cut between it and the controller. */
+  laterCutRenewsMetadata: '1.5.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

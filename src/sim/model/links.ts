@@ -13,6 +13,8 @@ interface LinkState {
   readonly controllerSinceMs: number;
   /** Brokers have their sessions with the controller (KRaft), not with ZooKeeper. */
   readonly isKraft: boolean;
+  /** The old effect `laterCutRenewsMetadata`. */
+  readonly laterCutRenewsMetadata: boolean;
 }
 
 /** The cluster time (ms) since which `from` cannot open a connection to `to`; undefined if it can. */
@@ -44,7 +46,7 @@ export function isCutBy(fault: FaultOf<'cut'>, from: LinkEnd, to: LinkEnd): bool
  */
 export function withCutLinks(node: ClusterNode, linkState: LinkState): ClusterNode {
   if (!isBroker(node)) return node;
-  const { controller, controllerSinceMs, isKraft } = linkState;
+  const { controller, controllerSinceMs, isKraft, laterCutRenewsMetadata } = linkState;
   // A cut between two nodes matters here only if one of them is the controller. So its effect begins no earlier than
   // the election of that controller.
   const cuts = linkState.cuts.map((cut) =>
@@ -55,7 +57,8 @@ export function withCutLinks(node: ClusterNode, linkState: LinkState): ClusterNo
   // In KRaft the broker fetches the controller's decisions. In ZooKeeper mode the controller sends them.
   const fromController = isKraft || !controller ? toController : cutSinceMs(cuts, controller, node);
   const controllerCutSinceMs = toController ?? sessionCutSinceMs;
-  const metadataCutSinceMs = fromController ?? sessionCutSinceMs;
+  const isSessionCutEarlier = !laterCutRenewsMetadata && (sessionCutSinceMs ?? Infinity) < (fromController ?? Infinity);
+  const metadataCutSinceMs = isSessionCutEarlier ? sessionCutSinceMs : (fromController ?? sessionCutSinceMs);
   if (controllerCutSinceMs === undefined && metadataCutSinceMs === undefined) return node;
   return {
     ...node,

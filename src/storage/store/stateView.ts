@@ -1,3 +1,4 @@
+import { hasOldEffect } from '../../base/oldEffects';
 import type { Profile } from '../../base/profiles/profile';
 import type { ScramCredential } from '../../base/protocol/security';
 import type { Connection } from '../../host/interfaces/databases';
@@ -41,7 +42,7 @@ export class StateView extends LogsView implements ClusterView {
   private readonly cache: {
     nodes: readonly ClusterNode[] | undefined;
     /** The nodes with the effects of cut links, and the cached values from which they were computed. */
-    linkedNodes?: { readonly inputs: readonly object[]; readonly nodes: readonly ClusterNode[] };
+    linkedNodes?: { readonly inputs: readonly unknown[]; readonly nodes: readonly ClusterNode[] };
     controller: ActiveController | undefined;
     readonly configs: Map<string, ReadonlyMap<string, string>>;
   } = {
@@ -106,13 +107,15 @@ export class StateView extends LogsView implements ClusterView {
     if (cuts.length === 0) return this.nodesAsStored();
     const nodes = this.nodesAsStored();
     const active = this.activeController();
-    const inputs = [cuts, nodes, active];
+    const laterCutRenewsMetadata = hasOldEffect(this, 'laterCutRenewsMetadata');
+    const inputs = [cuts, nodes, active, laterCutRenewsMetadata];
     const cached = this.cache.linkedNodes;
     if (cached?.inputs.every((input, at) => input === inputs[at])) return cached.nodes;
     const { id, sinceMs } = active;
     const controller = nodes.find((node) => node.id === id);
     const isKraft = this.controller.quorum.brokersUseKraft;
-    const linked = nodes.map((node) => withCutLinks(node, { cuts, controller, controllerSinceMs: sinceMs, isKraft }));
+    const state = { cuts, controller, controllerSinceMs: sinceMs, isKraft, laterCutRenewsMetadata };
+    const linked = nodes.map((node) => withCutLinks(node, state));
     const result = isKraft ? linked : linked.map((node) => withWrongAddresses(node, cuts, id));
     this.cache.linkedNodes = { inputs, nodes: result };
     return result;
