@@ -11,7 +11,7 @@ import { endpointText } from '../../sim/model/listeners';
 import { isBroker } from '../../sim/model/liveness';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { startContainers, stopContainers } from '../../sim/operations/containers';
-import { type RepairTarget, repairPart } from '../../sim/operations/repairs';
+import { endFault } from '../../sim/operations/repairs';
 import { commandOrReason } from '../../sim/story/causeText';
 import { Reachability } from '../../sim/story/reachability';
 import { clientPlace } from '../../storage/sessions/clientPlace';
@@ -88,18 +88,15 @@ const peers = {
 /** @param absent the return of these brokers includes their disks */
 function faultSuspect(view: StoredCluster, fault: Fault, absent: readonly ClusterNode[]): readonly Suspect[] {
   const name = (id: number) => nodePhrase(view.node(id)?.role ?? 'broker', id);
-  const suspect = (kind: Suspect['kind'], target: RepairTarget, text: Phrase): readonly Suspect[] => {
-    const nodes = 'other' in target && typeof target.other === 'number' ? [target.node, target.other] : [target.node];
-    const removal: TrialStep = (session) => session.change(trialCause, (turn) => repairPart(turn, target));
-    return [
-      { kind, nodes, text, commands: [['kafka-lab', 'fault', 'clear', String(target.node)]], removal: [removal] },
-    ];
+  const suspect = (kind: Suspect['kind'], nodes: readonly number[], text: Phrase): readonly Suspect[] => {
+    const removal: TrialStep = (session) => session.change(trialCause, (turn) => endFault(turn, fault));
+    return [{ kind, nodes, text, commands: [['kafka-lab', 'fault', 'clear', String(nodes[0])]], removal: [removal] }];
   };
   if (fault.kind === 'cut' || fault.kind === 'delay') {
     const { kind, node, other } = fault;
     const sentence = kind === 'cut' ? '{0} is cut off from {1}' : 'the link between {0} and {1} is slow';
     const text: Phrase = [sentence, name(node), typeof other === 'number' ? name(other) : peers[other]];
-    return suspect(kind, { part: 'link', node, other: other === 'all' ? 'clients' : other }, text);
+    return suspect(kind, typeof other === 'number' ? [node, other] : [node], text);
   }
   if (fault.kind !== 'slow-follower' && (fault.kind !== 'full-disk' || absent.some(({ id }) => id === fault.broker)))
     return [];
@@ -107,7 +104,7 @@ function faultSuspect(view: StoredCluster, fault: Fault, absent: readonly Cluste
     fault.kind === 'full-disk'
       ? ['{0} has a full disk', name(fault.broker)]
       : ['the fault slow-follower keeps broker {0} from fetching', fault.broker];
-  return suspect(fault.kind, { part: 'disk', node: fault.broker }, text);
+  return suspect(fault.kind, [fault.broker], text);
 }
 
 function nodeSuspect(view: StoredCluster, node: ClusterNode, commands: readonly Words[], isVoter = false): Suspect {

@@ -25,11 +25,16 @@ export function repairPart(turn: Turn, target: RepairTarget): readonly Fault['ki
   if (hasProcess(node) && faults.some(({ kind }) => kind === 'failed-dir')) return 'needs-stop';
   // A running broker keeps a directory offline until it restarts.
   const ended = faults.filter(({ kind }) => kind !== 'offline-dir' || !hasProcess(node));
-  for (const fault of ended) {
-    if (fault.kind === 'cut') repairLink(turn, fault);
-    else turn.emit(faultRecord(fault, null));
-  }
+  for (const fault of ended) endFault(turn, fault);
   return ended.map(({ kind }) => kind);
+}
+
+/** Ends one fault of a disk or a link, if it still exists. Other faults of the same part remain. */
+export function endFault(turn: Turn, fault: Fault): void {
+  const end = faultRecord(fault, null);
+  if (turn.faultSinceMs(end.kind, end.target) === undefined) return;
+  if (fault.kind === 'cut') repairLink(turn, fault);
+  else turn.emit(end);
 }
 
 const diskFaults: readonly Fault['kind'][] = ['slow-follower', 'failed-dir', 'full-disk', 'offline-dir'];
