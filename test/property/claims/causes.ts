@@ -212,7 +212,12 @@ export const plantedCauses: readonly PlantedCause[] = [
   {
     name: 'a move to a dead broker',
     layouts: withFourBrokers,
-    plant: ({ leader, follower }) => ['kafka-lab broker kill 4', moveTo(leader, follower, 4), wait],
+    // After a restart, broker 4 is no controller. Otherwise the tool would wait for its session's end, and then refuse.
+    plant: ({ leader, follower }) => [
+      ...['stop', 'start', 'kill'].map((action) => `kafka-lab broker ${action} 4`),
+      moveTo(leader, follower, 4),
+      wait,
+    ],
     causes: () => ['not-running 4'],
   },
   {
