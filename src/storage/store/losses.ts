@@ -37,6 +37,8 @@ interface DestroyedLog {
   readonly otherLogs: readonly ReplicaLog[];
   /** See `PartitionHistory`. */
   readonly lastServed: ServedLogs | undefined;
+  /** The history offset of the first later change of a log while this log's broker was the working leader. */
+  ledAgainAt?: number;
 }
 
 function removedBatch({ log, rest }: DestroyedLog, batch: BatchPlace): boolean {
@@ -139,8 +141,9 @@ export class LossCauses {
     const copies = destroyed.filter((each) => removedBatch(each, batch));
     const lastCopy = copies.find(({ otherLogs }) => !otherLogs.some((log) => descendsFrom(log, batch)));
     // If a later leader has the batch, an earlier loss was only temporary.
+    const lastWithBatch = elections.findLastIndex(({ log }) => descendsFrom(log, batch));
     const election = elections
-      .slice(elections.findLastIndex(({ log }) => descendsFrom(log, batch)) + 1)
+      .slice(lastWithBatch + 1)
       .find(({ event, leaderEpoch }) => event.record > batch.record || leaderEpoch > batch.leaderEpoch);
     // The election of a dead broker decides nothing, so the last copy could still have saved the batch.
     const wasUndecided = lastCopy?.lastServed !== undefined && !lacksBatch(lastCopy.lastServed, batch);
@@ -149,6 +152,12 @@ export class LossCauses {
     const { event, leader } = election;
     if (event.record < batch.record)
       return { ...event, what: ['{0}, while the old leader still accepted writes', event.what] };
+    // A leader can return with an empty disk and stay the leader. Its followers then truncate without an election.
+    const keptUntil = elections[lastWithBatch]?.event.record ?? -1;
+    const oldLeadersDisk = copies.find(
+      (copy) => copy.event.record > keptUntil && copy.ledAgainAt !== undefined && copy.ledAgainAt < event.record,
+    );
+    if (oldLeadersDisk) return oldLeadersDisk.event;
     const leadersDisk = copies.findLast(
       (copy) => copy.by === 'disk' && copy.log.broker === leader && copy.event.record < event.record,
     );
@@ -179,7 +188,14 @@ export class LossCauses {
     } else if (record.type === 'ReplicaLogsRecord' && record.lostWithPower) {
       const failure = event(['power failure of {0}', brokersPhrase(record.logs.map(({ broker }) => broker))]);
       for (const change of changes) this.noteDestroyed(change, 'disk', failure);
-    } else if (record.type === 'PartitionChangeRecord') this.changePartition(record, offset, changes, event);
+    } else if (record.type === 'ReplicaLogsRecord') this.noteLogChange(record.partitionId, offset);
+    else if (record.type === 'PartitionChangeRecord') this.changePartition(record, offset, changes, event);
+  }
+
+  private noteLogChange(partition: number, offset: number): void {
+    const history = this.partitions.get(partition);
+    if (!history || history.lastServed) return;
+    for (const copy of history.destroyed) if (copy.log.broker === history.state.leader) copy.ledAgainAt ??= offset;
   }
 
   /** @param later the changes of the same record that count as later ones */
