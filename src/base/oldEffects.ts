@@ -94,6 +94,8 @@ export const oldEffects = {
   followerLowersLogStart: '1.5.0',
   /** A broker without a link to ZooKeeper knows all decisions until a later cut between it and the controller. */
   laterCutRenewsMetadata: '1.5.0',
+  /** Retention and compaction of one moment come last for the logs that the running command has changed. */
+  logTasksRunInOrderOfChange: '1.5.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

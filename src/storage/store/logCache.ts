@@ -1,7 +1,8 @@
+import { hasOldEffect } from '../../base/oldEffects';
 import type { Partition, Topic } from '../../sim/model/cluster';
 import type { ClusterState } from '../../sim/model/clusterState';
 
-interface PartitionSource extends Pick<ClusterState, 'partition'> {
+interface PartitionSource extends Pick<ClusterState, 'partition' | 'meta'> {
   topicByKey(key: number): Topic;
   partitionsWithBatches(): readonly Partition[];
   hasBatches(topicKey: number, partition: number): boolean;
@@ -12,12 +13,14 @@ interface CacheEntry {
   readonly value: unknown;
 }
 
+const byKey = (a: Partition, b: Partition): number => a.topicKey - b.topicKey || a.partition - b.partition;
+
 /**
  * Caches one value for each partition with records. The value is computed again when the partition's logs, its leader
  * or a configuration change. Without this cache, each search for due events (timers) would read every log.
  */
 export class LogCache {
-  private readonly cache = new Map<string, CacheEntry>();
+  private cache = new Map<string, CacheEntry>();
   private readonly changed = new Map<string, readonly [topicKey: number, partition: number]>();
   /** The cache was filled for all partitions. */
   private isComplete = false;
@@ -35,20 +38,24 @@ export class LogCache {
   }
 
   /**
-   * Each partition with records, and its value. `derive` computes only the values that are not cached, so all calls
-   * must pass an equivalent function.
+   * Each partition with records and its value, sorted by topic key and partition. `derive` computes only the values
+   * that are not cached, so all calls must pass an equivalent function.
    */
   *cachedPerLog<T>(view: PartitionSource, derive: (partition: Partition) => T): Iterable<readonly [Partition, T]> {
     if (!this.isComplete) {
       this.isComplete = true;
       for (const partition of view.partitionsWithBatches()) this.put(partition, derive(partition));
     }
+    const movesToEnd = this.changed.size > 0 && hasOldEffect(view, 'logTasksRunInOrderOfChange');
+    let hasNewEntry = false;
     for (const [cacheKey, [topicKey, partitionId]] of this.changed) {
-      this.cache.delete(cacheKey);
       const partition =
         view.hasBatches(topicKey, partitionId) && view.partition(view.topicByKey(topicKey), partitionId);
+      if (!partition || movesToEnd) this.cache.delete(cacheKey);
+      else hasNewEntry ||= !this.cache.has(cacheKey);
       if (partition) this.put(partition, derive(partition));
     }
+    if (hasNewEntry) this.cache = new Map([...this.cache].sort(([, a], [, b]) => byKey(a.partition, b.partition)));
     this.changed.clear();
     for (const { partition, value } of this.cache.values()) yield [partition, value as T];
   }

@@ -1,0 +1,26 @@
+import { afterEach, expect, test } from 'vitest';
+import { Console } from '../../property/console';
+
+const shell = new Console();
+afterEach(() => shell.remove());
+
+/** Retention changes t-0 after 15 minutes, and both partitions after 20. Returns the partitions of the last check. */
+async function orderOfDeletions(...advances: string[]): Promise<readonly string[]> {
+  const settings = '--config retention.ms=660000 --config segment.ms=1000';
+  const events = await shell.ok(
+    'kafka-lab init --force --seed 7',
+    `kafka-topics --bootstrap-server localhost:9092 --create --topic t --replica-assignment 1,1 ${settings}`,
+    'kafka-lab produce t a --partition 0',
+    'kafka-lab clock advance 5m',
+    'kafka-lab produce t b --partition 0',
+    'kafka-lab produce t c --partition 1',
+    ...advances.map((time) => `kafka-lab clock advance ${time}`),
+    'kafka-lab events --last 2',
+  );
+  return events.match(/^t-\d(?=: records below)/gm)!;
+}
+
+test('one check deletes in the order of the partitions, however many commands move the clock', async () => {
+  expect(await orderOfDeletions('20m')).toEqual(['t-0', 't-1']);
+  expect(await orderOfDeletions('11m', '9m')).toEqual(['t-0', 't-1']);
+});
