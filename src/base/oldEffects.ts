@@ -96,6 +96,8 @@ export const oldEffects = {
   laterCutRenewsMetadata: '1.5.0',
   /** Retention and compaction of one moment come last for the logs that the running command has changed. */
   logTasksRunInOrderOfChange: '1.5.0',
+  /** A check reads the lag 0 for a group whose only offsets belong to deleted topics. */
+  deletedTopicHasNoLag: '1.5.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

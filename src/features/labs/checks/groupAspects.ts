@@ -1,4 +1,5 @@
 import { coordinatorPartition } from '../../../base/jvm/murmur2';
+import { hasOldEffect } from '../../../base/oldEffects';
 import { partitionText } from '../../../base/protocol/topicPartition';
 import type { Message } from '../../../base/text/phrase';
 import type { Group } from '../../../sim/coordinators/groupLoader';
@@ -60,12 +61,14 @@ function offsetsOf(view: StoredCluster, id: string): Group['offsets'] {
 function lagOf(view: StoredCluster, id: string, partitionName: string): number {
   const offsets = [...offsetsOf(view, id)].filter(([key]) => partitionName === '' || key === partitionName);
   if (offsets.length === 0) throw new NotFoundError(noOffset(id, partitionName));
-  let lag = 0;
-  for (const [, committed] of offsets) {
+  const lags = offsets.flatMap(([, committed]) => {
     const partition = findPartition(view, committed);
-    if (partition) lag += Math.max(0, requireKnownLog(view, partition).highWatermark - committed.offset);
-  }
-  return lag;
+    return partition ? [Math.max(0, requireKnownLog(view, partition).highWatermark - committed.offset)] : [];
+  });
+  // A coordinator that is down during a topic's deletion keeps the topic's offsets.
+  if (lags.length === 0 && !hasOldEffect(view, 'deletedTopicHasNoLag'))
+    throw new NotFoundError(['there is no partition {0}', partitionText(offsets[0]![1])]);
+  return lags.reduce((sum, lag) => sum + lag, 0);
 }
 
 async function realGroupOf(cluster: RealView, id: string): Promise<RealGroup> {
