@@ -1,7 +1,7 @@
 import type { Streams } from '../../host/terminal/streams';
 import type { StartedClient } from '../../kafka/clients/environment';
 import type { FailedActionEntry } from '../../sim/model/failedActions';
-import { isBroker, isConsideredAlive } from '../../sim/model/liveness';
+import { isBroker, isDownWithSession } from '../../sim/model/liveness';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { printHintLine } from './hint';
 
@@ -164,7 +164,6 @@ export class ToolWatcher {
 /** Whether a broker is down, but the cluster cannot notice it, because the clock stands still. */
 function waitsForClock(session: ClusterSession): boolean {
   return (
-    session.clock().mode === 'manual' &&
-    session.view.nodes().some((node) => isBroker(node) && node.process !== 'running' && isConsideredAlive(node))
+    session.clock().mode === 'manual' && session.view.nodes().some((node) => isBroker(node) && isDownWithSession(node))
   );
 }

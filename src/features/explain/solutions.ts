@@ -1,9 +1,9 @@
 import { hasActiveLeader } from '../../sim/log/replication';
-import { type ClusterNode, noLeader, type Partition } from '../../sim/model/cluster';
+import { noLeader, type Partition } from '../../sim/model/cluster';
 import { findPartition } from '../../sim/model/findPartition';
 import { knowledgeOf } from '../../sim/model/knowledge';
 import type { RecordWithFate } from '../../sim/model/ledger';
-import { isConsideredAlive, servingBrokerIds } from '../../sim/model/liveness';
+import { isDownWithSession, servingBrokerIds } from '../../sim/model/liveness';
 import type { RecordCause } from '../../sim/model/records';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { type RecordText, recordText } from '../command/recordText';
@@ -86,14 +86,13 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
     ),
   ];
   const faults: readonly Part[] = clearing.length > 0 ? ['faults'] : [];
-  const isDeadWithSession = (node: ClusterNode) => node.process !== 'running' && isConsideredAlive(node);
   const electVia = (id: number, restored: readonly Part[] = []): readonly Words[] => {
     const broker = view.node(id)!;
     const address = restored.includes('faults') ? suggestedAddress(view, broker) : addressForElection(view, id);
     // The controller refuses an election while a dead leader has its session, or a woken broker has none.
     const isRefused = partition.leader !== noLeader || broker.process === 'paused' || restored.includes('faults');
     // It can also choose another dead replica that has its session.
-    const mustWait = isRefused || replicas.some((other) => other.id !== id && isDeadWithSession(other));
+    const mustWait = isRefused || replicas.some((other) => other.id !== id && isDownWithSession(other));
     return [...(mustWait ? [settleCommand] : []), electionCommand(address, partition, 'UNCLEAN')];
   };
   const written = [...recordsOf(view, partition)];

@@ -24,6 +24,11 @@ export function isConsideredAlive(node: ClusterNode): boolean {
   return node.registered && !node.fenced;
 }
 
+/** The process is dead or frozen, but the cluster has not noticed yet. */
+export function isDownWithSession(node: ClusterNode): boolean {
+  return node.process !== 'running' && isConsideredAlive(node);
+}
+
 /** The node is a broker, or a broker and a controller. */
 export function isBroker(node: Pick<ClusterNode, 'role'>): boolean {
   return node.role !== 'controller';

@@ -5,7 +5,7 @@ import { isByCommand, isLagCause } from '../../../sim/model/causes';
 import { type ClusterNode, noLeader, type Partition } from '../../../sim/model/cluster';
 import { uncleanElectionEnabled } from '../../../sim/model/effectiveConfig';
 import type { HistoryEntry } from '../../../sim/model/history';
-import { isConsideredAlive } from '../../../sim/model/liveness';
+import { isDownWithSession } from '../../../sim/model/liveness';
 import type { RecordCause, RecordOf, RecordType } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { causePhrase, commandOrReason } from '../../../sim/story/causeText';
@@ -73,7 +73,7 @@ export function whyInSync(view: StoredCluster, ids: readonly number[]): readonly
  */
 export function undetectedFailure(view: StoredCluster, id: number): Phrase | undefined {
   const node = view.node(id);
-  const problem = node && node.process !== 'running' && isConsideredAlive(node) ? nodeProblem(view, id) : undefined;
+  const problem = node && isDownWithSession(node) ? nodeProblem(view, id) : undefined;
   if (problem && node && nextExpiryMs(view, node) === null)
     return ['{0}, and no controller is active that could notice it', problem];
   return problem && ['{0}, and the cluster has not noticed yet (kafka-lab clock advance 20s)', problem];
