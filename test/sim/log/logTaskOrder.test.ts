@@ -1,14 +1,16 @@
 import { afterEach, expect, test } from 'vitest';
+import { replayedReleaseMeta, thisRelease } from '../../../src/base/oldEffects';
 import { Console } from '../../property/console';
 
 const shell = new Console();
 afterEach(() => shell.remove());
 
 /** Retention changes t-0 after 15 minutes, and both partitions after 20. Returns the partitions of the last check. */
-async function orderOfDeletions(...advances: string[]): Promise<readonly string[]> {
+async function orderOfDeletions(advances: string[], release = thisRelease): Promise<readonly string[]> {
   const settings = '--config retention.ms=660000 --config segment.ms=1000';
+  await shell.ok('kafka-lab init --force --seed 7');
+  if (release !== thisRelease) shell.withSession((session) => session.store.setMeta(replayedReleaseMeta, release));
   const events = await shell.ok(
-    'kafka-lab init --force --seed 7',
     `kafka-topics --bootstrap-server localhost:9092 --create --topic t --replica-assignment 1,1 ${settings}`,
     'kafka-lab produce t a --partition 0',
     'kafka-lab clock advance 5m',
@@ -21,6 +23,10 @@ async function orderOfDeletions(...advances: string[]): Promise<readonly string[
 }
 
 test('one check deletes in the order of the partitions, however many commands move the clock', async () => {
-  expect(await orderOfDeletions('20m')).toEqual(['t-0', 't-1']);
-  expect(await orderOfDeletions('11m', '9m')).toEqual(['t-0', 't-1']);
+  expect(await orderOfDeletions(['20m'])).toEqual(['t-0', 't-1']);
+  expect(await orderOfDeletions(['11m', '9m'])).toEqual(['t-0', 't-1']);
+});
+
+test('a replay of 1.5.0 deletes last in the log that the same command has changed', async () => {
+  expect(await orderOfDeletions(['20m'], '1.5.0')).toEqual(['t-1', 't-0']);
 });
