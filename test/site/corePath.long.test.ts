@@ -21,8 +21,8 @@ async function doStep(visitor: Visitor): Promise<void> {
   const done = guide.getByRole('heading', { name: /^Step \d+ is done\.$/ });
   const solution = guide.locator('.site-card', { has: visitor.page.getByRole('heading', { name: 'Solution' }) });
   // An answer can finish the step, but the guide says so only after the picture has caught up.
-  const lesson = await visitor.page.evaluate(() => kafkaLabEngine().lessons.current(undefined));
-  if (lesson.ok && lesson.value.kind === 'lab' && lesson.value.step.isDone) return done.waitFor();
+  const lesson = await visitor.lesson();
+  if (lesson?.kind === 'lab' && lesson.step.isDone) return done.waitFor();
   await visitor.press('Solution');
   await solution.waitFor();
   for (const command of await solution.locator('.site-command').all()) await visitor.runCommand(command);

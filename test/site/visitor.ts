@@ -25,6 +25,12 @@ export class Visitor {
     await expect.poll(() => scope.textContent()).toMatch(text);
   }
 
+  /** The lesson as the engine has it. The guide may still show an earlier state. */
+  async lesson() {
+    const answer = await this.page.evaluate(() => kafkaLabEngine().lessons.current(undefined));
+    return answer.ok ? answer.value : undefined;
+  }
+
   /** Clicks the button of each step of the first visit's story. */
   async playStory(): Promise<void> {
     for (const { title } of storySteps) {

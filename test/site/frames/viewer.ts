@@ -86,11 +86,6 @@ export class Viewer extends Visitor {
     }
   }
 
-  private async lesson() {
-    const answer = await this.page.evaluate(() => kafkaLabEngine().lessons.current(undefined));
-    return answer.ok ? answer.value : undefined;
-  }
-
   /** Waits until the picture has the frames of the last command, and returns its present. */
   private async receive(): Promise<Shown> {
     const commandSeenMs = await this.page.evaluate(() => kafkaLabEngine().picture.commandSeenMs());
