@@ -4,7 +4,7 @@ import { fileSystem } from '../../host/host';
 import { basename, dirname, join } from '../../host/paths';
 import { absolutePath } from '../../host/process/commandState';
 import { CliRefusal } from '../command/context';
-import { readLabText } from '../labs/commands/consent';
+import { readLabText } from '../labs/commands/labText';
 import { offsetOfDeepNesting } from '../labs/frontMatter';
 import { originalsIn, textIfUsable } from '../labs/labCatalog';
 import { nestingMessage } from '../labs/limits';

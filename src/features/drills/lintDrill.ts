@@ -2,7 +2,7 @@ import type { Sentence } from '../../base/text/korean/sentences';
 import { english, type Message, type Phrase } from '../../base/text/phrase';
 import { dirname } from '../../host/paths';
 import { type CliContext, CliRefusal } from '../command/context';
-import { readLabText } from '../labs/commands/consent';
+import { readLabText } from '../labs/commands/labText';
 import type { DrillLinter } from '../labs/commands/lint';
 import type { Finding } from '../labs/finding';
 import { bundledLabsFolder, frontMattersIn } from '../labs/labCatalog';

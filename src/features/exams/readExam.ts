@@ -8,7 +8,7 @@ import { isLabId } from '../../storage/locations/clusterPaths';
 import { CliRefusal } from '../command/context';
 import { DrillCatalog } from '../drills/catalog';
 import { maxLevel, scenarioOf } from '../drills/scenario';
-import { readLabText } from '../labs/commands/consent';
+import { readLabText } from '../labs/commands/labText';
 import { offsetOfDeepNesting } from '../labs/frontMatter';
 import { type Lab, type Question, questionsOf, type Step } from '../labs/lab';
 import { bundledLabsFolder, inLanguage, isBundledLab, type LabFile, labHeadsIn } from '../labs/labCatalog';

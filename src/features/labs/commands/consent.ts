@@ -1,14 +1,9 @@
-import { LimitReached } from '../../../base/jvm/limit';
 import { countPhrase } from '../../../base/text/phrase';
-import { normalizedText } from '../../../base/text/textEncoding';
-import { readBytes } from '../../../host/files/wholeText';
-import type { SystemError } from '../../../host/interfaces/files';
 import { confirm } from '../../command/ask';
 import { type CliContext, CliRefusal } from '../../command/context';
 import { localized } from '../../command/language';
 import { whyUnsafe } from '../commandSafety';
 import { isBundledLab } from '../labCatalog';
-import { maxFileBytes, tooLargeMessage } from '../limits';
 
 /** The user's consent to run the commands of another author's file. */
 export interface ConsentOptions {
@@ -16,30 +11,6 @@ export interface ConsentOptions {
   readonly yes?: boolean;
   /** The commands may run other programs than Kafka Lab's own tools. */
   readonly shell?: boolean;
-}
-
-/** A lab's file is missing, not readable or too large. */
-export class UnreadableLab extends CliRefusal {}
-
-/** @throws UnreadableLab */
-export function readLabText(path: string): string {
-  const bytes = readLabBytes(path);
-  if (bytes.length > maxFileBytes) throw new UnreadableLab(tooLargeMessage(path));
-  return normalizedText(bytes);
-}
-
-function readLabBytes(path: string): Uint8Array {
-  try {
-    return readBytes(path);
-  } catch (error) {
-    if (error instanceof LimitReached) throw new UnreadableLab(tooLargeMessage(path));
-    const { code, message } = error as SystemError;
-    throw new UnreadableLab(
-      code === 'ENOENT'
-        ? ['There is no file {0}. See the labs with: kafka-lab lab list', path]
-        : ['{0} cannot be read: {1}', path, message],
-    );
-  }
 }
 
 /**

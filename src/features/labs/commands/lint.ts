@@ -19,8 +19,9 @@ import { unknownLabs } from '../terms';
 import { applyTranslation, languageOf, originalOf, translationProblems } from '../translation';
 import { withBlocksOf } from '../update';
 import { verifyLab } from '../verifyLab';
-import { type ConsentOptions, readLabText, requireConsent, UnreadableLab } from './consent';
+import { type ConsentOptions, requireConsent } from './consent';
 import { diffAdvice, differenceLine } from './differenceLine';
+import { readLabText, UnreadableLab } from './labText';
 
 export interface LintOptions extends ConsentOptions, FormatOption {
   readonly strict?: boolean;

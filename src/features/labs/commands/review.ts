@@ -17,7 +17,7 @@ import { BundledNotes, markdownOf, noteOfStep, type QuestionNote } from '../ques
 import { readLab } from '../readLab';
 import { questionAt, withMovedChoices } from '../review';
 import { answerPlaceholder, askQuestion, withoutBackticksAndFullStop } from './askLearner';
-import { readLabText } from './consent';
+import { readLabText } from './labText';
 import { LabPrinter } from './printer';
 
 /** A missed question, with its choices in the order of this review. */

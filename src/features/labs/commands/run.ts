@@ -15,8 +15,9 @@ import type { Difference } from '../runBlocks';
 import { differencesIn, type RunnableFile, runFile } from '../runFile';
 import { languageOf, originalOf, translationsOf } from '../translation';
 import { updatedText, withBlocksOf } from '../update';
-import { type ConsentOptions, readLabText, requireConsent } from './consent';
+import { type ConsentOptions, requireConsent } from './consent';
 import { diffAdvice, differenceLine } from './differenceLine';
+import { readLabText } from './labText';
 
 export interface RunOptions extends ConsentOptions, FormatOption {
   readonly update?: boolean;
