@@ -1,4 +1,6 @@
-import { includesText, toBytes, toText } from '../bytes';
+import { toText } from '../bytes';
+import { unlessFailed } from '../unlessFailed';
+import type { Message } from './phrase';
 
 /** Byte order marks of UTF-16, which some editors write, with the names of their encodings. */
 const utf16 = [
@@ -16,21 +18,30 @@ export function normalizedText(bytes: Uint8Array): string {
 
 /** Like `normalizedText`, but it keeps no-break spaces, because they may be data. */
 export function decodedText(bytes: Uint8Array): string {
-  const mark = toText(bytes.subarray(0, 2), 'latin1');
-  const encoding = utf16.find(([each]) => each === mark)?.[1] ?? 'utf-8';
-  const decoded = new TextDecoder(encoding).decode(bytes);
+  const decoded = new TextDecoder(encodingOf(bytes)).decode(bytes);
   const text = decoded.replace(/^\ufeff+/, '');
   return text.includes('\n') ? text.replaceAll('\r\n', '\n') : text.replaceAll('\r', '\n');
 }
 
-/**
- * Encodes a text as UTF-8. Its lines end with `\r\n` if the original file contains these two bytes. The result has a
- * UTF-8 byte order mark if the original has one.
- */
-export function encodeWithLineEndsOf(original: Uint8Array, text: string): Uint8Array {
-  const hasUtf8Mark = toText(original.subarray(0, 3)) === '\ufeff';
-  const lines = includesText(original, '\r\n') ? text.replaceAll('\n', '\r\n') : text;
-  return toBytes(hasUtf8Mark ? `\ufeff${lines}` : lines);
+/** A file without a byte order mark counts as UTF-8. */
+export function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
+  const mark = toText(bytes.subarray(0, 2), 'latin1');
+  return utf16.find(([each]) => each === mark)?.[1] ?? 'utf-8';
+}
+
+/** Whether `decodedText` reads every letter of a file. */
+export function isUnicodeText(bytes: Uint8Array): boolean {
+  const text = unlessFailed(() => new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes));
+  // UTF-32, and UTF-16 without a byte order mark, can be decoded, but their first letters come with a NUL.
+  return text !== undefined && !text.slice(0, 2).includes('\0');
+}
+
+/** The message for a file that does not pass `isUnicodeText`. */
+export function encodingMessage(path: string): Message {
+  return [
+    'The encoding of {0} is not UTF-8, or UTF-16 with a BOM. It may be "ANSI", such as CP949. Save the file as UTF-8',
+    path,
+  ];
 }
 
 /**

@@ -1,11 +1,12 @@
 import { includesText } from '../../base/bytes';
 import type { Phrase } from '../../base/text/phrase';
-import { whyNameIsInvalid } from '../../host/files/fileErrors';
+import { ClusterFileError, whyNameIsInvalid } from '../../host/files/fileErrors';
 import { fileSystem } from '../../host/host';
 import type { SystemError } from '../../host/interfaces/files';
 import { pathToOpen } from '../../host/process/commandState';
 import { firstBytes } from '../../storage/store/clusterFile';
 import { CliRefusal } from './context';
+import { rewriteFile } from './rewriteFile';
 
 /** The number of bytes at the start of a file that are searched for the marker. */
 const headBytes = 4096;
@@ -22,9 +23,9 @@ export function writeOutput(path: string, text: string, marker: string): void {
         '{0} exists, and was not written by this command. Move it away, or name another file',
         path,
       ]);
-    fileSystem().write(pathToOpen(path), text);
+    rewriteFile(pathToOpen(path), text);
   } catch (error) {
-    if (error instanceof CliRefusal) throw error;
+    if (error instanceof CliRefusal || error instanceof ClusterFileError) throw error;
     const code = String((error as SystemError).code);
     const reason: Phrase = code === 'ENOENT' ? ['its folder does not exist'] : (whyNameIsInvalid(error) ?? code);
     throw new CliRefusal(["{0} can't be written: {1}", path, reason]);

@@ -5,6 +5,7 @@ import { posixPaths } from '../../host/memory/posixPaths';
 import { basename, join } from '../../host/paths';
 import { absolutePath } from '../../host/process/commandState';
 import { CliRefusal } from '../command/context';
+import { rewriteFile } from '../command/rewriteFile';
 import type { DockerCall } from './call';
 import { ContainerFiles } from './containerFiles';
 
@@ -33,7 +34,7 @@ export function copy(call: DockerCall): number {
       const content = own.files.read(path);
       // Like Docker, it replaces a link in the folder. The link may lead anywhere, for example to kafka-lab itself.
       if (isFolder && fileSystem().entryIfExists(file)?.isSymbolicLink()) fileSystem().remove(file);
-      fileSystem().write(file, content);
+      rewriteFile(file, content);
     } else {
       const isFolder = own.files.statusIfExists(path)?.isDirectory() || inner.endsWith('/');
       own.files.write(isFolder ? posixPaths.join(path, basename(from)) : path, readFileFromDisk(from));

@@ -11,6 +11,7 @@ import { clusterFileIn, labFolder } from '../../storage/locations/clusterPaths';
 import { firstBytes, isClusterFile, pathExists } from '../../storage/store/clusterFile';
 import type { Lab } from './lab';
 import { inLanguage } from './labCatalog';
+import { ownId, withId } from './ownId';
 import { readLab } from './readLab';
 import { languageOf, translationOf, translationsOf } from './translation';
 
@@ -45,8 +46,8 @@ export class LabFolder {
    * @throws ClusterFileError if another user may have written the lab's files, or may change them
    */
   constructor(
-    private readonly home: string,
-    id: string,
+    home: string,
+    private readonly id: string,
   ) {
     this.path = labFolder(home, id);
     this.cluster = clusterFileIn(this.path);
@@ -119,15 +120,16 @@ export class LabFolder {
     const progress = readProgress(() => files[progressName] && toText(files[progressName]));
     const { lab } = readLab(normalizedText(files[markdownName] ?? Uint8Array.of()));
     const cluster = files[swapName(presentName)];
-    if (!progress || !cluster || lab?.frontMatter.id !== progress.id || this.path !== labFolder(this.home, progress.id))
-      return false;
+    if (!progress || !cluster || !lab) return false;
+    const ids = [lab.frontMatter.id, ownId(lab.frontMatter.id)];
+    if (!ids.includes(progress.id) || !ids.includes(this.id)) return false;
     this.requireNoUserFilesToOverwrite();
     makeTrustedFolder(this.path);
     const presentPath = join(this.path, presentName);
     withFileErrors(this.path, 'written', () => fileSystem().write(presentPath, cluster, { mode: 0o644 }));
     restoreCluster(presentPath, this.cluster);
     this.replaceFiles(attemptFiles.filter(({ name }) => name !== presentName));
-    this.writeProgress(progress);
+    this.writeProgress({ ...progress, id: this.id });
     return true;
   }
 
@@ -139,7 +141,7 @@ export class LabFolder {
     const path = this.markdownPath;
     if (!fileSystem().exists(path)) return undefined;
     const { lab } = readLab(normalizedText(fileSystem().read(path)));
-    return lab && inLanguage({ path, lab }, language);
+    return lab && withId(inLanguage({ path, lab }, language), this.id);
   }
 
   get markdownPath(): string {

@@ -7,6 +7,7 @@ import { findShortcuts } from './keyCommands';
 import { type FrontMatter, type Lab, scenariosOf } from './lab';
 import { fenceOf, markdownBlocksOf } from './markdown';
 import { findDeadEnds } from './mistakes';
+import { isReservedId, ownId } from './ownId';
 import { Sandbox, type SandboxHost } from './sandbox';
 import { commandsIn, runAll } from './solutions';
 import { untaughtTerms } from './terms';
@@ -17,6 +18,7 @@ export interface LintedLab {
   readonly host: SandboxHost;
   readonly lab: Lab;
   readonly text: string;
+  readonly isBuiltIn: boolean;
   /** The labs of the package, without `lab` itself. */
   readonly builtInLabs: readonly FrontMatter[];
   /** The labs in the folder of `lab`. */
@@ -47,16 +49,10 @@ export async function warningsFor(linted: LintedLab): Promise<readonly Finding[]
   return warnings;
 }
 
-function sharedId({ lab, builtInLabs }: LintedLab): readonly Finding[] {
-  const namesake = builtInLabs.find(({ id }) => id === lab.frontMatter.id);
-  if (!namesake) return [];
-  return [
-    aboutWholeLab([
-      'the built-in lab "{0}" also has the id {1}, so both labs save their progress in the same place',
-      namesake.title,
-      namesake.id,
-    ]),
-  ];
+function sharedId({ host, lab, isBuiltIn }: LintedLab): readonly Finding[] {
+  const { id } = lab.frontMatter;
+  if (isBuiltIn || !isReservedId(host.packageFolder, id)) return [];
+  return [aboutWholeLab(['kafka-lab uses the id {0} itself, so this lab saves its progress as {1}', id, ownId(id)])];
 }
 
 function skippedBlocks({ text }: LintedLab): readonly Finding[] {

@@ -6,8 +6,10 @@ import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
 import { draftName } from '../../storage/files/drafts';
+import { drillLabId } from '../../storage/locations/drillFolder';
 import { firstBytes, pathExists } from '../../storage/store/clusterFile';
 import { LabFolder } from './labFolder';
+import { ownId } from './ownId';
 
 /** A lab in progress as one file: the files of its folder by name, in base64. */
 const packedLabSchema = object({
@@ -73,7 +75,8 @@ export function packLab(home: string, id: string, path: string, forceHint: strin
  * @throws ClusterFileError if the file is damaged, or if the same lab was started here and --force is missing
  */
 export function unpackLab(path: string, home: string, forceHint: string | undefined): string {
-  const { id, files } = readPackedLab(path);
+  const { id: packedId, files } = readPackedLab(path);
+  const id = packedId === drillLabId ? ownId(packedId) : packedId;
   const folder = new LabFolder(home, id);
   if (forceHint !== undefined && folder.progress)
     throw new ClusterFileError(['The lab {0} was already started here. Replace it with: {1}', id, forceHint]);

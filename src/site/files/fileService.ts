@@ -1,7 +1,9 @@
 import { equalBytes } from '../../base/bytes';
 import type { Result } from '../../base/result';
 import { type Phrase, PhraseError } from '../../base/text/phrase';
-import { decodedText, encodeWithLineEndsOf } from '../../base/text/textEncoding';
+import { rewrittenText } from '../../base/text/rewrittenText';
+import { decodedText, encodingMessage, isUnicodeText } from '../../base/text/textEncoding';
+import { rewriteFile } from '../../features/command/rewriteFile';
 import { homeFolder } from '../../host/browser/browserHost';
 import { withFileErrors } from '../../host/files/fileErrors';
 import { inScratchFolder } from '../../host/files/scratchFolder';
@@ -66,11 +68,12 @@ export class FileService {
     return asCommand(place, () => decodedText(read(path)));
   }
 
-  /** Replaces the text of a file, and keeps its kind of line ends. */
+  /** Replaces the text of a file, and keeps its encoding and its line ends. */
   writeText(place: Place, path: string, text: string): Answer<void> {
     return asCommand(place, () => {
       const before = fileSystem().exists(path) ? read(path) : new Uint8Array();
-      write(path, encodeWithLineEndsOf(before, text));
+      if (!isUnicodeText(before)) throw new PhraseError(encodingMessage(path));
+      withFileErrors(path, 'written', () => rewriteFile(path, rewrittenText(before, text)));
     });
   }
 

@@ -56,7 +56,7 @@ describe.each([
     { requires: 'a-topic', command: 'kafka-transactions --version >version.txt' },
     'kafka-transactions is used before',
   ],
-  ['the id of a built-in lab', { id: 'a-topic' }, 'the built-in lab'],
+  ['the id of a built-in lab', { id: 'a-topic' }, 'saves its progress as own-a-topic'],
 ])('%s', (_, parts, message) => {
   test('is a warning', () => {
     const { stdout, stderr, exitCode } = lint(parts);
@@ -151,11 +151,13 @@ test('a mistake of lint that ends the shell does not fail the lab', () => {
   expect(stdout).toContain('warning: lint could not finish one of its tests: This command ended the shell');
 });
 
-test('a lab with the id of a built-in lab starts from its file, and lab start says which one it continues', () => {
-  lint({ id: 'a-topic' });
+test('lab start says which of two labs with the same id it continues', () => {
+  lint({});
+  const mine = readFileSync(join(sandbox.folder, 'mine.md'), 'utf8');
+  writeFileSync(join(sandbox.folder, 'other.md'), mine.replace('Mine', 'Other').replace('1. Stop', '1. Halt'));
   const start = (words: string) => sandbox.run(`kafka-lab lab start ${words}`).stdout;
   expect(start('mine.md --yes')).toContain('1. Stop');
   expect(start('mine.md --yes')).not.toContain('same id');
-  expect(start('1')).toContain('You continue "Mine", which has the same id.');
-  expect(start('1 --again')).toContain('1. Create a topic');
+  expect(start('other.md')).toContain('You continue "Mine", which has the same id.');
+  expect(start('other.md --again')).toContain('1. Halt');
 });

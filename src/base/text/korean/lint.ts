@@ -45,8 +45,13 @@ export const lintSentences = {
   // Warnings.
   'warning: the teaching text of {0} differs. {1}': '경고: {0}의 설명 문구가 파일과 다릅니다. {1}',
   'warning: {0}': '경고: {0}',
-  'the built-in lab "{0}" also has the id {1}, so both labs save their progress in the same place':
-    '기본 제공 실습 "{0}"의 ID도 {1}입니다. 두 실습의 진행 상황이 같은 곳에 저장됩니다',
+  'kafka-lab uses the id {0} itself, so this lab saves its progress as {1}':
+    '{0}{은/는} kafka-lab이 이미 쓰는 ID입니다. 이 실습의 진행 상황은 {1}에 저장됩니다',
+  'The encoding of {0} is not UTF-8, or UTF-16 with a BOM. It may be "ANSI", such as CP949. Save the file as UTF-8':
+    '{0}의 인코딩이 UTF-8도, BOM이 있는 UTF-16도 아닙니다. CP949 같은 "ANSI"일 수 있습니다. 파일을 UTF-8로 저장하세요',
+  '{0} has changed while its commands ran, so it was not updated. Run the command again':
+    '명령을 실행하는 동안 {0} 파일이 바뀌어서 갱신하지 않았습니다. 다시 실행하세요',
+  '{0} cannot be written. Its old content is in {1}': '{0} 파일에 쓸 수 없습니다. 원래 내용은 {1}에 있습니다',
   'You continue "{0}", which has the same id. To start "{1}", add --again':
     'ID가 같은 "{0}" 실습을 이어서 진행합니다. "{1}" 실습을 시작하려면 --again을 붙이세요',
   'lint could not finish one of its tests: {0}': '검사 하나를 끝내지 못했습니다: {0}',

@@ -2,6 +2,7 @@ import { printEnvelope } from '../../../base/text/envelope';
 import type { Sentence } from '../../../base/text/korean/sentences';
 import { loadPaint, type Paint } from '../../../base/text/paint';
 import { english, type Message, verbatim } from '../../../base/text/phrase';
+import { encodingMessage } from '../../../base/text/textEncoding';
 import { dirname } from '../../../host/paths';
 import { absolutePath } from '../../../host/process/commandState';
 import { type CliContext, CliRefusal } from '../../command/context';
@@ -21,7 +22,7 @@ import { withBlocksOf } from '../update';
 import { verifyLab } from '../verifyLab';
 import { type ConsentOptions, requireConsent } from './consent';
 import { diffAdvice, differenceLine } from './differenceLine';
-import { readLabText, UnreadableLab } from './labText';
+import { hasKnownEncoding, readLabText, UnreadableLab } from './labText';
 
 export interface LintOptions extends ConsentOptions, FormatOption {
   readonly strict?: boolean;
@@ -71,10 +72,12 @@ export async function lint(
   const verdicts: Report[] = [];
   for (const [done, file] of files.entries()) {
     context.reportProgress({ task: file, ...(files.length > 1 && { done, total: files.length }) });
-    const verdict = await verdictOn(context, file, options, drills, exams).catch((error: unknown): Verdict => {
-      if (!(error instanceof UnreadableLab) || files.length === 1) throw error;
-      return { errors: [asFinding({ line: 1, message: error.phrase })], warnings: [] };
-    });
+    const verdict = await verdictOn(context, file, options, drills, exams)
+      .then((each) => withEncodingWarning(file, each))
+      .catch((error: unknown): Verdict => {
+        if (!(error instanceof UnreadableLab) || files.length === 1) throw error;
+        return { errors: [asFinding({ line: 1, message: error.phrase })], warnings: [] };
+      });
     verdicts.push({ file, ...verdict });
   }
   const reports = verdicts.map((verdict): Report => {
@@ -105,6 +108,11 @@ export async function lint(
     reports.map(({ blindPasses }) => blindPasses).filter((each) => each !== undefined),
   );
   if (tooEasy) throw new CliRefusal(tooEasy);
+}
+
+function withEncodingWarning(file: string, verdict: Verdict): Verdict {
+  if (hasKnownEncoding(file)) return verdict;
+  return { ...verdict, warnings: [asFinding({ line: 1, message: encodingMessage(file) }), ...verdict.warnings] };
 }
 
 /** Fewer questions often show a pattern by chance. */
@@ -161,7 +169,8 @@ async function verdictOn(
 
   const frontMattersOf = (folder: string) => frontMattersIn(folder, 'en');
   const neighbours = frontMattersOf(dirname(absolutePath(file)));
-  const builtInLabs = isBundledLab(file, context.packageFolder)
+  const isBuiltIn = isBundledLab(file, context.packageFolder);
+  const builtInLabs = isBuiltIn
     ? neighbours.filter(({ id }) => id !== lab.frontMatter.id)
     : frontMattersOf(bundledLabsFolder(context.packageFolder));
   const missingLabs = unknownLabs(lab, [...builtInLabs, ...neighbours]).map(
@@ -174,7 +183,7 @@ async function verdictOn(
     errors: [...missingLabs.map(asFinding), ...unknownLabels(lab).map(asFinding), ...runErrors],
     warnings: [
       ...runWarnings,
-      ...(await warningsFor({ host: context, lab, text, builtInLabs, neighbours, worksAsWritten })),
+      ...(await warningsFor({ host: context, lab, text, isBuiltIn, builtInLabs, neighbours, worksAsWritten })),
     ],
     questions,
   };

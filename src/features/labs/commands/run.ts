@@ -1,9 +1,6 @@
 import { printEnvelope } from '../../../base/text/envelope';
 import { loadPaint, type Paint } from '../../../base/text/paint';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
-import { encodeWithLineEndsOf } from '../../../base/text/textEncoding';
-import { fileSystem } from '../../../host/host';
-import { pathToOpen } from '../../../host/process/commandState';
 import { type CliContext, CliRefusal } from '../../command/context';
 import { localized } from '../../command/language';
 import type { FormatOption } from '../../command/output';
@@ -17,7 +14,7 @@ import { languageOf, originalOf, translationsOf } from '../translation';
 import { updatedText, withBlocksOf } from '../update';
 import { type ConsentOptions, requireConsent } from './consent';
 import { diffAdvice, differenceLine } from './differenceLine';
-import { readLabText } from './labText';
+import { readLabText, requireUnicode, rewriteLabText } from './labText';
 
 export interface RunOptions extends ConsentOptions, FormatOption {
   readonly update?: boolean;
@@ -30,6 +27,7 @@ export interface RunOptions extends ConsentOptions, FormatOption {
  * @throws CliRefusal if the output differs and --update is not given. Teaching text only gives a warning
  */
 export async function run(context: CliContext, file: string, options: RunOptions): Promise<void> {
+  if (options.update) for (const path of [file, ...translationsOf(file)]) requireUnicode(path);
   const { text, lab } = readRunnableFile(file);
   // A group has alternative console blocks, for example one for each profile.
   const groups = readConsoleGroups(text);
@@ -105,7 +103,7 @@ async function update(
   const printLine = (line: Phrase) => format === 'json' || context.out(localized(context, line));
   const write = (path: string, oldText: string, newText: string) => {
     if (oldText === newText) return;
-    fileSystem().write(pathToOpen(path), encodeWithLineEndsOf(fileSystem().read(pathToOpen(path)), newText));
+    rewriteLabText(path, oldText, newText);
     printLine(['Wrote {0}', path]);
   };
   write(file, before, after);

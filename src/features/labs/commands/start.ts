@@ -1,12 +1,15 @@
 import type { ProfileId } from '../../../base/profiles/profile';
 import { translatorFor } from '../../../base/text/language';
 import { type Phrase, verbatim } from '../../../base/text/phrase';
+import { encodingMessage } from '../../../base/text/textEncoding';
 import { absolutePath, unseededRandom } from '../../../host/process/commandState';
 import { activeLab, setActiveLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId } from '../../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../../command/context';
-import { userLanguage } from '../../command/language';
+import { printHintLine } from '../../command/hint';
+import { localized, userLanguage } from '../../command/language';
 import type { FormatOption } from '../../command/output';
+import { labToStart } from '../attemptId';
 import { courseLabs } from '../course';
 import { LabAttempt } from '../labAttempt';
 import { bundledLab, inLanguage, type LabFile } from '../labCatalog';
@@ -15,7 +18,7 @@ import { readLab } from '../readLab';
 import { isCompleted } from '../score';
 import { type ConsentOptions, requireConsent } from './consent';
 import { printLabJson } from './labJson';
-import { readLabText } from './labText';
+import { hasKnownEncoding, readLabText, requireUnicode } from './labText';
 import { askOpenQuestion, status } from './learnerActions';
 import { chooseLab, type LanguageOption, list } from './list';
 import { printerFor } from './screenPrinter';
@@ -40,7 +43,9 @@ export async function overview(context: CliContext, options: FormatOption): Prom
  */
 export async function start(context: CliContext, name: string, options: StartOptions): Promise<void> {
   const { home } = context;
-  const labFile = findLabFile(context, name);
+  const found = findLabFile(context, name);
+  const labFile = { ...found, lab: labToStart(context, home, found, !options.again) };
+  if (!hasKnownEncoding(found.path)) printHintLine(context.streams, localized(context, encodingMessage(found.path)));
   const { id, profiles, variants } = labFile.lab.frontMatter;
   const lastAttempt = LabAttempt.find(context, home, id);
   const isResumed = !options.again && lastAttempt !== undefined && lastAttempt.progress.finishedMs === null;
@@ -120,6 +125,7 @@ function findLabFile(context: CliContext, name: string): LabFile {
 
 function readLabFile(name: string): LabFile {
   const { lab, problems } = readLab(readLabText(name));
+  if (!lab) requireUnicode(name);
   if (lab && problems.length === 0) return { path: absolutePath(name), lab };
   const { line, message } = problems[0]!;
   throw new CliRefusal(['{0}:{1}: {2}. See all with: kafka-lab lab lint {0}', name, line, message]);
