@@ -12,6 +12,7 @@ export function ownId(id: string): string {
   return `own-${id}`;
 }
 
+/** The file keeps its id. Only the parsed lab gets the other one. */
 export function withId(lab: Lab, id: string): Lab {
   return { ...lab, frontMatter: { ...lab.frontMatter, id } };
 }

@@ -13,6 +13,7 @@ import { DrillCatalog } from '../catalog';
 import { causeOfDrill } from '../drill';
 import { nextFailures } from '../nextFailures';
 import { hostWithProgress } from '../play';
+import { resultIdOf } from '../resultId';
 import { lastDebriefing, saveFinishedDrill } from '../results';
 import { RunningDrill } from '../runningDrill';
 import { fill } from '../scenario';
@@ -56,7 +57,14 @@ export async function finishDrill(context: CliContext, { format, giveUp, full }:
   // A kill must not end the drill before the learner has got the debriefing.
   context.flush();
   const { total, passed } = result.score;
-  RunningDrill.finish(context, { id: file.drill.id, seed, level, total, passed, hints: hints.length || undefined });
+  RunningDrill.finish(context, {
+    id: resultIdOf(context.packageFolder, file),
+    seed,
+    level,
+    total,
+    passed,
+    hints: hints.length || undefined,
+  });
 }
 
 async function printSummary(context: CliContext, language: string, result: Result, hints: number): Promise<void> {

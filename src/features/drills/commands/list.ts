@@ -7,6 +7,7 @@ import { userLanguage } from '../../command/language';
 import { keepsOldText } from '../../command/oldText';
 import type { FormatOption } from '../../command/output';
 import { DrillCatalog } from '../catalog';
+import { resultIdOf } from '../resultId';
 import { type PastResult, pastResults } from '../results';
 import { RunningDrill } from '../runningDrill';
 import { maxLevel } from '../scenario';
@@ -29,8 +30,10 @@ export interface ListedDrill {
 /** The drills of a catalog, with the learner's results. */
 export function listedDrills(context: CliContext, catalog: DrillCatalog, language: string): readonly ListedDrill[] {
   const results = pastResults(context);
-  return catalog.files.map(({ name, drill }) => {
-    const own = results.filter(({ id }) => id === drill.id);
+  return catalog.files.map((file) => {
+    const { name, drill } = file;
+    const resultId = resultIdOf(context.packageFolder, file);
+    const own = results.filter(({ id }) => id === resultId);
     const levels = Array.from({ length: drill.second.length > 0 ? maxLevel : maxLevel - 1 }, (_, index) => index + 1);
     const best = levels.flatMap((level) =>
       own
