@@ -5,7 +5,7 @@ import { bytesToExport } from '../../../src/storage/files/savedClusters';
 import { canRunWithoutRights } from '../../process/sandbox';
 import { useSavedFiles } from './savedFiles';
 
-const sinceLayout10 = ['10', '11', '12', '13', '13-1.5.0'];
+const sinceLayout10 = ['10', '11', '12', '13', '13-1.5.0', '13-1.6.0'];
 
 describe.each(['9', ...sinceLayout10])('saved files of layout %s', (layout) => {
   const version = Number.parseInt(layout, 10);
