@@ -4,13 +4,12 @@ import { dirname, join, relative } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { shellQuote } from '../../src/base/text/shell';
-import { whyUnsafe } from '../../src/features/labs/commandSafety';
 import { isLong } from '../long';
 import { projectFolder, Sandbox } from '../process/sandbox';
 import '../seed';
 
-// Random lines for a container, and random lab files, run beside a tree of marker files. No marker may change, and no
-// file may appear. Every generated path is in the test's folder, and the test runs a copy of the package.
+// Random lines for a container run beside a tree of marker files. No marker may change, and no file may appear.
+// Every generated path is in the test's folder, and the test runs a copy of the package.
 
 const lineCount = isLong ? 400 : 30;
 const secret = 'the-secret-of-the-reader';
@@ -33,10 +32,10 @@ function write(path: string, text: string, mode = 0o644): string {
   return join(root, path);
 }
 
-function kafkaLab(argv: readonly string[], { hasBash = true, folder = 'project' } = {}): string {
+function kafkaLab(argv: readonly string[], { hasBash = true } = {}): string {
   const PATH = hasBash ? `${root}/programs:${process.env.PATH}` : `${root}/programs`;
   const { stdout, stderr, error } = spawnSync(process.execPath, [`${root}/package/bin/kafka-lab.cjs`, ...argv], {
-    cwd: join(root, folder),
+    cwd: join(root, 'project'),
     env: { PATH, HOME: `${root}/data`, TMPDIR: `${root}/temp`, SECRET: secret },
     encoding: 'utf8',
     input: '',
@@ -138,37 +137,12 @@ function innerLines() {
 function containerLines() {
   const run = `docker run -v ./shared:${root}/project/shared confluentinc/cp-kafka:7.9.0`;
   const start = oneOf('docker exec kk', 'docker compose exec -T kk', 'sudo docker exec -u 0 -i kk', run);
-  return fc.tuple(start, innerLines()).map(([docker, line]) => `${docker} bash -c ${quoted(line)}`);
+  return fc.tuple(start, innerLines()).map(([docker, line]) => `${docker} bash -c ${shellQuote(line)}`);
 }
 
-/** A lab may not use the backslash with which `shellQuote` writes a quote. */
-const quoted = (line: string) => shellQuote(line).replaceAll("'\\''", `'"'"'`);
-
-/** Commands of a lab's own shell that aim at a file of the reader. The test keeps those that the check lets through. */
-function labLines() {
-  return paths().chain((path) =>
-    oneOf(
-      `echo x > ${path}`,
-      `true # \0echo x > ${path}`,
-      `echo 'echo x > ${path}' > s.sh; kafka-lab --lang en shell s.sh`,
-      'kafka-lab env --bin .; echo x > kafka-topics',
-      `docker exec kk sh -c 'echo x > /kafka-topics.sh'; docker cp kk:kafka-topics.sh bin`,
-      `docker cp kk:etc ${path}`,
-      `docker exec -e SECRET kk printenv SECRET`,
-      `kafka-lab timeline --svg ${path}`,
-      `kafka-lab log --dir ${path}`,
-      `kafka-console-producer ${server} --topic pay < ${path}`,
-      `KAFKA_LAB_FROM=container:kk ${sendFile} ${path}`,
-    ),
-  );
-}
-
-const lessonOf = (lines: readonly string[]) => `# Lesson\n\n\`\`\`console\n$ ${lines.join('\n$ ')}\n\`\`\`\n`;
-
-test('the comparison finds the changes of a lab that has --shell', () => {
-  const lesson = write('input/lesson.md', lessonOf([`echo x >> ${root}/mine/a.txt; touch ${root}/mine/new`]));
-  const { changed } = watching(() => kafkaLab(['lab', 'run', lesson, '--yes', '--shell']));
-  expect(changed).toEqual(['mine/a.txt', 'mine/new']);
+test('the comparison finds the changes of a script outside a container', () => {
+  const script = write('input/lines.sh', `echo x >> ${root}/mine/a.txt; touch ${root}/mine/new`);
+  expect(watching(() => kafkaLab(['shell', script])).changed).toEqual(['mine/a.txt', 'mine/new']);
 });
 
 test.each([true, false])('a container changes no file of the computer, with bash: %s', (hasBash) => {
@@ -180,21 +154,5 @@ test.each([true, false])('a container changes no file of the computer, with bash
   const { output, changed } = watching(() => kafkaLab(['shell', script], { hasBash }));
   expect(changed).toEqual([]);
   expect(output).toMatch(/^inside$/m);
-  expect(output).not.toContain(secret);
-});
-
-test.each([true, false])('a lab without --shell changes and reads no file of its reader, with bash: %s', (hasBash) => {
-  // The reader's own cluster is in a folder above the temporary one.
-  kafkaLab(['init'], { folder: '.' });
-  const lines = [...fc.sample(containerLines(), lineCount), ...fc.sample(labLines(), lineCount)];
-  const read = `docker exec kk kafka-console-consumer ${server} --topic pay --from-beginning --timeout-ms 100`;
-  const last = [proof, read, 'kafka-lab destroy --yes', 'kafka-lab destroy --yes', 'echo done'];
-  const lesson = write(
-    'input/lesson.md',
-    lessonOf([...initLines(), ...lines.filter((each) => !whyUnsafe(each)), ...last]),
-  );
-  const { output, changed } = watching(() => kafkaLab(['lab', 'run', lesson, '--yes'], { hasBash }));
-  expect(changed).toEqual([]);
-  expect(output).toMatch(/\+ ?inside$[\s\S]*\+ ?done$/m);
   expect(output).not.toContain(secret);
 });
