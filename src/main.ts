@@ -1,9 +1,11 @@
 import { basename, dirname } from 'node:path';
 import { answerCall, runAsProgram, runCaptured } from './commands';
+import type { ProgramSupport } from './features/api/programEnvironment';
 import { type Api, createTestCluster } from './features/api/testCluster';
 import { withCommasRestored } from './features/path/powerShellLists';
 import { useHost } from './host/host';
 import { nodeHost } from './host/node/nodeHost';
+import { DockerGuard } from './host/node/shell/dockerGuard';
 import { processStreams } from './host/node/terminal/processStreams';
 import { clusterHomeOfTool } from './storage/locations/kafkaHome';
 
@@ -15,13 +17,20 @@ export function main(): void {
   if (clusterHome !== undefined) process.env.KAFKA_LAB_HOME = clusterHome;
   const words = process.argv.slice(2);
   const argv = process.platform === 'win32' ? withCommasRestored(words) : words;
-  runAsProgram(name, argv, processStreams).then((exitCode) => process.exit(exitCode));
+  const language = process.env.KAFKA_LAB_TEST_LANGUAGE;
+  runAsProgram(name, argv, language ? { ...processStreams, language } : processStreams).then((exitCode) =>
+    process.exit(exitCode),
+  );
 }
 
 /** The entry point for a program that imports kafka-lab. src/features/api/entry calls it. */
 export function loadApi(): Api {
   useHost(nodeHost(dirname(__dirname)));
-  return { createTestCluster: (options, warn) => createTestCluster(runCaptured, options, warn) };
+  const programs: ProgramSupport = {
+    nodePath: process.execPath,
+    guardDocker: (...settings) => new DockerGuard(...settings),
+  };
+  return { createTestCluster: (options, warn) => createTestCluster({ runCaptured, programs }, options, warn) };
 }
 
 /** The entry point for tests that run many commands of the built program in one process. */

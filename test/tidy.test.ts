@@ -203,7 +203,14 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/web/cspHeader': [],
   'features/web/page': ['base/text', 'sim/story/basicEvents', 'features/web'],
   // The API for tests runs commands, and serves their cluster.
-  'features/api': [...forCommands, 'storage/store', 'features/serve/wireServer', 'features/wire'],
+  'features/api': [
+    ...forCommands,
+    'features/docker/clusterKind',
+    'features/path',
+    'storage/store',
+    'features/serve/wireServer',
+    'features/wire',
+  ],
 
   // Besides the features, the definitions of commands need only the names and limits of values.
   cli: [
@@ -368,7 +375,7 @@ describe('the folders of src', () => {
   test('only the entry points and host use the process, the wall clock and unseeded random numbers', () => {
     expect(
       offenders(
-        ({ folder }) => !['', 'host', 'site'].includes(folder),
+        ({ folder, path }) => !['', 'host', 'site'].includes(folder) && path !== 'features/api/entry.ts',
         /\bDate\.now\b|\bnew Date\(\)|\bMath\.random\b|\bprocess\.|\bconsole\./,
       ),
     ).toEqual([]);

@@ -15,12 +15,18 @@ export async function writeLibrary() {
   const profileType = (await profileIds()).map((id) => `'${id}'`).join(' | ');
   const source = readFileSync('src/features/api/types.ts', 'utf8');
   const types = `${source.slice(source.indexOf('/**')).replace('ProfileId', profileType)}
+/** The class of that error, for \`instanceof\`. */
+export declare const CommandError: {
+  new (message: string, fields: RunResult & { readonly command: string }): CommandError;
+  readonly prototype: CommandError;
+};
+
 /** Creates a simulated Kafka cluster in a temporary folder. \`close\` deletes it. */
 export declare function createCluster(options?: ClusterOptions): Promise<Cluster>;
 `;
   const files = [
     ...outputFiles,
-    { path: 'dist/api.mjs', text: "export { createCluster } from './api.cjs';\n" },
+    { path: 'dist/api.mjs', text: "export { CommandError, createCluster } from './api.cjs';\n" },
     { path: 'dist/api.d.cts', text: types },
     { path: 'dist/api.d.mts', text: types },
   ];

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import type { Api } from './testCluster';
-import type { Cluster, ClusterOptions } from './types';
+import type { Cluster, ClusterOptions, CommandError as Failure } from './types';
 
 // The file that `import 'kafka-lab'` loads. Jest runs it in a sandbox with its own `require`, `process` and classes
 // such as Error. SQLite's addon needs Node's own, so the program is loaded outside the sandbox. Results and errors are
@@ -11,6 +11,23 @@ const nodeProcess = runInThisContext('process') as NodeJS.Process;
 
 /** Before Node 24, a sandbox has no `Symbol.asyncDispose`. Compilers of `await using` then use the second symbol. */
 const asyncDispose: typeof Symbol.asyncDispose = Symbol.asyncDispose ?? Symbol.for('Symbol.asyncDispose');
+
+/** What `run` and `shell` throw with `throwOnFailure`. */
+export class CommandError extends Error implements Failure {
+  override readonly name = 'CommandError';
+  readonly command: string;
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly exitCode: number;
+
+  constructor(message: string, fields: Pick<Failure, 'command' | 'stdout' | 'stderr' | 'exitCode'>) {
+    super(message);
+    this.command = fields.command;
+    this.stdout = fields.stdout;
+    this.stderr = fields.stderr;
+    this.exitCode = fields.exitCode;
+  }
+}
 
 /** Creates a simulated Kafka cluster in a temporary folder. `close` deletes it. */
 export async function createCluster(options: ClusterOptions = {}): Promise<Cluster> {
@@ -22,6 +39,13 @@ export async function createCluster(options: ClusterOptions = {}): Promise<Clust
   return {
     run: async (command, runOptions) => ({ ...(await withOwnErrors(() => cluster.run(command, runOptions))) }),
     serve: async (serveOptions) => [...(await withOwnErrors(() => cluster.serve(serveOptions)))],
+    get env() {
+      try {
+        return { ...cluster.variablesFor(process.env) };
+      } catch (error) {
+        throw ownError(error as Error);
+      }
+    },
     close,
     [asyncDispose]: close,
   };
@@ -35,12 +59,15 @@ async function loadProgram(): Promise<Api['createTestCluster']> {
   return loadApi().createTestCluster;
 }
 
-/** The new error also has a better stack trace, which leads to the caller's line. */
 async function withOwnErrors<T>(action: () => Promise<T>): Promise<T> {
   try {
     return await action();
   } catch (error) {
-    // A `CommandError` has more fields than its message.
-    throw Object.assign(new Error((error as Error).message), error);
+    throw ownError(error as Error);
   }
+}
+
+/** The new error also has a better stack trace, which leads to the caller's line. */
+function ownError(error: Error): Error {
+  return error.name === 'CommandError' ? new CommandError(error.message, error as Failure) : new Error(error.message);
 }

@@ -2,14 +2,16 @@ import { translatorFor } from '../../base/text/language';
 import { PhraseError, phraseOf, verbatim } from '../../base/text/phrase';
 import { makeScratchFolder } from '../../host/files/scratchFolder';
 import { currentHost, fileSystem } from '../../host/host';
-import type { CommandState } from '../../host/interfaces/processes';
+import type { CommandState, Environment } from '../../host/interfaces/processes';
 import type { ToolCall, ToolResult } from '../../host/interfaces/shell';
 import { join } from '../../host/paths';
-import { currentCommand, innerCommandState } from '../../host/process/commandState';
-import { dockerNames } from '../../host/process/dockerNames';
+import { currentCommand, innerCommandState, runWithState } from '../../host/process/commandState';
+import { containerFilesVariable, dockerNames } from '../../host/process/dockerNames';
+import { Output } from '../../host/terminal/output';
 import { homeFolderName } from '../../storage/locations/clusterPaths';
 import { useKeptFile } from '../../storage/sessions/openSessions';
 import { KeptFile } from '../../storage/store/sqliteStore';
+import { clusterKind } from '../docker/clusterKind';
 import {
   type Call,
   checkOptions,
@@ -21,6 +23,7 @@ import {
 } from './arguments';
 import { ClusterPorts } from './clusterPorts';
 import { commandError } from './commandError';
+import { ProgramEnvironment, type ProgramSupport } from './programEnvironment';
 import type { Cluster, ClusterOptions, Language, RunOptions, RunResult, ServeOptions } from './types';
 
 /** Reports a problem that does not make a call fail. */
@@ -32,8 +35,17 @@ type RunCaptured = (
   call: Pick<ToolCall, 'name' | 'argv' | 'input' | 'language'>,
 ) => Promise<ToolResult>;
 
-/** The package's entry adds the method for `await using`. */
-type ClusterMethods = Pick<Cluster, 'run' | 'serve' | 'close'>;
+/** What a cluster gets from main.ts. */
+interface Support {
+  readonly runCaptured: RunCaptured;
+  readonly programs: ProgramSupport;
+}
+
+/** The package's entry adds `env`, and the method for `await using`. */
+interface ClusterMethods extends Pick<Cluster, 'run' | 'serve' | 'close'> {
+  /** @param callers the test's `process.env`. In Jest, it is a copy of that of the process */
+  variablesFor(callers: Environment): Cluster['env'];
+}
 
 /** What main.ts gives to the package's entry. */
 export interface Api {
@@ -41,14 +53,10 @@ export interface Api {
 }
 
 /** Creates a cluster in a temporary folder, with `kafka-lab init`. */
-export function createTestCluster(
-  runCaptured: RunCaptured,
-  options: ClusterOptions,
-  warn: Warn,
-): Promise<ClusterMethods> {
+export function createTestCluster(support: Support, options: ClusterOptions, warn: Warn): Promise<ClusterMethods> {
   return withTranslatedErrors(options?.language, async () => {
     checkOptions('createCluster', options, clusterOptionTypes);
-    const cluster = new TestCluster(runCaptured, options.language, options.throwOnFailure ?? false, warn);
+    const cluster = new TestCluster(support, options.language, options.throwOnFailure ?? false, warn);
     const { stderr, exitCode } = await cluster.run(['kafka-lab', ...initArguments(options)], { throwOnFailure: false });
     if (exitCode !== 0) {
       await cluster.close();
@@ -64,14 +72,22 @@ const replacesFile = /^(?:init|import|reset|destroy|lab|snapshot restore|migrate
 
 class TestCluster implements ClusterMethods {
   private readonly folder = makeScratchFolder('test');
+  /** They keep scores, and what commands write in containers, in the temporary folder. */
+  private readonly ownVariables = {
+    XDG_DATA_HOME: this.folder,
+    [containerFilesVariable]: join(this.folder, 'container'),
+  };
   private readonly keptFile = new KeptFile();
   private ports: ClusterPorts | undefined;
+  /** Once it exists, other processes may replace the cluster's file. So the file is not kept open between calls. */
+  private programs: ProgramEnvironment | undefined;
+  private isRunning = false;
   /** Resolves when all calls so far have ended. */
   private queue: Promise<unknown> = Promise.resolve();
   private closing: Promise<void> | undefined;
 
   constructor(
-    private readonly runCaptured: RunCaptured,
+    private readonly support: Support,
     private readonly language: Language | undefined,
     private readonly throwOnFailure: boolean,
     private readonly warn: Warn,
@@ -88,6 +104,24 @@ class TestCluster implements ClusterMethods {
     if (result.exitCode !== 0 && (options.throwOnFailure ?? this.throwOnFailure))
       throw commandError(command, result, language);
     return result;
+  }
+
+  variablesFor(callers: Environment): Cluster['env'] {
+    try {
+      this.requireOpen();
+      const variables = {
+        KAFKA_LAB_HOME: join(this.folder, homeFolderName),
+        KAFKA_LAB_FROM: '',
+        // A locale would also change the script's other commands.
+        KAFKA_LAB_TEST_LANGUAGE: this.language ?? 'en',
+      };
+      const folder = join(this.folder, 'commands');
+      this.programs ??= new ProgramEnvironment(folder, this.support.programs, variables, this.ownVariables);
+      if (!this.isRunning) this.prepareForPrograms();
+      return this.programs.addedTo(callers);
+    } catch (error) {
+      throw translated(error, this.language);
+    }
   }
 
   serve(options: ServeOptions = {}): Promise<string[]> {
@@ -114,10 +148,29 @@ class TestCluster implements ClusterMethods {
 
   /** Calls do not overlap, so that `Promise.all` gives the same output in every run. */
   private enqueue<T>(action: () => Promise<T>): Promise<T> {
-    if (this.closing) throw new PhraseError(['The cluster is closed. Create another one with createCluster']);
-    const result = this.queue.then(action);
+    this.requireOpen();
+    const result = this.queue.then(async () => {
+      this.isRunning = true;
+      try {
+        return await action();
+      } finally {
+        this.isRunning = false;
+        if (!this.closing) this.prepareForPrograms();
+      }
+    });
     this.queue = result.catch(() => undefined);
     return result;
+  }
+
+  private requireOpen(): void {
+    if (this.closing) throw new PhraseError(['The cluster is closed. Create another one with createCluster']);
+  }
+
+  private prepareForPrograms(): void {
+    if (!this.programs) return;
+    this.keptFile.close();
+    const kind = runWithState(this.commandState(), () => clusterKind(new Output(() => undefined)));
+    if (kind === 'compose') this.programs.simulateDocker();
   }
 
   private async runNow(state: CommandState, call: Call & { input: Uint8Array; language: string }): Promise<RunResult> {
@@ -128,8 +181,8 @@ class TestCluster implements ClusterMethods {
       this.keptFile.close();
       if (startsServer || (isDocker && call.argv.includes('up')) || replacesFile.test(call.argv.join(' ')))
         this.ports?.releaseFile();
-    } else useKeptFile(state, this.keptFile);
-    const { texts, exitCode } = await this.runCaptured(state, call);
+    } else if (!this.programs) useKeptFile(state, this.keptFile);
+    const { texts, exitCode } = await this.support.runCaptured(state, call);
     await this.ports?.update();
     const textOf = (wanted: 1 | 2) => {
       const whole = texts.map(({ stream, text }) => (stream === wanted ? text : '')).join('');
@@ -146,7 +199,7 @@ class TestCluster implements ClusterMethods {
       ...callers,
       KAFKA_LAB_HOME: join(this.folder, homeFolderName),
       KAFKA_LAB_FROM: from,
-      XDG_DATA_HOME: this.folder,
+      ...this.ownVariables,
     };
     return innerCommandState({ folder, environment, ownsProcess: false });
   }
@@ -156,6 +209,10 @@ async function withTranslatedErrors<T>(language: string | undefined, action: () 
   try {
     return await action();
   } catch (error) {
-    throw new Error(translatorFor(language)(phraseOf(error)));
+    throw translated(error, language);
   }
+}
+
+function translated(error: unknown, language: string | undefined): Error {
+  return new Error(translatorFor(language)(phraseOf(error)));
 }

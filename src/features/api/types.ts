@@ -64,7 +64,7 @@ export interface RunResult {
   readonly exitCode: number;
 }
 
-/** What `run` throws with `throwOnFailure`. */
+/** What `run` and `shell` throw with `throwOnFailure`. */
 export interface CommandError extends Error, RunResult {
   readonly name: 'CommandError';
   readonly command: string;
@@ -88,6 +88,11 @@ export interface Cluster extends Disposal {
    * @param command a line with quotes as in a shell, or its words
    */
   run(command: string | readonly (string | number)[], options?: RunOptions): Promise<RunResult>;
+  /**
+   * Variables with which a program finds kafka-lab and Kafka's tools on its PATH, and they use this cluster. Pass
+   * `{ ...process.env, ...cluster.env }` to the program. Reading it after `close` throws.
+   */
+  readonly env: Readonly<Record<string, string>>;
   /** Opens the brokers' ports for real Kafka clients. Returns each broker's address, such as 'localhost:14092'. */
   serve(options?: ServeOptions): Promise<string[]>;
   /** Closes the ports and deletes the cluster. `await using` calls it at the end of the block. */

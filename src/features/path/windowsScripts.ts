@@ -61,10 +61,15 @@ const scriptKinds: Readonly<Record<PathShell, ScriptKind>> = {
   sh: { fileNames: (name) => [name, `${name}.sh`], text: shellScript },
 };
 
-function scriptFiles(folder: string, shell: PathShell, launcher: string): ReadonlyMap<string, string> {
+function scriptFiles(
+  folder: string,
+  shell: PathShell,
+  launcher: string,
+  commands: readonly string[] = ['kafka-lab', ...toolNames],
+): ReadonlyMap<string, string> {
   const { fileNames, text } = scriptKinds[shell];
   const files = new Map([[join(folder, starterName), starter(launcher)]]);
-  for (const command of ['kafka-lab', ...toolNames]) {
+  for (const command of commands) {
     for (const name of fileNames(command)) files.set(join(folder, name), text(command));
   }
   return files;
@@ -91,6 +96,13 @@ export function writeScripts(folder: string, shell: PathShell, launcher: string,
       if (textIfExists(path) !== text) throw error;
     }
   }
+}
+
+/** Writes the scripts for some commands into a temporary folder, which has no files of the user. */
+export function writeScriptsOf(commands: readonly string[], folder: string, shell: PathShell, launcher: string): void {
+  makeFolder(folder);
+  for (const [path, text] of scriptFiles(folder, shell, launcher, commands))
+    if (!fileSystem().exists(path)) fileSystem().write(path, text);
 }
 
 /** Removes the scripts of this installation from a folder, and the folder if it is then empty. */

@@ -12,7 +12,7 @@ import { answerCall } from '../../../src/commands';
 import { projectFolder } from '../../process/sandbox';
 
 // These tests load the built package by its name, as users do.
-const { createCluster } = createRequire(import.meta.url)('kafka-lab');
+const { CommandError, createCluster } = createRequire(import.meta.url)('kafka-lab');
 
 const servers = '--bootstrap-server localhost:9092';
 const createOrders = `kafka-topics ${servers} --create --topic orders --replica-assignment 1:2:3`;
@@ -197,6 +197,9 @@ describe('throwOnFailure', () => {
     const result = await cluster.run(stop, { throwOnFailure: false });
     const error = await cluster.run(stop.split(' ')).catch((thrown) => thrown);
     expect(error).toBeInstanceOf(Error);
+    expect(error).toBeInstanceOf(CommandError);
+    expect(error.stack).toMatch(/^CommandError: The command failed/);
+    await expect(cluster.run('ls')).rejects.not.toBeInstanceOf(CommandError);
     expect({ ...error }).toEqual({ name: 'CommandError', command: stop, ...result });
     expect(error.message).toBe(`The command failed with exit code 1: ${stop}\n${result.stderr.trimEnd()}`);
     expect((await cluster.run(createOrders)).exitCode).toBe(0);
@@ -356,8 +359,9 @@ describe('in a project that depends on kafka-lab', () => {
   test('ESM and CommonJS get one function, paths are relative to the caller, and the process ends', () => {
     const cwd = newProject({
       'main.mjs': `import { createRequire } from 'node:module';
-        import { createCluster } from 'kafka-lab';
-        console.log(createCluster === createRequire(import.meta.url)('kafka-lab').createCluster);
+        import { CommandError, createCluster } from 'kafka-lab';
+        const required = createRequire(import.meta.url)('kafka-lab');
+        console.log(createCluster === required.createCluster && CommandError === required.CommandError);
         const cluster = await createCluster();
         await cluster.serve();
         await cluster.run('kafka-lab export saved.klab');
@@ -367,11 +371,31 @@ describe('in a project that depends on kafka-lab', () => {
     expect(existsSync(join(cwd, 'saved.klab'))).toBe(true);
   });
 
+  test("a sandbox like Jest's gets its own classes, and the PATH of its own process.env", () => {
+    const cwd = newProject({
+      'main.cjs': `const file = require.resolve('kafka-lab');
+        const folder = require('path').dirname(file);
+        const sandbox = { module: {}, require, console, __dirname: folder, process: { env: { PATH: '/own' } } };
+        require('vm').runInNewContext(require('fs').readFileSync(file, 'utf8') + \`
+          module.exports.createCluster({ throwOnFailure: true }).then(async (cluster) => {
+            const error = await cluster.run('kafka-lab broker stop 9').catch((thrown) => thrown);
+            const { env } = cluster;
+            console.log(error instanceof Error, error instanceof module.exports.CommandError);
+            console.log(env instanceof Object, env.PATH.endsWith(':/own'));
+            await cluster.close();
+          });\`, sandbox);`,
+    });
+    expect(execFileSync(process.execPath, ['main.cjs'], { cwd, encoding: 'utf8' })).toBe('true true\ntrue true\n');
+  });
+
   test.each([
     ['es2020', 'const'],
     ['es2020,esnext.disposable', 'await using'],
   ])('the types work in both kinds of module, with the libraries %s', (libraries, declaration) => {
-    const text = `import { type Cluster, createCluster, type Profile } from 'kafka-lab';
+    const text = `import { type Cluster, CommandError, createCluster, type Profile } from 'kafka-lab';
+      import type { CommandError as OnlyType } from 'kafka-lab';
+      export const failure = (error: unknown): OnlyType | null => error instanceof CommandError ? error : null;
+      export const path = (cluster: Cluster): string | undefined => cluster.env.PATH;
       export const all: Record<Profile, 0> = { ${Object.keys(profiles).map((id) => `'${id}': 0`)} };
       export async function exitCode(): Promise<number> {
         ${declaration} cluster: Cluster = await createCluster({ seed: 7, throwOnFailure: true });

@@ -22,5 +22,7 @@ export const apiSentences = {
     '명령이 끝없이 대기하게 되어 run이 Ctrl-C를 누른 것처럼 중단했습니다',
   'The cluster is closed. Create another one with createCluster':
     '이미 닫힌 클러스터입니다. createCluster로 새로 만드세요',
+  'Commands in {0} cannot be on the PATH. Set {1} to a folder that allows programs, with no {2} in its path':
+    '{0}에 있는 명령은 PATH로 실행할 수 없습니다. 프로그램을 실행할 수 있고 경로에 {2} 문자가 없는 폴더를 {1}에 지정하세요',
   'No free ports were found for the cluster: {0}': '클러스터에 쓸 빈 포트를 찾지 못했습니다: {0}',
 } as const;
