@@ -56,7 +56,7 @@ describe.each([
     { requires: 'a-topic', command: 'kafka-transactions --version >version.txt' },
     'kafka-transactions is used before',
   ],
-  ['the id of a built-in lab', { id: 'a-topic' }, 'saves its progress as own-a-topic'],
+  ['the id of a built-in lab', { id: 'a-topic' }, 'kafka-lab uses the id a-topic itself'],
 ])('%s', (_, parts, message) => {
   test('is a warning', () => {
     const { stdout, stderr, exitCode } = lint(parts);
