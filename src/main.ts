@@ -30,7 +30,9 @@ export function loadApi(): Api {
     nodePath: process.execPath,
     guardDocker: (...settings) => new DockerGuard(...settings),
   };
-  return { createTestCluster: (options, warn) => createTestCluster({ runCaptured, programs }, options, warn) };
+  return {
+    createTestCluster: (options, warn) => createTestCluster({ runCaptured, runAsProgram, programs }, options, warn),
+  };
 }
 
 /** The entry point for tests that run many commands of the built program in one process. */

@@ -16,7 +16,7 @@ const otherLanguages = {
   'docs/guide/install.md': 'sh', // readme.full.test.ts
   'docs/guide/follow-a-course.md': 'sh', // test/process/kafkaHome.full.test.ts
   'docs/guide/docker.md': 'sh', // this file
-  'docs/guide/testing.md': 'js', // this file
+  'docs/guide/testing.md': 'bash', // this file
   'docs/guide/clients.md': 'js', // this file
 };
 
@@ -48,9 +48,15 @@ test('the docker lines of docs/guide/docker.md reach the simulated container', (
   expect(answer.stdout).toMatch(/Created topic orders\..*apache\/kafka:4\.3\.1/s);
 });
 
-test('the test of docs/guide/testing.md passes', () => {
-  const report = JSON.parse(runJavaScript(sandbox, 'docs/guide/testing.md', 'pay.test.mjs', vitestArgv));
-  expect(report).toMatchObject({ numPassedTests: 1, snapshot: { added: 1 } });
+test('the tests of docs/guide/testing.md pass', () => {
+  const blocksIn = (wanted: string) =>
+    tokensOf('docs/guide/testing.md')
+      .filter(({ lang }) => lang === wanted)
+      .map(({ text }) => text)
+      .join('\n');
+  const files = { 'rolling-restart.sh': blocksIn('bash'), 'restart.test.mjs': blocksIn('js') };
+  const report = JSON.parse(runJavaScript(sandbox, 'docs/guide/testing.md', 'restart.test.mjs', vitestArgv, files));
+  expect(report).toMatchObject({ numPassedTests: 5, snapshot: { added: 1 } });
 });
 
 test('the producer of docs/guide/clients.md finds the new leader', () => {

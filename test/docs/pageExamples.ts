@@ -19,14 +19,24 @@ export function linesOf(page: string): string[] {
   });
 }
 
-/** Saves a page's JavaScript as `file` in a new project, and runs Node there. Returns the output. */
-export function runJavaScript(sandbox: Sandbox, page: string, file: string, argv: readonly string[]): string {
+/**
+ * Saves a page's JavaScript as `file` in a new project, and runs Node there. Returns the output.
+ * @param files further files of the project. They may replace `file`
+ */
+export function runJavaScript(
+  sandbox: Sandbox,
+  page: string,
+  file: string,
+  argv: readonly string[],
+  files: Readonly<Record<string, string>> = {},
+): string {
   const cwd = join(sandbox.folder, file.split('.')[0]);
   mkdirSync(join(cwd, 'node_modules'), { recursive: true });
   symlinkSync(projectFolder, join(cwd, 'node_modules/kafka-lab'));
   for (const name of ['node_modules/vitest', 'node_modules/kafkajs'])
     symlinkSync(join(projectFolder, name), join(cwd, name));
   writeFileSync(join(cwd, file), tokensOf(page).find(({ lang }) => lang === 'js').text);
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
   return execFileSync(process.execPath, argv, { cwd, encoding: 'utf8', stdio: 'pipe' });
 }
 

@@ -6,8 +6,10 @@ import {
   custom,
   type GenericSchema,
   is,
+  minValue,
   nan,
   number,
+  optional,
   picklist,
   pipe,
   record,
@@ -19,7 +21,7 @@ import { type Message, PhraseError } from '../../base/text/phrase';
 import { splitShellWords } from '../../base/text/typedWords';
 import { dockerNames } from '../../host/process/dockerNames';
 import { toolNames } from '../../kafka/tools/registry';
-import type { ClusterOptions, RunOptions, ServeOptions } from './types';
+import type { ClusterOptions, RunOptions, ServeOptions, ShellOptions } from './types';
 
 // Callers in JavaScript have no type checks, so this file checks what they pass to the API.
 
@@ -71,6 +73,23 @@ export const runOptionTypes: OptionTypes<RunOptions> = {
   throwOnFailure: flag,
 };
 
+/** The options of `shell`. */
+export const shellOptionTypes: OptionTypes<ShellOptions> = {
+  ...runOptionTypes,
+  args: ['(string | number)[]', array(word)],
+  env: [
+    'Record<string, string | number>',
+    pipe(custom<Record<string, unknown>>(isRecord), record(string(), optional(word))),
+  ],
+  timeoutMs: ['number >= 1', pipe(number(), minValue(1))],
+};
+
+/** @throws PhraseError if the first argument of `shell` is no script */
+export function checkScript(script: unknown): void {
+  if (typeof script !== 'string' && !ArrayBuffer.isView(script))
+    throw new PhraseError(['A script must be a string or a Uint8Array, not {0}', inspect(script)]);
+}
+
 /** The options of `serve`. */
 export const serveOptionTypes: OptionTypes<ServeOptions> = { clock };
 
@@ -116,6 +135,11 @@ const fromPrefix = 'KAFKA_LAB_FROM=';
 /** These commands of kafka-lab run until the user ends them, or they belong to the user's shell. */
 const processCommands = ['shell', 'web', 'watch', 'env', 'complete', 'accompany'];
 
+/** Whether a call cannot run inside the test's process. */
+export function needsProcess({ name, argv }: Call): boolean {
+  return name === 'kafka-lab' && !argv.includes('--help') && ['serve', ...processCommands].includes(argv[0] ?? '');
+}
+
 /** Parses the first argument of `run`. @throws PhraseError if `run` cannot run it */
 export function parseCommand(command: unknown): Call {
   const words = [...wordsOf(command)];
@@ -128,10 +152,9 @@ export function parseCommand(command: unknown): Call {
       inspect(program),
     ]);
   const [subcommand = ''] = argv;
-  if (name === 'kafka-lab' && !argv.includes('--help')) {
+  if (needsProcess({ name, argv })) {
     if (subcommand === 'serve') throw new PhraseError(['To open the ports of the brokers, call cluster.serve()']);
-    if (processCommands.includes(subcommand))
-      throw new PhraseError(['kafka-lab {0} needs a process of its own, so run cannot start it', subcommand]);
+    throw new PhraseError(['kafka-lab {0} needs a process of its own, so run cannot start it', subcommand]);
   }
   return { name, argv, from };
 }
@@ -165,6 +188,6 @@ function shellProblem(line: string): Message | undefined {
   return [
     '{0}. {1}',
     ['run uses no shell, so {0} does not work outside single quotes', inspect(syntax)],
-    ['Pass standard input as the option input, and read stdout from the result'],
+    ['Pass standard input as the option input, and read stdout from the result. Or call cluster.shell'],
   ];
 }

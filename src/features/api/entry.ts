@@ -38,6 +38,7 @@ export async function createCluster(options: ClusterOptions = {}): Promise<Clust
   const close = () => withOwnErrors(() => cluster.close());
   return {
     run: async (command, runOptions) => ({ ...(await withOwnErrors(() => cluster.run(command, runOptions))) }),
+    shell: async (script, shellOptions) => ({ ...(await withOwnErrors(() => cluster.shell(script, shellOptions))) }),
     serve: async (serveOptions) => [...(await withOwnErrors(() => cluster.serve(serveOptions)))],
     get env() {
       try {

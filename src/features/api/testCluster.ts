@@ -8,6 +8,7 @@ import { join } from '../../host/paths';
 import { currentCommand, innerCommandState, runWithState } from '../../host/process/commandState';
 import { containerFilesVariable, dockerNames } from '../../host/process/dockerNames';
 import { Output } from '../../host/terminal/output';
+import type { Streams } from '../../host/terminal/streams';
 import { homeFolderName } from '../../storage/locations/clusterPaths';
 import { useKeptFile } from '../../storage/sessions/openSessions';
 import { KeptFile } from '../../storage/store/sqliteStore';
@@ -15,16 +16,20 @@ import { clusterKind } from '../docker/clusterKind';
 import {
   type Call,
   checkOptions,
+  checkScript,
   clusterOptionTypes,
   initArguments,
   parseCommand,
   runOptionTypes,
   serveOptionTypes,
+  shellOptionTypes,
 } from './arguments';
 import { ClusterPorts } from './clusterPorts';
 import { commandError } from './commandError';
 import { ProgramEnvironment, type ProgramSupport } from './programEnvironment';
-import type { Cluster, ClusterOptions, Language, RunOptions, RunResult, ServeOptions } from './types';
+import { ScriptFiles } from './scriptFiles';
+import { runTestScript, type ScriptCluster, scriptText } from './testScript';
+import type { Cluster, ClusterOptions, Language, RunOptions, RunResult, ServeOptions, ShellOptions } from './types';
 
 /** Reports a problem that does not make a call fail. */
 type Warn = (message: string) => void;
@@ -38,11 +43,12 @@ type RunCaptured = (
 /** What a cluster gets from main.ts. */
 interface Support {
   readonly runCaptured: RunCaptured;
+  readonly runAsProgram: (name: string, argv: readonly string[], streams: Streams) => Promise<number>;
   readonly programs: ProgramSupport;
 }
 
 /** The package's entry adds `env`, and the method for `await using`. */
-interface ClusterMethods extends Pick<Cluster, 'run' | 'serve' | 'close'> {
+interface ClusterMethods extends Pick<Cluster, 'run' | 'shell' | 'serve' | 'close'> {
   /** @param callers the test's `process.env`. In Jest, it is a copy of that of the process */
   variablesFor(callers: Environment): Cluster['env'];
 }
@@ -81,6 +87,7 @@ class TestCluster implements ClusterMethods {
   private ports: ClusterPorts | undefined;
   /** Once it exists, other processes may replace the cluster's file. So the file is not kept open between calls. */
   private programs: ProgramEnvironment | undefined;
+  private scriptFiles: ScriptFiles | undefined;
   private isRunning = false;
   /** Resolves when all calls so far have ended. */
   private queue: Promise<unknown> = Promise.resolve();
@@ -103,6 +110,19 @@ class TestCluster implements ClusterMethods {
     });
     if (result.exitCode !== 0 && (options.throwOnFailure ?? this.throwOnFailure))
       throw commandError(command, result, language);
+    return result;
+  }
+
+  async shell(script: string | Uint8Array, options: ShellOptions = {}): Promise<RunResult> {
+    const language = options?.language ?? this.language;
+    const result = await withTranslatedErrors(language, () => {
+      checkScript(script);
+      checkOptions('shell', options, shellOptionTypes);
+      const [text, given] = [scriptText(script), { ...options, ...(language && { language }) }];
+      return this.enqueue(() => this.shellNow(text, given));
+    });
+    if (result.exitCode !== 0 && (options.throwOnFailure ?? this.throwOnFailure))
+      throw commandError(scriptText(script), result, language);
     return result;
   }
 
@@ -173,35 +193,66 @@ class TestCluster implements ClusterMethods {
     if (kind === 'compose') this.programs.simulateDocker();
   }
 
-  private async runNow(state: CommandState, call: Call & { input: Uint8Array; language: string }): Promise<RunResult> {
-    const startsServer = call.name.includes('-server-start');
-    const isDocker = dockerNames.includes(call.name);
-    if (call.name === 'kafka-lab' || startsServer || isDocker) {
-      // kafka-lab may copy, measure or replace the file. A server that starts in a new directory replaces it too.
-      this.keptFile.close();
-      if (startsServer || (isDocker && call.argv.includes('up')) || replacesFile.test(call.argv.join(' ')))
-        this.ports?.releaseFile();
-    } else if (!this.programs) useKeptFile(state, this.keptFile);
+  private async runNow(given: CommandState, call: Call & { input: Uint8Array; language: string }): Promise<RunResult> {
+    const state = this.scriptFiles ? { ...given, readFile: this.scriptFiles.readInRun } : given;
+    if (!this.prepareFile(call) && !this.programs) useKeptFile(state, this.keptFile);
     const { texts, exitCode } = await this.support.runCaptured(state, call);
     await this.ports?.update();
-    const textOf = (wanted: 1 | 2) => {
-      const whole = texts.map(({ stream, text }) => (stream === wanted ? text : '')).join('');
-      // The temporary folder has another name in every run.
-      return whole.replaceAll(this.folder + currentHost().paths.sep, '');
-    };
-    return { stdout: textOf(1), stderr: textOf(2), exitCode };
+    const textOf = (wanted: 1 | 2) => texts.map(({ stream, text }) => (stream === wanted ? text : '')).join('');
+    return this.withoutFolder({ stdout: textOf(1), stderr: textOf(2), exitCode });
   }
 
-  /** A command finds the caller's files by relative paths. It does not use the user's clusters, labs and settings. */
+  private async shellNow(text: string, options: ShellOptions): Promise<RunResult> {
+    // The tools of a pipeline run at the same time, so they cannot share a connection.
+    this.keptFile.close();
+    this.scriptFiles ??= new ScriptFiles(this.folder);
+    const cluster: ScriptCluster = {
+      files: this.scriptFiles,
+      stateWith: (environment) => this.stateIn({ folder: this.folder, environment }, environment.KAFKA_LAB_FROM),
+      runTool: async (state, call, streams) => {
+        this.prepareFile(call);
+        const exitCode = await runWithState(state, () => this.support.runAsProgram(call.name, call.argv, streams));
+        await this.ports?.update();
+        return exitCode;
+      },
+    };
+    return this.withoutFolder(await runTestScript(cluster, text, options));
+  }
+
+  /** Closes the cluster's file if the call needs it for itself, and returns whether it does. */
+  private prepareFile({ name, argv }: Call): boolean {
+    const startsServer = name.includes('-server-start');
+    const isDocker = dockerNames.includes(name);
+    // kafka-lab may copy, measure or replace the file. A server that starts in a new directory replaces it too.
+    if (name !== 'kafka-lab' && !startsServer && !isDocker) return false;
+    this.keptFile.close();
+    if (startsServer || (isDocker && argv.includes('up')) || replacesFile.test(argv.join(' ')))
+      this.ports?.releaseFile();
+    return true;
+  }
+
+  /** The temporary folder has another name in every run. */
+  private withoutFolder({ stdout, stderr, exitCode }: RunResult): RunResult {
+    const root = this.scriptFiles?.root;
+    const shown = (text: string) =>
+      (root ? text.replaceAll(root, '') : text).replaceAll(this.folder + currentHost().paths.sep, '');
+    return { stdout: shown(stdout), stderr: shown(stderr), exitCode };
+  }
+
+  /** A command finds the caller's files by relative paths. */
   private commandState(from?: string): CommandState {
-    const { folder, environment: callers } = currentCommand();
+    return this.stateIn(currentCommand(), from);
+  }
+
+  /** A command does not use the user's clusters, labs and settings. */
+  private stateIn(place: Pick<CommandState, 'folder' | 'environment'>, from: string | undefined): CommandState {
     const environment = {
-      ...callers,
+      ...place.environment,
       KAFKA_LAB_HOME: join(this.folder, homeFolderName),
       KAFKA_LAB_FROM: from,
       ...this.ownVariables,
     };
-    return innerCommandState({ folder, environment, ownsProcess: false });
+    return innerCommandState({ folder: place.folder, environment, ownsProcess: false });
   }
 }
 

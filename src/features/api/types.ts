@@ -7,7 +7,7 @@ export type Profile = ProfileId;
 /** The language of kafka-lab's own output. Kafka's tools always print English. */
 export type Language = 'en' | 'ko';
 
-/** The options of `kafka-lab init`, and the defaults for `run`. */
+/** The options of `kafka-lab init`, and the defaults for `run` and `shell`. */
 export interface ClusterOptions {
   /** Kafka's version and mode, such as '2.8-zk' or '4.3-kraft'. */
   readonly profile?: Profile;
@@ -58,6 +58,15 @@ export interface RunOptions {
   readonly throwOnFailure?: boolean;
 }
 
+export interface ShellOptions extends RunOptions {
+  /** The script's `$1` and the following. */
+  readonly args?: readonly (string | number)[];
+  /** Variables for the script. It gets none of the computer's. */
+  readonly env?: Readonly<Record<string, string | number | undefined>>;
+  /** The real time after which the script is stopped and the promise is rejected. Default: 30000. */
+  readonly timeoutMs?: number;
+}
+
 export interface RunResult {
   readonly stdout: string;
   readonly stderr: string;
@@ -88,6 +97,12 @@ export interface Cluster extends Disposal {
    * @param command a line with quotes as in a shell, or its words
    */
   run(command: string | readonly (string | number)[], options?: RunOptions): Promise<RunResult>;
+  /**
+   * Runs a script in kafka-lab's own shell, which has the language of bash, and programs such as grep, awk and jq. The
+   * script sees none of the computer's files. Its own files stay until `close`. `sleep` moves the cluster's clock.
+   * @param script the text of the script, or the bytes of its file
+   */
+  shell(script: string | Uint8Array, options?: ShellOptions): Promise<RunResult>;
   /**
    * Variables with which a program finds kafka-lab and Kafka's tools on its PATH, and they use this cluster. Pass
    * `{ ...process.env, ...cluster.env }` to the program. Reading it after `close` throws.

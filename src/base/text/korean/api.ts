@@ -15,8 +15,8 @@ export const apiSentences = {
     'run은 명령을 하나만 받는데 여러 줄이 전달되었습니다. 명령마다 run을 호출하세요',
   'run uses no shell, so {0} does not work outside single quotes':
     'run은 셸을 거치지 않으므로 작은따옴표 밖에서는 {0} 문법을 쓸 수 없습니다',
-  'Pass standard input as the option input, and read stdout from the result':
-    '표준 입력은 input 옵션으로 넘기고, 출력은 결과의 stdout에서 읽으세요',
+  'Pass standard input as the option input, and read stdout from the result. Or call cluster.shell':
+    '표준 입력은 input 옵션으로 넘기고, 출력은 결과의 stdout에서 읽거나, cluster.shell을 호출하세요',
   'The command failed with exit code {0}: {1}': '명령이 실패했습니다(종료 코드 {0}): {1}',
   'The command would have waited for ever, so run ended it as Ctrl-C does':
     '명령이 끝없이 대기하게 되어 run이 Ctrl-C를 누른 것처럼 중단했습니다',
@@ -24,5 +24,10 @@ export const apiSentences = {
     '이미 닫힌 클러스터입니다. createCluster로 새로 만드세요',
   'Commands in {0} cannot be on the PATH. Set {1} to a folder that allows programs, with no {2} in its path':
     '{0}에 있는 명령은 PATH로 실행할 수 없습니다. 프로그램을 실행할 수 있고 경로에 {2} 문자가 없는 폴더를 {1}에 지정하세요',
+  'A script must be a string or a Uint8Array, not {0}': '스크립트는 문자열이나 Uint8Array여야 합니다. 받은 값: {0}',
+  'The script did not end within {0} ms. If it needs longer, set timeoutMs':
+    '스크립트가 {0} ms 안에 끝나지 않았습니다. 시간이 더 필요하면 timeoutMs를 지정하세요',
+  'kafka-lab {0} needs a process of its own. Start it with cluster.env':
+    'kafka-lab {0} 명령은 별도의 프로세스가 필요합니다. cluster.env로 실행하세요',
   'No free ports were found for the cluster: {0}': '클러스터에 쓸 빈 포트를 찾지 못했습니다: {0}',
 } as const;
