@@ -119,9 +119,9 @@ describe('a lab with a reserved id', () => {
 test("a user's drill with a built-in drill's id has its own results", () => {
   fs.mkdirSync(at('drills'));
   fs.copyFileSync(join(import.meta.dirname, '../../../fixtures/drills/01-slow-follower.md'), at('drills/mine.md'));
-  for (const words of ['start drills/mine.md --seed 1', 'finish --give-up'])
-    expect(sandbox.run(`kafka-lab drill ${words}`).exitCode).toBe(0);
-  const listOf = (folder: string): string => sandbox.run(`kafka-lab drill list ${folder}--format json`).stdout;
+  const drill = (words: string) => sandbox.run(`kafka-lab drill ${words}`, { XDG_DATA_HOME: at('data') });
+  for (const words of ['start drills/mine.md --seed 1', 'finish --give-up']) expect(drill(words).exitCode).toBe(0);
+  const listOf = (folder: string): string => drill(`list ${folder}--format json`).stdout;
   expect(listOf('')).not.toContain('"attempts": 1');
   expect(listOf('drills ')).toContain('"attempts": 1');
 });
