@@ -3,7 +3,6 @@ import { english } from './base/text/phrase';
 import { ColourCodes } from './base/text/visible';
 import { flushBeforeWait, pause, reportFailure, terminalColumns, wholeInput } from './features/command/commandStreams';
 import type { CliContext } from './features/command/context';
-import { limitedToFolder } from './features/command/labLimits';
 import { reportOldFile } from './features/command/oldFileHint';
 import { currentHost } from './host/host';
 import type { CommandState } from './host/interfaces/processes';
@@ -104,8 +103,7 @@ export async function cliContext(
 export function answerCall(call: ToolCall): Promise<ToolResult> {
   const { environment: inherited, ownsProcess } = currentCommand();
   const environment = { ...inherited, KAFKA_LAB_HOME: call.home, KAFKA_LAB_FROM: call.from };
-  const state = innerCommandState({ folder: call.folder, environment, ownsProcess });
-  return runCaptured(call.readableFolder === undefined ? state : limitedToFolder(state, call.readableFolder), call);
+  return runCaptured(innerCommandState({ folder: call.folder, environment, ownsProcess }), call);
 }
 
 /** Runs a command with its own state, and collects its output. */

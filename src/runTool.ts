@@ -24,6 +24,7 @@ import { currentCommand, unseededRandom } from './host/process/commandState';
 import type { Streams } from './host/terminal/streams';
 import { missingToolMessage, runClassHint, tools } from './kafka/tools/registry';
 import type { Tool, ToolContext } from './kafka/tools/tool';
+import { readPreparedText } from './storage/files/preparedFiles';
 import { currentPaths } from './storage/locations/clusterPaths';
 import {
   currentRecorder,
@@ -202,7 +203,7 @@ async function runTool(
     groupWrites: (isOn) => session.useSlices(isOn),
     noteWaitingRecords: (areWaiting) => session.waitingWriters.noteOwn(areWaiting),
     readFile: (path, encoding) => {
-      const text = readTextIfReadable(path, encoding);
+      const text = readTextIfReadable(path, encoding) ?? readPreparedText(path, encoding);
       if (text === undefined) watcher?.noteUnreadFile(path);
       if (text && text.charCodeAt(0) >= lowestMarkByte) hintAtByteOrderMark(streams, text, path);
       return text;

@@ -29,15 +29,15 @@ export interface Platform {
   readonly files: { list(folder: string): readonly string[]; readText(path: string): string };
 }
 
-let installed: Platform | undefined;
+let findPlatform: (() => Platform) | undefined;
 
 /** Only `useHost` calls this. */
-export function usePlatform(platform: Platform): void {
-  installed = platform;
+export function usePlatform(find: () => Platform): void {
+  findPlatform = find;
 }
 
-/** The platform that the entry point has installed. */
+/** The platform of the running command. */
 export function currentPlatform(): Platform {
-  if (!installed) throw new Error('There is no host. Call useHost first');
-  return installed;
+  if (!findPlatform) throw new Error('There is no host. Call useHost first');
+  return findPlatform();
 }

@@ -1,15 +1,16 @@
 import { currentPlatform, type Platform, usePlatform } from '../base/platform';
 import type { Databases } from './interfaces/databases';
 import type { FileSystem, Paths } from './interfaces/files';
-import type { Processes, Programs, User } from './interfaces/processes';
+import type { Need } from './interfaces/needs';
+import type { CommandState, Processes, Programs, User } from './interfaces/processes';
 import type { Shell } from './interfaces/shell';
 import type { Terminal } from './interfaces/terminal';
 
-// host/node implements the Host with Node, and host/browser for the site. Other code uses `fileSystem()`,
-// `currentHost()`, host/paths, and base/bytes instead of Buffer. base, sim and kafka see only a part of it, the
-// `Platform`. A test or script that imports src loads test/useNodeHost.ts first.
+// host/node implements the Host with Node, host/browser for the site, and host/box for another person's commands.
+// Other code uses `fileSystem()`, `currentHost()`, host/paths, and base/bytes instead of Buffer. base, sim and kafka
+// see only a part of it, the `Platform`. A test or script that imports src loads test/useNodeHost.ts first.
 
-/** Everything that kafka-lab needs from the system on which it runs, except sockets. */
+/** Everything that kafka-lab needs from the system on which it runs. Sockets come from host/node/sockets. */
 export interface Host extends Platform {
   /** False in a browser, which has no sockets, no other programs and no shell of the user. */
   readonly isInstalled: boolean;
@@ -23,14 +24,28 @@ export interface Host extends Platform {
   readonly shell: Shell;
   readonly terminal: Terminal;
   readonly programs: Programs;
+  /** Only in a box. It tells the box's owner why a command fails. */
+  noteRefusal?(need: Need): void;
+  /** Only in a box. @throws PhraseError always */
+  requireComputer?(need: Need): never;
+}
+
+const boxedCommands = new WeakMap<CommandState, Host>();
+
+/** Only a box calls this, for each command that starts in it. */
+export function confineTo(command: CommandState, host: Host): void {
+  boxedCommands.set(command, host);
 }
 
 /** An entry point calls this before it runs a command. */
 export function useHost(host: Host): void {
-  usePlatform(host);
+  usePlatform(() => {
+    const command = host.processes.innerCommand();
+    return (command && boxedCommands.get(command)) ?? host;
+  });
 }
 
-/** The host that the entry point has installed. */
+/** The host of the running command: that of its box, or the one that the entry point has installed. */
 export function currentHost(): Host {
   return currentPlatform() as Host;
 }

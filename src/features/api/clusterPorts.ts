@@ -1,10 +1,11 @@
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer, type Server } from 'node:net';
+import type { Server } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { type Phrase, PhraseError, phraseOf } from '../../base/text/phrase';
 import { ClusterFileError } from '../../host/files/fileErrors';
 import type { CommandState } from '../../host/interfaces/processes';
+import { createTcpServer } from '../../host/node/sockets';
 import { runWithState } from '../../host/process/commandState';
 import { wallClock } from '../../host/process/wallClock';
 import { Output } from '../../host/terminal/output';
@@ -100,7 +101,7 @@ export class ClusterPorts {
   }
 
   private async guard(port: number): Promise<void> {
-    const guard = createServer((socket) => socket.destroy());
+    const guard = createTcpServer((socket) => socket.destroy());
     this.guards.push(guard);
     await once(guard.listen(port, listenAddress), 'listening');
   }

@@ -13,7 +13,9 @@ const refusals = {
   completion: ['completion needs the installed kafka-lab. Tab already works in this terminal'],
 } as const satisfies Record<string, Message>;
 
-/** Call it before a feature that needs sockets, other programs or the user's own shell. @throws CliRefusal */
+/** Call it before a feature that needs sockets, other programs or the user's own shell. @throws PhraseError */
 export function requireInstalledTool(feature: keyof typeof refusals): void {
-  if (!currentHost().isInstalled) throw new CliRefusal(refusals[feature]);
+  const host = currentHost();
+  if (!host.isInstalled) throw new CliRefusal(refusals[feature]);
+  host.requireComputer?.({ kind: feature === 'env' || feature === 'completion' ? 'user' : 'network' });
 }

@@ -1,4 +1,5 @@
 import { english, type Phrase, type Translator } from '../../base/text/phrase';
+import { Box } from '../../host/box/box';
 import { inScratchFolder } from '../../host/files/scratchFolder';
 import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
@@ -50,6 +51,7 @@ export class Stage {
     private readonly host: DrillHost,
     readonly scenario: Scenario,
     private readonly start: PreparedPlay,
+    private readonly box: Box,
   ) {}
 
   /** Runs the set-up of a release in a temporary folder, which exists while `action` runs. @throws CliRefusal */
@@ -59,9 +61,10 @@ export class Stage {
     action: (stage: Stage) => Promise<T>,
     release?: string,
   ): Promise<T> {
-    return inScratchFolder('drill', async (folder) =>
-      action(new Stage(host, scenario, await setUp(host, folder, scenario, release))),
-    );
+    return inScratchFolder('drill', async (folder) => {
+      const box = new Box(folder);
+      return action(new Stage(host, scenario, await box.run(() => setUp(host, folder, scenario, release)), box));
+    });
   }
 
   get solution(): readonly string[] {
@@ -113,10 +116,10 @@ export class Stage {
     return { ...outcome, ...judged, problems, weaknesses };
   }
 
-  /** It runs only open commands of the simulation, and they read no file of this computer. */
+  /** The moves may come from another person's hand-in. */
   private run(moves: readonly Move[], translate: Translator): Promise<Outcome> {
     const play = this.copy();
-    return play.inOneTransaction(() => this.runOn(play, moves, translate));
+    return this.box.run(() => play.inOneTransaction(() => this.runOn(play, moves, translate)));
   }
 
   private async runOn(play: Play, moves: readonly Move[], translate: Translator): Promise<Outcome> {

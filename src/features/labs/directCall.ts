@@ -1,5 +1,6 @@
 import { withoutScriptEnding } from '../../base/text/commandNames';
-import { type Token, tokensOf } from './commandSafety';
+import { toolNames } from '../../kafka/tools/registry';
+import { type Token, tokensOf } from './literalCommand';
 
 /**
  * A command that needs no shell. It calls one of the package's tools with `input` as standard input, or it writes a
@@ -17,10 +18,8 @@ const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '\\': '\\'
  * @returns undefined if the command needs a shell
  */
 export function parseDirectCall(command: string): DirectCall | undefined {
-  if (command.includes('<<')) return undefined;
-  const parsed = tokensOf(command);
-  if (!parsed.ok) return undefined;
-  const tokens = parsed.value;
+  const tokens = /<<|\d>(?!&1)/.test(command) ? undefined : tokensOf(command);
+  if (!tokens) return undefined;
   const isWord = ({ kind }: Token) => kind === 'word';
   const words = tokens.map(({ text }) => text);
   const operatorIndex = tokens.findIndex((token) => !isWord(token));
@@ -29,13 +28,14 @@ export function parseDirectCall(command: string): DirectCall | undefined {
   if (text === undefined || !tokens.slice(operatorIndex + 1).every(isWord)) return undefined;
   const rest = words.slice(operatorIndex + 1);
   if (words[operatorIndex] === '|') return callOf(rest, text);
-  return words[operatorIndex] === '>' && rest.length === 1 && rest[0] !== '/dev/null'
+  return words[operatorIndex] === '>' && rest.length === 1 && /^\w[\w.-]*$/.test(rest[0]!)
     ? { file: rest[0]!, text }
     : undefined;
 }
 
 function callOf([name = '', ...argv]: readonly string[], input: string): DirectCall | undefined {
-  return /^(?:kafka|zookeeper)-/.test(name) ? { name: withoutScriptEnding(name), argv, input } : undefined;
+  const tool = withoutScriptEnding(name);
+  return tool === 'kafka-lab' || toolNames.includes(tool) ? { name: tool, argv, input } : undefined;
 }
 
 /** The output of `echo` or `printf`; undefined if only a shell can compute it. */

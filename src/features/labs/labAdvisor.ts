@@ -4,15 +4,14 @@ import { ShellEndedError } from '../../host/interfaces/shell';
 import { catalogOf } from '../../sim/cluster/nodeConfigs';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { restoreCluster } from '../../storage/files/savedClusters';
-import { toolsIn, whyUnsafe } from './commandSafety';
 import { commandsOf, type Lab, type Scenario, type Step } from './lab';
 import type { LabFolder } from './labFolder';
-import { requireOwnTools } from './preparation';
-import { Sandbox, type SandboxHost } from './sandbox';
+import { commandsBefore, restoreShell } from './preparation';
+import { Sandbox, type SandboxHost, withShell } from './sandbox';
+import { ShellRefusal } from './shellRefusal';
 import {
   clusterFingerprint,
   firstUnsolvableStepIn,
-  runAll,
   runAndListChanges,
   setupAndSolution,
   solutionOf,
@@ -70,7 +69,7 @@ export class LabAdvisor {
   /** The exit code of each command of the step's solution; undefined if the solution cannot be tried. */
   exitCodesOfSolution(folder: LabFolder, step: Step): Promise<readonly number[] | undefined> {
     const steps = this.lab.steps.slice(this.lab.steps.indexOf(step));
-    return this.onCopy(folder.stepStartPath(step.number), steps, async (sandbox) => {
+    return this.onCopy(folder.stepStartPath(step.number), steps, this.commandsToStartOf(step), async (sandbox) => {
       const exitCodes: number[] = [];
       for (const command of solutionOf(step, this.scenario)) exitCodes.push((await sandbox.run(command)).exitCode);
       return exitCodes;
@@ -98,7 +97,7 @@ export class LabAdvisor {
   ): Promise<T | undefined> {
     if (!folder.hasStepStart(step.number)) return undefined;
     const steps = this.lab.steps.slice(this.lab.steps.indexOf(step));
-    return this.onCopy(folder.stepStartPath(step.number), steps, async (sandbox) => {
+    return this.onCopy(folder.stepStartPath(step.number), steps, this.commandsToStartOf(step), async (sandbox) => {
       // `prepare` runs the solution from the step's start, to find out which of its commands change something.
       const trial = await StepTrial.prepare(sandbox, steps, this.scenario);
       sandbox.copyClusterFrom(folder.cluster);
@@ -118,30 +117,32 @@ export class LabAdvisor {
     return this.onCopy(
       cluster,
       steps,
+      passesAllChecks && steps[0] ? commandsBefore(lab, scenario, steps[0]) : this.commandsToStartOf(step),
       async (sandbox) => (await firstUnsolvableStepIn(sandbox, steps, commandsFor))?.step,
     );
   }
 
   /**
-   * Runs `action` on a copy of a cluster. Returns undefined if `steps` is empty, if their commands need the user's
-   * consent, or if the sandbox's shell ends early.
+   * Runs `action` on a copy of a cluster. Returns undefined if `steps` is empty, if their commands need --shell
+   * or never end, or if the sandbox's shell ends early.
    * @param steps one step of the lab and all later ones
+   * @param earlier the lab's commands up to the moment of `cluster`
    */
   private async onCopy<T>(
     cluster: string,
     steps: readonly Step[],
+    earlier: readonly string[],
     action: (sandbox: Sandbox) => Promise<T>,
   ): Promise<T | undefined> {
-    if (steps.length === 0 || !this.mayRunWithoutConsent(steps)) return undefined;
-    const fileCommands = this.lab.steps.slice(0, -steps.length).flatMap((each) => this.fileCommandsOf(each));
+    if (steps.length === 0 || !this.endByThemselves(steps)) return undefined;
     try {
-      return await Sandbox.use(this.host, async (sandbox) => {
+      return await Sandbox.use(withShell(this.host, false), async (sandbox) => {
+        if (!(await restoreShell(sandbox, this.lab, this.scenario, earlier))) return undefined;
         sandbox.copyClusterFrom(cluster);
-        await runAll(sandbox, fileCommands);
         return action(sandbox);
       });
     } catch (error) {
-      if (error instanceof ShellEndedError) return undefined;
+      if (error instanceof ShellEndedError || error instanceof ShellRefusal) return undefined;
       throw error;
     }
   }
@@ -162,40 +163,27 @@ export class LabAdvisor {
   /**
    * Runs the solution of a step on a copy of its beginning, and replaces the learner's cluster by the result.
    * @returns the commands that changed something
-   * @throws LabError if the solution runs other programs than Kafka Lab's tools, and the user did not allow that
+   * @throws ShellRefusal
    */
   async runSolution(folder: LabFolder, step: Step, allowShell: boolean): Promise<readonly string[]> {
     const solution = solutionOf(step, this.scenario);
-    if (!allowShell) requireOwnTools(solution);
-    const earlier = this.lab.steps.slice(0, this.lab.steps.indexOf(step)).flatMap((each) => this.fileCommandsOf(each));
-    return Sandbox.use(this.host, async (sandbox) => {
+    return Sandbox.use(withShell(this.host, allowShell), async (sandbox) => {
+      await restoreShell(sandbox, this.lab, this.scenario, this.commandsToStartOf(step));
       sandbox.copyClusterFrom(folder.stepStartPath(step.number));
-      await runAll(sandbox, earlier);
       const changes = await runAndListChanges(sandbox, solution);
       restoreCluster(sandbox.cluster, folder.cluster);
       return changes;
     });
   }
 
-  /**
-   * Whether the solutions may run without the user's consent. The lab may come from an unknown author, so they may only
-   * call Kafka Lab's tools. They must also end by themselves.
-   */
-  private mayRunWithoutConsent(steps: readonly Step[]): boolean {
-    return steps
+  private endByThemselves(steps: readonly Step[]): boolean {
+    return !steps
       .flatMap((step) => setupAndSolution(step, this.scenario))
-      .every((command) => whyUnsafe(command) === undefined && !endlessCommand.test(command));
+      .some((command) => endlessCommand.test(command));
   }
 
-  /**
-   * The safe commands of a step's solution that write files without calling a tool. A sandbox repeats them, because
-   * later steps may read the files.
-   */
-  private fileCommandsOf(step: Step): readonly string[] {
-    const callsTool = (command: string) => toolsIn(command).length > 0 || command.includes('kafka-lab');
-    return solutionOf(step, this.scenario).filter(
-      (command) => command.includes('>') && !callsTool(command) && whyUnsafe(command) === undefined,
-    );
+  private commandsToStartOf(step: Step): readonly string[] {
+    return [...commandsBefore(this.lab, this.scenario, step), ...step.setup];
   }
 }
 

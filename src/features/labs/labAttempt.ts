@@ -8,10 +8,11 @@ import { consoleGroupsOf, type Hint, type Lab, type Question, questionsOf, type 
 import { LabAdvisor, type Stuck } from './labAdvisor';
 import { createLabCluster } from './labCluster';
 import { LabFolder } from './labFolder';
-import { LabError, runSetup } from './preparation';
+import { commandsBefore, LabError, runSetup, type Setup } from './preparation';
 import { afterReview, cardsOfOldProgress, cardsToKeep, withMissed } from './review';
-import type { SandboxHost } from './sandbox';
+import { type SandboxHost, withShell } from './sandbox';
 import { fromEarlierAttempts, hadHelp, maxPointsOf } from './score';
+import { ShellRefusal } from './shellRefusal';
 
 // A started lab has the folder labs/ID beside the user's cluster. It contains the lab's cluster, a copy of it from the
 // beginning of each step, the lab's text as it was at the start, and the progress. While the file active-lab contains
@@ -42,7 +43,7 @@ export class LabAttempt {
    * Starts a lab: creates the cluster that its front matter describes, and begins the first step.
    * @param home the folder of the learner's own cluster
    * @param path the lab's file
-   * @param allowShell whether the set-up may run other programs than Kafka Lab's tools
+   * @param allowShell whether the set-up runs with the user's rights, and not in a box
    * @throws LabError if the set-up fails
    */
   static async begin(
@@ -75,7 +76,8 @@ export class LabAttempt {
     };
     const attempt = new LabAttempt(host, folder, folder.lab(options.language)!, progress);
     // Each variant of a lab is a list of set-up commands. `options.variant` is an index.
-    await runSetup(host, folder.path, frontMatter.variants[options.variant] ?? [], allowShell);
+    const commands = frontMatter.variants[options.variant] ?? [];
+    await attempt.setUp({ earlier: [], commands, mayFail: false }, allowShell);
     await attempt.beginStep(number, allowShell);
     return attempt;
   }
@@ -171,11 +173,11 @@ export class LabAttempt {
   /**
    * Skips the step: runs its solution from its beginning, then begins the next step. A done step stays done.
    * @returns the commands that were run
-   * @throws LabError if the solution runs other programs than Kafka Lab's tools, and the user did not allow that
+   * @throws LabError if the solution needs --shell
    */
   async skip(allowShell: boolean): Promise<readonly string[]> {
     const { step, nextStep, folder } = this;
-    const commands = await this.advisor.runSolution(folder, step, allowShell);
+    const commands = await this.namingLine(this.advisor.runSolution(folder, step, allowShell));
     if (this.stepProgress.doneMs === null) this.updateStep({ isSkipped: true });
     if (nextStep) await this.beginStep(nextStep.number, allowShell);
     else this.save({ finishedMs: this.progress.finishedMs ?? this.host.wallClock() });
@@ -270,13 +272,27 @@ export class LabAttempt {
 
   /** Runs the step's set-up, and saves a copy of the cluster for `goTo`. */
   private async beginStep(number: number, allowShell: boolean): Promise<void> {
-    const setup = this.lab.steps.find((step) => step.number === number)!.setup;
+    const step = this.lab.steps.find((each) => each.number === number)!;
     const mayFail = number !== this.lab.steps[0]!.number; // The learner may have run these commands already.
-    await runSetup(this.host, this.folder.path, setup, allowShell, mayFail);
+    await this.setUp(
+      { earlier: commandsBefore(this.lab, this.progress, step), commands: step.setup, mayFail },
+      allowShell,
+    );
     this.enterStep(number);
     this.folder.saveStepStart(number);
     const savedProgress = this.progress.steps[number];
     this.save({ steps: { ...this.progress.steps, [number]: savedProgress ?? newStep(this.host.wallClock()) } });
+  }
+
+  private setUp(setup: Setup, allowShell: boolean): Promise<void> {
+    const { folder, lab, progress } = this;
+    return this.namingLine(runSetup(withShell(this.host, allowShell), { folder, lab, scenario: progress }, setup));
+  }
+
+  private namingLine<T>(work: Promise<T>): Promise<T> {
+    return work.catch((error: unknown) => {
+      throw error instanceof ShellRefusal ? new LabError(error.at(this.folder.markdownPath, this.folder.text)) : error;
+    });
   }
 
   private enterStep(number: number): void {

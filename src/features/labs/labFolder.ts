@@ -6,6 +6,12 @@ import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
 import { makeTrustedFolder } from '../../storage/files/createCluster';
 import { type Progress, progressIn, progressName, readProgress, writeProgress } from '../../storage/files/labProgress';
+import {
+  keepPreparedFiles,
+  type NamedFiles,
+  plainFilesIn,
+  preparedFolderName,
+} from '../../storage/files/preparedFiles';
 import { bytesToExport, restoreCluster, saveCluster } from '../../storage/files/savedClusters';
 import { clusterFileIn, labFolder } from '../../storage/locations/clusterPaths';
 import { firstBytes, isClusterFile, pathExists } from '../../storage/store/clusterFile';
@@ -16,6 +22,8 @@ import { readLab } from './readLab';
 import { languageOf, translationOf, translationsOf } from './translation';
 
 const markdownName = 'lab.md';
+/** In an export, the names of the set-up's files begin with this. */
+const preparedPrefix = `${preparedFolderName}/`;
 
 /** A copy of the lab's cluster as it is now. It exists only during an export or an import. No step has this file. */
 const presentName = 'step-00.db';
@@ -90,6 +98,8 @@ export class LabFolder {
     withFileErrors(this.path, 'written', () => {
       for (const name of fileSystem().list(this.path))
         if (isAttemptFile(name)) fileSystem().removeIfExists(join(this.path, name));
+      const prepared = join(this.path, preparedFolderName);
+      for (const name of plainFilesIn(prepared).keys()) fileSystem().remove(join(prepared, name));
       for (const { name, text } of files) fileSystem().write(join(this.path, name), text, { mode: 0o644 });
     });
   }
@@ -104,7 +114,8 @@ export class LabFolder {
         .filter((name) => isAttemptFile(name) || name === progressName);
       const contents = names.map((name) => [swapName(name), bytesToExport(join(this.path, name))] as const);
       fileSystem().remove(presentPath);
-      return Object.fromEntries(contents);
+      const prepared = Array.from(this.preparedFiles, ([name, bytes]) => [preparedPrefix + name, bytes] as const);
+      return Object.fromEntries([...contents, ...prepared]);
     });
   }
 
@@ -129,6 +140,8 @@ export class LabFolder {
     withFileErrors(this.path, 'written', () => fileSystem().write(presentPath, cluster, { mode: 0o644 }));
     restoreCluster(presentPath, this.cluster);
     this.replaceFiles(attemptFiles.filter(({ name }) => name !== presentName));
+    const prepared = Object.entries(files).filter(([name]) => name.startsWith(preparedPrefix));
+    keepPreparedFiles(this.path, new Map(prepared.map(([name, bytes]) => [name.slice(preparedPrefix.length), bytes])));
     this.writeProgress({ ...progress, id: this.id });
     return true;
   }
@@ -140,8 +153,17 @@ export class LabFolder {
   lab(language: string): Lab | undefined {
     const path = this.markdownPath;
     if (!fileSystem().exists(path)) return undefined;
-    const { lab } = readLab(normalizedText(fileSystem().read(path)));
+    const { lab } = readLab(this.text);
     return lab && withId(inLanguage({ path, lab }, language), this.id);
+  }
+
+  get text(): string {
+    return normalizedText(fileSystem().read(this.markdownPath));
+  }
+
+  /** The files that the set-up has written. */
+  get preparedFiles(): NamedFiles {
+    return plainFilesIn(join(this.path, preparedFolderName));
   }
 
   get markdownPath(): string {

@@ -9,6 +9,7 @@ import { fenceOf, markdownBlocksOf } from './markdown';
 import { findDeadEnds } from './mistakes';
 import { isReservedId, ownId } from './ownId';
 import { Sandbox, type SandboxHost } from './sandbox';
+import { missingAtPrompt } from './setupUse';
 import { commandsIn, runAll } from './solutions';
 import { untaughtTerms } from './terms';
 import { inScenario } from './verifyLab';
@@ -33,7 +34,15 @@ type Rule = (linted: LintedLab) => readonly Finding[] | Promise<readonly Finding
  * A user's unchanged lab must pass in every later version. So every new rule belongs here, and so does every rule that
  * reads the content of other labs.
  */
-const rules: readonly Rule[] = [sharedId, skippedBlocks, wordsBeforeTheirLab, guessableQuestions, shortcuts, deadEnds];
+const rules: readonly Rule[] = [
+  sharedId,
+  skippedBlocks,
+  ({ lab }) => missingAtPrompt(lab),
+  wordsBeforeTheirLab,
+  guessableQuestions,
+  shortcuts,
+  deadEnds,
+];
 
 /** Advice for a lab's author. A rule that cannot finish gives a warning too. */
 export async function warningsFor(linted: LintedLab): Promise<readonly Finding[]> {

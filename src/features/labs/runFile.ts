@@ -10,7 +10,7 @@ import {
   runBlock,
   showsOutputOfVariant,
 } from './runBlocks';
-import { Sandbox, type SandboxHost } from './sandbox';
+import { Sandbox, type SandboxHost, withShell } from './sandbox';
 import type { ScenarioOutput } from './update';
 
 export interface RunnableFile {
@@ -28,12 +28,8 @@ export async function runFile(
   { text, lab }: RunnableFile,
   language = 'en',
 ): Promise<readonly ScenarioOutput[]> {
-  const { withCluster, wallClock, packageFolder, argv } = host;
   const localizedHost: SandboxHost = {
-    withCluster,
-    wallClock,
-    packageFolder,
-    argv,
+    ...withShell(host, host.allowsShell),
     runCall: (call) => host.runCall({ ...call, language }),
   };
   const scenarios: readonly Scenario[] = lab ? scenariosOf(lab) : [{ profile: '', variant: 0 }];

@@ -1,6 +1,7 @@
 import { toBytes } from '../../base/bytes';
 import type { ProfileId } from '../../base/profiles/profile';
 import { spellingsOf } from '../../base/text/commandNames';
+import { Box } from '../../host/box/box';
 import { inScratchFolder } from '../../host/files/scratchFolder';
 import { currentHost, fileSystem } from '../../host/host';
 import type { LabShell, LabTool, ToolCall, ToolResult } from '../../host/interfaces/shell';
@@ -8,13 +9,16 @@ import { dirname, join } from '../../host/paths';
 import { dockerNames } from '../../host/process/dockerNames';
 import { toolNames } from '../../kafka/tools/registry';
 import type { StoredCluster } from '../../sim/model/storedCluster';
+import { type NamedFiles, plainFilesIn } from '../../storage/files/preparedFiles';
 import { saveCluster } from '../../storage/files/savedClusters';
-import { clusterFileIn, homeFolderName } from '../../storage/locations/clusterPaths';
+import { clusterFileIn, homeFolderName, isPartOfCluster } from '../../storage/locations/clusterPaths';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
+import { closeSessions } from '../../storage/sessions/openSessions';
 import { parseDirectCall } from './directCall';
 import type { FrontMatter } from './lab';
 import { createLabCluster } from './labCluster';
 import { withLineEnd } from './runBlocks';
+import { withRefusal } from './shellRefusal';
 
 export interface SandboxHost {
   /** Runs a command of this package inside this process. */
@@ -23,8 +27,14 @@ export interface SandboxHost {
   readonly withCluster: <T>(path: string, action: (session: ClusterSession) => T) => T;
   readonly wallClock: () => number;
   readonly packageFolder: string;
-  /** The user's command line. Only with --shell can a lab reach the real Docker and the user's files. */
-  readonly argv?: readonly string[] | undefined;
+  /** The user has given --shell. Then the commands run in bash with all of the user's rights, and not in a box. */
+  readonly allowsShell?: boolean;
+}
+
+/** The same host with or without the user's permission. It is never stored, because a lab's author could fake that. */
+export function withShell(host: SandboxHost, allowsShell: boolean | undefined): SandboxHost {
+  const { runCall, withCluster, wallClock, packageFolder } = host;
+  return { runCall, withCluster, wallClock, packageFolder, allowsShell: allowsShell === true };
 }
 
 /**
@@ -37,9 +47,8 @@ const stdinTools: ReadonlySet<string> = new Set([
   'kafka-metadata-shell',
   'zookeeper-shell',
 ]);
-const commands = new Map(
-  ['kafka-lab', ...toolNames].map((name) => [name, { readsInput: stdinTools.has(name) }] as const),
-);
+export const readsInput = (name: string): boolean => stdinTools.has(name);
+const commands = new Map(['kafka-lab', ...toolNames].map((name) => [name, { readsInput: readsInput(name) }] as const));
 
 /** Output shows this path instead of the scratch folder's path, so that the output is the same in each run. */
 const shownFolder = '/lab';
@@ -57,37 +66,49 @@ export function withShownFolder(output: string, folder: string): string {
   return hidden.replace(new RegExp(`${shownFolder}[\\\\/][^\\s"']*`, 'g'), (path) => path.replace(/\\+/g, '/'));
 }
 
-/** A shell in a scratch folder, and the cluster that its commands use. */
+/** A shell in a scratch folder, and the cluster that its commands use. Without --shell, they run in a box. */
 export class Sandbox {
   private startedShell: LabShell | undefined;
   /** The cluster's file. It does not exist before a cluster is made. */
   readonly cluster: string;
 
+  private readonly workFolder: string;
+  private readonly box: Box | undefined;
+
   private constructor(
     private readonly folder: string,
     private readonly host: SandboxHost,
+    lentHome: string | undefined,
   ) {
-    this.cluster = clusterFileIn(join(folder, 'work', homeFolderName));
-    fileSystem().makeFolder(join(folder, 'work'), { mode: 0o700 });
+    this.workFolder = join(folder, 'work');
+    this.cluster = clusterFileIn(join(this.workFolder, homeFolderName));
+    fileSystem().makeFolder(this.workFolder, { mode: 0o700 });
+    const lent = lentHome === undefined ? undefined : { path: lentHome, includes: isPartOfCluster };
+    this.box = host.allowsShell ? undefined : new Box(folder, lent);
   }
 
-  private get trustsLab(): boolean {
-    return this.host.argv?.includes('--shell') ?? false;
+  get allowsShell(): boolean {
+    return this.box === undefined;
   }
-
-  private readonly runCall = (call: ToolCall): Promise<ToolResult> =>
-    this.host.runCall({ ...call, readableFolder: this.trustsLab ? undefined : this.folder });
 
   private get shell(): LabShell {
     const { shell } = currentHost();
-    const docker: LabTool = { readsInput: true, mayBeReal: this.trustsLab };
+    const docker: LabTool = { readsInput: true, mayBeReal: this.allowsShell };
     this.startedShell ??= shell.startForLab(
       this.folder,
       new Map([...commands, ...dockerNames.map((name) => [name, docker] as const)]),
-      this.runCall,
+      this.host.runCall,
       shell.startsPrograms ? this.createToolLinks() : '',
     );
     return this.startedShell;
+  }
+
+  /** All commands of the lab run through this method. @throws ShellRefusal */
+  private async confined<T>(command: string, action: () => Promise<T>): Promise<T> {
+    const { box } = this;
+    if (!box) return action();
+    closeSessions();
+    return withRefusal(box, command, action);
   }
 
   /** Creates a folder with symlinks to the tools, because programs such as `timeout` can only start executables. */
@@ -99,10 +120,13 @@ export class Sandbox {
     return path;
   }
 
-  /** Runs `action` in a new sandbox, which is deleted afterwards. */
-  static use<T>(host: SandboxHost, action: (sandbox: Sandbox) => Promise<T>): Promise<T> {
+  /**
+   * Runs `action` in a new sandbox, which is deleted afterwards.
+   * @param lentHome the real path of a folder whose cluster the commands may use too
+   */
+  static use<T>(host: SandboxHost, action: (sandbox: Sandbox) => Promise<T>, lentHome?: string): Promise<T> {
     return inScratchFolder('run', async (folder) => {
-      const sandbox = new Sandbox(folder, host);
+      const sandbox = new Sandbox(folder, host, lentHome);
       try {
         return await action(sandbox);
       } finally {
@@ -123,24 +147,31 @@ export class Sandbox {
 
   /**
    * Runs a command. Output that is not empty ends with a newline. In the output, the scratch folder is called /lab.
-   * @throws ShellEndedError
+   * @throws ShellEndedError, ShellRefusal
    */
   async run(command: string): Promise<{ readonly output: string; readonly exitCode: number }> {
-    const { output, exitCode } = await this.shell.run(command);
+    const { output, exitCode } = await this.confined(command, () => this.shell.run(command));
     return { output: withLineEnd(withShownFolder(output, this.folder)), exitCode };
   }
 
   /**
    * Runs a command whose output does not matter. It starts no shell if the command needs none.
-   * @throws ShellEndedError
+   * @throws ShellEndedError, ShellRefusal
    */
   async runSilently(command: string): Promise<void> {
-    const folder = join(this.folder, 'work');
-    const call = parseDirectCall(command);
-    // A direct call writes a file (`echo ... > file`) or runs a tool. `home: ''` means no KAFKA_LAB_HOME.
-    if (!call) await this.run(command);
-    else if ('file' in call) fileSystem().write(join(folder, call.file), call.text);
-    else await this.runCall({ ...call, folder, home: '', input: toBytes(call.input) });
+    // A shell may have another folder by now, or a function with a tool's name.
+    const call = this.startedShell && !this.allowsShell ? undefined : parseDirectCall(command);
+    if (!call) return void (await this.run(command));
+    const folder = this.workFolder;
+    await this.confined(command, async () => {
+      if ('file' in call) fileSystem().write(join(folder, call.file), call.text);
+      else await this.host.runCall({ ...call, folder, home: '', input: toBytes(call.input) });
+    });
+  }
+
+  /** The files that the commands have written into the working directory. */
+  files(): NamedFiles {
+    return plainFilesIn(this.workFolder);
   }
 
   /** Undoes the last command that changed the cluster and returns its words. Undefined if there is nothing to undo. */

@@ -1,6 +1,6 @@
 import { english, type Message } from '../../base/text/phrase';
-import { toolsIn } from './commandSafety';
 import { commandsOf, type Lab, type Part } from './lab';
+import { toolsIn } from './literalCommand';
 
 /** The fields of a lab's front matter (its header) that decide which terms the lab may use. */
 export type LabTerms = Pick<Lab['frontMatter'], 'id' | 'title' | 'requires' | 'teaches'>;

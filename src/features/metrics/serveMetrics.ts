@@ -1,5 +1,6 @@
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { createHttpServer } from '../../host/node/sockets';
 import { Measurements } from '../../sim/metrics/measurements';
 import { nodeBeans } from '../../sim/metrics/nodeBeans';
 import { PrometheusText } from '../../sim/metrics/prometheus';
@@ -22,7 +23,7 @@ export class MetricsServer {
   private listensOnLoopback = true;
 
   constructor(private readonly session: Pick<ClusterSession, 'read'>) {
-    this.server = createServer((request, response) => this.answer(request, response));
+    this.server = createHttpServer((request, response) => this.answer(request, response));
   }
 
   /** Opens the port and returns the address of the metrics. @throws CliRefusal if the port can't be opened */

@@ -1,6 +1,7 @@
 import { thisRelease, unnamedReleases } from '../../base/oldEffects';
 import { profiles } from '../../base/profiles/profiles';
 import type { Message } from '../../base/text/phrase';
+import { Box } from '../../host/box/box';
 import { inScratchFolder } from '../../host/files/scratchFolder';
 import { currentHost } from '../../host/host';
 import { currentCommand } from '../../host/process/commandState';
@@ -67,7 +68,8 @@ export function withRebuiltCluster<T>(
       context.wallClock,
     );
     const world = new ReplayWorld(context, folder);
-    const digests = await runStretches(context, world, link, releases[0]!).catch((error: unknown) => {
+    const replay = new Box(folder).run(() => runStretches(context, world, link, releases[0]!));
+    const digests = await replay.catch((error: unknown) => {
       throw world.exceededLimit ? new TooMuchWork(world.exceededLimit) : error;
     });
     if (digests.check === link.check || releases.length === 1) return use(path, digests);

@@ -1,9 +1,10 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { jsonValueOf } from '../../base/schemas';
 import type { Sentence } from '../../base/text/korean/sentences';
 import type { Translator } from '../../base/text/phrase';
+import { createHttpServer } from '../../host/node/sockets';
 import { cspHeader } from './cspHeader';
 
 export interface PageSource {
@@ -40,7 +41,7 @@ export class PageServer {
     private readonly source: PageSource,
     private readonly translate: Translator,
   ) {
-    this.server = createServer((request, response) => {
+    this.server = createHttpServer((request, response) => {
       this.handleRequest(request, response).catch(() => response.destroy());
     });
   }

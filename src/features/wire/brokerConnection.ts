@@ -8,6 +8,7 @@ import { MessageReader, MessageWriter } from '../../base/protocol/messageBytes';
 import type { Request, Response } from '../../base/protocol/messages';
 import type { Address } from '../../base/protocol/network';
 import { type Message, PhraseError, verbatim } from '../../base/text/phrase';
+import { loadKafkaLibrary } from '../../host/node/sockets';
 import { messages } from './messages';
 
 /** All requests that kafka-lab sends to a real cluster, with their highest versions. */
@@ -175,7 +176,7 @@ class Socket {
 
   static async open({ host, port }: Address, options: ClientOptions & typeof defaults): Promise<Socket> {
     // scripts/build/kafkaClient.mjs bundles the library.
-    const kafka = await import('@platformatic/kafka');
+    const kafka = await loadKafkaLibrary();
     const { tls, sasl, connectTimeout, requestTimeout } = options;
     const connection = new kafka.Connection('kafka-lab', {
       ...(tls && { tls }),

@@ -1,5 +1,6 @@
-import { createServer, type Server, type Socket } from 'node:net';
+import type { Server, Socket } from 'node:net';
 import type { Phrase } from '../../base/text/phrase';
+import { createTcpServer } from '../../host/node/sockets';
 import { type Brokers, isWithoutPower } from '../../sim/broker/brokers';
 import type { ClusterHost } from '../../sim/broker/host';
 import { Addresses } from '../../sim/model/addresses';
@@ -243,7 +244,7 @@ export class WireServer implements ConnectionEvents {
 
   private open(simulatedPort: number, nodeId: number): void {
     const realPort = simulatedPort + this.options.portOffset;
-    const server = createServer((socket) => this.accept(socket, simulatedPort, nodeId));
+    const server = createTcpServer((socket) => this.accept(socket, simulatedPort, nodeId));
     this.ports.set(simulatedPort, { server, nodeId });
     if (realPort > maxPort) {
       this.events.portFailed(nodeId, realPort, ['the highest port is {0}', maxPort]);

@@ -16,6 +16,7 @@ const tempFolder = '/tmp';
 /** A browser starts no programs, and nothing runs after the tab has closed. */
 const noPrograms: Programs = {
   run: async () => notFoundExitCode,
+  capture: async () => ({ texts: [], exitCode: notFoundExitCode }),
   onSuddenEnd: () => () => undefined,
   ensureCompanion: () => undefined,
   runCompanion: async () => undefined,

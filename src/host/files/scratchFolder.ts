@@ -44,7 +44,7 @@ export async function inScratchFolder<T>(
   }
 }
 
-/** Whether a lab's commands run in this folder. The folders above it are the user's, so no search may go on there. */
+/** Whether a lab's commands run in this folder. With --shell they could see the user's folders above it. */
 export function isLabScratchFolder(folder: string): boolean {
   return /^kafka-lab-run-\d+-\w{6}$/.test(basename(folder));
 }

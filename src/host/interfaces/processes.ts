@@ -83,6 +83,12 @@ export interface CompletionRequest {
   readonly line: string;
 }
 
+/** A program's output in order, and its exit code. Stream 1 is standard output, and stream 2 is standard error. */
+export interface ProgramResult {
+  readonly texts: readonly { readonly stream: 1 | 2; readonly text: string }[];
+  readonly exitCode: number;
+}
+
 /** Other programs that kafka-lab starts. No simulated command needs them. */
 export interface Programs {
   /**
@@ -90,6 +96,8 @@ export interface Programs {
    * @returns its exit code; 127 if it cannot be started, and 130 if a signal ends it
    */
   run(path: string, argv: readonly string[], input?: string): Promise<number>;
+  /** Like `run`, but in this folder, and the output is returned. */
+  capture(path: string, argv: readonly string[], input: Uint8Array, folder: string): Promise<ProgramResult>;
   /**
    * Runs a command of kafka-lab if this process ends without warning, as after `kill -9`.
    * @param entryPoint the path of bin/kafka-lab.cjs

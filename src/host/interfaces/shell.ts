@@ -3,7 +3,8 @@ import { PhraseError } from '../../base/text/phrase';
 import type { Output } from '../terminal/output';
 import type { Streams } from '../terminal/streams';
 import type { FileSystem, Paths } from './files';
-import type { Processes, User } from './processes';
+import type { Need } from './needs';
+import type { Processes, ProgramResult, User } from './processes';
 
 /** All that a shell without bash sees of the system on which it runs: the `Host`, or a simulated container. */
 export interface ShellSystem {
@@ -11,6 +12,8 @@ export interface ShellSystem {
   readonly paths: Paths;
   readonly user: User;
   readonly processes: Pick<Processes, 'ownId'>;
+  /** See `Host`. */
+  noteRefusal?(need: Need): void;
 }
 
 export interface ToolCall {
@@ -27,8 +30,6 @@ export interface ToolCall {
   readonly argv: readonly string[];
   /** All of standard input. */
   readonly input: Uint8Array;
-  /** If it is set, the tool reads no file outside this folder. The path has no symbolic links. */
-  readonly readableFolder?: string | undefined;
   /** The language of kafka-lab's own output; English if it is not set. */
   readonly language?: string;
   /** The width for kafka-lab's own output; no limit if it is not set. */
@@ -37,11 +38,7 @@ export interface ToolCall {
   readonly noteFailure?: (thrown: JavaException) => void;
 }
 
-/** A tool's output in order, and its exit code. Stream 1 is standard output, and stream 2 is standard error. */
-export interface ToolResult {
-  readonly texts: readonly { readonly stream: 1 | 2; readonly text: string }[];
-  readonly exitCode: number;
-}
+export type ToolResult = ProgramResult;
 
 /** A command's output on both streams together, as on a terminal. */
 export interface ShellResult {

@@ -1,6 +1,7 @@
 import type { SystemError } from '../interfaces/files';
 
 const descriptions = {
+  EACCES: 'permission denied',
   EBADF: 'bad file descriptor',
   EBUSY: 'resource busy or locked',
   EEXIST: 'file already exists',

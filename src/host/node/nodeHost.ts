@@ -10,7 +10,7 @@ import type { Shell } from '../interfaces/shell';
 import { ensureCompanion, runCompanion } from './companion';
 import { nodeAlgorithms } from './nodeAlgorithms';
 import { nodeFiles } from './nodeFiles';
-import { onSuddenEnd, runProgram } from './programs';
+import { captureProgram, onSuddenEnd, runProgram } from './programs';
 import { forgetProcessStates, isRunning, processExists, processIdentity, sleepSync } from './runningProcess';
 import { LabBash } from './shell/labBash';
 import { isOpenInBash, PromptBash, runBashScript } from './shell/userBash';
@@ -50,6 +50,7 @@ export function nodeHost(packageFolder: string): Host {
     get programs() {
       return {
         run: runProgram,
+        capture: captureProgram,
         onSuddenEnd: isWindows ? onSuddenEndOnWindows : onSuddenEnd,
         ensureCompanion,
         runCompanion,

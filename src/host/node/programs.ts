@@ -1,11 +1,29 @@
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
+import type { ProgramResult } from '../interfaces/processes';
 import { currentCommand } from '../process/commandState';
 import { interruptedExitCode, notFoundExitCode } from '../process/exitCodes';
 
 /** See `Programs.run`. */
 export function runProgram(path: string, argv: readonly string[], input = ''): Promise<number> {
   const { folder: cwd, environment: env } = currentCommand();
-  const child = spawn(path, argv, { cwd, env, stdio: ['pipe', 2, 2] });
+  return exitCodeOf(spawn(path, argv, { cwd, env, stdio: ['pipe', 2, 2] }), input);
+}
+
+/** See `Programs.capture`. */
+export async function captureProgram(
+  path: string,
+  argv: readonly string[],
+  input: Uint8Array,
+  folder: string,
+): Promise<ProgramResult> {
+  const child = spawn(path, argv, { cwd: folder, env: currentCommand().environment });
+  const texts: ProgramResult['texts'][number][] = [];
+  child.stdout.setEncoding('utf8').on('data', (text: string) => texts.push({ stream: 1, text }));
+  child.stderr.setEncoding('utf8').on('data', (text: string) => texts.push({ stream: 2, text }));
+  return { texts, exitCode: await exitCodeOf(child, input) };
+}
+
+function exitCodeOf(child: ChildProcess, input: Uint8Array | string): Promise<number> {
   // A program that reads no input may have ended already.
   child.stdin?.on('error', () => undefined).end(input);
   return new Promise((resolve) => {

@@ -183,6 +183,7 @@ export async function runWords(context: Context, [name = '', ...args]: readonly 
     const program = computerProgram(context, name);
     if (program) return await program(context, args);
     const script = findScript(context.state, name);
+    if (script === undefined) context.state.system.noteRefusal?.({ kind: 'program', name });
     if (script === undefined && !hasFolder(context.state.system, name))
       throw new CommandError(`${name}: command not found`, notFoundExitCode);
     return await runScriptFile(context, script ?? name, args);

@@ -25,6 +25,11 @@ export function clusterFileIn(home: string): string {
   return join(home, fileName);
 }
 
+/** Whether an entry of a cluster's folder belongs to the cluster: its file, journals, drafts, snapshots or servers. */
+export function isPartOfCluster(name: string): boolean {
+  return /^(?:cluster\.db[\w.-]*|\.new-\d+[\w.-]*|snapshots|foreground|\.format-receipt-\w+)$/.test(name);
+}
+
 /** The paths of the cluster's file. If the folder has an active lab, a path names the file of that lab's cluster. */
 export interface ClusterPaths {
   /** The file that commands use. Like git, they also search the parent folders. The fallback is `ownPath`. */

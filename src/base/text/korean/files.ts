@@ -112,8 +112,6 @@ export const fileSentences = {
   'There is no file {0}. See the labs with: kafka-lab lab list':
     '파일 {0}{이/가} 없습니다. 실습 목록 보기: kafka-lab lab list',
   '{0} cannot be read: {1}': '{0}{을/를} 읽을 수 없습니다: {1}',
-  "{0} runs more than Kafka Lab's tools: it {1}, in: {2}. If you trust it, add --shell":
-    '{0}{은/는} Kafka Lab 도구 이외의 작업을 실행합니다({1}): {2}. 신뢰할 수 있으면 --shell을 붙이세요',
   '{0} would run {1}. Read it, then agree with --yes':
     '{0}{은/는} {1}{을/를} 실행합니다. 파일을 읽어 보고 동의하면 --yes를 붙이세요',
   '{0} would run these commands in a temporary folder:': '{0}{이/가} 임시 폴더에서 실행할 명령:',

@@ -130,8 +130,6 @@ export const labSentences = {
   'Answer with ids such as 1,2,3': '1,2,3처럼 ID를 나열해 답하세요',
   'Answer with a number from 1 to {0}': '1부터 {0}까지의 번호로 답하세요',
   'Add your answer: kafka-lab lab answer {0}': '답을 함께 입력하세요: kafka-lab lab answer {0}',
-  "The set-up runs more than Kafka Lab's tools: it {0}. If you trust it, add --shell":
-    '준비 과정에서 Kafka Lab 도구 이외의 작업을 실행합니다({0}). 신뢰할 수 있으면 --shell을 붙이세요',
   'The lab cannot be prepared: {0}': '실습을 준비할 수 없습니다: {0}',
 
   // The prompt of `kafka-lab shell`, and the table of `kafka-lab lab report`.
@@ -157,4 +155,15 @@ export const labSentences = {
   'For all your work in one file: kafka-lab lab hand-in --all':
     '모든 결과를 파일 하나로 제출하기: kafka-lab lab hand-in --all',
   'You have not started the lab {0} in this folder': '이 폴더에서는 실습 {0}{을/를} 시작한 적이 없습니다',
+  'This command {0}: {1}. {2}': '이 명령은 {0}: {1}. {2}',
+  '{0}:{1}: this command {2}: {3}. {4}': '{0}:{1}: 이 명령은 {2}: {3}. {4}',
+  "Keep the lab's files in its working directory. Or, if you trust the lab, add --shell":
+    '실습 파일은 작업 디렉터리에 두세요. 신뢰할 수 있는 실습이면 --shell을 붙여도 됩니다',
+  'If you trust the lab, add --shell': '신뢰할 수 있는 실습이면 --shell을 붙이세요',
+  'This command {0}, which is not possible here': '이 명령은 {0}. 여기서는 할 수 없는 작업입니다',
+  'reads {0}, outside its own folder': '자기 폴더 밖의 {0}{을/를} 읽습니다',
+  'changes {0}, outside its own folder': '자기 폴더 밖의 {0}{을/를} 변경합니다',
+  'starts the program {0}': '{0} 프로그램을 실행합니다',
+  'uses the network': '네트워크를 사용합니다',
+  "needs the user's terminal": '사용자의 터미널이 필요합니다',
 } as const;

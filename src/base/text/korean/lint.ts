@@ -119,23 +119,13 @@ export const lintSentences = {
   '"{0}" is not an event: write one of {1}': '"{0}": 알 수 없는 이벤트입니다. 사용할 수 있는 이벤트: {1}',
 
   // Why a command needs --shell.
-  'has a redirection without a target': '대상이 없는 리다이렉션',
-  'redirects to {0}, which is not a plain file name': '단순한 파일 이름이 아닌 {0}에 리다이렉션',
-  'sets a variable of the shell': '셸 변수 설정',
-  'reads {0}, which is not a plain file name': '단순한 파일 이름이 아닌 {0} 읽기',
-  'calls {0}, which is not one of these tools': '허용된 도구가 아닌 {0} 호출',
-  'calls kafka-lab {0}, which only the user may call': '사용자만 쓸 수 있는 kafka-lab {0} 호출',
-  'Without --shell, a lab reads only the files in its own folder, not {0}':
-    '--shell이 없으면 실습은 자기 폴더의 파일만 읽을 수 있습니다. 읽을 수 없는 파일: {0}',
-  'connects to a real cluster': '실제 클러스터에 접속',
-  'gives kafka-lab the path {0}': 'kafka-lab에 경로 {0} 전달',
-  'sets {0} in the environment': '환경 변수 {0} 설정',
-  'has a {0}, which the shell may interpret': '셸이 해석할 수 있는 문자 {0} 사용',
-  'does not end with its here-document': 'here-document로 끝나지 않는 명령',
-  'has a here-document that the shell would expand': '셸이 내용을 치환하는 here-document',
   'quotes, lists or other marks are nested more than {0} levels deep':
     '인용, 목록 등이 {0}단계보다 깊게 중첩되어 있습니다',
   '{0} is larger than the limit of {1} MB': '{0}의 크기가 한도인 {1} MB를 넘습니다',
   'the {0} block is only shown as text. Did you mean {1}?':
     '{0} 블록은 텍스트로만 표시됩니다. {1}의 오타인지 확인하세요',
+  "only the set-up has the variable {0}. Set it in a step's commands too":
+    '{0} 변수는 준비 과정에만 있습니다. 단계의 명령에서도 설정하세요',
+  "the set-up writes {0}, but the learner's folder does not get it. Write it in a step's commands":
+    '준비 과정이 만든 {0} 파일은 학습자의 폴더에 생기지 않습니다. 단계의 명령에서 파일을 만드세요',
 } as const;

@@ -16,11 +16,12 @@ import { guessableQuestions, warningsFor } from '../labWarnings';
 import { readLab } from '../readLab';
 import { trimLineEnds } from '../runBlocks';
 import { differencesIn, runFile } from '../runFile';
+import { withShell } from '../sandbox';
 import { unknownLabs } from '../terms';
 import { applyTranslation, languageOf, originalOf, translationProblems } from '../translation';
 import { withBlocksOf } from '../update';
 import { verifyLab } from '../verifyLab';
-import { type ConsentOptions, requireConsent } from './consent';
+import { type ConsentOptions, namingLineIn, requireConsent } from './consent';
 import { diffAdvice, differenceLine } from './differenceLine';
 import { hasKnownEncoding, readLabText, UnreadableLab } from './labText';
 
@@ -177,13 +178,14 @@ async function verdictOn(
     (id): Problem => ({ line: 1, message: ['it requires {0}, and there is no such lab', id] }),
   );
   await requireConsent(context, file, commandsOf(lab), options);
-  const { errors: runErrors, warnings: runWarnings } = bySeverity(await verifyLab(context, lab));
+  const host = withShell(context, options.shell);
+  const { errors: runErrors, warnings: runWarnings } = bySeverity(await namingLineIn(file, verifyLab(host, lab)));
   const worksAsWritten = runErrors.length === 0;
   return {
     errors: [...missingLabs.map(asFinding), ...unknownLabels(lab).map(asFinding), ...runErrors],
     warnings: [
       ...runWarnings,
-      ...(await warningsFor({ host: context, lab, text, isBuiltIn, builtInLabs, neighbours, worksAsWritten })),
+      ...(await warningsFor({ host, lab, text, isBuiltIn, builtInLabs, neighbours, worksAsWritten })),
     ],
     questions,
   };
@@ -214,7 +216,14 @@ async function translationFindings(
   // Without --yes, skip the commands. Then a user can lint the text of a translation without giving consent.
   if (!options.yes && !isBundledLab(file, context.packageFolder)) return [];
   await requireConsent(context, file, commandsOf(original), options);
-  const results = await runFile(context, { text, lab: applyTranslation(original, translation) }, languageOf(file));
+  const results = await namingLineIn(
+    originalOf(file),
+    runFile(
+      withShell(context, options.shell),
+      { text, lab: applyTranslation(original, translation) },
+      languageOf(file),
+    ),
+  );
   return differencesIn(results).map(({ profile, command, ...difference }) => ({
     ...difference,
     message: verbatim(`${profile}: $ ${command}`),

@@ -10,9 +10,10 @@ import { isBundledLab } from '../labCatalog';
 import { readConsoleGroups, readLab } from '../readLab';
 import type { Difference } from '../runBlocks';
 import { differencesIn, type RunnableFile, runFile } from '../runFile';
+import { withShell } from '../sandbox';
 import { languageOf, originalOf, translationsOf } from '../translation';
 import { updatedText, withBlocksOf } from '../update';
-import { type ConsentOptions, requireConsent } from './consent';
+import { type ConsentOptions, namingLineIn, requireConsent } from './consent';
 import { diffAdvice, differenceLine } from './differenceLine';
 import { readLabText, requireUnicode, rewriteLabText } from './labText';
 
@@ -37,7 +38,7 @@ export async function run(context: CliContext, file: string, options: RunOptions
   if (commands.length === 0) throw new CliRefusal(['{0} has no console block with a command: ```console', file]);
   // Throws unless the commands may run. The user must agree if the file is not one of kafka-lab's own labs.
   await requireConsent(context, file, commands, options);
-  const results = await runFile(context, { text, lab });
+  const results = await namingLineIn(file, runFile(withShell(context, options.shell), { text, lab }));
   const allDifferences = differencesIn(results);
   const isStrict = options.strict || isBundledLab(file, context.packageFolder);
   const warnings = allDifferences.filter(({ isTeachingText }) => isTeachingText && !isStrict);
@@ -98,7 +99,7 @@ async function update(
   file: string,
   before: string,
   after: string,
-  { format }: FormatOption,
+  { format, shell }: RunOptions,
 ): Promise<void> {
   const printLine = (line: Phrase) => format === 'json' || context.out(localized(context, line));
   const write = (path: string, oldText: string, newText: string) => {
@@ -109,7 +110,11 @@ async function update(
   write(file, before, after);
   for (const path of translationsOf(file)) {
     const text = readLabText(path);
-    const results = await runFile(context, { text: after, lab: readLab(after).lab }, languageOf(path));
+    const results = await runFile(
+      withShell(context, shell),
+      { text: after, lab: readLab(after).lab },
+      languageOf(path),
+    );
     // Copy the console blocks, with the output in this language, into the translation's text.
     const translatedText = withBlocksOf(updatedText(after, readConsoleGroups(after), results), text);
     if (translatedText === undefined)

@@ -12,7 +12,7 @@ import { kafkaHomeAt } from '../real/kafkaHome';
 import { type Fault, faultsIn } from '../real/kafkaLabReplacement';
 import { RealClusterError } from '../real/realClusterError';
 import { type RealRunResult, runOnRealCluster } from '../real/realRun';
-import { type ConsentOptions, requireConsent } from './consent';
+import { type ConsentOptions, namingLineIn, requireConsent } from './consent';
 import { readRunnableFile, showDifference } from './run';
 
 export interface RealOptions {
@@ -62,7 +62,7 @@ export async function runReal(
       file,
       [...new Set(faults)].join(', '),
     ]);
-  await requireConsent(context, file, commands, options, /* hasDocker */ false);
+  await requireConsent(context, file, commands, options);
   const isJson = options.format === 'json';
   const translate = isJson ? english : userTranslator(context);
   const printLine = (line: Phrase) => {
@@ -78,17 +78,21 @@ export async function runReal(
     const profile = nearestProfile(lab.frontMatter.profiles, home.version, mode)!;
     const releaseAndMode: Message = ['Kafka {0} with {1}', home.version, modeNames[mode]];
     printLine(['{0} on {1}, compared with the expected output for {2}', file, releaseAndMode, profile]);
-    const result = await runOnRealCluster(
-      {
-        cluster,
-        home,
-        translate,
-        now: context.wallClock,
-        injectFault: (fault, id) => injectFault(context, options.with, fault, id),
-        onStepBegin: ({ number, title }) => printLine(`${number}. ${title}`),
-      },
-      lab,
-      profile,
+    const result = await namingLineIn(
+      file,
+      runOnRealCluster(
+        {
+          allowsShell: options.shell === true,
+          cluster,
+          home,
+          translate,
+          now: context.wallClock,
+          injectFault: (fault, id) => injectFault(context, options.with, fault, id),
+          onStepBegin: ({ number, title }) => printLine(`${number}. ${title}`),
+        },
+        lab,
+        profile,
+      ),
     );
     if (isJson) printEnvelope(context.print, 'lab-run-real', { file, kafka: home.version, profile, ...result });
     else await printResult(context, file, result);

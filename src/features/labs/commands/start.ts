@@ -12,11 +12,11 @@ import type { FormatOption } from '../../command/output';
 import { labToStart } from '../attemptId';
 import { courseLabs } from '../course';
 import { LabAttempt } from '../labAttempt';
-import { bundledLab, inLanguage, type LabFile } from '../labCatalog';
-import { LabError } from '../preparation';
+import { bundledLab, inLanguage, isBundledLab, type LabFile } from '../labCatalog';
+import { LabError, tryFirstSetup } from '../preparation';
 import { readLab } from '../readLab';
 import { isCompleted } from '../score';
-import { type ConsentOptions, requireConsent } from './consent';
+import { type ConsentOptions, namingLineIn, requireConsent } from './consent';
 import { printLabJson } from './labJson';
 import { hasKnownEncoding, readLabText, requireUnicode } from './labText';
 import { askOpenQuestion, status } from './learnerActions';
@@ -74,8 +74,9 @@ export async function start(context: CliContext, name: string, options: StartOpt
     const setups = [...variants[variant]!, ...labFile.lab.steps.flatMap((step) => step.setup)];
     await requireConsent(context, labFile.path, setups, options);
     const labOptions = { profile: profile as ProfileId, variant, language };
-    // With --shell, the set-up may run other programs than Kafka Lab's tools.
     const allowShell = options.shell === true;
+    if (!allowShell && setups.length > 0 && !isBundledLab(labFile.path, context.packageFolder))
+      await namingLineIn(found.path, tryFirstSetup(context, labFile.lab, labOptions));
     try {
       attempt = await LabAttempt.begin(context, home, labFile.path, labFile.lab, labOptions, allowShell);
     } catch (error) {

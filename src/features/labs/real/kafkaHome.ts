@@ -41,15 +41,20 @@ export async function writeRecords(
     throw new RealClusterError(['The console producer for {0} exited with code {1}', topic, exitCode]);
 }
 
-/** Writes a wrapper script for each official tool into a folder, with each spelling of its name. */
-export function writeToolWrappers({ bin }: KafkaHome, folder: string): void {
-  fileSystem().makeFolder(folder, { recursive: true, mode: 0o700 });
-  for (const name of fileSystem()
+/** The names of the official tools, such as kafka-topics.sh. */
+export function officialScripts({ bin }: KafkaHome): readonly string[] {
+  return fileSystem()
     .list(bin)
-    .filter((each) => each.endsWith('.sh')))
+    .filter((name) => name.endsWith('.sh'));
+}
+
+/** Writes a wrapper script for each official tool into a folder, with each spelling of its name. */
+export function writeToolWrappers(home: KafkaHome, folder: string): void {
+  fileSystem().makeFolder(folder, { recursive: true, mode: 0o700 });
+  for (const name of officialScripts(home))
     for (const wrapperName of spellingsOf(withoutScriptEnding(name))) {
       // Symlinks do not work: the tools look for each other in the folder of $0, which would be the link's folder.
-      fileSystem().write(join(folder, wrapperName), `#!/bin/sh\nexec ${shellQuote(join(bin, name))} "$@"\n`, {
+      fileSystem().write(join(folder, wrapperName), `#!/bin/sh\nexec ${shellQuote(join(home.bin, name))} "$@"\n`, {
         mode: 0o700,
       });
     }

@@ -38,6 +38,8 @@ export interface RealRunResult {
 
 /** A real cluster with its tools, and a function that causes faults there. */
 export interface RealHost {
+  /** The user has given --shell. */
+  readonly allowsShell: boolean;
   readonly cluster: ClusterClient;
   /** The installation of Apache Kafka whose tools are used. */
   readonly home: KafkaHome;
@@ -60,7 +62,7 @@ export async function runOnRealCluster(host: RealHost, lab: Lab, profile: Profil
   // When the lab calls `kafka-lab`, the shell calls `kafkaLab.answer`, which acts on the real cluster.
   const kafkaLab = new KafkaLabReplacement(cluster, { injectFault: host.injectFault, write }, host.now);
   try {
-    return await RealShell.use(home, addresses, kafkaLab.answer, (shell) =>
+    return await RealShell.use(host, addresses, kafkaLab.answer, (shell) =>
       new RealLabRun(host, stopOnError(shell, kafkaLab), kafkaLab, lab, profile).run(),
     );
   } finally {

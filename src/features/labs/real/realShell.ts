@@ -1,12 +1,19 @@
+import { withoutScriptEnding } from '../../../base/text/commandNames';
+import { Box } from '../../../host/box/box';
 import { inScratchFolder } from '../../../host/files/scratchFolder';
 import { currentHost } from '../../../host/host';
 import type { LabShell, ToolCall, ToolResult } from '../../../host/interfaces/shell';
 import { join } from '../../../host/paths';
+import { currentCommand } from '../../../host/process/commandState';
 import { type CommandRunner, withLineEnd } from '../runBlocks';
-import { type KafkaHome, writeToolWrappers } from './kafkaHome';
+import { readsInput } from '../sandbox';
+import { withRefusal } from '../shellRefusal';
+import { type KafkaHome, officialScripts, writeToolWrappers } from './kafkaHome';
 
-// A lab on a real cluster uses the same bash as other labs, but Kafka's real tools. `kafka-lab` is a shell function
-// there, which stops and starts real brokers, and waits in real time.
+// A lab on a real cluster uses the same shell as other labs, but Kafka's real tools. `kafka-lab` is a command of the
+// shell there, which stops and starts real brokers, and waits in real time.
+
+type Answer = (call: ToolCall) => Promise<ToolResult>;
 
 /** The timeout is long, because a command may wait for the user or for the controller's next leader balance check. */
 const commandTimeoutMs = 1_800_000;
@@ -24,23 +31,13 @@ export class RealShell implements CommandRunner {
    * @param answer is called instead of the program when a command in the shell runs `kafka-lab`
    */
   static use<T>(
-    home: KafkaHome,
+    { home, allowsShell }: { readonly home: KafkaHome; readonly allowsShell: boolean },
     addresses: ReadonlyMap<string, string>,
-    answer: (call: ToolCall) => Promise<ToolResult>,
+    answer: Answer,
     action: (shell: RealShell) => Promise<T>,
   ): Promise<T> {
     return inScratchFolder(/* purpose */ 'real', async (folder) => {
-      // This folder is added to the shell's PATH. Its scripts start the official Kafka tools.
-      const wrapperFolder = join(folder, 'path');
-      writeToolWrappers(home, wrapperFolder);
-      const interceptedCommands = new Map([['kafka-lab', { readsInput: false }]]);
-      const shell = currentHost().shell.startForLab(
-        folder,
-        interceptedCommands,
-        answer,
-        wrapperFolder,
-        commandTimeoutMs,
-      );
+      const shell = (allowsShell ? startBash : startInBox)(folder, home, answer);
       try {
         return await action(new RealShell(shell, addresses));
       } finally {
@@ -54,6 +51,35 @@ export class RealShell implements CommandRunner {
     const toSimulated = new Map([...this.addresses].map(([simulated, real]) => [real, simulated]));
     return { output: withLineEnd(replaceAddresses(output, toSimulated)), exitCode };
   }
+}
+
+function startBash(folder: string, home: KafkaHome, answer: Answer): LabShell {
+  // This folder is added to the shell's PATH. Its scripts start the official Kafka tools.
+  const wrapperFolder = join(folder, 'path');
+  writeToolWrappers(home, wrapperFolder);
+  const ownCommands = new Map([['kafka-lab', { readsInput: false }]]);
+  return currentHost().shell.startForLab(folder, ownCommands, answer, wrapperFolder, commandTimeoutMs);
+}
+
+/** Only the official tools and `answer` run outside the box. They get the user's variables, and not the lab's. */
+function startInBox(folder: string, home: KafkaHome, answer: Answer): LabShell {
+  const { processes, programs } = currentHost();
+  const user = currentCommand();
+  const box = new Box(folder);
+  const toolState = { ...user, environment: { ...user.environment, TZ: 'UTC', LC_ALL: 'C.UTF-8' } };
+  const runTool: Answer = (call) =>
+    processes.runWithState(toolState, () =>
+      call.name === 'kafka-lab'
+        ? answer(call)
+        : programs.capture(join(home.bin, `${call.name}.sh`), call.argv, call.input, call.folder),
+    );
+  const names = ['kafka-lab', ...officialScripts(home).map(withoutScriptEnding)];
+  const tools = new Map(names.map((name) => [name, { readsInput: readsInput(name) }]));
+  const shell = box.run(() => currentHost().shell.startForLab(folder, tools, runTool, '', commandTimeoutMs));
+  return {
+    run: (command) => withRefusal(box, command, () => shell.run(command)),
+    close: () => shell.close(),
+  };
 }
 
 /** Replaces addresses in one pass, so that no address is replaced twice. */

@@ -1,0 +1,56 @@
+import { type Message, PhraseError } from '../../base/text/phrase';
+import { type Box, needPhrase } from '../../host/box/box';
+import type { Need } from '../../host/interfaces/needs';
+
+/** A command of a lab without --shell has needed the computer. */
+export class ShellRefusal extends PhraseError {
+  constructor(
+    readonly command: string,
+    private readonly need: Need,
+  ) {
+    super(['This command {0}: {1}. {2}', needPhrase(need), command, adviceFor(need)]);
+  }
+
+  /** The message with the place of the command in a lab's file. */
+  at(file: string, text: string): Message {
+    const { command, need } = this;
+    return [
+      '{0}:{1}: this command {2}: {3}. {4}',
+      file,
+      lineOf(command, text),
+      needPhrase(need),
+      command,
+      adviceFor(need),
+    ];
+  }
+}
+
+/** Runs a lab's command in a box. @throws ShellRefusal instead of the command's own result or error */
+export function withRefusal<T>(box: Box, command: string, run: () => Promise<T>): Promise<T> {
+  return box.run(run).finally(() => {
+    const need = box.takeRefusal();
+    if (need) throw new ShellRefusal(command, need);
+  });
+}
+
+function adviceFor({ kind }: Need): Message {
+  return kind === 'read' || kind === 'write'
+    ? ["Keep the lab's files in its working directory. Or, if you trust the lab, add --shell"]
+    : ['If you trust the lab, add --shell'];
+}
+
+/** The first line of the command, from 1. YAML may quote a command of the set-up, so its first word is the last resort. */
+function lineOf(command: string, text: string): number {
+  const lines = text.split('\n').map((line) => line.trim());
+  const [first = '', ...rest] = command.split('\n').map((line) => line.trim());
+  const beginsCommand = (line: string, at: number) =>
+    [first, `$ ${first}`, `- ${first}`].includes(line) &&
+    rest.every((each, index) => lines[at + index + 1]?.endsWith(each));
+  const searches = [
+    beginsCommand,
+    (line: string) => line.includes(first),
+    (line: string) => line.includes(first.split(' ')[0]!),
+  ];
+  const index = searches.map((search) => lines.findIndex(search)).find((found) => found >= 0);
+  return (index ?? 0) + 1;
+}
