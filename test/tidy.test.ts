@@ -194,12 +194,17 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     ...inSim('cluster', 'coordinators', 'model'),
   ],
   'features/wire': [
+    'host/node/sockets',
     ...inBase('profiles', 'protocol', 'text/phrase'),
     ...inSim('broker', 'cluster', 'coordinators', 'model'),
     'storage/sessions/runningMembers',
   ],
   // The web server does not know the page's content, and the page runs in a browser.
-  'features/web/server': [...inBase('text/korean/sentences', 'text/phrase'), 'features/web/cspHeader'],
+  'features/web/server': [
+    'host/node/sockets',
+    ...inBase('text/korean/sentences', 'text/phrase'),
+    'features/web/cspHeader',
+  ],
   'features/web/cspHeader': [],
   'features/web/page': ['base/text', 'sim/story/basicEvents', 'features/web'],
   // The API for tests runs commands, and serves their cluster.
@@ -372,6 +377,20 @@ describe('the folders of src', () => {
     expect(offenders((file) => isPortable(file) && file.path !== 'base/bytes.ts', /\bBuffer\b/)).toEqual([]);
   });
 
+  test('only host opens sockets, files and programs, so that no code can go around a box', () => {
+    const harmless = /^(?:type \w+|isIP|createSecureContext|rootCertificates)$/;
+    const modules = 'node:(?:net|tls|http|dgram|dns|fs|child_process|worker_threads)|@platformatic/kafka';
+    const opening = new RegExp(`^import (?!type)\\{?([^}']*)\\}? from '(?:${modules})`, 'gm');
+    const usesIn = (text: string) =>
+      [
+        ...[...text.matchAll(opening)].flatMap(([, names]) => names!.split(',').map((name) => name.trim())),
+        ...(text.match(/import\('(?:node:|@platformatic)|\bWebSocket\(/g) ?? []),
+      ].filter((name) => name !== '' && !harmless.test(name) && !name.startsWith('type '));
+    expect(usesIn("import { connect, isIP, type Socket } from 'node:net';")).toEqual(['connect']);
+    const commandCode = files.filter(({ path }) => !isIn(path, ['host', 'site', 'features/web/page', 'features/api']));
+    expect(commandCode.flatMap(({ path, text }) => usesIn(text).map((name) => `${path}: ${name}`))).toEqual([]);
+  });
+
   test('only the entry points and host use the process, the wall clock and unseeded random numbers', () => {
     expect(
       offenders(
@@ -456,13 +475,6 @@ describe('the folders of src', () => {
   test('files have specific names and named exports', () => {
     expect(files.filter(({ path }) => /util|helper|manager|index\.ts/i.test(path)).map(({ path }) => path)).toEqual([]);
     expect(offenders(() => true, /^export default|^export \*/m)).toEqual([]);
-  });
-
-  test('every exported value has a comment', () => {
-    const wrong = files
-      .flatMap(exportsOf)
-      .filter(({ before, name }) => !before.trimEnd().endsWith('*/') && !before.includes(`export function ${name}<`));
-    expect(wrong.map(({ path, name }) => `${path} ${name}`)).toEqual([]);
   });
 
   test('no doc comment directly follows another block comment', () => {

@@ -1,6 +1,4 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { english } from '../../src/base/text/phrase';
-import { whyUnsafe } from '../../src/features/labs/commandSafety';
 import { ReplayShell } from '../conformance/replayShell';
 
 const shell = new ReplayShell();
@@ -150,11 +148,4 @@ it('each mistake prints one error line and changes nothing', async () => {
   ] as const)
     expect(await shell.run(command), command).toMatchObject({ exitCode: 1, err: [expect.stringContaining(message)] });
   expect(await outputOf('kafka-lab broker config 3')).toBe(before);
-});
-
-it('a lab may say where a tool runs, and set no other variable', () => {
-  expect(whyUnsafe('echo a | KAFKA_LAB_FROM=inside kafka-console-producer')).toBeUndefined();
-  expect(english(whyUnsafe('KAFKA_LAB_FROM=inside ls')!)).toContain('calls ls');
-  expect(english(whyUnsafe('KAFKA_LAB_FROM=inside LANG=C kafka-topics')!)).toContain('calls LANG=C');
-  expect(english(whyUnsafe('kafka-lab export listeners=A://b/c')!)).toContain('the path');
 });

@@ -8,8 +8,8 @@ const writtenFile = /(?:>>?|\btee(?: -a)?) *['"]?(?:\.\/)?([\p{L}\w][\p{L}\w./-]
 const assignedVariable = /(?:^|[\s;&|(])([A-Za-z_]\w*)=|\b(?:for|read(?: -r)?) (\w+)/g;
 
 /**
- * The set-up runs in a shell of its own. The learner's shell gets none of its variables, and only Kafka's tools find its
- * files. `lab run` has one shell for everything, so it does not notice that.
+ * The set-up runs in a shell of its own. The learner's shell gets none of its variables, and only Kafka's tools find
+ * its files. `lab run` has one shell for everything, so it does not notice that.
  */
 export function missingAtPrompt(lab: Lab): readonly Finding[] {
   const findings = new Map<string, Finding>();

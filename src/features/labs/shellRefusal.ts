@@ -39,7 +39,7 @@ function adviceFor({ kind }: Need): Message {
     : ['If you trust the lab, add --shell'];
 }
 
-/** The first line of the command, from 1. YAML may quote a command of the set-up, so its first word is the last resort. */
+/** The command's first line, from 1. YAML may escape a set-up's command, so its first word is the last resort. */
 function lineOf(command: string, text: string): number {
   const lines = text.split('\n').map((line) => line.trim());
   const [first = '', ...rest] = command.split('\n').map((line) => line.trim());

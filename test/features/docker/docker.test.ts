@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { runAsProgram } from '../../../src/commands';
 import { clusterKind } from '../../../src/features/docker/clusterKind';
-import { whyUnsafe } from '../../../src/features/labs/commandSafety';
 import { commandNames } from '../../../src/features/path/links';
 import { firstForbiddenCommand } from '../../../src/features/share/allowedCommands';
 import { newFolder, TestSession } from '../../host/shell/testSession';
@@ -139,11 +138,6 @@ test('several files and --env-file apply to config and up', async () => {
   await outputOf(`rm rack.yml east.env; kafka-lab open '${link}' --yes`);
   expect(await outputOf('kafka-lab broker config 2')).toContain('east');
   expect(await outputOf('docker --version; docker-compose -v')).toMatch(/^Docker version .*\nDocker Compose version/);
-});
-
-test('a lab may not copy to a path of this computer', () => {
-  expect(whyUnsafe('docker compose -p exec cp k1:notes /etc/notes')).toBeDefined();
-  expect(whyUnsafe('docker compose -f a.yml exec k1 ls /tmp')).toBeUndefined();
 });
 
 test('only volumes outlive down', async () => {

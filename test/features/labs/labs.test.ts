@@ -102,9 +102,9 @@ describe('a lab is refused', () => {
   });
 
   test('if it needs other programs, unless --shell is given', () => {
-    const block = '$ date +%s >/dev/null; kafka-lab broker stop 1\n';
+    const block = '$ uname >/dev/null; kafka-lab broker stop 1\n';
     expect(lint(lab({ block }))).toMatchObject({ exitCode: 1, stdout: '' });
-    expect(lint(lab({ block })).stderr).toMatch(/it calls date, which is not one of these tools/);
+    expect(lint(lab({ block })).stderr).toMatch(/this command starts the program uname/);
     expect(lint(lab({ block }), '--yes --shell')).toMatchObject({ stderr: '', exitCode: 0 });
   });
 });

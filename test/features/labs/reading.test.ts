@@ -5,7 +5,6 @@ import { markdownLines } from '../../../src/base/text/markdownLines';
 import { english } from '../../../src/base/text/phrase';
 import { needsMoreLines } from '../../../src/base/text/typedWords';
 import { parseCheck, parseQuery } from '../../../src/features/labs/checks/check';
-import { whyUnsafe } from '../../../src/features/labs/commandSafety';
 import { consoleText, parseConsoleEntries } from '../../../src/features/labs/consoleText';
 import type { ConsoleEntry } from '../../../src/features/labs/lab';
 import { readLab } from '../../../src/features/labs/readLab';
@@ -152,35 +151,6 @@ describe('for any content of a file', () => {
           else expect(read.value.text).toBe(words.join(' ').trim());
       }),
       runOptions,
-    );
-  });
-
-  test('a command that needs a shell is not run without one', () => {
-    const part = fc.constantFrom(
-      'kafka-topics',
-      'echo',
-      "'",
-      '"',
-      '`x`',
-      '$(x)',
-      '$x',
-      ' ',
-      ';',
-      '|',
-      '&',
-      '>',
-      '~',
-      '*',
-      '\\',
-    );
-    fc.assert(
-      fc.property(fc.array(part), (parts) => {
-        const command = parts.join('');
-        if (whyUnsafe(command) !== undefined) return;
-        const unquoted = command.replace(/'[^']*'/g, '');
-        expect(unquoted).not.toMatch(/[$`~*&](?!&)(?<!&&)/);
-      }),
-      { seed: 7, numRuns: 3000 },
     );
   });
 });

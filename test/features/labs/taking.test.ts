@@ -177,7 +177,9 @@ describe('a lab from another person', () => {
     expect(sandbox.run('kafka-lab lab start strange.md --yes').exitCode).toBe(0);
     expect(runAll('kafka-lab assert "broker 1 stopped"')).toBe('');
     write(`touch ${sandbox.folder}/here`);
-    expect(sandbox.run('kafka-lab lab start strange.md --yes --again').stderr).toMatch(/it calls touch/);
+    expect(sandbox.run('kafka-lab lab start strange.md --yes --again').stderr).toMatch(
+      /this command changes .*here, outside its own folder/,
+    );
     expect(readdirSync(sandbox.folder)).not.toContain('here');
     expect(sandbox.run('kafka-lab lab start strange.md --yes --again --shell').exitCode).toBe(0);
     expect(readdirSync(sandbox.folder)).toContain('here');

@@ -1,8 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
-import { english } from '../../../src/base/text/phrase';
-import { whyUnsafe } from '../../../src/features/labs/commandSafety';
 import { Sandbox } from '../../process/sandbox';
 
 const sandbox = new Sandbox();
@@ -168,11 +166,6 @@ test('a copy keeps no password and no host name', () => {
     "Configs for brokers '2' are ssl.key.password=private-word,advertised.listeners=SSL://private-host:1",
   );
   expect(readFileSync(sandbox.file).includes('private-')).toBe(false);
-});
-
-test('a lab may copy saved text, but not a running cluster', () => {
-  expect(whyUnsafe('kafka-lab init --like topics.txt')).toBeUndefined();
-  expect(english(whyUnsafe('kafka-lab init --like=localhost:9092')!)).toBe('connects to a real cluster');
 });
 
 test('a copy with the seed of its original gives new topics other ids', () => {
