@@ -23,7 +23,7 @@ function build(): void {
     platform: 'node',
     target: 'node20',
     alias: { 'better-sqlite3': sqlitePackage },
-    external: [sqlitePackage, '@platformatic/kafka', 'jks-js', 'node-forge'],
+    external: [sqlitePackage, '@platformatic/kafka', 'jq-wasm', 'jks-js', 'node-forge'],
     supported: { 'dynamic-import': false },
     define: { __dirname: JSON.stringify(join(projectFolder, 'dist')) },
   });

@@ -54,3 +54,7 @@ export function currentHost(): Host {
 export function fileSystem(): FileSystem {
   return currentHost().files;
 }
+
+export function isInBox(): boolean {
+  return currentHost().requireComputer !== undefined;
+}

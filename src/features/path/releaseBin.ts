@@ -1,6 +1,6 @@
 import type { Profile } from '../../base/profiles/profile';
 import { spellingsOf } from '../../base/text/commandNames';
-import { currentHost, fileSystem } from '../../host/host';
+import { currentHost, fileSystem, isInBox } from '../../host/host';
 import { join } from '../../host/paths';
 import { scriptNames, toolNames } from '../../kafka/tools/registry';
 import { makeFolder } from '../../storage/files/createCluster';
@@ -15,9 +15,9 @@ export function writeReleaseBin(bin: string, profile: Profile, context: CliConte
   const names = scriptNames(profile);
   const windows = join(bin, 'windows');
   const withEnding = (ending: string) => names.map((name) => name + ending);
-  if (!currentHost().isInstalled) {
-    writePageScripts(bin, names, shellEnding);
-    writePageScripts(windows, names, '.bat');
+  if (!currentHost().isInstalled || isInBox()) {
+    writeShellScripts(bin, names, shellEnding);
+    writeShellScripts(windows, names, '.bat');
     return;
   }
   if (usesScripts()) writeScripts(bin, 'sh', launcherOf(context), withEnding(shellEnding));
@@ -25,8 +25,8 @@ export function writeReleaseBin(bin: string, profile: Profile, context: CliConte
   writeScripts(windows, 'cmd', launcherOf(context), withEnding('.bat'));
 }
 
-/** The page has no launcher. Its shell finds a tool by its name. */
-function writePageScripts(folder: string, names: readonly string[], ending: string): void {
+/** The page and a box have no launcher. Their shell finds a tool by its name. */
+function writeShellScripts(folder: string, names: readonly string[], ending: string): void {
   makeFolder(folder);
   for (const name of names)
     fileSystem().write(join(folder, name + ending), `#!/bin/sh\n# ${scriptMark}\n${name} "$@"\n`, { mode: 0o755 });

@@ -82,7 +82,7 @@ describe('a started lab', () => {
     }
     writeLab(['uname'], step(1, stop(1), 'broker 1 stopped'));
     expect(lab('start mine.md --yes --again').stderr).toContain('mine.md:6: this command starts the program uname');
-    expect(sandbox.run("kafka-lab assert 'broker 1 stopped'").exitCode).toBe(0);
+    expect(sandbox.run(['kafka-lab', 'assert', 'broker 1 stopped']).exitCode).toBe(0);
   });
 
   test('can repeat a refused set-up with --shell, and its first commands count once', () => {
@@ -104,7 +104,7 @@ describe('a started lab', () => {
     sandbox.run('kafka-lab broker stop 2');
     expect(lab('next').exitCode).toBe(0);
     lab('skip');
-    expect(sandbox.run("kafka-lab assert 'broker 2 alive'").exitCode).toBe(0);
+    expect(sandbox.run(['kafka-lab', 'assert', 'broker 2 alive']).exitCode).toBe(0);
   });
 
   test("gives Kafka's tools the files of its set-up, also after an export, and lint names the other uses", () => {
