@@ -104,6 +104,8 @@ export class ConfinedFiles implements FileSystem {
     const safeTarget = plainName.test(target)
       ? target
       : this.within(['own'], 'read', paths.resolve(paths.dirname(link), target));
+    // A write through the link would create its target.
+    this.writable(paths.resolve(paths.dirname(link), safeTarget));
     this.files.makeLink(safeTarget, this.writable(link));
   };
 
