@@ -32,6 +32,7 @@ const suites = {
     argv: vitest(
       ...largerTestsIn('test/process', 'test/property', 'test/host/shell', 'test/sim/log', 'test/features/tolerance'),
     ),
+    needs: [['strace'], ['unshare']],
   },
   drills: { description: 'all trials of all drills', argv: vitest(...largerTestsIn('test/features/drills')) },
   releases: {

@@ -24,3 +24,9 @@ export const hasFullDevice = existsSync('/dev/full');
 
 /** Whether `openssl` is OpenSSL 3 or newer. The LibreSSL of macOS cannot sign a certificate with `req -CA`. */
 export const hasOpenSsl3 = /^OpenSSL (?![01]\.)/.test(versionOf('openssl', 'version'));
+
+/** With these options of `unshare`, a program has no network and sees no other process. */
+export const namespaceOptions: readonly string[] = ['-rnpf', '--kill-child', '--mount-proc'];
+
+/** Whether strace is installed, and the system lets a user trace programs and create namespaces. */
+export const canTrace = (): boolean => spawnSync('unshare', [...namespaceOptions, 'strace', 'true']).status === 0;

@@ -34,7 +34,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - name: Allow the network namespaces of the tests
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: sudo apt-get update && sudo apt-get install --yes gawk kcat zsh fish
+      - run: sudo apt-get update && sudo apt-get install --yes gawk kcat zsh fish strace
       - if: matrix.name == 'windows'
         run: sudo apt-get install --yes wine
       - if: matrix.name == 'page'

@@ -24,8 +24,11 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+      - name: Allow the namespaces of the tests
+        if: runner.os == 'Linux'
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - if: runner.os == 'Linux'
-        run: sudo apt-get update && sudo apt-get install --yes gawk kcat zsh fish && npm run test:full
+        run: sudo apt-get update && sudo apt-get install --yes gawk kcat zsh fish strace && npm run test:full
   windows:
     strategy:
       fail-fast: false
