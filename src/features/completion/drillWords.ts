@@ -1,7 +1,7 @@
 import { isDrillRunning } from '../../storage/locations/drillFolder';
 import type { CliContext } from '../command/context';
 import { userLanguage } from '../command/language';
-import { DrillCatalog } from '../drills/catalog';
+import { DrillCatalog, inLanguage } from '../drills/catalog';
 import { currentCatalog } from '../drills/commands/list';
 import { kindOf } from '../drills/moves';
 import { RunningDrill } from '../drills/runningDrill';
@@ -14,8 +14,11 @@ export function drillWords(context: CliContext): DrillWords {
     isClosed: (command) => isDrillRunning() && kindOf(command) === 'closed',
     drills() {
       const catalog = new DrillCatalog(context.packageFolder);
-      const alertOf = (symptom: string) => catalog.symptom(symptom, userLanguage(context))?.title ?? '';
-      return catalog.files.map(({ name, drill }) => ({ text: name, description: alertOf(drill.symptom) }));
+      const language = userLanguage(context);
+      return catalog.files.map((file) => ({
+        text: file.name,
+        description: `${inLanguage(file, language).name}: ${catalog.symptom(file.drill.symptom, language)!.title}`,
+      }));
     },
     causes: () =>
       currentCatalog(context)

@@ -140,5 +140,7 @@ export function inLanguage({ path, drill }: DrillFile, language: string): Drill 
   const translationPath = translationOf(path, language);
   if (!fileSystem().exists(translationPath)) return drill;
   const { translation } = readTranslation(textIfUsable(translationPath) ?? '');
-  return translation ? { ...drill, title: translation.title, texts: translation.texts } : drill;
+  if (!translation) return drill;
+  const { title, name = drill.name, story = drill.story, texts } = translation;
+  return { ...drill, title, name, story, texts };
 }

@@ -11,6 +11,12 @@ export interface DrillFront {
   readonly cause: string | undefined;
   /** The cause in one line, without placeholders. */
   readonly title: string;
+  /** A name to remember the drill by. Like `story` and `command`, it must not reveal the cause. */
+  readonly name: string | undefined;
+  /** The sentences before the alert. */
+  readonly story: string | undefined;
+  /** The first command that the learner is offered. */
+  readonly command: string | undefined;
   /** The id of an entry of symptoms.yaml. */
   readonly symptom: string;
   /** The brokers, topics or groups that the learner may name as the place of the fault. */

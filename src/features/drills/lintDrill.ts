@@ -129,6 +129,7 @@ async function playErrors(
       const [incident] = scenario.incidents;
       const errors = [...placeholderErrors(incident), ...symptomErrors(stage.copy(), catalog, incident)];
       for (const each of scenario.incidents) errors.push(...(await evidenceErrors(stage.copy(), each)));
+      errors.push(...(await firstCommandErrors(stage, incident)));
       errors.push(...conditionErrors(stage.copy(), incident).map((message) => finding(message)));
       const prevention = incident.file.drill.prevention.map((command) => fill(command, incident.values));
       const moves = movesOf([...stage.solution, ...prevention]);
@@ -171,6 +172,8 @@ function placeholdersIn(texts: readonly string[]): ReadonlySet<string> {
 
 function placeholderErrors({ file: { drill }, values }: Incident): readonly Finding[] {
   const texts = [
+    drill.story ?? '',
+    drill.command ?? '',
     ...drill.where,
     ...drill.sensible,
     ...drill.setup,
@@ -181,6 +184,19 @@ function placeholderErrors({ file: { drill }, values }: Incident): readonly Find
   return [...placeholdersIn(texts)]
     .filter((name) => !Object.hasOwn(values, name))
     .map((name) => finding(['there is no placeholder {0}', `{${name}}`]));
+}
+
+async function firstCommandErrors(stage: Stage, { file: { drill }, values }: Incident): Promise<readonly Finding[]> {
+  if (drill.command === undefined) return [];
+  const moves = movesOf([fill(drill.command, values)]);
+  if (moves.some(isForbidden)) return closedCommandErrors(moves);
+  const errors: Finding[] = [];
+  for (const move of moves.filter(({ words }) => ['look', 'run'].includes(kindOf(words)))) {
+    const { exitCode, output } = await stage.copy().runRecorded(move);
+    if (exitCode !== 0)
+      errors.push(finding(['the first command fails: {0}', moveText(move)], output.split('\n').slice(-maxOutputLines)));
+  }
+  return errors;
 }
 
 /** The alert must be true. */
@@ -253,7 +269,7 @@ function translationErrors(path: string, text: string): readonly Finding[] {
   const [strange] = translatedConditionErrors(original.texts, translation.texts);
   if (strange) return [finding(strange)];
   const known = placeholdersIn([JSON.stringify(original)]);
-  return [...placeholdersIn(Object.values(translation.texts))]
+  return [...placeholdersIn([translation.story ?? '', ...Object.values(translation.texts)])]
     .filter((name) => !known.has(name))
     .map((name) => finding(['there is no placeholder {0}', `{${name}}`]));
 }

@@ -14,6 +14,9 @@ const drillFields: Fields<DrillFront> = {
   id: labFields.id,
   cause: optional(labFields.id),
   title: labFields.title,
+  name: optional(labFields.title),
+  story: optional(labFields.title),
+  command: optional(labFields.title),
   symptom: labFields.id,
   where: field(['a list of texts in quotes'], textList, []),
   sensible: field(['a list of texts in quotes'], textList, []),
@@ -84,15 +87,19 @@ export function readDrill(text: string): { readonly drill?: Drill; readonly prob
   return front && problems.length === 0 ? { drill: { ...front, ...body, texts }, problems } : { problems };
 }
 
-/** Parses the translation of a drill, which has only a title and texts. */
+type TranslatedFront = Pick<Drill, 'id' | 'title' | 'name' | 'story'>;
+
+/** Parses the translation of a drill, which has no commands. */
 export function readTranslation(text: string): {
-  readonly translation?: Pick<Drill, 'id' | 'title' | 'texts'>;
+  readonly translation?: TranslatedFront & Pick<Drill, 'texts'>;
   readonly problems: readonly Problem[];
 } {
   const { yaml = '', bodyStart } = splitFrontMatter(text);
-  const { front, problems } = readFields<Pick<Drill, 'id' | 'title'>>(yaml, {
+  const { front, problems } = readFields<TranslatedFront>(yaml, {
     id: drillFields.id,
     title: drillFields.title,
+    name: drillFields.name,
+    story: drillFields.story,
   });
   const texts = textsOf(readSections(text, bodyStart, problems), problems);
   return front && problems.length === 0 ? { translation: { ...front, texts }, problems } : { problems };

@@ -19,6 +19,7 @@ import { addResult, type PastResult, pastResults } from './results';
 import { fill, type Scenario, scenarioOf } from './scenario';
 import { setUp } from './setUp';
 import { storedMove } from './storedMoves';
+import { type Story, storyOf } from './story';
 
 export interface DrillRecord extends DrillPath {
   readonly seed: number;
@@ -27,6 +28,8 @@ export interface DrillRecord extends DrillPath {
   readonly release?: string;
   readonly language: string;
   readonly alert: string;
+  /** Undefined if the learner must not recognize the drill. */
+  readonly story?: Story | undefined;
   readonly alertMs: number;
   /** The exam that the drill belongs to. Then `kafka-lab exam` ends the drill. */
   readonly exam?: string;
@@ -42,7 +45,9 @@ export interface DrillRecord extends DrillPath {
   earlierResults?: number;
 }
 
-export type DrillChoice = Pick<DrillRecord, 'seed' | 'level' | 'language' | 'exam'>;
+export type DrillChoice = Pick<DrillRecord, 'seed' | 'level' | 'language' | 'exam'> & {
+  readonly tellsStory?: boolean;
+};
 
 /**
  * The drill that the learner plays in this folder. A move changes two files, the cluster and the record. So the next
@@ -65,7 +70,7 @@ export class RunningDrill {
     context: CliContext,
     catalog: DrillCatalog,
     file: DrillFile,
-    choice: DrillChoice,
+    { tellsStory, ...choice }: DrillChoice,
   ): Promise<RunningDrill> {
     const { home } = context;
     const scenario = scenarioOf(catalog, file, choice.seed, choice.level);
@@ -82,6 +87,7 @@ export class RunningDrill {
       ...choice,
       release: thisRelease,
       alert: alertOf(catalog, scenario, choice.language),
+      story: tellsStory ? storyOf(scenario, choice.language) : undefined,
       alertMs: state.lastRoundMs,
       state,
       moves: [],
@@ -158,7 +164,7 @@ export class RunningDrill {
   /** @throws CliRefusal, ClusterFileError */
   static update(
     context: CliContext,
-    texts: Partial<Pick<DrillRecord, 'language' | 'alert' | 'hints' | 'hintOrder'>>,
+    texts: Partial<Pick<DrillRecord, 'language' | 'alert' | 'story' | 'hints' | 'hintOrder'>>,
   ): void {
     const lock = takeMoveLock(context);
     try {

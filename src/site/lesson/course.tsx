@@ -149,13 +149,13 @@ export function DrillList({ onStart }: { readonly onStart: () => void }) {
       <ul class="site-list">
         {drills.value
           .filter(({ levels }) => levels.includes(level))
-          .map(({ name, alert, best }) => {
+          .map(({ name, storyName, alert, best }) => {
             const result = best.find((each) => each.level === level);
             return (
               <ListEntry
                 key={name}
                 label={name}
-                title={alert}
+                title={storyName ? `${storyName}: ${alert}` : alert}
                 notes={result ? [['score {0}', result.total], [result.passed ? 'done' : 'begun']] : []}
                 isDone={result?.passed ?? false}
                 command={start(name)}

@@ -29,8 +29,7 @@ export function DrillView({ drill }: { readonly drill: DrillLesson }) {
             "A drill is running. The picture would show the cause, so it is closed. Find the cause with Kafka's tools.",
           ])}
         </p>
-        <Command command={`kafka-topics --bootstrap-server ${bootstrapServers} --describe`} />
-        <Command command="kafka-lab drill apps" />
+        <Command command={drill.story.command} />
         <Folded title={['All commands and rules']}>
           {drill.commands.map(([command, purpose]) => (
             <div key={command}>

@@ -3,9 +3,9 @@ import type { Result } from '../../base/result';
 import type { Phrase } from '../../base/text/phrase';
 import type { CliContext } from '../../features/command/context';
 import { DrillCatalog } from '../../features/drills/catalog';
-import { currentCatalog, type ListedDrill, listedDrills, numberedAlert } from '../../features/drills/commands/list';
+import { currentCatalog, type ListedDrill, listedDrills } from '../../features/drills/commands/list';
 import { minutesText } from '../../features/drills/commands/printer';
-import { briefingOf } from '../../features/drills/commands/start';
+import { briefingOf, drillTitle } from '../../features/drills/commands/start';
 import { lastDebriefing, pastResults } from '../../features/drills/results';
 import { RunningDrill } from '../../features/drills/runningDrill';
 import { maxLevel } from '../../features/drills/scenario';
@@ -98,8 +98,7 @@ export class LessonService {
   drills(place: Place, language: string): Promise<Result<readonly ListedDrill[], Phrase>> {
     return asCommand(place, (context) => {
       this.bundledDrills ??= new DrillCatalog(context.packageFolder);
-      const drills = listedDrills(context, this.bundledDrills, language);
-      return drills.map((drill) => ({ ...drill, alert: numberedAlert(drills, drill.name) }));
+      return listedDrills(context, this.bundledDrills, language);
     });
   }
 
@@ -116,19 +115,18 @@ export class LessonService {
 
   private drillLesson(context: CliContext): DrillLesson {
     const drill = RunningDrill.load(context);
-    const { seed, level, language, alert, exam, state, hints = [] } = drill.record;
+    const { level, language, alert, exam, state, hints = [] } = drill.record;
     const briefing = briefingOf(drill);
     return {
       kind: 'drill',
       ...briefing,
       language,
       // With the seed, a learner could play an exam's drill alone and read its debriefing.
-      title:
-        exam === undefined ? ['Drill with seed {0}, level {1}', seed, level] : examTitle(loadSitting(context.home)),
+      title: exam === undefined ? drillTitle(drill.record, briefing.story.name) : examTitle(loadSitting(context.home)),
       isInExam: exam !== undefined,
       kafkaVersion: profiles[briefing.profile].kafkaVersion,
       elapsed: minutesText(briefing.elapsedMs),
-      alert: richText(alert),
+      alert: richText(briefing.story.text ? `${briefing.story.text}\n\n${alert}` : alert),
       hints: hints.map((hint) => richText(hint)),
       faultCount: level === maxLevel ? 2 : 1,
       diagnoses: state.diagnoses.map(({ cause, where }) => (where ? `${cause}:${where}` : cause)),

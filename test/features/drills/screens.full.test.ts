@@ -30,15 +30,22 @@ test.runIf(hasScript).each([
     };
     const briefing = await show(`start --seed 415 --level 3 --lang ${language}`);
     expect(briefing).toMatch(alert);
+    expect(briefing.split('\n')[0]).toContain('"');
     expect(briefing.split('\n').filter((line) => displayWidth(line) > 80)).toEqual([]);
     expect(briefing.split('\n').length, briefing).toBeLessThan(24);
     // Without a keyboard, the pages come at once.
     expect(await show('finish --give-up < /dev/null')).toMatch(summary);
     expect(await show('finish --full')).toContain(history);
-    // After the first drill, the alert follows the heading, and one line leads to the commands.
+    // The story would tell which random drill this is.
+    const again = await show(`start --seed 415 --level 3 --lang ${language}`);
+    expect(again.split('\n')[0]).not.toContain('"');
+    expect(again).toContain('$ kafka-lab drill apps');
+    await show('quit');
     const second = (await show(`start 6 --seed 3442 --level 3 --lang ${language}`)).split('\n');
-    expect(second[2]).toMatch(/^(?:A developer calls|개발자가 전화)/);
-    expect(second.filter((line) => line.includes('kafka-lab'))).toEqual([expect.stringMatching(/: kafka-lab drill$/)]);
+    expect(second[0]).toMatch(/"(?:The Demo|고객사 시연)"/);
+    expect(second[2]).toMatch(/^(?:Your biggest customer|가장 큰 고객사)/);
+    expect(second.filter((line) => line.includes('$ '))).toEqual([expect.stringMatching(/drill apps \w+/)]);
+    expect(second.join()).not.toContain('CAUSE:WHERE');
     expect(await show('')).toContain('kafka-lab drill diagnose CAUSE:WHERE');
     await show('diagnose wrong-address:3');
     expect(await show('diagnose min-isr-too-high:bookings')).toMatch(

@@ -60,7 +60,10 @@ export const drillSentences = {
   'Other commands are closed until the end.': '다른 명령은 훈련이 끝날 때까지 쓸 수 없습니다.',
   'A command costs {0} s of cluster time, and a repair {1} s.':
     '클러스터 시간으로 명령 하나에 {0}초, 수리 한 번에 {1}초가 걸립니다.',
-  'The commands and the rules: kafka-lab drill': '명령과 규칙 보기: kafka-lab drill',
+  'Drill "{0}" (seed {1}, level {2})': '훈련 "{0}" (시드 {1}, 레벨 {2})',
+  'Begin with this command:': '이 명령부터 실행해 보세요:',
+  'How to repair, name the cause and finish: kafka-lab drill': '복구하고, 원인을 답하고, 끝내는 방법: kafka-lab drill',
+  'A hint costs no points: kafka-lab drill hint': '힌트는 감점이 없습니다: kafka-lab drill hint',
   'Time since the alert: {0}': '알람 후 지난 시간: {0}',
 
   // Guidance for the learner.
@@ -348,6 +351,7 @@ export const drillSentences = {
   'this command of the solution fails: {0}': '해결 명령이 실패합니다: {0}',
   'after the solution: {0}': '해결 명령을 실행한 뒤: {0}',
   'there is no placeholder {0}': '{0} 플레이스홀더는 없습니다',
+  'the first command fails: {0}': '첫 명령이 실패합니다: {0}',
   'the alert is not true: {0}': '알람이 사실과 다릅니다: {0}',
   'the application {0} works': '{0} 애플리케이션이 정상 동작합니다',
   '{0} does not print: {1}': '{0} 명령의 출력에 다음 내용이 없습니다: {1}',
@@ -371,5 +375,7 @@ export const drillSentences = {
   '{0} ({1} hints)': '{0} (힌트 {1}개)',
   'Drills with the same alert have different causes. * marks a score with hints.':
     '알람이 같아도 원인은 서로 다릅니다. *는 힌트를 보고 받은 점수입니다.',
+  'L1 to L3 are the levels. Choose both: kafka-lab drill start 5 --level 2':
+    'L1~L3은 레벨입니다. 훈련과 레벨 고르기: kafka-lab drill start 5 --level 2',
   'A drill is running. Show its alert: kafka-lab drill': '훈련이 진행 중입니다. 알람 보기: kafka-lab drill',
 } as const;

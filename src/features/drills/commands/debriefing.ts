@@ -51,7 +51,10 @@ export function incidentsOf(
   return scenario.incidents.map(({ file, values }) => {
     const drill = inLanguage(file, language);
     const filled = (text: string) => withTruePassages(fill(text, values), conditions);
-    return { drill, filled, diagnosis: [causeOfDrill(drill), ...drill.where.slice(0, 1).map(filled)].join(':') };
+    // One end of a link is an accepted answer, but it is not the whole place.
+    const place = drill.where.find((each) => each.includes(',')) ?? drill.where[0];
+    const cause = causeOfDrill(drill);
+    return { drill, filled, diagnosis: place === undefined ? cause : `${cause}:${filled(place)}` };
   });
 }
 

@@ -11,6 +11,7 @@ import { trueConditions } from '../passages';
 import { Stage, solutionOf } from '../replay';
 import { alertOf, type DrillRecord, RunningDrill } from '../runningDrill';
 import { type Incident, scenarioOf } from '../scenario';
+import { storyOf } from '../story';
 import { incidentsOf } from './debriefing';
 import { MarkdownPrinter, withCommandBlocks } from './markdownPrinter';
 import { DrillPrinter } from './printer';
@@ -45,6 +46,7 @@ export async function followChosenLanguage(context: CliContext): Promise<void> {
   if (language === record.language) return;
   const texts = await onStage(context, record, async (stage, catalog) => ({
     alert: alertOf(catalog, stage.scenario, language),
+    story: record.story && storyOf(stage.scenario, language),
     hints: await hintsOf(stage, language, seenHints(record)),
   }));
   RunningDrill.update(context, { ...texts, language });

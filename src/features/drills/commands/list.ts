@@ -6,7 +6,7 @@ import { type CliContext, CliRefusal } from '../../command/context';
 import { userLanguage } from '../../command/language';
 import { keepsOldText } from '../../command/oldText';
 import type { FormatOption } from '../../command/output';
-import { DrillCatalog } from '../catalog';
+import { DrillCatalog, inLanguage } from '../catalog';
 import { resultIdOf } from '../resultId';
 import { type PastResult, pastResults } from '../results';
 import { RunningDrill } from '../runningDrill';
@@ -25,6 +25,7 @@ export interface ListedDrill {
   readonly levels: readonly number[];
   readonly attempts: number;
   readonly best: readonly Omit<PastResult, 'id'>[];
+  readonly storyName: string | undefined;
 }
 
 /** The drills of a catalog, with the learner's results. */
@@ -43,7 +44,15 @@ export function listedDrills(context: CliContext, catalog: DrillCatalog, languag
         .map(({ seed, total, passed, hints }) => ({ level, seed, total, passed, ...(hints && { hints }) })),
     );
     const alert = catalog.symptom(drill.symptom, language)?.title ?? drill.symptom;
-    return { name, symptom: drill.symptom, alert, levels, attempts: own.length, best };
+    return {
+      name,
+      symptom: drill.symptom,
+      alert,
+      levels,
+      attempts: own.length,
+      best,
+      storyName: inLanguage(file, language).name,
+    };
   });
 }
 
@@ -57,9 +66,11 @@ export async function listDrills(context: CliContext, folder: string | undefined
   const printer = await DrillPrinter.create(context, language);
   const allLevels = Array.from({ length: maxLevel }, (_, index) => index + 1);
   const hasDetails = !keepsOldText(context);
-  const rows = drills.map(({ name, alert, levels, best }) => [
+  const hasNames = hasDetails && drills.some(({ storyName }) => storyName);
+  const rows = drills.map(({ name, storyName, alert, levels, best }) => [
     name,
-    hasDetails ? numberedAlert(drills, name) : alert,
+    ...(hasNames ? [storyName ?? ''] : []),
+    alert,
     ...allLevels.map((level) => {
       const result = best.find((each) => each.level === level);
       if (!result) return levels.includes(level) ? '' : '-';
@@ -67,16 +78,14 @@ export async function listDrills(context: CliContext, folder: string | undefined
       return result.passed ? printer.paint.good(`${score} ✓`) : score;
     }),
   ]);
-  printer.table([['Drill'], ['Alert'], ...allLevels.map((level): Phrase => ['Level {0}', level])], rows);
+  // With the names, the table fits 80 columns only with short headings.
+  const head: readonly Phrase[] = hasNames
+    ? ['#', ['Name'], ['Alert'], ...allLevels.map((level) => `L${level}`)]
+    : [['Drill'], ['Alert'], ...allLevels.map((level): Phrase => ['Level {0}', level])];
+  printer.table(head, rows);
   printer.lines('', ['The table shows your best scores. Start a random drill: kafka-lab drill start']);
   if (hasDetails) printer.prose(['Drills with the same alert have different causes. * marks a score with hints.']);
-}
-
-/** A title cannot name the cause, so drills with the same alert get a number, such as "(2/5)". */
-export function numberedAlert(drills: readonly ListedDrill[], name: string): string {
-  const drill = drills.find((each) => each.name === name)!;
-  const alike = drills.filter(({ alert }) => alert === drill.alert);
-  return alike.length > 1 ? `${drill.alert} (${alike.indexOf(drill) + 1}/${alike.length})` : drill.alert;
+  if (hasNames) printer.prose(['L1 to L3 are the levels. Choose both: kafka-lab drill start 5 --level 2']);
 }
 
 /** The catalog that the running drill belongs to, or else that of the package. */

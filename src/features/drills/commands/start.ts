@@ -15,9 +15,11 @@ import { usesWindowsShell } from '../../command/shownCommands';
 import { DrillCatalog, type DrillFile } from '../catalog';
 import { randomSeed, seedOfNewDrill } from '../newSeed';
 import { commandCostMs, repairCostMs } from '../play';
+import { resultIdOf } from '../resultId';
 import { pastResults } from '../results';
-import { endDrill, RunningDrill } from '../runningDrill';
+import { type DrillRecord, endDrill, RunningDrill } from '../runningDrill';
 import { maxLevel } from '../scenario';
+import { neutralCommand, type Story } from '../story';
 import { listDrills } from './list';
 import { DrillPrinter, minutesText } from './printer';
 
@@ -39,8 +41,11 @@ export async function startDrill(context: CliContext, name: string | undefined, 
   const seed = options.seed ?? (named ? randomSeed() : seedOfNewDrill(catalog, level, pastResults(context)));
   const file = named ?? catalog.choose(seed, level);
   if (!file) throw new CliRefusal(['{0} has no drill for level {1}', catalog.folder, level]);
-  const drill = await RunningDrill.begin(context, catalog, file, { seed, level, language });
-  return printBriefing(context, drill, { ...options, knowsCommands: pastResults(context).length > 0 });
+  // A learner who recognizes a random drill by its story would know the cause.
+  const resultId = resultIdOf(context.packageFolder, file);
+  const tellsStory = named !== undefined || !pastResults(context).some(({ id }) => id === resultId);
+  const drill = await RunningDrill.begin(context, catalog, file, { seed, level, language, tellsStory });
+  return printBriefing(context, drill, options);
 }
 
 function findDrills(context: CliContext, name: string | undefined): { catalog: DrillCatalog; file?: DrillFile } {
@@ -81,6 +86,7 @@ const endInExam: CommandRow = ['kafka-lab exam next', ['end the drill, and go on
 
 /** What the learner knows about a running drill, besides its alert. */
 export interface Briefing {
+  readonly story: Story;
   readonly profile: ProfileId;
   readonly bootstrapServers: string;
   readonly elapsedMs: number;
@@ -108,6 +114,7 @@ export function briefingOf({ record, play }: RunningDrill): Briefing {
       .map(({ host, port }) => `${host}:${port}`),
   );
   return {
+    story: record.story ?? { command: neutralCommand },
     profile,
     // A repeated address would show that a broker has come back with another id.
     bootstrapServers: [...new Set(addresses)].join(),
@@ -128,15 +135,21 @@ export function briefingOf({ record, play }: RunningDrill): Briefing {
   };
 }
 
+/** The heading of a drill outside an exam. */
+export function drillTitle({ seed, level }: DrillRecord, name: string | undefined): Message {
+  if (name === undefined) return ['Drill with seed {0}, level {1}', seed, level];
+  return ['Drill "{0}" (seed {1}, level {2})', name, seed, level];
+}
+
 /** Prints the alert of a running drill, and what the learner can do. */
 export async function printBriefing(
   context: CliContext,
   drill: RunningDrill,
-  { format, knowsCommands }: FormatOption & { readonly knowsCommands?: boolean },
+  { format, listsCommands }: FormatOption & { readonly listsCommands?: boolean },
 ): Promise<void> {
   const { seed, level, language, alert, state } = drill.record;
   const briefing = briefingOf(drill);
-  const { profile, bootstrapServers, elapsedMs, levelNote, commands, rules } = briefing;
+  const { story, profile, bootstrapServers, elapsedMs, levelNote, commands, rules } = briefing;
   if (format === 'json') {
     const { diagnoses } = state;
     return printEnvelope(context.print, 'drill', {
@@ -147,14 +160,17 @@ export async function printBriefing(
       alert,
       elapsedMs,
       diagnoses,
+      story,
     });
   }
   const printer = await DrillPrinter.create(context, language);
   // With the seed, a learner could play an exam's drill alone and read its debriefing.
-  if (drill.record.exam === undefined)
-    printer.lines(printer.paint.heading(printer.translate(['Drill with seed {0}, level {1}', seed, level])));
+  if (drill.record.exam === undefined) {
+    const title = drillTitle(drill.record, keepsOldText(context) ? undefined : story.name);
+    printer.lines(printer.paint.heading(printer.translate(title)));
+  }
   if (!keepsOldText(context) && !isBesideGuide(context))
-    return (knowsCommands ? printAlertFirst : printOnOneScreen)(printer, briefing, alert);
+    return (listsCommands ? printCommands : printStory)(printer, drill.record, briefing);
   if (drill.record.exam === undefined) printer.lines('');
   if (isBesideGuide(context)) return printer.lines(['The guide shows the alert.']);
   printer.markdown(alert);
@@ -182,40 +198,39 @@ const shortSentences: ReplacedSentences = {
     'To change a setting: kafka-lab broker start ID --broker-config NAME=VALUE',
 };
 
-/** For a learner who has finished a drill before. */
-function printAlertFirst(printer: DrillPrinter, briefing: Briefing, alert: string): void {
-  const { profile, bootstrapServers, levelNote, goal } = briefing;
-  printer.lines('');
-  printer.markdown(alert);
+/** The first screen has no syntax but the command to begin with. */
+function printStory(printer: DrillPrinter, { alert, exam }: DrillRecord, briefing: Briefing): void {
+  const { story, profile, bootstrapServers, levelNote, goal } = briefing;
+  if (exam === undefined) printer.lines('');
+  printer.markdown(story.text ? `${story.text}\n\n${alert}` : alert);
   printer.lines('');
   if (levelNote) printer.prose(levelNote);
   printer.markdown(printer.translate(goal));
   printer.lines('', `Kafka ${profiles[profile].kafkaVersion}: --bootstrap-server ${bootstrapServers}`);
-  printer.lines(['The commands and the rules: kafka-lab drill']);
+  printer.lines(['Begin with this command:']);
+  printer.commands([story.command]);
+  printer.lines('', ['How to repair, name the cause and finish: kafka-lab drill']);
+  if (exam === undefined) printer.lines(['A hint costs no points: kafka-lab drill hint']);
 }
 
 /** The alert comes last, so that it stays on a terminal of 24 rows. */
-function printOnOneScreen(printer: DrillPrinter, briefing: Briefing, alert: string): void {
+function printCommands(printer: DrillPrinter, { alert }: DrillRecord, briefing: Briefing): void {
   const { profile, bootstrapServers, elapsedMs, levelNote, commands, rules } = briefing;
   const short = (message: Message) => printer.translate(withSentences(message, shortSentences));
   for (const [command, purpose] of commands) printer.lines(`  ${command.padEnd(38)}${short(purpose)}`);
-  const end = printer.linesOf(() => {
-    if (usesWindowsShell()) printer.lines(['In PowerShell, a value with commas needs double quotes: "1,2,3"']);
-    if (elapsedMs > 0) printer.lines(['Time since the alert: {0}', minutesText(elapsedMs)]);
-    printer.lines(`Kafka ${profiles[profile].kafkaVersion}: --bootstrap-server ${bootstrapServers}`, '');
-    if (levelNote) printer.prose(levelNote);
-    printer.markdown(alert);
-    printer.markdown(printer.translate(briefing.goal));
-  });
-  // The heading and the next prompt need two rows. `kafka-lab drill` shows all rules after the first command.
-  const excess = elapsedMs > 0 ? 0 : commands.length + rules.length + printer.rowsOf(end) - 22;
-  printer.lines(...rules.slice(Math.max(0, excess)).map((rule) => printer.paint.faint(short(rule))), ...end);
+  printer.lines(...rules.map((rule) => printer.paint.faint(short(rule))));
+  if (usesWindowsShell()) printer.lines(['In PowerShell, a value with commas needs double quotes: "1,2,3"']);
+  if (elapsedMs > 0) printer.lines(['Time since the alert: {0}', minutesText(elapsedMs)]);
+  printer.lines(`Kafka ${profiles[profile].kafkaVersion}: --bootstrap-server ${bootstrapServers}`, '');
+  if (levelNote) printer.prose(levelNote);
+  printer.markdown(alert);
+  printer.markdown(printer.translate(briefing.goal));
 }
 
 /** `kafka-lab drill` without a subcommand: shows the running drill, or the list of drills. */
 export function showDrill(context: CliContext, options: FormatOption): Promise<void> {
   return isDrillRunning()
-    ? printBriefing(context, RunningDrill.load(context), options)
+    ? printBriefing(context, RunningDrill.load(context), { ...options, listsCommands: true })
     : listDrills(context, undefined, options);
 }
 
