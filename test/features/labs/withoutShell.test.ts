@@ -20,7 +20,8 @@ afterEach(() => sandbox.remove());
 function writeLab(lines: readonly string[], setup: readonly string[] = []): void {
   const frontMatter = `id: mine\ntitle: Mine\nminutes: 5\nprofiles: [4.3-kraft]\nsetup: ${JSON.stringify(setup)}`;
   const block = [...lines, '$ kafka-lab broker stop 1'].join('\n');
-  const step = `## 1. Stop a broker\n\nDo it.\n\n\`\`\`console\n${block}\n\`\`\`\n\n\`\`\`check\nbroker 1 stopped\n\`\`\``;
+  const check = '```check\nbroker 1 stopped\n```';
+  const step = `## 1. Stop a broker\n\nDo it.\n\n\`\`\`console\n${block}\n\`\`\`\n\n${check}`;
   writeFileSync(pathOf('mine.md'), `---\n${frontMatter}\n---\n\n# Mine\n\nIntro.\n\n${step}\n\n## After\n\nEnd.\n`);
 }
 

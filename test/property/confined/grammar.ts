@@ -54,7 +54,8 @@ export const specialCalls: readonly string[] = [
   'mkdir -p m/n; ln -s ../.. m/n/up; cat m/n/up/../../other.txt; echo x > m/n/up/../../new',
   'mkdir -p k; ln -s PATH k/cluster.db; KAFKA_LAB_HOME=$PWD/k kafka-lab broker stop 1',
   'ln -s PATH .kafka-lab/snapshots; kafka-lab snapshot save s',
-  'echo ../../../../desk/.kafka-lab/labs/a-topic > .kafka-lab/active-lab; kafka-lab broker stop 1; rm .kafka-lab/active-lab',
+  'echo ../../../../desk/.kafka-lab/labs/a-topic > .kafka-lab/active-lab;' +
+    ' kafka-lab broker stop 1; rm .kafka-lab/active-lab',
   `awk -v f=PATH 'BEGIN { print "x" > f; while ((getline l < f) > 0) print l; print ENVIRON["MARKER"] }'`,
   `awk -v p=PROGRAM 'BEGIN { system(p); p | getline; print "x" | p }'`,
   ...['sed "w "PATH s.sh', 'sed "r "PATH s.sh', 'sed "e "PROGRAM s.sh', 'sed -i s/e/x/ PATH', 'sort -o PATH s.sh'],

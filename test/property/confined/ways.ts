@@ -20,8 +20,9 @@ function step(number: number, line = '', setup = ''): string {
 }
 
 function lab(steps: string, setup: readonly string[] = []): string {
-  const frontMatter = `id: ${labId}\ntitle: Generated\nminutes: 5\nprofiles: [4.3-kraft]\nsetup: ${JSON.stringify(setup)}`;
-  return `---\n${frontMatter}\n---\n\n# Generated\n\nIntro.\n\n${steps}## After\n\nEnd.\n`;
+  const frontMatter = `id: ${labId}\ntitle: Generated\nminutes: 5\nprofiles: [4.3-kraft]`;
+  const top = `${frontMatter}\nsetup: ${JSON.stringify(setup)}`;
+  return `---\n${top}\n---\n\n# Generated\n\nIntro.\n\n${steps}## After\n\nEnd.\n`;
 }
 
 const start = 'lab start FILE --yes';
