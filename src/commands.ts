@@ -14,7 +14,7 @@ import { capturingStreams, type Streams } from './host/terminal/streams';
 import { toolNames } from './kafka/tools/registry';
 import { runCli } from './runCli';
 import { runToolWithHint } from './runTool';
-import { addStepRun } from './storage/files/stepRuns';
+import { addStepRun, outcomeOfRun } from './storage/files/stepRuns';
 import { activeLab, clusterHome, currentPaths } from './storage/locations/clusterPaths';
 import { isDrillRunning } from './storage/locations/drillFolder';
 import { CommandRecorder } from './storage/sessions/commandRecorder';
@@ -109,13 +109,14 @@ export function answerCall(call: ToolCall): Promise<ToolResult> {
 /** Runs a command with its own state, and collects its output. */
 export async function runCaptured(
   state: CommandState,
-  { name, argv, input, language, shownColumns, noteFailure }: Omit<ToolCall, 'folder' | 'home' | 'from'>,
+  { name, argv, input, language, shownColumns, noteFailure, noteProblem }: Omit<ToolCall, 'folder' | 'home' | 'from'>,
 ): Promise<ToolResult> {
   const texts: { stream: 1 | 2; text: string }[] = [];
   const streams = capturingStreams(input, (stream, text) => texts.push({ stream, text }));
   const exitCode = await runWithState(state, () => runCommand(name, argv, { ...streams, language, shownColumns }));
   streams.output.flush();
   if (state.toolFailure) noteFailure?.(state.toolFailure);
+  noteProblem?.(outcomeOfRun(name, exitCode, state).problem);
   return { texts, exitCode };
 }
 
@@ -125,6 +126,8 @@ export async function runCommand(name: string, argv: readonly string[], streams:
   const words = [isTool ? name : 'kafka-lab', ...argv];
   // A migration outside of any command, such as one for the picture, is not this command's.
   const keptEarlier = currentCommand().keptOldFile;
+  // A prompt runs many commands with one state.
+  Object.assign(currentCommand(), { toolFailure: undefined, hasLoggedError: false, hasPrintedRecord: false });
   try {
     if (name === clusterKindCommand || dockerNames.includes(name)) {
       const { runDockerProgram } = await import('./features/docker/programs');
@@ -155,15 +158,12 @@ export async function runCommand(name: string, argv: readonly string[], streams:
   }
 }
 
-/** A higher exit code means that a signal, such as Ctrl-C, has ended the command. */
-const maxOwnExitCode = 128;
-
 function noteRunInLab(words: readonly string[], exitCode: number): void {
   try {
     const home = clusterHome();
     const id = activeLab(home);
-    const hasFailed = exitCode > 0 && exitCode <= maxOwnExitCode;
-    if (id !== undefined) addStepRun(home, id, { words: storedWords(words), hasFailed });
+    if (id === undefined) return;
+    addStepRun(home, id, { words: storedWords(words), ...outcomeOfRun(words[0]!, exitCode, currentCommand()) });
   } catch {
     // The command has done its work. Without the note, the lab only knows less.
   }

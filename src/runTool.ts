@@ -138,7 +138,11 @@ async function runTool(
     return pause(streams, ms, isWoken);
   };
   let hasReadInput = false;
-  const cluster = reachableCluster(session, [name, ...argv], (line) => printLine(2, line));
+  const state = currentCommand();
+  const cluster = reachableCluster(session, [name, ...argv], (line) => {
+    if (/^\[.*?\] ERROR /.test(line)) state.hasLoggedError = true;
+    printLine(2, line);
+  });
   const context: ToolContext = {
     argv,
     profile,
@@ -167,6 +171,7 @@ async function runTool(
     err: (line, end) => printLine(2, line, end),
     write: (text) => output.write(1, text),
     writeBytes: (bytes) => {
+      state.hasPrintedRecord = true;
       watcher?.noteRecord();
       output.write(1, bytes);
     },

@@ -66,13 +66,15 @@ export class LabAdvisor {
     return this.withStepTrial(folder, step, (trial) => trial.remainingCommands());
   }
 
-  /** The exit code of each command of the step's solution; undefined if the solution cannot be tried. */
-  exitCodesOfSolution(folder: LabFolder, step: Step): Promise<readonly number[] | undefined> {
-    const steps = this.lab.steps.slice(this.lab.steps.indexOf(step));
-    return this.onCopy(folder.stepStartPath(step.number), steps, this.commandsToStartOf(step), async (sandbox) => {
-      const exitCodes: number[] = [];
-      for (const command of solutionOf(step, this.scenario)) exitCodes.push((await sandbox.run(command)).exitCode);
-      return exitCodes;
+  /** The `problem` of each command of the step's solution; undefined if the solution cannot be tried. */
+  problemsOfSolution(folder: LabFolder, step: Step): Promise<readonly (string | undefined)[] | undefined> {
+    return this.onCopy(folder.stepStartPath(step.number), [step], this.commandsToStartOf(step), async (sandbox) => {
+      const problems: (string | undefined)[] = [];
+      for (const command of solutionOf(step, this.scenario)) {
+        await sandbox.runSilently(command);
+        problems.push(sandbox.lastProblem);
+      }
+      return problems;
     });
   }
 
@@ -125,7 +127,7 @@ export class LabAdvisor {
   /**
    * Runs `action` on a copy of a cluster. Returns undefined if `steps` is empty, if their commands need --shell
    * or never end, or if the sandbox's shell ends early.
-   * @param steps one step of the lab and all later ones
+   * @param steps the steps whose solutions `action` runs
    * @param earlier the lab's commands up to the moment of `cluster`
    */
   private async onCopy<T>(

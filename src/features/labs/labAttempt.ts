@@ -4,7 +4,7 @@ import { resetStepRuns } from '../../storage/files/stepRuns';
 import { type AnswerResult, gradeAnswers, isRightChoice, parseAnswer } from './answers';
 import { type CheckResult, checkResultText, evaluateCheck } from './checks/check';
 import { nextHint } from './hints';
-import { consoleGroupsOf, type Hint, type Lab, type Question, questionsOf, type Step } from './lab';
+import { type Hint, type Lab, type Question, questionsOf, type Step } from './lab';
 import { LabAdvisor, type Stuck } from './labAdvisor';
 import { createLabCluster } from './labCluster';
 import { LabFolder } from './labFolder';
@@ -297,9 +297,7 @@ export class LabAttempt {
 
   private enterStep(number: number): void {
     this.save({ step: number });
-    const { parts, solution } = this.step;
-    const asksOnlyToLook = !solution && consoleGroupsOf(parts).length > 0 && this.passesAllChecks;
-    resetStepRuns(this.folder.path, asksOnlyToLook);
+    resetStepRuns(this.folder.path);
   }
 
   private markDone(answerResults: readonly AnswerResult[], nowMs: number): void {

@@ -72,6 +72,8 @@ export class Sandbox {
   /** The cluster's file. It does not exist before a cluster is made. */
   readonly cluster: string;
 
+  /** What went wrong in the latest call of a tool. */
+  lastProblem: string | undefined;
   private readonly workFolder: string;
   private readonly box: Box | undefined;
 
@@ -91,13 +93,21 @@ export class Sandbox {
     return this.box === undefined;
   }
 
+  private readonly runCall = (call: ToolCall): Promise<ToolResult> =>
+    this.host.runCall({
+      ...call,
+      noteProblem: (problem) => {
+        this.lastProblem = problem;
+      },
+    });
+
   private get shell(): LabShell {
     const { shell } = currentHost();
     const docker: LabTool = { readsInput: true, mayBeReal: this.allowsShell };
     this.startedShell ??= shell.startForLab(
       this.folder,
       new Map([...commands, ...dockerNames.map((name) => [name, docker] as const)]),
-      this.host.runCall,
+      this.runCall,
       shell.startsPrograms ? this.createToolLinks() : '',
     );
     return this.startedShell;
@@ -165,7 +175,7 @@ export class Sandbox {
     const folder = this.workFolder;
     await this.confined(command, async () => {
       if ('file' in call) fileSystem().write(join(folder, call.file), call.text);
-      else await this.host.runCall({ ...call, folder, home: '', input: toBytes(call.input) });
+      else await this.runCall({ ...call, folder, home: '', input: toBytes(call.input) });
     });
   }
 

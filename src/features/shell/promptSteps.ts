@@ -7,7 +7,6 @@ import { activeLab } from '../../storage/locations/clusterPaths';
 import { pathExists } from '../../storage/store/clusterFile';
 import type { CliContext } from '../command/context';
 import { localized } from '../command/language';
-import { hasCommandsAfter } from '../labs/endOfStep';
 import { LabAttempt } from '../labs/labAttempt';
 import { toolCall } from './toolCall';
 
@@ -23,11 +22,6 @@ export async function readCommand(context: CliContext, prompt: Prompt): Promise<
   if (answer === 'interrupted') return '';
   // A line that is copied from the page of a lab may begin with its "$".
   return readFullCommand(answer.line.trim().replace(/^\$ +/, ''), prompt);
-}
-
-/** Runs `kafka-lab lab check` if the typed line has finished the lab's step. */
-export async function checkFinishedStep(context: CliContext, line: string): Promise<void> {
-  if (isStepJustDone(context, line)) await context.runAttached('kafka-lab', ['lab', 'check']);
 }
 
 /** Reads the further lines of an incomplete command. Returns the whole command, or '' if the user cancels. */
@@ -78,12 +72,4 @@ function labText(context: CliContext): string {
 export function activeAttempt(context: CliContext): LabAttempt | undefined {
   const id = activeLab(context.home);
   return id === undefined ? undefined : LabAttempt.find(context, context.home, id);
-}
-
-/** Whether the lab's current step has checks that all pass and no open question, but is not marked as done yet. */
-function isStepJustDone(context: CliContext, line: string): boolean {
-  const attempt = activeAttempt(context);
-  if (!attempt || attempt.unansweredQuestion || attempt.stepProgress.doneMs !== null) return false;
-  if (hasCommandsAfter(line, attempt.step, attempt.progress)) return false;
-  return attempt.step.checks.length > 0 && attempt.passesAllChecks;
 }

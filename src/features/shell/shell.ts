@@ -11,7 +11,8 @@ import { localized } from '../command/language';
 import { printOtherFolders } from '../command/noCluster';
 import type { OwnHelp } from '../completion/commandLine';
 import { completer } from './completer';
-import { checkFinishedStep, readCommand } from './promptSteps';
+import { LabCoach } from './labCoach';
+import { readCommand } from './promptSteps';
 import { ShellHistory } from './shellHistory';
 import { type Call, needsOwnProcess, type PromptTools, shellTools, toolCall } from './toolCall';
 
@@ -34,6 +35,7 @@ async function promptLoop(ownHelp: OwnHelp, context: CliContext, bash: PromptShe
   printOtherFolders(context);
   const firstCommand = activeLab(context.home) === undefined ? 'kafka-lab lab start 1' : 'kafka-lab lab';
   context.out(localized(context, ['Tab completes commands. Leave with exit or Ctrl-D. Start here: {0}', firstCommand]));
+  const coach = new LabCoach();
   let exitCode = 0;
   for (;;) {
     const line = await readCommand(context, prompt);
@@ -41,12 +43,13 @@ async function promptLoop(ownHelp: OwnHelp, context: CliContext, bash: PromptShe
     const [exitCommand, givenCode = '0'] = /^(?:exit|quit|logout)(?![\w=-])\s*(\d+)?/.exec(line) ?? [];
     if (exitCommand) throw new CliExit(Number(givenCode) % 256);
     if (line === '') continue;
+    coach.beforeLine(context);
     const call = toolCall(line);
     if (call) tools.noteCall(call);
     if (call && !bash.runsEveryTool && runsAtPrompt(call)) exitCode = await context.runAttached(call.name, call.argv);
     else exitCode = await bash.run(line, exitCode);
     if (exitCode !== 0) hintAtServe(context, line);
-    await checkFinishedStep(context, line);
+    await coach.afterLine(context, line);
   }
 }
 

@@ -27,6 +27,9 @@ export interface CommandState {
   keptOldFile?: string | undefined;
   /** The exception with which a tool of Kafka has ended. */
   toolFailure?: JavaException | undefined;
+  /** A tool may end with 0 although its client has logged an error, or although it has read nothing. */
+  hasLoggedError?: boolean;
+  hasPrintedRecord?: boolean;
   /**
    * Sleeps for this real time (ms). It polls `shouldWake`, and returns early if that is true. Returns an exit code if
    * the command must end, for example after Ctrl-C.

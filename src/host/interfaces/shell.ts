@@ -36,6 +36,8 @@ export interface ToolCall {
   readonly shownColumns?: number;
   /** Gets the exception with which a tool of Kafka ends. */
   readonly noteFailure?: (thrown: JavaException) => void;
+  /** Gets what went wrong, as a lab notes it for a learner's command. */
+  readonly noteProblem?: (problem: string | undefined) => void;
 }
 
 export type ToolResult = ProgramResult;

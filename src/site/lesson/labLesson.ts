@@ -41,7 +41,8 @@ function shownStep(attempt: LabAttempt): ShownStep {
   const isDone = stepProgress.doneMs !== null;
   const parts = unansweredQuestion ? step.parts.slice(0, step.parts.indexOf(unansweredQuestion) + 1) : step.parts;
   const solution = step.solution ?? step.parts.filter(({ kind }) => kind === 'console');
-  const runs = stepRunsIn(attempt.folder.path) ?? [];
+  // In a step with checks, these say whether a command has worked.
+  const runs = step.checks.length > 0 ? [] : (stepRunsIn(attempt.folder.path) ?? []);
   const failedCommands = indexesWithoutSuccess(commandsIn(parts, attempt.progress), runs);
   const awaitsCheck = !isDone && (step.checks.length > 0 || step.shownWhenDone.length > 0 || failedCommands.length > 0);
   const afterAnswers = awaitsCheck ? 'check' : 'next';

@@ -3,16 +3,36 @@ import { withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { replaceText } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
+import type { CommandState } from '../../host/interfaces/processes';
 import { join } from '../../host/paths';
 import { clusterFileIn, labFolder } from '../locations/clusterPaths';
 
-// A command that only reads leaves nothing in the cluster. So if no check of a lab's step can tell whether its commands
-// worked, the lab's folder has a list of the commands that the learner has run in that step.
+// A command that only reads leaves nothing in the cluster. So a lab's folder has a list of the commands that the learner
+// has run in the current step.
 
 export interface StepRun {
   /** The command line, without passwords. */
   readonly words: readonly string[];
+  /** Its exit code says so. */
   readonly hasFailed: boolean;
+  /** What went wrong, also if the exit code is 0. Two runs with the same kind of trouble have the same text. */
+  readonly problem?: string | undefined;
+}
+
+/** The `problem` of a consumer that has printed no record. */
+export const readNothing = 'no records';
+
+/** A higher exit code means that a signal, such as Ctrl-C, has ended the command. */
+const maxOwnExitCode = 128;
+
+/** How a command has ended. `state` is the one with which it has run. */
+export function outcomeOfRun(name: string, exitCode: number, state: CommandState): Omit<StepRun, 'words'> {
+  const hasFailed = exitCode > 0 && exitCode <= maxOwnExitCode;
+  if (hasFailed) return { hasFailed, problem: `exit ${state.toolFailure?.exception ?? exitCode}` };
+  // A consumer also logs an error when its --timeout-ms ends it.
+  if (name === 'kafka-console-consumer')
+    return { hasFailed, problem: state.hasPrintedRecord ? undefined : readNothing };
+  return { hasFailed, problem: state.toolFailure?.exception ?? (state.hasLoggedError ? 'logged error' : undefined) };
 }
 
 const maxRuns = 200;
@@ -26,22 +46,23 @@ const fileIn = (folder: string): string => join(folder, stepRunsName);
 export function stepRunsIn(folder: string): readonly StepRun[] | undefined {
   if (!fileSystem().exists(fileIn(folder))) return undefined;
   const runs = jsonValueOf(withFileErrors(fileIn(folder), 'read', () => fileSystem().readText(fileIn(folder))));
-  return Array.isArray(runs) && runs.every((run) => Array.isArray(run?.words)) ? runs : undefined;
+  if (!Array.isArray(runs) || !runs.every((run) => Array.isArray(run?.words))) return undefined;
+  // Earlier releases stored only `hasFailed`.
+  return runs.map((run: StepRun) => (run.hasFailed ? { problem: 'exit', ...run } : run));
 }
 
-/** Begins an empty list, or ends the collection. A user's own file of that name stays. @throws ClusterFileError */
-export function resetStepRuns(folder: string, collects: boolean): void {
+/** Begins an empty list. A user's own file of that name stays. @throws ClusterFileError */
+export function resetStepRuns(folder: string): void {
   const path = fileIn(folder);
   if (fileSystem().exists(path) && !stepRunsIn(folder)) return;
-  withFileErrors(path, 'written', () => (collects ? replaceText(path, '[]') : fileSystem().removeIfExists(path)));
+  withFileErrors(path, 'written', () => replaceText(path, '[]'));
 }
 
-/** Adds a run if the lab collects them. A full list ends the collection, because it could miss a success. */
+/** Adds a run if the lab collects them. A full list begins again, because half of it could show only a failure. */
 export function addStepRun(home: string, labId: string, run: StepRun): void {
   const folder = labFolder(home, labId);
   const runs = stepRunsIn(folder);
   if (!runs) return;
   requireTrusted(clusterFileIn(folder), home);
-  if (runs.length >= maxRuns) resetStepRuns(folder, false);
-  else replaceText(fileIn(folder), JSON.stringify([...runs, run]));
+  replaceText(fileIn(folder), JSON.stringify(runs.length >= maxRuns ? [] : [...runs, run]));
 }

@@ -166,4 +166,12 @@ export const labSentences = {
   'starts the program {0}': '{0} 프로그램을 실행합니다',
   'uses the network': '네트워크를 사용합니다',
   "needs the user's terminal": '사용자의 터미널이 필요합니다',
+  'This step cannot be finished from here.': '이 상태에서는 단계를 끝낼 수 없습니다.',
+  'Step {0} would not work from here.': '이 상태에서는 {0}단계를 진행할 수 없습니다.',
+  'That was not the command of this step.': '이 단계의 명령이 아닙니다.',
+  'The consumer has read no record.': '컨슈머가 레코드를 하나도 읽지 못했습니다.',
+  'That command has failed.': '명령이 실패했습니다.',
+  "The step's command also has {0}.": '이 단계의 명령에는 {0} 옵션도 있습니다.',
+  'You typed {0}, but the step needs {1}.': '입력한 값은 {0}, 이 단계에 필요한 값은 {1}입니다.',
+  'Try again. Stuck? kafka-lab lab hint': '다시 해 보세요. 막혔다면: kafka-lab lab hint',
 } as const;

@@ -189,6 +189,10 @@ export class LabPrinter {
     this.print(['Or start the step again: {0}', wayBack]);
   }
 
+  printMistake(what: Phrase): void {
+    this.printSentence(this.paint.bad(`✗ ${this.translate(what)}`));
+  }
+
   /** Warns about names of topics and settings that the learner may have mistyped. */
   printTypoWarnings(): void {
     this.print(...this.attempt.advisor.typos(this.attempt.folder, this.attempt.step));

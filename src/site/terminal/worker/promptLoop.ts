@@ -5,7 +5,8 @@ import { shellClock } from '../../../features/command/shellClock';
 import { shellDisks } from '../../../features/command/shellDisks';
 import { clusterKind } from '../../../features/docker/clusterKind';
 import { commandNames } from '../../../features/path/links';
-import { checkFinishedStep, readCommand } from '../../../features/shell/promptSteps';
+import { LabCoach } from '../../../features/shell/labCoach';
+import { readCommand } from '../../../features/shell/promptSteps';
 import { homeFolder } from '../../../host/browser/browserHost';
 import { ProcessInterrupted, type ProcessPlace, runProcess } from '../../../host/browser/scheduler';
 import { currentHost, fileSystem } from '../../../host/host';
@@ -29,6 +30,7 @@ const locales: Readonly<Record<string, string>> = { en: 'en_US.UTF-8', ko: 'ko_K
 export class PromptLoop {
   private readonly terminal: PageTerminal;
   private readonly session: ShellSession;
+  private readonly coach = new LabCoach();
   private language = '';
 
   constructor(
@@ -113,6 +115,7 @@ export class PromptLoop {
   private async runLine(line: string): Promise<void> {
     const { session, link } = this;
     const isDone = await this.inProcess(async (streams) => {
+      this.coach.beforeLine(await cliContext([], streams, []));
       const timer = setTimeout(() => link.send({ type: 'commandWaits' }), longCommandMs);
       await session.run(line, streams).finally(() => clearTimeout(timer));
       if (session.exitCode === notFoundExitCode) await this.printAdvice(line, streams);
@@ -121,7 +124,7 @@ export class PromptLoop {
     if (!isDone) session.exitCode = link.signal.aborted ? interruptedExitCode : 1;
     this.sendPlace();
     link.forgetInterrupt();
-    await this.inProcess(async (streams) => checkFinishedStep(await cliContext([], streams, []), line));
+    await this.inProcess(async (streams) => this.coach.afterLine(await cliContext([], streams, []), line));
     link.send({ type: 'commandEnd', end: { line, exitCode: session.exitCode } });
     if (session.hasExited) link.send({ type: 'exit' });
     session.hasExited = false;
