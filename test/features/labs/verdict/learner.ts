@@ -1,0 +1,157 @@
+import { answerCall } from '../../../../src/commands';
+import { queryValue } from '../../../../src/features/labs/checks/check';
+import { LabAttempt } from '../../../../src/features/labs/labAttempt';
+import { Sandbox } from '../../../../src/features/labs/sandbox';
+import {
+  commandsIn,
+  failedCheck,
+  firstUnsolvableStepIn,
+  runAll,
+  sandboxFingerprint,
+  setupAndSolution,
+  solutionOf,
+} from '../../../../src/features/labs/solutions';
+import { Output } from '../../../../src/host/terminal/output';
+import { activeLab } from '../../../../src/storage/locations/clusterPaths';
+import { withSession } from '../../../../src/storage/sessions/openSessions';
+import { projectFolder } from '../../../process/sandbox';
+import { TypedShell } from './prompt';
+
+// A learner who types slips and harmless commands before each command of a lab. The judge runs the same commands on a
+// cluster of its own. It uses no code of the verdicts, so this file also runs in a checkout of an earlier release.
+
+const host = {
+  runCall: answerCall,
+  withCluster: (path, action) => withSession(path, new Output(() => {}), action),
+  wallClock: Date.now,
+  packageFolder: projectFolder,
+};
+
+const harmless = [
+  'ls',
+  'kafka-lab status',
+  'kafka-lab events --last 3',
+  'kafka-lab explain isr',
+  'kafka-topics --help',
+];
+
+/** Each one changes a command's text. A slip that `hitsOther` may get a remark although the step can still be solved. */
+const slips = [
+  { hitsOther: true, from: /(?<=kafka-lab (?:broker|fault) [a-z-]+ )[1-3]\b/, to: (id) => String((id % 3) + 1) },
+  {
+    hitsOther: true,
+    from: /(?<=--topic |--entity-name (?=[a-z])|kafka-lab (?:produce|ledger) )\w+/,
+    to: (name) => `${name}x`,
+  },
+  { hitsOther: true, from: /(?<=--partition )\d/, to: (number) => String(Number(number) + 1) },
+  { hitsOther: true, from: /(?<=--election-type )\w+/, to: (type) => (type === 'unclean' ? 'preferred' : 'unclean') },
+  { hitsOther: false, from: /(?<=--bootstrap-server )localhost:\d+(?![\d,])/, to: () => 'localhost:9099' },
+  {
+    hitsOther: false,
+    from: / --(?:from-beginning|(?:replica-assignment|throttle|acks|election-type|add-config|offset|group) \S+)/,
+    to: () => '',
+  },
+];
+
+export interface Tally {
+  slips: number;
+  remarks: number;
+  harmless: number;
+  /** A slip without a remark, or a step that ended at the wrong command. */
+  readonly missed: string[];
+  readonly falseAlarms: string[];
+}
+
+export const newTally = (): Tally => ({ slips: 0, remarks: 0, harmless: 0, missed: [], falseAlarms: [] });
+
+/** What a learner can see of a command's success. A consumer logs an error also at the end of its --timeout-ms. */
+function troubleOf(command: string, { output, exitCode }): string {
+  if (exitCode !== 0) return 'exit';
+  if (command.includes('-console-consumer')) return /total of 0 /.test(output) ? 'nothing read' : '';
+  return /\] ERROR /.test(output) ? 'error' : '';
+}
+
+/** @param takesSlip selects a sample of the slips */
+export async function takeLab(id: string, language: string, tally: Tally, takesSlip = () => true): Promise<void> {
+  const shell = await TypedShell.open();
+  await shell.type(`kafka-lab lab start ${id} --lang ${language}`);
+  const attempt = () => LabAttempt.find(host, shell.home, activeLab(shell.home)!)!;
+  const { lab, progress: scenario } = attempt();
+  const type = async (command: string) => {
+    const before = attempt().stepProgress;
+    const printed = (await shell.type(command)).replaceAll(/^(?:\[2026|\tat ).*\n/gm, '');
+    const after = attempt().stepProgress;
+    const hasRemark = /^✗ /m.test(printed) || after.failedChecks > before.failedChecks;
+    return { printed, hasRemark, isDone: after.doneMs !== null };
+  };
+  await Sandbox.use(host, async (judge) => {
+    judge.createCluster(lab.frontMatter, scenario.profile);
+    await runAll(judge, lab.frontMatter.variants[scenario.variant]!);
+    for (const [index, step] of lab.steps.entries()) {
+      await runAll(judge, step.setup);
+      const solution = solutionOf(step, scenario);
+      const isSolvable = async (position: number) => {
+        const restore = judge.checkpoint('slip');
+        for (const wait of [[], ['kafka-lab clock advance 20s']])
+          for (const from of new Set([position, position + 1, ...solution.keys(), solution.length])) {
+            restore();
+            await runAll(judge, [...wait, ...solution.slice(from)]);
+            if (failedCheck(judge, step)) continue;
+            const later = lab.steps.slice(index + 1);
+            if (!(await firstUnsolvableStepIn(judge, later, (each) => setupAndSolution(each, scenario)))) return true;
+          }
+        return false;
+      };
+      const place = (command: string) => `${id} (${language}), step ${step.number}: ${command}`;
+      const trySlips = async (command: string, position: number) => {
+        const restoreJudge = judge.checkpoint('before');
+        const fingerprint = sandboxFingerprint(judge);
+        const expectedTrouble = troubleOf(command, await judge.run(command));
+        const restoreLearner = shell.checkpoint();
+        for (const { from, to, hitsOther } of slips) {
+          const slip = command.replace(from, to);
+          // A slip that writes a file would change it for the commands after it.
+          if (slip === command || />/.test(command) || !takesSlip()) continue;
+          restoreJudge();
+          const trouble = troubleOf(slip, await judge.run(slip));
+          const hasFailed = trouble !== '' && (trouble !== expectedTrouble || slip.includes(':9099'));
+          const hasChanged = sandboxFingerprint(judge) !== fingerprint;
+          const { printed, hasRemark, isDone } = await type(slip);
+          tally.slips++;
+          if (hasRemark) tally.remarks++;
+          const mayRemark = hasFailed || (hitsOther && (hasChanged || trouble !== ''));
+          const isWrong = hasFailed || (hasChanged && (!hasRemark || !mayRemark) && !(await isSolvable(position)));
+          const endsTooEarly = isDone && hasFailed && !step.solution;
+          if ((isWrong && !hasRemark && !isDone) || endsTooEarly) tally.missed.push(`${place(slip)}\n${printed}`);
+          if (hasRemark && !isWrong && !mayRemark) tally.falseAlarms.push(`${place(slip)}\n${printed}`);
+          restoreLearner();
+        }
+        restoreJudge();
+      };
+      const expectSilence = async (command: string, mayEnd: boolean) => {
+        const { printed, hasRemark, isDone } = await type(command);
+        if (hasRemark) tally.falseAlarms.push(`${place(command)}\n${printed}`);
+        if (isDone && !mayEnd) tally.missed.push(`${place(command)} has ended the step`);
+      };
+      let position = 0;
+      for (const part of [...step.parts, ...(step.solution ?? [])]) {
+        if (part.kind === 'question') {
+          const value = part.query && attempt().read((view) => queryValue(view, part.query));
+          await shell.type(`kafka-lab lab answer ${value || 1}`);
+        }
+        for (const command of commandsIn([part], scenario)) {
+          if (attempt().stepProgress.doneMs === null) {
+            const look = harmless[tally.harmless++ % harmless.length]!;
+            if (!solution.includes(look)) await expectSilence(look, false);
+            await trySlips(command, position);
+            await expectSilence(command, step.solution !== undefined || position === solution.length - 1);
+          } else await shell.type(command);
+          await judge.run(command);
+          position++;
+        }
+      }
+      if (solution.length > 0 && attempt().stepProgress.doneMs === null) tally.missed.push(place('is not done'));
+      await shell.type('kafka-lab lab next');
+    }
+  });
+}
