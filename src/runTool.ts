@@ -41,6 +41,8 @@ type OpenContext = (streams: Streams) => Promise<CliContext>;
 /** Every byte order mark begins with this byte or a higher one. */
 const lowestMarkByte = 0xef;
 
+const errorLine = /^\[.*?\] ERROR /;
+
 const speedNotice = ['The speed figures come from a simulation, and say nothing about the speed of Kafka.'] as const;
 
 /** Runs one of Kafka's tools, such as kafka-topics. On a terminal, a hint follows if the user is stuck. */
@@ -116,8 +118,10 @@ async function runTool(
   const session = openSession(clusterPath, output, [name, ...argv]);
   watcher?.noteCluster(session);
   const labOutput = isTerminal(2) && !isReplayed() ? LabOutput.ifForLearner(streams) : undefined;
+  const state = currentCommand();
   const printLine = (stream: 1 | 2, line: string, end = '\n') => {
     session.finishSlice();
+    state.hasLoggedError ||= stream === 2 && errorLine.test(line);
     const text = labOutput ? labOutput.textFor(stream, line) : line;
     if (text === undefined) return;
     watcher?.noteLine(stream, line);
@@ -138,11 +142,7 @@ async function runTool(
     return pause(streams, ms, isWoken);
   };
   let hasReadInput = false;
-  const state = currentCommand();
-  const cluster = reachableCluster(session, [name, ...argv], (line) => {
-    if (/^\[.*?\] ERROR /.test(line)) state.hasLoggedError = true;
-    printLine(2, line);
-  });
+  const cluster = reachableCluster(session, [name, ...argv], (line) => printLine(2, line));
   const context: ToolContext = {
     argv,
     profile,

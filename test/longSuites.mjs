@@ -35,6 +35,7 @@ const suites = {
     needs: [['strace'], ['unshare']],
   },
   drills: { description: 'all trials of all drills', argv: vitest(...largerTestsIn('test/features/drills')) },
+  learner: { description: 'slips at the prompt of every lab', argv: vitest('test/features/labs/verdict/learner.long') },
   releases: {
     description: 'random links and hand-ins of the last release',
     argv: vitest('test/released/oldFiles'),
@@ -82,7 +83,10 @@ const suites = {
  */
 const rounds = [
   [['drills', 'clients', 'stress', 'page']],
-  [['fuzz', 'site', 'releases'], ['firefox']],
+  [
+    ['fuzz', 'site', 'releases'],
+    ['firefox', 'learner'],
+  ],
   [['install'], ['windows', 'real-labs']],
 ];
 

@@ -4,6 +4,7 @@ import { runListedTool } from '../toolList.mjs';
 const benchmarks = {
   commands: { file: 'bench/bench.mjs', description: 'compares commands with minimal programs' },
   load: { file: 'bench/load.mjs', description: 'watches a writer with a live clock for ten minutes' },
+  labs: { file: 'bench/labs.mjs', description: 'measures lab check, lab hint and the prompt of a lab' },
   failure: { file: 'bench/failure.mjs', description: 'measures the pause of a writer whose leader fails' },
   producer: { file: 'bench/producer.ts', description: 'measures the load tool, also against a fetched Kafka' },
   scale: { file: 'bench/scale.ts', description: 'measures every command with 100,000 partitions' },

@@ -28,10 +28,11 @@ test('a step without checks notes its commands without passwords, and a script p
   const user = new User();
   await user.ok('kafka-lab lab start 2', 'kafka-lab lab skip', 'kafka-lab lab skip');
   await user.run(`kafka-topics ${server} --list --config ssl.key.password=open-sesame`);
-  const runs = readFileSync(join(user.folder, '.kafka-lab/labs/finding-the-cluster/step-runs.json'), 'utf8');
+  const file = join(user.folder, '.kafka-lab/labs/finding-the-cluster/step-runs.json');
+  const runs = readFileSync(file, 'utf8');
   expect(JSON.parse(runs)).toMatchObject([{ hasFailed: true }]);
   expect(runs).not.toContain('open-sesame');
   expect(await user.ok('kafka-lab lab check')).toContain('Step 3 is done.');
   await user.ok('kafka-lab lab next');
-  expect(user.files().filter((name) => name.endsWith('step-runs.json'))).toEqual([]);
+  expect(readFileSync(file, 'utf8')).toBe('[]');
 });

@@ -36,6 +36,8 @@ describe('a console block', () => {
   });
 
   test('treats a line with ">" after a here-string as output', () => {
+    const loop = { command: 'for a in b; do\n  echo $a\ndone', expectedOutput: '> b\n' };
+    expect(parseConsoleEntries('$ for a in b; do\n>   echo $a\n> done\n> b\n')).toEqual([loop]);
     expect(parseConsoleEntries('$ cat <<< tea\n> a\n')).toEqual([{ command: 'cat <<< tea', expectedOutput: '> a\n' }]);
   });
 

@@ -1,3 +1,4 @@
+import { unlessFailed } from '../../../base/unlessFailed';
 import { Collector, type Sink } from '../channels';
 import { parseGnuOptions } from '../commands/options';
 import { type Command, type Context, printError } from '../context';
@@ -249,9 +250,15 @@ async function editInPlace(context: Context, editor: Editor, name: string, suffi
   if (editor.hasMissingFile) return;
   editor.hasMissingFile = hadMissingFile;
   const write = (file: string, bytes: Uint8Array) => openToWrite(context, file, { append: false }).sink?.write(bytes);
-  if (suffix !== '')
-    write(suffix.includes('*') ? suffix.replaceAll('*', name) : name + suffix, await readNamed(context, name));
-  write(name, sink.bytes());
+  const original = await readNamed(context, name);
+  if (suffix !== '') write(suffix.includes('*') ? suffix.replaceAll('*', name) : name + suffix, original);
+  try {
+    write(name, sink.bytes());
+  } catch (error) {
+    // A full disk has room for the old content again, because the write has emptied the file.
+    unlessFailed(() => write(name, original));
+    throw error;
+  }
 }
 
 /** GNU's sed, without the commands e, R and W. */

@@ -71,8 +71,7 @@ function troubleOf(command: string, { output, exitCode }): string {
   return /\] ERROR /.test(output) ? 'error' : '';
 }
 
-/** @param takesSlip selects a sample of the slips */
-export async function takeLab(id: string, language: string, tally: Tally, takesSlip = () => true): Promise<void> {
+export async function takeLab(id: string, language: string, tally: Tally): Promise<void> {
   const shell = await TypedShell.open();
   await shell.type(`kafka-lab lab start ${id} --lang ${language}`);
   const attempt = () => LabAttempt.find(host, shell.home, activeLab(shell.home)!)!;
@@ -111,7 +110,7 @@ export async function takeLab(id: string, language: string, tally: Tally, takesS
         for (const { from, to, hitsOther } of slips) {
           const slip = command.replace(from, to);
           // A slip that writes a file would change it for the commands after it.
-          if (slip === command || />/.test(command) || !takesSlip()) continue;
+          if (slip === command || />/.test(command)) continue;
           restoreJudge();
           const trouble = troubleOf(slip, await judge.run(slip));
           const hasFailed = trouble !== '' && (trouble !== expectedTrouble || slip.includes(':9099'));
