@@ -3,14 +3,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { toBytes } from '../../src/base/bytes';
-import { runCaptured } from '../../src/commands';
+import { cliContext, runCaptured } from '../../src/commands';
+import type { CliContext } from '../../src/features/command/context';
 import { readFileFromDisk } from '../../src/host/files/wholeText';
 import type { CommandState } from '../../src/host/interfaces/processes';
 import { innerCommandState, runWithState } from '../../src/host/process/commandState';
 import { Output } from '../../src/host/terminal/output';
+import { capturingStreams } from '../../src/host/terminal/streams';
 import type { ClusterSession } from '../../src/storage/sessions/clusterSession';
 import { EndlessEventsGuard } from '../../src/storage/sessions/endlessEvents';
-import { useKeptFile, withSession } from '../../src/storage/sessions/openSessions';
+import { closeSessions, useKeptFile, withSession } from '../../src/storage/sessions/openSessions';
 import { KeptFile } from '../../src/storage/store/sqliteStore';
 
 const ignoredOutput = new Output(() => undefined);
@@ -94,6 +96,14 @@ export class Console {
     } finally {
       restoreClock();
     }
+  }
+
+  /** Runs a feature's function as a command of kafka-lab would. */
+  withContext<T>(action: (context: CliContext) => Promise<T>): Promise<T> {
+    return runWithState(this.commandState('kafka-lab'), async () => {
+      const streams = capturingStreams(new Uint8Array(), () => undefined);
+      return action(await cliContext([], streams, ['kafka-lab'])).finally(closeSessions);
+    });
   }
 
   /** Runs `action` on a copy of the cluster, and removes the copy. */

@@ -8,6 +8,7 @@ import { sentenceLines } from '../rehearse/layout';
 import type { Advice, Effect } from './advice';
 import { fewestOf } from './answer';
 import type { ProvedCell } from './proofs';
+import type { Accident } from './scenes';
 
 import type { Finding } from './search';
 import { replicaCount, type Shape } from './shape';
@@ -73,6 +74,18 @@ export function settingsPhrase(shape: Shape): Phrase {
 /** Gives the brokers of a cell's script the ids that they have in the cluster. */
 export function clusterNaming({ accident, group }: NonNullable<ProvedCell['proof']>): Naming {
   return (id) => group.brokerIds[accident.start.cluster.facts.positions[id - 1]!]!;
+}
+
+/** The ids of the brokers in a script. */
+export function scriptBrokerIds({ start }: Accident): readonly number[] {
+  return start.cluster.nodes.filter(({ member }) => !member.isSeparate).map(({ id }) => id);
+}
+
+/** Says which brokers of the cluster those of a script stand for. */
+export function namingPhrase(proof: NonNullable<ProvedCell['proof']>): Phrase {
+  const ids = scriptBrokerIds(proof.accident);
+  const ownIds = ids.map(clusterNaming(proof));
+  return ['Brokers {0} here stand for brokers {1} of {2}.', ids.join(), ownIds.join(), proof.group.names[0]!];
 }
 
 function namesOf(groups: readonly ShapeGroup[]): readonly string[] {

@@ -127,6 +127,7 @@ function* recoveryLines(end: SmallCluster, topic: string, hasFaults: boolean): I
 /** The script for bash and `kafka-lab shell`. It ends with exit code 0 if it could create its cluster. */
 export function scriptTexts(lines: readonly ScriptLine[], translate: (phrase: Phrase) => string): readonly string[] {
   return lines.flatMap((line, index) => {
+    if ('scenes' in line) return [];
     if ('comment' in line) return ['', `# ${translate(line.comment)}`];
     // Without its own cluster, the script would damage the one that is there.
     if (index === 0) return [`${line.command} || exit 1`];

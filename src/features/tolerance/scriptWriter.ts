@@ -19,7 +19,15 @@ export interface ScriptCommand {
   readonly lacks?: string;
 }
 
-export type ScriptLine = ScriptCommand | { readonly comment: Phrase };
+/** A place at which a film of the script pauses. The first one ends the set-up. It prints nothing. */
+export interface ScriptPause {
+  /** What has happened since the previous pause. */
+  readonly scenes: readonly Scene[];
+  /** The followers that the script holds back now. */
+  readonly heldIds: readonly number[];
+}
+
+export type ScriptLine = ScriptCommand | ScriptPause | { readonly comment: Phrase };
 
 const sameId = (id: number): number => id;
 /** A command of `kafka-lab`. */
@@ -56,6 +64,7 @@ export class ScriptWriter {
 
   addScenes(scenes: readonly Scene[], part: 'set-up' | 'accident'): void {
     let waitsForTimer = false;
+    let reactions: Scene[] = [];
     for (const [index, scene] of scenes.entries()) {
       const { step, before, after, timeline } = scene;
       const isHeld = step.kind === 'catch-up' && this.heldIds.includes(step.ids[0]!);
@@ -64,6 +73,7 @@ export class ScriptWriter {
       const isFollowedByRegistration = scenes[index + 1]?.step.kind === 'register';
       const heldIds = heldBackIds(scenes, isFollowedByRegistration ? index + 1 : index);
       if (!isCommand) {
+        reactions.push(scene);
         waitsForTimer ||= step.kind === 'expire' || step.kind === 'elect';
         this.hold(before, heldIds, part === 'accident');
         continue;
@@ -71,7 +81,11 @@ export class ScriptWriter {
       if (waitsForTimer && part === 'accident') this.comment(['The cluster notices the failure']);
       waitsForTimer = false;
       this.waitUntil(commandTimeMs(step, before, timeline));
-      if (part === 'accident') this.explain(scene);
+      if (part === 'accident') {
+        this.pause(reactions);
+        this.explain(scene);
+      }
+      reactions = [];
       this.hold(before, heldIds, part === 'accident' && step.kind !== 'write');
       // A write needs the followers that must have its record.
       const fetchingIds = step.kind === 'write' ? idsOf(after.nodes.filter(({ record }) => record !== 'none')) : [];
@@ -83,9 +97,15 @@ export class ScriptWriter {
       this.lines.push(...this.commandsOf(scene, part, isFollowedByRegistration ? scenes[index + 1] : undefined));
       this.changeFaults(after, step.ids);
       if (step.kind === 'shrink') this.waitUntil(timeline.nowMs);
+      if (part === 'accident') this.pause([scene]);
     }
     if (waitsForTimer && part === 'accident' && scenes.at(-1)!.after.hasRecord)
       this.comment(['The cluster notices the failure']);
+    if (part === 'accident' && reactions.length === scenes.length) this.pause([]);
+  }
+
+  private pause(scenes: readonly Scene[]): void {
+    this.lines.push({ scenes, heldIds: this.heldIds });
   }
 
   private explain(scene: Scene): void {
@@ -119,7 +139,7 @@ export class ScriptWriter {
       some.flatMap((node) => scriptIdOf(before, node) ?? []).join(' ');
     const ids = list(nodes);
     const role = nodes[0]?.member.isSeparate ? 'controller' : 'broker';
-    const { shape, minIsr } = before.facts;
+    const { shape } = before.facts;
     if (nodes.length > 0 && ids === '') return [];
     switch (step.kind) {
       case 'write':
@@ -127,10 +147,7 @@ export class ScriptWriter {
       case 'fill':
         return [this.write(before, step.ids[0]!, 1)];
       case 'shrink': {
-        // A follower lags only if it lacks a record. With acks=0 that record cannot count as lost.
-        const isrSize = before.partition.isr.length;
-        const fallsBelowMinIsr = isrSize >= minIsr && isrSize - step.ids.length < minIsr;
-        const acks = part === 'accident' && fallsBelowMinIsr ? shape.acks : 0;
+        const acks = part === 'accident' ? acksForShrink(before, step.ids) : 0;
         return [{ ...this.write(before, before.partition.leader, acks), outcome: 'may-fail' }];
       }
       case 'prefer':
@@ -189,6 +206,13 @@ export class ScriptWriter {
     if (!writesNow) return [{ ...read, lacks: 'record-1' }];
     return [this.writeThrough(end.partition.leader, end.facts.shape.acks, prefix), { ...read, lacks: `${prefix}.0` }];
   }
+}
+
+/** A follower lags only if it lacks a record. With acks=0 that record cannot count as lost. */
+export function acksForShrink({ partition, facts }: SmallCluster, leavingIds: readonly number[]): AwaitedAcks | 0 {
+  const isrSize = partition.isr.length;
+  const fallsBelowMinIsr = isrSize >= facts.minIsr && isrSize - leavingIds.length < facts.minIsr;
+  return fallsBelowMinIsr ? facts.shape.acks : 0;
 }
 
 const reactionsWithoutCommand: readonly string[] = ['expire', 'register', 'resign', 'elect', 'catch-up'];

@@ -133,15 +133,17 @@ export interface Story {
   readonly result: Phrase;
 }
 
+/** Whether a scene is no reaction of the cluster. A story's result says what the cluster does after the last one. */
+export function isCommanded({ step }: Scene): boolean {
+  return isFailure(step) || ['start', 'resume', 'write', 'prefer'].includes(step.kind);
+}
+
 /** Tells an accident. */
 export function storyOf(accident: Accident, naming: Naming): Story {
   const { goal, start } = accident;
   const scenes = joinedScenes(accident.scenes);
   const { cluster: end } = momentAfter(start, scenes);
-  // The result says what the cluster does after the last command.
-  const lastCommand = scenes.findLastIndex(
-    ({ step }) => isFailure(step) || ['start', 'resume', 'write', 'prefer'].includes(step.kind),
-  );
+  const lastCommand = scenes.findLastIndex(isCommanded);
   const events = scenes.slice(0, lastCommand + 1).flatMap((scene, index): readonly Message[] => {
     const previous = scenes[index - 1];
     const pauseMs = previous && isFailure(previous.step) ? scene.timeline.nowMs - previous.timeline.nowMs : 0;

@@ -12,7 +12,7 @@ import { adviceFor } from './advice';
 import { type Cell, cellOf, fewestOf, Searches } from './answer';
 import { Proofs, type ProvedCell } from './proofs';
 import { type Question, Questions, type Selection } from './questions';
-import { accidentText, clusterNaming, type Report, reportData, reportLines, settingsPhrase } from './report';
+import { accidentText, namingPhrase, type Report, reportData, reportLines, settingsPhrase } from './report';
 import { breachOf } from './requirement';
 import { scriptOf, scriptTexts } from './script';
 import { ignoredSettingsText, type SettingsOptions, subjectOfSettings } from './settings';
@@ -27,20 +27,11 @@ export interface ToleranceOptions extends SettingsOptions, Selection, FormatOpti
   readonly require?: number;
 }
 
-/** `kafka-lab tolerance` */
-export async function showTolerance(
-  context: CliContext,
-  name: string | undefined,
-  options: ToleranceOptions,
-): Promise<void> {
-  const { hasSettings, script, require: requiredCount } = options;
-  const hasOwnIds = !hasSettings || options.racks !== undefined;
-  const hasCluster = pathExists(context.path);
-  if (!hasSettings && name === undefined && !hasCluster)
-    throw new CliRefusal(['There is no cluster here. Ask about settings: kafka-lab tolerance --replication-factor 3']);
-  const subject = hasSettings
-    ? await subjectOfSettings(context, options, options.acks)
-    : context.open().read((view) => readSubject(view, name, options));
+type SearchOptions = Selection & Partial<Pick<ToleranceOptions, 'require' | 'format'>>;
+
+/** The numbers that the options ask for. With `--script`, they are not proved yet. */
+async function findCells(context: CliContext, subject: Subject, options: SearchOptions) {
+  const { script, require: requiredCount } = options;
   const kinds = failureKinds.filter((kind) => !isRackKind(kind) || hasRacks(subject.groups[0]!.shape));
   if (options.kind && !kinds.includes(options.kind))
     throw new CliRefusal(['No broker has a rack. Set broker.rack first.']);
@@ -57,8 +48,54 @@ export async function showTolerance(
     cells.push(script ? cell : await proofs.prove(cell));
     progress.done++;
   }
-  if (script) return printScript(context, await proofs.prove(fewestOf(cells) ?? cells[0]!), cells, hasOwnIds);
+  return { questions, searches, proofs, cells };
+}
 
+/** An accident that the simulator has played. */
+export interface FoundAccident {
+  readonly cell: ProvedCell;
+  readonly proof: NonNullable<ProvedCell['proof']>;
+  readonly isShortest: boolean;
+  /** The name of the topic in its script. */
+  readonly topic: string;
+}
+
+/**
+ * The accident with the fewest failures that leads to `options.script`.
+ * @throws CliRefusal if the search has found no such accident
+ */
+export async function findAccident(context: CliContext, subject: Subject, options: Selection): Promise<FoundAccident> {
+  const { proofs, cells } = await findCells(context, subject, options);
+  const cell = await proofs.prove(fewestOf(cells) ?? cells[0]!);
+  const { doubt, proof } = cell;
+  if (doubt) throw new CliRefusal(['{0} See: kafka-lab status', doubt]);
+  if (!proof) {
+    const bound = Math.min(...cells.map(({ searchedUpTo }) => searchedUpTo));
+    throw new CliRefusal(['The search found no such accident with up to {0} failures.', bound]);
+  }
+  const ownTopic = proof.group.topic;
+  // Only Kafka writes to its own topics, and a name with a dash in front would look like an option.
+  const topic = isInternalTopic(ownTopic) || ownTopic.startsWith('-') ? 'orders' : ownTopic;
+  return { cell, proof, isShortest: isShortest(cell, cells), topic };
+}
+
+/** `kafka-lab tolerance` */
+export async function showTolerance(
+  context: CliContext,
+  name: string | undefined,
+  options: ToleranceOptions,
+): Promise<void> {
+  const { hasSettings, require: requiredCount } = options;
+  const hasOwnIds = !hasSettings || options.racks !== undefined;
+  const hasCluster = pathExists(context.path);
+  if (!hasSettings && name === undefined && !hasCluster)
+    throw new CliRefusal(['There is no cluster here. Ask about settings: kafka-lab tolerance --replication-factor 3']);
+  const subject = hasSettings
+    ? await subjectOfSettings(context, options, options.acks)
+    : context.open().read((view) => readSubject(view, name, options));
+  if (options.script) return printScript(context, await findAccident(context, subject, options), hasOwnIds);
+
+  const { questions, searches, cells } = await findCells(context, subject, options);
   const breach =
     requiredCount === undefined
       ? undefined
@@ -151,30 +188,15 @@ function remarksOf(
   return { unknowns: [...general, ...unproved.values()], notes };
 }
 
-/** @throws CliRefusal if the search has found no such accident */
-function printScript(context: CliContext, cell: ProvedCell, cells: readonly Cell[], hasOwnIds: boolean): void {
-  if (cell.doubt) throw new CliRefusal(['{0} See: kafka-lab status', cell.doubt]);
-  if (!cell.proof) {
-    const bound = Math.min(...cells.map(({ searchedUpTo }) => searchedUpTo));
-    throw new CliRefusal(['The search found no such accident with up to {0} failures.', bound]);
-  }
-  const { accident, group } = cell.proof;
+function printScript(context: CliContext, found: FoundAccident, hasOwnIds: boolean): void {
+  const { cell, proof, topic } = found;
   const translate = userTranslator(context);
   const head: Phrase[] = [
-    settingsPhrase(group.shape),
-    accidentText(cell, (id) => id, isShortest(cell, cells), translate),
+    settingsPhrase(proof.group.shape),
+    accidentText(cell, (id) => id, found.isShortest, translate),
   ];
-  const ids = accident.start.cluster.nodes.flatMap(({ id, member }) => (member.isSeparate ? [] : id));
-  if (hasOwnIds)
-    head.push([
-      'Brokers {0} here stand for brokers {1} of {2}.',
-      ids.join(),
-      ids.map(clusterNaming(cell.proof)).join(),
-      group.names[0]!,
-    ]);
+  if (hasOwnIds) head.push(namingPhrase(proof));
   head.push(['Run this in a folder without a cluster, with bash or kafka-lab shell.']);
-  // Only Kafka writes to its own topics, and a name with a dash in front would look like an option.
-  const topic = isInternalTopic(group.topic) || group.topic.startsWith('-') ? 'orders' : group.topic;
   for (const comment of head) context.out(`# ${translate(comment)}`);
-  for (const line of scriptTexts(scriptOf(accident, topic), translate)) context.out(line);
+  for (const line of scriptTexts(scriptOf(proof.accident, topic), translate)) context.out(line);
 }

@@ -12,6 +12,8 @@ export interface FollowerLag {
   readonly broker: number;
   /** The number of records that it lacks. */
   readonly records: number;
+  /** From this offset on, its log has other records than the leader's. Missing if it has none. */
+  readonly differsFrom?: number;
   /** The cluster time (ms) at which it leaves the ISR, unless it catches up. Missing if no such time is known. */
   readonly leavesIsrAtMs?: number;
 }
@@ -33,11 +35,20 @@ export function followerLags(
   const logByBroker = view.replicaLogs(partition);
   const leaderLog = logByBroker.get(leader) ?? emptyLog(leader);
   return partition.replicas.flatMap((broker) => {
-    const commonEnd = commonEndOffset(leaderLog, logByBroker.get(broker) ?? emptyLog(broker));
+    const log = logByBroker.get(broker) ?? emptyLog(broker);
+    const commonEnd = commonEndOffset(leaderLog, log);
     const records = leaderLog.endOffset - Math.max(commonEnd, leaderLog.startOffset);
     if (records <= 0) return [];
     const leavesIsrAtMs = isrExitMs(view, partition, broker, isReplay);
-    return [{ broker, records, ...(Number.isFinite(leavesIsrAtMs) && { leavesIsrAtMs }) }];
+    const differs = commonEnd < log.endOffset && log.endOffset > Math.max(log.startOffset, leaderLog.startOffset);
+    return [
+      {
+        broker,
+        records,
+        ...(differs && { differsFrom: commonEnd }),
+        ...(Number.isFinite(leavesIsrAtMs) && { leavesIsrAtMs }),
+      },
+    ];
   });
 }
 

@@ -4,7 +4,7 @@ import { wholeFilm } from '../../features/web/page/story';
 import { translate } from '../page/preferences';
 import { Problem } from '../page/problem';
 import './accident.css';
-import { closeAccident, type ShownAccident } from './shownAccident';
+import { accidentFrame, closeAccident, type ShownAccident } from './shownAccident';
 
 /** The film of an accident below a banner. It takes the place of the live picture. */
 export function AccidentPicture({ answer }: Pick<ShownAccident, 'answer'>) {
@@ -31,7 +31,8 @@ export function AccidentPicture({ answer }: Pick<ShownAccident, 'answer'>) {
           received={received}
           translate={translate}
           subject={losesMemory ? 'disks' : undefined}
-          playsAtOnce
+          isTold
+          onFrame={(index) => accidentFrame.set(index)}
           isLive={false}
           isWholePage={false}
         />

@@ -8,8 +8,8 @@ import { translate } from '../page/preferences';
 import { Problem } from '../page/problem';
 import { useEngineAnswer } from '../page/useEngineAnswer';
 import { activePlace } from '../terminal/page/openTerminals';
-import type { FailureCounts } from './accidentService';
-import { closeAccident, playAccident, shownAccident } from './shownAccident';
+import type { AccidentFilm, FailureCounts } from './accidentService';
+import { accidentFrame, closeAccident, playAccident, shownAccident } from './shownAccident';
 
 const kindNames: Readonly<Record<string, Message>> = {
   crash: ['Crashes'],
@@ -38,7 +38,7 @@ export function FailureTable({ partition }: { readonly partition: string }) {
       {!counts && <p role="status">{translate(['Searching for accidents'])}…</p>}
       {counts?.ok === false && <Problem text={counts.error} />}
       {counts?.ok && <Numbers partition={partition} {...counts.value} />}
-      {answer?.ok && answer.value.sentences.map((sentence) => <p key={sentence}>{sentence}</p>)}
+      {answer?.ok && <AccidentStory {...answer.value} />}
       <p>{translate(['The numbers are for acks=all, and count only brokers. This command says what helps most:'])}</p>
       {/* A narrow window has room for the terminal only without this page. */}
       <div class="site-stack" onClickCapture={closeAccident}>
@@ -46,6 +46,25 @@ export function FailureTable({ partition }: { readonly partition: string }) {
       </div>
       <CourseCard />
     </div>
+  );
+}
+
+/** One line for each frame of the film. The line of the shown frame is marked. */
+function AccidentStory({ settings, naming, film }: AccidentFilm) {
+  const shownIndex = useObservable(accidentFrame);
+  return (
+    <>
+      <ol class="site-accident-story">
+        {film.frames.map(({ headline, weight }, index) => (
+          <li key={index} aria-current={index === shownIndex ? 'step' : undefined} data-weight={weight}>
+            {headline}
+          </li>
+        ))}
+      </ol>
+      <p class="site-faint">
+        {translate(settings)}. {naming && translate(naming)}
+      </p>
+    </>
   );
 }
 

@@ -18,6 +18,9 @@ export const countedPartition = new Observable<string | undefined>(undefined);
 /** The accident that the picture shows in place of the user's cluster. */
 export const shownAccident = new Observable<ShownAccident | undefined>(undefined);
 
+/** The index of the accident's frame that the picture shows. */
+export const accidentFrame = new Observable(0);
+
 /** Shows an accident in the picture, and the numbers of its partition in the guide. */
 export async function playAccident(request: AccidentRequest): Promise<void> {
   const searching = { request, answer: undefined };

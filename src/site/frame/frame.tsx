@@ -52,16 +52,20 @@ export function Frame() {
       ))}
     </div>
   );
+  const rareTools = (
+    <>
+      <ShareButton />
+      <LinkDialog />
+      <CopyButton />
+    </>
+  );
   return (
     <div class="site-frame">
       <header>
         <button type="button" class="site-skip" onClick={focusTerminal}>
           {translate(['Go to the terminal'])}
         </button>
-        <Header views={views}>
-          <ShareButton />
-          <LinkDialog />
-          <CopyButton />
+        <Header views={views} rareTools={rareTools}>
           <FilesButton />
         </Header>
         <LinkBar />

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useObservable } from '../page/observable';
 import { language, theme, themes, translate } from '../page/preferences';
 import { LicensesLink } from './licensesLink';
@@ -7,12 +7,41 @@ import { LicensesLink } from './licensesLink';
 interface HeaderProps {
   /** The buttons with which a narrow window chooses its panes. */
   readonly views: ComponentChildren;
+  /** The entries of the menu. */
+  readonly rareTools: ComponentChildren;
+  /** A wide window always shows these buttons. */
   readonly children: ComponentChildren;
 }
 
-/** The name of the site, and its buttons. A narrow window hides the buttons behind one. */
-export function Header({ views, children }: HeaderProps) {
+/** On a phone, the menu also opens the guide's tabs. */
+const partsOfMenu = '.site-menu-button, .site-tools, .site-tabs';
+
+/** The name of the site, its buttons and its menu. A narrow window has all buttons in the menu. */
+export function Header({ views, rareTools, children }: HeaderProps) {
   const [isOpen, setOpen] = useState(false);
+  const opener = useRef<HTMLButtonElement>(null);
+  const close = () => {
+    opener.current!.focus();
+    setOpen(false);
+  };
+  useLayoutEffect(() => {
+    if (!isOpen) return undefined;
+    const isInside = ({ target }: Event) => (target as Element).closest(partsOfMenu) !== null;
+    const closeIfOutside = (event: Event) => isInside(event) || setOpen(false);
+    const closeAtEscape = (event: KeyboardEvent) => event.key === 'Escape' && isInside(event) && close();
+    const listening = new AbortController();
+    const options = { capture: true, signal: listening.signal };
+    // Closing at `focusin` would move a narrow window's buttons between the press and the release of a finger.
+    addEventListener('click', closeIfOutside, options);
+    addEventListener('keyup', closeIfOutside, options);
+    addEventListener('keydown', closeAtEscape, options);
+    return () => listening.abort();
+  }, [isOpen]);
+  // The entry disappears, so its dialog must give the focus back to the menu's button.
+  const closeAtChoice = ({ target }: Event) => {
+    if (isOpen && (target as Element).matches(':is(.site-tools, .site-menu) > :is(a, button):not(.site-theme)'))
+      close();
+  };
   return (
     <div class="site-header">
       <h1>
@@ -25,14 +54,24 @@ export function Header({ views, children }: HeaderProps) {
       </h1>
       {views}
       <p class="site-tagline site-faint">{translate(['A simulated cluster. Nothing leaves this browser.'])}</p>
-      <button type="button" class="site-menu-button site-quiet" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      <button
+        ref={opener}
+        type="button"
+        class="site-menu-button site-quiet"
+        aria-expanded={isOpen}
+        aria-controls="site-menu"
+        onClick={() => setOpen(!isOpen)}
+      >
         {translate(['Menu'])}
       </button>
-      <div class="site-tools">
+      <div class="site-tools" onClickCapture={closeAtChoice}>
+        <div class="site-menu" id="site-menu">
+          {rareTools}
+          <ThemeButton />
+          <LicensesLink />
+        </div>
         {children}
-        <LicensesLink />
         <LanguageButton />
-        <ThemeButton />
       </div>
     </div>
   );
@@ -51,10 +90,9 @@ function LanguageButton() {
 function ThemeButton() {
   const current = useObservable(theme);
   const next = themes[(themes.indexOf(current) + 1) % themes.length]!;
-  const label = translate(['Colours: {0}. Next: {1}.', [current], [next]]);
   return (
-    <button type="button" aria-label={label} title={label} onClick={() => theme.set(next)}>
-      {{ auto: '◐', light: '☀', dark: '☾' }[current]}
+    <button type="button" class="site-theme" onClick={() => theme.set(next)}>
+      {translate(['Colours: {0}', [current]])}
     </button>
   );
 }

@@ -1,4 +1,5 @@
-import { useEffect, useState } from 'preact/hooks';
+import type { ComponentChildren } from 'preact';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import type { Message } from '../../base/text/phrase';
 import { largePane } from '../frame/largePane';
 import { translate } from '../page/preferences';
@@ -9,12 +10,16 @@ import type { LabLesson, ShownPart, ShownStep } from './lesson';
 import { Parts } from './parts';
 import { StepParts } from './stepParts';
 
+/** The steps whose conclusion the guide has shown. `lab next` can finish a step and leave it at once. */
+const concludedSteps = new Set<string>();
+
 /** The current step of a lab. With `isPlaying`, the step is done, but the picture has not shown that yet. */
 export function LabView({ lab, isPlaying }: { readonly lab: LabLesson; readonly isPlaying: boolean }) {
   const { step, steps, end } = lab;
   const isFirstStep = step.number === steps[0]!.number;
   const ticks = useTicks(lab);
   const [hasReadIntro, setReadIntro] = useState(lab.intro.length === 0);
+  const [rereadsIntro, setRereadsIntro] = useState(false);
   const [showsSummary, setShowsSummary] = useState(end !== undefined);
   useEffect(
     () => largePane.set('guide'),
@@ -24,9 +29,15 @@ export function LabView({ lab, isPlaying }: { readonly lab: LabLesson; readonly 
     // The picture has finished its replay, but the learner may still be reading the terminal.
     if (step.isDone && largePane.value === 'picture') largePane.set('guide');
   }, [step.isDone]);
+  useLayoutEffect(() => {
+    if (step.isDone) concludedSteps.add(`${lab.id} ${step.number}`);
+  }, [step.isDone]);
+  if (rereadsIntro) return <Intro lab={lab} label={['Back to the lab']} onClose={() => setRereadsIntro(false)} />;
   if (isFirstStep && !hasReadIntro && ticks.length === 0 && isUntouched(step))
-    return <Intro lab={lab} onBegin={() => setReadIntro(true)} />;
-  if (end && showsSummary) return <Summary lab={lab} end={end} />;
+    return <Intro lab={lab} label={['Begin the lab']} onClose={() => setReadIntro(true)} />;
+  const actions = <LabActions lab={lab} onIntro={() => setRereadsIntro(true)} />;
+  if (end && showsSummary) return <Summary lab={lab} end={end} actions={actions} />;
+  const showsRecap = lab.recap.length > 0 && !concludedSteps.has(`${lab.id} ${step.number - 1}`);
   let next = 0;
   while (ticks.includes(next)) next++;
   return (
@@ -38,12 +49,18 @@ export function LabView({ lab, isPlaying }: { readonly lab: LabLesson; readonly 
           </p>
           <StepBar steps={steps} current={step.number} />
         </div>
-        <h3 tabIndex={-1}>
+        {showsRecap && (
+          <div class="site-card site-stack">
+            <p class="site-faint">{translate(['What the previous step showed'])}</p>
+            <Parts parts={lab.recap} />
+          </div>
+        )}
+        <h3 tabIndex={-1} data-done={step.isDone}>
           {step.number}. {step.title}
         </h3>
         <StepParts step={step} ticks={ticks} next={next} />
         <StepHelp step={step} />
-        <More lab={lab} />
+        {actions}
       </div>
       <div class="site-guide-foot site-actions">
         {end ? (
@@ -58,20 +75,27 @@ export function LabView({ lab, isPlaying }: { readonly lab: LabLesson; readonly 
   );
 }
 
-function More({ lab: { step, steps, end, recap, title, intro } }: { readonly lab: LabLesson }) {
+function LabActions({
+  lab: { step, steps, end, intro },
+  onIntro,
+}: {
+  readonly lab: LabLesson;
+  readonly onIntro: () => void;
+}) {
   return (
-    <Folded title={['More']}>
+    <Folded title={['Go back, skip or hand in']}>
       <div class="site-actions">
+        {intro.length > 0 && (
+          <button type="button" onClick={onIntro}>
+            {translate(['Read the introduction'])}
+          </button>
+        )}
         {step.number !== steps[0]!.number && <RunButton command="kafka-lab lab back" label={['Previous step']} />}
         <RunButton command="kafka-lab lab reset" label={['Start the step again']} />
         {!end && <RunButton command="kafka-lab lab skip" label={['Skip the step']} />}
         <RunButton command="kafka-lab lab quit" label={['Leave the lab']} />
       </div>
       <HandInForm subject="lab" />
-      {recap.length > 0 && <h4>{translate(['What the previous step showed'])}</h4>}
-      <Parts parts={recap} />
-      <h4>{title}</h4>
-      <Parts parts={intro} />
     </Folded>
   );
 }
@@ -81,8 +105,14 @@ function isUntouched({ parts, isDone, failedChecks, hints, solution }: ShownStep
   return !isDone && !hasAnswer && failedChecks + hints.length + solution.length === 0;
 }
 
+interface IntroProps {
+  readonly lab: LabLesson;
+  readonly label: Message;
+  readonly onClose: () => void;
+}
+
 /** The text before the first step has a page of its own, so that the step fits the guide. */
-function Intro({ lab, onBegin }: { readonly lab: LabLesson; readonly onBegin: () => void }) {
+function Intro({ lab, label, onClose }: IntroProps) {
   return (
     <>
       <div class="site-guide-text site-stack" lang={lab.language}>
@@ -97,8 +127,8 @@ function Intro({ lab, onBegin }: { readonly lab: LabLesson; readonly onBegin: ()
         <Parts parts={lab.intro} />
       </div>
       <div class="site-guide-foot site-actions">
-        <button type="button" class="site-primary" onClick={onBegin}>
-          {translate(['Begin the lab'])}
+        <button type="button" class="site-primary" onClick={onClose}>
+          {translate(label)}
         </button>
       </div>
     </>
@@ -112,7 +142,7 @@ interface StepButtonsProps {
   readonly isPlaying: boolean;
 }
 
-function StepButtons({ step: { number, awaits, isDone, failedChecks }, command, isPlaying }: StepButtonsProps) {
+function StepButtons({ step: { awaits, isDone, failedChecks }, command, isPlaying }: StepButtonsProps) {
   const hasCommand = command !== undefined && !isDone && !isPlaying;
   return (
     <>
@@ -129,7 +159,6 @@ function StepButtons({ step: { number, awaits, isDone, failedChecks }, command, 
         />
       )}
       {isPlaying && <span class="site-faint">{translate(['Watch the picture…'])}</span>}
-      {isDone && <span class="site-good">✓ {translate(['Step {0} is done.', number])}</span>}
       {!isDone && !isPlaying && (
         <>
           <RunButton command="kafka-lab lab hint" label={['Hint']} look="quiet" />
@@ -149,7 +178,7 @@ function focusQuestion(): void {
   document.querySelector<HTMLElement>('.site-open-question :is(.site-choice, input)')?.focus({ preventScroll: true });
 }
 
-/** What the learner has opened or earned in this step. */
+/** What the learner has opened or earned in this step. The terminal says that the step is done. */
 function StepHelp({ step: { number, hints, solution, isDone, conclusion } }: { readonly step: ShownStep }) {
   return (
     <>
@@ -157,12 +186,23 @@ function StepHelp({ step: { number, hints, solution, isDone, conclusion } }: { r
         <Card key={index} title={['Hint']} parts={parts} />
       ))}
       {solution.length > 0 && <Card title={['Solution']} parts={solution} />}
-      {isDone && <Card title={['Step {0} is done.', number]} parts={conclusion} isSuccess />}
+      {conclusion.length > 0 && <Card title={['What this step showed']} parts={conclusion} isSuccess />}
+      {isDone && conclusion.length === 0 && (
+        <p class="site-unseen" data-news>
+          {translate(['Step {0} is done.', number])}
+        </p>
+      )}
     </>
   );
 }
 
-function Summary({ lab, end }: { readonly lab: LabLesson; readonly end: NonNullable<LabLesson['end']> }) {
+interface SummaryProps {
+  readonly lab: LabLesson;
+  readonly end: NonNullable<LabLesson['end']>;
+  readonly actions: ComponentChildren;
+}
+
+function Summary({ lab, end, actions }: SummaryProps) {
   const { score, stepsSkipped } = end.outcome;
   const title: Message = [
     stepsSkipped > 0 ? 'You are at the end of "{0}", but you skipped steps.' : '"{0}" is done.',
@@ -179,7 +219,7 @@ function Summary({ lab, end }: { readonly lab: LabLesson; readonly end: NonNulla
             <RunButton command="kafka-lab lab review" label={['Review the missed questions']} />
           </div>
         )}
-        <More lab={lab} />
+        {actions}
       </div>
       <div class="site-guide-foot site-actions">
         <AfterLab id={lab.id} />

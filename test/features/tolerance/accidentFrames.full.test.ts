@@ -5,7 +5,6 @@ import { describeBeat } from '../../../src/features/web/page/captions';
 import { neighbourOf, shownAt } from '../../../src/features/web/page/position';
 import { type Shown, sceneAt, wholeFilm } from '../../../src/features/web/page/story';
 import { LogTail } from '../../../src/sim/nodeLogs/logTail';
-import { partsOfScript } from '../../../src/site/accident/accidentService';
 import { isLong } from '../../long';
 import { projectFolder } from '../../process/sandbox';
 import { Console } from '../../property/console';
@@ -120,8 +119,8 @@ function expectTrueLosses(shown: readonly Shown[]): void {
 test.each(settings)('each frame of the accidents with %s is true', { timeout: 600_000 }, async (options) => {
   for (const accident of await accidentsOf(options)) {
     const console = newConsole();
-    const { sentences, commands } = partsOfScript(await console.ok(`kafka-lab tolerance ${options} ${accident}`));
-    expect(sentences.join(' ')).toMatch(/^Kafka .* Shortest accident(?!.*Run this)/);
+    const script = await console.ok(`kafka-lab tolerance ${options} ${accident}`);
+    const commands = script.match(/^kafka-.*?(?= \|\| |$)/gm)!;
     const shown = await play(console, commands);
     const events = await dataOf(console, 'kafka-lab events --topic orders');
     expectSameEvents(shown, events);

@@ -79,6 +79,8 @@ export const pageSentences = {
   'not in ISR, may lead': 'ISR에 없음, 리더 자격 있음',
   'in ISR': 'ISR에 있음',
   'not in ISR': 'ISR에 없음',
+  'has the first attempt': '재전송 전의 레코드',
+  'differs from offset {0} on': '오프셋 {0}부터 다름',
   '{0} behind': '{0} 뒤처짐',
   '{0} It lacks {1} of the leader.': '{0} 리더보다 {1} 뒤처져 있습니다.',
   'truncated at offset {0}': '오프셋 {0}부터 잘라 냄',

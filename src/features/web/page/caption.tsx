@@ -39,14 +39,16 @@ interface CaptionProps {
   readonly playback: Playback;
   /** Only time lets the cluster notice a dead broker. */
   readonly needsTime: boolean;
+  /** The frame's headline is the whole caption. */
+  readonly isTold: boolean;
 }
 
 const minFontPx = 11;
 
 /** The caption beside the producer. A long one gets a smaller font, so that it never moves the lanes. */
-export function Caption({ shown, playback, needsTime }: CaptionProps) {
+export function Caption({ shown, playback, needsTime, isTold }: CaptionProps) {
   const translate = useTranslate();
-  const [phrase, why] = captionOf(shown, playback);
+  const [phrase, why] = isTold ? [shown.story.frames[shown.frameIndex]!.headline, ''] : captionOf(shown, playback);
   const cause = needsTime ? translate(['The cluster has not noticed yet. Press "+10 s" to let time pass.']) : why;
   const text = translate(phrase);
   const box = useRef<HTMLParagraphElement>(null);

@@ -47,8 +47,10 @@ interface ClusterPictureProps {
   readonly hidesCountdown?: boolean;
   /** Pauses at the first problem from this cluster time (ms) on. */
   readonly openAtMs?: number | undefined;
-  /** Plays the whole film when it opens, slowly enough to read each caption. */
-  readonly playsAtOnce?: boolean;
+  /** The headline of each frame is its caption. The film plays when it opens, slowly enough to read them. */
+  readonly isTold?: boolean;
+  /** Gets the index of the shown frame. */
+  readonly onFrame?: (index: number) => void;
   readonly onProgress?: (progress: PictureProgress) => void;
   /** Further elements for the bar at the top. */
   readonly children?: ComponentChildren;
@@ -115,7 +117,7 @@ function whyNoCluster(present: Exclude<Present, { kind: 'cluster' }> | undefined
 function Cluster(props: ClusterPictureProps & { readonly present: Scene }) {
   const { present, runAction, isLive, isWholePage, isBesideLab, subject, isQuestionOpen = false, onProgress } = props;
   const { story, awaitsFrames } = props.received;
-  const playback = usePlayback(props.received, props.openAtMs, props.playsAtOnce);
+  const playback = usePlayback(props.received, props.openAtMs, props.isTold);
   usePlaybackKeys(playback, isWholePage);
   const { position, isPast, stage } = playback;
   const shown = useMemo(() => {
@@ -128,6 +130,7 @@ function Cluster(props: ClusterPictureProps & { readonly present: Scene }) {
   useEffect(() => {
     if (!awaitsFrames) onProgress?.({ stage, commandSeenMs });
   }, [stage, commandSeenMs, awaitsFrames]);
+  useEffect(() => props.onFrame?.(playback.frameIndex), [playback.frameIndex]);
 
   const opensMetadata = props.opensMetadata === true || subject === 'controllers';
   const [isDrawerOpen, setDrawerOpen] = useState(opensMetadata);
@@ -168,7 +171,7 @@ function Cluster(props: ClusterPictureProps & { readonly present: Scene }) {
         {props.children}
       </Bar>
       <div class="action">
-        <Caption shown={shown} playback={playback} needsTime={needsTime} />
+        <Caption shown={shown} playback={playback} needsTime={needsTime} isTold={props.isTold === true} />
         <Producer shown={shown} position={position} onAction={onAction} />
       </div>
       <Stage {...common} stepMs={playback.stepMs} hasTopicOption={isWholePage} suggestsTopic={!isBesideLab} />

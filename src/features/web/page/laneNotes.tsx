@@ -1,6 +1,7 @@
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { logOf, nameOf } from '../step';
 import { useClusterTime } from './clusterTime';
+import { lagLabel } from './lagLabel';
 import { firstUnsavedOffset, type PartitionProps, resultOf } from './log';
 import { staleLeadersOf } from './replica';
 import { percentAt, span } from './ruler';
@@ -38,7 +39,7 @@ export function LaneNotes(props: PartitionProps & { readonly broker: number }) {
     <>
       {endOffset < leaderEnd && <i class="missing" style={span(ruler, endOffset, leaderEnd)} />}
       <p class="behind" style={edges}>
-        {lag && <b>{translate(['{0} behind', countPhrase(lag.records, 'record')])}</b>}{' '}
+        {lag && <b>{translate(lagLabel(partition, lag))}</b>}{' '}
         {detail && <span class={unsavedCount > 0 && !isStale ? 'unsaved' : ''}>{translate(detail)}</span>}
       </p>
     </>

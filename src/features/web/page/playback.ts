@@ -54,7 +54,7 @@ interface PlaybackState {
 
 const fromStart: Choice = { position: { frame: 0, beat: 0 }, mode: 'playing' };
 /** The time for a step whose command the user has not typed. */
-const readingMs = 2000;
+const readingMs = 4000;
 
 /** Writes of one command that arrive within this time are a stream, which would be a replay without an end. */
 const streamMs = 2500;
