@@ -31,6 +31,7 @@ async function tryToReach(page: Page, address: string): Promise<void> {
 }
 
 async function expectLicenses(page: Page, linkName: string): Promise<void> {
+  await page.locator('.site-menu-button').click();
   const link = page.getByRole('link', { name: linkName });
   const [tab] = await Promise.all([page.context().waitForEvent('page'), link.click()]);
   await tab.waitForLoadState();

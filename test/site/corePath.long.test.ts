@@ -18,7 +18,7 @@ async function doStep(visitor: Visitor): Promise<void> {
     await answered.nth(count).waitFor();
     await terminal.waitFor('prompt', 'reading');
   }
-  const done = guide.getByRole('heading', { name: /^Step \d+ is done\.$/ });
+  const done = guide.locator('h3[data-done="true"]');
   const solution = guide.locator('.site-card', { has: visitor.page.getByRole('heading', { name: 'Solution' }) });
   // An answer can finish the step, but the guide says so only after the picture has caught up.
   const lesson = await visitor.lesson();

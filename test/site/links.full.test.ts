@@ -5,6 +5,7 @@ import { server, User } from '../features/share/user';
 import { accessibilityProblems } from './accessibility';
 import { browserPath, runInEngine, SiteBrowser } from './browser';
 import { SiteTerminal } from './terminal';
+import { Visitor } from './visitor';
 
 const listTopics = `kafka-topics ${server} --list`;
 const markup = '<img/src=x/onerror=document.title=1>';
@@ -12,6 +13,7 @@ const readRecords = (topic: string) =>
   `kafka-console-consumer ${server} --topic ${topic} --from-beginning --max-messages 1 --property print.timestamp=true`;
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+const choose = (page: Page, name: string) => new Visitor(page).choose(name);
 const outputIn = async (page: Page, line: string) => (await runInEngine(page, line)).output;
 
 /** Compares what the page and the command line print about the clusters that they use. */
@@ -63,7 +65,7 @@ describe.skipIf(!browserPath)('links in the page', () => {
     await terminal.press('Control+D');
     await terminal.waitFor('prompt');
     await terminal.run(`for i in $(seq 300); do echo m$i; done | kafka-console-producer ${server} --topic typed`);
-    await press(page, 'Share');
+    await choose(page, 'Share');
     const link = await page.getByRole('textbox', { name: 'The link' }).inputValue();
     expect(link).toMatch(/^kafka-lab\.html#kl1x/);
     expect(await accessibilityProblems(page)).toEqual([]);
@@ -79,13 +81,13 @@ describe.skipIf(!browserPath)('links in the page', () => {
 
     const input = randomBytes(30_000).toString('hex');
     await runInEngine(page, `kafka-console-producer ${server} --topic typed`, { input });
-    await press(page, 'Share');
+    await choose(page, 'Share');
     const download = page.waitForEvent('download');
     await press(page, 'Download the export');
     expect((await download).suggestedFilename()).toBe('cluster.klab');
     await page.keyboard.press('Escape');
 
-    await press(page, 'Open a link');
+    await choose(page, 'Open a link');
     await page.getByRole('textbox', { name: 'The link' }).fill(await receiver.link('--lab 1'));
     await press(page, 'Show its commands');
     await press(page, 'Open the link');

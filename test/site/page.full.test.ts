@@ -39,6 +39,8 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.press('Hint');
     await visitor.waitForText(guide, 'One command creates the topic');
     await visitor.runCommand(guide.locator('.site-command').first());
+    await visitor.waitForText(guide, 'What this step showed');
+    expect(`${await guide.textContent()} ${await terminal.text()}`.match(/Step 1 is done/g)).toHaveLength(1);
     await visitor.press('Next step');
     expect(await terminal.text()).not.toContain('✓');
     await guide.getByLabel('Your answer').fill('2');
@@ -63,7 +65,7 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.waitForText(guide, /The right answer is[\s\S]*No question is due now/);
     await visitor.press('Close', guide);
 
-    await visitor.press('Share');
+    await visitor.choose('Share');
     await visitor.waitForText(visitor.dialog, 'The link starts the lab a-topic from its beginning.');
     await page.keyboard.press('Escape');
 
@@ -124,6 +126,50 @@ describe.skipIf(!browserPath)('the page', () => {
     await guide.locator('.site-story-button').waitFor();
     await terminal.run('kafka-lab snapshot restore before-1');
     await visitor.waitForText(suggestion, 'kafka-lab status');
+  });
+
+  test('folds no text of a lesson, and shows a conclusion that the learner has passed over', async () => {
+    const visitor = new Visitor(await browser.open());
+    const { page, guide, terminal } = visitor;
+    await terminal.run('kafka-lab lab start 1');
+    await visitor.press('Begin the lab');
+    await guide.getByText('Go back, skip or hand in').click();
+    await visitor.press('Read the introduction');
+    await visitor.press('Back to the lab');
+    const create = '--create --topic orders --replica-assignment 1:2:3,2:3:1,3:1:2';
+    await terminal.run(`kafka-topics --bootstrap-server localhost:9092 ${create} && kafka-lab lab next`);
+    await guide.getByText('What the previous step showed').waitFor();
+    await guide.getByText('Instead of').waitFor();
+
+    await terminal.run('kafka-lab lab start 9');
+    await visitor.press('Begin the lab');
+    await guide.locator('.site-lab').waitFor();
+    expect(await guide.locator('details .site-prose').count()).toBe(0);
+    expect(await accessibilityProblems(page)).toEqual([]);
+  });
+
+  test('has its rare entries in a menu that works with the keyboard', async () => {
+    const { page, dialog, terminal } = new Visitor(await browser.open());
+    const menu = page.getByRole('button', { name: 'Menu', exact: true });
+    const keys = async (...names: readonly string[]) => {
+      for (const name of names) await page.keyboard.press(name);
+      return [await page.evaluate(() => document.activeElement!.textContent), await menu.getAttribute('aria-expanded')];
+    };
+    await terminal.waitFor('prompt');
+    expect(await page.locator('.site-header :is(a, button):visible').allTextContents()).toEqual([
+      'Menu',
+      'Files',
+      '한국어',
+    ]);
+    await menu.focus();
+    expect(await keys('Enter', 'Tab')).toEqual(['Share', 'true']);
+    expect(await accessibilityProblems(page)).toEqual([]);
+    expect(await keys('Escape')).toEqual(['Menu', 'false']);
+    await keys('Enter', 'Tab', 'Tab', 'Enter');
+    await dialog.getByRole('heading', { name: 'Open a link' }).waitFor();
+    expect(await keys('Escape')).toEqual(['Menu', 'false']);
+    expect(await keys('Enter', 'Tab', 'Tab', 'Tab', 'Tab', 'Enter')).toEqual(['Colours: light', 'true']);
+    expect(await keys('Tab', 'Tab')).toEqual(['Files', 'false']);
   });
 
   test('notices that the only command of a step has failed', async () => {

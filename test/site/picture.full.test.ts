@@ -68,12 +68,13 @@ describe.skipIf(!browserPath)('the picture in the site', () => {
     await pick('count the failures');
     await page.getByRole('button', { name: /^Lose a record, Power failures: 3/ }).click();
     const caption = page.locator('.site-accident .caption');
-    await caption.getByText('writes "record-1"').waitFor();
+    await caption.getByText('A record is acknowledged.').waitFor();
     await page.getByRole('button', { name: 'Pause' }).click();
     await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
     expect(await page.locator('.site-failures').evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
     await page.getByRole('button', { name: 'to the end' }).click();
     await page.locator('.remark', { hasText: '1 record lost' }).waitFor();
+    await page.locator('.site-accident-story [aria-current]', { hasText: 'Failures 1 to 3 of 3' }).waitFor();
     expect(await pictureFlaws(page, '.cluster-picture')).toEqual([]);
     await page.getByRole('button', { name: 'Back to my cluster' }).click();
     await page.locator('.record', { hasText: 'milk' }).first().waitFor();

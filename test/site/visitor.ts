@@ -21,6 +21,12 @@ export class Visitor {
     await scope.getByRole('button', { name, exact: true }).first().click();
   }
 
+  /** Chooses an entry of the header's menu. */
+  async choose(name: string): Promise<void> {
+    await this.press('Menu');
+    await this.press(name);
+  }
+
   async waitForText(scope: Locator, text: string | RegExp): Promise<void> {
     await expect.poll(() => scope.textContent()).toMatch(text);
   }

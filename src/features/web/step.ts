@@ -58,6 +58,8 @@ export type Step = { readonly partition: string } & (
       readonly removed: readonly SceneRecord[];
       /** The records were only in the page cache of a broker that lost power. */
       readonly isPowerFailure?: true;
+      /** The broker lost its disk. Only the film of an accident has such a step. */
+      readonly isDiskLoss?: true;
     } & OffsetRange)
 );
 

@@ -8,6 +8,7 @@ import { withTrial } from '../../features/tolerance/trial';
 import { Film, type FilmPart, type Frame } from '../../features/web/film';
 import { describePartition } from '../../features/web/page/descriptions';
 import type { ScenePartition } from '../../features/web/scene';
+import { logOf, nameOf, type Step, withTruncations } from '../../features/web/step';
 import { LogTail } from '../../sim/nodeLogs/logTail';
 import type { AccidentFilm, AccidentRequest } from './accidentService';
 
@@ -77,7 +78,7 @@ function filmOf(context: CliContext, accident: ToldAccident): Promise<FilmPart> 
       film.close();
     }
     const frames: Frame[] = [];
-    for (const shot of shots) frames.push(frameOf(shot, frames.at(-1), translate));
+    for (const shot of shots) frames.push(frameOf(shot, frames.at(-1), partitions, translate));
     return { isFirst: true, isLast: true, partitions, frames };
   });
 }
@@ -98,14 +99,32 @@ function sentenceOf(clause: Phrase, translate: Translator): string {
   return `${text[0]!.toUpperCase()}${text.slice(1)}.`;
 }
 
+/** A lost disk empties a log without a truncation. The lane should still show which records it had. */
+function* diskLosses(before: ScenePartition, after: ScenePartition, steps: readonly Step[]): Iterable<Step> {
+  for (const { broker, endOffset: to } of before.logs) {
+    const isTruncated = steps.some((step) => step.kind === 'truncation' && step.broker === broker);
+    if (to === 0 || logOf(after, broker).endOffset > 0 || isTruncated) continue;
+    const removed = before.records.filter(({ heldBy }) => heldBy.includes(broker));
+    yield { kind: 'truncation', partition: nameOf(after), broker, from: 0, to, removed, isDiskLoss: true };
+  }
+}
+
 /** The state at the end of a shot. All its steps are shown at once. */
-function frameOf({ sentences, frames, isFailure }: Shot, previous: Frame | undefined, translate: Translator): Frame {
-  const steps = frames.flatMap(({ beats }) => beats.flat());
+function frameOf(
+  { sentences, frames, isFailure }: Shot,
+  previous: Frame | undefined,
+  partitions: readonly ScenePartition[],
+  translate: Translator,
+): Frame {
   const last = frames.at(-1) ?? previous!;
+  const partitionOf = (frame: Frame) => partitions[frame.partitions[0]!]!;
+  const steps = frames.flatMap(({ beats }) => beats.flat());
+  if (previous) steps.push(...diskLosses(partitionOf(previous), partitionOf(last), steps));
   return {
     ...last,
     headline: sentences.map(translate).join(' '),
     beats: steps.length > 0 ? [steps] : [],
+    truncations: withTruncations(previous?.truncations ?? [], steps),
     events: frames.flatMap(({ events }) => events),
     logLines: frames.flatMap(({ logLines }) => logLines),
     metadata: frames.flatMap(({ metadata }) => metadata),

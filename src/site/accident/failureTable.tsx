@@ -76,7 +76,7 @@ function Numbers({ partition, kinds, unknowns }: FailureCounts & { readonly part
     return (
       <button
         type="button"
-        aria-pressed={playing?.kind === kind && playing.goal === goal}
+        aria-pressed={playing?.goal === goal && (playing.kind ?? 'any') === kind}
         aria-label={`${translate([title])}, ${translate(kindNames[kind]!)}: ${count}. ${translate(['Play'])}`}
         onClick={() => playAccident({ partition, goal, kind })}
       >

@@ -13,8 +13,12 @@ interface HeaderProps {
   readonly children: ComponentChildren;
 }
 
-/** On a phone, the menu also opens the guide's tabs. */
-const partsOfMenu = '.site-menu-button, .site-tools, .site-tabs';
+/** In a narrow window, the menu also opens the other buttons and the guide's tabs. */
+function partsOfMenu(): string {
+  return matchMedia('(width < 56rem)').matches
+    ? '.site-menu-button, .site-tools, .site-tabs'
+    : '.site-menu-button, .site-menu';
+}
 
 /** The name of the site, its buttons and its menu. A narrow window has all buttons in the menu. */
 export function Header({ views, rareTools, children }: HeaderProps) {
@@ -26,7 +30,7 @@ export function Header({ views, rareTools, children }: HeaderProps) {
   };
   useLayoutEffect(() => {
     if (!isOpen) return undefined;
-    const isInside = ({ target }: Event) => (target as Element).closest(partsOfMenu) !== null;
+    const isInside = ({ target }: Event) => (target as Element).closest(partsOfMenu()) !== null;
     const closeIfOutside = (event: Event) => isInside(event) || setOpen(false);
     const closeAtEscape = (event: KeyboardEvent) => event.key === 'Escape' && isInside(event) && close();
     const listening = new AbortController();

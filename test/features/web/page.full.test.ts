@@ -160,7 +160,7 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     await type('ArrowLeft');
     await broker(2, 'alive').waitFor();
     await type('End');
-    await broker(2, 'killed').getByText('killed, unnoticed for').waitFor();
+    await broker(2, 'killed').getByText('killed, noticed in').waitFor();
   });
 
   test('gives a screen reader each partition with its replicas and records', async () => {

@@ -5,6 +5,7 @@ import { beatsOf } from '../../../src/features/web/historySteps';
 import { describeBeat } from '../../../src/features/web/page/captions';
 import { describeGroupLag, describeRecord, partitionNotes } from '../../../src/features/web/page/descriptions';
 import { healthOf } from '../../../src/features/web/page/health';
+import { lagLabel } from '../../../src/features/web/page/lagLabel';
 import { neighbourOf, shownAt, shownPresent } from '../../../src/features/web/page/position';
 import { restingCue } from '../../../src/features/web/page/restCaption';
 import { numberedOffsets, rulerOf } from '../../../src/features/web/page/ruler';
@@ -396,4 +397,17 @@ describe('the picture of the present', () => {
     await console.ok('kafka-lab broker stop 2');
     expect(lags()).toEqual(['lag unknown', 'no committed offset']);
   });
+});
+
+test.each([
+  ['has only fewer records', [], 'paid', '1 record behind'],
+  ['has a write that was sent again', ['kafka-lab produce orders paid --acks 0'], 'paid', 'first attempt'],
+  ['has another record', ['kafka-lab produce orders paid --acks 0'], 'sent', 'log differs'],
+  ['has a lost record with the same text', ['kafka-lab produce orders paid --acks 1'], 'paid', 'log differs'],
+])('the lane of a former leader that %s says so', async (_, firstWrite, second, label) => {
+  await create('1:2:3');
+  await console.ok('kafka-lab fault slow-follower 2 3', ...firstWrite, 'kafka-lab broker kill 1');
+  await console.ok('kafka-lab clock advance 10s', 'kafka-lab fault clear', `kafka-lab produce orders ${second}`);
+  const partition = present().partitions[0]!;
+  expect(partition.lags.map((lag) => english(lagLabel(partition, lag)))).toEqual([label]);
 });

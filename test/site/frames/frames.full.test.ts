@@ -6,7 +6,7 @@ import { laptop, mainLabs, Viewer } from './viewer';
 describe.skipIf(!browserPath)('on a laptop, the picture is true in each frame', () => {
   const browser = new SiteBrowser();
 
-  test('of the story', async () => (await Viewer.open(browser, laptop)).viewStory());
+  test('of the story and its accident', async () => (await Viewer.open(browser, laptop)).viewStory());
 
   test('and does not go back from a result if its frames are late', async () => {
     const context = await browser.newContext({ ...laptop, reducedMotion: 'no-preference' });

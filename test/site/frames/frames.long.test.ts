@@ -10,7 +10,7 @@ describe.skipIf(!browserPath).each([
 ])('on %s, the picture is true in each frame', (_, screen) => {
   const browser = new SiteBrowser();
 
-  test('of the story', async () => (await Viewer.open(browser, screen)).viewStory());
+  test('of the story and its accident', async () => (await Viewer.open(browser, screen)).viewStory());
 
   test.each([...mainLabs, ...furtherLabs])('of lab %i', async (number) =>
     (await Viewer.open(browser, screen)).viewLab(number),

@@ -122,6 +122,12 @@ export function unreadableLabels(): string[] {
     (element) => ({ element, box: element.getBoundingClientRect() }),
   );
   const flaws: string[] = [];
+  for (const label of picture.querySelectorAll('.lane :is(.opener > *, .behind > *)')) {
+    const [own, lane] = [label, label.closest('.lane')!].map((each) => each.getBoundingClientRect());
+    // The box below a broker's name has a margin for Korean letters.
+    const bottom = own!.bottom - Number.parseFloat(getComputedStyle(label).paddingBottom);
+    if (own!.top < lane!.top - 1 || bottom > lane!.bottom + 1) flaws.push(`"${label.textContent}" leaves its lane`);
+  }
   for (const { element, box } of labels) {
     let canScroll = false;
     for (let parent: Element | null = element; parent; parent = parent.parentElement) {

@@ -66,6 +66,23 @@ export class Viewer extends Visitor {
       await this.viewNewFrames('story');
       await this.guide.locator('.site-steps [data-done="true"]').nth(index).waitFor();
     }
+    await this.viewAccident();
+  }
+
+  /** Steps through the shortest accident of the story's partition. Its last frame must show the lost record. */
+  private async viewAccident(): Promise<void> {
+    const { page } = this;
+    await page.locator('.tolerance .opener').click();
+    await page.locator('.tolerance .menu button').nth(1).click();
+    await page.locator('.site-accident .caption').waitFor();
+    const lines = await page.locator('.site-accident-story li').allTextContents();
+    await this.pressInTimeline(['now', ...lines.map(() => 'back')]);
+    for (const line of lines) {
+      await expect.poll(() => page.locator('.caption').textContent()).toContain(line);
+      await this.check('accident', `(${unreadableLabels})()`, line);
+      await this.pressInTimeline(['forward']);
+    }
+    await page.locator('.lane .tile[data-fate="lost"]').waitFor();
   }
 
   async viewLab(number: number): Promise<void> {
@@ -128,12 +145,17 @@ export class Viewer extends Visitor {
     }, buttons);
   }
 
-  private async measure(name: string, shown: Shown): Promise<void> {
-    const flaws = await this.page.evaluate(`(${finishMovements})().then(() =>
-      [...(${misplacedThings})(${JSON.stringify(expectedIn(shown))}), ...(${unreadableLabels})(),
-        ...(${falseClaims})()])`);
+  private measure(name: string, shown: Shown): Promise<void> {
+    const misplaced = `(${misplacedThings})(${JSON.stringify(expectedIn(shown))})`;
+    const findFlaws = `[...${misplaced}, ...(${unreadableLabels})(), ...(${falseClaims})()]`;
+    return this.check(name, findFlaws, shown.beat[0]?.kind ?? 'at rest');
+  }
+
+  /** @param findFlaws an expression that the page evaluates to a list */
+  private async check(name: string, findFlaws: string, moment: string): Promise<void> {
+    const flaws = await this.page.evaluate(`(${finishMovements})().then(() => ${findFlaws})`);
     const title = `${name}-${String(++this.measuredCount).padStart(3, '0')}`;
-    expect.soft(flaws, `${title}, ${shown.beat[0]?.kind ?? 'at rest'}`).toEqual([]);
+    expect.soft(flaws, `${title}, ${moment}`).toEqual([]);
     const folder = process.env.SCREENSHOTS;
     if (folder === undefined) return;
     const screen = await this.page.evaluate(() => `${innerWidth}-${document.documentElement.lang}`);

@@ -15,7 +15,7 @@ export const pageSentences = {
     '브로커 {0}: {1}. 레코드는 디스크에 있지만 클라이언트가 읽을 수 없습니다.',
   '{0} Its process ended itself with an error. Read why: kafka-lab log {1}':
     '{0} 프로세스가 오류로 스스로 종료했습니다. 원인 확인: kafka-lab log {1}',
-  '{0}, unnoticed for {1} s': '{0}, 감지까지 {1}초',
+  '{0}, noticed in {1} s': '{0}, 감지까지 {1}초',
   'Shut broker {0} down cleanly. Other brokers take over its partitions first (kafka-lab broker stop {0}).':
     '브로커 {0}{을/를} 정상 종료합니다. 리더 역할을 먼저 넘깁니다(kafka-lab broker stop {0}).',
   'Kill broker {0}. The cluster notices later (kafka-lab broker kill {0}).':
@@ -79,8 +79,10 @@ export const pageSentences = {
   'not in ISR, may lead': 'ISR에 없음, 리더 자격 있음',
   'in ISR': 'ISR에 있음',
   'not in ISR': 'ISR에 없음',
-  'has the first attempt': '재전송 전의 레코드',
-  'differs from offset {0} on': '오프셋 {0}부터 다름',
+  'first attempt': '재전송 전 레코드',
+  'log differs': '로그 불일치',
+  "{0} From offset {1} on, its records are not the leader's, even if they look the same.":
+    '{0} 오프셋 {1}부터는 내용이 같아 보여도 리더의 레코드와 다른 레코드입니다.',
   '{0} behind': '{0} 뒤처짐',
   '{0} It lacks {1} of the leader.': '{0} 리더보다 {1} 뒤처져 있습니다.',
   'truncated at offset {0}': '오프셋 {0}부터 잘라 냄',
@@ -291,9 +293,9 @@ export const pageSentences = {
   'What happened': '이벤트',
   'and {0} more': '그 밖에 {0}건',
   'not committed': '커밋 안 됨',
-  'cut from the log': '로그에서 잘림',
-  'A truncation or a power failure has removed the record from this replica.':
-    '로그가 잘리거나 정전되어 이 레플리카에서 사라진 레코드입니다.',
+  'disk lost': '디스크 유실',
+  'A truncation, a power failure or a lost disk has removed the record from this replica.':
+    '로그 잘림, 정전 또는 디스크 유실로 이 레플리카에서 사라진 레코드입니다.',
   'only in memory': '메모리에만 있음',
   'The record is in the page cache, and not on the disk yet. A power failure removes it.':
     '페이지 캐시에만 있고 아직 디스크에는 없는 레코드입니다. 정전되면 사라집니다.',

@@ -211,9 +211,9 @@ export const toleranceSentences = {
   'Run this in a folder without a cluster, with bash or kafka-lab shell.':
     '클러스터가 없는 폴더에서 bash나 kafka-lab shell로 실행하세요.',
   'The state that the partition has now': '파티션의 현재 상태를 재현합니다',
-  'failure {0} of {1}: {2}': '장애 {1}번 중 {0}번째: {2}',
-  'failures {0} and {1} of {2}: {3}': '장애 {2}번 중 {0}, {1}번째: {3}',
-  'failures {0} to {1} of {2}: {3}': '장애 {2}번 중 {0}~{1}번째: {3}',
+  'failure {0} of {1}: {2}': '장애 {1}건 중 {0}번째: {2}',
+  'failures {0} and {1} of {2}: {3}': '장애 {2}건 중 {0}, {1}번째: {3}',
+  'failures {0} to {1} of {2}: {3}': '장애 {2}건 중 {0}~{1}번째: {3}',
   'fetching is slow on {0}': '{0}의 복제가 늦어집니다',
   'a new record (acks={0}) does not reach {1}': '새 레코드(acks={0})가 {1}에 복제되지 않습니다',
   'Failure: {0}': '장애: {0}',

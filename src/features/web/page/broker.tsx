@@ -20,7 +20,7 @@ function troubleOf(broker: SceneBroker, isQuestionOpen: boolean): Phrase | undef
   const { process, state, sessionLeftMs, fault } = broker;
   const ending: Phrase = broker.hasLostPower ? ['no power'] : processName(broker);
   if (state === 'silent' && sessionLeftMs !== null && !isQuestionOpen)
-    return ['{0}, unnoticed for {1} s', ending, Math.ceil(sessionLeftMs / 1000)];
+    return ['{0}, noticed in {1} s', ending, Math.ceil(sessionLeftMs / 1000)];
   if (isCutOff(broker)) return ['cut off'];
   if (process !== 'running') return ending;
   return (fault && faultLabels[fault]) ?? (state === 'alive' ? undefined : ['joining']);
@@ -51,10 +51,12 @@ interface BrokerProps extends Setting {
   readonly role?: Phrase | undefined;
   /** It still acts as the leader, although another one was elected. */
   readonly isStale?: boolean;
+  /** It is the head of the leader's lane. */
+  readonly isLeader?: boolean;
 }
 
 /** A broker's name, its container, its trouble and its menu. */
-export function Broker({ role, isStale, shown, onAction, isQuestionOpen, ...props }: BrokerProps) {
+export function Broker({ role, isStale, isLeader, shown, onAction, isQuestionOpen, ...props }: BrokerProps) {
   const translate = useTranslate();
   const inFrame = shown.story.frames[shown.frameIndex]?.scene.brokers.find(({ id }) => id === props.broker.id);
   const hasLostPower = props.broker.process === 'killed' && inFrame?.hasLostPower;
@@ -62,7 +64,9 @@ export function Broker({ role, isStale, shown, onAction, isQuestionOpen, ...prop
   const { id, container } = broker;
   const { controller, controllers } = shown.scene;
   const name: Phrase = ['broker {0}', id];
-  const ownTrouble = troubleOf(broker, isQuestionOpen);
+  // A leader fetches nothing, so it is not slow.
+  const fault = isLeader && broker.fault === 'slow-follower' ? undefined : broker.fault;
+  const ownTrouble = troubleOf({ ...broker, fault }, isQuestionOpen);
   const trouble: Phrase | undefined = ownTrouble && isStale ? ['{0}, still leads', ownTrouble] : ownTrouble;
   const items = actionsFor(broker).map((action) => ({
     label: [action] as const,

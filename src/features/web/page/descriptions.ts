@@ -77,10 +77,16 @@ export function describeReplica(partition: ScenePartition, broker: Broker, isSta
   const plainRole: Phrase = isStale
     ? ['Broker {0} has not heard of the election, so it still acts as the leader of {1}.', broker.id, name]
     : roles[replicaRole(partition, broker.id)];
-  const role: Phrase = lag
+  let role: Phrase = lag
     ? ['{0} It lacks {1} of the leader.', plainRole, countPhrase(lag.records, 'record')]
     : plainRole;
   if (!log) return role;
+  if (lag?.differsFrom !== undefined && lag.differsFrom < log.endOffset)
+    role = [
+      "{0} From offset {1} on, its records are not the leader's, even if they look the same.",
+      role,
+      lag.differsFrom,
+    ];
   return [
     '{0} Its log ends at offset {1}. The high watermark that it knows is {2}.',
     role,

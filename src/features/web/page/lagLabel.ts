@@ -15,6 +15,6 @@ export function lagLabel(partition: ScenePartition, { broker, records, differsFr
   );
   const wasSentAgain = (record: SceneRecord) =>
     !record.acknowledged && leaders.some((each) => recordText(each) === recordText(record));
-  if (own.length > 0 && own.every(wasSentAgain)) return ['has the first attempt'];
-  return ['differs from offset {0} on', differsFrom];
+  if (own.length > 0 && own.every(wasSentAgain)) return ['first attempt'];
+  return ['log differs'];
 }

@@ -21,14 +21,15 @@ export function LaneNotes(props: PartitionProps & { readonly broker: number }) {
   const nowMs = useClusterTime(shown.scene, isClockRunning && exitMs !== undefined);
   const knownEnd = resultOf(props).knownEnds?.[broker];
   const unsavedCount = endOffset - firstUnsavedOffset(props, broker);
+  const cut = shown.truncations.find((each) => each.partition === nameOf(partition) && each.broker === broker);
   // A lane has room for two lines.
   let detail: Phrase | undefined;
-  if (isStale) detail = ["does not know the controller's ISR"];
+  if (cut?.isDiskLoss && endOffset === 0) detail = ['disk lost'];
+  else if (isStale) detail = ["does not know the controller's ISR"];
   else if (unsavedCount > 0) detail = ['{0} only in memory', countPhrase(unsavedCount, 'record')];
   else if (knownEnd !== undefined) detail = ['leader knows LEO {0}', knownEnd];
   else if (exitMs !== undefined) detail = ['leaves the ISR in {0} s', Math.max(0, Math.ceil((exitMs - nowMs) / 1000))];
   if (!lag && !detail) return null;
-  const cut = shown.truncations.find((each) => each.partition === nameOf(partition) && each.broker === broker);
   // The label follows the records that a truncation has removed, and the place where an empty fetch is drawn.
   const ownEnd = Math.max(knownEnd === undefined || lag ? endOffset : endOffset + 1, cut?.to ?? 0);
   const edges = {

@@ -68,7 +68,7 @@ export function Lanes(props: PartitionProps & { readonly children: ComponentChil
             const knowsLess = isStepwise(shown.scene) && highWatermark < (leaderLog?.highWatermark ?? 0);
             return (
               <li key={broker.id} class="lane" style={placeOf(broker.id)} {...state} {...hinted(translate(hint))}>
-                <Broker {...props} broker={broker} role={label} isStale={isStale} />
+                <Broker {...props} broker={broker} role={label} isStale={isStale} isLeader={broker.id === leader} />
                 <span class="unseen">{translate(label)}</span>
                 <Log {...props} broker={broker.id}>
                   <LaneNotes {...props} broker={broker.id} />

@@ -47,8 +47,8 @@ const entries: readonly Entry[] = [
   },
   {
     state: { 'data-absence': 'removed' },
-    label: ['cut from the log'],
-    hint: ['A truncation or a power failure has removed the record from this replica.'],
+    label: ['removed'],
+    hint: ['A truncation, a power failure or a lost disk has removed the record from this replica.'],
     isShown: ({ truncations }) => truncations.length > 0,
   },
   {

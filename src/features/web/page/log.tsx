@@ -119,7 +119,7 @@ export function Log(props: PartitionProps & { readonly broker: number; readonly 
           ∅
         </i>
       )}
-      {cut && (
+      {cut && !cut.isDiskLoss && (
         <i
           class={cut.isPowerFailure ? 'cut power' : 'cut'}
           style={span(ruler, cut.from, cut.from)}
