@@ -2,6 +2,7 @@ import type { Phrase, Translator } from '../../base/text/phrase';
 import type { CliContext } from '../../features/command/context';
 import { userTranslator } from '../../features/command/language';
 import { readSubject } from '../../features/tolerance/subject';
+import type { FailureKind } from '../../features/tolerance/terms';
 import { type ToldAccident, toldAccident } from '../../features/tolerance/toldAccident';
 import { findAccident } from '../../features/tolerance/tolerance';
 import { withTrial } from '../../features/tolerance/trial';
@@ -10,7 +11,22 @@ import { describePartition } from '../../features/web/page/descriptions';
 import type { ScenePartition } from '../../features/web/scene';
 import { logOf, nameOf, type Step, withTruncations } from '../../features/web/step';
 import { LogTail } from '../../sim/nodeLogs/logTail';
-import type { AccidentFilm, AccidentRequest } from './accidentService';
+
+/** Without a kind, it is the shortest accident of any kind. */
+export interface AccidentRequest {
+  /** Such as "orders-0". */
+  readonly partition: string;
+  readonly goal: 'stop' | 'lose';
+  readonly kind?: FailureKind;
+}
+
+export interface AccidentFilm {
+  readonly settings: Phrase;
+  /** Which brokers of the cluster those of the film stand for, if their ids differ. */
+  readonly naming: Phrase | undefined;
+  /** The headlines of its frames tell the story. */
+  readonly film: FilmPart;
+}
 
 /** Finds an accident of the user's cluster, and plays it. @throws CliRefusal if there is none */
 export async function filmAccident(context: CliContext, request: AccidentRequest): Promise<AccidentFilm> {

@@ -2,8 +2,8 @@ import type { Result } from '../../base/result';
 import { type Phrase, PhraseError, verbatim } from '../../base/text/phrase';
 import type { CliContext } from '../../features/command/context';
 import type { FailureKind } from '../../features/tolerance/terms';
-import type { FilmPart } from '../../features/web/film';
 import { asCommand, type Place } from '../worker/serviceCommand';
+import type { AccidentFilm, AccidentRequest } from './accidentFilm';
 
 /** The fields of `kafka-lab tolerance --format json` that the guide shows. Null means more than `searchedUpTo`. */
 export interface FailureCounts {
@@ -11,22 +11,6 @@ export interface FailureCounts {
     Record<FailureKind, { stopsWrites: number | null; losesRecord: number | null; searchedUpTo: number }>
   >;
   readonly unknowns: readonly string[];
-}
-
-/** Without a kind, it is the shortest accident of any kind. */
-export interface AccidentRequest {
-  /** Such as "orders-0". */
-  readonly partition: string;
-  readonly goal: 'stop' | 'lose';
-  readonly kind?: FailureKind;
-}
-
-export interface AccidentFilm {
-  readonly settings: Phrase;
-  /** Which brokers of the cluster those of the film stand for, if their ids differ. */
-  readonly naming: Phrase | undefined;
-  /** The headlines of its frames tell the story. */
-  readonly film: FilmPart;
 }
 
 /** The engine's service `accidents`. It only reads the user's cluster, and never uses a terminal. */

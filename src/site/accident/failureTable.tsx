@@ -8,7 +8,8 @@ import { translate } from '../page/preferences';
 import { Problem } from '../page/problem';
 import { useEngineAnswer } from '../page/useEngineAnswer';
 import { activePlace } from '../terminal/page/openTerminals';
-import type { AccidentFilm, FailureCounts } from './accidentService';
+import type { AccidentFilm } from './accidentFilm';
+import type { FailureCounts } from './accidentService';
 import { accidentFrame, closeAccident, playAccident, shownAccident } from './shownAccident';
 
 const kindNames: Readonly<Record<string, Message>> = {

@@ -4,7 +4,7 @@ import { engine } from '../page/engineClient';
 import { Observable } from '../page/observable';
 import { language } from '../page/preferences';
 import { activePlace, onCommandEnd, waitingCommands } from '../terminal/page/openTerminals';
-import type { AccidentFilm, AccidentRequest } from './accidentService';
+import type { AccidentFilm, AccidentRequest } from './accidentFilm';
 
 export interface ShownAccident {
   readonly request: AccidentRequest;

@@ -1,7 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { sceneAt, wholeFilm } from '../../../src/features/web/page/story';
-import { filmAccident } from '../../../src/site/accident/accidentFilm';
-import type { AccidentRequest } from '../../../src/site/accident/accidentService';
+import { type AccidentRequest, filmAccident } from '../../../src/site/accident/accidentFilm';
 import { storyCommands, storyInit } from '../../../src/site/lesson/story';
 import { isLong } from '../../long';
 import { Console } from '../../property/console';
