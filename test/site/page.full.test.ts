@@ -53,7 +53,8 @@ describe.skipIf(!browserPath)('the page', () => {
     const sent = await page.evaluate(async () => JSON.stringify(await kafkaLabEngine().lessons.current(undefined)));
     expect(sent).not.toMatch(/broker stop 2|isRight|Leader: 3/);
     await visitor.press(/^It has no leader/);
-    await visitor.waitForText(guide, /That is not right[\s\S]*broker\s+stop\s+2/);
+    await visitor.waitForText(guide, /Your answer[\s\S]*broker\s+stop\s+2/);
+    expect(await guide.textContent()).not.toContain('That is not right');
     expect(await accessibilityProblems(page)).toEqual([]);
     expect(await terminal.text()).not.toMatch(/bootstrap server|One command creates|Isr:|What happens|broker stop 2/);
     expect(await terminal.run('kafka-lab lab status | cat')).toContain('Broker 2 leads partition 1.');

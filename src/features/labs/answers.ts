@@ -41,6 +41,29 @@ export function isRightChoice({ choices }: Question, answer: string): boolean | 
   return choices.find(({ text }) => text === answer)?.isRight;
 }
 
+/** Whether the question has choices, and commands of the step follow it. Their output then shows the right answer. */
+export function isGuess({ parts }: Step, question: Question): boolean {
+  return question.choices.length > 0 && parts.slice(parts.indexOf(question)).some(({ kind }) => kind === 'console');
+}
+
+/** Grades the guesses of a step that may have open questions. */
+export function gradeGuesses(step: Step, answers: readonly GivenAnswer[]): readonly AnswerResult[] {
+  return questionsOf(step).flatMap((question, index) =>
+    answers[index] && isGuess(step, question) ? [gradeChoice(question, answers[index])] : [],
+  );
+}
+
+function gradeChoice(question: Question, { text, isRight }: GivenAnswer): AnswerResult {
+  const rightTexts = question.choices.filter((choice) => choice.isRight).map((choice) => choice.text);
+  // The stored grade of a choice also holds after a change of the language.
+  return {
+    question,
+    givenAnswer: text,
+    isRight: isRight ?? rightTexts.includes(text),
+    rightAnswer: rightTexts.join(' / '),
+  };
+}
+
 /** Compares the answers of a step with what the cluster shows now. */
 export function gradeAnswers(
   view: StoredCluster,
@@ -48,13 +71,8 @@ export function gradeAnswers(
   answers: readonly GivenAnswer[],
 ): readonly AnswerResult[] {
   return questionsOf(step).map((question, index): AnswerResult => {
+    if (!question.query) return gradeChoice(question, answers[index]!);
     const givenAnswer = answers[index]!.text;
-    const rightTexts = question.choices.filter((choice) => choice.isRight).map((choice) => choice.text);
-    if (!question.query) {
-      // The stored grade of a choice also holds after a change of the language.
-      const isRight = answers[index]!.isRight ?? rightTexts.includes(givenAnswer);
-      return { question, givenAnswer, isRight, rightAnswer: rightTexts.join(' / ') };
-    }
     const rightAnswer = queryValue(view, question.query) ?? '';
     return { question, givenAnswer, isRight: isRightAnswer(view, question.query, givenAnswer), rightAnswer };
   });

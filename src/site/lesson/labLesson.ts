@@ -1,3 +1,4 @@
+import { isGuess } from '../../features/labs/answers';
 import { withoutBackticksAndFullStop } from '../../features/labs/commands/askLearner';
 import { indexesWithoutSuccess } from '../../features/labs/failedCommand';
 import { blockFor, type Part, type Question, questionsOf } from '../../features/labs/lab';
@@ -78,6 +79,7 @@ export function shownParts(attempt: LabAttempt, parts: readonly Part[]): readonl
 function shownQuestion(attempt: LabAttempt, question: Question): QuestionPart {
   const { step, stepProgress } = attempt;
   const given = stepProgress.answers[questionsOf(step).indexOf(question)];
+  const awaitsExperiment = isGuess(step, question) && stepProgress.doneMs === null && !stepProgress.isSkipped;
   const showsRightAnswer = given?.isRight === false && stepProgress.doneMs !== null;
   const choices = question.choices.map(({ text }) => inlineRichText(text));
   // A choice is Markdown, but a typed value is plain text.
@@ -88,7 +90,7 @@ function shownQuestion(attempt: LabAttempt, question: Question): QuestionPart {
     choices,
     answer: given && {
       text: textOf(given.text),
-      isRight: given.isRight,
+      isRight: awaitsExperiment ? null : given.isRight,
       rightAnswer: showsRightAnswer ? rightAnswerOf(attempt, question) : undefined,
     },
   };

@@ -9,6 +9,7 @@ import { userTranslator } from '../../command/language';
 import { withOtherFolders } from '../../command/noCluster';
 import { keepsOldText } from '../../command/oldText';
 import type { FormatOption } from '../../command/output';
+import { gradeGuesses } from '../answers';
 import { commandsToRepeat } from '../failedCommand';
 import { earlierHint } from '../hints';
 import type { Question } from '../lab';
@@ -126,8 +127,10 @@ export function skip(context: CliContext, options: FormatOption & ConsentOptions
     if (await attempt.hasReachedGoal()) return next(context, options);
     const { step } = attempt;
     const wasDone = attempt.stepProgress.doneMs !== null;
+    const guesses = gradeGuesses(step, attempt.stepProgress.answers);
     const commands = await attempt.skip(/* allowShell */ shell === true);
     if (format === 'json') return printLabJson(context, attempt);
+    if (!wasDone && !keepsOldText(context)) printer.printAnswerResults(guesses);
     printer.print([wasDone ? 'Step {0} is done.' : 'Step {0} is skipped.', step.number]);
     // The solution ran in a temporary folder, so the learner does not have the files that it wrote.
     const laterCommands = attempt.lab.steps.flatMap((each) =>

@@ -9,7 +9,7 @@ import type { CliContext } from '../../command/context';
 import { isBesideGuide } from '../../command/guide';
 import { keepsOldText } from '../../command/oldText';
 import { ShownCommands } from '../../command/shownCommands';
-import { isRightChoice } from '../answers';
+import { type AnswerResult, isGuess, isRightChoice } from '../answers';
 import { checkResultText } from '../checks/check';
 import { courseLabs, labAfter, startCommand } from '../course';
 import { blockFor, type ConsoleEntry, type Hint, type Part, type Question, questionsOf, type Step } from '../lab';
@@ -76,10 +76,17 @@ export class LabPrinter {
     return this.printNextAction();
   }
 
-  /** Repeats the learner's answer. A choice is graded now. Any other answer is graded when the step is done. */
+  /** Repeats the learner's answer. A value is graded when the step is done. On a terminal, so is a guess. */
   printAnswer(question: Question, answer: string): void {
     const isRight = isRightChoice(question, answer);
-    if (isRight !== undefined) this.printVerdict(isRight, answer);
+    if (isGuess(this.attempt.step, question) && !keepsOldText(this.context))
+      this.printSentence(
+        this.translate([
+          'Your guess: "{0}". The commands show whether it is right.',
+          withoutBackticksAndFullStop(answer),
+        ]),
+      );
+    else if (isRight !== undefined) this.printVerdict(isRight, answer);
     else if (this.attempt.step.checks.length > 0)
       this.print(['Your answer: {0}. The result of the step shows whether it is right.', answer]);
     else if (!this.context.isInteractive || this.isBesideGuide) this.print(['Your answer: {0}', answer]);
@@ -149,6 +156,17 @@ export class LabPrinter {
       else this.print(['The step is not done yet. Stuck? kafka-lab lab hint']);
       return;
     }
+    this.printAnswerResults(answerResults);
+    this.print(paint.good(translate(['Step {0} is done.', step.number])));
+    this.printParagraph(step.shownWhenDone);
+    if (!isLastStep) return;
+    this.beginSection();
+    this.printParagraph(attempt.lab.closing);
+    this.printEnd();
+  }
+
+  printAnswerResults(answerResults: readonly AnswerResult[]): void {
+    const { translate, paint } = this;
     for (const { givenAnswer, isRight, rightAnswer } of answerResults)
       this.printSentence(
         `${translate(['You said "{0}".', withoutBackticksAndFullStop(givenAnswer)])} ` +
@@ -156,12 +174,6 @@ export class LabPrinter {
             ? paint.good(translate(['That is right.']))
             : paint.warning(translate(['The right answer is "{0}".', withoutBackticksAndFullStop(rightAnswer)]))),
       );
-    this.print(paint.good(translate(['Step {0} is done.', step.number])));
-    this.printParagraph(step.shownWhenDone);
-    if (!isLastStep) return;
-    this.beginSection();
-    this.printParagraph(attempt.lab.closing);
-    this.printEnd();
   }
 
   /** Whether the learner has already seen the commands that solve the step. If so, advice may repeat them. */

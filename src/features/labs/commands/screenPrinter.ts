@@ -4,6 +4,7 @@ import { currentHost } from '../../../host/host';
 import { type CliContext, CliExit } from '../../command/context';
 import { isBesideGuide } from '../../command/guide';
 import { canOfferShell, shellOffer } from '../../command/shellOffer';
+import { isGuess } from '../answers';
 import { blocksIn, type ConsoleEntry, type Part, type Question, type Step } from '../lab';
 import type { LabAttempt, StepResult } from '../labAttempt';
 import { heightOf, pagesOf, type ScreenSize, waitForNextPage } from './pages';
@@ -85,7 +86,9 @@ export class ScreenPrinter extends LabPrinter {
   /** Leaves out what the learner knows already, so that the output of the learner's commands stays on the screen. */
   override printChecks(result: StepResult, step: Step = this.attempt.step): void {
     if (!result.isDone) return super.printChecks(result, step);
-    const answerResults = result.answerResults.filter(({ question, isRight }) => question.query || !isRight);
+    const answerResults = result.answerResults.filter(
+      ({ question, isRight }) => question.query || !isRight || isGuess(step, question),
+    );
     const shownWhenDone = [...explanationOf(step), ...step.shownWhenDone];
     this.explainsOutput = shownWhenDone.length > 0;
     return super.printChecks({ ...result, checkResults: [], answerResults }, { ...step, shownWhenDone });
