@@ -71,8 +71,8 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
 
   test('runs tools in all spellings, and the programs of bash', async () => {
     const terminal = new Terminal();
-    expect(await terminal.prompt()).toContain('no cluster yet: kafka-lab init $ ');
-    expect(await terminal.type('kafka-lab init --seed 7')).toContain('00:00:00 4.3-kraft 3/3 brokers $ ');
+    expect(await terminal.prompt()).toContain('no cluster yet $ ');
+    expect(await terminal.type('kafka-lab init --seed 7')).toContain('00:00:00 3/3 brokers $ ');
     const create = './kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders';
     expect(await terminal.type(create)).toContain('Created topic orders.');
     expect(await terminal.type('kafka-lab broker kill 1')).toContain('2/3 brokers $ ');
@@ -135,7 +135,7 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
   test('reports when the step of a lab is done', async () => {
     sandbox.run('kafka-lab lab start 1');
     const terminal = new Terminal();
-    expect(await terminal.prompt()).toMatch(/Start here: kafka-lab lab\n.*a-topic step 1 \$ /);
+    expect(await terminal.prompt()).toMatch(/Start here: kafka-lab lab\n.*00:00:00 step 1 \$ /);
     const create = 'kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replica-assignment';
     expect(await terminal.type(`${create} 1:2:3,2:3:1,3:1:2`)).toContain('Step 1 is done.');
     expect(await terminal.type('kafka-lab status')).not.toContain('Step 1 is done.');

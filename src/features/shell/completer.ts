@@ -8,6 +8,7 @@ import type { CliContext } from '../command/context';
 import type { Candidate } from '../completion/candidates';
 import { completeLine, type OwnHelp } from '../completion/commandLine';
 import { commandNames } from '../path/links';
+import { shortWords } from './shortWords';
 
 /**
  * Completes the last word at a prompt. If only one complete word fits, a space is added after it.
@@ -20,7 +21,8 @@ export function completer(ownHelp: OwnHelp, context: CliContext, otherCommands: 
     const current = windowsPath ?? (isTypingLastWord ? words.at(-1)! : '');
     const before = isTypingLastWord ? words.slice(0, -1) : words;
     const completions = expectsFile(before) ? 'files' : await completeLine(line, ownHelp, context);
-    const others = before.length === 0 ? otherCommands.filter((name) => name.startsWith(current)) : [];
+    const others =
+      before.length === 0 ? [...shortWords, ...otherCommands].filter((name) => name.startsWith(current)) : [];
     const files = () => (windowsPath ? windowsFileCandidates(windowsPath) : fileCandidates(current));
     const candidates = completions === 'files' ? files() : completions;
     const texts = [...new Set([...candidates.map(({ text }) => text), ...others])];

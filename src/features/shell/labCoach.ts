@@ -1,18 +1,26 @@
 import { unlessFailed } from '../../base/unlessFailed';
+import { terminalCanvas } from '../command/canvas';
 import type { CliContext } from '../command/context';
+import { isBesideGuide } from '../command/guide';
 import { printRemark } from '../labs/commands/remark';
+import type { LabAttempt } from '../labs/labAttempt';
 import { LineJudge, momentOf, type StepMoment } from '../labs/verdict/verdict';
 import { activeAttempt } from './promptSteps';
+import { StepPicture } from './stepPicture';
 
-/** Follows the lines of one prompt while a lab is active, and answers each one with its verdict. */
+/** Follows the lines of one prompt while a lab is active, and answers each one with a picture and a verdict. */
 export class LabCoach {
   private readonly judge = new LineJudge();
   private before: StepMoment | undefined;
+  private picture: StepPicture | undefined;
 
   beforeLine(context: CliContext): void {
+    this.picture = undefined;
     // The line may be the one that repairs a damaged lab.
     this.before = unlessFailed(() => {
       const attempt = activeAttempt(context);
+      // The page has a picture of its own. In a lab without reasons, the learner must find out what happens.
+      if (attempt?.lab.frontMatter.reasons && !isBesideGuide(context)) this.picture = new StepPicture(attempt);
       return attempt && momentOf(attempt);
     });
   }
@@ -20,8 +28,16 @@ export class LabCoach {
   async afterLine(context: CliContext, line: string): Promise<void> {
     const attempt = activeAttempt(context);
     if (!attempt) return;
+    // A command such as `lab reset` has filled the screen with the step's text.
+    if (!/^kafka-lab lab\b/.test(line)) await this.drawChanges(context, attempt);
     const verdict = await this.judge.judge(attempt, line, this.before);
     if (verdict.kind === 'done') await context.runAttached('kafka-lab', ['lab', 'check']);
     if (verdict.kind === 'wrong') await printRemark(context, attempt, verdict);
+  }
+
+  private async drawChanges(context: CliContext, attempt: LabAttempt): Promise<void> {
+    const canvas = await terminalCanvas(context);
+    // Damaged records must not end the shell.
+    for (const line of unlessFailed(() => this.picture?.changes(attempt, canvas)) ?? []) context.out(line);
   }
 }

@@ -1,9 +1,10 @@
-import { phraseOf } from '../../base/text/phrase';
+import { type Phrase, phraseOf } from '../../base/text/phrase';
 import { scanShell } from '../../base/text/typedWords';
 import { currentHost } from '../../host/host';
 import type { Prompt } from '../../host/interfaces/terminal';
 import { isBroker } from '../../sim/model/liveness';
 import { activeLab } from '../../storage/locations/clusterPaths';
+import { isDrillRunning } from '../../storage/locations/drillFolder';
 import { pathExists } from '../../storage/store/clusterFile';
 import type { CliContext } from '../command/context';
 import { localized } from '../command/language';
@@ -42,30 +43,31 @@ function isIncomplete(command: string): boolean {
   return command !== '' && !toolCall(command) && currentHost().shell.needsMoreInput(command);
 }
 
-/** Shows the cluster's time and profile, its running brokers, and the lab's step. */
+/** Shows the cluster's time, and then the lab's step or the running brokers. Commands need the rest of the line. */
 function promptText(context: CliContext): string {
   const dim = (text: string) => (context.colour ? `\u001b[2m${text}\u001b[22m` : text);
-  if (!pathExists(context.path)) return `${dim(localized(context, ['no cluster yet: kafka-lab init']))} $ `;
+  if (!pathExists(context.path)) return `${dim(localized(context, ['no cluster yet']))} $ `;
   try {
     // Close the file again: a command that replaces it waits until no process has it open.
-    const text = context.withCluster(context.path, (session) =>
-      session.read((view) => {
-        const brokers = view.nodes().filter(isBroker);
-        const running = brokers.filter(({ process }) => process === 'running').length;
-        const time = new Date(view.nowMs).toISOString().slice('yyyy-mm-ddT'.length, -'.000Z'.length);
-        return `${time} ${view.profile.id} ${localized(context, ['{0} brokers', `${running}/${brokers.length}`])}`;
-      }),
+    const { time, brokers } = context.withCluster(context.path, (session) =>
+      session.read((view) => ({
+        time: new Date(view.nowMs).toISOString().slice('yyyy-mm-ddT'.length, -'.000Z'.length),
+        brokers: view.nodes().filter(isBroker),
+      })),
     );
-    return `${dim(text + labText(context))} $ `;
+    const running = brokers.filter(({ process }) => process === 'running').length;
+    const place: Phrase = lessonPlace(context) ?? ['{0} brokers', `${running}/${brokers.length}`];
+    return `${dim(`${time} ${localized(context, place)}`)} $ `;
   } catch (error) {
     context.err(localized(context, phraseOf(error)));
     return '$ ';
   }
 }
 
-function labText(context: CliContext): string {
+function lessonPlace(context: CliContext): Phrase | undefined {
+  if (isDrillRunning()) return ['drill'];
   const attempt = activeAttempt(context);
-  return attempt ? `, ${attempt.lab.frontMatter.id} ${localized(context, ['step {0}', attempt.step.number])}` : '';
+  return attempt && ['step {0}', attempt.step.number];
 }
 
 /** The lab that commands use here. Undefined if there is none. */

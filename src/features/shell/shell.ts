@@ -4,6 +4,7 @@ import { currentHost } from '../../host/host';
 import type { PromptShell, ScriptFile } from '../../host/interfaces/shell';
 import { currentCommand } from '../../host/process/commandState';
 import { activeLab } from '../../storage/locations/clusterPaths';
+import { drillLabId } from '../../storage/locations/drillFolder';
 import { type CliContext, CliExit } from '../command/context';
 import { fileBytes } from '../command/fileBytes';
 import { printHintLine } from '../command/hint';
@@ -12,8 +13,10 @@ import { printOtherFolders } from '../command/noCluster';
 import type { OwnHelp } from '../completion/commandLine';
 import { completer } from './completer';
 import { LabCoach } from './labCoach';
+import { withOwnHelp } from './promptHelp';
 import { readCommand } from './promptSteps';
 import { ShellHistory } from './shellHistory';
+import { withLongCommands } from './shortWords';
 import { type Call, needsOwnProcess, type PromptTools, shellTools, toolCall } from './toolCall';
 
 /** `kafka-lab shell` */
@@ -33,13 +36,16 @@ export function runScriptFile(context: CliContext, file: ScriptFile): Promise<vo
 async function promptLoop(ownHelp: OwnHelp, context: CliContext, bash: PromptShell, tools: PromptTools): Promise<void> {
   const prompt = currentHost().terminal.openPrompt(new ShellHistory(context.home), completer(ownHelp, context));
   printOtherFolders(context);
-  const firstCommand = activeLab(context.home) === undefined ? 'kafka-lab lab start 1' : 'kafka-lab lab';
+  let firstCommand = activeLab(context.home) === undefined ? 'kafka-lab lab start 1' : 'kafka-lab lab';
+  if (activeLab(context.home) === drillLabId) firstCommand = 'kafka-lab drill';
+  context.out(localized(context, ['Short commands: help, hint, check, next']));
   context.out(localized(context, ['Tab completes commands. Leave with exit or Ctrl-D. Start here: {0}', firstCommand]));
   const coach = new LabCoach();
   let exitCode = 0;
   for (;;) {
-    const line = await readCommand(context, prompt);
-    if (line === undefined) return; // End of input (Ctrl-D).
+    const typed = await readCommand(context, prompt);
+    if (typed === undefined) return; // End of input (Ctrl-D).
+    const line = withOwnHelp(context, withLongCommands(context, typed));
     const [exitCommand, givenCode = '0'] = /^(?:exit|quit|logout)(?![\w=-])\s*(\d+)?/.exec(line) ?? [];
     if (exitCommand) throw new CliExit(Number(givenCode) % 256);
     if (line === '') continue;

@@ -10,6 +10,7 @@ import { clusterFileIn } from '../../storage/locations/clusterPaths';
 import { terminalCanvas } from '../command/canvas';
 import { type CliContext, CliRefusal } from '../command/context';
 import { userLanguage } from '../command/language';
+import { keepsOldText } from '../command/oldText';
 import { canOfferShell, shellOffer } from '../command/shellOffer';
 import { ShownCommands } from '../command/shownCommands';
 import { pathCommand } from '../path/env';
@@ -75,7 +76,12 @@ export async function runTour(
       if (step.drawsLogs)
         printParagraph(
           context.withCluster(clusterFileIn(folder), (session) =>
-            session.read((view) => logDrawing(view, 'orders', canvas)),
+            session.read((view) => {
+              const topic = view.topic('orders')!;
+              // An earlier step would give away the answer to the last guess.
+              const showsLoss = step === steps.at(-1) && !keepsOldText(context);
+              return logDrawing(view, { topic, partition: view.partition(topic, 0)!, showsLoss }, { paint, translate });
+            }),
           ),
         );
       const verdict = translate([choice === step.rightGuess ? 'You guessed right.' : 'Your guess was not right.']);

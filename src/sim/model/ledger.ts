@@ -112,10 +112,17 @@ export interface Acknowledgement {
   readonly leftIsr: readonly number[];
 }
 
+/** The offsets of a partition from `from` on, and below `to`. */
+export interface OffsetRange {
+  readonly partition: number;
+  readonly from: number;
+  readonly to: number;
+}
+
 /** What happened to the records that producers sent. Do not change the cluster while you iterate over a result. */
 export interface Ledger {
   /** Every record that was ever written, sorted by partition, then in the order of writing. @throws DamagedRecords */
-  fates(topic: Topic): Iterable<RecordWithFate>;
+  fates(topic: Topic, only?: OffsetRange): Iterable<RecordWithFate>;
   refusedWrites(topic: Topic): Iterable<RefusedWrite>;
   /** By the batch's offset in the history. Only the retries of simulated producers are known. */
   retryEffects(topic: Topic): ReadonlyMap<number, RetryEffect>;

@@ -1,6 +1,6 @@
 import { decodeRecords, type LogRecord } from '../../base/protocol/records';
 import type { Topic } from '../../sim/model/cluster';
-import type { LedgerBatch } from '../../sim/model/ledger';
+import type { LedgerBatch, OffsetRange } from '../../sim/model/ledger';
 import type { RetryEffect } from '../../sim/model/records';
 import { offsetsTopic } from '../../sim/model/topicNames';
 import { type BatchRow, batchFromRow } from './rows';
@@ -10,15 +10,17 @@ import type { StateView } from './stateView';
  * All batches that were ever written to a topic, sorted by partition, leader epoch and offset. The caller must not
  * write to the database until the iteration has ended, because SQLite would refuse the write.
  */
-export function* ledgerBatches(view: StateView, topic: Pick<Topic, 'key'>): Iterable<LedgerBatch> {
+export function* ledgerBatches(view: StateView, topic: Pick<Topic, 'key'>, only?: OffsetRange): Iterable<LedgerBatch> {
+  const inRange = only ? 'AND b.partition = ? AND b.last_offset >= ? AND b.base_offset < ?' : '';
+  const values = only ? [topic.key, only.partition, only.from, only.to] : [topic.key];
   const rows = view
     .sql(
       `SELECT b.*, a.base_offset IS NOT NULL AS acknowledged FROM batch b
        LEFT JOIN acknowledged a ON a.topic = b.topic AND a.partition = b.partition AND a.leader_epoch = b.leader_epoch
        AND a.base_offset = b.base_offset
-       WHERE b.topic = ? ORDER BY b.partition, b.leader_epoch, b.base_offset`,
+       WHERE b.topic = ? ${inRange} ORDER BY b.partition, b.leader_epoch, b.base_offset`,
     )
-    .iterate(topic.key) as Iterable<BatchRow & { partition: number; record: number; acknowledged: number }>;
+    .iterate(...values) as Iterable<BatchRow & { partition: number; record: number; acknowledged: number }>;
   for (const row of rows)
     yield {
       ...batchFromRow(row),

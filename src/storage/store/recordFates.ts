@@ -2,7 +2,7 @@ import { CorruptBatchError, requireIntact } from '../../base/protocol/recordBatc
 import { decodeRecords } from '../../base/protocol/records';
 import { asRecordBatch } from '../../sim/log/storedBatch';
 import type { Partition, Topic } from '../../sim/model/cluster';
-import type { LedgerBatch, LossEvent, RecordWithFate } from '../../sim/model/ledger';
+import type { LedgerBatch, LossEvent, OffsetRange, RecordWithFate } from '../../sim/model/ledger';
 import { DamagedRecords, hasOldChecks, hasVanished } from '../../sim/model/ledger';
 import type { ReplicaLog } from '../../sim/model/log';
 import { fateOf } from '../../sim/rules/fate';
@@ -96,9 +96,14 @@ class RecordClassifier {
  * sorted by partition, then in the order of writing. SQLite refuses writes until the iteration has ended.
  * @throws DamagedRecords
  */
-export function* recordFates(view: StateView, topic: Topic, past: TopicPast): Iterable<RecordWithFate> {
+export function* recordFates(
+  view: StateView,
+  topic: Topic,
+  past: TopicPast,
+  only?: OffsetRange,
+): Iterable<RecordWithFate> {
   let classifier: RecordClassifier | undefined;
-  for (const batch of ledgerBatches(view, topic)) {
+  for (const batch of ledgerBatches(view, topic, only)) {
     if (batch.control !== 'none') continue;
     if (classifier?.partition.partition !== batch.partition)
       classifier = new RecordClassifier(view, view.partition(topic, batch.partition)!, past);
@@ -112,6 +117,7 @@ export function* recordFates(view: StateView, topic: Topic, past: TopicPast): It
       const isMissingOnLeader = classifier.logs.isMissingOnLeader(batch);
       let loss: LossEvent | undefined;
       for (const record of decodeRecords(batch)) {
+        if (only && (record.offset < only.from || record.offset >= only.to)) continue;
         const { fate, removedBy } = classifier.fate(batch, log, record.offset, remaining, end);
         const isVanished = hasVanished({ fate, batch });
         if (fate === 'lost' || isVanished) loss ??= past.losses().causeOf(end?.lostCommit ?? batch);

@@ -61,7 +61,7 @@ export class StoredView extends StateView implements StoredCluster {
 
   /** What happened to the records that producers sent. A record's "fate" is committed, lost, deleted, and so on. */
   readonly ledger: Ledger = {
-    fates: (topic) => recordFates(this, topic, this.pastOf(topic)),
+    fates: (topic, only) => recordFates(this, topic, this.pastOf(topic), only),
     refusedWrites: (topic) => refusedWrites(this, topic),
     retryEffects: (topic) => retryEffects(this, topic),
     lostCounts: (isCounted) => lostRecords(this, this.pastOf, isCounted),

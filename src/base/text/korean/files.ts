@@ -73,7 +73,24 @@ export const fileSentences = {
     '{0} 접속은 다음 명령이 실행 중일 때만 됩니다: kafka-lab serve &',
   'Tab completes commands. Leave with exit or Ctrl-D. Start here: {0}':
     'Tab으로 명령을 자동 완성합니다. 종료는 exit 또는 Ctrl-D입니다. 시작하기: {0}',
-  'no cluster yet: kafka-lab init': '클러스터 없음: kafka-lab init',
+  'Short commands: help, hint, check, next': '짧은 명령: help(도움말), hint(힌트), check(확인), next(다음 단계)',
+  drill: '훈련',
+  'no cluster yet': '클러스터 없음',
+  'A drill has no steps. After the repair: kafka-lab drill finish':
+    '훈련에는 단계가 없습니다. 복구를 마쳤으면: kafka-lab drill finish',
+  'get a hint': '힌트 보기',
+  'show the step again': '현재 단계 다시 보기',
+  'check the step, and say what is missing': '단계를 확인하고 남은 일 보기',
+  'go on to the next step': '다음 단계로 이동',
+  'take back the last change': '마지막 변경 되돌리기',
+  'show the alert again': '알림 다시 보기',
+  'list the possible causes': '가능한 원인 목록 보기',
+  'end the drill, and get the score': '훈련을 끝내고 점수 보기',
+  'leave this shell': '셸 종료',
+  '{0}: leader {1}, ISR {2}': '{0}: 리더 {1}, ISR {2}',
+  '(offsets {0}-{1})': '(오프셋 {0}-{1})',
+  '({0} in all)': '(모두 {0})',
+  'Other partitions that have changed: {0}': '그 밖에 바뀐 파티션: {0}개',
   '{0} exists, and was not written by this command. Move it away, or name another file':
     '{0}{이/가} 이미 있는데 이 명령이 만든 파일이 아닙니다. 다른 곳으로 옮기거나 다른 파일을 지정하세요',
   "{0} has all commands now, like Kafka's bin folder. Try: cd {1} && ./kafka-topics.sh":

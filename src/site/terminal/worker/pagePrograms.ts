@@ -2,6 +2,7 @@ import { translatorFor } from '../../../base/text/language';
 import type { Message, Phrase } from '../../../base/text/phrase';
 import { decodedText } from '../../../base/text/textEncoding';
 import { commandNames } from '../../../features/path/links';
+import { type HelpRow, helpLines } from '../../../features/shell/promptHelp';
 import { fileSystem } from '../../../host/host';
 import { dirname } from '../../../host/paths';
 import { isTerminal } from '../../../host/shell/channels';
@@ -13,34 +14,17 @@ import { fileKindOf } from '../../files/fileKinds';
 import { CommandHistory } from './commandHistory';
 import type { PageLink } from './pageLink';
 
-const helpIntro: Message = ["This terminal has kafka-lab, Kafka's tools, and a shell like bash."];
-
-const helpRows: readonly (readonly [command: string, purpose: Message])[] = [
-  ['kafka-lab status', ['show the state of the cluster']],
-  ['kafka-lab lab start 1', ['start the first lab']],
-  ['kafka-lab --help', ["list all commands of kafka-lab, and Kafka's tools"]],
+const helpRows: readonly HelpRow[] = [
   ['man kafka-topics', ['show the options of a tool']],
   ['nano FILE', ["edit a file in the page's editor"]],
   ['history', ['list your earlier commands']],
 ];
 
-/** In a narrower terminal, each purpose gets a line of its own. */
-const helpColumns = 76;
-
-const helpEnd: Message = ['Pipes, loops, grep, sed, awk and jq work. Tab completes, and Ctrl-C ends a command.'];
-
 /** The programs that users expect in a terminal, and that need the page. */
 export function pagePrograms(link: PageLink): ReadonlyMap<string, Command> {
   const translate = (phrase: Phrase): string => translatorFor(link.settings.language)(phrase);
 
-  const help: Command = (context) => {
-    const width = Math.max(...helpRows.map(([command]) => command.length));
-    const isNarrow = link.settings.columns < helpColumns;
-    const rows = helpRows.map(([command, purpose]) =>
-      isNarrow ? `${command}\n  ${translate(purpose)}` : `  ${command.padEnd(width)}  ${translate(purpose)}`,
-    );
-    return printLines(context, [translate(helpIntro), '', ...rows, '', translate(helpEnd)]);
-  };
+  const help: Command = (context) => printLines(context, helpLines(translate, link.settings.columns, helpRows));
 
   const man: Command = (context, [word = '']) => {
     const name = word.replace(/\.sh$/, '');

@@ -7,6 +7,7 @@ import { clusterKind } from '../../../features/docker/clusterKind';
 import { commandNames } from '../../../features/path/links';
 import { LabCoach } from '../../../features/shell/labCoach';
 import { readCommand } from '../../../features/shell/promptSteps';
+import { withLongCommands } from '../../../features/shell/shortWords';
 import { homeFolder } from '../../../host/browser/browserHost';
 import { ProcessInterrupted, type ProcessPlace, runProcess } from '../../../host/browser/scheduler';
 import { currentHost, fileSystem } from '../../../host/host';
@@ -104,7 +105,7 @@ export class PromptLoop {
     const line = await readCommand(context, prompt);
     if (line) history.add(line);
     this.followLanguage();
-    return link.isClosed ? '' : (line ?? 'exit');
+    return link.isClosed ? '' : withLongCommands(context, line ?? 'exit');
   }
 
   private async readPlainLine(): Promise<string> {

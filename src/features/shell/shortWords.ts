@@ -1,0 +1,25 @@
+import { shellText } from '../../base/text/shell';
+import { activeLab } from '../../storage/locations/clusterPaths';
+import { drillLabId, isDrillRunning } from '../../storage/locations/drillFolder';
+import type { CliContext } from '../command/context';
+import { localized } from '../command/language';
+
+/** The commands that only a prompt has. */
+export const shortWords: readonly string[] = ['check', 'help', 'hint', 'next'];
+
+/** A lab's word in the place of a command. It may be the name of a function that the line defines. */
+const labWord = /(?<=^|(?:&&|\|\||;) *)(?:check|hint|next)(?=$|[ ;&|>])(?! *\()/g;
+
+/** Replaces `hint`, `check` and `next` by their commands, in a line that begins with one of them. */
+export function withLongCommands(context: CliContext, line: string): string {
+  if (line.search(labWord) !== 0) return line;
+  // After a quote or a line break, such a word may be data.
+  return line.replace(/^[^'"\n]*/, (start) => start.replace(labWord, (word) => commandFor(context, word)));
+}
+
+function commandFor(context: CliContext, word: string): string {
+  if (word === 'hint' && activeLab(context.home) === drillLabId) return 'kafka-lab drill hint';
+  if (!isDrillRunning()) return `kafka-lab lab ${word}`;
+  // `drill finish` cannot be taken back, so no short word runs it.
+  return shellText(['echo', localized(context, ['A drill has no steps. After the repair: kafka-lab drill finish'])]);
+}
