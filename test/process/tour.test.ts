@@ -81,4 +81,7 @@ test.runIf(hasScript)('on a terminal, the learner may guess before the three mai
     'Your guess was not right. Broker 2 has',
   ]);
   expect(output).toContain("\nA follower's log must match");
+  // The loss appears only after the last guess.
+  const struck = /(?:~~|\u001b\[9m)\[late\]/;
+  expect(output.search(struck)).toBeGreaterThan(output.lastIndexOf('Just show me'));
 });

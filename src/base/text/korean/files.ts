@@ -71,9 +71,9 @@ export const fileSentences = {
   // env, shell, tour, and files that commands write.
   '{0} reaches the cluster only while this runs: kafka-lab serve &':
     '{0} 접속은 다음 명령이 실행 중일 때만 됩니다: kafka-lab serve &',
-  'Tab completes commands. Leave with exit or Ctrl-D. Start here: {0}':
-    'Tab으로 명령을 자동 완성합니다. 종료는 exit 또는 Ctrl-D입니다. 시작하기: {0}',
-  'Short commands: help, hint, check, next': '짧은 명령: help(도움말), hint(힌트), check(확인), next(다음 단계)',
+  'Tab completes. Leave with exit. Short commands: help, hint, check, next':
+    'Tab은 자동 완성, exit은 종료입니다. 짧은 명령: help, hint, check, next',
+  'Start here: {0}': '여기서 시작하세요: {0}',
   drill: '훈련',
   'no cluster yet': '클러스터 없음',
   'A drill has no steps. After the repair: kafka-lab drill finish':

@@ -65,8 +65,8 @@ export const labSentences = {
   'Your answer: {0}. The result of the step shows whether it is right.':
     '{0}{으로/로} 답했습니다. 정답은 이 단계를 마칠 때 나옵니다.',
   'Your answer: {0}': '{0}{으로/로} 답했습니다.',
-  'Your guess: "{0}". The commands show whether it is right.':
-    '내 예상: "{0}". 맞는지는 명령을 실행해 보면 알 수 있습니다.',
+  'Your guess: "{0}". The end of the step shows whether it is right.':
+    '내 예상: "{0}". 정답은 단계가 끝나면 알려 드립니다.',
   'Right. {0}': '맞습니다. 내 답: "{0}"',
   'Not right. You said: {0}': '틀렸습니다. 내 답: "{0}"',
   NUMBER: '번호',

@@ -82,7 +82,7 @@ export class LabPrinter {
     if (isGuess(this.attempt.step, question) && !keepsOldText(this.context))
       this.printSentence(
         this.translate([
-          'Your guess: "{0}". The commands show whether it is right.',
+          'Your guess: "{0}". The end of the step shows whether it is right.',
           withoutBackticksAndFullStop(answer),
         ]),
       );
