@@ -6,8 +6,11 @@ import { storyOf } from '../../../src/features/drills/story';
 import { projectFolder } from '../../process/sandbox';
 
 const catalog = new DrillCatalog(projectFolder);
-const telltale =
-  /disk|link|network|address|controller|quorum|throttl|reassign|transaction|elect|retention|replica|limit|slow|디스크|네트워크|주소|컨트롤러|재할당|트랜잭션|선출|보존|레플리카/i;
+const causeWords = [
+  'disk link network address controller quorum throttl reassign transaction elect retention replica limit slow',
+  '디스크 네트워크 주소 컨트롤러 재할당 트랜잭션 선출 보존 레플리카',
+];
+const telltale = new RegExp(causeWords.join('|').replaceAll(' ', '|'), 'i');
 
 test.each(['en', 'ko'])('each drill has its own name and two sentences that do not name a cause, in %s', (language) => {
   const drills = catalog.files.map((file) => inLanguage(file, language));
