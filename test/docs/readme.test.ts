@@ -15,7 +15,8 @@ test.each(['README.md', 'README.ko.md'])('the first 30 lines of %s start the pro
   const firstScreen = read(page).split('\n').slice(0, 30);
   expect(firstScreen.join('\n')).toMatch(/site\.png.*Node 20.*broker stop 1.*--describe.*Leader: 2/s);
   expect(firstScreen.join('\n')).not.toMatch(/elr|kraft/i);
-  expect(firstScreen).toEqual(expect.arrayContaining(['    npm ci && npm start', '    npm ci && npm test']));
+  const tour = page === 'README.md' ? 'npm start' : 'npm start -- --lang ko';
+  expect(firstScreen).toEqual(expect.arrayContaining([`    npm ci && ${tour}`, '    npm ci && npm test']));
   expect(Object.keys(scripts)).toEqual(expect.arrayContaining(['start', 'test']));
 });
 
@@ -39,7 +40,7 @@ test('the console blocks of the README show the real output (lab run --yes --she
 });
 
 test('the Korean README has the same commands and output', () => {
-  expect(linesOf('README.ko.md').map((line) => line.replace(' --lang ko', ''))).toEqual(linesOf('README.md'));
+  expect(linesOf('README.ko.md').map((line) => line.replace(/(?: --)? --lang ko/, ''))).toEqual(linesOf('README.md'));
   const fencedBlocks = (readme) => read(readme).match(/```console[^`]*```/g);
   // Only the last example is in Korean.
   const blocks = fencedBlocks('README.ko.md');

@@ -13,6 +13,14 @@ test.each(rows)('%s leads to lab %s in %s, and explain knows it', async (subject
   for (const each of new Set([subject, word])) expect(await user.ok(`kafka-lab explain '${each}'`)).toMatch(/[가-힣]/);
 });
 
-test.each(['__transaction_state', 'Partition Reassign', 'Producer Retry', 'pull'])('explain knows %s', async (word) => {
+test.each([
+  '__transaction_state',
+  'Partition Reassign',
+  'Producer Retry',
+  'pull',
+  'Ephemeral 노드',
+  '래프트',
+  '고가용성',
+])('explain knows %s', async (word) => {
   expect(await new User().ok(`kafka-lab explain '${word}' --lang ko`)).toMatch(/[가-힣]/);
 });
