@@ -33,7 +33,13 @@ export const nodeFiles: FileSystem = {
   makeUniqueFolder: (prefix) => fs.mkdtempSync(prefix),
   removeEmptyFolder: (path) => fs.rmdirSync(path),
   removeTree: (path) => fs.rmSync(path, { recursive: true, force: true }),
-  watch: (folder, onChange, onError) => fs.watch(folder, { persistent: false }, onChange).on('error', onError),
+  watch: (folder, onChange, onError) => {
+    // On macOS, Node watches a folder with FSEvents. That may report a write only when the writer closes the file,
+    // and a producer keeps its journal open.
+    if (process.platform === 'darwin')
+      throw Object.assign(new Error('changes are not reported in time'), { code: 'ENOTSUP' });
+    return fs.watch(folder, { persistent: false }, onChange).on('error', onError);
+  },
 
   makeLink: (target, path) => fs.symlinkSync(target, path),
   readLink: (path) => fs.readlinkSync(path),
