@@ -8,6 +8,13 @@
 // 1. Node would replace a closed standard output by /dev/null. The shell opens it read-only, so that writes fail.
 // 2. Node would read the user's extra certificates first, which takes longer than most commands. The shell hides them.
 // 3. The shell starts Node with this file.
+
+// The whole file has only syntax that Node 12 can read, so that an old Node gets to this check.
+const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
+if (major < 20 || (major === 20 && minor < 17)) {
+  console.error(`Node ${process.versions.node} is too old for kafka-lab. Install Node 22.14 or newer from nodejs.org`);
+  process.exit(1);
+}
 const fs = require('node:fs');
 const { basename, dirname, isAbsolute, join } = require('node:path');
 const { runInThisContext } = require('node:vm');
@@ -21,7 +28,7 @@ const root = dirname(dirname(__filename));
 const dist = join(root, 'dist');
 const launcher = fs.statSync(__filename);
 // Undefined on Windows, which has no user ids.
-const user = process.geteuid?.();
+const user = process.geteuid ? process.geteuid() : undefined;
 const ownIds = user === 0 && SUDO_UID ? [user, Number(SUDO_UID)] : [user];
 
 /** @param {string} message @returns {never} */
@@ -81,5 +88,5 @@ const start = buffer.toString('latin1', 0, fs.readSync(tableFile, buffer, 0, max
 const loader = { exports: {} };
 runInThisContext(start.slice(0, start.indexOf('\n// next module\n')), moduleBundlePath)(loader, require);
 // After an update of the source, dist may still have a build without a loader.
-const runProgram = loader.exports.runProgram ?? fail(notBuilt);
+const runProgram = loader.exports.runProgram || fail(notBuilt);
 runProgram({ moduleBundlePath, tableFile, trustProblem, requireTrusted, fail });

@@ -22,9 +22,13 @@ export function writeToolLaunchers(packageFolder = '.') {
   mkdirSync(join(packageFolder, folder), { recursive: true });
   chmodSync(join(packageFolder, folder), 0o755);
   const source = readFileSync(join(packageFolder, mainLauncher), 'utf8');
-  // The lines for sh end at the first empty line.
-  const { code } = transformSync(source.slice(source.indexOf('\n\n')), { minify: true, format: 'cjs' });
-  const actAsMain = `__filename = require('node:path').join(__dirname, '../../${mainLauncher}');\n`;
+  // The lines for sh end at the first empty line. An old Node must be able to read the code, to report its version.
+  const { code } = transformSync(source.slice(source.indexOf('\n\n')), {
+    minify: true,
+    format: 'cjs',
+    target: 'es2019',
+  });
+  const actAsMain = `__filename = require('path').join(__dirname, '../../${mainLauncher}');\n`;
   for (const path of paths) {
     // With kafka-lab's own launcher, the name of a link selects the tool.
     const selectTool = basename(path) === basename(mainLauncher) ? '' : 'process.argv[1] = __filename;\n';

@@ -12,7 +12,7 @@ test('the script restores the marks that npm drops from the lockfile', () => {
   const fromNpm = right.replaceAll('"gypfile": false', '"hasInstallScript": true');
   expect(fromNpm).not.toBe(right);
   copyFileSync(join(projectFolder, 'package.json'), join(folder, 'package.json'));
-  writeFileSync(lockfile, fromNpm);
+  writeFileSync(lockfile, fromNpm.replace('"node_modules/chalk": {', '$& "engines": { "node": ">=22" },'));
   execFileSync(process.execPath, [join(projectFolder, 'scripts/markAddons.mjs')], { cwd: folder });
   expect(JSON.parse(readFileSync(lockfile, 'utf8'))).toEqual(JSON.parse(right));
 });
