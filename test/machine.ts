@@ -19,6 +19,9 @@ export const hasGnuShell =
 export const hasTablePrograms =
   versionOf('awk').includes('GNU Awk') && ['jq', 'bc', 'column'].every((program) => versionOf(program) !== '');
 
+export const hasZsh = versionOf('zsh') !== '';
+export const hasFish = versionOf('fish') !== '';
+
 /** Whether /dev/full exists. Every write to it fails as on a full disk. */
 export const hasFullDevice = existsSync('/dev/full');
 

@@ -135,14 +135,15 @@ function helpWithMainTools(context: CliContext): HelpConfiguration {
 }
 
 const firstLesson = [
-  'kafka-lab init           # creates a cluster of three brokers',
+  'kafka-lab init',
   'kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replication-factor 3',
-  'kafka-lab broker stop 1  # which broker leads orders-0 now, and why?',
+  'kafka-lab broker stop 1',
   'kafka-topics --bootstrap-server localhost:9093 --describe --topic orders',
   'kafka-lab events',
 ];
 
 const nextSteps: readonly Phrase[] = [
+  ['It stops one of three brokers. Which broker leads orders-0 then, and why?'],
   ['Watch a lesson: kafka-lab tour    Start a lab: kafka-lab lab start 1'],
   ['For Korean, add --lang ko to a command of kafka-lab, or set LANG=ko_KR.UTF-8'],
   ['Help for a command: kafka-lab help COMMAND    Version: kafka-lab --version'],

@@ -1,12 +1,13 @@
 import { type Command, Option } from 'commander';
 import type { CliContext } from '../features/command/context';
 import { type EnvOptions, printEnv } from '../features/path/env';
-import { pathShells, usesScripts } from '../features/path/userShell';
+import { envShells, usesScripts } from '../features/path/userShell';
 import { example } from './help';
 
 const unixExamples = [
-  'eval "$(bin/kafka-lab.cjs env)"            # in a checkout of kafka-lab',
-  'eval "$(node_modules/.bin/kafka-lab env)"  # in a project that installed kafka-lab',
+  'eval "$(bin/kafka-lab.cjs env)"',
+  'eval "$(node_modules/.bin/kafka-lab env)"',
+  'eval "$(kafka-lab env --shell fish)"',
   'kafka-lab env --bin kafka/bin',
 ];
 /** The output says how to run it, which differs between PowerShell and cmd. */
@@ -20,7 +21,7 @@ export function addEnvCommand(program: Command, context: CliContext): void {
     .option('--bin <folder>', 'create a folder with these commands, for calls such as ./kafka-topics.sh')
     .addOption(
       new Option('--shell <name>', 'the shell that runs the lines; default: the one that you seem to use').choices(
-        pathShells,
+        envShells,
       ),
     )
     .addHelpText('after', example(...(usesScripts() ? windowsExamples : unixExamples)))

@@ -38,27 +38,20 @@ export function translatedHelp(context: CliContext): HelpConfiguration {
   };
 }
 
-/**
- * A section with command lines, for `addHelpText`. A line may end with a comment after `# `. The title and the comments
- * are translated.
- */
+/** A section with command lines, for `addHelpText`. They have no comments, because zsh's prompt and cmd know none. */
 export function commandSection(title: Sentence, lines: readonly string[]): (help: { command: Command }) => string {
   return ({ command }) => {
     const help = command.createHelp();
-    const translated = lines.map((line) => line.replace(/(?<= # ).*/, (text) => help.styleDescriptionText(text)));
     const shown = new ShownCommands();
-    const typable = usesWindowsShell() ? translated.flatMap((line) => linesForWindows(line, shown)) : translated;
+    const typable = usesWindowsShell() ? lines.map((line) => lineForWindows(line, shown)) : lines;
     const notes = shown.takeNote().map(([sentence]) => help.styleTitle(sentence));
     return `\n${[help.styleTitle(title), ...typable, ...notes].join('\n  ')}`;
   };
 }
 
-/** cmd would pass a comment to the command, so it gets its own line. */
-function linesForWindows(line: string, shown: ShownCommands): readonly string[] {
-  const [command = '', comment] = line.split(/ +(?=# )/, 2);
+function lineForWindows(line: string, shown: ShownCommands): string {
   // Such a line sets up one kind of shell, so kafka-lab shell would not help.
-  if (/^eval |Invoke-Expression/.test(command)) return [line];
-  return comment === undefined ? [shown.text(command)] : [comment, shown.text(command)];
+  return /^eval |Invoke-Expression/.test(line) ? line : shown.text(line);
 }
 
 /** The section with examples at the end of a command's help. */

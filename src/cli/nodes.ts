@@ -110,7 +110,7 @@ function addMembershipCommands(broker: Command, context: CliContext): void {
       example(
         'kafka-lab broker add --rack b',
         "kafka-lab broker config 3 | sed '/^num.part/d; s/=3$/=5/; s/data-3/data-5/; s/9094/9096/' > b5.properties",
-        'kafka-storage format -t MkU3OEVBNTcwNTJENDM2Qg -c b5.properties  # with KRaft',
+        'kafka-storage format -t MkU3OEVBNTcwNTJENDM2Qg -c b5.properties',
         'kafka-lab broker add --properties b5.properties',
       ),
     )

@@ -7,20 +7,26 @@ import { requireInstalledTool } from '../command/installedTool';
 import { localized } from '../command/language';
 import { fillFirstFolder, folderCandidates, launcherOf, linkFolder, writeLinks } from './links';
 import { realToolInFront } from './realTools';
-import { type PathShell, probableShell, usesScripts } from './userShell';
+import { type EnvShell, type PathShell, probableEnvShell, probableShell, usesScripts } from './userShell';
 import { writeScripts } from './windowsScripts';
 
 export interface EnvOptions {
   readonly bin?: string;
-  readonly shell?: PathShell;
+  readonly shell?: EnvShell;
 }
 
 /** `kafka-lab env` */
-export function printEnv(context: CliContext, { bin, shell = probableShell() }: EnvOptions): void {
+export function printEnv(context: CliContext, { bin, shell = probableEnvShell() }: EnvOptions): void {
   requireInstalledTool('env');
-  if (bin === undefined) ({ sh: printForSh, powershell: printForPowerShell, cmd: printForCmd })[shell](context);
+  if (bin === undefined) printLines(context, shell);
   else if (usesScripts()) createWindowsBinFolder(bin, context);
   else createBinFolder(bin, context);
+}
+
+function printLines(context: CliContext, shell: EnvShell): void {
+  if (shell === 'powershell') printForPowerShell(context);
+  else if (shell === 'cmd') printForCmd(context);
+  else printForUnixShell(context, shell === 'sh' ? 'bash' : shell);
 }
 
 /** The shell line that puts the commands on the PATH. It works in every folder, however kafka-lab was installed. */
@@ -42,22 +48,28 @@ function addOnceInSh(quotedFolder: string): string {
   return `case ":$PATH:" in *:${quotedFolder}:*) ;; *) PATH=${quotedFolder}:"$PATH"; export PATH ;; esac`;
 }
 
-function printForSh(context: CliContext): void {
-  context.out(usesScripts() ? lineForGitBash(context) : lineForUnix(context));
-  printUsage(context, 'sh', 'eval "$(kafka-lab completion bash)"');
+/** fish has another `case`. This line also works in sh, because a user of fish may run it in a script. */
+function addOnceInFish(quotedFolder: string): string {
+  return `printf %s ":$PATH:" | grep -qF :${quotedFolder}: || ${putFirstInSh(quotedFolder)}`;
 }
 
-function lineForUnix(context: CliContext): string {
+function printForUnixShell(context: CliContext, shell: 'bash' | 'zsh' | 'fish'): void {
+  const addOnce = shell === 'fish' ? addOnceInFish : addOnceInSh;
+  context.out((usesScripts() ? lineForGitBash : lineForUnix)(context, addOnce));
+  printUsage(context, 'sh', `eval "$(kafka-lab completion ${shell})"`);
+}
+
+function lineForUnix(context: CliContext, addOnce: typeof addOnceInSh): string {
   const folder = linkFolder(context);
   const isOnPath = currentCommand().environment.PATH?.split(':').includes(folder);
-  return (isOnPath && realToolInFront() ? putFirstInSh : addOnceInSh)(shellQuote(folder));
+  return (isOnPath && realToolInFront() ? putFirstInSh : addOnce)(shellQuote(folder));
 }
 
-function lineForGitBash(context: CliContext): string {
+function lineForGitBash(context: CliContext, addOnce: typeof addOnceInSh): string {
   // cygpath writes the drive letter of a path without a colon.
   const folderOf = (shell: PathShell) => `"$(cygpath -u ${shellQuote(join(scriptFolder(context, [shell]), shell))})"`;
   // Git Bash also starts a real tool's batch file.
-  return realToolInFront() ? putFirstInSh(`${folderOf('sh')}:${folderOf('cmd')}`) : addOnceInSh(folderOf('sh'));
+  return realToolInFront() ? putFirstInSh(`${folderOf('sh')}:${folderOf('cmd')}`) : addOnce(folderOf('sh'));
 }
 
 /** Each line is a whole statement, because Invoke-Expression runs the lines of a pipe one by one. */

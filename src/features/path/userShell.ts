@@ -1,9 +1,19 @@
 import { currentHost } from '../../host/host';
 import { currentCommand } from '../../host/process/commandState';
 
-/** The shells for which `kafka-lab env` prints lines. 'sh' also stands for bash, zsh and Git Bash. */
+/** The kinds of shells. 'sh' stands for all shells of Unix, and for Git Bash. */
 export const pathShells = ['sh', 'powershell', 'cmd'] as const;
 export type PathShell = (typeof pathShells)[number];
+
+/** The shells for which `kafka-lab env` prints lines. */
+export const envShells = ['sh', 'bash', 'zsh', 'fish', 'powershell', 'cmd'] as const;
+export type EnvShell = (typeof envShells)[number];
+
+/** Like `probableShell`, but it recognizes zsh and fish as the user's login shell. */
+export function probableEnvShell(): EnvShell {
+  const { SHELL = '' } = currentCommand().environment;
+  return (['zsh', 'fish'] as const).find((name) => SHELL.endsWith(`/${name}`)) ?? probableShell();
+}
 
 /** Whether commands on the PATH are scripts of the shells of Windows. Otherwise they are symbolic links. */
 export function usesScripts(): boolean {

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import {
   chmodSync,
   lchownSync,
@@ -15,7 +16,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { cli } from '../../../src/cli/cli';
 import type { CliContext } from '../../../src/features/command/context';
-import { isRoot } from '../../process/sandbox';
+import { hasFish, hasZsh } from '../../machine';
+import { isRoot, projectFolder } from '../../process/sandbox';
 
 let folder: string;
 let home: string;
@@ -125,4 +127,21 @@ describe('the folder with links to the commands', () => {
     expect(text).not.toContain('PATH=');
     expect(readdirSync(home)).toEqual([]);
   });
+});
+
+test.runIf(hasZsh && hasFish).for([
+  ['zsh', 'zsh', '-f'],
+  ['fish', 'fish', '--no-config'],
+  ['fish', 'bash', '--norc'],
+] as const)('if the login shell is %s, the line puts the tools on the PATH of %s, once', ([login, shell, option]) => {
+  const script =
+    'eval "$(bin/kafka-lab.cjs env)"; printenv PATH; eval "$(kafka-lab env)"; printenv PATH; kafka-lab env';
+  const [first, second, , usage] = execFileSync(shell, [option, '-c', script], {
+    cwd: projectFolder,
+    env: { PATH: process.env.PATH, HOME: home, SHELL: `/bin/${login}` },
+    encoding: 'utf8',
+  }).split('\n');
+  expect(readdirSync(first!.split(':')[0]!)).toContain('kafka-topics');
+  expect(second).toBe(first);
+  expect(usage).toContain(`completion ${login}`);
 });

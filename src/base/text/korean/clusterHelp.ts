@@ -41,7 +41,6 @@ export const clusterHelpSentences = {
   "print a controller's server.properties; kafka-metadata-quorum add-controller needs this file":
     'kafka-metadata-quorum add-controller에 쓸 컨트롤러의 server.properties를 출력합니다',
   'id of a controller': '컨트롤러 ID',
-  'with KRaft': 'KRaft일 때',
 
   // produce.
   'write records; with --transactional-id, write them in one transaction':

@@ -40,8 +40,8 @@ export const helpSentences = {
   "Kafka's tools, which are commands of their own:": 'Kafka 도구(kafka-lab 없이 이름만으로 실행합니다):',
   'If your shell does not find them: kafka-lab help env': '셸이 명령을 찾지 못하면: kafka-lab help env',
   'A first lesson:': '처음 해 보기:',
-  'creates a cluster of three brokers': '브로커 3개로 된 클러스터를 만듭니다',
-  'which broker leads orders-0 now, and why?': '이제 어느 브로커가 orders-0의 리더일까요? 이유는 무엇일까요?',
+  'It stops one of three brokers. Which broker leads orders-0 then, and why?':
+    '브로커 세 대 중 하나를 종료합니다. orders-0의 리더는 누가, 왜 맡게 될까요?',
   'Watch a lesson: kafka-lab tour    Start a lab: kafka-lab lab start 1':
     '둘러보기: kafka-lab tour    실습 시작: kafka-lab lab start 1',
   'Help for a command: kafka-lab help COMMAND    Version: kafka-lab --version':
@@ -145,8 +145,6 @@ export const helpSentences = {
     '아무것도 출력하지 않습니다. 경로가 매번 달라지므로 출력을 비교하는 테스트에 유용합니다',
   "print shell lines that put kafka-lab and Kafka's tools on the PATH":
     'kafka-lab과 Kafka 도구를 PATH에 넣는 셸 명령을 출력합니다',
-  'in a checkout of kafka-lab': 'kafka-lab 저장소에서',
-  'in a project that installed kafka-lab': 'kafka-lab을 설치한 프로젝트에서',
   'create a folder with these commands, for calls such as ./kafka-topics.sh':
     './kafka-topics.sh처럼 실행할 수 있도록 이 명령들이 든 폴더를 만듭니다',
   'print shell lines that let Tab complete commands, topics, brokers and options':
