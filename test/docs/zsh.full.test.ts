@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { marked } from 'marked';
@@ -29,6 +29,9 @@ const shells = { bash: ['--norc', '--noediting', '-i'], zsh: ['-f', '-i', '+Z'] 
 /** For each command, the words that its programs get when it is pasted at the shell's prompt. */
 function paste(shell: keyof typeof shells, commands: readonly string[]): readonly string[] {
   const cwd = mkdtempSync(join(tmpdir(), 'kafka-lab-test-'));
+  // The page about drills names the reader's files with a pattern.
+  mkdirSync(join(cwd, 'our-drills'));
+  writeFileSync(join(cwd, 'our-drills/01-mine.md'), '');
   // An absolute path would name a real program or file.
   const lines = commands.map(
     (command, index) => `report NEXT ${index}\n${command.replaceAll(/(?<=^|[\s>])\/(?=\w)/g, './')}\nwait`,
@@ -122,7 +125,6 @@ describe.runIf(hasZsh && hasGnuShell)('at the prompt of zsh', () => {
   test.each(Object.keys(sources))('the commands of %s work as in bash', async (name) => {
     const commands = [...new Set(await sources[name]!())];
     expect(commands.length).toBeGreaterThan(20);
-    process.stderr.write(`COUNT ${name} ${commands.length}\n`);
     expect(differences(commands)).toEqual([]);
   });
 });

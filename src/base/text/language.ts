@@ -1,3 +1,4 @@
+import { rewordedCheckSentences } from './korean/checkLines';
 import { korean, type Sentence } from './korean/sentences';
 import { createTranslator, english, type Translator } from './phrase';
 
@@ -31,6 +32,14 @@ function endsInConsonant(text: string, particle: string): boolean {
 /** The languages other than English, by their codes. A table of sentences is loaded when it is first used. */
 const translators = { ko: tableTranslator(() => korean, endsInConsonant) };
 
+const checkTranslators = {
+  ko: tableTranslator(
+    () => korean,
+    endsInConsonant,
+    () => rewordedCheckSentences,
+  ),
+};
+
 type LanguageCode = keyof typeof translators;
 
 /** The codes of the languages other than English. */
@@ -42,9 +51,13 @@ export type Translations<Text> = { readonly [Code in LanguageCode]?: Text };
 function tableTranslator(
   loadTable: () => Readonly<Record<Sentence, string>>,
   needsConsonantForm?: typeof endsInConsonant,
+  loadRewordings?: () => Readonly<Partial<Record<Sentence, string>>>,
 ): Translator {
   // An event that an older kafka-lab stored may have a sentence that is no longer in the table. It stays English.
-  return createTranslator((sentence) => loadTable()[sentence] ?? sentence, needsConsonantForm);
+  return createTranslator(
+    (sentence) => loadRewordings?.()[sentence] ?? loadTable()[sentence] ?? sentence,
+    needsConsonantForm,
+  );
 }
 
 /** An entry's text in a language; undefined for English and for a language without a translation. */
@@ -55,4 +68,9 @@ export function translationOf<Text>(entry: Translations<Text>, language = 'en'):
 /** Returns the function that translates phrases. A language without translations gives English. */
 export function translatorFor(language: string | undefined): Translator {
   return translationOf(translators, language) ?? english;
+}
+
+/** Like `translatorFor`, with the wording of checks for labs and terminals. */
+export function checkTranslatorFor(language: string | undefined): Translator {
+  return translationOf(checkTranslators, language) ?? english;
 }

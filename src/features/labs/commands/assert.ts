@@ -1,7 +1,9 @@
 import { printEnvelope } from '../../../base/text/envelope';
+import { checkTranslatorFor } from '../../../base/text/language';
 import { loadPaint } from '../../../base/text/paint';
 import { type CliContext, CliRefusal, CliUsageError } from '../../command/context';
-import { userTranslator } from '../../command/language';
+import { userLanguage, userTranslator } from '../../command/language';
+import { keepsOldText } from '../../command/oldText';
 import type { FormatOption } from '../../command/output';
 import { type Check, checkResultJson, checkResultText, evaluateCheck, parseCheck } from '../checks/check';
 
@@ -20,7 +22,7 @@ export async function assertChecks(
   texts: readonly string[],
   options: FormatOption,
 ): Promise<void> {
-  const translate = userTranslator(context);
+  const translate = keepsOldText(context) ? userTranslator(context) : checkTranslatorFor(userLanguage(context));
   const checks = parseChecks(texts);
   const verdicts = context.open().read((view) => checks.map((check) => evaluateCheck(view, check)));
   const failed = verdicts.filter(({ passed }) => !passed);

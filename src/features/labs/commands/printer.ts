@@ -1,6 +1,6 @@
 import { profiles } from '../../../base/profiles/profiles';
 import { wrapCommand, wrapLine } from '../../../base/text/columns';
-import { translatorFor } from '../../../base/text/language';
+import { checkTranslatorFor } from '../../../base/text/language';
 import { markdownLines } from '../../../base/text/markdownLines';
 import type { Paint } from '../../../base/text/paint';
 import type { Phrase, Translator } from '../../../base/text/phrase';
@@ -39,7 +39,7 @@ export class LabPrinter {
     protected readonly paint: Paint,
     protected readonly attempt: LabAttempt,
   ) {
-    this.translate = translatorFor(attempt.progress.language);
+    this.translate = checkTranslatorFor(attempt.progress.language);
     this.isBesideGuide = isBesideGuide(context);
     this.columns = Math.max(minColumns, Math.min(maxColumns, context.columns || maxColumns));
   }
