@@ -21,7 +21,8 @@ export function rulerOf(
   maxRecords: number,
   hasNotes = false,
 ): Ruler {
-  const start = Math.min(endOffset, ...logs.map(({ startOffset }) => startOffset));
+  // A partition has no logs after the loss of its only copies. Its removed records begin at offset 0.
+  const start = logs.length === 0 ? 0 : Math.min(endOffset, ...logs.map(({ startOffset }) => startOffset));
   const drawsRecords = records.length > 0 || endOffset === start;
   // The notes of a lane need room, such as that a follower is behind.
   const room = hasNotes || lags.length > 0 ? 1.4 : 1.04;
