@@ -57,7 +57,11 @@ export function Bar(props: BarProps) {
   const [time, zone] = clockText(useClusterTime(scene, isClockRunning)).split(' ');
   return (
     <div class="bar">
-      {playback.position && <b class="replay-mark">↺ {translate(['Replay'])}</b>}
+      {playback.position && (
+        <b class="replay-mark">
+          ↺ <span>{translate(['Replay'])}</span>
+        </b>
+      )}
       {/* The problems wrap, or scroll in a narrow picture. A new one moves no button. */}
       <section
         class="health"
