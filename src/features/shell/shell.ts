@@ -38,7 +38,7 @@ async function promptLoop(ownHelp: OwnHelp, context: CliContext, bash: PromptShe
   printOtherFolders(context);
   let firstCommand = activeLab(context.home) === undefined ? 'kafka-lab lab start 1' : 'kafka-lab lab';
   if (activeLab(context.home) === drillLabId) firstCommand = 'kafka-lab drill';
-  context.out(localized(context, ['Tab completes. Leave with exit. Short commands: help, hint, check, next']));
+  context.out(localized(context, ['Tab completes. Leave with exit or Ctrl-D. Short words: help, hint, check, next']));
   context.out(localized(context, ['Start here: {0}', firstCommand]));
   const coach = new LabCoach();
   let exitCode = 0;

@@ -1,5 +1,5 @@
 import { translatorFor } from '../../../base/text/language';
-import type { Message, Phrase } from '../../../base/text/phrase';
+import type { Message, Translator } from '../../../base/text/phrase';
 import { decodedText } from '../../../base/text/textEncoding';
 import { commandNames } from '../../../features/path/links';
 import { type HelpRow, helpLines } from '../../../features/shell/promptHelp';
@@ -22,7 +22,7 @@ const helpRows: readonly HelpRow[] = [
 
 /** The programs that users expect in a terminal, and that need the page. */
 export function pagePrograms(link: PageLink): ReadonlyMap<string, Command> {
-  const translate = (phrase: Phrase): string => translatorFor(link.settings.language)(phrase);
+  const translate: Translator = (phrase) => translatorFor(link.settings.language)(phrase);
 
   const help: Command = (context) => printLines(context, helpLines(translate, link.settings.columns, helpRows));
 
