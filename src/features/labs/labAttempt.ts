@@ -266,6 +266,13 @@ export class LabAttempt {
     return this.host.withCluster(this.folder.cluster, (session) => session.read(action));
   }
 
+  /** Reads the cluster as it was at the beginning of the step. Undefined if that was not saved. */
+  readStepStart<T>(action: (view: StoredCluster) => T): T | undefined {
+    const { folder, step } = this;
+    if (!folder.hasStepStart(step.number)) return undefined;
+    return this.host.withCluster(folder.stepStartPath(step.number), (session) => session.read(action));
+  }
+
   get advisor(): LabAdvisor {
     return new LabAdvisor(this.host, this.lab, this.progress);
   }

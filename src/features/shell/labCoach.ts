@@ -4,7 +4,8 @@ import type { CliContext } from '../command/context';
 import { isBesideGuide } from '../command/guide';
 import { printRemark } from '../labs/commands/remark';
 import type { LabAttempt } from '../labs/labAttempt';
-import { LineJudge, momentOf, type StepMoment } from '../labs/verdict/verdict';
+import { momentOf, type StepMoment } from '../labs/verdict/stepMoment';
+import { LineJudge } from '../labs/verdict/verdict';
 import { activeAttempt } from './promptSteps';
 import { StepPicture } from './stepPicture';
 

@@ -9,6 +9,7 @@ export interface CallShape {
   /** The values that say which thing it is about, by their options. The key of plain arguments is ''. */
   readonly targets: ReadonlyMap<string, string>;
   readonly server: string | undefined;
+  readonly words: readonly string[];
   readonly options: readonly string[];
   /** It is there to change the cluster, and not to show something. */
   readonly changes: boolean;
@@ -19,8 +20,9 @@ export type Slip =
   | { readonly kind: 'target' | 'server'; readonly typed: string; readonly meant: string }
   | { readonly kind: 'missing'; readonly option: string };
 
-const changingOption = /^--(?:create|delete|alter|execute|cancel|reset-offsets|delete-offsets)$/;
-const showingOption = /^--(?:describe|list|verify|generate|help|version)$/;
+/** `--verify` removes the throttles of a reassignment. */
+const changingOption = /^--(?:create|delete|alter|execute|verify|cancel|reset-offsets|delete-offsets)$/;
+const showingOption = /^--(?:describe|list|generate|help|version)$/;
 const targetOption = /^--(?:topic|partition|group|entity-name|election-type|id|reassignment-json-file)$/;
 const serverOption = /^--(?:bootstrap-server|broker-list|zookeeper)$/;
 const changingTool = /producer|election|server-st|delete-records| (?:format|unregister|upgrade|downgrade)$/;
@@ -61,9 +63,12 @@ export function shapeOf([typedName = '', ...argv]: readonly string[]): CallShape
   const actionOptions = options.filter((each) => changingOption.test(each) || showingOption.test(each)).sort();
   const action = [name, ...verbs, ...actionOptions].join(' ');
   const changes =
-    changingCommand.test(action) || changingTool.test(action) || options.some((each) => changingOption.test(each));
+    changingCommand.test(action) ||
+    changingTool.test(action) ||
+    options.some((each) => changingOption.test(each)) ||
+    (name.endsWith('-consumer') && targets.has('--group'));
   const server = options.find((each) => serverOption.test(each));
-  return { action, targets, server: server && valueOf(server), options, changes };
+  return { action, targets, server: server && valueOf(server), words, options, changes };
 }
 
 function splitPlainWords(name: string, plain: readonly string[]): { verbs: readonly string[]; subject: string } {

@@ -33,16 +33,15 @@ export class StepCommands {
   /** The commands that a run was probably meant to be, the most similar one first. */
   meantBy(run: StepRun): readonly StepCommand[] {
     const typed = shapeOf(run.words);
-    const distance = ({ shape }: StepCommand) =>
-      (otherTarget(typed, shape!) ? 100 : 0) + shape!.options.filter((each) => !typed.options.includes(each)).length;
     const candidates = this.all.filter(({ shape }) => shape?.action === typed.action);
-    return candidates.sort((one, other) => distance(one) - distance(other));
+    return candidates.sort((one, other) => distance(typed, one.shape!) - distance(typed, other.shape!));
   }
 
   /** Whether the run did what the command is there for. Some steps show an error on purpose. */
   async hasWorked(run: StepRun, command: StepCommand): Promise<boolean> {
     const [typed, meant] = [shapeOf(run.words), command.shape];
     if (meant?.action !== typed.action || otherTarget(typed, meant)) return false;
+    if (distance(typed, this.meantBy(run)[0]!.shape!) < distance(typed, meant)) return false;
     if (run.problem === undefined) return true;
     const { advisor, folder, step } = this.attempt;
     this.solutionProblems ??= advisor.problemsOfSolution(folder, step);
@@ -85,4 +84,11 @@ export class StepCommands {
     const writer = earlier.findLast((each) => !each.startsWith('kafka-') && writesFileFor(each, [command.text]));
     return writer === undefined ? [command.text] : [writer, command.text];
   }
+}
+
+/** Another target counts more than all words that only one of the two calls has. */
+function distance(typed: CallShape, meant: CallShape): number {
+  const lacking = (one: CallShape, other: CallShape) =>
+    one.words.filter((word) => word !== one.server && !other.words.includes(word)).length;
+  return (otherTarget(typed, meant) ? 1000 : 0) + lacking(typed, meant) + lacking(meant, typed);
 }

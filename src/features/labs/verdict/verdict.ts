@@ -1,45 +1,25 @@
 import type { Phrase } from '../../../base/text/phrase';
-import { readNothing, resetStepRuns, type StepRun, stepRunsIn } from '../../../storage/files/stepRuns';
-import { type CheckResult, evaluateCheck } from '../checks/check';
+import { readNothing, type StepRun } from '../../../storage/files/stepRuns';
 import { hasCommandsAfter, sharedPartsOf } from '../endOfStep';
 import type { Stuck } from '../labAdvisor';
 import type { LabAttempt } from '../labAttempt';
 import { otherTarget, type Slip, shapeOf, slipOf } from './callShape';
+import { SolutionTrack } from './solutionTrack';
 import { type StepCommand, StepCommands } from './stepCommands';
+import { momentOf, type StepMoment } from './stepMoment';
 
 /** What a typed line means for the lab's step. */
 export type Verdict =
   | { readonly kind: 'done' | 'nothing' }
   | { readonly kind: 'wrong'; readonly what: Phrase; readonly next: readonly string[] };
 
-/** A step just before a typed line runs. */
-export interface StepMoment {
-  readonly lab: string;
-  readonly step: number;
-  /** It differs after each change of the cluster or its clock. */
-  readonly position: string;
-  readonly runCount: number;
-  readonly checks: readonly CheckResult[];
-}
-
 const nothing: Verdict = { kind: 'nothing' };
-
-export function momentOf(attempt: LabAttempt): StepMoment {
-  const { folder, step, progress } = attempt;
-  if (!stepRunsIn(folder.path)) resetStepRuns(folder.path);
-  return attempt.read((view) => ({
-    lab: progress.id,
-    step: step.number,
-    position: `${view.past.nextOffset()} ${view.nowMs}`,
-    runCount: stepRunsIn(folder.path)?.length ?? 0,
-    checks: step.checks.map((check) => evaluateCheck(view, check)),
-  }));
-}
 
 /** Judges the lines of one prompt. It changes no score. */
 export class LineJudge {
   /** The position of a dead end that the learner knows of. Further commands there get no new remark. */
   private stuckAt: string | undefined;
+  private readonly track = new SolutionTrack();
 
   /** @param before undefined if no lab was active before the line */
   async judge(attempt: LabAttempt, line: string, before: StepMoment | undefined): Promise<Verdict> {
@@ -52,7 +32,8 @@ export class LineJudge {
     const runs = commands.runs.slice(before.runCount);
     const hasChanged = after.position !== before.position;
     const wasStuck = this.stuckAt === before.position;
-    const stuck = hasChanged ? await attempt.findDeadEnd() : undefined;
+    const needsTrial = hasChanged && !this.track.follows(attempt, commands, line, before, after);
+    const stuck = needsTrial ? await attempt.findDeadEnd() : undefined;
     if (hasChanged) this.stuckAt = stuck && !onlyNeedsTime(stuck) ? after.position : undefined;
     if (wasStuck && this.stuckAt !== undefined) return nothing;
     const miss = await firstMiss(commands, runs, hasChanged);

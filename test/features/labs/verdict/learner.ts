@@ -68,7 +68,7 @@ export const newTally = (): Tally => ({ slips: 0, remarks: 0, harmless: 0, misse
 function troubleOf(command: string, { output, exitCode }): string {
   if (exitCode !== 0) return 'exit';
   if (command.includes('-console-consumer')) return /total of 0 /.test(output) ? 'nothing read' : '';
-  return /\] ERROR /.test(output) ? 'error' : '';
+  return /\] ERROR |^Error: /m.test(output) ? 'error' : '';
 }
 
 export async function takeLab(id: string, language: string, tally: Tally): Promise<void> {
@@ -118,7 +118,7 @@ export async function takeLab(id: string, language: string, tally: Tally): Promi
           const { printed, hasRemark, isDone } = await type(slip);
           tally.slips++;
           if (hasRemark) tally.remarks++;
-          const mayRemark = hasFailed || (hitsOther && (hasChanged || trouble !== ''));
+          const mayRemark = trouble !== '' || (hitsOther && hasChanged);
           const isWrong = hasFailed || (hasChanged && (!hasRemark || !mayRemark) && !(await isSolvable(position)));
           const endsTooEarly = isDone && hasFailed && !step.solution;
           if ((isWrong && !hasRemark && !isDone) || endsTooEarly) tally.missed.push(`${place(slip)}\n${printed}`);
@@ -141,7 +141,9 @@ export async function takeLab(id: string, language: string, tally: Tally): Promi
         for (const command of commandsIn([part], scenario)) {
           if (attempt().stepProgress.doneMs === null) {
             const look = harmless[tally.harmless++ % harmless.length]!;
-            if (!solution.includes(look)) await expectSilence(look, false);
+            // The step may ask for the same look.
+            const [program, verb] = look.split(' ');
+            if (!solution.some((each) => each.startsWith(`${program} ${verb}`))) await expectSilence(look, false);
             await trySlips(command, position);
             await expectSilence(command, step.solution !== undefined || position === solution.length - 1);
           } else await shell.type(command);

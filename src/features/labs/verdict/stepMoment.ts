@@ -1,0 +1,30 @@
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { resetStepRuns, stepRunsIn } from '../../../storage/files/stepRuns';
+import { type CheckResult, evaluateCheck } from '../checks/check';
+import type { LabAttempt } from '../labAttempt';
+
+/** A step just before or after a typed line. */
+export interface StepMoment {
+  readonly lab: string;
+  readonly step: number;
+  /** It differs after each change of the cluster or its clock. */
+  readonly position: string;
+  readonly runCount: number;
+  readonly checks: readonly CheckResult[];
+}
+
+export function momentOf(attempt: LabAttempt): StepMoment {
+  const { folder, step, progress } = attempt;
+  if (!stepRunsIn(folder.path)) resetStepRuns(folder.path);
+  return attempt.read((view) => ({
+    lab: progress.id,
+    step: step.number,
+    position: positionOf(view),
+    runCount: stepRunsIn(folder.path)?.length ?? 0,
+    checks: step.checks.map((check) => evaluateCheck(view, check)),
+  }));
+}
+
+export function positionOf(view: StoredCluster): string {
+  return `${view.past.nextOffset()} ${view.nowMs}`;
+}
