@@ -7,8 +7,8 @@ import type { CommandState } from '../../host/interfaces/processes';
 import { join } from '../../host/paths';
 import { clusterFileIn, labFolder } from '../locations/clusterPaths';
 
-// A command that only reads leaves nothing in the cluster. So a lab's folder has a list of the commands that the learner
-// has run in the current step.
+// A command that only reads leaves nothing in the cluster. So a lab's folder has a list of the commands that the
+// learner has run in the current step.
 
 export interface StepRun {
   /** The command line, without passwords. */

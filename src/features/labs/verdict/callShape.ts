@@ -26,8 +26,8 @@ const showingOption = /^--(?:describe|list|generate|help|version)$/;
 const targetOption = /^--(?:topic|partition|group|entity-name|election-type|id|reassignment-json-file)$/;
 const serverOption = /^--(?:bootstrap-server|broker-list|zookeeper)$/;
 const changingTool = /producer|election|server-st|delete-records| (?:format|unregister|upgrade|downgrade)$/;
-const changingCommand =
-  /^kafka-lab (?:produce|settle|init|undo|reset|fault|(?:broker|controller|clock|migrate|replication) (?!list|config|show|status))/;
+const showingVerb = / (?:list|config|show|status)$/;
+const changingCommand = /^kafka-lab (?:produce|settle|init|undo|reset|fault|broker|controller|clock|migrate|replicat)/;
 const commandsWithVerb = /^(?:broker|controller|fault|clock|migrate|replication|rehearse|snapshot|metadata|lab)$/;
 /** The first argument of these commands is a topic or a node. All arguments of the others with a verb are nodes. */
 const commandsWithSubject = /^(?:produce|ledger|log)$/;
@@ -63,7 +63,7 @@ export function shapeOf([typedName = '', ...argv]: readonly string[]): CallShape
   const actionOptions = options.filter((each) => changingOption.test(each) || showingOption.test(each)).sort();
   const action = [name, ...verbs, ...actionOptions].join(' ');
   const changes =
-    changingCommand.test(action) ||
+    (changingCommand.test(action) && !showingVerb.test(action)) ||
     changingTool.test(action) ||
     options.some((each) => changingOption.test(each)) ||
     (name.endsWith('-consumer') && targets.has('--group'));

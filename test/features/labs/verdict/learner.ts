@@ -35,7 +35,7 @@ const harmless = [
   'kafka-topics --help',
 ];
 
-/** Each one changes a command's text. A slip that `hitsOther` may get a remark although the step can still be solved. */
+/** A slip that `hitsOther` may get a remark although the step can still be solved. */
 const slips = [
   { hitsOther: true, from: /(?<=kafka-lab (?:broker|fault) [a-z-]+ )[1-3]\b/, to: (id) => String((id % 3) + 1) },
   {
