@@ -2,6 +2,7 @@ import { unlessFailed } from '../../base/unlessFailed';
 import { terminalCanvas } from '../command/canvas';
 import type { CliContext } from '../command/context';
 import { isBesideGuide } from '../command/guide';
+import { ignoreFailedSearch } from '../command/hint';
 import { printRemark } from '../labs/commands/remark';
 import type { LabAttempt } from '../labs/labAttempt';
 import { momentOf, type StepMoment } from '../labs/verdict/stepMoment';
@@ -31,9 +32,10 @@ export class LabCoach {
     if (!attempt) return;
     // A command such as `lab reset` has filled the screen with the step's text.
     if (!/^kafka-lab lab\b/.test(line)) await this.drawChanges(context, attempt);
-    const verdict = await this.judge.judge(attempt, line, this.before);
-    if (verdict.kind === 'done') await context.runAttached('kafka-lab', ['lab', 'check']);
-    if (verdict.kind === 'wrong') await printRemark(context, attempt, verdict);
+    // The line may have removed or damaged the lab's cluster. The prompt reports that itself.
+    const verdict = await this.judge.judge(attempt, line, this.before).catch(ignoreFailedSearch);
+    if (verdict?.kind === 'done') await context.runAttached('kafka-lab', ['lab', 'check']);
+    if (verdict?.kind === 'wrong') await printRemark(context, attempt, verdict);
   }
 
   private async drawChanges(context: CliContext, attempt: LabAttempt): Promise<void> {

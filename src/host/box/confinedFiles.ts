@@ -121,14 +121,13 @@ export class ConfinedFiles implements FileSystem {
     return this.outer.paths.resolve(this.workFolder, path);
   }
 
-  /** The path for the outer host. An empty path and a final slash keep their errors. */
+  /** The path for the outer host. A final slash keeps its error for a file. */
   private normal(path: string): string {
-    if (path === '') return path;
     return this.absolute(path) + (path.endsWith('/') ? this.outer.paths.sep : '');
   }
 
   private areaOf(path: string): Area {
-    return this.reach.areaOf(this.absolute(path));
+    return path === '' ? 'outside' : this.reach.areaOf(this.absolute(path));
   }
 
   private ifVisible<T>(path: string, ask: (path: string) => T): T | undefined {
@@ -155,6 +154,7 @@ export class ConfinedFiles implements FileSystem {
   /** @throws SystemError if the path is in none of the areas */
   private within(areas: readonly Area[], access: 'read' | 'write', path: string): string {
     if (areas.includes(this.areaOf(path))) return this.normal(path);
+    if (path === '') throw systemError('ENOENT', 'open', path);
     this.refuse({ kind: access, path: this.absolute(path) });
     throw systemError('EACCES', 'open', path);
   }

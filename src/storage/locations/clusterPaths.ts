@@ -27,7 +27,7 @@ export function clusterFileIn(home: string): string {
 
 /** Whether an entry of a cluster's folder belongs to the cluster: its file, journals, drafts, snapshots or servers. */
 export function isPartOfCluster(name: string): boolean {
-  return /^(?:cluster\.db[\w.-]*|\.new-\d+[\w.-]*|snapshots|foreground|\.format-receipt-\w+)$/.test(name);
+  return /^(?:cluster\.db[\w.-]*|\.new-\d+[\w.-]*|snapshots|foreground)$/.test(name);
 }
 
 /** The paths of the cluster's file. If the folder has an active lab, a path names the file of that lab's cluster. */

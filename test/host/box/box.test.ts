@@ -71,6 +71,12 @@ describe.each([
   });
 });
 
+test('an empty path names no folder of the process', () => {
+  const files = box.run(fileSystem);
+  for (const use of [files.realPath, files.makeUniqueFolder, files.list]) expect(() => use('')).toThrow(/ENOENT/);
+  expect(box.takeRefusal()).toBeUndefined();
+});
+
 test('a link works inside, and no move or chain lets it lead outside', () => {
   const files = box.run(fileSystem);
   files.makeFolder('a/b/c', { recursive: true });

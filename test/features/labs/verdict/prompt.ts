@@ -46,7 +46,7 @@ export class TypedShell {
       rmSync(this.folder, { recursive: true });
     });
     host.files.makeFolder(join(this.folder, 'work'));
-    const environment = { XDG_DATA_HOME: this.folder, NO_COLOR: '1', KAFKA_LAB_NO_HINTS: '1' };
+    const environment = { XDG_DATA_HOME: this.folder, NO_COLOR: '1', KAFKA_LAB_NO_HINTS: '1', KAFKA_LAB_DEBUG: '1' };
     const state = innerCommandState({ folder: join(this.folder, 'work'), environment, ownsProcess: false });
     const captured = capturingStreams(new Uint8Array(), (_, text) => {
       this.printed += text;
