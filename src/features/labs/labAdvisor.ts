@@ -66,6 +66,11 @@ export class LabAdvisor {
     return this.withStepTrial(folder, step, (trial) => trial.remainingCommands());
   }
 
+  /** Whether the step can be finished after the learner has run this command a few more times. */
+  helpsToRepeat(folder: LabFolder, step: Step, command: string): Promise<boolean | undefined> {
+    return this.withStepTrial(folder, step, (trial) => trial.helpsToRepeat(command));
+  }
+
   /** The `problem` of each command of the step's solution; undefined if the solution cannot be tried. */
   problemsOfSolution(folder: LabFolder, step: Step): Promise<readonly (string | undefined)[] | undefined> {
     return this.onCopy(folder.stepStartPath(step.number), [step], this.commandsToStartOf(step), async (sandbox) => {

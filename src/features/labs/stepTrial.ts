@@ -15,6 +15,8 @@ import {
 
 /** The maximum number of repairs, and of undo steps, that are tried. Each try is slow, because it runs the solution. */
 const maxTries = 8;
+/** A learner may send the five records of one command one by one. */
+const maxRepetitions = 4;
 
 /** How a learner gets from a mistake to the end of the step. */
 export interface Correction {
@@ -72,6 +74,14 @@ export class StepTrial {
       if (!failure) return this.commandsFrom(from);
     }
     return undefined;
+  }
+
+  async helpsToRepeat(command: string): Promise<boolean> {
+    for (let count = 0; count < maxRepetitions; count++) {
+      await this.sandbox.runSilently(command);
+      if (await this.remainingCommands()) return true;
+    }
+    return false;
   }
 
   /**

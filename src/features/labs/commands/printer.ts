@@ -201,8 +201,9 @@ export class LabPrinter {
     this.print(['Or start the step again: {0}', wayBack]);
   }
 
-  printMistake(what: Phrase): void {
+  printMistake(what: Phrase, hint: Hint | undefined): void {
     this.printSentence(this.paint.bad(`✗ ${this.translate(what)}`));
+    for (const part of hint?.parts ?? []) this.print(...this.linesOf(part));
   }
 
   /** Warns about names of topics and settings that the learner may have mistyped. */

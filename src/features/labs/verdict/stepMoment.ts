@@ -1,6 +1,7 @@
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { resetStepRuns, stepRunsIn } from '../../../storage/files/stepRuns';
-import { type CheckResult, evaluateCheck } from '../checks/check';
+import { type CheckResult, evaluateCheck, isConditionMet } from '../checks/check';
+import type { Hint } from '../lab';
 import type { LabAttempt } from '../labAttempt';
 
 /** A step just before or after a typed line. */
@@ -11,6 +12,8 @@ export interface StepMoment {
   readonly position: string;
   readonly runCount: number;
   readonly checks: readonly CheckResult[];
+  /** The step's hints about a mistake that apply. */
+  readonly mistakeHints: readonly Hint[];
 }
 
 export function momentOf(attempt: LabAttempt): StepMoment {
@@ -22,6 +25,9 @@ export function momentOf(attempt: LabAttempt): StepMoment {
     position: positionOf(view),
     runCount: stepRunsIn(folder.path)?.length ?? 0,
     checks: step.checks.map((check) => evaluateCheck(view, check)),
+    mistakeHints: step.hints.filter(
+      ({ condition, triggerCommands }) => triggerCommands.length > 0 && condition && isConditionMet(view, condition),
+    ),
   }));
 }
 

@@ -1,17 +1,14 @@
-import type { Phrase } from '../../../base/text/phrase';
-import { readNothing, type StepRun } from '../../../storage/files/stepRuns';
 import { hasCommandsAfter, sharedPartsOf } from '../endOfStep';
 import type { Stuck } from '../labAdvisor';
 import type { LabAttempt } from '../labAttempt';
-import { otherTarget, type Slip, shapeOf, slipOf } from './callShape';
+import { firstMiss, lastChange, type Miss } from './miss';
+import { type Remark, remarkOnDeadEnd, remarkOnMiss, remarkOnTypo } from './remarks';
 import { SolutionTrack } from './solutionTrack';
-import { type StepCommand, StepCommands } from './stepCommands';
+import { StepCommands } from './stepCommands';
 import { momentOf, type StepMoment } from './stepMoment';
 
 /** What a typed line means for the lab's step. */
-export type Verdict =
-  | { readonly kind: 'done' | 'nothing' }
-  | { readonly kind: 'wrong'; readonly what: Phrase; readonly next: readonly string[] };
+export type Verdict = { readonly kind: 'done' | 'nothing' } | Remark;
 
 const nothing: Verdict = { kind: 'nothing' };
 
@@ -33,20 +30,14 @@ export class LineJudge {
     const hasChanged = after.position !== before.position;
     const wasStuck = this.stuckAt === before.position;
     const needsTrial = hasChanged && !this.track.follows(attempt, commands, line, before, after);
-    const stuck = needsTrial ? await attempt.findDeadEnd() : undefined;
-    if (hasChanged) this.stuckAt = stuck && !onlyNeedsTime(stuck) ? after.position : undefined;
+    const change = lastChange(commands, runs);
+    const stuck = needsTrial ? await deadEndOf(attempt, line, change) : undefined;
+    if (hasChanged) this.stuckAt = stuck && after.position;
     if (wasStuck && this.stuckAt !== undefined) return nothing;
-    const miss = await firstMiss(commands, runs, hasChanged);
-    if (stuck && !onlyNeedsTime(stuck)) {
-      const what =
-        brokenCheck(before, after) ?? slipPhrase(miss) ?? attempt.advisor.typos(attempt.folder, attempt.step)[0];
-      const ruin: Phrase =
-        stuck.step === after.step
-          ? ['This step cannot be finished from here.']
-          : ['Step {0} would not work from here.', stuck.step];
-      return { kind: 'wrong', what: what ? ['{0} {1}', what, ruin] : ruin, next: [stuck.repair ?? stuck.wayBack] };
-    }
-    return miss ? remarkOn(attempt, commands, miss) : nothing;
+    const miss = await firstMiss(commands, runs);
+    if (stuck) return remarkOnDeadEnd(commands, stuck, miss ?? change, { before, after });
+    if (miss) return remarkOnMiss(attempt, commands, miss, hasChanged);
+    return (needsTrial && change && remarkOnTypo(attempt, change)) || nothing;
   }
 }
 
@@ -82,75 +73,14 @@ async function haveAllWorked(commands: StepCommands): Promise<boolean> {
   return true;
 }
 
-/** A dead broker whose session has not ended yet is the first half of a task, and no mistake. */
-function onlyNeedsTime({ repair, mistake }: Stuck): boolean {
-  return repair !== undefined && mistake === undefined;
-}
-
-/** A run that was meant as a command of the step, and did something else. */
-interface Miss {
-  readonly run: StepRun;
-  readonly command: StepCommand;
-  readonly slip: Slip | undefined;
-}
-
-async function firstMiss(
-  commands: StepCommands,
-  runs: readonly StepRun[],
-  hasChanged: boolean,
-): Promise<Miss | undefined> {
-  for (const run of runs) {
-    const candidates = commands.meantBy(run);
-    const typed = shapeOf(run.words);
-    const pending: StepCommand[] = [];
-    let hasWorked = false;
-    for (const command of candidates) {
-      hasWorked ||= await commands.hasWorked(run, command);
-      const earlier = (command.shape!.changes ? commands.runs : commands.latestRuns).filter((each) => each !== run);
-      if (!(await commands.hasWorkedOnce(command, earlier))) pending.push(command);
-    }
-    const command = pending[0] ?? (run.problem === undefined ? undefined : repeatedCommand(candidates, commands));
-    if (hasWorked || !command) continue;
-    // A task has more ways than its solution, and a look at another topic does no harm.
-    const hasHitOther = command.isShown && typed.changes && hasChanged && otherTarget(typed, command.shape!);
-    if (run.problem !== undefined || hasHitOther) return { run, command, slip: slipOf(typed, command.shape!) };
-  }
-  return undefined;
-}
-
-/** An earlier success does not tell whether a step that has the same call twice still needs it. */
-function repeatedCommand(candidates: readonly StepCommand[], commands: StepCommands): StepCommand | undefined {
-  const successes = commands.runs.filter(
-    (run) => run.problem === undefined && commands.meantBy(run)[0] === candidates[0],
-  );
-  return successes.length < candidates.length ? candidates[0] : undefined;
-}
-
-async function remarkOn(attempt: LabAttempt, commands: StepCommands, miss: Miss): Promise<Verdict> {
-  const { run, command, slip } = miss;
-  let what: Phrase = ['That was not the command of this step.'];
-  if (run.problem !== undefined)
-    what = run.problem === readNothing ? ['The consumer has read no record.'] : ['That command has failed.'];
-  const reason = slipPhrase(miss);
-  const text: Phrase = reason ? ['{0} {1}', what, reason] : what;
-  if (!command.isShown) return { kind: 'wrong', what: text, next: [] };
-  if (run.problem === undefined) return { kind: 'wrong', what: text, next: ['kafka-lab undo', command.text] };
-  // The right command may have come too early.
-  const remaining = slip ? undefined : await attempt.advisor.remainingCommands(attempt.folder, attempt.step);
-  const earlier = commands.all.find((each) => each.text === remaining?.[0] && each.shape?.changes);
-  const isEarly = earlier && commands.all.indexOf(earlier) < commands.all.indexOf(command);
-  return { kind: 'wrong', what: text, next: commands.withItsFile(isEarly ? earlier : command) };
-}
-
-/** It names nothing of a hidden solution, except its server. */
-function slipPhrase(miss: Miss | undefined): Phrase | undefined {
-  const slip = miss?.slip;
-  if (!slip || (!miss.command.isShown && slip.kind !== 'server')) return undefined;
-  if (slip.kind === 'missing') return ["The step's command also has {0}.", slip.option];
-  return ['You typed {0}, but the step needs {1}.', slip.typed, slip.meant];
-}
-
-function brokenCheck(before: StepMoment, after: StepMoment): Phrase | undefined {
-  const broken = after.checks.find(({ passed }, at) => !passed && before.checks[at]!.passed);
-  return broken && ['{0}.', broken.message];
+/** Like `findDeadEnd`, but the first half of a task is none: a session that has not ended, or some of the records. */
+async function deadEndOf(attempt: LabAttempt, line: string, change: Miss | undefined): Promise<Stuck | undefined> {
+  const stuck = await attempt.findDeadEnd();
+  const onlyNeedsTime = stuck?.repair !== undefined && stuck.mistake === undefined;
+  if (!stuck || onlyNeedsTime) return undefined;
+  const isRightWrite = change && !change.slip && /produce/.test(change.command.shape!.action);
+  if (!isRightWrite || change.run.problem !== undefined) return stuck;
+  // A learner may have typed the records into the producer.
+  const write = line.startsWith('kafka-console-producer') && !line.includes('<') ? `echo a | ${line}` : line;
+  return (await attempt.advisor.helpsToRepeat(attempt.folder, attempt.step, write)) ? undefined : stuck;
 }

@@ -118,7 +118,7 @@ export async function takeLab(id: string, language: string, tally: Tally): Promi
           const { printed, hasRemark, isDone } = await type(slip);
           tally.slips++;
           if (hasRemark) tally.remarks++;
-          const mayRemark = trouble !== '' || (hitsOther && hasChanged);
+          const mayRemark = trouble !== '' || (hitsOther && (hasChanged || slip.startsWith('kafka-lab fault')));
           const isWrong = hasFailed || (hasChanged && (!hasRemark || !mayRemark) && !(await isSolvable(position)));
           const endsTooEarly = isDone && hasFailed && !step.solution;
           if ((isWrong && !hasRemark && !isDone) || endsTooEarly) tally.missed.push(`${place(slip)}\n${printed}`);

@@ -18,7 +18,7 @@ test('a command that loses the record gets the reason and undo, once, and costs 
     `kafka-leader-election ${server} --election-type unclean --topic refunds --partition 0`,
   );
   expect(oneLine(printed)).toMatch(
-    /✗ number of lost .* refunds is 1.*cannot be finished from here\. To go on, run: \$ kafka-lab undo/,
+    /✗ number of lost .* refunds is 1.*That blocks this step\. To go on, run: \$ kafka-lab undo/,
   );
   expect(await shell.type('kafka-lab clock advance 1s')).not.toContain('✗ ');
   expect(await shell.type('kafka-lab undo 2')).not.toContain('✗ ');
@@ -63,6 +63,19 @@ test('a remark names the wrong broker, but nothing of a hidden solution', async 
   const printed = await shell.type('kafka-lab broker start 2');
   expect(printed).toContain('✗ That command has failed.');
   expect(printed).not.toContain('start 3');
+});
+
+test('the records of one command may come one by one, and a command that is too early gets the reason', async () => {
+  const shell = await shellIn(9, 1);
+  const write = (value: string) => `echo ${value} | kafka-console-producer ${server} --topic payments`;
+  expect(oneLine(await shell.type('kafka-lab broker stop 3'))).toContain('✗ That command came too early.');
+  await shell.type('kafka-lab undo');
+  expect(oneLine(await shell.type(`printf 'a\\nb\\n' | ${write('a').split('| ')[1]}`))).toMatch(
+    /✗ .*It has to stop before/,
+  );
+  await shell.type('kafka-lab undo');
+  for (const command of [write('one'), 'kafka-lab broker stop 3', write('two'), write('three')])
+    expect(await shell.type(command), command).not.toContain('✗ ');
 });
 
 describe('the slip in a command', () => {
