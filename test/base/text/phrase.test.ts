@@ -20,7 +20,10 @@ describe('sentences in two languages', () => {
 
   test('are each in one table, so that no translation replaces another', () => {
     const folder = join(projectFolder, 'src/base/text/korean');
-    const tables = namesIn(folder).map((name) => readFileSync(join(folder, name), 'utf8'));
+    // The rewordings of checks are no part of `korean`: they replace its sentences on purpose.
+    const tables = namesIn(folder)
+      .filter((name) => name !== 'checkLines.ts')
+      .map((name) => readFileSync(join(folder, name), 'utf8'));
     const keys = tables.flatMap((table) => table.match(/^ {2}(?:'(?:\\.|[^'])*'|"[^"]*"|\w+):/gm) ?? []);
     expect(keys).toHaveLength(Object.keys(korean).length);
   });
