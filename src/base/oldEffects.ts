@@ -98,6 +98,8 @@ export const oldEffects = {
   logTasksRunInOrderOfChange: '1.5.0',
   /** A check reads the lag 0 for a group whose only offsets belong to deleted topics. */
   deletedTopicHasNoLag: '1.5.0',
+  /** `kafka-consumer-perf-test --timeout` takes the next word as its value, even another option. */
+  optionalNumberTakesAnyWord: '1.6.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

@@ -13,6 +13,7 @@ export function followRelease({ store }: ClusterSession, release: string): void 
 /** The command line that has today the effect that `words` had in this release. */
 export function wordsWithEffectOf(release: string, words: readonly string[]): readonly string[] {
   let replayed = releaseHad(release, 'deleteOffsetsUsesLastGroup') ? withLastGroup(words) : words;
+  if (releaseHad(release, 'optionalNumberTakesAnyWord')) replayed = withAttachedTimeout(replayed);
   for (const [effect, setting] of settingsThatActedLikeOne) {
     if (releaseHad(release, effect)) replayed = replayed.map((word) => word.replace(setting, '1'));
   }
@@ -33,6 +34,12 @@ export function wordsOfLink(release: string, { toolVersion }: Profile, words: re
   const refusesEmptyServers = words[0] !== 'kafka-lab' && clientVersions[toolVersion].validatesBootstrapList;
   const needsCleaning = refusesEmptyServers && releaseHad(release, 'toolsAcceptEmptyServers');
   return wordsWithEffectOf(release, needsCleaning ? withoutEmptyServers(words) : words);
+}
+
+function withAttachedTimeout(words: readonly string[]): readonly string[] {
+  const at = words[0] === 'kafka-consumer-perf-test' ? words.findIndex((word) => /^--?timeout$/.test(word)) : -1;
+  const value = words[at + 1];
+  return at === -1 || value === undefined || /^\d+$/.test(value) ? words : words.toSpliced(at, 2, `--timeout=${value}`);
 }
 
 function withLastGroup(words: readonly string[]): readonly string[] {

@@ -114,7 +114,7 @@ function looksLikeAnOption(text: string): boolean {
  * argument's type. A word that looks like an option, such as "-1", is accepted only if that type is a number.
  */
 function acceptsWord(argument: JoptArgument, word: string): boolean {
-  const convertible = splitList(argument, word).every((token) => convert(argument, token) !== undefined);
+  const convertible = splitList(argument, word).every((token) => convert(argument, token).ok);
   const expectsNumber = argument.type !== 'String' && argument.type !== 'Boolean' && argument.oneOf === undefined;
   return convertible && (expectsNumber || !looksLikeAnOption(word));
 }
