@@ -100,6 +100,8 @@ export const oldEffects = {
   deletedTopicHasNoLag: '1.5.0',
   /** `kafka-consumer-perf-test --timeout` takes the next word as its value, even another option. */
   optionalNumberTakesAnyWord: '1.6.0',
+  /** Kafka 4.4 handles a request for more than 10,000 additional partitions as 4.3 does. */
+  addedPartitionsAreNotCounted: '1.6.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

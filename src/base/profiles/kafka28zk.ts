@@ -30,6 +30,7 @@ export const kafka28zk: Profile = {
   emptyGroupDeletion: 'with-last-offsets', // An empty group is deleted together with its last offsets.
   hasAssignmentTimestamps: false, // The assignments of consumer groups have no timestamps (before KIP-1263).
   acceptsCommitsWithOldEpoch: false, // An offset commit needs the group member's current epoch.
+  countsAddedPartitionsFirst: false,
   refusesCordonedBrokers: false, // Directories can be cordoned since 4.3, where only the automatic placement cares.
   groupRecordFormat: 'classic', // The format of the group coordinator's records before KIP-848.
   requestRules: 'zk-2', // Brokers validate requests as Kafka 2.x with ZooKeeper does.

@@ -9,6 +9,7 @@ export const kafka44kraft: Profile = {
   commit: '1156b2752aaa28ea',
   toolVersion: '4.4',
   refusesCordonedBrokers: true,
+  countsAddedPartitionsFirst: true,
   features: {
     ...kafka43kraft.features,
     'metadata.version': { min: 7, max: 33, initial: 33 },

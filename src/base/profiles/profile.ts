@@ -152,6 +152,8 @@ export interface Profile {
   readonly acceptsCommitsWithOldEpoch: boolean;
   /** A manual assignment or a reassignment must not name a broker whose directories are all cordoned (KAFKA-20832). */
   readonly refusesCordonedBrokers: boolean;
+  /** The controller counts the new partitions of a CreatePartitions request before it creates any. */
+  readonly countsAddedPartitionsFirst: boolean;
   /** Leaders only redirect consumers to followers in the ISR (ReplicaManager.findPreferredReadReplica). */
   readonly readReplicaMustBeInSync: boolean;
   /** The values in a Fetch response for a partition that does not exist (FetchResponse.partitionResponse). */

@@ -62,6 +62,17 @@ test.each(['3.9-kraft', '4.3-kraft'] as const)('%s: a controller that runs out o
   expect(grow(['a', 2])).toEqual(['NONE']);
 });
 
+test('4.4 refuses a whole request for more than 10,000 additional partitions', () => {
+  lab = new TestCluster('4.4-kraft', 3);
+  create('a', 1);
+  create('b', 1);
+  const before = controller();
+  expect(grow(['a', 5_001], ['b', 5_002])).toEqual(['POLICY_VIOLATION', 'POLICY_VIOLATION']);
+  expect(grow(['a', 2_147_483_647])).toEqual(['POLICY_VIOLATION']);
+  expect([count('a'), count('b'), controller()]).toEqual([1, 1, before]);
+  expect(grow(['a', 10_001], ['unknown', 5])).toEqual(['NONE', 'UNKNOWN_TOPIC_OR_PARTITION']);
+});
+
 test('ZooKeeper: for some large partition counts, an integer overflow makes Kafka report a gap', () => {
   // To find gaps, Kafka compares the sum of the partition numbers with n * (n - 1) / 2, both as 32-bit integers. They
   // differ if the product overflows once or three times, but are equal if it overflows twice.

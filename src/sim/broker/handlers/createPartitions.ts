@@ -1,6 +1,8 @@
+import { hasOldEffect } from '../../../base/oldEffects';
 import { type Failure, failure, noError } from '../../../base/protocol/errors';
 import type { CreatePartitionsTopic } from '../../../base/protocol/messages/topics';
 import { createPartitions } from '../../cluster/topics';
+import { controllerProfile } from '../../model/controllerProfile';
 import type { Turn } from '../../model/turn';
 import { waitsForLeaders } from '../delayedCreatePartitions';
 import type { Handler } from '../handler';
@@ -12,6 +14,10 @@ export const createPartitionsHandler: Handler<'CreatePartitions'> = {
   errorResponse: (_view, { topics }, failed) => ({ results: topics.map(({ name }) => ({ name, ...failed })) }),
   answer(turn, { topics, validateOnly }) {
     const topicControl = turn.controller.topics;
+    if (addsTooMany(turn, topics)) {
+      const refusal = failure('POLICY_VIOLATION', 'Excessively large number of additional partitions per request.');
+      return { results: topics.map(({ name }) => ({ name, ...refusal })) };
+    }
     // If the controller runs out of memory while it places the partitions, the whole request fails.
     const isOverloaded = topics.some((topic) => topicControl.isOverloaded(turn, partitionsToPlace(turn, topic)));
     if (isOverloaded || !topicControl.canAddPartitions(turn))
@@ -28,6 +34,16 @@ export const createPartitionsHandler: Handler<'CreatePartitions'> = {
     return { results };
   },
 };
+
+/** ReplicationControlManager.validateTotalNumberOfPartitions. Unknown topics and lower counts add nothing. */
+function addsTooMany(turn: Turn, topics: readonly CreatePartitionsTopic[]): boolean {
+  if (!controllerProfile(turn).countsAddedPartitionsFirst) return false;
+  const added = topics.map(({ name, count }) =>
+    turn.topic(name) ? Math.max(0, count - partitionCount(turn, name)) : 0,
+  );
+  const total = added.reduce((sum, each) => sum + each, 0);
+  return total > turn.controller.topics.maxRecordsPerRequest && !hasOldEffect(turn, 'addedPartitionsAreNotCounted');
+}
 
 function partitionCount(turn: Turn, name: string): number {
   const topic = turn.topic(name);
