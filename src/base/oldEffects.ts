@@ -102,6 +102,8 @@ export const oldEffects = {
   optionalNumberTakesAnyWord: '1.6.0',
   /** Kafka 4.4 handles a request for more than 10,000 additional partitions as 4.3 does. */
   addedPartitionsAreNotCounted: '1.6.0',
+  /** Kafka 2.8 does not pause after its last failed attempt at a controlled shutdown. */
+  shutdownSkipsLastPause: '1.6.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

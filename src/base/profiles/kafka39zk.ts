@@ -26,6 +26,7 @@ export const kafka39zk: Profile = {
   requestRules: 'zk-3', // Brokers validate requests as Kafka 3.x with ZooKeeper does.
   strictMinIsr: true, // The high watermark does not move while the ISR is below min.insync.replicas.
   appliesDefaultRate: true,
+  pausesAfterLastShutdownAttempt: false,
   raisesHighWatermarkOnShrink: true, // When the ISR shrinks, the high watermark moves without a further write.
   validatesMemberInOneCheck: true, // A group member's id, generation and group.instance.id are checked together.
   rejoiningUpdatesTimeouts: true, // A group member that rejoins may change its timeouts.

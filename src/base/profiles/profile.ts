@@ -33,6 +33,8 @@ export interface Profile {
   readonly raisesHighWatermarkOnShrink: boolean;
   /** Whether a throttle's rate applies if it is the default for all brokers, and not set for a broker's own id. */
   readonly appliesDefaultRate: boolean;
+  /** ZooKeeper mode: a broker also pauses after its last failed attempt at a controlled shutdown. */
+  readonly pausesAfterLastShutdownAttempt: boolean;
   /**
    * A coordinator treats a partition without a leader as deleted and sends it no end marker, so the transaction hangs
    * there (KRaftMetadataCache.getPartitionLeaderEndpoint, 4.3).

@@ -23,11 +23,12 @@ interface ShutdownAttempts {
   /** The time until an attempt fails. It is 0 if the connection is refused. */
   readonly attemptMs: number;
   readonly backoffMs: number;
+  readonly pausesAfterLast: boolean;
 }
 
 /** The time (ms) until all attempts have failed (KafkaServer.controlledShutdown). */
-export function failedShutdownMs({ count, attemptMs, backoffMs }: ShutdownAttempts): number {
-  return count <= 0 ? 0 : count * attemptMs + (count - 1) * backoffMs;
+export function failedShutdownMs({ count, attemptMs, backoffMs, pausesAfterLast }: ShutdownAttempts): number {
+  return count <= 0 ? 0 : count * attemptMs + (pausesAfterLast ? count : count - 1) * backoffMs;
 }
 
 /** What decides the Raft state of a node that hears from no leader, or of a leader that hears from no majority. */

@@ -18,7 +18,14 @@ test.each([
   [1, 30_000, 30_000],
   [0, 30_000, 0],
 ])('%i attempts to shut down of %i ms each fail after %i ms', (count, attemptMs, expected) => {
-  expect(failedShutdownMs({ count, attemptMs, backoffMs: 5000 })).toBe(expected);
+  expect(failedShutdownMs({ count, attemptMs, backoffMs: 5000, pausesAfterLast: false })).toBe(expected);
+});
+
+test.each([
+  [3, 15_000],
+  [0, 0],
+])('with a pause after the last one, %i refused attempts fail after %i ms', (count, expected) => {
+  expect(failedShutdownMs({ count, attemptMs: 0, backoffMs: 5000, pausesAfterLast: true })).toBe(expected);
 });
 
 test.each([

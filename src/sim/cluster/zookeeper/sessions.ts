@@ -1,3 +1,4 @@
+import { hasOldEffect } from '../../../base/oldEffects';
 import type { NumberSetting } from '../../../base/profiles/settingValues';
 import { failure } from '../../../base/protocol/errors';
 import type { Message } from '../../../base/text/phrase';
@@ -54,6 +55,7 @@ export const zooKeeperSessions: SessionControl = {
       count: brokerSetting(view, broker, 'controlled.shutdown.max.retries'),
       attemptMs: isControllerSilent(view, broker) ? brokerSetting(view, broker, 'controller.socket.timeout.ms') : 0,
       backoffMs: brokerSetting(view, broker, 'controlled.shutdown.retry.backoff.ms'),
+      pausesAfterLast: view.profile.pausesAfterLastShutdownAttempt && !hasOldEffect(view, 'shutdownSkipsLastPause'),
     });
   },
 
