@@ -104,6 +104,8 @@ export const oldEffects = {
   addedPartitionsAreNotCounted: '1.6.0',
   /** Kafka 2.8 does not pause after its last failed attempt at a controlled shutdown. */
   shutdownSkipsLastPause: '1.6.0',
+  /** A follower lowers its log start to the leader's, as far as its first segment reaches. */
+  followerLowersStartInSegment: '1.6.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

@@ -191,7 +191,10 @@ export function replicateFrom(
 export function logAfterFetch(view: ClusterView, ...logs: Parameters<typeof truncateAndFetch>): ReplicaLog {
   const [{ startOffset }] = logs;
   const log = truncateAndFetch(...logs);
-  return log.startOffset > startOffset && hasOldEffect(view, 'followerLowersLogStart') ? { ...log, startOffset } : log;
+  if (log.startOffset <= startOffset) return log;
+  if (hasOldEffect(view, 'followerLowersLogStart')) return { ...log, startOffset };
+  if (!hasOldEffect(view, 'followerLowersStartInSegment')) return log;
+  return { ...log, startOffset: Math.max(startOffset, log.firstSegment) };
 }
 
 /** Whether an in-sync follower has not fetched from its new leader yet. A due event lets it fetch. */

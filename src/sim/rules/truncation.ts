@@ -24,8 +24,8 @@ export function truncateAndFetch(
   const { original } = follower.original?.endOffset === leader.original?.endOffset ? follower : leader;
   return {
     broker: follower.broker,
-    // It fetches only from its end, so the segments that it has deleted do not come back.
-    startOffset: Math.max(leader.startOffset, firstSegment),
+    // Only a truncation lowers its start (UnifiedLog.truncateTo), so the records that it has deleted do not come back.
+    startOffset: Math.max(leader.startOffset, firstSegment, Math.min(follower.startOffset, fetchOffset)),
     endOffset,
     highWatermark: Math.min(endOffset, leader.highWatermark),
     fetchedOffset: fetchOffset,

@@ -34,6 +34,13 @@ test.each([
     log(4, { 0: 0 }, { startOffset: 4, firstSegment: 4 }),
     { startOffset: 4, firstSegment: 4 },
   ],
+  [
+    'has deleted a part of a segment',
+    leader,
+    log(4, { 0: 0 }, { startOffset: 3 }),
+    { startOffset: 3, firstSegment: 0 },
+  ],
+  ['truncates to before its start', leader, log(9, { 0: 0, 1: 4 }, { startOffset: 6 }), { startOffset: 4 }],
   ['deletes the same segments', { ...leader, startOffset: 3, firstSegment: 3 }, log(4), { firstSegment: 3 }],
 ])('the start of the log of a follower that %s', (_, leaderLog, follower, expected) => {
   expect(truncateAndFetch(leaderLog, follower)).toMatchObject(expected);
