@@ -106,6 +106,8 @@ export const oldEffects = {
   shutdownSkipsLastPause: '1.6.0',
   /** A follower lowers its log start to the leader's, as far as its first segment reaches. */
   followerLowersStartInSegment: '1.6.0',
+  /** With `compact,delete`, the cleaner applies retention before it compacts. */
+  cleanerDeletesBeforeCompaction: '1.6.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

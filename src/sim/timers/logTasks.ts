@@ -86,7 +86,21 @@ export function* logTaskEvents(view: ClusterView, untilMs: number): Iterable<Due
         nextTasks.set(key, { leader, task, byCleaner: taskTimes.isCompacted, atMs: taskTimes[task] });
     }
   }
-  for (const each of nextTasks.values()) yield logTaskEvent(view, each);
+  const events = new Map([...nextTasks.values()].map((each) => [each, logTaskEvent(view, each)]));
+  yield* hasOldEffect(view, 'cleanerDeletesBeforeCompaction') ? events.values() : withCompactionFirst(events);
+}
+
+/** In one run, a broker's cleaner compacts before it deletes segments (CleanerThread.cleanFilthiestLog). */
+function withCompactionFirst(events: ReadonlyMap<NextTask, DueEvent>): Iterable<DueEvent> {
+  const compactions = new Map<number, DueEvent>();
+  for (const [{ leader, task }, event] of events) if (task === 'compaction') compactions.set(leader, event);
+  const ordered = new Set<DueEvent>();
+  for (const [{ leader, task, byCleaner }, event] of events) {
+    const compaction = byCleaner && task !== 'offset-retention' ? compactions.get(leader) : undefined;
+    if (compaction?.atMs === event.atMs) ordered.add(compaction);
+    ordered.add(event);
+  }
+  return ordered;
 }
 
 interface NextTask {
