@@ -1,15 +1,18 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import type { Profile } from '../../base/profiles/profile';
 import { TranslatedCommandError } from '../../base/text/translatedCommandError';
+import { dirname } from '../../host/paths';
 import { currentCommand } from '../../host/process/commandState';
 import type { ClientEnvironment } from '../../kafka/clients/environment';
 import { CommandNetwork } from '../../sim/broker/commandNetwork';
+import type { StartFolders } from '../../sim/broker/disks';
 import { Disks } from '../../sim/broker/disks';
 import type { JmxServers } from '../../sim/metrics/jmxServers';
 import { type ClientLocation, containerNameOf } from '../../sim/model/addresses';
 import { networkOfRun } from '../../sim/model/clientLocations';
 import { containerNamed, projectOf } from '../../sim/model/containers';
 import { ZooKeeperServer } from '../../sim/zookeeper/zooKeeperServer';
+import { clusterHome } from '../../storage/locations/clusterPaths';
 import { clientLocation } from '../../storage/sessions/clientPlace';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 
@@ -59,6 +62,8 @@ export interface ReachableCluster {
   readonly openJmx: () => Promise<JmxServers>;
 }
 
+const startFolders = (): StartFolders => ({ ofTool: currentCommand().folder, ofSettings: dirname(clusterHome()) });
+
 /** Creates the ReachableCluster for one command. `words` is its command line as typed. */
 export function reachableCluster(
   session: ClusterSession,
@@ -73,7 +78,12 @@ export function reachableCluster(
     environment: commandEnvironment(session, words, log),
     // Most tools need neither, and start faster without their code.
     get disks() {
-      disks ??= new Disks(session, { kind: 'command', words }, location);
+      disks ??= new Disks(
+        session,
+        { kind: 'command', words },
+        location,
+        location === 'here' ? startFolders : undefined,
+      );
       return disks;
     },
     get zooKeeper() {

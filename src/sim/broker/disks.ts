@@ -1,7 +1,7 @@
 import { batchSize, type RecordBatch } from '../../base/protocol/recordBatch';
 import { abortedIn, metadataIndexes } from '../cluster/disks/partitionFolders';
-import { isSamePath } from '../cluster/disks/paths';
-import { expandOnDisks, kafkaDirs } from '../cluster/disks/tree';
+import { isSamePath, namesBelow, pathFrom } from '../cluster/disks/paths';
+import { diskEntry, expandOnDisks, kafkaDirs } from '../cluster/disks/tree';
 import type { MetadataBatch } from '../cluster/kraft/metadataBatches';
 import { metadataFile } from '../cluster/kraft/metadataFiles';
 import { metaPropertiesOf, ownerProblem } from '../cluster/metaProperties';
@@ -37,6 +37,12 @@ export interface FileIndexes extends Indexes {
   readonly isActive: boolean;
 }
 
+/** The folders in which relative paths begin. */
+export interface StartFolders {
+  readonly ofTool: string;
+  readonly ofSettings: string;
+}
+
 const noNode = -1;
 
 interface FoundSegment {
@@ -53,7 +59,22 @@ export class Disks {
     private readonly cause: CommandCause,
     /** A tool in a container sees only the disks of that container's node. */
     private readonly location: ClientLocation = 'here',
+    private readonly startFolders?: () => StartFolders,
   ) {}
+
+  /** A file's path that begins with its directory as the node's setting spells it. */
+  private asInSettings(view: ClusterView, path: string): string {
+    const dirs = kafkaDirs(view, this.nodeId(view)).map((dir) => dir.path);
+    const below = (namesIn: (dir: string) => readonly string[] | undefined) =>
+      dirs.flatMap((dir) => {
+        const names = namesIn(dir);
+        return names ? [dir, ...names].join('/') : [];
+      })[0];
+    const direct = below((dir) => namesBelow(dir, path));
+    const folders = direct === undefined ? this.startFolders?.() : undefined;
+    if (!folders) return direct ?? path;
+    return below((dir) => namesBelow(pathFrom(folders.ofSettings, dir), pathFrom(folders.ofTool, path))) ?? path;
+  }
 
   /** The node whose disks the tool sees; undefined for all nodes. */
   private nodeId(view: ClusterView): number | undefined {
@@ -97,15 +118,25 @@ export class Disks {
 
   /** The paths that match a pattern. The user's shell cannot see the simulated disks, so it passes the pattern on. */
   expand(pattern: string): readonly string[] {
-    return this.host.read((view) => expandOnDisks(kafkaDirs(view, this.nodeId(view)), pattern));
+    return this.host.read((view) => {
+      const dirs = kafkaDirs(view, this.nodeId(view));
+      return expandOnDisks(dirs, pattern, (path) => {
+        const entry = diskEntry(dirs, path);
+        const folders = entry ? undefined : this.startFolders?.();
+        if (!folders) return entry;
+        const fromRoot = dirs.map((dir) => ({ ...dir, path: pathFrom(folders.ofSettings, dir.path) }));
+        return diskEntry(fromRoot, pathFrom(folders.ofTool, path));
+      });
+    });
   }
 
   /**
    * The batches of a segment, by the path of one of its files, such as /var/kafka/data-1/t-0/00000000000000000000.log.
    * Undefined if there is no such segment.
    */
-  batches(path: string): readonly FileBatch[] | undefined {
+  batches(typedPath: string): readonly FileBatch[] | undefined {
     return this.host.read((view) => {
+      const path = this.asInSettings(view, typedPath);
       // The path may belong to KRaft's metadata log instead of a topic.
       const metadata = metadataBatches(view, path, this.nodeId(view));
       if (metadata) return metadata;
@@ -115,8 +146,9 @@ export class Disks {
   }
 
   /** A segment's indexes with the batches that they point to, by the path of one of its files. */
-  indexes(path: string): FileIndexes | undefined {
+  indexes(typedPath: string): FileIndexes | undefined {
     return this.host.read((view) => {
+      const path = this.asInSettings(view, typedPath);
       const metadata = metadataBatches(view, path.replace(/\.(?:time)?index$/, '.log'), this.nodeId(view));
       if (metadata) return { ...metadataIndexes(metadata, /* isClosed */ false), batches: metadata, isActive: true };
       const found = findSegment(view, path, this.nodeId(view));
@@ -134,8 +166,9 @@ export class Disks {
    * The content of a .snapshot file: the producers' state at the start of a segment. Undefined if there is no such
    * file, as for the segment that starts at offset 0.
    */
-  producerSnapshot(path: string): readonly ProducerState[] | undefined {
+  producerSnapshot(typedPath: string): readonly ProducerState[] | undefined {
     return this.host.read((view) => {
+      const path = this.asInSettings(view, typedPath);
       const found = findSegment(view, path, this.nodeId(view));
       if (!found || found.segment.baseOffset === 0) return undefined;
       return producersAt(view, found.partition, found.log, found.segment.baseOffset);
@@ -143,8 +176,9 @@ export class Disks {
   }
 
   /** Aborted transactions whose end marker is in this segment. */
-  abortedTransactions(path: string): readonly AbortedTransaction[] {
+  abortedTransactions(typedPath: string): readonly AbortedTransaction[] {
     return this.host.read((view) => {
+      const path = this.asInSettings(view, typedPath);
       const found = findSegment(view, path, this.nodeId(view));
       return found ? abortedIn(view, found, found.segment) : [];
     });

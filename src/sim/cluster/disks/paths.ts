@@ -19,3 +19,8 @@ export function namesBelow(folder: string, path: string): readonly string[] | un
 export function isSamePath(first: string, second: string): boolean {
   return namesBelow(first, second)?.length === 0;
 }
+
+/** The path from the root, if a relative path begins in this folder. */
+export function pathFrom(folder: string, path: string): string {
+  return /^(?:[a-z]:)?[/\\]/i.test(path) ? path : `${folder}/${path}`;
+}

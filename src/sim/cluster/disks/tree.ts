@@ -69,15 +69,19 @@ export function diskEntry(dirs: readonly SimulatedDir[], path: string): DiskEntr
 }
 
 /** The paths that match a pattern of the shell. As in a shell, a pattern without a match stays as it is. */
-export function expandOnDisks(dirs: readonly SimulatedDir[], pattern: string): readonly string[] {
+export function expandOnDisks(
+  dirs: readonly SimulatedDir[],
+  pattern: string,
+  entryAt = (path: string) => diskEntry(dirs, path),
+): readonly string[] {
   // In a path of Windows, a backslash separates names.
   const slashed = pattern.replaceAll('\\', '/');
   if (!hasWildcard(slashed)) return [pattern];
   const namesIn = (path: string) => {
-    const entry = diskEntry(dirs, path);
+    const entry = entryAt(path);
     return entry?.kind === 'folder' ? entry.names() : [];
   };
   const paths = candidatePaths(slashed, namesIn);
-  const matches = hasWildcard(slashed.replace(/.*\//s, '')) ? paths : paths.filter((path) => diskEntry(dirs, path));
+  const matches = hasWildcard(slashed.replace(/.*\//s, '')) ? paths : paths.filter((path) => entryAt(path));
   return matches.length > 0 ? matches : [pattern];
 }
