@@ -1,11 +1,11 @@
 import { encodeMessage } from '../../../base/protocol/flexibleMessage';
 import { kraftVersion, kraftVoters, leaderChange } from '../../../base/protocol/metadataRecords';
-import { controllerPort } from '../../model/ports';
 import type { QuorumVoter } from '../../model/storage';
 import type { ClusterView } from '../../model/turn';
 import { voters } from './quorum';
 import type { ControlRecord } from './quorumBatch';
 import type { MetadataEntry } from './readMetadataLog';
+import { voterAddress } from './voterAddress';
 
 /** An encoder for each type of entry that can be a Raft control record. */
 const controlRecords: Readonly<Record<string, (view: ClusterView, entry: MetadataEntry) => ControlRecord>> = {
@@ -70,7 +70,7 @@ function voterOf(view: ClusterView, key: VoterKey) {
   const node = view.node(key.voterId);
   return {
     ...key,
-    endpoints: node ? [{ name: 'CONTROLLER', host: node.host, port: controllerPort(node) }] : [],
+    endpoints: node ? [{ name: 'CONTROLLER', ...voterAddress(node) }] : [],
     kRaftVersionFeature: { minSupportedVersion: 0, maxSupportedVersion: 1 },
   };
 }

@@ -8,6 +8,7 @@ import { listedVoters } from '../configs/checkNodeFile';
 import { isDynamicQuorum } from './features';
 import { lastNoOpMs, metadataEndOffset } from './metadataLog';
 import { isSameVoter, voters } from './quorum';
+import { voterAddress } from './voterAddress';
 
 /** What the quorum's leader knows about a replica that fetches the metadata log. */
 export interface ReplicaState {
@@ -68,7 +69,7 @@ export function describeQuorum(view: ClusterView): QuorumDescription {
     };
   };
   const allVoters = voters(view);
-  const listed = isDynamic ? [] : listedVoters(view.node(leaderId)?.properties ?? {});
+  const listed = listedVoters(view.node(leaderId)?.properties ?? {});
   const hostOf = (node: ClusterNode) => listed.find(({ id }) => id === node.id)?.host ?? controllerHost(view, node);
   const hasObserverSession = (node: ClusterNode): boolean => {
     const silentSinceMs = lastFetchEndMs(view, node, leaderId);
@@ -90,7 +91,10 @@ export function describeQuorum(view: ClusterView): QuorumDescription {
           hasObserverSession(node),
       )
       .map((node) => replicaState(node, node.directoryId)),
-    nodes: allVoters.map((node) => ({ id: node.id, host: hostOf(node), port: controllerPort(node) })),
+    nodes: allVoters.map((node) => ({
+      id: node.id,
+      ...(isDynamic ? voterAddress(node) : { host: hostOf(node), port: controllerPort(node) }),
+    })),
   };
 }
 
