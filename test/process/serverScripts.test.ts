@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, test } from 'vitest';
@@ -22,6 +22,8 @@ test.each([
   let log = '';
   child.stdout!.on('data', (bytes) => (log += bytes));
   while (!log.includes('[KafkaServer id=1] started')) await sleep(10);
+  if (process.platform === 'linux')
+    expect(readFileSync(`/proc/${child.pid}/cmdline`, 'utf8')).toContain(`kafka.Kafka ${file}`);
   if (end === 'kafka-server-stop') sandbox.run(end);
   else child.kill(end);
   expect((await answer).exitCode).toBe(exitCode);

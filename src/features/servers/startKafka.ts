@@ -57,6 +57,7 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
   }
   waitForStart(script, session, node.id);
   if (!log) return 0;
+  showMainClass(script);
   const untie = session.read((view) => {
     const result = currentCommand().isInner || isReplayed() ? undefined : tieToScript(script, view, node);
     log.printNewLines(view);
@@ -66,6 +67,14 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
   // The caller of an inner command waits for its end, and could never use the node.
   if (currentCommand().isInner) return 0;
   return runInForeground(script, node.id, log).finally(untie);
+}
+
+/** Tutorials find a server's process by the text "kafka.Kafka FILE". */
+function showMainClass({ cause }: ScriptContext): void {
+  const [name, ...argv] = cause.words;
+  const { ownsProcess, isInner } = currentCommand();
+  if (name === 'kafka-server-start' && ownsProcess && !isInner && !isReplayed())
+    currentHost().processes.setCommandLine?.(['kafka-lab', 'kafka.Kafka', ...argv].join(' '));
 }
 
 /** Lets `kill -9` and `kill -STOP` of this script reach the node. Returns a function that ends this. */

@@ -61,6 +61,8 @@ export interface Processes {
   handleSignals(): Promise<void>;
   /** Runs `cleanUp` before a signal such as Ctrl-C ends the process. Returns a function that cancels this. */
   beforeSignalEnd(cleanUp: () => void): () => Promise<void>;
+  /** Replaces what `ps` shows for this process. A text that is longer than the real command line is cut. */
+  setCommandLine?(text: string): void;
   /** A hint to collect garbage whenever the heap has grown by this much. */
   limitHeapGrowth(percent: number): void;
 }

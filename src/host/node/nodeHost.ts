@@ -123,6 +123,10 @@ const processes: Processes = {
       if (isWindows) closeAllConnections();
       cleanUp();
     }),
+  setCommandLine: (text) => {
+    // On Windows, this would rename the console's window.
+    if (!isWindows) process.title = text;
+  },
   limitHeapGrowth: (percent) =>
     process.getBuiltinModule('node:v8').setFlagsFromString(`--heap-growing-percent=${percent}`),
 };
