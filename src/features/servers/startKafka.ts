@@ -21,6 +21,7 @@ import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { lastStartOf, noteSignOfLife, tieToProcess } from '../../storage/sessions/foregroundNodes';
 import { closeSessions, isReplayed } from '../../storage/sessions/openSessions';
 import { readerOf } from '../logs/logOutput';
+import { waitForOtherServer } from './awaitedServer';
 import { switchCluster } from './replaceCluster';
 import { pollMs, printHint, refuse, type ScriptContext } from './scriptContext';
 import { shutDown } from './stopKafka';
@@ -34,6 +35,8 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
   const properties = settings.ok ? settings.value : new Map<string, string>();
   // Listen for signals before the node starts, so that an early Ctrl-C stops it cleanly.
   if (!isDaemon) await script.pause(0);
+  const signalExitCode = isDaemon || !settings.ok ? undefined : await waitForOtherServer(script, file, properties);
+  if (signalExitCode !== undefined) return signalExitCode;
   switchCluster(script, (view) => otherClusterOf(view, describedNode(view, properties)));
   adoptClusterId(cli.open(), properties);
   closeSessions();

@@ -25,6 +25,8 @@ export interface Refusal {
   readonly message: Message;
   /** Set if Kafka's process would start, log this failure, and exit. */
   readonly failure?: StartFailure | undefined;
+  /** The server that does not run yet. Kafka's process would wait for it before it gives up. */
+  readonly awaits?: 'zookeeper' | 'controller';
 }
 
 /** Creates a refusal with this message. */

@@ -24,6 +24,10 @@ export const serverSentences = {
     'ZooKeeper가 실행 중이 아닙니다. 시작하세요: zookeeper-server-start FILE',
   'no quorum exists yet. First start a controller that was formatted with --standalone or --initial-controllers':
     '아직 쿼럼이 없습니다. --standalone 또는 --initial-controllers로 포맷한 컨트롤러를 먼저 시작하세요',
+  'ZooKeeper is not running. The broker waits up to {0} s for it':
+    'ZooKeeper가 실행 중이 아닙니다. 브로커가 최대 {0}초 동안 기다립니다',
+  'no controller of this cluster is running. The node waits up to {0} s for one':
+    '이 클러스터의 컨트롤러가 실행 중이 아닙니다. 노드가 최대 {0}초 동안 기다립니다',
   'all nodes run on this computer, so each voter needs its own port':
     '모든 노드가 이 컴퓨터에서 실행되므로 투표 노드마다 포트가 달라야 합니다',
   'the quorum expects controller {0} at port {1}, not {2}':

@@ -87,7 +87,10 @@ function zooKeeperProblem(view: ClusterView, node: NodeDescription): Refusal | u
   if (ports.length > 0 && !ports.some((port) => isZooKeeperPort(view, port)))
     return refused(['zookeeper.connect must have the port {0}', zooKeeperPort], { reason: 'no-zookeeper' });
   if (!isZooKeeperAt(view, zooKeeperPort))
-    return refused(['ZooKeeper is not running. Start it: zookeeper-server-start FILE'], { reason: 'no-zookeeper' });
+    return {
+      ...refused(['ZooKeeper is not running. Start it: zookeeper-server-start FILE'], { reason: 'no-zookeeper' }),
+      awaits: 'zookeeper',
+    };
   const hasData = allDirsOf(node).some((dir) => storedMeta(view, node, dir));
   if (view.nodes().some(({ id }) => id !== node.id || hasData) && clusterChroot(view) !== chrootOf(node))
     return refused(['{0}={1} points to another cluster', 'zookeeper.connect', connect]);
@@ -131,7 +134,10 @@ function kraftProblem(view: ClusterView, node: NodeDescription, file: string): R
   const problem =
     controllerPortProblem(view, node) ?? (isFirst ? firstNodeProblem(view, node) : quorumProblem(view, node));
   if (problem || !storage) return problem;
-  return refused(['{0} {1}', storage.message, advice()], { reason: 'other-cluster' });
+  const refusal = refused(['{0} {1}', storage.message, advice()], { reason: 'other-cluster' });
+  // While no node runs, a controller may still begin the cluster for which the broker was formatted.
+  const mayGetCluster = !isFirst && !isController(node) && !view.nodes().some(hasProcess);
+  return mayGetCluster ? { ...refusal, awaits: 'controller' } : refusal;
 }
 
 /** A controller opens its port before the broker in the same process starts. */
@@ -145,9 +151,12 @@ function controllerPortProblem(view: ClusterView, node: NodeDescription): Refusa
 function firstNodeProblem(view: ClusterView, node: NodeDescription): Refusal | undefined {
   const voters = bootstrapOf(view, node).voters ?? listedVoters(node.properties);
   if (voters.length === 0)
-    return refused([
-      'no quorum exists yet. First start a controller that was formatted with --standalone or --initial-controllers',
-    ]);
+    return {
+      message: [
+        'no quorum exists yet. First start a controller that was formatted with --standalone or --initial-controllers',
+      ],
+      awaits: 'controller',
+    };
   if (new Set(voters.map(({ port }) => port)).size < voters.length)
     return refused(['all nodes run on this computer, so each voter needs its own port']);
   const port = voters.find(({ id }) => id === node.id)?.port;
