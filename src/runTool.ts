@@ -1,5 +1,6 @@
 import { defaultProfileId, profiles } from './base/profiles/profiles';
 import { english } from './base/text/phrase';
+import { clockDistanceHint } from './features/clock/clockDistance';
 import { hintAtByteOrderMark } from './features/command/byteOrderHint';
 import { reachableCluster } from './features/command/commandEnvironment';
 import {
@@ -45,6 +46,9 @@ const errorLine = /^\[.*?\] ERROR /;
 
 const speedNotice = ['The speed figures come from a simulation, and say nothing about the speed of Kafka.'] as const;
 
+/** The options with a time that the user may have taken from `date`. */
+const absoluteTime = /(?:^| )--(?:to-datetime|time)[ =]\d/;
+
 /** Runs one of Kafka's tools, such as kafka-topics. On a terminal, a hint follows if the user is stuck. */
 export async function runToolWithHint(
   name: string,
@@ -79,6 +83,9 @@ export async function runToolWithHint(
   try {
     const exitCode = await runTool(name, argv, streams, openContext, watcher);
     await watcher.atEnd(exitCode, openSessions().at(-1));
+    const clock = exitCode === 0 && absoluteTime.test(argv.join(' ')) ? openSessions().at(-1)?.clock() : undefined;
+    const distance = clock && clockDistanceHint(clock);
+    if (distance) printHintLine(hintStreams, localized(await openContext(streams), distance));
     if (exitCode === 0 && name.endsWith('-perf-test') && !argv.some((word) => /^(?:-h|--help|--version)$/.test(word)))
       printHintLine(hintStreams, localized(await openContext(streams), speedNotice));
     return exitCode;

@@ -4,8 +4,10 @@ import { currentCommand } from '../../host/process/commandState';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { passTime } from '../../storage/sessions/passTime';
 import type { CliContext } from '../command/context';
+import { printHintLine } from '../command/hint';
 import { localized } from '../command/language';
 import type { FormatOption } from '../command/output';
+import { clockDistanceHint } from './clockDistance';
 
 /** While a producer has unfinished records, a manual clock moves in steps of this time, ms. */
 const writerStepMs = 1000;
@@ -26,6 +28,8 @@ export function showClock(context: CliContext, options: FormatOption): void {
         timeText(nowMs),
       ]),
     );
+  const distance = clockDistanceHint(session.clock());
+  if (distance) printHintLine(context.streams, localized(context, distance));
 }
 
 /** `kafka-lab clock advance` */

@@ -82,6 +82,10 @@ export const recordSentences = {
 
   // The clock.
   '{0} (manual: it stands still between commands)': '{0}, 수동(manual): 명령으로 진행할 때까지 멈춰 있음',
+  "The cluster's clock is {0} ahead of this computer's, and so are the timestamps of new records.":
+    '클러스터 시계가 이 컴퓨터보다 {0} 빠릅니다. 새 레코드의 타임스탬프도 그만큼 빠릅니다.',
+  "The cluster's clock is {0} behind this computer's, and so are the timestamps of new records.":
+    '클러스터 시계가 이 컴퓨터보다 {0} 느립니다. 새 레코드의 타임스탬프도 그만큼 느립니다.',
   '{0} (live: it follows the wall clock)': '{0}, 실시간(live): 실제 시계를 따름',
   'No step is pending: followers fetch immediately. To change that: kafka-lab replication stepwise':
     '팔로워가 즉시 복제하고 있어 진행할 단계가 없습니다. 한 단계씩 복제하려면: kafka-lab replication stepwise',
