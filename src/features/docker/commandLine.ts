@@ -23,6 +23,8 @@ export interface DockerLine {
   readonly envFiles?: readonly string[] | undefined;
   /** The values of `docker compose --profile`. */
   readonly activeProfiles?: readonly string[] | undefined;
+  /** The value of `docker compose -p`. */
+  readonly projectName?: string | undefined;
   /** The arguments before `words`. */
   readonly start: readonly string[];
 }
@@ -103,7 +105,13 @@ export function parseLine(argv: readonly string[]): DockerLine {
   const { options, operands } = parseWords('docker compose', rest, composeOptions, false);
   const [command = '', ...words] = options.has('--version') ? ['version'] : operands;
   const [files = [], envFiles, activeProfiles] = ['--file', '--env-file', '--profile'].map((name) => options.get(name));
-  return { ...lineOf(command, words), files, envFiles, activeProfiles };
+  return {
+    ...lineOf(command, words),
+    files,
+    envFiles,
+    activeProfiles,
+    projectName: options.get('--project-name')?.at(-1),
+  };
 }
 
 /** The commands that change only the cluster. A tool that `docker exec` runs is stored as a command of its own. */

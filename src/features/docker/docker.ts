@@ -12,6 +12,7 @@ import { inspect } from './inspect';
 import { changeState } from './lifecycle';
 import { logs } from './logs';
 import { acceptNetwork, changeConnection } from './network';
+import { port } from './port';
 import { ps } from './ps';
 import { notSimulated, withSubstitute } from './refusals';
 import { down, pruneContainers, pruneVolumes, removeNamed, removeServices } from './removal';
@@ -48,6 +49,7 @@ const dockerCommands: typeof commonCommands = {
   'container prune': (call) => pruneContainers(call),
   'system prune': (call) => pruneContainers(call),
   inspect: (call) => inspect(call),
+  port: (call) => port(call),
   info: ({ context, line, title, containers }) => {
     if (line.words.length > 0) throw notSimulated(`${title} ${line.words[0]}`);
     for (const text of ['Server:', ` Containers: ${containers.length}`, ` Server Version: ${dockerVersion}`])

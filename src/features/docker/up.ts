@@ -82,6 +82,10 @@ export async function up(call: DockerCall): Promise<number> {
   else replaceCluster(call, project, chosen, words);
   for (const finding of project.findings?.filter(isRefusal) ?? [])
     context.err(`kafka-lab: ${localized(context, atLine(project, finding.line, findingText(finding)))}`);
+  if (line.projectName !== undefined && line.projectName !== project.name)
+    context.err(
+      localized(context, ['kafka-lab: -p {0} has no effect. The project is still {1}', line.projectName, project.name]),
+    );
   for (const note of notes) printHintLine(context.streams, localized(context, note));
   printNoticeForNodes(context);
   if (!words.options.has('--detach') && !words.options.has('--wait'))

@@ -47,6 +47,19 @@ test('another cluster has no docker', async () => {
   expect(await outputOf('docker ps', 127)).toBe('bash: docker: command not found\n');
 });
 
+test('port prints the published ports, and up says that -p has no effect', async () => {
+  writeFileSync(
+    join(folder, 'compose.yaml'),
+    "{name: shop, services: {k: {image: 'apache/kafka:4.3.1', ports: ['19092:9092']}}}",
+  );
+  await outputOf('kafka-lab init --compose compose.yaml --seed 1');
+  expect(await outputOf('docker port shop-k-1')).toBe('9092/tcp -> 0.0.0.0:19092\n');
+  expect(await outputOf('docker container port shop-k-1 9092/tcp')).toBe('0.0.0.0:19092\n');
+  expect(await outputOf('docker port shop-k-1 19092', 1)).toBe("no public port '19092' published for shop-k-1\n");
+  expect(await outputOf('docker compose -p east up -d')).toContain('-p east has no effect. The project is still shop');
+  expect(await outputOf('docker compose -p shop up -d')).not.toContain('no effect');
+});
+
 test('exec runs tools and shells', async () => {
   await init();
   await outputOf(`echo a | docker exec -i kafka-1 /usr/bin/kafka-console-producer ${server} --topic orders`);

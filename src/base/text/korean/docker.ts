@@ -33,6 +33,9 @@ export const dockerSentences = {
   '{0} needs a value': '{0}에는 값이 필요합니다',
   '{0} needs the name of a container. See: docker ps -a': '{0}에는 컨테이너 이름이 필요합니다. 확인: docker ps -a',
   '{0} needs a container and a command, such as bash': '{0}에는 컨테이너와 명령(예: bash)이 필요합니다',
+  "no public port '{0}' published for {1}": "no public port '{0}' published for {1} (공개되지 않은 포트입니다)",
+  'kafka-lab: -p {0} has no effect. The project is still {1}':
+    'kafka-lab: -p {0} 옵션은 적용되지 않습니다. 프로젝트 이름은 그대로 {1}입니다',
   '{0} takes one container': '{0}에는 컨테이너를 하나만 지정할 수 있습니다',
   'no such service: {0}': 'no such service: {0} (없는 서비스입니다)',
   'service "{0}" is not running': 'service "{0}" is not running (실행 중이 아닙니다)',
