@@ -1,5 +1,6 @@
 import { uuidText } from '../../base/jvm/uuid';
 import { hasOldEffect } from '../../base/oldEffects';
+import { foldersWithData } from '../../sim/cluster/containers/volumes';
 import { atLine, findingText, isRefusal } from '../../sim/model/composeFile';
 import {
   type Container,
@@ -78,8 +79,10 @@ export async function up(call: DockerCall): Promise<number> {
   if (unwanted.length > 0)
     context.withCluster(context.path, (session) => removeContainers(session, call.cause, unwanted));
   for (const name of unwanted) printProgress(call, name, 'Removed');
-  if (readCluster((view) => mayContinue(view, project, names))) apply(call, context.open(), project, chosen, words);
-  else replaceCluster(call, project, chosen, words);
+  if (readCluster((view) => mayContinue(view, project, names))) {
+    apply(call, context.open(), project, chosen, words);
+    hintAtKeptFolders(call, chosen);
+  } else replaceCluster(call, project, chosen, words);
   for (const finding of project.findings?.filter(isRefusal) ?? [])
     context.err(`kafka-lab: ${localized(context, atLine(project, finding.line, findingText(finding)))}`);
   if (line.projectName !== undefined && line.projectName !== project.name)
@@ -94,6 +97,20 @@ export async function up(call: DockerCall): Promise<number> {
   const own = containers.filter(({ name }) => names.includes(name));
   const isBlocked = !words.options.has('--no-start') && own.some(({ state }) => state === 'created');
   return Number(isBlocked || (words.options.has('--wait') && own.some(({ exit }) => exit && exit.code !== 0)));
+}
+
+/** The user may have emptied a mounted folder since `down`. We cannot see that, because we never write into it. */
+function hintAtKeptFolders({ context, project }: DockerCall, chosen: readonly ContainerSpec[]): void {
+  const folders = chosen.flatMap((spec) => {
+    const old = project.containers.find(({ name, state }) => name === spec.name && state === 'removed');
+    return old ? foldersWithData(old, spec) : [];
+  });
+  if (folders.length === 0) return;
+  const hint = [
+    'The simulated data in {0} are back, even if you have removed the real folder. To delete them: kafka-lab reset',
+    [...new Set(folders)].join(', '),
+  ] as const;
+  printHintLine(context.streams, localized(context, hint));
 }
 
 /** The stored project without the state of its containers. */

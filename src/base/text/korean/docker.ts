@@ -18,6 +18,8 @@ export const dockerSentences = {
   '{0}. Real programs can connect to: kafka-lab serve': '{0}. 실제 프로그램을 연결하려면: kafka-lab serve',
   '{0} runs only a tool or a shell in the foreground. Add other containers to {1}, then: docker compose up -d':
     '{0} 명령은 도구나 셸만 포그라운드로 실행합니다. 다른 컨테이너는 {1}에 추가한 뒤 실행하세요: docker compose up -d',
+  'The simulated data in {0} are back, even if you have removed the real folder. To delete them: kafka-lab reset':
+    '실제 폴더를 삭제했더라도 {0}의 시뮬레이션 데이터는 그대로 남아 있습니다. 삭제하려면: kafka-lab reset',
   '--scale needs SERVICE=NUMBER, not {0}': '--scale의 값은 SERVICE=NUMBER 형식이어야 합니다: {0}',
   'kafka-lab: {0} is no regular expression, so it matches nothing':
     'kafka-lab: {0}은(는) 올바른 정규식이 아니어서 일치하는 이름이 없습니다',

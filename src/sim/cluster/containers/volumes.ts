@@ -36,11 +36,21 @@ export function sharedDirs(owner: Container, other: ContainerSpec): readonly str
   return dirsAfterReplacement(owner, other).filter((dir) => mountOf(owner, dir)?.source !== undefined);
 }
 
+/** The name of a volume has no slash. */
+const isFolder = (source: string): boolean => /[/\\]/.test(source);
+
+/** The folders of this computer in which the next container of a service finds data. */
+export function foldersWithData(old: Container, next: ContainerSpec): readonly string[] {
+  return sharedDirs(old, next)
+    .map((dir) => mountOf(old, dir)!.source!)
+    .filter(isFolder);
+}
+
 /** The directories whose data outlives the removal of their container. A folder of this computer always does. */
 export function dirsAfterRemoval(container: Container, withVolumes: boolean): readonly string[] {
   return container.usedDirs.filter((dir) => {
     const source = mountOf(container, dir)?.source;
-    return source !== undefined && (!withVolumes || /[/\\]/.test(source));
+    return source !== undefined && (!withVolumes || isFolder(source));
   });
 }
 
