@@ -15,6 +15,7 @@ import { isZooKeeperStopped } from '../model/ports';
 import { faultRecord } from '../model/records';
 import type { ClusterView, Turn } from '../model/turn';
 import { addressProblem } from './brokerAddresses';
+import { earlierClusterProblem } from './containers/earlierCluster';
 import { endDirFaults, fullDiskProblem } from './fullDisks';
 import { formatCommand, loadDirectoryId, type StorageProblem, storageProblem } from './metaProperties';
 import { setProcess, stoppingSinceMs } from './processes';
@@ -51,6 +52,8 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
     refused(['{0} cannot start: {1}', nodePhrase(node.role, node.id), reason], failure);
   if (isZooKeeperStopped(turn))
     return cannotStart(['ZooKeeper is not running. Start it: zookeeper-server-start FILE'], { reason: 'no-zookeeper' });
+  const clusterError = earlierClusterProblem(turn, node);
+  if (clusterError) return cannotStart(clusterError.message, clusterError.failure);
   const diskError = fullDiskProblem(turn, node);
   if (diskError !== undefined) return cannotStart(diskError, { reason: 'full-disk' });
   // A directory that went offline because its disk was full is usable again after a restart.

@@ -161,6 +161,9 @@ services:
   const again = ['docker compose down', 'docker compose up -d'];
   const user = userWith(text(''));
   expect(await user.ok(init, ...again, ...again, 'docker compose logs k')).toContain('InconsistentClusterIdException');
+  const [{ id }] = JSON.parse(await user.ok('kafka-lab broker list --format json')).data;
+  expect((await user.run(`kafka-lab broker start ${id}`)).stderr).toContain('InconsistentClusterIdException');
+  await user.ok(`kafka-lab fault lose-disk ${id}`, `kafka-lab broker start ${id}`);
   user.write('compose.yml', text('"znodes:/bitnami"'));
   await user.ok('docker compose down -v', 'docker compose up -d', ...again);
   expect(await mistakesOf(user)).toEqual([]);

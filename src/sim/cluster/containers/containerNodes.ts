@@ -25,6 +25,7 @@ import { startNode } from '../nodes';
 import { isAwaited } from '../servers/firstQuorum';
 import { generatedIdRecord, nextGeneratedId } from '../zookeeper/generatedIds';
 import { type ContainerProblem, connectionProblem } from './connectionProblems';
+import { earlierClusterProblem } from './earlierCluster';
 import { updateContainer } from './storedProject';
 import { clusterMetadataDir, dataDirsOf, loseLogs, sharedDirs } from './volumes';
 
@@ -63,7 +64,7 @@ function startValidNode(turn: Turn, container: Container, program: KafkaProgram)
   const problem: ContainerProblem | undefined =
     clusterIdProblem(turn, program) ??
     connectionProblem(turn, containerNetworkOf(turn)!, node) ??
-    earlierClusterProblem(turn, container, node) ??
+    earlierClusterProblem(turn, node) ??
     startInPlaceOf(turn, twin, container, node);
   if (problem?.failure) turn.storeFailure({ kind: 'start', nodeId: node.id, ...problem.failure });
   // After a failed start, the node's logs still belong to the stopped container.
@@ -163,24 +164,6 @@ function clusterIdProblem(view: ClusterView, { clusterId, properties }: KafkaPro
   return {
     message: ['its cluster id is {0}, but the cluster has the id {1}', clusterId, view.clusterId],
     failure: { reason: 'other-cluster' },
-  };
-}
-
-/** A broker compares the id in its directories with the one in ZooKeeper. */
-function earlierClusterProblem(
-  { clusterId }: ClusterView,
-  { usedDirs: [dir], earlierClusterId }: Container,
-  { id }: ClusterNode,
-): ContainerProblem | undefined {
-  if (dir === undefined || earlierClusterId === undefined) return undefined;
-  const message = ownerProblem(dir, { clusterId: earlierClusterId, nodeId: id }, clusterId, id) ?? '';
-  return {
-    message: [
-      '{0} {1}',
-      ['InconsistentClusterIdException: {0} has the id of an earlier cluster. ZooKeeper needs a volume too.', dir],
-      ['To delete the old data: docker compose down -v (in a mounted folder: kafka-lab reset)'],
-    ],
-    failure: { reason: 'other-owner', message, storedId: id, storedClusterId: earlierClusterId },
   };
 }
 
