@@ -37,9 +37,9 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
 
     await terminal.run('clear');
     const box = (await terminal.screen.boundingBox())!;
-    await page.mouse.dblclick(box.x + 80, box.y + 8);
+    await page.mouse.dblclick(box.x + 30, box.y + 8);
     await terminal.press('Control+c', 'Control+v');
-    await expect.poll(() => terminal.text()).toMatch(/^[^\n]* \$ 4\.3-kraft$/);
+    await expect.poll(() => terminal.text()).toMatch(/^(\d\d:\d\d:\d\d) [^\n]* \$ \1$/);
 
     const hasFocus = () => terminal.screen.evaluate((screen) => screen.matches(':focus-within'));
     await terminal.press('Shift+Tab');
