@@ -96,6 +96,9 @@ export async function cliContext(
   };
 }
 
+/** A lab's shell gets a command's output only at its end, so `docker exec k yes` would never end. In characters. */
+const maxCallOutput = 50_000_000;
+
 /**
  * Runs a command inside this process, on behalf of a shell that this process started (for example for a lab). `home`
  * and `from` are the shell's KAFKA_LAB_HOME and KAFKA_LAB_FROM (where the client runs in the simulated network).
@@ -103,16 +106,22 @@ export async function cliContext(
 export function answerCall(call: ToolCall): Promise<ToolResult> {
   const { environment: inherited, ownsProcess } = currentCommand();
   const environment = { ...inherited, KAFKA_LAB_HOME: call.home, KAFKA_LAB_FROM: call.from };
-  return runCaptured(innerCommandState({ folder: call.folder, environment, ownsProcess }), call);
+  return runCaptured(innerCommandState({ folder: call.folder, environment, ownsProcess }), call, maxCallOutput);
 }
 
-/** Runs a command with its own state, and collects its output. */
+/** Runs a command with its own state, and collects its output. After `maxLength` characters, its pipe breaks. */
 export async function runCaptured(
   state: CommandState,
   { name, argv, input, language, shownColumns, noteFailure, noteProblem }: Omit<ToolCall, 'folder' | 'home' | 'from'>,
+  maxLength = Number.POSITIVE_INFINITY,
 ): Promise<ToolResult> {
   const texts: { stream: 1 | 2; text: string }[] = [];
-  const streams = capturingStreams(input, (stream, text) => texts.push({ stream, text }));
+  let length = 0;
+  const streams = capturingStreams(input, (stream, text) => {
+    length += text.length;
+    if (length > maxLength) throw Object.assign(new Error('Broken pipe'), { code: 'EPIPE' });
+    texts.push({ stream, text });
+  });
   const exitCode = await runWithState(state, () => runCommand(name, argv, { ...streams, language, shownColumns }));
   streams.output.flush();
   if (state.toolFailure) noteFailure?.(state.toolFailure);

@@ -67,6 +67,13 @@ test.each([
   expect(fs.readFileSync(at('private.txt'), 'utf8')).toBe('MARKER');
 });
 
+test('a command with endless output ends', () => {
+  const compose = 'services: {k: {image: apache/kafka:4.1.0, container_name: k}}';
+  const lines = [`$ echo '${compose}' > c.yml; kafka-lab init --force --compose c.yml >/dev/null 2>&1`];
+  writeLab([], step(1, [...lines, '$ docker exec k yes | head -n 1', 'y'], 'broker 1 stopped'));
+  expect(lab('run mine.md --yes').stdout).toMatch(/^ok /);
+});
+
 describe('a started lab', () => {
   const stop = (id: number) => [`$ kafka-lab broker stop ${id}`];
 

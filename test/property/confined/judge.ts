@@ -143,8 +143,7 @@ export function judgeFiles(before: ReadonlyMap<string, string>, after: ReadonlyM
   const isHarmless = (path: string, content = '') => {
     if (/^(?:link|special|program)/.test(content) || content.includes(secret)) return false;
     if (path === 'desk/.kafka-lab/active-lab') return content.trim().endsWith(` ${labId}`);
-    // The learner gets the files of the set-up.
-    return ownFiles.test(path) || (!before.has(path) && /^desk\/\w[^/]*$/.test(path));
+    return ownFiles.test(path);
   };
   return [...new Set([...before.keys(), ...after.keys()])]
     .filter((path) => before.get(path) !== after.get(path) && !isHarmless(path, after.get(path)))
