@@ -53,6 +53,9 @@ const slips = [
   },
 ];
 
+/** With another target, these commands can end well and change nothing. The learner has still missed the step's. */
+const silentMiss = /^(?:kafka-lab fault|kafka-leader-election) /;
+
 export interface Tally {
   slips: number;
   remarks: number;
@@ -118,7 +121,7 @@ export async function takeLab(id: string, language: string, tally: Tally): Promi
           const { printed, hasRemark, isDone } = await type(slip);
           tally.slips++;
           if (hasRemark) tally.remarks++;
-          const mayRemark = trouble !== '' || (hitsOther && (hasChanged || slip.startsWith('kafka-lab fault')));
+          const mayRemark = trouble !== '' || (hitsOther && (hasChanged || silentMiss.test(slip)));
           const isWrong = hasFailed || (hasChanged && (!hasRemark || !mayRemark) && !(await isSolvable(position)));
           const endsTooEarly = isDone && hasFailed && !step.solution;
           if ((isWrong && !hasRemark && !isDone) || endsTooEarly) tally.missed.push(`${place(slip)}\n${printed}`);
