@@ -20,23 +20,31 @@ export function initCommands(
   ];
 }
 
+function serverCommand(verb: 'start' | 'stop' | 'kill', id: string): string {
+  if (id === 'zookeeper') return `kafka-lab zookeeper ${verb}`;
+  // The ids of KRaft controllers start at 101.
+  return `kafka-lab ${Number(id) > 100 ? 'controller' : 'broker'} ${verb} ${id}`;
+}
+
 /**
  * The kafka-lab commands for a fault line of a recording, such as `% kill 3` (the verb `kill` with the word `3`). If
  * the recorder waits after the fault, the commands also advance the clock.
  */
 export function faultCommands(profile: string, verb: string, words: readonly string[]): readonly string[] {
   const sessionSeconds = profile.endsWith('zk') ? 22 : 13;
-  // The ids of KRaft controllers start at 101.
-  const node = (id: string) => (Number(id) > 100 ? 'controller' : 'broker');
   switch (verb) {
     case 'sleep':
       return [`kafka-lab clock advance ${words[0]}s`];
     case 'stop':
-      return words.flatMap((id) => [`kafka-lab ${node(id)} stop ${id}`, 'kafka-lab clock advance 2s']);
+      return words.flatMap((id) => [serverCommand('stop', id), 'kafka-lab clock advance 2s']);
     case 'kill':
-      return [...words.map((id) => `kafka-lab ${node(id)} kill ${id}`), `kafka-lab clock advance ${sessionSeconds}s`];
+      return [...words.map((id) => serverCommand('kill', id)), `kafka-lab clock advance ${sessionSeconds}s`];
     case 'killnow':
-      return words.map((id) => `kafka-lab ${node(id)} kill ${id}`);
+      return words.map((id) => serverCommand('kill', id));
+    case 'stopnow':
+      return words.map((id) => serverCommand('stop', id));
+    case 'startnow':
+      return words.map((id) => serverCommand('start', id));
     case 'power-off':
       return [`kafka-lab fault power-off ${words.join(' ')}`];
     case 'open-tx': {
@@ -47,7 +55,7 @@ export function faultCommands(profile: string, verb: string, words: readonly str
       ];
     }
     case 'start':
-      return [...words.map((id) => `kafka-lab ${node(id)} start ${id}`), 'kafka-lab clock advance 6s'];
+      return [...words.map((id) => serverCommand('start', id)), 'kafka-lab clock advance 6s'];
     case 'start-with':
       return [`kafka-lab broker start ${words.join(' --broker-config ')}`, 'kafka-lab clock advance 6s'];
     case 'fail-dir':

@@ -7,6 +7,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
@@ -44,6 +45,9 @@ const shippedProperties = [
 /** Combined nodes other than node 1 first start with this line. So node 1 wins the election, as in the simulation. */
 const lateCandidate = 'controller.quorum.election.timeout.ms=20000';
 const startedMessage = /started \(kafka\.server\.KafkaServer\)|Kafka Server started/g;
+
+/** The id of a broker or of a controller, or ZooKeeper. */
+export type ServerId = number | 'zookeeper';
 
 export interface ClusterShape {
   readonly mode: 'zk' | 'kraft';
@@ -90,18 +94,8 @@ export class RealCluster {
     mkdirSync(join(this.folder, 'cwd'), { recursive: true });
     const { brokers } = this;
     await this.shape.network?.open(this.servers());
-    if (this.shape.mode === 'zk') {
-      const config = join(this.folder, 'zookeeper.properties');
-      const lines = [
-        `dataDir=${join(this.folder, 'zk')}`,
-        'clientPort=2181',
-        'maxClientCnxns=0',
-        'maxSessionTimeout=3600000',
-      ];
-      writeFileSync(config, [...lines, 'admin.enableServer=false', ''].join('\n'));
-      this.spawn('zk', 'zookeeper-server-start', config);
-      await wait(3000);
-    } else if (!this.shape.isCombined) for (const id of this.controllers) this.launch(id);
+    if (this.shape.mode === 'zk') await this.startZooKeeper();
+    else if (!this.shape.isCombined) for (const id of this.controllers) this.launch(id);
     // Start the brokers one after the other, so that they always register in the same order.
     for (const id of brokers) {
       this.launch(id, this.shape.isCombined && id > 1 ? [lateCandidate] : []);
@@ -112,7 +106,8 @@ export class RealCluster {
   }
 
   /** Starts a stopped or killed node with its old disk. If it does not start, prints the end of its log. */
-  async startNode(id: number): Promise<void> {
+  async startNode(id: ServerId): Promise<void> {
+    if (id === 'zookeeper') return this.startZooKeeper();
     const before = this.startsOf(id);
     this.launch(id);
     await this.waitForStart(id, before + 1).catch((error: Error) => {
@@ -124,20 +119,30 @@ export class RealCluster {
   }
 
   /** Stops a node cleanly. Kills it if it has not stopped after 90 seconds. */
-  async stopNode(id: number): Promise<void> {
+  async stopNode(id: ServerId): Promise<void> {
     await this.end(this.node(id), 'SIGTERM', 90_000);
     await wait(2000);
   }
 
-  async killNode(id: number): Promise<void> {
+  /** Starts a node, and does not wait until it runs. */
+  beginStart(id: number): void {
+    this.launch(id);
+  }
+
+  /** Asks a node to stop cleanly, and does not wait until it has ended. */
+  beginStop(id: number): void {
+    this.node(id).kill('SIGTERM');
+  }
+
+  async killNode(id: ServerId): Promise<void> {
     await this.end(this.node(id), 'SIGKILL', 90_000);
   }
 
-  pauseNode(id: number): void {
+  pauseNode(id: ServerId): void {
     this.node(id).kill('SIGSTOP');
   }
 
-  resumeNode(id: number): void {
+  resumeNode(id: ServerId): void {
     this.node(id).kill('SIGCONT');
   }
 
@@ -157,14 +162,14 @@ export class RealCluster {
   }
 
   /**
-   * Gives a stopped broker an empty disk.
+   * Gives a stopped broker or ZooKeeper an empty disk.
    * @param owner with KRaft, the cluster id to format the disk with, or "unformatted" to leave the disk empty
    */
-  replaceDisk(id: number, owner = clusterId): void {
-    const path = join(this.folder, `data-${id}`);
+  replaceDisk(id: ServerId, owner = clusterId): void {
+    const path = join(this.folder, id === 'zookeeper' ? 'zk' : `data-${id}`);
     rmSync(path, { recursive: true });
     mkdirSync(path);
-    if (this.shape.mode === 'kraft' && owner !== 'unformatted') this.format(id, owner);
+    if (id !== 'zookeeper' && this.shape.mode === 'kraft' && owner !== 'unformatted') this.format(id, owner);
   }
 
   /**
@@ -221,10 +226,28 @@ export class RealCluster {
     return servers;
   }
 
-  private node(id: number): ChildProcess {
-    const child = this.processes.get(`node-${id}`);
+  private node(id: ServerId): ChildProcess {
+    const child = this.processes.get(id === 'zookeeper' ? 'zk' : `node-${id}`);
     if (child === undefined) throw new Error(`there is no node ${id}`);
     return child;
+  }
+
+  /** Returns when ZooKeeper has loaded its data. @throws Error if it exits, or after a minute */
+  private async startZooKeeper(): Promise<void> {
+    const config = join(this.folder, 'zookeeper.properties');
+    const data = join(this.folder, 'zk');
+    const lines = [`dataDir=${data}`, 'clientPort=2181', 'maxClientCnxns=0', 'maxSessionTimeout=3600000'];
+    writeFileSync(config, [...lines, 'admin.enableServer=false', ''].join('\n'));
+    const startedAt = Date.now();
+    this.spawn('zk', 'zookeeper-server-start', config);
+    // ZooKeeper logs only warnings here. It writes a snapshot at each start, just before it accepts clients.
+    const files = join(data, 'version-2');
+    const isNew = (name: string) => statSync(join(files, name)).mtimeMs > startedAt;
+    for (let tries = 0; tries < 300 && this.node('zookeeper').exitCode === null; tries++) {
+      await wait(200);
+      if (existsSync(files) && readdirSync(files).some(isNew)) return;
+    }
+    throw new Error(`ZooKeeper did not start: ${join(this.folder, 'zk.log')}`);
   }
 
   private launch(id: number, moreLines: readonly string[] = []): void {

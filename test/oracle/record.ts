@@ -10,7 +10,7 @@ import { condense } from '../../src/features/labs/masks/condense';
 import { differencesBetween } from '../conformance/compare';
 import { parseTranscript, readTranscript } from '../conformance/transcript';
 import { BrokerLines, hasPlaces, layOutPlaces } from './clientPlaces';
-import { RealCluster } from './cluster';
+import { RealCluster, type ServerId } from './cluster';
 import { KeptLogs } from './keptLogs';
 import { enterOwnNetwork, NodeNetwork } from './nodeNetwork';
 import { cacheFolder, type Release, releaseOf } from './release';
@@ -49,19 +49,26 @@ function answerLines(command: string, stdin: readonly string[], { out, err, exit
 /** Runs a fault step of a scenario, such as `% kill 2`. `words` are its arguments: mostly node ids or a directory. */
 async function runFault(cluster: RealCluster, release: Release, verb: string, words: readonly string[]) {
   const ids = words.map(Number);
+  const servers = words.map((word): ServerId => (word === 'zookeeper' ? word : Number(word)));
   switch (verb) {
     case 'sleep':
       if (ids[0]! >= 35) cluster.pageCaches.save();
       return wait(ids[0]! * 1000);
     case 'stop':
-      for (const id of ids) await cluster.stopNode(id);
+      for (const id of servers) await cluster.stopNode(id);
       return;
     case 'kill':
-      for (const id of ids) await cluster.killNode(id);
+      for (const id of servers) await cluster.killNode(id);
       // Wait a little longer than a session: zookeeper.session.timeout.ms or broker.session.timeout.ms.
       return wait(cluster.mode === 'zk' ? 22_000 : 13_000);
     case 'killnow':
-      for (const id of ids) await cluster.killNode(id);
+      for (const id of servers) await cluster.killNode(id);
+      return;
+    case 'stopnow':
+      for (const id of ids) cluster.beginStop(id);
+      return;
+    case 'startnow':
+      for (const id of ids) cluster.beginStart(id);
       return;
     case 'power-off':
       await Promise.all(ids.map((id) => cluster.killNode(id)));
@@ -70,13 +77,13 @@ async function runFault(cluster: RealCluster, release: Release, verb: string, wo
     case 'open-tx':
       return openTransaction(release, words);
     case 'start':
-      for (const id of ids) await cluster.startNode(id);
+      for (const id of servers) await cluster.startNode(id);
       return wait(4000);
     case 'pause':
-      for (const id of ids) cluster.pauseNode(id);
+      for (const id of servers) cluster.pauseNode(id);
       return;
     case 'resume':
-      for (const id of ids) cluster.resumeNode(id);
+      for (const id of servers) cluster.resumeNode(id);
       return;
     case 'fail-dir':
       cluster.failDirectory(words[1]!.replace('/var/kafka', cluster.folder));
@@ -87,7 +94,7 @@ async function runFault(cluster: RealCluster, release: Release, verb: string, wo
     case 'replace-dir':
       return cluster.replaceDirectory(ids[0]!, words[1]!.replace('/var/kafka', cluster.folder));
     case 'new-disk':
-      return cluster.replaceDisk(ids[0]!, words[1]);
+      return cluster.replaceDisk(servers[0]!, words[1]);
     default:
       throw new Error(`no fault is called ${verb}`);
   }

@@ -36,6 +36,8 @@ export function readScenario(path: string, profile: ProfileId): Scenario {
  * - `< line`, a line of standard input for the preceding command
  * - `% stop 3`, a fault of node 3. Other verbs: kill, start, pause, resume. `% sleep SECONDS` lets time pass.
  * - `% killnow 3` is like kill, but does not wait until the cluster notices the death
+ * - `% stopnow 3` and `% startnow 3` do not wait until the node has ended, or until it runs
+ * - `% stop zookeeper`. ZooKeeper also has the verbs kill, killnow, start, pause, resume and new-disk.
  * - `% power-off 1 2` is like killnow. The brokers also lose the unflushed batches since the last sleep of 35 s or more
  * - `% open-tx TOPIC ID TIMEOUT_MS VALUE...`: a producer writes the values in a transaction, and dies before ending it
  * - `% cut 1 2`, `% delay 2 200ms` and `% clear` take the same arguments as in `kafka-lab fault`. As an argument,
