@@ -108,6 +108,13 @@ export const oldEffects = {
   followerLowersStartInSegment: '1.6.0',
   /** With `compact,delete`, the cleaner applies retention before it compacts. */
   cleanerDeletesBeforeCompaction: '1.6.0',
+  /** ZooKeeper runs as long as a broker does, and sessions end although it is stopped. */
+  zooKeeperCannotFail: '1.6.0',
+  /**
+   * With ZooKeeper, a broker that loses ZooKeeper loses the controller too, and any broker hears a new controller's first
+   * decisions. Requests need no link to the controller or to ZooKeeper.
+   */
+  messagesShareLinks: '1.6.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

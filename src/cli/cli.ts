@@ -53,6 +53,7 @@ import { usageError } from './usageErrors';
 import { addVerifyCommand } from './verify';
 import { addWatchCommand } from './watch';
 import { addWebCommand } from './web';
+import { addZooKeeperCommand } from './zooKeeper';
 
 type AddCommand = (program: Command, context: CliContext) => void;
 
@@ -92,6 +93,7 @@ const commandGroups: Readonly<Record<string, Readonly<Record<string, () => AddCo
   },
   'Change the cluster:': {
     controller: () => addControllerCommand,
+    zookeeper: () => addZooKeeperCommand,
     produce: () => addProduceCommand,
     fault: () => addFaultCommand,
     clock: () => addClockCommand,

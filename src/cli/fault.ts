@@ -4,6 +4,7 @@ import { type CliContext, CliUsageError } from '../features/command/context';
 import { emptyDirs } from '../features/faults/emptyDirs';
 import { runFault } from '../features/faults/faults';
 import { type AfterOption, cancelPending } from '../features/faults/schedule';
+import type { Action, ZooKeeperChange } from '../sim/model/actions';
 import type { LinkGroup } from '../sim/model/faults';
 import { isNodeId } from '../sim/model/nodeIds';
 import { parseDuration } from '../sim/model/time';
@@ -35,16 +36,20 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     );
   fault
     .command('pause')
-    .argument('<id...>', 'ids of brokers or controllers', nodeIds)
+    .argument('<id...>', 'ids of brokers or controllers, or zookeeper', idsOrZooKeeper)
     .description('freeze the process (SIGSTOP); it still exists but does not answer')
     .addHelpText('after', example('kafka-lab fault pause 2'))
-    .action((ids: readonly number[], options: AfterOption) => runFault(context, { kind: 'pause', ids }, options));
+    .action((targets: readonly ProcessName[], options: AfterOption) =>
+      runFault(context, signalAction('pause', targets), options),
+    );
   fault
     .command('resume')
-    .argument('<id...>', 'ids of brokers or controllers', nodeIds)
+    .argument('<id...>', 'ids of brokers or controllers, or zookeeper', idsOrZooKeeper)
     .description('resume a frozen process (SIGCONT)')
     .addHelpText('after', example('kafka-lab fault resume 2'))
-    .action((ids: readonly number[], options: AfterOption) => runFault(context, { kind: 'resume', ids }, options));
+    .action((targets: readonly ProcessName[], options: AfterOption) =>
+      runFault(context, signalAction('resume', targets), options),
+    );
   fault
     .command('power-off')
     .argument('<id...>', 'ids of brokers or controllers', nodeIds)
@@ -73,7 +78,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     .command('lose-disk')
     .argument(
       '<id...>',
-      'ids of stopped brokers; with --dir also of running brokers. Or the paths that you would give to rm -rf',
+      'ids of stopped brokers; with --dir also of running brokers. Or zookeeper, or the paths that you would give to rm -rf',
       idsOrPaths,
     )
     .option('--dir <directory>', 'lose only this directory of log.dirs; a running broker goes on without it')
@@ -92,6 +97,8 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     )
     .action((targets: readonly (number | string)[], options: DiskFlags) => {
       const { dir, unformatted } = options;
+      if (targets.includes('zookeeper'))
+        return runFault(context, zooKeeperAction('lose-disk', targets.length === 1 && !dir && !unformatted), options);
       if (targets.every((target) => typeof target === 'number'))
         return runFault(context, { kind: 'lose-disk', ids: targets, dir, unformatted }, options);
       if (targets.every((target) => typeof target === 'string') && Object.keys(options).length === 0)
@@ -113,6 +120,22 @@ export function addFaultCommand(program: Command, context: CliContext): void {
       options.pending ? cancelPending(context, ids) : runFault(context, { kind: 'clear', ids }, options),
     );
   for (const command of fault.commands) command.addOption(afterOption());
+}
+
+type ProcessName = number | 'zookeeper';
+
+function idsOrZooKeeper(text: string, earlier: readonly ProcessName[] = []): readonly ProcessName[] {
+  return [...earlier, text === 'zookeeper' ? text : nodeId(text)];
+}
+
+function signalAction(kind: 'pause' | 'resume', targets: readonly ProcessName[]): Action {
+  if (targets.every((target) => target !== 'zookeeper')) return { kind, ids: targets };
+  return zooKeeperAction(kind, targets.length === 1);
+}
+
+function zooKeeperAction(change: ZooKeeperChange, isAlone: boolean): Action {
+  if (!isAlone) throw new CliUsageError(['give zookeeper alone, without ids, paths, --dir or --unformatted']);
+  return { kind: 'zookeeper', change };
 }
 
 /** A word that looks like a number is an id. */

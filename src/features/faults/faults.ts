@@ -17,8 +17,9 @@ function runNow(context: CliContext, action: Action): void {
   const session = context.open();
   const problem = session.change(causeOf(context), (turn) => runAction(turn, action));
   if (problem) context.err(localized(context, problem));
-  // Timers take the full directories offline. Run them now, so that one undo also reverts their changes.
-  if (action.kind === 'fill-disk') session.advance(0);
+  // Timers take full directories offline, and do the work that has waited for ZooKeeper. Run them now, so that one undo
+  // also reverts their changes.
+  if (action.kind === 'fill-disk' || action.kind === 'zookeeper') session.advance(0);
   if (action.kind === 'clear') for (const hint of session.read(restartHints)) context.err(localized(context, hint));
 }
 

@@ -24,6 +24,7 @@ const allowedFaults: Readonly<Record<FaultCommand, true>> = {
 const allowed: Readonly<Record<string, readonly string[] | 'without subcommands'>> = {
   broker: ['start', 'stop', 'kill', 'add', 'remove'],
   controller: ['start', 'stop', 'kill', 'add'],
+  zookeeper: ['start', 'stop', 'kill'],
   fault: Object.keys(allowedFaults),
   clock: ['advance', 'step', 'manual', 'live'],
   migrate: ['next', 'rollback'],

@@ -11,9 +11,9 @@ import {
   isConsideredAlive,
   isHeartbeating,
 } from '../model/liveness';
-import { isZooKeeperStopped } from '../model/ports';
 import { faultRecord } from '../model/records';
 import type { ClusterView, Turn } from '../model/turn';
+import { isZooKeeperStopped, zooKeeperOutage } from '../model/zooKeeperState';
 import { addressProblem } from './brokerAddresses';
 import { earlierClusterProblem } from './containers/earlierCluster';
 import { endDirFaults, fullDiskProblem } from './fullDisks';
@@ -50,9 +50,11 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (node.process === 'running') return wrongState(node, 'already running');
   const cannotStart = (reason: Message, failure?: StartFailure) =>
     refused(['{0} cannot start: {1}', nodePhrase(node.role, node.id), reason], failure);
-  if (isZooKeeperStopped(turn))
+  // The broker waits for a ZooKeeper that has failed. `zooKeeperStartRefusal` then decides at its return.
+  const waitsForZooKeeper = zooKeeperOutage(turn) !== undefined;
+  if (isZooKeeperStopped(turn) && !waitsForZooKeeper)
     return cannotStart(['ZooKeeper is not running. Start it: zookeeper-server-start FILE'], { reason: 'no-zookeeper' });
-  const clusterError = earlierClusterProblem(turn, node);
+  const clusterError = !waitsForZooKeeper && earlierClusterProblem(turn, node);
   if (clusterError) return cannotStart(clusterError.message, clusterError.failure);
   const diskError = fullDiskProblem(turn, node);
   if (diskError !== undefined) return cannotStart(diskError, { reason: 'full-disk' });
@@ -69,13 +71,19 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
     const failure: StartFailure = isOtherCluster ? { reason: 'other-cluster' } : { reason: 'wrong-storage', message };
     return cannotStart(['{0} {1}', message, formatAdvice(turn, node, storageError)], failure);
   }
-  const problem = turn.controller.sessions.startProblem(turn, node);
+  const problem = waitsForZooKeeper ? undefined : turn.controller.sessions.startProblem(turn, node);
   if (problem !== undefined) return refused(problem, { reason: 'id-taken' });
   const addressError = addressProblem(turn, node);
   if (addressError) return cannotStart(addressError.message, addressError.failure);
   loadDirectoryId(turn, node);
   setProcess(turn, node, 'running');
   return undefined;
+}
+
+/** Why a starting broker exits when it reaches ZooKeeper: it finds another cluster's id, or its own old znode. */
+export function zooKeeperStartRefusal(view: ClusterView, broker: ClusterNode): Refusal | undefined {
+  const znodeProblem = view.controller.sessions.startProblem(view, broker);
+  return earlierClusterProblem(view, broker) ?? (znodeProblem && refused(znodeProblem, { reason: 'id-taken' }));
 }
 
 /** Refuses a second process with a broker's id. If its registration would conflict, the message is Kafka's. */

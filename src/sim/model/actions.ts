@@ -7,6 +7,8 @@ export interface DiskOptions {
   readonly unformatted?: true | undefined;
 }
 
+export type ZooKeeperChange = 'stop' | 'kill' | 'start' | 'pause' | 'resume' | 'lose-disk';
+
 /** What a command for nodes or faults does. It is plain data, so that it can be stored until its time has come. */
 export type Action =
   | {
@@ -16,6 +18,7 @@ export type Action =
     }
   | { readonly kind: 'pause' | 'resume' | 'power-off' | 'slow-follower' | 'clear'; readonly ids: readonly number[] }
   | ({ readonly kind: 'lose-disk' | 'fill-disk'; readonly ids: readonly number[] } & DiskOptions)
+  | { readonly kind: 'zookeeper'; readonly change: ZooKeeperChange }
   | ({ readonly kind: 'lose-ack' } & TopicPartition)
   | {
       readonly kind: 'cut';
@@ -31,7 +34,7 @@ export type Action =
     };
 
 /** The subcommands of `kafka-lab fault`. A table with these keys stops compiling when a new one is added. */
-export type FaultCommand = Exclude<Action['kind'], 'stop' | 'kill' | 'start'>;
+export type FaultCommand = Exclude<Action['kind'], 'stop' | 'kill' | 'start' | 'zookeeper'>;
 
 /** The action of a command with `--after`. */
 export interface ScheduledAction {

@@ -5,8 +5,8 @@ import { ContainerNetwork, type NetworkOrigin, type Socket } from './containerNe
 import { type Container, temporaryContainer } from './containers';
 import { controllerListener, controllerListenerNames } from './listeners';
 import type { Destination, Network, NetworkInterface, Route } from './network';
-import { isZooKeeperStopped } from './ports';
 import type { ClusterView } from './turn';
+import { isZooKeeperStopped } from './zooKeeperState';
 
 /** The network of a cluster from a compose file: the nodes behind the sockets of its containers. */
 export class ComposeNetwork implements Network {

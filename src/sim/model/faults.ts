@@ -24,6 +24,10 @@ interface FaultFields {
   readonly 'unreported-dir': BrokerDir;
   /** This broker got SIGTERM, and runs on while it waits for the controller. It results from other faults. */
   readonly 'pending-shutdown': { readonly broker: number };
+  /** ZooKeeper does not answer. An ensemble without a majority counts as 'stopped'. */
+  readonly 'zookeeper-down': { readonly process: 'stopped' | 'killed' | 'paused' };
+  /** ZooKeeper has lost its data, and the brokers have kept theirs. This fault has no fields. */
+  readonly 'zookeeper-emptied': unknown;
   /** Connections fail between this node and another node, a group of nodes, or every other node and client. */
   readonly cut: {
     readonly node: number;
@@ -102,6 +106,11 @@ const targetFormats: {
     },
   },
   stepwise: { write: () => '', read: () => ({}) },
+  'zookeeper-down': {
+    write: ({ process }) => process,
+    read: (target) => ({ process: target as FaultOf<'zookeeper-down'>['process'] }),
+  },
+  'zookeeper-emptied': { write: () => '', read: () => ({}) },
   'failed-dir': dirTargetFormat,
   'full-disk': dirTargetFormat,
   'offline-dir': dirTargetFormat,

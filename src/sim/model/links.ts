@@ -93,3 +93,10 @@ function isNodeWithId(end: LinkEnd, id: number): boolean {
 function isNode(end: LinkEnd): end is Pick<ClusterNode, 'id' | 'role'> {
   return typeof end !== 'string';
 }
+
+/** A broker whose heartbeats have not arrived since `lostMs`. */
+export function withoutSession(node: ClusterNode, lostMs: number | undefined): ClusterNode {
+  return lostMs === undefined
+    ? node
+    : { ...node, sessionCutSinceMs: Math.min(lostMs, node.sessionCutSinceMs ?? lostMs) };
+}

@@ -8,14 +8,6 @@ import { zooKeeperSecurity } from './zooKeeperSecurity';
 /** ZooKeeper's port (clientPort in zookeeper.properties). */
 export const zooKeeperPort = 2181;
 
-/** The name of the value in `view.meta` that is set while ZooKeeper is stopped. */
-export const zooKeeperStoppedMeta = 'zooKeeperStopped';
-
-/** Whether the cluster has a ZooKeeper that waits for zookeeper-server-start. No broker runs in that state. */
-export function isZooKeeperStopped(view: ClusterView): boolean {
-  return view.meta(zooKeeperStoppedMeta) !== undefined;
-}
-
 /** The ports in a list of addresses, such as zookeeper.connect. */
 export function portsIn(addresses: string): readonly number[] {
   return [...addresses.matchAll(/:(\d+)/g)].map(([, port]) => Number(port));

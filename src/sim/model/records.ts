@@ -158,6 +158,8 @@ export interface FaultRecord extends StoredFault {
   readonly sinceMs: number | null;
   /** A one-time fault has ended because its event happened: `lose-ack` was triggered, or a directory was reported. */
   readonly struck?: true;
+  /** The next record continues the fault in another form, as when a frozen ZooKeeper is killed. */
+  readonly isReplaced?: true;
   /** A directory fails, and the controller does not learn of it now. */
   readonly isUnreported?: true;
 }

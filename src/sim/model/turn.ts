@@ -260,7 +260,7 @@ export interface FeatureControl {
 
 /** The znodes that Kafka uses. */
 export interface ZnodeControl {
-  /** Whether ZooKeeper runs. It stops with zookeeper-server-stop, or when the migration to KRaft is finalized. */
+  /** Whether ZooKeeper answers. It does not while it is stopped or frozen, and after a finalized migration to KRaft. */
   isUp(view: ClusterView): boolean;
   readonly hasEphemeralBrokerZnodes: boolean;
   /** Whether the controller reacts when an ephemeral znode disappears, and processes the requests under /admin. */

@@ -78,6 +78,9 @@ const clearHandlers: FaultReaders<[Turn, readonly number[]], void> = {
   // These two end when the broker reaches the controller, or when its process ends.
   'unreported-dir': 'nothing',
   'pending-shutdown': 'nothing',
+  // Like a node, ZooKeeper must be started or resumed. Nothing brings its data back.
+  'zookeeper-down': 'nothing',
+  'zookeeper-emptied': 'nothing',
 };
 
 function isSelected(ids: readonly number[], ...faultNodes: readonly (number | string)[]): boolean {

@@ -18,6 +18,12 @@ const peerGroupPhrases = {
   all: ['all nodes and clients'],
 } as const satisfies Readonly<Record<string, Phrase>>;
 
+const zooKeeperFailures = {
+  stopped: 'stopped: leaders and ISRs cannot change',
+  killed: 'was killed: leaders and ISRs cannot change',
+  paused: 'is frozen: leaders and ISRs cannot change',
+} as const;
+
 function peerPhrase(other: FaultOf<'cut'>['other'], facts: StoryFacts): Phrase {
   return typeof other === 'number'
     ? nodePhrase(nodeOf(facts, other)?.role ?? 'broker', other)
@@ -69,6 +75,12 @@ const faultEventBuilders: {
     if (sinceMs === null) return undefined;
     return nodeEvent('fault', facts, broker, ['waits for the controller to approve its shutdown'], 'shutdown waits');
   },
+  'zookeeper-down': ({ process }, { sinceMs, isReplaced }) => {
+    if (isReplaced) return undefined;
+    const what = sinceMs === null ? 'answers again' : zooKeeperFailures[process];
+    return basicEvent('fault', 'ZooKeeper', [what], what);
+  },
+  'zookeeper-emptied': () => basicEvent('loss', 'ZooKeeper', ['has lost all its data'], 'data lost'),
   // With this fault, a learner can watch the replication step by step.
   stepwise: (_, { sinceMs }) => {
     const what = sinceMs === null ? 'fetch immediately again' : 'now fetch step by step';

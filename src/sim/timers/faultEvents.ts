@@ -39,6 +39,8 @@ const eventsByFault: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
   'failed-dir': 'nothing',
   'full-disk': fullDiskEvents,
   'offline-dir': 'nothing',
+  'zookeeper-down': 'nothing',
+  'zookeeper-emptied': 'nothing',
   // `controllerWaitEvents` has the timers of these two, because they must run before the broker gets a new session.
   'unreported-dir': 'nothing',
   'pending-shutdown': 'nothing',

@@ -126,6 +126,10 @@ export class PendingBrokerWork {
     'offline-dir': 'nothing',
     'unreported-dir': 'nothing',
     'pending-shutdown': 'nothing',
+    'zookeeper-emptied': 'nothing',
+    'zookeeper-down': () => {
+      this.isLinkRepaired = true;
+    },
     cut: () => {
       this.isLinkRepaired = true;
     },

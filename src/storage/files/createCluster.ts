@@ -14,7 +14,7 @@ import { startNewCluster } from '../../sim/cluster/newCluster';
 import type { ClusterPlan } from '../../sim/model/clusterPlan';
 import { hostNamesMeta } from '../../sim/model/hostNames';
 import { addressConfigs } from '../../sim/model/listeners';
-import { zooKeeperStoppedMeta } from '../../sim/model/ports';
+import { zooKeeperStoppedMeta } from '../../sim/model/zooKeeperState';
 import type { ClockMode } from '../sessions/clock';
 import { ClusterSession } from '../sessions/clusterSession';
 import { SeededRandom } from '../sessions/seededRandom';

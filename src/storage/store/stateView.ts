@@ -13,7 +13,7 @@ import type {
 } from '../../sim/model/clusterState';
 import type { Election } from '../../sim/model/elections';
 import type { ForwardedRequest } from '../../sim/model/forwardedRequest';
-import { withCutLinks } from '../../sim/model/links';
+import { withCutLinks, withoutSession } from '../../sim/model/links';
 import type {
   ClusterRecord,
   LoggedRecord,
@@ -24,6 +24,7 @@ import type {
 import type { ClusterView, Controller } from '../../sim/model/turn';
 import type { StoredConfigType } from '../../sim/model/unusedConfigs';
 import { withWrongAddresses } from '../../sim/model/wrongAddresses';
+import { withoutZooKeeperSinceMs } from '../../sim/model/zooKeeperState';
 import { lastProcessRecord, partitionCounts, startOffset } from './countsAndStarts';
 import { EarlierPartitions } from './earlierPartitions';
 import { lastOffsetBefore } from './history';
@@ -44,6 +45,7 @@ export class StateView extends LogsView implements ClusterView {
     /** The nodes with the effects of cut links, and the cached values from which they were computed. */
     linkedNodes?: { readonly inputs: readonly unknown[]; readonly nodes: readonly ClusterNode[] };
     controller: ActiveController | undefined;
+    zooKeeper?: { readonly lostMs: number | undefined } | undefined;
     readonly configs: Map<string, ReadonlyMap<string, string>>;
   } = {
     nodes: undefined,
@@ -93,6 +95,11 @@ export class StateView extends LogsView implements ClusterView {
     this.changedNodes.add(id);
   }
 
+  override invalidateFaults(): void {
+    super.invalidateFaults();
+    this.cache.zooKeeper = undefined;
+  }
+
   invalidateController(): void {
     this.cache.controller = undefined;
   }
@@ -104,21 +111,27 @@ export class StateView extends LogsView implements ClusterView {
   /** All nodes, with the effects of cut network links (`cuts`), such as a lost contact with the controller. */
   nodes(): readonly ClusterNode[] {
     const cuts = this.cuts();
-    if (cuts.length === 0) return this.nodesAsStored();
+    const isKraft = this.controller.quorum.brokersUseKraft;
+    const zooKeeperLostMs = isKraft ? undefined : this.zooKeeperLostMs();
     const nodes = this.nodesAsStored();
+    if (cuts.length === 0 && zooKeeperLostMs === undefined) return nodes;
     const active = this.activeController();
     const laterCutRenewsMetadata = hasOldEffect(this, 'laterCutRenewsMetadata');
-    const inputs = [cuts, nodes, active, laterCutRenewsMetadata];
+    const inputs = [cuts, nodes, active, zooKeeperLostMs, laterCutRenewsMetadata];
     const cached = this.cache.linkedNodes;
     if (cached?.inputs.every((input, at) => input === inputs[at])) return cached.nodes;
     const { id, sinceMs } = active;
     const controller = nodes.find((node) => node.id === id);
-    const isKraft = this.controller.quorum.brokersUseKraft;
     const state = { cuts, controller, controllerSinceMs: sinceMs, isKraft, laterCutRenewsMetadata };
-    const linked = nodes.map((node) => withCutLinks(node, state));
+    const linked = nodes.map((node) => withoutSession(withCutLinks(node, state), zooKeeperLostMs));
     const result = isKraft ? linked : linked.map((node) => withWrongAddresses(node, cuts, id));
     this.cache.linkedNodes = { inputs, nodes: result };
     return result;
+  }
+
+  private zooKeeperLostMs(): number | undefined {
+    this.cache.zooKeeper ??= { lostMs: withoutZooKeeperSinceMs(this) };
+    return this.cache.zooKeeper.lostMs;
   }
 
   /** A partition as a broker knows it. A broker that is cut off from the controller knows only an earlier state. */

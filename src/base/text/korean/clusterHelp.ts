@@ -32,6 +32,14 @@ export const clusterHelpSentences = {
     'kafka-storage에 쓸 브로커의 server.properties를 출력합니다',
   'id of a broker': '브로커 ID',
   'stop, kill, start, list and add KRaft controllers': 'KRaft 컨트롤러를 종료, 강제 종료, 시작, 조회, 추가합니다',
+  'stop, kill and start ZooKeeper': 'ZooKeeper를 종료, 강제 종료, 시작합니다',
+  'shut down cleanly (SIGTERM); the brokers go on, but no leader can change':
+    '정상 종료합니다(SIGTERM). 브로커는 계속 동작하지만 리더는 바뀌지 않습니다',
+  'kill the process (SIGKILL); its data stay on its disk':
+    '프로세스를 강제 종료합니다(SIGKILL). 데이터는 디스크에 남습니다',
+  'start the process; the timeout of each session starts again':
+    '프로세스를 시작합니다. 모든 세션의 타임아웃이 처음부터 다시 시작됩니다',
+  'ids of brokers or controllers, or zookeeper': '브로커 또는 컨트롤러 ID(여러 개 가능), 또는 zookeeper',
   'shut down cleanly (SIGTERM)': '정상 종료합니다(SIGTERM)',
   'ids of controllers': '컨트롤러 ID(여러 개 가능)',
   'start the process': '프로세스를 시작합니다',
@@ -73,8 +81,8 @@ export const clusterHelpSentences = {
   'such as orders-0': '토픽과 파티션 번호(예: orders-0)',
   "replace a stopped broker's disk with an empty one; the broker copies everything again":
     '종료된 브로커의 디스크를 빈 디스크로 바꿉니다. 브로커는 모든 데이터를 다시 복제합니다',
-  'ids of stopped brokers; with --dir also of running brokers. Or the paths that you would give to rm -rf':
-    '종료된 브로커의 ID. --dir를 쓰면 실행 중인 브로커도 됩니다. ID 대신 rm -rf에 넘길 경로를 써도 됩니다',
+  'ids of stopped brokers; with --dir also of running brokers. Or zookeeper, or the paths that you would give to rm -rf':
+    '종료된 브로커의 ID. --dir를 쓰면 실행 중인 브로커도 됩니다. ID 대신 zookeeper나 rm -rf에 넘길 경로를 써도 됩니다',
   'lose only this directory of log.dirs; a running broker goes on without it':
     'log.dirs 중 이 디렉터리만 고장 냅니다. 실행 중인 브로커는 나머지 디렉터리로 계속 동작합니다',
   'KRaft: leave the new disk unformatted; run kafka-storage format before the start':

@@ -39,6 +39,7 @@ import { tourSentences } from './tour';
 import { verdictSentences } from './verdicts';
 import { windowsPathSentences } from './windowsPath';
 import { windowsShellSentences } from './windowsShell';
+import { zooKeeperSentences } from './zooKeeper';
 
 /** Every sentence that exists in two languages: the English one is the key, the Korean one the value. */
 export const korean = {
@@ -75,6 +76,7 @@ export const korean = {
   ...fileErrorSentences,
   ...repairSentences,
   ...serverSentences,
+  ...zooKeeperSentences,
   ...shareSentences,
   ...verdictSentences,
   ...siteSentences,

@@ -6,8 +6,9 @@ import { type Container, hostNamesOf, isUp } from '../../model/containers';
 import type { StartFailure } from '../../model/failedActions';
 import { addressText, controllerListenerNames, hostKind } from '../../model/listeners';
 import { isBroker } from '../../model/liveness';
-import { isZooKeeperStopped, zooKeeperPort } from '../../model/ports';
+import { zooKeeperPort } from '../../model/ports';
 import type { ClusterView } from '../../model/turn';
+import { isZooKeeperStopped } from '../../model/zooKeeperState';
 import { configuredId, listedVoters } from '../configs/checkNodeFile';
 import { chrootOf } from '../zookeeper/chroot';
 

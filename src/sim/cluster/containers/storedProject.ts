@@ -1,7 +1,7 @@
 import { type Container, type Project, projectMeta, projectOf } from '../../model/containers';
 import { hasProcess } from '../../model/liveness';
-import { zooKeeperStoppedMeta } from '../../model/ports';
 import type { Turn } from '../../model/turn';
+import { zooKeeperStoppedMeta } from '../../model/zooKeeperState';
 
 /** Stores the project. ZooKeeper runs while a majority of its containers runs. */
 export function storeProject(turn: Turn, project: Project): void {

@@ -7,6 +7,7 @@ import { brokerConfigText, brokerSetting } from '../../model/effectiveConfig';
 import { isLinked, reachesController } from '../../model/linkedNodes';
 import { isConsideredAlive } from '../../model/liveness';
 import type { ClusterView, SessionControl, Turn } from '../../model/turn';
+import { withoutZooKeeperSinceMs, zooKeeperRestartMeta } from '../../model/zooKeeperState';
 import { electForShutdownInZooKeeper } from '../../rules/election';
 import { failedShutdownMs } from '../../rules/nodes';
 import { brokerStartUpMs, setProcess } from '../processes';
@@ -24,7 +25,7 @@ export const zooKeeperSessions: SessionControl = {
   timeoutConfig: 'zookeeper.session.timeout.ms',
   timeoutOwner: (_view, broker) => broker,
   startTimeoutConfig: zooKeeperConnectTimeoutConfig,
-  canOpenAndEndSessions: () => true,
+  canOpenAndEndSessions: (view) => withoutZooKeeperSinceMs(view) === undefined,
   endMs: znodeExpiryMs,
   // The time at which a running broker gets its znode, or null for never. The condition below is true if this process
   // had registered (`incarnationRegistered`) and a user then deleted its znode. Only a restart or a new session creates
@@ -74,6 +75,7 @@ export const zooKeeperSessions: SessionControl = {
 
   resume(turn, node) {
     const { id, epoch } = turn.activeController();
+    if (withoutZooKeeperSinceMs(turn) !== undefined) return;
     if (id === node.id) return syncWithZooKeeper(turn);
     // The broker now handles the requests to delete replicas that arrived while it was frozen.
     if (turn.controller.isAvailable(turn)) resumeDeletions(turn);
@@ -84,8 +86,10 @@ export const zooKeeperSessions: SessionControl = {
   },
 
   removeBroker(turn, broker) {
+    if (broker.registered && withoutZooKeeperSinceMs(turn) !== undefined)
+      return ['the session of broker {0} cannot end without ZooKeeper', broker.id];
     endSession(turn, broker);
-    return undefined; // No error message: the removal cannot fail.
+    return undefined;
   },
 
   unregister: (turn) => failure('UNSUPPORTED_VERSION', turn.profile.messages.unregisterNotSupported),
@@ -108,7 +112,8 @@ function isControllerSilent(view: ClusterView, broker: ClusterNode): boolean {
 
 /** The time (ms) at which a broker's ephemeral znode disappears if the broker sends no more heartbeats. */
 export function znodeExpiryMs(view: ClusterView, broker: ClusterNode): number {
-  return broker.lastContactMs + brokerSetting(view, broker, 'zookeeper.session.timeout.ms');
+  const restartMs = Number(view.meta(zooKeeperRestartMeta) ?? Number.NEGATIVE_INFINITY);
+  return Math.max(broker.lastContactMs, restartMs) + brokerSetting(view, broker, 'zookeeper.session.timeout.ms');
 }
 
 /** kafka-lab's own error message for a broker that starts while the znode of its previous process still exists. */

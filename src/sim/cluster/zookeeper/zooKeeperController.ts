@@ -1,6 +1,6 @@
 import { failure } from '../../../base/protocol/errors';
-import { isZooKeeperStopped } from '../../model/ports';
 import type { Controller, FeatureControl, QuorumControl } from '../../model/turn';
+import { zooKeeperProcess } from '../../model/zooKeeperState';
 import { zooKeeperInitialRecords } from './initialRecords';
 import { leaderWhileMigrating } from './migrationState';
 import { zooKeeperPartitions } from './partitions';
@@ -60,7 +60,11 @@ export const zooKeeperController: Controller = {
   sessions: zooKeeperSessions,
   quorum,
   features,
-  znodes: { isUp: (view) => !isZooKeeperStopped(view), hasEphemeralBrokerZnodes: true, areWatchedByController: true },
+  znodes: {
+    isUp: (view) => zooKeeperProcess(view) === 'running',
+    hasEphemeralBrokerZnodes: true,
+    areWatchedByController: true,
+  },
   users: zooKeeperUsers,
   initialRecords: zooKeeperInitialRecords,
 };
