@@ -97,3 +97,16 @@ test('a replacing request that timed out takes effect when the quorum returns', 
   lab.session.advance(15_000);
   expect(described('broker', '1', 'log.retention.ms')).toBe('1000');
 });
+
+test('a broker of Kafka 2.8 lists its internal settings from its first dynamic change until it restarts', () => {
+  lab = new TestCluster('2.8-zk');
+  const listsInternals = (id: string) => described('broker', id, 'process.roles') !== undefined;
+  alter('broker', '2', minIsr, '2');
+  alter('broker', '2', minIsr, null);
+  expect(['1', '2'].map(listsInternals)).toEqual([false, true]);
+  alter('broker', '', minIsr, '2');
+  alter('broker', '', minIsr, null);
+  lab.applyToNode(2, stopNode);
+  lab.applyToNode(2, startNode);
+  expect(['1', '2'].map(listsInternals)).toEqual([true, false]);
+});

@@ -6,7 +6,7 @@ import { type Failure, failure, isFailure, noError } from '../../../base/protoco
 import type { ConfigResourceType, ConfigSource } from '../../../base/protocol/fields';
 import type { DescribeConfigsResource, DescribeConfigsResult } from '../../../base/protocol/messages/configs';
 import { describeClientMetrics, validateClientMetrics } from '../../cluster/configs/clientMetricsConfigs';
-import { describeBrokerConfigs, describeDefaultBrokerConfigs } from '../../cluster/configs/describeBrokerConfigs';
+import { describeDefaultBrokerConfigs, describeRunningBroker } from '../../cluster/configs/describeBrokerConfigs';
 import type { DescribedConfig } from '../../cluster/configs/describedConfig';
 import { topicConfigDescriber } from '../../cluster/configs/describeTopicConfigs';
 import { describeGroupConfigs } from '../../cluster/configs/groupConfigs';
@@ -70,7 +70,7 @@ function describerOf(view: ClusterView, type: ConfigResourceType): Describer {
       return (name) =>
         name === ''
           ? describeDefaultBrokerConfigs(catalog, brokerConfigState(view, firstLiveBroker(view)))
-          : describeBrokerConfigs(catalog, brokerConfigState(view, view.node(Number(name))));
+          : describeRunningBroker(view, Number(name));
     case 'broker-logger': {
       const loggers = loggersOf(view);
       return (name) =>

@@ -3,6 +3,8 @@ import { scalaMutableOrder } from '../../../base/jvm/scalaOrder';
 import type { ConfigCatalog } from '../../../base/profiles/configs/configCatalog';
 import type { ConfigDefinition } from '../../../base/profiles/configs/configDefinition';
 import { listenerMechanismNames } from '../../../base/profiles/configs/dynamicBrokerConfigs';
+import type { ClusterView } from '../../model/turn';
+import { brokerConfigState, catalogOf } from '../nodeConfigs';
 import { type BrokerConfigState, brokerConfigSynonyms, effectiveConfigs } from './brokerConfigState';
 import { configText, parseConfig } from './configValue';
 import { brokerSynonymsOf, type DescribedConfig, describedConfig, responseOrder } from './describedConfig';
@@ -51,6 +53,23 @@ export function describeBrokerConfigs(
   const otherNames = [...setValues.keys()].filter((name) => !definedNames.includes(name));
   const orderedNames = responseOrder(rules, definedNames, otherNames);
   return orderedNames.map((name) => describe(catalog, state, name, setValues.get(name)));
+}
+
+/** Like `describeBrokerConfigs`, for a broker of the cluster. */
+export function describeRunningBroker(view: ClusterView, id: number): readonly DescribedConfig[] {
+  const catalog = catalogOf(view);
+  const wasReconfigured = catalog.rules.showsInternalsOnceReconfigured && hasChangedSinceStart(view, id);
+  return describeBrokerConfigs(catalog, brokerConfigState(view, view.node(id)), wasReconfigured);
+}
+
+/** Whether the broker's process has applied a change of its own dynamic configurations, or of the defaults. */
+function hasChangedSinceStart(view: ClusterView, id: number): boolean {
+  const startOffset = view.startOffset(id);
+  for (const { offset, record } of view.history(['ConfigRecord'])) {
+    if (offset < startOffset || record.type !== 'ConfigRecord' || record.unused) continue;
+    if (record.resourceType === 'broker' && ['', String(id)].includes(record.resourceName)) return true;
+  }
+  return false;
 }
 
 /** Like `describeBrokerConfigs`, for the cluster-wide default. It only has the configurations that are set there. */
