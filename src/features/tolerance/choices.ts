@@ -113,12 +113,8 @@ function resignations(cluster: SmallCluster): readonly Step[] {
 
 /** The links that a leader needs to change its ISR. Undefined if it cannot do that, even after repairs. */
 function isrRequestLinks(cluster: SmallCluster, leader: SmallNode): readonly Link[] | undefined {
-  const controller = smallControllerOf(cluster);
-  if (!leader.hasSession || !controller.isAvailable(cluster)) return undefined;
-  // No repair of a link helps if the servers of ZooKeeper have no majority.
-  const peer = controller.sessionPeer(cluster);
-  if (!isCut(leader, peer) && !controller.reachesSessionPeer(cluster, leader)) return undefined;
-  return [...new Set([peer, cluster.controllerId])].map((to) => [leader.id, to]);
+  if (!leader.hasSession || !smallControllerOf(cluster).isAvailable(cluster)) return undefined;
+  return [[leader.id, cluster.controllerId]];
 }
 
 /** A check of the ISR can remove any of the followers that do not fetch, because each has lagged for its own time. */
@@ -156,10 +152,8 @@ export function catchUps(cluster: SmallCluster): readonly Step[] {
     if (!cluster.partition.isr.includes(follower.id)) {
       const requestLinks = follower.hasSession ? isrRequestLinks(cluster, leader) : undefined;
       if (!requestLinks) continue;
-      links.push(...requestLinks, ...controller.metadataLinks(cluster, leader), [
-        follower.id,
-        controller.sessionPeer(cluster),
-      ]);
+      links.push(...requestLinks, ...controller.metadataLinks(cluster, leader));
+      if (cluster.facts.usesKraft) links.push([follower.id, cluster.controllerId]);
     } else if ((follower.record === 'none') === (leader.record === 'none')) continue;
     const repairs = repairsFor(cluster, links);
     if (repairs) steps.push({ kind: 'catch-up', ids: [follower.id], repairs });

@@ -161,13 +161,14 @@ const zooKeeper: SmallController = {
       !areRacksApart(broker, nodeOf(cluster, id)!) && isFollowedByMajority(cluster, id);
     return voterIds.length === 0 || voterIds.some(serves);
   },
-  metadataLinks({ controllerId }, { id }) {
-    const toStore: Link = [id, storeId];
-    return controllerId === noLeader ? [toStore] : [toStore, [controllerId, id]];
+  metadataLinks({ controllerId }, { id, hasSession }) {
+    const forSession: readonly Link[] = hasSession ? [] : [[id, storeId]];
+    return controllerId === noLeader ? forSession : [...forSession, [controllerId, id]];
   },
   hears(cluster, broker) {
     const controller = nodeOf(cluster, cluster.controllerId);
-    return zooKeeper.reachesSessionPeer(cluster, broker) && (!controller || isLinked(cluster, controller, broker.id));
+    const isKnown = broker.hasSession || zooKeeper.reachesSessionPeer(cluster, broker);
+    return isKnown && controller !== undefined && isLinked(cluster, controller, broker.id);
   },
   openSession(cluster, broker, luck) {
     broker.hasSession = true;

@@ -186,7 +186,9 @@ export class AdminClient {
       const candidates = options.nodeId === undefined && candidateBrokers(this.identity, this.firstMetadata, apiKey);
       const chosenNode = candidates ? connectToAny(this.identity, deadline.leftMs, candidates) : bootstrapNode;
       if (!chosenNode) throw timeoutError(whyNotSent(this.identity, candidates || []));
-      const found = this.connectForCall(chosenNode, options, deadline);
+      const found = this.goesToControllerBroker(apiKey)
+        ? this.connectToControllerBroker(chosenNode, deadline)
+        : this.connectForCall(chosenNode, options, deadline);
       if (found && !found.ok) throw timeoutError(found.error);
       const sent = found && this.send(found.value, apiKey, request, deadline.leftMs, extract);
       if (sent?.state === 'answered') return sent.value as T;
@@ -229,6 +231,31 @@ export class AdminClient {
     if (found === 'left') throw new BrokerLeft();
     if (typeof found === 'string') return err(found);
     return found && ok(found);
+  }
+
+  private goesToControllerBroker(apiKey: ApiName): boolean {
+    const { profile, hasOldEffect } = this.environment;
+    if (!controllerApis.has(apiKey) || this.usesControllers || brokersForwardToController(profile.id)) return false;
+    return !hasOldEffect?.('messagesShareLinks');
+  }
+
+  /** With ZooKeeper, the client waits until it reaches the broker that is the controller. Undefined after a disconnect. */
+  private connectToControllerBroker(
+    connectedNode: NodeConnection,
+    deadline: RetryDeadline,
+  ): Result<NodeConnection, NotSentReason> | undefined {
+    const readMetadata = () => this.requestMetadata(connectedNode, 'Metadata', { topics: [] }, deadline.leftMs);
+    for (let metadata = this.firstMetadata ?? readMetadata(); metadata; metadata = readMetadata()) {
+      const { brokers, controllerId } = metadata;
+      const controller = brokers.find(({ nodeId }) => nodeId === controllerId);
+      // During a migration, the controller is no broker, and any broker passes the request on.
+      if (!controller) return ok(connectedNode);
+      const connection = this.environment.network.connect(controller);
+      if (connection && isAnswering(this.identity, connection)) return ok(connection);
+      const isOutdated = metadata === this.firstMetadata;
+      if (!isOutdated && !deadline.pauseUntilChange()) return err(connection ? 'noSendTimeout' : 'noNodeTimeout');
+    }
+    return undefined;
   }
 
   /** With bootstrap.controllers, the client sends all requests to the quorum's leader. */

@@ -4,7 +4,7 @@ import type { ProfileId } from '../../base/profiles/profile';
 import { failure } from '../../base/protocol/errors';
 import type { ApiName, Request, Response } from '../../base/protocol/messages';
 import type { Address, RequestHeader } from '../../base/protocol/network';
-import { keepForController } from '../cluster/forwardedRequests';
+import { keepForController, keepForZooKeeper } from '../cluster/forwardedRequests';
 import { Addresses, type ClientLocation, type ClientPlace, containerNameOf } from '../model/addresses';
 import type { CommandCause } from '../model/causes';
 import { containerNamed } from '../model/containers';
@@ -17,6 +17,7 @@ import { type BrokerConnection, DelayedAnswer, type Handler, type Outcome, type 
 import { handlerOf } from './handlers';
 import type { ClusterHost } from './host';
 import { SentBatches } from './sentBatches';
+import { blockedZnodeUse } from './zooKeeperRequests';
 
 /**
  * The client's address as brokers see it. The client runs on this computer (`here`), in the network of the brokers'
@@ -87,6 +88,7 @@ export class Brokers {
     const call: RequestContext<A> = { connection, header, sentBatches: this.sentBatches };
     const answerIfBlocked = (view: ClusterView): Answer<T> | undefined =>
       answerIfUnreachable(view, connection, retry) ??
+      this.waitIfNoZooKeeper(view, connection, header, request, retry) ??
       this.waitIfNoController(view, connection, handler, header, request, extract, retry);
     if (handler.answeredBy === 'receiving-node-read-only' || handler.answeredBy === 'last-controller-read-only')
       return this.host.read(
@@ -131,6 +133,31 @@ export class Brokers {
         (turn) => answerIfUnreachable(turn, connection, resume) ?? this.toAnswer(connection, finish(turn), extract),
       );
     return { kind: 'waiting', isReady, untilMs, waitsFor, resume };
+  }
+
+  /** The broker does not notice that its client has timed out, so it still makes a change when ZooKeeper returns. */
+  private waitIfNoZooKeeper<A extends ApiName, T>(
+    view: ClusterView,
+    { nodeId }: BrokerConnection,
+    { apiKey, apiVersion, deadlineMs }: RequestHeader<A>,
+    request: Request<A>,
+    retry: () => Answer<T>,
+  ): Answer<T> | undefined {
+    const use = blockedZnodeUse(view, nodeId, apiKey, request);
+    if (!use) return undefined;
+    const receiver = view.node(nodeId)!;
+    const isReady = (laterView: ClusterView) =>
+      !isListening(laterView, nodeId) || !blockedZnodeUse(laterView, nodeId, apiKey, request);
+    const abandon = () => {
+      if (use === 'write')
+        this.host.change(this.cause, (turn) => keepForZooKeeper(turn, receiver, { apiKey, apiVersion, request }));
+    };
+    const resume = (): Answer<T> => {
+      if (this.host.read(isReady)) return retry();
+      abandon();
+      return neverAnswered;
+    };
+    return { kind: 'waiting', isReady, untilMs: deadlineMs, waitsFor: 'cluster', resume, abandon };
   }
 
   /**

@@ -31,10 +31,11 @@ function keyOf({ topicId, partition }: Partition): string {
 /** Remembers the state of a frozen broker's replica, because a write for it waits in this connection. */
 export function noteUnreadWrite(view: ClusterView, connection: BrokerConnection, current: Partition): void {
   if (hasOldEffect(view, 'wokenLeaderRefusesWrites')) return;
-  const { id, processSinceMs: frozenSinceMs, metadataCutSinceMs = frozenSinceMs } = view.node(connection.nodeId)!;
+  const { id, processSinceMs: frozenSinceMs, metadataCutSinceMs = Infinity } = view.node(connection.nodeId)!;
   const leaders = frozenLeaders.get(connection) ?? new Map<string, FrozenLeader>();
   if (leaders.get(keyOf(current))?.frozenSinceMs === frozenSinceMs) return;
-  const partition = view.partitionAt(current, Math.min(frozenSinceMs, metadataCutSinceMs));
+  const partition =
+    metadataCutSinceMs <= frozenSinceMs ? view.partitionKnownTo(id, current) : view.partitionAt(current, frozenSinceMs);
   if (partition?.leader !== id) return;
   const log = view.replicaLogs(current).get(id) ?? emptyLog(id);
   leaders.set(keyOf(current), { partition, log, frozenSinceMs, startOffset: view.startOffset(id) });

@@ -3,6 +3,7 @@ import type { ApiName, Request } from '../../base/protocol/messages';
 import { storedRequestBody } from '../../base/secrets/storedSettings';
 import type { ClusterNode } from '../model/cluster';
 import type { ForwardedRequest } from '../model/forwardedRequest';
+import { isHeartbeating } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';
 
 // A due event calls the handler of a stored request when a controller returns in time. This is the only reason why
@@ -15,8 +16,6 @@ export interface UnansweredRequest<A extends ApiName> {
   readonly apiKey: A;
   readonly apiVersion: number;
   readonly request: Request<A>;
-  /** Cluster time (ms) at which the broker received the request. */
-  readonly receivedMs: number;
 }
 
 /**
@@ -26,11 +25,27 @@ export interface UnansweredRequest<A extends ApiName> {
 export function keepForController<A extends ApiName>(
   turn: Turn,
   broker: ClusterNode,
-  { apiKey, apiVersion, request, receivedMs }: UnansweredRequest<A>,
+  unanswered: UnansweredRequest<A> & { readonly receivedMs: number },
 ): void {
-  const untilMs = receivedMs + retryTimeoutMs;
-  if (!turn.controller.brokersWaitForController || untilMs <= turn.nowMs) return;
-  const { id: brokerId, brokerEpoch } = broker;
+  const untilMs = unanswered.receivedMs + retryTimeoutMs;
+  if (turn.controller.brokersWaitForController && untilMs > turn.nowMs) keep(turn, broker, unanswered, untilMs);
+}
+
+/** Keeps a request for which a thread of the broker waits for ZooKeeper. Only the end of the session ends that wait. */
+export function keepForZooKeeper<A extends ApiName>(
+  turn: Turn,
+  broker: ClusterNode,
+  unanswered: UnansweredRequest<A>,
+): void {
+  if (turn.node(broker.id)?.registered) keep(turn, broker, unanswered, Number.MAX_SAFE_INTEGER);
+}
+
+function keep<A extends ApiName>(
+  turn: Turn,
+  { id: brokerId, brokerEpoch }: ClusterNode,
+  { apiKey, apiVersion, request }: UnansweredRequest<A>,
+  untilMs: number,
+): void {
   const body = storedRequestBody(encodeRequest(request));
   const id = turn.nextOffset();
   turn.emit({
@@ -55,7 +70,8 @@ export function nextForwardedRequest(view: ClusterView): ForwardedRequest | unde
   return requests.find(({ brokerId, brokerEpoch }) => {
     const broker = view.node(brokerId);
     const isSameProcess = broker?.incarnationRegistered && broker.brokerEpoch === brokerEpoch;
-    return isSameProcess && broker.process === 'running' && broker.controllerCutSinceMs === undefined;
+    if (!isSameProcess || !isHeartbeating(broker)) return false;
+    return view.controller.brokersWaitForController ? broker.controllerCutSinceMs === undefined : broker.registered;
   });
 }
 

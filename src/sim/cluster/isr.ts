@@ -9,7 +9,7 @@ import { type ClusterNode, noLeader, type Partition } from '../model/cluster';
 import { allowedLagMs } from '../model/effectiveConfig';
 import type { Election } from '../model/elections';
 import { knowsEpoch, unlinkedSinceMs } from '../model/linkedNodes';
-import { isHeartbeating, servingBrokerIds } from '../model/liveness';
+import { isHeartbeating, linkedBrokerIds } from '../model/liveness';
 import { emptyLog } from '../model/log';
 import type { ClusterView, Turn } from '../model/turn';
 import { stalledSinceMs } from '../model/wrongAddresses';
@@ -22,7 +22,7 @@ import { commonEndOffset } from '../rules/lineage';
  */
 export function joinIsrs(turn: Turn, brokerId: number): void {
   const writeIsr = turn.controller.partitions.isrWriter(turn);
-  const connectedBrokers = servingBrokerIds(turn);
+  const connectedBrokers = linkedBrokerIds(turn);
   for (const pageOfPartitions of turn.partitionsOnBroker(brokerId, 'out-of-sync')) {
     for (const partition of pageOfPartitions) {
       if (partition.leader === noLeader || partition.leader === brokerId || !connectedBrokers.has(partition.leader))
@@ -74,7 +74,7 @@ function overduePartitions(view: ClusterView, brokerId: number): readonly Partit
 function partitionsMissedBy(view: ClusterView, brokerId: number): readonly Partition[] {
   const follower = view.node(brokerId)!;
   const isDue = (leaderId: number): boolean => shrinkCheckMs(view, follower, leaderId, view.nowMs) === view.nowMs;
-  const dueLeaders = new Set([...servingBrokerIds(view)].filter(isDue));
+  const dueLeaders = new Set([...linkedBrokerIds(view)].filter(isDue));
   const lackingRecords = view.partitionsWithLogsOn(brokerId).filter((partition) => {
     if (!isInSyncFollower(partition, brokerId) || !dueLeaders.has(partition.leader)) return false;
     const logs = view.replicaLogs(partition);
@@ -102,7 +102,7 @@ export interface IsrCheck {
 
 /** The next check at which a leader may remove a follower that has stopped fetching. Undefined if no leader can. */
 export function nextShrink(view: ClusterView, follower: ClusterNode): IsrCheck | undefined {
-  const leaderIds = [...servingBrokerIds(view)];
+  const leaderIds = [...linkedBrokerIds(view)];
   return earliestCheck(
     leaderIds.map((leaderId) => ({ leaderId, atMs: shrinkCheckMs(view, follower, leaderId, view.nowMs + 1) })),
   );

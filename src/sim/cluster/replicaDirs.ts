@@ -133,7 +133,8 @@ export function failDir(
  * With ZooKeeper, the broker writes a znode, and the controller then asks the broker which replicas are offline.
  */
 export function canReportFailedDir(view: ClusterView, broker: ClusterNode): boolean {
-  return broker.process === 'running' && broker.metadataCutSinceMs === undefined && view.controller.isAvailable(view);
+  const hasLinks = broker.sessionCutSinceMs === undefined && broker.metadataCutSinceMs === undefined;
+  return broker.process === 'running' && hasLinks && view.controller.isAvailable(view);
 }
 
 /** The controller learns of a directory that failed while the broker could not reach it. */

@@ -3,7 +3,7 @@ import type { NumberSetting, SettingName, SettingValue } from '../../base/profil
 import { type Failure, failure, isFailure } from '../../base/protocol/errors';
 import type { Acks, ProducerIdentity } from '../../base/protocol/fields';
 import { BatchBuilder } from '../../base/protocol/records';
-import { isKeptForController, keepForController } from '../cluster/forwardedRequests';
+import { isKeptForController, keepForController, keepForZooKeeper } from '../cluster/forwardedRequests';
 import { createTopic, type NewTopic } from '../cluster/topics';
 import { appendBatch, type ProducedBatch } from '../log/append';
 import { storeAcknowledgement, type WritePosition, writeStatus } from '../log/confirmation';
@@ -12,6 +12,7 @@ import type { ClusterNode, Partition, Topic } from '../model/cluster';
 import { brokerSetting } from '../model/effectiveConfig';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../model/topicNames';
 import type { ClusterView, Turn } from '../model/turn';
+import { withoutZooKeeperSinceMs } from '../model/zooKeeperState';
 
 /**
  * Creates a missing topic that a client needs (AutoTopicCreationManager). The configuration of the broker that received
@@ -55,8 +56,10 @@ function createWhenControllerReturns(turn: Turn, broker: ClusterNode, topic: New
     topics: [{ name, numPartitions, replicationFactor, assignments: [], configs }],
     validateOnly: false,
   };
-  if (!isKeptForController(turn, broker, request))
-    keepForController(turn, broker, { apiKey: 'CreateTopics', apiVersion: 0, request, receivedMs: turn.nowMs });
+  if (isKeptForController(turn, broker, request)) return;
+  const unanswered = { apiKey: 'CreateTopics', apiVersion: 0, request, receivedMs: turn.nowMs } as const;
+  if (withoutZooKeeperSinceMs(turn) === undefined) keepForController(turn, broker, unanswered);
+  else keepForZooKeeper(turn, broker, unanswered);
 }
 
 const configPrefixOf = (name: string) => (name === offsetsTopic ? 'offsets.topic' : 'transaction.state.log');

@@ -48,13 +48,15 @@ export interface ClusterNode {
   readonly throttledSinceMs: number | null;
   /**
    * Cluster time (ms) since which cut links have separated this broker from the controller or ZooKeeper that keeps its
-   * session.
+   * session. It is also set while ZooKeeper serves no broker.
    */
   readonly sessionCutSinceMs?: number;
   /** Cluster time (ms) since which cut links have blocked this broker's requests to the active controller. */
   readonly controllerCutSinceMs?: number;
   /** Cluster time (ms) since which cut links have blocked the metadata updates for this broker. */
   readonly metadataCutSinceMs?: number;
+  /** Set if the broker has missed a part of what happened at `metadataCutSinceMs`: the history from this offset on. */
+  readonly firstMissedOffset?: number;
   /** Its server.properties. */
   readonly properties: Readonly<Record<string, string>>;
 }

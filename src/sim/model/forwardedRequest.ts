@@ -1,6 +1,6 @@
 import type { ApiName } from '../../base/protocol/messages';
 
-/** A request in a KRaft broker's queue for the controller. No client waits for its answer. */
+/** A request that a broker keeps until it reaches the KRaft controller or ZooKeeper. No client waits for its answer. */
 export interface ForwardedRequest {
   /** The history's offset at which the request entered the queue. */
   readonly id: number;

@@ -54,11 +54,25 @@ export function registeredBrokerIds(view: ClusterView): Set<number> {
   return brokerIdsWhere(view, (node) => node.registered);
 }
 
+function isLinkedToController(node: ClusterNode): boolean {
+  const hasLinks = node.controllerCutSinceMs === undefined && node.metadataCutSinceMs === undefined;
+  return isConsideredAlive(node) && isSameIncarnation(node) && hasLinks;
+}
+
 /** Live brokers whose process runs and whose links to the active controller work in both directions. */
+export function linkedBrokerIds(view: ClusterView): Set<number> {
+  return brokerIdsWhere(view, isLinkedToController);
+}
+
+/** Those of `linkedBrokerIds` whose heartbeats arrive too. */
 export function servingBrokerIds(view: ClusterView): Set<number> {
-  const isConnected = (node: ClusterNode) =>
-    node.controllerCutSinceMs === undefined && node.metadataCutSinceMs === undefined;
-  return brokerIdsWhere(view, (node) => isConsideredAlive(node) && isHeartbeating(node) && isConnected(node));
+  return brokerIdsWhere(view, (node) => isLinkedToController(node) && isHeartbeating(node));
+}
+
+/** A follower needs a session to join an ISR. While that lasts, it may have lost ZooKeeper or the controller. */
+export function canCatchUp(node: ClusterNode): boolean {
+  const isCutOff = node.sessionCutSinceMs !== undefined && node.controllerCutSinceMs !== undefined;
+  return isConsideredAlive(node) && isSameIncarnation(node) && !isCutOff;
 }
 
 /**

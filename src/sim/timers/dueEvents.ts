@@ -11,7 +11,7 @@ import { replicate } from '../log/replication';
 import { throttledFetchMs } from '../log/replicationThrottle';
 import { controllerProfile } from '../model/controllerProfile';
 import { controllerSetting, decidingController } from '../model/effectiveConfig';
-import { isBroker, isConsideredAlive, isHeartbeating } from '../model/liveness';
+import { canCatchUp, isBroker } from '../model/liveness';
 import type { ClusterView, DueEvent } from '../model/turn';
 import { runScheduledAction } from '../operations/schedule';
 import { causeBroker, causeConfig } from './eventCauses';
@@ -138,7 +138,7 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
         },
         run: (turn) => registerBroker(turn, turn.node(node.id)!),
       };
-    if (!isConsideredAlive(node) || !isHeartbeating(node) || !canChangeIsrs) continue;
+    if (!canCatchUp(node) || !canChangeIsrs) continue;
     // The broker catches up on partitions where it is outside the ISR, except throttled ones.
     // In the records below, `sinceMs: null` means that the catch-up or the throttled fetch has ended.
     if (node.catchUpSinceMs !== null) {

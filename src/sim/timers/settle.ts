@@ -6,7 +6,7 @@ import { replicate, resetFollowerOffsets } from '../log/replication';
 import { noLeader, type Partition } from '../model/cluster';
 import { type FaultReaders, readFault } from '../model/faults';
 import { ignoredAccessRules, ignoredClientWork, ignoredRecords } from '../model/ignoredRecords';
-import { isBroker, isConsideredAlive, isHeartbeating } from '../model/liveness';
+import { canCatchUp, isBroker } from '../model/liveness';
 import { type ClusterRecord, type RecordReaders, readRecord } from '../model/records';
 import type { Turn } from '../model/turn';
 
@@ -185,7 +185,7 @@ export function startCatchUps(turn: Turn): void {
   for (const brokerId of turn.brokersToCatchUp) {
     const node = turn.node(brokerId);
     // `catchUpSinceMs` is null if the broker is not catching up yet.
-    if (node && isConsideredAlive(node) && isHeartbeating(node) && node.catchUpSinceMs === null)
+    if (node && canCatchUp(node) && node.catchUpSinceMs === null)
       turn.emit({ type: 'BrokerCatchUpRecord', brokerId, sinceMs: turn.nowMs });
   }
 }

@@ -4,7 +4,7 @@ import type { Statements } from './connection';
 
 /** Earlier states of partitions, for brokers that do not know the controller's latest decisions. */
 export class EarlierPartitions {
-  /** A cache. The key is the topic id and the time. */
+  /** A cache. The key is the topic id, the time and the offset. */
   private readonly topics = new Map<string, ReadonlyMap<number, Partial<Partition>>>();
 
   constructor(
@@ -20,23 +20,28 @@ export class EarlierPartitions {
   /**
    * A partition with the leader, ISR, replicas, reassignment and epochs that it had at this cluster time (ms). The
    * other fields come from `current`. Undefined if the partition did not exist yet.
+   * @param endOffset the history from this offset on does not count
    */
-  partition(current: Partition, timeMs: number): Partition | undefined {
-    const earlier = this.earlierFieldsByPartition(current.topicId, timeMs).get(current.partition);
+  partition(current: Partition, timeMs: number, endOffset = Number.MAX_SAFE_INTEGER): Partition | undefined {
+    const earlier = this.earlierFieldsByPartition(current.topicId, timeMs, endOffset).get(current.partition);
     return earlier && { ...current, ...earlier };
   }
 
-  private earlierFieldsByPartition(topicId: string, timeMs: number): ReadonlyMap<number, Partial<Partition>> {
-    const key = `${topicId} ${timeMs}`;
+  private earlierFieldsByPartition(
+    topicId: string,
+    timeMs: number,
+    endOffset: number,
+  ): ReadonlyMap<number, Partial<Partition>> {
+    const key = `${topicId} ${timeMs} ${endOffset}`;
     const cached = this.topics.get(key);
     if (cached) return cached;
     this.flush();
     const rows = this.file.sql(
       `SELECT data FROM record WHERE type IN ('PartitionRecord', 'PartitionChangeRecord') AND time_ms <= ?
-         AND instr(data, ?) ORDER BY offset`,
+         AND offset < ? AND instr(data, ?) ORDER BY offset`,
     );
     const states = new Map<number, Partial<Partition>>();
-    for (const data of rows.pluck().all(timeMs, topicId) as string[]) {
+    for (const data of rows.pluck().all(timeMs, endOffset, topicId) as string[]) {
       const { partitionId, ...changed } = JSON.parse(data) as PartitionRecord | PartitionChangeRecord;
       const { leader, isr, replicas, leaderEpoch, partitionEpoch, controllerEpoch } = changed;
       const { addingReplicas, removingReplicas } = changed as Partial<PartitionChangeRecord>;

@@ -3,6 +3,7 @@ import type { Profile } from '../../base/profiles/profile';
 import type { ScramCredential } from '../../base/protocol/security';
 import type { Connection } from '../../host/interfaces/databases';
 import type { ScheduledAction } from '../../sim/model/actions';
+import { type LinkState, withBlockedMessages } from '../../sim/model/blockedMessages';
 import type { ActiveController, ClusterNode, Partition, PartitionKey, Topic } from '../../sim/model/cluster';
 import type {
   ClusterState,
@@ -13,7 +14,6 @@ import type {
 } from '../../sim/model/clusterState';
 import type { Election } from '../../sim/model/elections';
 import type { ForwardedRequest } from '../../sim/model/forwardedRequest';
-import { withCutLinks, withoutSession } from '../../sim/model/links';
 import type {
   ClusterRecord,
   LoggedRecord,
@@ -117,16 +117,36 @@ export class StateView extends LogsView implements ClusterView {
     if (cuts.length === 0 && zooKeeperLostMs === undefined) return nodes;
     const active = this.activeController();
     const laterCutRenewsMetadata = hasOldEffect(this, 'laterCutRenewsMetadata');
-    const inputs = [cuts, nodes, active, zooKeeperLostMs, laterCutRenewsMetadata];
+    const messagesShareLinks = hasOldEffect(this, 'messagesShareLinks');
+    const inputs = [cuts, nodes, active, zooKeeperLostMs, messagesShareLinks, laterCutRenewsMetadata];
     const cached = this.cache.linkedNodes;
     if (cached?.inputs.every((input, at) => input === inputs[at])) return cached.nodes;
     const { id, sinceMs } = active;
     const controller = nodes.find((node) => node.id === id);
-    const state = { cuts, controller, controllerSinceMs: sinceMs, isKraft, laterCutRenewsMetadata };
-    const linked = nodes.map((node) => withoutSession(withCutLinks(node, state), zooKeeperLostMs));
+    let changes: readonly LoggedRecord[] | undefined;
+    const state: LinkState = {
+      cuts,
+      controller,
+      controllerSinceMs: sinceMs,
+      isKraft,
+      zooKeeperLostMs,
+      roleChanges: () => (changes ??= this.readRoleChanges()),
+      oldEffects: { messagesShareLinks, laterCutRenewsMetadata },
+    };
+    const linked = nodes.map((node) => withBlockedMessages(node, state));
     const result = isKraft ? linked : linked.map((node) => withWrongAddresses(node, cuts, id));
     this.cache.linkedNodes = { inputs, nodes: result };
     return result;
+  }
+
+  /** It does not use `history`, because a caller may be in the middle of that query. */
+  private readRoleChanges(): readonly LoggedRecord[] {
+    this.newRecords.flush();
+    const rows = this.sql(
+      `SELECT offset, time_ms AS timeMs, cause, data FROM record
+         WHERE type IN ('ControllerChangeRecord', 'UnregisterBrokerRecord') ORDER BY offset DESC`,
+    ).all() as (Omit<LoggedRecord, 'record'> & { readonly data: string })[];
+    return rows.map(({ data, ...row }) => ({ ...row, record: JSON.parse(data) as ClusterRecord }));
   }
 
   private zooKeeperLostMs(): number | undefined {
@@ -136,8 +156,9 @@ export class StateView extends LogsView implements ClusterView {
 
   /** A partition as a broker knows it. A broker that is cut off from the controller knows only an earlier state. */
   partitionKnownTo(brokerId: number, partition: Partition): Partition | undefined {
-    const sinceMs = this.cuts().length === 0 ? undefined : this.node(brokerId)?.metadataCutSinceMs;
-    return sinceMs === undefined ? partition : this.partitionAt(partition, sinceMs);
+    const broker = this.cuts().length === 0 ? undefined : this.node(brokerId);
+    if (broker?.metadataCutSinceMs === undefined) return partition;
+    return this.earlierPartitions.partition(partition, broker.metadataCutSinceMs, broker.firstMissedOffset);
   }
 
   partitionAt(partition: Partition, timeMs: number): Partition | undefined {

@@ -1,5 +1,5 @@
 import { isBeingReassigned, noLeader, type Partition, type Topic } from '../../model/cluster';
-import { servingBrokerIds } from '../../model/liveness';
+import { linkedBrokerIds } from '../../model/liveness';
 import type { Turn } from '../../model/turn';
 import { type PartitionWriter, partitionWriter } from './partitionWriter';
 
@@ -10,9 +10,9 @@ import { type PartitionWriter, partitionWriter } from './partitionWriter';
 export function resumeDeletions(turn: Turn): void {
   const stateWriter = partitionWriter(turn);
   // A killed or unreachable broker counts as online until its session expires, but it deletes nothing.
-  const servingIds = servingBrokerIds(turn);
+  const linkedIds = linkedBrokerIds(turn);
   const canDelete = (partition: Partition) =>
-    partition.replicas.every(stateWriter.onlineIn(partition)) && partition.replicas.every((id) => servingIds.has(id));
+    partition.replicas.every(stateWriter.onlineIn(partition)) && partition.replicas.every((id) => linkedIds.has(id));
   for (const topic of turn.deletingTopics()) {
     const partitions = turn.partitions(topic);
     if (partitions.every(canDelete)) removeTopic(turn, topic);

@@ -1,6 +1,6 @@
 import { hasOldEffect } from '../../../base/oldEffects';
 import type { ProcessState } from '../../model/cluster';
-import { hasProcess } from '../../model/liveness';
+import { hasProcess, isHeartbeating } from '../../model/liveness';
 import { faultRecord } from '../../model/records';
 import type { Turn } from '../../model/turn';
 import {
@@ -13,7 +13,8 @@ import {
 } from '../../model/zooKeeperState';
 import { zooKeeperStartRefusal } from '../nodes';
 import { setProcess } from '../processes';
-import { syncWithZooKeeper } from './controllerElection';
+import { electController, syncWithZooKeeper } from './controllerElection';
+import { znodeExpiryMs } from './sessions';
 
 /** Every command and signal changes ZooKeeper's process through this function. An unchanged state has no effect. */
 export function setZooKeeperProcess(turn: Turn, process: ProcessState): void {
@@ -27,7 +28,12 @@ export function setZooKeeperProcess(turn: Turn, process: ProcessState): void {
   }
   if (process !== 'running' && !isUnnoticed)
     turn.emit(faultRecord({ kind: 'zookeeper-down', process }, outage?.sinceMs ?? turn.nowMs));
-  if (process === 'running' && outage) reconnectBrokers(turn);
+  if (process !== 'running' || !outage) return;
+  // A new process reads the sessions from its disk, and gives each of them a full timeout.
+  if (outage.process === 'paused') endOverdueSessions(turn, outage.sinceMs);
+  else turn.setMeta(zooKeeperRestartMeta, String(turn.nowMs));
+  continueStarts(turn);
+  if (turn.controller.isAvailable(turn)) syncWithZooKeeper(turn);
 }
 
 /** ZooKeeper's process must have ended. */
@@ -41,9 +47,19 @@ function isUsedByBrokers(turn: Turn): boolean {
   return turn.nodes().some((node) => hasProcess(node) || (keepsSessions && node.registered));
 }
 
-/** ZooKeeper has the sessions on its disk, and gives each of them a full timeout. */
-function reconnectBrokers(turn: Turn): void {
-  turn.setMeta(zooKeeperRestartMeta, String(turn.nowMs));
+/** The clock of a frozen process runs on. So these sessions all end at once, before ZooKeeper reads any heartbeat. */
+function endOverdueSessions(turn: Turn, frozenMs: number): void {
+  if (isZooKeeperEmptied(turn)) return;
+  const overdue = turn.nodes().filter((broker) => {
+    const lastContactMs = isHeartbeating(broker) ? frozenMs : Math.min(broker.lastContactMs, frozenMs);
+    return broker.registered && znodeExpiryMs(turn, { ...broker, lastContactMs }) <= turn.nowMs;
+  });
+  for (const { id } of overdue) turn.emit({ type: 'UnregisterBrokerRecord', brokerId: id });
+  if (overdue.some(({ id }) => id === turn.activeController().id)) electController(turn);
+}
+
+/** The brokers that were started meanwhile now reach ZooKeeper. Those that do not exit register in a due event. */
+function continueStarts(turn: Turn): void {
   for (const broker of turn.nodes()) {
     const hasWaitedToStart = broker.process === 'running' && !broker.incarnationRegistered;
     const failure = hasWaitedToStart && zooKeeperStartRefusal(turn, broker)?.failure;
@@ -51,5 +67,4 @@ function reconnectBrokers(turn: Turn): void {
     turn.storeFailure({ kind: 'start', nodeId: broker.id, ...failure });
     setProcess(turn, broker, 'stopped', { hasExitedWithError: true });
   }
-  if (turn.controller.isAvailable(turn)) syncWithZooKeeper(turn);
 }

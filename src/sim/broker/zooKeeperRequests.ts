@@ -1,0 +1,49 @@
+import { hasOldEffect } from '../../base/oldEffects';
+import type { ApiName, Request } from '../../base/protocol/messages';
+import type { ClusterView } from '../model/turn';
+import { withoutZooKeeperSinceMs } from '../model/zooKeeperState';
+
+/** The requests for which the receiving broker reads or writes znodes. It answers all others from its memory. */
+const znodeUses: Readonly<Partial<Record<ApiName, 'read' | 'write'>>> = {
+  DescribeConfigs: 'read',
+  DescribeClientQuotas: 'read',
+  DescribeUserScramCredentials: 'read',
+  CreateTopics: 'write',
+  CreatePartitions: 'write',
+  DeleteTopics: 'write',
+  ElectLeaders: 'write',
+  AlterPartitionReassignments: 'write',
+  AlterConfigs: 'write',
+  IncrementalAlterConfigs: 'write',
+  AlterClientQuotas: 'write',
+  AlterUserScramCredentials: 'write',
+  CreateAcls: 'write',
+  DeleteAcls: 'write',
+  // The controller has the answer in its memory, but its only thread waits for ZooKeeper.
+  ListPartitionReassignments: 'read',
+};
+
+/**
+ * What a broker waits to do in ZooKeeper, without a time limit (KafkaZkClient.retryRequestsUntilConnected). Undefined
+ * if it can answer the request now.
+ */
+export function blockedZnodeUse(
+  view: ClusterView,
+  brokerId: number,
+  apiKey: ApiName,
+  request: Request<ApiName>,
+): 'read' | 'write' | undefined {
+  const use = znodeUses[apiKey];
+  if (!use || view.controller.quorum.brokersUseKraft || view.node(brokerId)?.sessionCutSinceMs === undefined)
+    return undefined;
+  if (hasOldEffect(view, 'messagesShareLinks') || isOnlyAboutMemory(apiKey, request)) return undefined;
+  // A real tool reads from a random broker. Here it has the luck to find one with a link to ZooKeeper.
+  return use === 'read' && withoutZooKeeperSinceMs(view) === undefined ? undefined : use;
+}
+
+/** A broker has its own settings and its loggers in its memory. */
+function isOnlyAboutMemory(apiKey: ApiName, request: Request<ApiName>): boolean {
+  if (apiKey !== 'DescribeConfigs' && apiKey !== 'IncrementalAlterConfigs') return false;
+  const types = apiKey === 'DescribeConfigs' ? ['broker', 'broker-logger'] : ['broker-logger'];
+  return (request as Request<typeof apiKey>).resources.every(({ resourceType }) => types.includes(resourceType));
+}

@@ -1,0 +1,129 @@
+import { type ClusterNode, noLeader } from './cluster';
+import type { Cut } from './faults';
+import { cutSinceMs } from './links';
+import { isBroker, isSameIncarnation } from './liveness';
+import type { LoggedRecord } from './records';
+
+/*
+ * A message arrives only if its own link works.
+ *
+ * | Message                           | With ZooKeeper       | In KRaft             | Field                |
+ * | heartbeats                        | broker to ZooKeeper  | broker to controller | sessionCutSinceMs    |
+ * | requests, such as for a new ISR   | broker to controller | broker to controller | controllerCutSinceMs |
+ * | the controller's decisions        | controller to broker | broker to controller | metadataCutSinceMs   |
+ *
+ * ZooKeeper's controller talks only to brokers with a session. So the end of a session stops the other two messages.
+ */
+
+/** The state that decides which nodes a broker can reach. */
+export interface LinkState {
+  readonly cuts: readonly Cut[];
+  /** The active controller; undefined if there is none. */
+  readonly controller: ClusterNode | undefined;
+  /** Cluster time (ms) at which it became the active controller. */
+  readonly controllerSinceMs: number;
+  /** Brokers have their sessions with the controller (KRaft), not with ZooKeeper. */
+  readonly isKraft: boolean;
+  /** Cluster time (ms) since which ZooKeeper serves no broker. */
+  readonly zooKeeperLostMs: number | undefined;
+  /** The elections of controllers and the ends of sessions, newest first. They are slow to read. */
+  readonly roleChanges: () => readonly LoggedRecord[];
+  readonly oldEffects: { readonly messagesShareLinks: boolean; readonly laterCutRenewsMetadata: boolean };
+}
+
+/** With `offset`, it lies just before that record, because several decisions can have the same time. */
+interface Moment {
+  readonly timeMs: number;
+  readonly offset?: number;
+}
+
+/** Since when each kind of message has not arrived. */
+interface Blocks {
+  readonly heartbeatsMs: number | undefined;
+  readonly requestsMs: number | undefined;
+  readonly decisions: Moment | undefined;
+}
+
+export function withBlockedMessages(node: ClusterNode, state: LinkState): ClusterNode {
+  if (!isBroker(node)) return node;
+  const { heartbeatsMs, requestsMs, decisions } = (state.isKraft ? blocksInKraft : blocksWithZooKeeper)(node, state);
+  const sessionCut = earlier(at(heartbeatsMs), at(state.zooKeeperLostMs));
+  if (!sessionCut && requestsMs === undefined && !decisions) return node;
+  return {
+    ...node,
+    ...(sessionCut && { sessionCutSinceMs: sessionCut.timeMs }),
+    ...(heartbeatsMs !== undefined && { lastContactMs: lastHeartbeatMs(node, heartbeatsMs) }),
+    ...(requestsMs !== undefined && { controllerCutSinceMs: requestsMs }),
+    ...(decisions && { metadataCutSinceMs: decisions.timeMs }),
+    ...(decisions?.offset !== undefined && { firstMissedOffset: decisions.offset }),
+  };
+}
+
+function blocksInKraft(broker: ClusterNode, state: LinkState): Blocks {
+  const sinceMs = state.controller && cutSinceMs(cutsSinceElection(state), broker, state.controller);
+  return { heartbeatsMs: sinceMs, requestsMs: sinceMs, decisions: at(sinceMs) };
+}
+
+function blocksWithZooKeeper(broker: ClusterNode, state: LinkState): Blocks {
+  const { controller, oldEffects } = state;
+  const cuts = cutsSinceElection(state);
+  const heartbeatsMs = cutSinceMs(cuts, broker, 'zookeeper');
+  const toControllerMs = controller && cutSinceMs(cuts, broker, controller);
+  const fromController = at(controller && cutSinceMs(cuts, controller, broker));
+  if (oldEffects.messagesShareLinks) {
+    const isRenewed = oldEffects.laterCutRenewsMetadata && fromController !== undefined;
+    const decisions = isRenewed ? fromController : earlier(fromController, at(heartbeatsMs));
+    return { heartbeatsMs, requestsMs: toControllerMs ?? heartbeatsMs, decisions };
+  }
+  const sessionEnd = heartbeatsMs === undefined ? undefined : endOfSession(broker, heartbeatsMs, state);
+  const lastHeard = earlier(fromController, beginOfUnheardControllers(broker, state));
+  return { heartbeatsMs, requestsMs: toControllerMs ?? sessionEnd?.timeMs, decisions: earlier(lastHeard, sessionEnd) };
+}
+
+/** A cut between two nodes separates a broker from the controller no earlier than the election of that controller. */
+function cutsSinceElection({ cuts, controllerSinceMs }: LinkState): readonly Cut[] {
+  return cuts.map((cut) =>
+    typeof cut.other === 'number' ? { ...cut, sinceMs: Math.max(cut.sinceMs, controllerSinceMs) } : cut,
+  );
+}
+
+/** Undefined while the session lasts. A session that ended before the cut counts as ended by it. */
+function endOfSession(broker: ClusterNode, cutMs: number, { roleChanges }: LinkState): Moment | undefined {
+  if (broker.registered) return undefined;
+  const end = roleChanges().find(
+    ({ record }) => record.type === 'UnregisterBrokerRecord' && record.brokerId === broker.id,
+  );
+  return end && end.timeMs > cutMs ? end : at(cutMs);
+}
+
+/** The last moment at which a controller reached the broker, if a cut is older than the present controller. */
+function beginOfUnheardControllers(broker: ClusterNode, state: LinkState): Moment | undefined {
+  const cutFromMs = (id: number): number | undefined => cutSinceMs(state.cuts, { id, role: 'broker' }, broker);
+  if (state.cuts.length === 0) return undefined;
+  if (state.controller && (cutFromMs(state.controller.id) ?? Infinity) > state.controllerSinceMs) return undefined;
+  let begin: Moment | undefined;
+  for (const election of state.roleChanges()) {
+    const { record, timeMs } = election;
+    if (record.type !== 'ControllerChangeRecord' || record.controllerId === noLeader) continue;
+    const cutMs = cutFromMs(record.controllerId);
+    if (cutMs === undefined || cutMs > timeMs) return earlier(begin, at(cutMs));
+    begin = election;
+  }
+  return begin;
+}
+
+/** Cluster time (ms) of the last heartbeat from a broker's registered incarnation. */
+function lastHeartbeatMs(node: ClusterNode, cutMs: number): number {
+  // A process that still runs sent heartbeats until the cut. Otherwise the heartbeats may have ended earlier.
+  return isSameIncarnation(node) ? cutMs : Math.min(node.lastContactMs, cutMs);
+}
+
+function at(timeMs: number | undefined): Moment | undefined {
+  return timeMs === undefined ? undefined : { timeMs };
+}
+
+function earlier(one: Moment | undefined, other: Moment | undefined): Moment | undefined {
+  if (!one || !other) return one ?? other;
+  if (one.timeMs !== other.timeMs) return one.timeMs < other.timeMs ? one : other;
+  return (one.offset ?? Infinity) <= (other.offset ?? Infinity) ? one : other;
+}
