@@ -3,6 +3,9 @@ import { Comparison, type Difference, isSkipped } from './compare';
 import type { Answer } from './replayShell';
 import { type Recording, readTranscript } from './transcript';
 
+/** The recorder keeps the output of each node in such a file. */
+const nodeLogPath = /\/var\/kafka\/(node-(\d+)\.log)/g;
+
 export interface Replayed {
   /** The number of recorded commands that were run and compared. */
   readonly commands: number;
@@ -20,13 +23,17 @@ export async function replayWith(
   const transcript = readTranscript(path);
   const comparison = new Comparison(transcript, `${profile}/${name}`);
   const differences: Difference[] = [];
-  // The recorder continues if a full disk stops a broker. So the replay also ignores that it cannot start or stop
-  // such a broker. The next recorded answers show whether the broker must be running.
+  // The recorder continues if a full disk or an emptied ZooKeeper stops a broker. So the replay also ignores that it
+  // cannot start or stop such a broker. The next recorded answers show whether the broker must be running.
   const fillsDisk = transcript.steps.some((step) => step.kind === 'fault' && step.verb === 'fill-disk');
+  const emptiesZooKeeper = transcript.steps.some(
+    (step) => step.kind === 'fault' && step.verb === 'new-disk' && step.words[0] === 'zookeeper',
+  );
   const runLabCommand = async (command: string) => {
     const { out, err, exitCode } = await run(command);
     const simulator = `${exitCode}: ${[...out, ...err].join('\n')}`;
     if (fillsDisk && /cannot start: \S+ is full|is not running/.test(simulator)) return;
+    if (emptiesZooKeeper && simulator.includes('cannot start: InconsistentClusterIdException')) return;
     if (exitCode !== 0) differences.push({ command, stream: 'exit code', real: '0', simulator });
   };
   for (const command of initCommands(profile, transcript)) await runLabCommand(command);
@@ -38,7 +45,8 @@ export async function replayWith(
       for (const command of faultCommands(profile, step.verb, step.words)) await runLabCommand(command);
     } else if (!isSkipped(step)) {
       commands++;
-      const answer = await run(step.text, step.stdin.map((line) => `${line}\n`).join(''));
+      for (const [, file, id] of step.text.matchAll(nodeLogPath)) await runLabCommand(`kafka-lab log ${id} > ${file}`);
+      const answer = await run(step.text.replace(nodeLogPath, '$1'), step.stdin.map((line) => `${line}\n`).join(''));
       differences.push(...comparison.compare(step, answer));
     }
   }

@@ -58,6 +58,30 @@ test('kill -STOP freezes a broker in the foreground from that moment until kill 
   expect(output).toMatch(/Leader: 2\tReplicas: 1,2\tIsr: 2\t.*Isr: 2,1\t/s);
 });
 
+test('signals reach a ZooKeeper in the foreground, and an open shell loses it and finds it again', () => {
+  const output = outputOf(`set -e; kafka-lab init --kafka-home --profile 2.8-zk --seed 7 --quiet
+    trap 'kill -9 $zk 2> /dev/null || true' EXIT
+    start() {
+      bin/zookeeper-server-start.sh config/zookeeper.properties > zk.log & zk=$!
+      until ls .kafka-lab/foreground/zookeeper-$zk.*alive &> /dev/null; do kill -0 $zk; sleep 0.1; done
+    }
+    ask() {
+      kafka-lab broker list > /dev/null
+      echo "ls /$1" >&3
+      until grep -qs "/$1" shell.log; do sleep 0.1; done
+    }
+    start; kafka-server-start -daemon config/server.properties
+    exec 3> >(bin/zookeeper-shell.sh localhost:2181 &> shell.log)
+    ask first
+    kill -STOP $zk; ask frozen
+    kill -CONT $zk; ask resumed
+    kill -9 $zk; wait $zk || true; ask killed
+    start; ask started
+    kill $zk; wait $zk || echo "exit $?"; ask stopped
+    grep -oE 'state:[A-Za-z]+|ConnectionLoss' shell.log`);
+  expect(output).toBe(`exit 143\n${'state:SyncConnected\nstate:Disconnected\nConnectionLoss\n'.repeat(3)}`);
+});
+
 test.skipIf(!hasScript)(
   'after rm -rf outside the folder, the hint has the command that empties the disks',
   async () => {

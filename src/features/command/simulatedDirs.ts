@@ -1,7 +1,7 @@
 import { folderOf, unreadableFile } from '../../sim/cluster/disks/entries';
 import { kafkaDirs, type SimulatedDir } from '../../sim/cluster/disks/tree';
+import { isZooKeeperDir, zooKeeperDirs } from '../../sim/cluster/zookeeper/dataDirs';
 import type { ClusterView } from '../../sim/model/turn';
-import { isZooKeeperDir, zooKeeperDirs } from '../../sim/zookeeper/dataDirs';
 
 /**
  * The directories on the simulated disks. `diskEntry` finds their files.

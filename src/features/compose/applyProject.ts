@@ -10,6 +10,7 @@ import { damagedProjectMessage } from '../../sim/model/containers';
 import { parseListeners } from '../../sim/model/listeners';
 import { hasProcess, servingBrokerIds } from '../../sim/model/liveness';
 import type { Turn } from '../../sim/model/turn';
+import { withoutZooKeeperSinceMs } from '../../sim/model/zooKeeperState';
 import { createContainers, startContainers } from '../../sim/operations/containers';
 import type { OperatedCluster } from '../../sim/operations/operation';
 import { createCluster, type NewCluster } from '../../storage/files/createCluster';
@@ -90,6 +91,7 @@ function createPlannedTopic(turn: Turn, container: string, topic: PlannedTopic):
   const { name, partitions, replicationFactor, configs, bootstrap } = topic;
   if (turn.topic(name)) return undefined;
   if (servingBrokerIds(turn).size === 0) return ['no broker runs'];
+  if (withoutZooKeeperSinceMs(turn) !== undefined) return ['the brokers have lost ZooKeeper'];
   if (bootstrap !== undefined && !reachesBroker(turn, container, bootstrap))
     return ['it reaches no broker through {0}', bootstrap];
   const outcome = createTopic(turn, { name, partitions, replicationFactor, configs, assignments: undefined }, () =>

@@ -2,11 +2,18 @@ import { absolutePath } from '../../host/process/commandState';
 import { emptiedDirsMeta, withEmptiedDir } from '../../sim/cluster/disks/emptiedDirs';
 import { namesBelow } from '../../sim/cluster/disks/paths';
 import { diskEntry, expandOnDisks, type SimulatedDir } from '../../sim/cluster/disks/tree';
+import {
+  normalDataDir,
+  withoutZooKeeperDir,
+  zooKeeperDirs,
+  zooKeeperDirsMeta,
+} from '../../sim/cluster/zookeeper/dataDirs';
 import { metadataDirOf } from '../../sim/model/logDirs';
 import { isZooKeeperAt, zooKeeperPort } from '../../sim/model/ports';
 import type { ClusterView } from '../../sim/model/turn';
+import { isZooKeeperEmptied, zooKeeperOutage } from '../../sim/model/zooKeeperState';
 import { removeKafkaDirs } from '../../sim/operations/disks';
-import { normalDataDir, withoutZooKeeperDir, zooKeeperDirs, zooKeeperDirsMeta } from '../../sim/zookeeper/dataDirs';
+import { changeZooKeeper } from '../../sim/operations/zooKeeper';
 import { type CliContext, CliRefusal, CliUsageError, causeOf } from '../command/context';
 import { localized } from '../command/language';
 import { simulatedDirs } from '../command/simulatedDirs';
@@ -17,6 +24,7 @@ export function emptyDirs(context: CliContext, typedPaths: readonly string[]): v
   const { removed, unknown } = session.change(causeOf(context), (turn) => {
     const chosen = chooseDirs(turn, typedPaths);
     removeKafkaDirs(turn, chosen.removed);
+    if (hasCurrentDataDir(turn, chosen.removed) && zooKeeperOutage(turn)) changeZooKeeper(turn, 'lose-disk');
     return chosen;
   });
   for (const { path, node, meta } of removed) {
@@ -49,13 +57,18 @@ function chooseDirs(
         dir.path,
       ]);
   }
-  const inUse = isZooKeeperAt(view, zooKeeperPort) ? zooKeeperDirs(view).current : undefined;
-  if (removed.some(({ path, meta }) => !meta && normalDataDir(path) === inUse))
+  if (isZooKeeperAt(view, zooKeeperPort) && hasCurrentDataDir(view, removed))
     throw new CliRefusal([
       'ZooKeeper is running, and uses {0}. First run: kafka-server-stop; zookeeper-server-stop',
-      inUse!,
+      zooKeeperDirs(view).current!,
     ]);
   return { removed, unknown: typedPaths.filter((_, at) => matches[at]!.length === 0) };
+}
+
+/** Whether the directories include the one in which ZooKeeper has the cluster's znodes. */
+function hasCurrentDataDir(view: ClusterView, dirs: readonly SimulatedDir[]): boolean {
+  const { current } = zooKeeperDirs(view);
+  return !isZooKeeperEmptied(view) && dirs.some(({ path, meta }) => !meta && normalDataDir(path) === current);
 }
 
 /** The paths name the directory, one of its parents, or all that `DIR/*` matches. */

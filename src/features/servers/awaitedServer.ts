@@ -2,6 +2,7 @@ import { currentCommand } from '../../host/process/commandState';
 import type { Refusal } from '../../sim/cluster/nodes';
 import { describedNode } from '../../sim/cluster/servers/describedNode';
 import { startProblem } from '../../sim/cluster/servers/startProblems';
+import type { NodeDescription } from '../../sim/model/storage';
 import type { ClusterView } from '../../sim/model/turn';
 import { closeSessions, isReplayed } from '../../storage/sessions/openSessions';
 import { peekAtCluster } from '../../storage/sessions/peekAtCluster';
@@ -56,7 +57,11 @@ export async function waitForOtherServer(
 function waitOf(view: ClusterView, file: string, properties: ReadonlyMap<string, string>): Wait | undefined {
   const node = describedNode(view, properties);
   const server = startProblem(view, node, file)?.awaits;
-  if (!server) return undefined;
+  return server && { server, timeoutMs: waitTimeoutMs(view, node, server) };
+}
+
+/** How long a starting node waits for this server. */
+export function waitTimeoutMs(view: ClusterView, node: NodeDescription, server: Wait['server']): number {
   const values = timeoutConfigs[server].map((name) => node.properties[name] ?? view.profile.defaults[name]);
-  return { server, timeoutMs: Number(values.find((value) => value) ?? 0) };
+  return Number(values.find((value) => value) ?? 0);
 }

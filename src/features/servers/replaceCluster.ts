@@ -1,10 +1,11 @@
 import { uuidText } from '../../base/jvm/uuid';
 import { inheritDirs, type OtherCluster, remainingDirs } from '../../sim/cluster/servers/freshStart';
+import { type ZooKeeperDirs, zooKeeperDirs, zooKeeperDirsMeta } from '../../sim/cluster/zookeeper/dataDirs';
 import { hostNamesMeta } from '../../sim/model/hostNames';
 import type { FormatDirectoryRecord } from '../../sim/model/records';
 import type { ClusterView } from '../../sim/model/turn';
 import { zooKeeperSecurityMeta } from '../../sim/model/zooKeeperSecurity';
-import { type ZooKeeperDirs, zooKeeperDirs, zooKeeperDirsMeta } from '../../sim/zookeeper/dataDirs';
+import { zooKeeperStartsMeta, zooKeeperStoppedMeta } from '../../sim/model/zooKeeperState';
 import { createCluster, type NewCluster } from '../../storage/files/createCluster';
 import { restoreSnapshot, saveSnapshot, snapshotsOf } from '../../storage/files/snapshots';
 import { isDrillRunning } from '../../storage/locations/drillFolder';
@@ -23,11 +24,12 @@ interface Inheritance {
   readonly plan: NewCluster;
   readonly dirs: readonly FormatDirectoryRecord[];
   readonly zooKeeper: ZooKeeperDirs | undefined;
+  readonly isZooKeeperRunning: boolean;
   readonly meta: readonly (readonly [name: string, value: string | undefined])[];
 }
 
 /** `reset` still returns to the cluster of `init` or `import`, and random ids do not repeat. The rest is set-up. */
-const inheritedMeta = ['made', 'origin', 'chance', hostNamesMeta, zooKeeperSecurityMeta];
+const inheritedMeta = ['made', 'origin', 'chance', hostNamesMeta, zooKeeperSecurityMeta, zooKeeperStartsMeta];
 
 /** Whether a cluster has nothing that a fresh start would lose. */
 export function isEmptyCluster(view: ClusterView): boolean {
@@ -91,6 +93,7 @@ function inheritanceOf(
     isEmpty: isEmptyCluster(view),
     dirs: remainingDirs(view, snapshot),
     zooKeeper,
+    isZooKeeperRunning: view.controller.znodes.isUp(view),
     meta: inheritedMeta.map((name) => [name, view.meta(name)]),
     plan: {
       profile: view.profile,
@@ -115,9 +118,13 @@ function inherit({ cause }: ScriptContext, session: ClusterSession, old: Inherit
   session.change(cause, (turn) => {
     inheritDirs(turn, old.dirs, restored);
     if (!old.zooKeeper) return;
-    const { current, kept } = old.zooKeeper;
+    const { current, empty, kept } = old.zooKeeper;
     const left = current === undefined || old.isEmpty ? [] : [[current, old.snapshot]];
-    store.setMeta(zooKeeperDirsMeta, JSON.stringify({ kept: [...kept, ...left] }));
+    if (old.isZooKeeperRunning) store.setMeta(zooKeeperStoppedMeta, undefined);
+    store.setMeta(
+      zooKeeperDirsMeta,
+      JSON.stringify({ ...(old.isZooKeeperRunning && { current: empty }), kept: [...kept, ...left] }),
+    );
     // The first broker stores a random cluster id in an empty ZooKeeper.
     if (restored === undefined) store.setMeta('clusterId', uuidText(turn.random.bytes(16)));
   });

@@ -1,7 +1,6 @@
 import type { JavaException } from '../../base/jvm/exception';
 import { verbatim } from '../../base/text/phrase';
 import { currentHost } from '../../host/host';
-import { join } from '../../host/paths';
 import { currentCommand } from '../../host/process/commandState';
 import { signalExitCodes } from '../../host/process/exitCodes';
 import type { KafkaStart } from '../../kafka/tools/servers/servers';
@@ -9,21 +8,25 @@ import { type Refusal, refused } from '../../sim/cluster/nodes';
 import { describedNode } from '../../sim/cluster/servers/describedNode';
 import { otherClusterOf } from '../../sim/cluster/servers/freshStart';
 import { startFromFile } from '../../sim/cluster/servers/startFromFile';
+import { storeFailedStart } from '../../sim/cluster/zookeeper/dataLoss';
 import { hasProcess } from '../../sim/model/liveness';
 import { metadataDirOf } from '../../sim/model/logDirs';
 import type { NodeDescription } from '../../sim/model/storage';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import type { ClusterView } from '../../sim/model/turn';
+import { zooKeeperOutage } from '../../sim/model/zooKeeperState';
 import { NodeLogs } from '../../sim/nodeLogs/nodeLogs';
 import { readLogTexts } from '../../sim/nodeLogs/texts';
 import { waitForJoin } from '../../sim/operations/nodes';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
-import { lastStartOf, noteSignOfLife, tieToProcess } from '../../storage/sessions/foregroundNodes';
+import { lastStartOf, noteSignOfLife } from '../../storage/sessions/foregroundNodes';
 import { closeSessions, isReplayed } from '../../storage/sessions/openSessions';
 import { readerOf } from '../logs/logOutput';
-import { waitForOtherServer } from './awaitedServer';
+import { waitForOtherServer, waitTimeoutMs } from './awaitedServer';
+import { keepEarlyBroker } from './earlyBrokers';
 import { switchCluster } from './replaceCluster';
 import { pollMs, printHint, refuse, type ScriptContext } from './scriptContext';
+import { tieToScript } from './signals';
 import { shutDown } from './stopKafka';
 
 const killedExitCode = 137;
@@ -52,17 +55,25 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
     // These failures are logged with the node's own disks. All others belong to a process that owns nothing.
     const usesOwnDisks = failure.reason === 'full-disk' || failure.reason === 'failed-dirs';
     session.change(script.cause, (turn) =>
-      turn.storeFailure({ kind: 'start', nodeId: node.id, ...failure, ...(!usesOwnDisks && { attempt: node }) }),
+      storeFailedStart(turn, { nodeId: node.id, ...failure, ...(!usesOwnDisks && { attempt: node }) }),
     );
     session.read((view) => log?.printNewLines(view));
+    if (isDaemon && refusal.awaits && failure.reason === 'no-zookeeper') {
+      keepEarlyBroker(session, file, node);
+      hintAtWait(script, session.view, node);
+      return 0;
+    }
     printHint(script, ['the process of {0} has exited: {1}', file, refusal.message]);
     return isDaemon ? 0 : 1;
   }
-  waitForStart(script, session, node.id);
+  // The next command may bring ZooKeeper back, before the broker gives up.
+  if (zooKeeperOutage(session.view)) hintAtWait(script, session.view, node);
+  else waitForStart(script, session, node.id);
   if (!log) return 0;
   showMainClass(script);
   const untie = session.read((view) => {
-    const result = currentCommand().isInner || isReplayed() ? undefined : tieToScript(script, view, node);
+    const role = node.role === 'controller' ? node.role : 'broker';
+    const result = tieToScript(script, { id: node.id, role, start: lastStartOf(view, node.id) });
     log.printNewLines(view);
     return result;
   });
@@ -72,27 +83,17 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
   return runInForeground(script, node.id, log).finally(untie);
 }
 
+function hintAtWait(script: ScriptContext, view: ClusterView, node: NodeDescription): void {
+  const seconds = Math.ceil(waitTimeoutMs(view, node, 'zookeeper') / 1000);
+  printHint(script, ['ZooKeeper is not running. The broker waits up to {0} s for it', seconds]);
+}
+
 /** Tutorials find a server's process by the text "kafka.Kafka FILE". */
 function showMainClass({ cause }: ScriptContext): void {
   const [name, ...argv] = cause.words;
   const { ownsProcess, isInner } = currentCommand();
   if (name === 'kafka-server-start' && ownsProcess && !isInner && !isReplayed())
     currentHost().processes.setCommandLine?.(['kafka-lab', 'kafka.Kafka', ...argv].join(' '));
-}
-
-/** Lets `kill -9` and `kill -STOP` of this script reach the node. Returns a function that ends this. */
-function tieToScript({ cli }: ScriptContext, view: ClusterView, { id, role }: NodeDescription): () => void {
-  const start = lastStartOf(view, id);
-  const untie = tieToProcess(cli.path, { id, role: role === 'controller' ? role : 'broker', start });
-  // Any command kills such a node first. This one does it at once, for clients that are already running.
-  const cancel = currentHost().programs.onSuddenEnd(join(cli.packageFolder, 'bin', 'kafka-lab.cjs'), [
-    'broker',
-    'list',
-  ]);
-  return () => {
-    untie();
-    cancel();
-  };
 }
 
 /** An empty KRaft cluster takes the id with which the directory of its first node was formatted. */
@@ -140,15 +141,15 @@ function unreadableSettings({ exception, message }: JavaException): Refusal {
   return refused(verbatim(`${exception}: ${failure.message}`), failure);
 }
 
-/** Waits for the node, and for the nodes that could not join without it. */
-function waitForStart(script: ScriptContext, session: ClusterSession, id: number): void {
+/** Waits for these nodes, and for the nodes that could not join so far. */
+export function waitForStart(script: ScriptContext, session: ClusterSession, ...ids: readonly number[]): void {
   const waitingIds = session.read((view) =>
     view
       .nodes()
       .filter((node) => node.process === 'running' && !node.incarnationRegistered)
       .map((node) => node.id),
   );
-  waitForJoin(session, [id, ...waitingIds]);
+  waitForJoin(session, [...ids, ...waitingIds]);
   if (session.read((view) => !view.controller.quorum.hasMajority(view)))
     printHint(script, ['too few controllers are running for a majority, so no controller is active yet']);
 }

@@ -1,21 +1,16 @@
-import { currentCommand } from '../../host/process/commandState';
 import { killNode, pauseNode, type Refusal, resumeNode, stopNode } from '../../sim/cluster/nodes';
 import type { ClusterNode } from '../../sim/model/cluster';
 import { hasProcess, isBroker, isController } from '../../sim/model/liveness';
 import type { Turn } from '../../sim/model/turn';
 import { leadsPartitions, waitForShutdown } from '../../sim/operations/nodes';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
+import { takeEarlyBrokers } from './earlyBrokers';
 import { printHint, refuse, type ScriptContext } from './scriptContext';
+import { chosenSignal } from './signals';
 
 type NodeAction = (turn: Turn, node: ClusterNode) => Refusal | undefined;
 
-const cleanSignals = ['TERM', '15', 'INT', '2', 'HUP', '1'];
-const otherSignals: ReadonlyMap<string, NodeAction> = new Map([
-  ['KILL', killNode],
-  ['9', killNode],
-  ['STOP', pauseNode],
-  ['CONT', resumeNode],
-]);
+const nodeActions = { kill: killNode, pause: pauseNode, resume: resumeNode } as const;
 
 /** kafka-server-stop. Returns undefined if no node has a process. */
 export function stopKafka(
@@ -24,17 +19,17 @@ export function stopKafka(
 ): number | undefined {
   const session = script.cli.open();
   const processes = session.read((view) => view.nodes().filter(hasProcess));
+  takeEarlyBrokers(session);
   if (processes.length === 0) return undefined;
   // Real processes get the signal at the same time. Here the brokers come first, while they still have a controller.
   const rank = (node: ClusterNode) => Number(isController(node)) - Number(isBroker(node));
   const selected = processes.filter(({ properties }) => isSelected(properties)).sort((a, b) => rank(a) - rank(b));
   const ids = selected.map(({ id }) => id);
   if (ids.length === 0) printHint(script, ['no running node has this node.id or exactly these process.roles']);
-  const signal = (currentCommand().environment.SIGNAL || 'TERM').toUpperCase().replace(/^SIG/, '');
-  const action = otherSignals.get(signal);
-  if (action) signalNodes(script, session, ids, action);
-  else if (cleanSignals.includes(signal)) shutDown(script, session, ids);
-  else return refuse(script, ['SIGNAL must be TERM, INT, HUP, KILL, STOP or CONT, not {0}', signal]);
+  const signal = chosenSignal();
+  if (!signal.ok) return refuse(script, signal.error);
+  if (signal.value === 'stop') shutDown(script, session, ids);
+  else signalNodes(script, session, ids, nodeActions[signal.value]);
   return 0;
 }
 

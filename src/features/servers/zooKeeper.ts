@@ -1,3 +1,5 @@
+import { hasOldEffect } from '../../base/oldEffects';
+import { err, ok, type Result } from '../../base/result';
 import { logLine } from '../../base/text/logLine';
 import { type Message, verbatim } from '../../base/text/phrase';
 import { currentCommand } from '../../host/process/commandState';
@@ -5,16 +7,32 @@ import { signalExitCodes } from '../../host/process/exitCodes';
 import type { ZooKeeperStart } from '../../kafka/tools/servers/servers';
 import type { OtherCluster } from '../../sim/cluster/servers/freshStart';
 import { otherModeMessage } from '../../sim/cluster/servers/startProblems';
+import {
+  normalDataDir,
+  withCurrentZooKeeperDir,
+  withEmptyZooKeeperDir,
+  zooKeeperDirs,
+  zooKeeperDirsMeta,
+} from '../../sim/cluster/zookeeper/dataDirs';
+import { loseZooKeeperData, regainZooKeeperData } from '../../sim/cluster/zookeeper/dataLoss';
+import { setZooKeeperProcess } from '../../sim/cluster/zookeeper/process';
+import { signalCodes } from '../../sim/model/containers';
 import { hasProcess } from '../../sim/model/liveness';
 import { isZooKeeperAt, zooKeeperPort } from '../../sim/model/ports';
-import type { ClusterView } from '../../sim/model/turn';
+import type { ClusterView, Turn } from '../../sim/model/turn';
 import { storedZooKeeperSecurity, zooKeeperSecurityMeta } from '../../sim/model/zooKeeperSecurity';
-import { isZooKeeperStopped, zooKeeperStoppedMeta } from '../../sim/model/zooKeeperState';
-import { normalDataDir, withCurrentZooKeeperDir, zooKeeperDirs, zooKeeperDirsMeta } from '../../sim/zookeeper/dataDirs';
+import { isZooKeeperEmptied, isZooKeeperStopped, zooKeeperProcess } from '../../sim/model/zooKeeperState';
+import { RefusedOperation } from '../../sim/operations/operation';
+import { changeZooKeeper, zooKeeperContainers } from '../../sim/operations/zooKeeper';
+import type { ClusterSession } from '../../storage/sessions/clusterSession';
+import { lastStartOf, noteSignOfLife } from '../../storage/sessions/foregroundNodes';
 import { closeSessions } from '../../storage/sessions/openSessions';
-import { zooKeeperLog } from './homeLogs';
+import { takeEarlyBrokers } from './earlyBrokers';
+import { updateHomeLog, withHomeLog, zooKeeperLog } from './homeLogs';
 import { isEmptyCluster, switchCluster } from './replaceCluster';
 import { pollMs, printHint, refuse, type ScriptContext } from './scriptContext';
+import { chosenSignal, tieToScript } from './signals';
+import { startKafka, waitForStart } from './startKafka';
 
 const isRunning = (view: ClusterView): boolean => isZooKeeperAt(view, zooKeeperPort);
 
@@ -65,21 +83,71 @@ export async function startZooKeeper(
     );
     return exit(1, ['{0} is already running', 'ZooKeeper']);
   }
-  const dataDir = settings.get('dataDir')!;
-  const started = switchCluster(script, (view) => otherClusterIn(view, dataDir)) ? cli.open() : session;
-  started.changeMeta(zooKeeperStoppedMeta, (view) => {
-    started.store.setMeta(zooKeeperDirsMeta, withCurrentZooKeeperDir(view, dataDir));
-    started.store.setMeta(zooKeeperSecurityMeta, storedZooKeeperSecurity(settings));
-    return undefined;
-  });
+  const earlyBrokers = takeEarlyBrokers(session);
+  const started = unlessRefused(() => startProcess(script, session, settings));
+  if (!started.ok) return refuse(script, started.error);
+  const start = started.value;
+  closeSessions();
+  for (const broker of earlyBrokers) await withHomeLog(script, broker.isDaemon, (each) => startKafka(each, broker));
   closeSessions();
   if (isDaemon || currentCommand().isInner) return 0;
+  const untie = tieToScript(script, { id: 'zookeeper', role: 'zookeeper', start });
+  return runInForeground(script, start).finally(untie);
+}
+
+/** Returns the new process's `lastStartOf`. */
+function startProcess(script: ScriptContext, first: ClusterSession, settings: ReadonlyMap<string, string>): string {
+  const dataDir = settings.get('dataDir')!;
+  const hasContainers = zooKeeperContainers(first.view).length > 0;
+  const hasBrokers = first.view.nodes().some(hasProcess);
+  const isReplaced = !hasContainers && !hasBrokers && switchCluster(script, (view) => otherClusterIn(view, dataDir));
+  const session = isReplaced ? script.cli.open() : first;
+  const start = session.change(script.cause, (turn) => {
+    if (hasContainers) changeZooKeeper(turn, 'start');
+    else {
+      useDataDir(turn, dataDir, hasBrokers ? otherClusterIn(turn, dataDir) : undefined);
+      turn.setMeta(zooKeeperSecurityMeta, storedZooKeeperSecurity(settings));
+      setZooKeeperProcess(turn, 'running');
+    }
+    return lastStartOf(turn, 'zookeeper');
+  });
+  if (hasBrokers) {
+    waitForStart(script, session);
+    if (isZooKeeperEmptied(session.view))
+      printHint(script, ['{0} lacks the data of the running brokers, so ZooKeeper refuses them', dataDir]);
+    updateHomeLog(script);
+  }
+  return start;
+}
+
+function useDataDir(turn: Turn, dataDir: string, other: OtherCluster | undefined): void {
+  if (other?.keptIn !== undefined)
+    throw new RefusedOperation([
+      '{0} has another cluster, and kafka-lab simulates only one. First run: kafka-server-stop',
+      dataDir,
+    ]);
+  if (!other) regainZooKeeperData(turn);
+  else if (!isZooKeeperEmptied(turn) || zooKeeperDirs(turn).empty !== normalDataDir(dataDir)) loseZooKeeperData(turn);
+  turn.setMeta(
+    zooKeeperDirsMeta,
+    other ? withEmptyZooKeeperDir(turn, dataDir) : withCurrentZooKeeperDir(turn, dataDir),
+  );
+}
+
+async function runInForeground(script: ScriptContext, start: string): Promise<number> {
+  const { cli } = script;
+  const exitCodeIn = (view: ClusterView): number | undefined => {
+    if (isRunning(view) && lastStartOf(view, 'zookeeper') === start) return undefined;
+    return zooKeeperProcess(view) === 'killed' ? signalCodes.killed : signalCodes.stopped;
+  };
   for (;;) {
+    noteSignOfLife(cli.path, 'zookeeper');
     const signalExitCode = await script.pause(pollMs);
-    if (!cli.withCluster(cli.path, (each) => each.read(isRunning))) return signalExitCodes.SIGTERM;
+    const exitCode = cli.withCluster(cli.path, (session) => session.read(exitCodeIn));
+    if (exitCode !== undefined) return exitCode;
     if (signalExitCode === undefined) continue;
     // As for a broker, the end of the terminal does not stop a server under nohup.
-    if (signalExitCode !== signalExitCodes.SIGHUP || script.hasTerminal) stopZooKeeper(script);
+    if (signalExitCode !== signalExitCodes.SIGHUP || script.hasTerminal) stopZooKeeper(script, ok('stop'));
     return signalExitCode;
   }
 }
@@ -94,13 +162,21 @@ function otherClusterIn(view: ClusterView, path: string): OtherCluster | undefin
 }
 
 /** zookeeper-server-stop. Returns undefined if ZooKeeper does not run. */
-export function stopZooKeeper(script: ScriptContext): number | undefined {
+export function stopZooKeeper(script: ScriptContext, signal = chosenSignal()): number | undefined {
   const session = script.cli.open();
   if (!session.read(isRunning)) return undefined;
-  const isNeeded = (view: ClusterView) => view.nodes().some(hasProcess) || view.migration().phase !== 'not-started';
-  session.changeMeta(zooKeeperStoppedMeta, (view) => (isNeeded(view) ? undefined : 'true'));
-  if (!session.read(isRunning)) return 0;
-  return refuse(script, [
-    'ZooKeeper keeps running: kafka-lab cannot stop it under brokers or in a migration. First run: kafka-server-stop',
-  ]);
+  if (!signal.ok) return refuse(script, signal.error);
+  const { view } = session;
+  if (hasOldEffect(view, 'zooKeeperCannotFail') && view.nodes().some(hasProcess)) return 1;
+  const sent = unlessRefused(() => session.change(script.cause, (turn) => changeZooKeeper(turn, signal.value)));
+  return sent.ok ? 0 : refuse(script, sent.error);
+}
+
+function unlessRefused<T>(operation: () => T): Result<T, Message> {
+  try {
+    return ok(operation());
+  } catch (error) {
+    if (error instanceof RefusedOperation) return err(error.phrase);
+    throw error;
+  }
 }

@@ -26,7 +26,8 @@ export function connectToZooKeeper(
   const { clock, log, profile } = environment;
   const deadlineMs = clock.nowMs + connectionTimeoutMs;
   const server = zooKeeperSocketText(environment.network, parsed.value.addresses[0]!);
-  while (clientVersions[profile.toolVersion].warnsOfRefusedZooKeeper && server && clock.nowMs < deadlineMs) {
+  const isRefused = server && !context.zooKeeper.isFrozenAt(parsed.value.addresses[0]!);
+  while (clientVersions[profile.toolVersion].warnsOfRefusedZooKeeper && isRefused && clock.nowMs < deadlineMs) {
     const message = `Session 0x0 for server ${server}, ${reconnectText}`;
     logNow(environment, 'WARN', message, 'org.apache.zookeeper.ClientCnxn');
     log('java.net.ConnectException: Connection refused');

@@ -10,7 +10,7 @@ import { isNodeId } from '../model/nodeIds';
 import { withOldAddresses } from '../model/oldAddresses';
 import { controllerPort, freePort, isZooKeeperPort, portsIn, processAtPort } from '../model/ports';
 import type { ClusterView, Turn } from '../model/turn';
-import { isZooKeeperStopped } from '../model/zooKeeperState';
+import { zooKeeperProcess } from '../model/zooKeeperState';
 import { checkServerProperties } from './configs/checkServerProperties';
 import { addNodeProblem, nextBrokerId } from './membership';
 import { formatCommand, storageProblem } from './metaProperties';
@@ -184,6 +184,6 @@ function idOf(fileProperties: ReadonlyMap<string, string>): number | undefined {
 
 function pointsToCluster(view: ClusterView, servers: string): boolean {
   const controllers = view.nodes().filter(isController).map(controllerPort);
-  const hasZooKeeper = view.controller.znodes.isUp(view) || isZooKeeperStopped(view);
+  const hasZooKeeper = view.controller.znodes.isUp(view) || zooKeeperProcess(view) !== 'running';
   return portsIn(servers).some((port) => controllers.includes(port) || (hasZooKeeper && isZooKeeperPort(view, port)));
 }

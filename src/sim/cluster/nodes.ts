@@ -54,7 +54,7 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   const waitsForZooKeeper = zooKeeperOutage(turn) !== undefined;
   if (isZooKeeperStopped(turn) && !waitsForZooKeeper)
     return cannotStart(['ZooKeeper is not running. Start it: zookeeper-server-start FILE'], { reason: 'no-zookeeper' });
-  const clusterError = !waitsForZooKeeper && earlierClusterProblem(turn, node);
+  const clusterError = earlierClusterProblem(turn, node);
   if (clusterError) return cannotStart(clusterError.message, clusterError.failure);
   const diskError = fullDiskProblem(turn, node);
   if (diskError !== undefined) return cannotStart(diskError, { reason: 'full-disk' });

@@ -6,7 +6,7 @@ import { type Container, temporaryContainer } from './containers';
 import { controllerListener, controllerListenerNames } from './listeners';
 import type { Destination, Network, NetworkInterface, Route } from './network';
 import type { ClusterView } from './turn';
-import { isZooKeeperStopped } from './zooKeeperState';
+import { zooKeeperProcess } from './zooKeeperState';
 
 /** The network of a cluster from a compose file: the nodes behind the sockets of its containers. */
 export class ComposeNetwork implements Network {
@@ -49,8 +49,8 @@ export class ComposeNetwork implements Network {
 
   reachesZooKeeper(location: ClientLocation, address: Address): boolean {
     const { end } = this.docker.route(this.networkOrigin(location), address, /* assumesAllRun */ false);
-    if (typeof end === 'string' || isZooKeeperStopped(this.view)) return false;
-    return end.container.program.kind === 'zookeeper' && end.container.state === 'running';
+    if (typeof end === 'string') return false;
+    return end.container.program.kind === 'zookeeper' && end.container.state === zooKeeperProcess(this.view);
   }
 
   private waysToPort(container: Container, port: number): readonly Address[] {

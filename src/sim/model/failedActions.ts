@@ -17,6 +17,8 @@ export type StartFailure =
       readonly storedId: number;
       /** Set if it differs from the id of the cluster. */
       readonly storedClusterId: string | undefined;
+      /** The id in ZooKeeper, if ZooKeeper has lost the cluster's. */
+      readonly clusterId?: string;
     }
   | { readonly reason: 'wrong-storage'; readonly message: string }
   | {

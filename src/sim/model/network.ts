@@ -36,6 +36,7 @@ export interface Network {
   possibleControllerAddresses(controller: ClusterNode): readonly Address[];
   /** The addresses that may lead to ZooKeeper, from one place or another. */
   possibleZooKeeperAddresses(): readonly Address[];
+  /** Whether the address leads to a ZooKeeper that runs or is frozen. */
   reachesZooKeeper(location: ClientLocation, address: Address): boolean;
 }
 

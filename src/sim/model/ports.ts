@@ -4,6 +4,7 @@ import { controllerListener } from './listeners';
 import { isBroker } from './liveness';
 import type { ClusterView } from './turn';
 import { zooKeeperSecurity } from './zooKeeperSecurity';
+import { zooKeeperProcess } from './zooKeeperState';
 
 /** ZooKeeper's port (clientPort in zookeeper.properties). */
 export const zooKeeperPort = 2181;
@@ -18,9 +19,9 @@ export function isZooKeeperPort(view: ClusterView, port: number): boolean {
   return port === zooKeeperPort || port === zooKeeperSecurity(view).port;
 }
 
-/** Whether the cluster's ZooKeeper answers at this port. */
+/** Whether the cluster's ZooKeeper holds this port. It may be frozen. */
 export function isZooKeeperAt(view: ClusterView, port: number): boolean {
-  return isZooKeeperPort(view, port) && view.controller.znodes.isUp(view);
+  return isZooKeeperPort(view, port) && (view.controller.znodes.isUp(view) || zooKeeperProcess(view) === 'paused');
 }
 
 /** A controller's port. For a combined node it comes from the controller's listener. */

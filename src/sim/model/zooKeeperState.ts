@@ -11,6 +11,9 @@ export const zooKeeperStoppedMeta = 'zooKeeperStopped';
 /** This value of `view.meta` has the cluster time (ms) at which ZooKeeper last started again under brokers. */
 export const zooKeeperRestartMeta = 'zooKeeperRestartMs';
 
+/** This value of `view.meta` counts ZooKeeper's starts, so that a script recognizes its own process. */
+export const zooKeeperStartsMeta = 'zooKeeperStarts';
+
 type FaultSource = Pick<ClusterView, 'faults'>;
 
 export interface ZooKeeperOutage {

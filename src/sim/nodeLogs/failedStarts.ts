@@ -53,8 +53,9 @@ function logForeignDir(
 ): void {
   if (failure.reason === 'other-owner') {
     logStartUntilLogLoading(cluster, node);
-    const { message, storedId, storedClusterId } = failure;
-    return cluster.write(node, 'exits-without-id', { isOtherOwner: true, message, storedId, storedClusterId });
+    const { message, storedId, storedClusterId, clusterId = cluster.view.clusterId } = failure;
+    const values = { isOtherOwner: true, message, storedId, storedClusterId, clusterId };
+    return cluster.write(node, 'exits-without-id', values);
   }
   const dir = reportedDir(failure.dir);
   // A separate controller locks its directory before it starts anything else.

@@ -8,7 +8,7 @@ import {
   type EarlierData,
   predecessorOf,
 } from '../cluster/containers/newContainers';
-import { hasZooKeeperMajority, isZooKeeper, updateContainer } from '../cluster/containers/storedProject';
+import { isZooKeeper, updateContainer } from '../cluster/containers/storedProject';
 import { clusterMetadataDir, dataDirsOf, dirsAfterRemoval, loseLogs } from '../cluster/containers/volumes';
 import { repairLink } from '../cluster/linkChanges';
 import { killNode, pauseNode, resumeNode, stopNode } from '../cluster/nodes';
@@ -30,9 +30,9 @@ import {
   signalCodes,
 } from '../model/containers';
 import type { FaultOf } from '../model/faults';
-import { hasProcess } from '../model/liveness';
 import { faultRecord } from '../model/records';
 import type { ClusterView, Turn } from '../model/turn';
+import { isZooKeeperEmptied, zooKeeperOutage } from '../model/zooKeeperState';
 import { cutNodeLink } from './links';
 import { leadsPartitions, stoppingBrokerIds, waitForJoin, waitForShutdown } from './nodes';
 import { type OperatedCluster, RefusedOperation } from './operation';
@@ -94,16 +94,17 @@ export function startContainers(
   names: readonly string[],
   { skipsTakenPorts = false }: { readonly skipsTakenPorts?: boolean } = {},
 ): void {
-  const started = session.change(cause, (turn) => {
+  const { started, lacksZooKeeper } = session.change(cause, (turn) => {
     const stopped = existingContainers(turn, names).filter(({ state }) => state !== 'running');
     const ordered = stopped.sort((a, b) => startRank(a) - startRank(b));
     for (const { name } of ordered) {
       const container = containerNamed(turn, name)!;
       if (!skipsTakenPorts || !takenPortProblem(turn, container)) startContainer(turn, container);
     }
-    return ordered;
+    return { started: ordered, lacksZooKeeper: zooKeeperOutage(turn) !== undefined };
   });
-  if (started.length === 0) return;
+  // The next command may bring ZooKeeper back, before the brokers give up.
+  if (started.length === 0 || lacksZooKeeper) return;
   // Nodes that have waited for the quorum join now too.
   const joiningIds = session.read((view) =>
     view.nodes().flatMap((node) => (node.process === 'running' && !node.incarnationRegistered ? node.id : [])),
@@ -116,7 +117,8 @@ function startRank(container: Container): number {
   return clusterMetadataDir(container) === undefined ? 1 : 0;
 }
 
-function startContainer(turn: Turn, container: Container): void {
+/** @throws RefusedOperation like `startContainers` */
+export function startContainer(turn: Turn, container: Container): void {
   const { name, program, exitsAtStart, state, image } = container;
   if (state === 'paused') throw new RefusedOperation(['The container {0} is paused: docker unpause {0}', name]);
   const takenPort = takenPortProblem(turn, container);
@@ -127,8 +129,10 @@ function startContainer(turn: Turn, container: Container): void {
     reason: exitReason(exitsAtStart, image, initCommand),
   };
   if (!exit && program.kind === 'kafka') exit = startKafkaIn(turn, container, program);
+  // The directory of an emptied ZooKeeper has no data of this cluster.
+  const usedDirs = isZooKeeper(container) && isZooKeeperEmptied(turn) ? [] : dataDirsOf(container);
   if (exit) updateContainer(turn, name, { state: 'exited', exit, exitCode: exit.code });
-  else updateContainer(turn, name, { state: 'running', usedDirs: dataDirsOf(container), earlierClusterId: undefined });
+  else updateContainer(turn, name, { state: 'running', usedDirs, earlierClusterId: undefined });
 }
 
 /** Why a container cannot start: a running one has one of its ports on this computer. */
@@ -146,11 +150,7 @@ export function takenPortProblem(view: ClusterView, container: Container): Messa
 
 /** Stops containers with SIGTERM. A broker that reaches no controller is killed after `stopTimeoutMs`. */
 export function stopContainers(session: OperatedCluster, cause: CommandCause, names: readonly string[]): void {
-  const running = session.read((view) => {
-    const containers = existingContainers(view, names).filter(isUp);
-    requireZooKeeperForBrokers(view, containers);
-    return containers;
-  });
+  const running = session.read((view) => existingContainers(view, names).filter(isUp));
   if (running.length === 0) return;
   stopNodesIn(session, cause, running);
   session.change(cause, (turn) => {
@@ -187,7 +187,6 @@ function stopNodesIn(session: OperatedCluster, cause: CommandCause, containers: 
 export function killContainers(session: OperatedCluster, cause: CommandCause, names: readonly string[]): void {
   session.change(cause, (turn) => {
     const containers = existingContainers(turn, names);
-    requireZooKeeperForBrokers(turn, containers);
     for (const container of containers.sort((a, b) => startRank(b) - startRank(a))) {
       if (!isUp(container)) throw new RefusedOperation(['The container {0} is not running', container.name]);
       signal(turn, container, killNode, { state: 'exited', exitCode: signalCodes.killed });
@@ -198,9 +197,7 @@ export function killContainers(session: OperatedCluster, cause: CommandCause, na
 /** Freezes containers. @throws RefusedOperation if one does not run */
 export function pauseContainers(session: OperatedCluster, cause: CommandCause, names: readonly string[]): void {
   session.change(cause, (turn) => {
-    const containers = existingContainers(turn, names);
-    requireZooKeeperForBrokers(turn, containers);
-    for (const container of containers) {
+    for (const container of existingContainers(turn, names)) {
       const { name, state } = container;
       if (state === 'paused') throw new RefusedOperation(['The container {0} is paused: docker unpause {0}', name]);
       if (state !== 'running') throw new RefusedOperation(['The container {0} is not running', name]);
@@ -288,26 +285,6 @@ function signal(
 
 function nodeOf(view: ClusterView, { nodeId }: Container): ClusterNode | undefined {
   return nodeId === undefined ? undefined : view.node(nodeId);
-}
-
-/** The simulation has no brokers without ZooKeeper. @throws RefusedOperation if a broker would outlive its majority */
-function requireZooKeeperForBrokers(view: ClusterView, ending: readonly Container[]): void {
-  const isEnding = ({ name }: Container) => ending.some((each) => each.name === name);
-  const after = projectOf(view)!.containers.map(
-    (each): Container => (isEnding(each) ? { ...each, state: 'exited' } : each),
-  );
-  const hasOtherBroker = view
-    .nodes()
-    .some((node) => hasProcess(node) && !ending.some(({ nodeId }) => nodeId === node.id));
-  if (ending.some(isZooKeeper) && hasOtherBroker && !hasZooKeeperMajority(after))
-    throw new RefusedOperation([
-      '{0}. For a similar effect: {1}',
-      ['kafka-lab cannot stop ZooKeeper under running brokers. Stop the brokers first'],
-      view
-        .nodes()
-        .map(({ id }) => `kafka-lab fault cut ${id} zookeeper`)
-        .join('; '),
-    ]);
 }
 
 function existingContainers(view: ClusterView, names: readonly string[]): Container[] {

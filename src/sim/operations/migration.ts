@@ -24,6 +24,7 @@ import { isBroker, isController } from '../model/liveness';
 import { zooKeeperPort } from '../model/ports';
 import type { MigrationPhase } from '../model/records';
 import type { ClusterView, Turn } from '../model/turn';
+import { isZooKeeperEmptied, zooKeeperProcess } from '../model/zooKeeperState';
 import { changeNodes, waitForJoin, waitForShutdown } from './nodes';
 import { type OperatedCluster, RefusedOperation } from './operation';
 
@@ -52,7 +53,7 @@ export function enterNextPhase(migration: Migration): MigrationPhase {
   const phase = nextPhase(session.read((view) => view.migration().phase));
   if (phase === undefined) throw new RefusedOperation(['The migration is finished: this is a KRaft cluster']);
   if (session.read(projectOf)) throw new RefusedOperation(composeMigrationMessage);
-  if (phase === 'controllers-provisioned') session.read(requireNoMigrationZnode);
+  if (phase === 'controllers-provisioned') session.read(requireUsableZooKeeper);
   else requireNoCutLinks(session);
   enterPhaseActions[phase](session, migration);
   return phase;
@@ -197,6 +198,17 @@ function requireNoCutLinks(session: MigratingCluster): void {
     throw new RefusedOperation([
       'The migration needs links between all nodes and to ZooKeeper. Repair the links: kafka-lab fault clear',
     ]);
+}
+
+function requireUsableZooKeeper(view: ClusterView): void {
+  if (isZooKeeperEmptied(view))
+    throw new RefusedOperation(['ZooKeeper has lost its data, so there is nothing to migrate']);
+  const process = zooKeeperProcess(view);
+  if (process !== 'running' && !hasOldEffect(view, 'zooKeeperCannotFail')) {
+    const command = process === 'paused' ? 'kafka-lab fault resume zookeeper' : 'kafka-lab zookeeper start';
+    throw new RefusedOperation(['The migration needs ZooKeeper. First run: {0}', command]);
+  }
+  requireNoMigrationZnode(view);
 }
 
 /** A KRaft controller believes the state in /migration (KRaftMigrationDriver). The simulation cannot follow it. */

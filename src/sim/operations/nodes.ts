@@ -6,6 +6,7 @@ import { fillPlaceholders, withControllerListener } from '../cluster/newNodes';
 import { catalogOf } from '../cluster/nodeConfigs';
 import { type Refusal, startNode, stopNode } from '../cluster/nodes';
 import { stoppingSinceMs } from '../cluster/processes';
+import { storeFailedStart } from '../cluster/zookeeper/dataLoss';
 import type { CommandCause } from '../model/causes';
 import type { ClusterNode } from '../model/cluster';
 import { projectOf } from '../model/containers';
@@ -77,7 +78,7 @@ export class RefusedStart extends RefusedOperation {
   }
 
   storeIn(turn: Turn): void {
-    turn.storeFailure({ kind: 'start', nodeId: this.nodeId, ...this.failure });
+    storeFailedStart(turn, { nodeId: this.nodeId, ...this.failure });
   }
 }
 

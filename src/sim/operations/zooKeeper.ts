@@ -1,21 +1,59 @@
+import { hasOldEffect } from '../../base/oldEffects';
 import type { Message } from '../../base/text/phrase';
-import { loseZooKeeperData, setZooKeeperProcess } from '../cluster/zookeeper/process';
+import { isZooKeeper, updateContainer } from '../cluster/containers/storedProject';
+import { withoutZooKeeperDir, zooKeeperDirs, zooKeeperDirsMeta } from '../cluster/zookeeper/dataDirs';
+import { loseZooKeeperData } from '../cluster/zookeeper/dataLoss';
+import { processAfter, setZooKeeperProcess } from '../cluster/zookeeper/process';
 import type { ZooKeeperChange } from '../model/actions';
 import type { ProcessState } from '../model/cluster';
+import { type Container, isUp, projectOf, signalCodes } from '../model/containers';
 import { hasProcess } from '../model/liveness';
 import type { ClusterView, Turn } from '../model/turn';
-import { zooKeeperProcess } from '../model/zooKeeperState';
+import { isZooKeeperEmptied, isZooKeeperStopped, zooKeeperProcess } from '../model/zooKeeperState';
+import { startContainer } from './containers';
 import { RefusedOperation } from './operation';
 
-const processAfter = { stop: 'stopped', kill: 'killed', start: 'running', pause: 'paused', resume: 'running' } as const;
+const containerAfter = {
+  stop: { state: 'exited', exitCode: signalCodes.stopped },
+  kill: { state: 'exited', exitCode: signalCodes.killed },
+  pause: { state: 'paused' },
+  resume: { state: 'running' },
+} as const;
 
-/** @throws RefusedOperation if ZooKeeper's state does not allow the change */
+/** Changes ZooKeeper, or all its containers. @throws RefusedOperation if its state does not allow the change */
 export function changeZooKeeper(turn: Turn, change: ZooKeeperChange): void {
   requireZooKeeper(turn);
-  const problem = stateProblem(zooKeeperProcess(turn), change);
+  const servers = zooKeeperContainers(turn);
+  const hasMinority = isZooKeeperStopped(turn) && servers.some(isUp);
+  const problem = stateProblem(hasMinority && change !== 'start' ? 'running' : zooKeeperProcess(turn), change);
   if (problem) throw new RefusedOperation(problem);
-  if (change === 'lose-disk') loseZooKeeperData(turn);
-  else setZooKeeperProcess(turn, processAfter[change]);
+  if (change === 'lose-disk') loseDisks(turn, servers);
+  else if (change === 'start') start(turn, servers);
+  else if (servers.length === 0) setZooKeeperProcess(turn, processAfter[change]);
+  else for (const { name } of servers.filter(isUp)) updateContainer(turn, name, containerAfter[change]);
+}
+
+/** The containers of the ensemble, also the removed ones. */
+export function zooKeeperContainers(view: ClusterView): readonly Container[] {
+  return hasOldEffect(view, 'zooKeeperCannotFail') ? [] : (projectOf(view)?.containers.filter(isZooKeeper) ?? []);
+}
+
+function start(turn: Turn, servers: readonly Container[]): void {
+  if (servers.length === 0) {
+    if (zooKeeperDirs(turn).current === undefined && !isZooKeeperEmptied(turn)) loseZooKeeperData(turn);
+    return setZooKeeperProcess(turn, 'running');
+  }
+  for (const server of servers.filter((each) => !isUp(each) && each.state !== 'removed')) startContainer(turn, server);
+  if (isZooKeeperStopped(turn))
+    throw new RefusedOperation(['Too few containers of ZooKeeper can start. Try: docker compose up -d']);
+}
+
+function loseDisks(turn: Turn, servers: readonly Container[]): void {
+  const { current } = zooKeeperDirs(turn);
+  if (current !== undefined && !isZooKeeperEmptied(turn))
+    turn.setMeta(zooKeeperDirsMeta, withoutZooKeeperDir(turn, current));
+  loseZooKeeperData(turn);
+  for (const { name } of servers) updateContainer(turn, name, { usedDirs: [] });
 }
 
 /** @throws RefusedOperation unless the cluster has a ZooKeeper that can fail */

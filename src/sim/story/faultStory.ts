@@ -80,7 +80,10 @@ const faultEventBuilders: {
     const what = sinceMs === null ? 'answers again' : zooKeeperFailures[process];
     return basicEvent('fault', 'ZooKeeper', [what], what);
   },
-  'zookeeper-emptied': () => basicEvent('loss', 'ZooKeeper', ['has lost all its data'], 'data lost'),
+  'zookeeper-emptied': (_, { sinceMs }) =>
+    sinceMs === null
+      ? basicEvent('fault', 'ZooKeeper', ['has its earlier data again'], 'data back')
+      : basicEvent('loss', 'ZooKeeper', ['has lost all its data'], 'data lost'),
   // With this fault, a learner can watch the replication step by step.
   stepwise: (_, { sinceMs }) => {
     const what = sinceMs === null ? 'fetch immediately again' : 'now fetch step by step';

@@ -13,6 +13,7 @@ import { controllerProfile } from '../model/controllerProfile';
 import { controllerSetting, decidingController } from '../model/effectiveConfig';
 import { canCatchUp, isBroker } from '../model/liveness';
 import type { ClusterView, DueEvent } from '../model/turn';
+import { isZooKeeperEmptied } from '../model/zooKeeperState';
 import { runScheduledAction } from '../operations/schedule';
 import { causeBroker, causeConfig } from './eventCauses';
 import { faultEvents } from './faultEvents';
@@ -78,7 +79,7 @@ function* forwardedRequests(view: ClusterView): Iterable<DueEvent> {
 
 /** Ephemeral znodes of a zookeeper-shell are deleted when the shell's session times out. */
 function* shellSessions(view: ClusterView): Iterable<DueEvent> {
-  if (!view.controller.znodes.isUp(view)) return;
+  if (!view.controller.znodes.isUp(view) || isZooKeeperEmptied(view)) return;
   const expiryTimes = view.userCreatedZnodes().flatMap(({ expiresMs }) => (expiresMs === null ? [] : [expiresMs]));
   if (expiryTimes.length === 0) return;
   const atMs = Math.max(Math.min(...expiryTimes), view.nowMs);

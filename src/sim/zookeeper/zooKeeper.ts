@@ -47,6 +47,10 @@ export type { Identity, ZnodeAcl, ZnodeError, ZnodeOutcome, ZnodeStat };
 /** A ZooKeeper server. Paths must be absolute and valid. `identities` say who the client is, for access control. */
 export interface ZooKeeper {
   answersAt(address: Address): boolean;
+  /** Whether connections to this address open, but get no answer. Ask `answersAt` first. */
+  isFrozenAt(address: Address): boolean;
+  /** For a client that has just connected. The result tells whether the server still serves that client. */
+  connectionCheck(addresses: readonly Address[]): () => boolean;
   read(path: string): ZnodeContent | undefined;
   /** Names of a znode's children, in the order of a real ZooKeeper's HashSet. Empty if the znode does not exist. */
   children(path: string): readonly string[];

@@ -1,5 +1,6 @@
 import { compareTexts } from '../../base/compareTexts';
 import { LimitReached } from '../../base/jvm/limit';
+import { hasOldEffect } from '../../base/oldEffects';
 import { settingIn } from '../../base/profiles/settingValues';
 import type { Failure } from '../../base/protocol/errors';
 import type { AclFilter, ScramCredentialUpsertion } from '../../base/protocol/messages/security';
@@ -26,18 +27,34 @@ import { isBroker, isConsideredAlive } from '../model/liveness';
 import { storedConfigs } from '../model/storedConfigs';
 import type { ClusterView, Turn } from '../model/turn';
 import type { Identity, ZnodeAcl, ZnodeOutcome, ZnodeStat } from '../model/znode';
+import { isZooKeeperEmptied, zooKeeperProcess } from '../model/zooKeeperState';
 import type { NewZnode, QuotaEntity, TopicInZooKeeper, ZnodeContent, ZooKeeper } from './zooKeeper';
 
 /** The simulated ZooKeeper. Kafka's znodes are computed from the cluster's state, and a write changes that state. */
 export class ZooKeeperServer implements ZooKeeper {
   constructor(
-    private readonly host: ClusterHost,
+    private readonly host: ClusterHost & { readonly view: ClusterView },
     private readonly cause: CommandCause,
     private readonly location: ClientLocation = 'here',
   ) {}
 
   answersAt(address: Address): boolean {
-    return this.host.read((view) => new Addresses(view).reachesZooKeeper(this.location, address));
+    return this.host.read(
+      (view) => zooKeeperProcess(view) === 'running' && new Addresses(view).reachesZooKeeper(this.location, address),
+    );
+  }
+
+  isFrozenAt(address: Address): boolean {
+    const { view } = this.host;
+    return zooKeeperProcess(view) === 'paused' && new Addresses(view).reachesZooKeeper(this.location, address);
+  }
+
+  connectionCheck(addresses: readonly Address[]): () => boolean {
+    const { view } = this.host;
+    if (hasOldEffect(view, 'zooKeeperCannotFail')) return () => true;
+    // An emptied ZooKeeper refuses a client that has seen later transactions.
+    const wasEmptied = isZooKeeperEmptied(view);
+    return () => addresses.some((each) => this.answersAt(each)) && (wasEmptied || !isZooKeeperEmptied(view));
   }
 
   read(path: string): ZnodeContent | undefined {
@@ -142,8 +159,9 @@ export class ZooKeeperServer implements ZooKeeper {
     const { view } = this.host;
     // A course may create its users before the first broker starts.
     const used = view.nodes().length === 0 ? chroot : clusterChroot(view);
-    if (used === chroot) return this;
+    if (used === chroot && !isZooKeeperEmptied(view)) return this;
     const refuse = () => {
+      requireData(view);
       throw new LimitReached(`The brokers use the path ${used || '/'} in ZooKeeper. Another one is not simulated.`);
     };
     const [noList, noMap, nothing] = [() => [], () => new Map(), () => undefined];
@@ -276,6 +294,14 @@ export class ZooKeeperServer implements ZooKeeper {
   }
 
   private change<T>(action: (turn: Turn) => T): T {
-    return this.host.change(this.cause, action);
+    return this.host.change(this.cause, (turn) => {
+      requireData(turn);
+      return action(turn);
+    });
   }
+}
+
+function requireData(view: ClusterView): void {
+  if (isZooKeeperEmptied(view))
+    throw new LimitReached('A write to a ZooKeeper that has lost its data is not simulated.');
 }

@@ -4,8 +4,11 @@ import { currentHost, fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
 import { currentCommand } from '../../host/process/commandState';
 import { killNode, pauseNode, resumeNode } from '../../sim/cluster/nodes';
+import { processAfter, setZooKeeperProcess } from '../../sim/cluster/zookeeper/process';
+import { projectOf } from '../../sim/model/containers';
 import { hasProcess } from '../../sim/model/liveness';
-import type { ClusterView } from '../../sim/model/turn';
+import type { ClusterView, Turn } from '../../sim/model/turn';
+import { isZooKeeperStopped, zooKeeperStartsMeta } from '../../sim/model/zooKeeperState';
 import type { ClusterSession } from './clusterSession';
 
 /*
@@ -14,18 +17,21 @@ import type { ClusterSession } from './clusterSession';
  * file cannot hold this fact, because snapshots and exports would copy it.
  */
 
-/** A node whose life depends on a kafka-server-start in the foreground. */
+type ServerId = number | 'zookeeper';
+
+/** A server whose life depends on its start script in the foreground. */
 export interface ForegroundNode {
-  readonly id: number;
-  readonly role: 'broker' | 'controller';
+  readonly id: ServerId;
+  readonly role: 'broker' | 'controller' | 'zookeeper';
   /** See `lastStartOf`. */
   readonly start: string;
 }
 
 const folderOf = (clusterPath: string): string => join(dirname(clusterPath), 'foreground');
 
-/** Identifies the present process of a node. */
-export function lastStartOf(view: ClusterView, id: number): string {
+/** Identifies the present process of a server. */
+export function lastStartOf(view: ClusterView, id: ServerId): string {
+  if (typeof id !== 'number') return view.meta(zooKeeperStartsMeta) ?? '';
   let [start, isAlive] = ['', false];
   for (const { record, offset } of view.history(['NodeProcessRecord'])) {
     if (record.type !== 'NodeProcessRecord' || record.id !== id) continue;
@@ -38,7 +44,7 @@ export function lastStartOf(view: ClusterView, id: number): string {
 /** The marks beside a script's file. One has the time of its last sign of life. One says that its node is frozen. */
 const [aliveEnding, frozenEnding] = ['.alive', '.frozen'];
 
-const ownFile = (clusterPath: string, id: number): string =>
+const ownFile = (clusterPath: string, id: ServerId): string =>
   join(folderOf(clusterPath), `${id}-${currentHost().processes.ownId}.json`);
 
 /** Ties a node to the current command's process. Returns a function that unties it. */
@@ -53,7 +59,7 @@ export function tieToProcess(clusterPath: string, node: ForegroundNode): () => v
 }
 
 /** A script calls this often, because no system tells since when a process is stopped. */
-export function noteSignOfLife(clusterPath: string, id: number): void {
+export function noteSignOfLife(clusterPath: string, id: ServerId): void {
   unlessFailed(() => fileSystem().write(ownFile(clusterPath, id) + aliveEnding, '.'));
 }
 
@@ -68,27 +74,38 @@ export function followScripts(
   const { processes } = currentHost();
   const files = fileSystem();
   for (const { file, id, role, start, identity, aliveMs } of tiesIn(folderOf(clusterPath))) {
-    const send = (signal: typeof killNode, words: readonly string[], untilMs = Number.POSITIVE_INFINITY) => {
+    const send = (signal: keyof typeof nodeSignals, words: readonly string[], untilMs = Number.POSITIVE_INFINITY) => {
       useAndClose(open(words, untilMs), (session) =>
         session.change({ kind: 'command', words }, (turn) => {
-          const node = turn.node(id);
-          if (node && hasProcess(node) && lastStartOf(turn, id) === start) signal(turn, node);
+          if (lastStartOf(turn, id) === start) signalServer(turn, id, signal);
         }),
       );
     };
     const isFrozen = files.exists(file + frozenEnding);
     if (processes.isRunning(identity)) {
       if (!isFrozen) continue;
-      send(resumeNode, ['kafka-lab', 'fault', 'resume', String(id)]);
+      send('resume', ['kafka-lab', 'fault', 'resume', String(id)]);
       files.removeIfExists(file + frozenEnding);
     } else if (!processes.isRunning(identity, /* orSuspended */ true)) {
-      send(killNode, ['kafka-lab', role, 'kill', String(id)]);
+      send('kill', ['kafka-lab', role, 'kill', ...(typeof id === 'number' ? [String(id)] : [])]);
       remove(file);
     } else if (!isFrozen) {
-      send(pauseNode, ['kafka-lab', 'fault', 'pause', String(id)], aliveMs);
+      send('pause', ['kafka-lab', 'fault', 'pause', String(id)], aliveMs);
       files.write(file + frozenEnding, '');
     }
   }
+}
+
+const nodeSignals = { kill: killNode, pause: pauseNode, resume: resumeNode } as const;
+
+function signalServer(turn: Turn, id: ServerId, signal: keyof typeof nodeSignals): void {
+  if (typeof id !== 'number') {
+    const followsScript = turn.migration().phase === 'not-started' && !projectOf(turn) && !isZooKeeperStopped(turn);
+    if (followsScript) setZooKeeperProcess(turn, processAfter[signal]);
+    return;
+  }
+  const node = turn.node(id);
+  if (node && hasProcess(node)) nodeSignals[signal](turn, node);
 }
 
 type Tie = ForegroundNode & { readonly identity: string; readonly file: string; readonly aliveMs: number };
@@ -99,7 +116,7 @@ function tiesIn(folder: string): readonly Tie[] {
   const names = unlessFailed(() => fileSystem().list(folder)) ?? [];
   const ties = names.flatMap((name) => {
     const file = join(folder, name);
-    const tie = /^\d+-\d+\.json$/.test(name)
+    const tie = /^(?:\d+|zookeeper)-\d+\.json$/.test(name)
       ? unlessFailed(() => JSON.parse(fileSystem().readText(file)) as Tie)
       : undefined;
     if (typeof tie?.identity !== 'string') return [];

@@ -75,6 +75,8 @@ const migrations: Readonly<Record<number, Migration>> = {
   },
   11: addMissingTables,
   12: markRecordsAsSaved,
+  // Version 14 has the same tables. Earlier releases cannot read its faults and actions of ZooKeeper.
+  13: () => undefined,
 };
 
 /**

@@ -41,6 +41,15 @@ describe('createCluster', () => {
     expect(stdout).toContain('inter.broker.protocol.version=2.8-IV1');
   });
 
+  test('a script stops ZooKeeper, and starts a broker just before its return', async () => {
+    const cluster = await newCluster({ profile: '3.9-zk' });
+    const { stdout } = await cluster.shell(`set -e
+      kafka-lab broker config 3 > broker; kafka-lab broker stop 3; zookeeper-server-stop
+      kafka-server-start -daemon broker; sleep 5; kafka-lab zookeeper start; sleep 5
+      zookeeper-shell localhost:2181 ls /brokers/ids`);
+    expect(stdout).toContain('[1, 2, 3]');
+  });
+
   test('knows every option of init that describes a cluster', async () => {
     const { stdout } = await (await newCluster()).run('kafka-lab init --help');
     const ofInit = [...stdout.matchAll(/^ {2}--([a-z-]+)/gm)]

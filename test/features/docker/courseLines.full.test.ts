@@ -119,7 +119,6 @@ test('without its network, ZooKeeper ends the sessions of all brokers', async ()
   const user = await userWith(withZooKeeper);
   await user.ok('docker network disconnect shop_default zk');
   expect(await user.ok('kafka-lab events')).toMatch(/broker 1.*ZooKeeper/i);
-  expect(await refusalOf(user, 'docker stop zk')).toContain('kafka-lab fault cut 1 zookeeper');
 });
 
 test('rm keeps named volumes, and only volume prune --all deletes them', async () => {

@@ -111,7 +111,6 @@ test.each(['2.8-zk', '3.9-zk'])(
       expect(await failedStart(file)).toContain(error);
     expect(await outputOf('kafka-lab log 3')).toContain('Fatal error during KafkaServer startup');
     expect(await brokers()).toHaveLength(3);
-    expect(await outputOf('zookeeper-server-stop', 1)).toContain('First run: kafka-server-stop');
     expect(await outputOf('kafka-server-stop')).toBe('');
     expect(await outputOf('kafka-server-stop', 1)).toBe('No kafka server to stop\n');
     expect(await outputOf('zookeeper-server-stop')).toBe('');

@@ -240,10 +240,9 @@ describe('ZooKeeper', () => {
     expect(await run('kafka-lab log 1001')).toContain('started');
   });
 
-  it('its majority cannot stop under brokers, and undo restarts a server', async () => {
+  it('undo restarts a server, and a broker needs a majority', async () => {
     init('2.8-zk', [broker(1, connect), ...ensemble]);
     docker(stopContainers, 'z1');
-    expect(() => docker(stopContainers, 'z2')).toThrow('Stop the brokers first');
     await run('kafka-lab undo');
     expect(states()).toEqual(['running', 'running', 'running', 'running']);
     docker(stopContainers, 'z1', 'z2', 'k1');

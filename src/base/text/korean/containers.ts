@@ -7,8 +7,6 @@ export const containerSentences = {
   'The container {0} is paused: docker unpause {0}': '{0} 컨테이너가 일시 정지되어 있습니다: docker unpause {0}',
   'The container {0} cannot start: port {1} is already allocated to {2}':
     '{0} 컨테이너를 시작할 수 없습니다. {1} 포트를 이미 {2} 컨테이너가 사용 중입니다',
-  'kafka-lab cannot stop ZooKeeper under running brokers. Stop the brokers first':
-    'kafka-lab은 브로커가 실행 중일 때 ZooKeeper를 종료할 수 없습니다. 브로커를 먼저 종료하세요',
   'The nodes of this cluster come from a compose file. Edit the file, then run: docker compose up':
     '이 클러스터의 노드는 compose 파일로 정의됩니다. 파일을 수정한 뒤 실행하세요: docker compose up',
 

@@ -53,8 +53,6 @@ export const serverSentences = {
     'SIGNAL은 TERM, INT, HUP, KILL, STOP, CONT 중 하나여야 합니다. 입력한 값: {0}',
   'only one ZooKeeper is simulated, and it needs clientPort={0}':
     'ZooKeeper는 한 대만 시뮬레이션하며 clientPort={0} 설정이 필요합니다',
-  'ZooKeeper keeps running: kafka-lab cannot stop it under brokers or in a migration. First run: kafka-server-stop':
-    '브로커 실행 중이나 마이그레이션 중의 ZooKeeper 장애는 시뮬레이션하지 않으므로 ZooKeeper는 계속 실행됩니다. 먼저 실행하세요: kafka-server-stop',
   'number of brokers; their ids skip 101 to 199, which the controllers get':
     '브로커 수. 컨트롤러가 쓰는 ID 101~199는 건너뜁니다',
 } as const;

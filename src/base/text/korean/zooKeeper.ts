@@ -14,4 +14,21 @@ export const zooKeeperSentences = {
   'the session of broker {0} cannot end without ZooKeeper': 'ZooKeeper가 없으면 브로커 {0}의 세션을 끝낼 수 없습니다',
   'give zookeeper alone, without ids, paths, --dir or --unformatted':
     'zookeeper는 ID, 경로, --dir, --unformatted 없이 단독으로 쓰세요',
+  'has its earlier data again': '이전 데이터를 되찾음',
+  'the brokers have lost ZooKeeper': '브로커와 ZooKeeper의 연결이 끊겼습니다',
+  'For a new cluster, kill all brokers and run kafka-server-start with empty log.dirs, or: kafka-lab reset':
+    '새 클러스터를 만들려면 모든 브로커를 강제 종료하고 빈 log.dirs로 kafka-server-start를 실행하세요. 또는: kafka-lab reset',
+  'it would begin a second cluster in the emptied ZooKeeper, and kafka-lab simulates only one.':
+    '비어 있는 ZooKeeper에 두 번째 클러스터가 생기는데, kafka-lab은 클러스터를 하나만 시뮬레이션합니다.',
+  'InconsistentClusterIdException: {0} has the id of the cluster that ZooKeeper has lost.':
+    'InconsistentClusterIdException: {0}에 남아 있는 클러스터 ID가 ZooKeeper에서는 유실되었습니다.',
+  'Too few containers of ZooKeeper can start. Try: docker compose up -d':
+    '시작할 수 있는 ZooKeeper 컨테이너가 부족합니다. 다음을 실행해 보세요: docker compose up -d',
+  'ZooKeeper has lost its data, so there is nothing to migrate':
+    'ZooKeeper의 데이터가 유실되어 마이그레이션할 것이 없습니다',
+  'The migration needs ZooKeeper. First run: {0}': '마이그레이션에는 ZooKeeper가 필요합니다. 먼저 실행하세요: {0}',
+  '{0} lacks the data of the running brokers, so ZooKeeper refuses them':
+    '{0}에 실행 중인 브로커의 데이터가 없어서 ZooKeeper가 브로커의 연결을 거부합니다',
+  '{0} has another cluster, and kafka-lab simulates only one. First run: kafka-server-stop':
+    '{0}에는 다른 클러스터가 있는데, kafka-lab은 클러스터를 하나만 시뮬레이션합니다. 먼저 실행하세요: kafka-server-stop',
 } as const;

@@ -85,6 +85,9 @@ export class InteractiveShell implements Shell {
   commandCount = 0;
   private connection: ConnectString;
   private client: ZooKeeperClient | undefined;
+  private isStillServed = () => true;
+  /** The session has lost its server, and waits for its return. */
+  private isDisconnected = false;
   private isClosed = false;
   /** The server has refused an authentication. The next command gets the error. */
   private hasPendingAuthError = false;
@@ -119,18 +122,21 @@ export class InteractiveShell implements Shell {
 
   private connectionState(): 'CLOSED' | 'CONNECTED' | 'CONNECTING' {
     if (this.isClosed) return 'CLOSED';
-    return this.client || this.connect() ? 'CONNECTED' : 'CONNECTING';
+    return this.connect() ? 'CONNECTED' : 'CONNECTING';
   }
 
   /** Returns the client, or throws if there is no session. `path` and `command` affect only the error message. */
   clientOrThrow(path: string, command?: 'get'): ZooKeeperClient {
-    const client = this.client ?? this.connect();
+    const client = this.connect();
     if (client) return client;
     if (this.hasPendingAuthError) {
       this.hasPendingAuthError = false;
       throw this.failure('AuthFailed', path, command);
     }
-    const entries = connectionLog(this.context, this.connection.addresses[0]!, this.release);
+    const address = this.connection.addresses[0]!;
+    const isFrozen = this.context.zooKeeper.isFrozenAt(address);
+    if (isFrozen) this.context.environment.clock.sleep(this.sessionTimeoutMs);
+    const entries = isFrozen || this.isDisconnected ? [] : connectionLog(this.context, address, this.release);
     for (const { level, message, logger, exception } of entries) {
       printLog(this.context, level, message, logger, { exception, message: null });
     }
@@ -146,14 +152,26 @@ export class InteractiveShell implements Shell {
 
   /** Opens a session if needed, and prints its event. Undefined if no server answers or the session was closed. */
   connect(): ZooKeeperClient | undefined {
+    if (this.isDisconnected) return undefined;
     if (this.client || this.isClosed || !zooKeeperAnswers(this.context, this.connection.addresses)) return this.client;
     this.client = new ZooKeeperClient(this.context.zooKeeper, this.connection.chroot, this.sessionTimeoutMs);
+    this.isStillServed = this.context.zooKeeper.connectionCheck(this.connection.addresses);
     this.printEvent('SyncConnected', /* type */ 'None', /* path */ 'null');
     return this.client;
   }
 
+  /** Prints the loss or the return of the session's server. Returns the client if it is connected. */
+  private checkConnection(): ZooKeeperClient | undefined {
+    if (!this.client) return undefined;
+    const wasDisconnected = this.isDisconnected;
+    this.isDisconnected = !this.isStillServed();
+    if (this.isDisconnected !== wasDisconnected)
+      this.printEvent(wasDisconnected ? 'SyncConnected' : 'Disconnected', /* type */ 'None', /* path */ 'null');
+    return this.connect();
+  }
+
   close(): void {
-    if (this.connect()) this.endSession('Closed');
+    if (this.client || this.connect()) this.endSession('Closed');
   }
 
   failAuthentication(): void {
@@ -163,7 +181,8 @@ export class InteractiveShell implements Shell {
   }
 
   private endSession(state: 'Closed' | 'AuthFailed'): void {
-    this.client?.close();
+    if (!this.isDisconnected) this.client?.close();
+    this.isDisconnected = false;
     this.client = undefined;
     this.isClosed = true;
     this.watches = new Watches();
@@ -201,7 +220,7 @@ export class InteractiveShell implements Shell {
   /** Runs a command. If it fails, the shell prints the message and stores the failure's exit code. */
   run(argv: readonly string[]): void {
     try {
-      this.client?.ping();
+      this.checkConnection()?.ping();
       this.dispatch(argv);
       // "quit" exits with the code of the command before it.
       if (!this.hasQuit) this.exitCode = 0;
@@ -295,8 +314,9 @@ export class InteractiveShell implements Shell {
 
   /** Prints events of watches, even while the shell waits for a command. */
   printChanges(): void {
-    if (!this.client || this.watches.isEmpty) return;
-    for (const { type, path } of this.watches.changes(this.client)) this.printEvent('SyncConnected', type, path);
+    const client = !this.watches.isEmpty && this.checkConnection();
+    if (!client) return;
+    for (const { type, path } of this.watches.changes(client)) this.printEvent('SyncConnected', type, path);
   }
 
   private printEvent(state: string, type: string, path: string): void {

@@ -8,7 +8,7 @@ import { addressText, controllerListenerNames, hostKind } from '../../model/list
 import { isBroker } from '../../model/liveness';
 import { zooKeeperPort } from '../../model/ports';
 import type { ClusterView } from '../../model/turn';
-import { isZooKeeperStopped } from '../../model/zooKeeperState';
+import { isZooKeeperStopped, zooKeeperOutage } from '../../model/zooKeeperState';
 import { configuredId, listedVoters } from '../configs/checkNodeFile';
 import { chrootOf } from '../zookeeper/chroot';
 
@@ -69,7 +69,9 @@ function zooKeeperProblem(
   const failure = { reason: 'no-zookeeper' } as const;
   if (servers.length === 0)
     return { message: ['{0}={1} leads to no ZooKeeper from its container', setting, connect], failure, setting };
-  if (!servers.some(isUp) || isZooKeeperStopped(view)) return { message: ['ZooKeeper is not running'], failure };
+  const waitsForZooKeeper = zooKeeperOutage(view) !== undefined;
+  if (!waitsForZooKeeper && (!servers.some(isUp) || isZooKeeperStopped(view)))
+    return { message: ['ZooKeeper is not running'], failure };
   const other = view.nodes().find(({ registered }) => registered);
   if (other && chrootOf(other) !== chrootOf({ properties }))
     return { message: ['{0}={1} points to another cluster', setting, connect], setting };

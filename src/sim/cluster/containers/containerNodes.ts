@@ -23,6 +23,7 @@ import { fillPlaceholders, firstBrokerPort, firstControllerPort, newDirectoryId 
 import { catalogOf } from '../nodeConfigs';
 import { startNode } from '../nodes';
 import { isAwaited } from '../servers/firstQuorum';
+import { storeFailedStart } from '../zookeeper/dataLoss';
 import { generatedIdRecord, nextGeneratedId } from '../zookeeper/generatedIds';
 import { type ContainerProblem, connectionProblem } from './connectionProblems';
 import { earlierClusterProblem } from './earlierCluster';
@@ -66,7 +67,7 @@ function startValidNode(turn: Turn, container: Container, program: KafkaProgram)
     connectionProblem(turn, containerNetworkOf(turn)!, node) ??
     earlierClusterProblem(turn, node) ??
     startInPlaceOf(turn, twin, container, node);
-  if (problem?.failure) turn.storeFailure({ kind: 'start', nodeId: node.id, ...problem.failure });
+  if (problem?.failure) storeFailedStart(turn, { nodeId: node.id, ...problem.failure });
   // After a failed start, the node's logs still belong to the stopped container.
   if (problem && twin?.program.kind === 'kafka') configureNode(turn, twin, nodeIn(turn, twin, twin.program));
   return problem;

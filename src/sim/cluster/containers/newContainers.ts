@@ -11,6 +11,7 @@ import {
 } from '../../model/containers';
 import { isController } from '../../model/liveness';
 import type { ClusterView, Turn } from '../../model/turn';
+import { isZooKeeperEmptied } from '../../model/zooKeeperState';
 import { configuredId, roleIn } from '../configs/checkNodeFile';
 import { isAwaited } from '../servers/firstQuorum';
 import { voterIds } from './containerNodes';
@@ -115,8 +116,8 @@ function takeIp(usedIps: Set<string>): string {
 }
 
 /**
- * Whether `docker compose up` cannot continue the present cluster: no container keeps its metadata, or the quorum or
- * the role of a node changes.
+ * Whether `docker compose up` cannot continue the present cluster: no container keeps its metadata and no broker
+ * with ZooKeeper goes on, or the quorum or the role of a node changes.
  * @param names the containers that it creates or replaces; default: all
  */
 export function needsNewCluster(
@@ -135,7 +136,12 @@ export function needsNewCluster(
     if (node && !isAwaited(node) && node.role !== role) return true;
     return role !== 'broker' && voterIds(program.properties, project.containers).join() !== controllerIds.join();
   };
-  return !keepsMetadata(existing, project, names) || chosen.some(changesQuorum);
+  const goesOnAsBroker = (spec: ContainerSpec): boolean => {
+    const old = predecessorOf(existing, spec);
+    return old?.nodeId !== undefined && isUp(old) && (!chosen.includes(spec) || creationOf(old, spec) === 'unchanged');
+  };
+  const outlivesZooKeeper = controllerIds.length === 0 && project.containers.some(goesOnAsBroker);
+  return !(keepsMetadata(existing, project, names) || outlivesZooKeeper) || chosen.some(changesQuorum);
 }
 
 /** Whether ZooKeeper or a controller has the cluster's metadata after `docker compose up`. */
@@ -168,8 +174,11 @@ export function earlierData(
   for (const spec of project.containers) {
     const old = predecessorOf(existing, spec);
     if (!old || spec.program.kind !== 'kafka' || spec.program.properties['process.roles']) continue;
+    const isSameContainer = isZooKeeperEmptied(view) && creationOf(old, spec) === 'unchanged';
     // In Docker, each container gets another host name, and so another directory.
-    const usedDirs = dirsAfterReplacement(old, spec).filter((dir) => !dir.includes(generatedHostName(old.name)));
+    const usedDirs = isSameContainer
+      ? old.usedDirs
+      : dirsAfterReplacement(old, spec).filter((dir) => !dir.includes(generatedHostName(old.name)));
     const earlierClusterId = old.earlierClusterId ?? view.clusterId;
     if (usedDirs.length > 0) found.push({ name: spec.name, usedDirs, earlierClusterId });
   }

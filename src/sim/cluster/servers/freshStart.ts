@@ -4,11 +4,13 @@ import { allDirsOf, logDirsOf, metadataDirOf } from '../../model/logDirs';
 import type { FormatDirectoryRecord } from '../../model/records';
 import type { NodeDescription } from '../../model/storage';
 import type { ClusterView, Turn } from '../../model/turn';
+import { isZooKeeperEmptied, zooKeeperOutage } from '../../model/zooKeeperState';
 import { listedVoters } from '../configs/checkNodeFile';
 import { bootstrapOf } from '../kraft/bootstrap';
 import { metaPropertiesOf } from '../metaProperties';
+import { storedMeta } from './describedNode';
 import { isAwaited } from './firstQuorum';
-import { canBeFirstNode } from './startProblems';
+import { canBeFirstNode, startProblem } from './startProblems';
 
 /** The cluster that a directory belongs to, if it is not the present one. */
 export interface OtherCluster {
@@ -17,10 +19,11 @@ export interface OtherCluster {
 }
 
 /**
- * The other cluster that a KRaft controller begins or continues with its metadata directory. Undefined if the node
- * belongs to the present cluster, or if it cannot start.
+ * The other cluster that a KRaft controller begins or continues with its metadata directory, or that a broker begins in
+ * an emptied ZooKeeper. Undefined if the node belongs to the present cluster, or if it cannot start.
  */
 export function otherClusterOf(view: ClusterView, node: NodeDescription): OtherCluster | undefined {
+  if (isZooKeeperEmptied(view)) return canBeFirstBroker(view, node) ? { keptIn: undefined } : undefined;
   const dir = metadataDirOf(node);
   const formatted = dir === undefined ? undefined : view.formattedDir(dir);
   if (!formatted || !isController(node) || view.nodes().some(hasProcess)) return undefined;
@@ -30,6 +33,11 @@ export function otherClusterOf(view: ClusterView, node: NodeDescription): OtherC
   const canCopyMetadata =
     formatted.clusterId === view.clusterId && voters.some((voter) => voter.id !== node.id && hasMetadata(view, voter));
   return canCopyMetadata || view.nodes().length === 0 ? undefined : { keptIn: undefined };
+}
+
+function canBeFirstBroker(view: ClusterView, node: NodeDescription): boolean {
+  if (zooKeeperOutage(view) || view.nodes().some(hasProcess)) return false;
+  return !startProblem(view, node, '') && !allDirsOf(node).some((dir) => storedMeta(view, node, dir));
 }
 
 /** Whether a voter would start with the metadata log of the present cluster. */

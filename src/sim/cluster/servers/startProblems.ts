@@ -19,6 +19,7 @@ import {
 } from '../../model/ports';
 import type { NodeDescription } from '../../model/storage';
 import type { ClusterView } from '../../model/turn';
+import { zooKeeperOutage } from '../../model/zooKeeperState';
 import { checkNodeFile, listedVoters } from '../configs/checkNodeFile';
 import { bootstrapOf } from '../kraft/bootstrap';
 import { isDynamicQuorum } from '../kraft/features';
@@ -86,7 +87,8 @@ function zooKeeperProblem(view: ClusterView, node: NodeDescription): Refusal | u
   const ports = portsIn(connect);
   if (ports.length > 0 && !ports.some((port) => isZooKeeperPort(view, port)))
     return refused(['zookeeper.connect must have the port {0}', zooKeeperPort], { reason: 'no-zookeeper' });
-  if (!isZooKeeperAt(view, zooKeeperPort))
+  // While no broker runs, ZooKeeper's start may replace the cluster. So the script must wait, and not the node.
+  if (!isZooKeeperAt(view, zooKeeperPort) && !(zooKeeperOutage(view) && view.nodes().some(hasProcess)))
     return {
       ...refused(['ZooKeeper is not running. Start it: zookeeper-server-start FILE'], { reason: 'no-zookeeper' }),
       awaits: 'zookeeper',

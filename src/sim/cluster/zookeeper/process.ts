@@ -5,20 +5,27 @@ import { faultRecord } from '../../model/records';
 import type { Turn } from '../../model/turn';
 import {
   isZooKeeperEmptied,
-  withoutZooKeeperSinceMs,
+  isZooKeeperStopped,
   zooKeeperOutage,
   zooKeeperProcess,
   zooKeeperRestartMeta,
+  zooKeeperStartsMeta,
   zooKeeperStoppedMeta,
 } from '../../model/zooKeeperState';
 import { zooKeeperStartRefusal } from '../nodes';
 import { setProcess } from '../processes';
 import { electController, syncWithZooKeeper } from './controllerElection';
+import { storeFailedStart } from './dataLoss';
 import { znodeExpiryMs } from './sessions';
+import { renewEphemerals } from './znodeChanges';
+
+/** The state of ZooKeeper's process after each signal. */
+export const processAfter = { stop: 'stopped', kill: 'killed', pause: 'paused', resume: 'running' } as const;
 
 /** Every command and signal changes ZooKeeper's process through this function. An unchanged state has no effect. */
 export function setZooKeeperProcess(turn: Turn, process: ProcessState): void {
   if (process === zooKeeperProcess(turn)) return;
+  if (isZooKeeperStopped(turn) && hasProcess({ process })) beginProcess(turn);
   const outage = zooKeeperOutage(turn);
   const isUnnoticed = !outage && !hasProcess({ process }) && !isUsedByBrokers(turn);
   turn.setMeta(zooKeeperStoppedMeta, isUnnoticed ? 'true' : undefined);
@@ -36,10 +43,9 @@ export function setZooKeeperProcess(turn: Turn, process: ProcessState): void {
   if (turn.controller.isAvailable(turn)) syncWithZooKeeper(turn);
 }
 
-/** ZooKeeper's process must have ended. */
-export function loseZooKeeperData(turn: Turn): void {
-  if (isZooKeeperEmptied(turn)) return;
-  turn.emit(faultRecord({ kind: 'zookeeper-emptied' }, withoutZooKeeperSinceMs(turn) ?? turn.nowMs));
+function beginProcess(turn: Turn): void {
+  turn.setMeta(zooKeeperStartsMeta, String(Number(turn.meta(zooKeeperStartsMeta) ?? 0) + 1));
+  if (!hasOldEffect(turn, 'zooKeeperCannotFail')) renewEphemerals(turn);
 }
 
 function isUsedByBrokers(turn: Turn): boolean {
@@ -64,7 +70,7 @@ function continueStarts(turn: Turn): void {
     const hasWaitedToStart = broker.process === 'running' && !broker.incarnationRegistered;
     const failure = hasWaitedToStart && zooKeeperStartRefusal(turn, broker)?.failure;
     if (!failure) continue;
-    turn.storeFailure({ kind: 'start', nodeId: broker.id, ...failure });
+    storeFailedStart(turn, { nodeId: broker.id, ...failure });
     setProcess(turn, broker, 'stopped', { hasExitedWithError: true });
   }
 }

@@ -148,6 +148,17 @@ export function deleteEphemerals(
   }
 }
 
+/** A starting ZooKeeper gives the session of each zookeeper-shell a full timeout. */
+export function renewEphemerals(turn: Turn): void {
+  const timeoutsMs = new Map<string, number>();
+  for (const { record, timeMs } of turn.history(['ZnodeRecord'])) {
+    if (record.type === 'ZnodeRecord' && record.change === 'create' && record.session)
+      timeoutsMs.set(record.path, record.session.expiresMs - timeMs);
+  }
+  for (const { path } of turn.userCreatedZnodes().filter(({ expiresMs }) => expiresMs !== null))
+    turn.emit({ type: 'ZnodeRecord', change: 'renew', path, expiresMs: turn.nowMs + timeoutsMs.get(path)! });
+}
+
 function changeProblem(
   view: ClusterView,
   path: string,

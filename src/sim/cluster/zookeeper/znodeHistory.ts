@@ -1,18 +1,26 @@
 import { handledTypes, type RecordType } from '../../model/records';
 import type { ClusterView } from '../../model/turn';
 import type { ZnodeWrite } from '../../model/znode';
+import { isZooKeeperEmptied } from '../../model/zooKeeperState';
 import { authorizerPaths } from './aclZnodes';
-import { ZnodeWriteConverter } from './znodeWriteConverter';
+import { newZnodesMs } from './dataLoss';
+import { initialPaths, ZnodeWriteConverter } from './znodeWriteConverter';
 
 /**
  * The writes to ZooKeeper so far, computed from the records of the history.
  * @param withPartitions whether to include the records that create or change a partition. There can be very many
  */
 export function* znodeWrites(view: ClusterView, withPartitions = false): Iterable<ZnodeWrite> {
+  if (isZooKeeperEmptied(view)) return yield* writesAfterLoss(view);
   const converter = new ZnodeWriteConverter(authorizerPaths(view));
   const types = handledTypes(converter.readers);
   for (const entry of view.history(withPartitions ? types : types.filter((type) => !partitionTypes.has(type))))
     yield* converter.writes(entry);
+}
+
+function writesAfterLoss(view: ClusterView): readonly ZnodeWrite[] {
+  const timeMs = newZnodesMs(view);
+  return timeMs === undefined ? [] : initialPaths.map(([path, zxid]) => ({ kind: 'create', path, zxid, timeMs }));
 }
 
 const partitionTypes: ReadonlySet<RecordType> = new Set<RecordType>(['PartitionRecord', 'PartitionChangeRecord']);

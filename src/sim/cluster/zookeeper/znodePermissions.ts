@@ -1,5 +1,6 @@
 import type { ClusterView } from '../../model/turn';
 import type { Identity, ZnodeAcl } from '../../model/znode';
+import { isZooKeeperEmptied } from '../../model/zooKeeperState';
 import { znodeStat } from './znodeStat';
 import { znodeAt } from './znodeTree';
 
@@ -17,7 +18,7 @@ export function znodeAcl(
   view: ClusterView,
   path: string,
 ): { readonly acl: readonly ZnodeAcl[]; readonly version: number } {
-  const storedAcl = view.znodeAcl(path);
+  const storedAcl = isZooKeeperEmptied(view) ? undefined : view.znodeAcl(path);
   // The czxid identifies the creation of a znode. An ACL with another czxid belongs to an earlier znode at this path.
   if (storedAcl && storedAcl.czxid === znodeStat(view, path, znodeAt(view, path)!).czxid) return storedAcl;
   return { acl: path === '/zookeeper/config' ? readOnlyAcl : openAcl, version: 0 };

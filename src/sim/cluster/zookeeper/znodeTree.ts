@@ -6,13 +6,15 @@ import { isNodeId } from '../../model/nodeIds';
 import { brokersWithStoredConfigs, storedConfigs } from '../../model/storedConfigs';
 import type { ClusterView } from '../../model/turn';
 import { childName } from '../../model/znode';
+import { isZooKeeperEmptied } from '../../model/zooKeeperState';
 import { claimedBlocks, producerIdBlockSize } from '../producerIdBlocks';
 import { credentialText } from '../scram';
 import { aclRootNames, aclZnode } from './aclZnodes';
 import { clusterChroot } from './chroot';
 import { configEntityPath, quotaEntityPath } from './configPaths';
+import { newClusterId } from './dataLoss';
 import { kraftControllerEpoch } from './migrationState';
-import { configZnodes } from './znodeHistory';
+import { configZnodes, znodeWrites } from './znodeHistory';
 import {
   brokerJson,
   clusterIdJson,
@@ -32,6 +34,7 @@ import { historyOffsetOf } from './zxids';
  * own znodes (kafka.zk.ZkData) are computed from the cluster's state.
  */
 export function znodeAt(view: ClusterView, path: string): Znode | undefined {
+  if (isZooKeeperEmptied(view)) return znodeAfterLoss(view, path);
   const userZnodes = view.userCreatedZnodes();
   const userZnode = userZnodes.find((znode) => znode.path === path);
   const otherPaths = [...userZnodes.map((each) => each.path), ...chrootWithParents(view)];
@@ -42,6 +45,16 @@ export function znodeAt(view: ClusterView, path: string): Znode | undefined {
   return userChildren.length === 0
     ? znode
     : { data: znode.data, children: () => [...new Set([...znode.children(), ...userChildren])] };
+}
+
+function znodeAfterLoss(view: ClusterView, path: string): Znode | undefined {
+  if (path.split('/')[1] === 'zookeeper') return kafkaZnode(view, path);
+  const paths = Array.from(znodeWrites(view), (write) => write.path);
+  if (paths.length > 0) paths.push(...chrootWithParents(view));
+  const children = () => [...paths, '/zookeeper'].flatMap((each) => childName(path, each) ?? []);
+  if (path === '/') return folder(children, '');
+  if (!paths.includes(path)) return undefined;
+  return folder(children, path === '/cluster/id' ? clusterIdJson(newClusterId(view)) : null);
 }
 
 /** The first broker creates these znodes. */

@@ -9,7 +9,7 @@ import { firstSession, zxidOf } from './zxids';
  * Persistent paths that the first broker creates, with their zxids (KafkaZkClient.createTopLevelPaths). The
  * zxids have gaps, because a create that fails for a missing parent uses one too.
  */
-const initialPaths: readonly (readonly [path: string, zxid: number])[] = [
+export const initialPaths: readonly (readonly [path: string, zxid: number])[] = [
   ['/consumers', 0x2],
   ['/brokers', 0x4],
   ['/brokers/ids', 0x5],

@@ -1,4 +1,4 @@
-import type { ClusterView } from '../model/turn';
+import type { ClusterView } from '../../model/turn';
 
 /** The name of the value in `view.meta` that has `ZooKeeperDirs` as JSON. */
 export const zooKeeperDirsMeta = 'zooKeeperDirs';
@@ -6,6 +6,8 @@ export const zooKeeperDirsMeta = 'zooKeeperDirs';
 export interface ZooKeeperDirs {
   /** The dataDir with this cluster's znodes. Undefined after it was emptied. */
   readonly current?: string;
+  /** The dataDir of a ZooKeeper that has lost this cluster's znodes. */
+  readonly empty?: string | undefined;
   /** The dataDirs of replaced clusters, each with the snapshot that keeps its cluster. */
   readonly kept: readonly (readonly [dir: string, snapshot: string])[];
 }
@@ -40,9 +42,15 @@ export function withCurrentZooKeeperDir(view: ClusterView, path: string): string
   return JSON.stringify({ current, kept: zooKeeperDirs(view).kept.filter(([dir]) => dir !== current) });
 }
 
+/** The value of `zooKeeperDirsMeta` while ZooKeeper runs with a dataDir that lacks this cluster's znodes. */
+export function withEmptyZooKeeperDir(view: ClusterView, path: string): string {
+  return JSON.stringify({ ...zooKeeperDirs(view), empty: normalDataDir(path) });
+}
+
 /** The value of `zooKeeperDirsMeta` after a directory was emptied. */
 export function withoutZooKeeperDir(view: ClusterView, path: string): string {
-  const { current, kept } = zooKeeperDirs(view);
+  const { current, empty, kept } = zooKeeperDirs(view);
   const emptied = normalDataDir(path);
-  return JSON.stringify({ ...(current !== emptied && { current }), kept: kept.filter(([dir]) => dir !== emptied) });
+  const own = current === emptied ? { empty: empty ?? current } : { current, empty };
+  return JSON.stringify({ ...own, kept: kept.filter(([dir]) => dir !== emptied) });
 }
