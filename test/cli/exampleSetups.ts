@@ -5,6 +5,7 @@ const makeOrders =
 export const setupLines: Readonly<Record<string, string>> = {
   'broker start': 'kafka-lab broker kill 1',
   'controller start': 'kafka-lab controller kill 101',
+  'zookeeper start': 'kafka-lab zookeeper kill',
   'fault resume': 'kafka-lab fault pause 2',
   'broker remove': 'kafka-topics --bootstrap-server localhost:9092 --delete --topic orders,payments',
   'migrate rollback': 'kafka-lab migrate next',
@@ -46,7 +47,7 @@ export const setupLines: Readonly<Record<string, string>> = {
 /** Commands that run until the user stops them, or need a terminal. Other tests run their examples. */
 export const longRunning: readonly string[] = ['serve', 'shell', 'watch', 'web'];
 /** The profile of the cluster for the examples of a command. */
-export const profileOf = (name: string) => (name.startsWith('migrate') ? '3.9-zk' : '4.3-kraft');
+export const profileOf = (name: string) => (/^(?:migrate|zookeeper)/.test(name) ? '3.9-zk' : '4.3-kraft');
 
 /** The lines that create the cluster on which all examples begin. */
 export function clusterLines(profile: string): string[] {

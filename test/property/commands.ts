@@ -68,6 +68,7 @@ const changingCommands: Readonly<Record<string, number>> = {
   'kafka-lab broker (add|remove 4|remove 1|start 2 --as-duplicate)': 1,
   'kafka-lab controller (stop|kill|start|start) (101|102|103)': 2,
   'kafka-lab fault (pause|pause|resume|resume|resume) ({broker}|{broker}|101)': 4,
+  'kafka-lab (zookeeper (stop|kill|start|start|start)|fault (pause|resume|resume|lose-disk) zookeeper)': 5,
   'kafka-lab fault slow-follower {broker}': 6,
   'kafka-lab fault (clear|clear|clear 1|lose-ack a-0|lose-disk {broker})': 3,
   'kafka-lab fault fill-disk ({broker}|1 --dir /var/kafka/y-1|2 --dir /var/kafka/x-2|2 --dir /var/kafka/y-2)': 2,

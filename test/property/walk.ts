@@ -4,9 +4,13 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import type { ProfileId } from '../../src/base/profiles/profile';
 import { profiles } from '../../src/base/profiles/profiles';
+import { succeeds } from '../../src/base/unlessFailed';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../src/sim/cluster/nodes';
+import type { ZooKeeperChange } from '../../src/sim/model/actions';
 import type { ClusterNode } from '../../src/sim/model/cluster';
 import type { Turn } from '../../src/sim/model/turn';
+import { RefusedOperation } from '../../src/sim/operations/operation';
+import { changeZooKeeper } from '../../src/sim/operations/zooKeeper';
 import { createCluster } from '../../src/storage/files/createCluster';
 import { seededStartMs } from '../../src/storage/sessions/clock';
 import { ClusterSession } from '../../src/storage/sessions/clusterSession';
@@ -30,6 +34,7 @@ export type Action =
   | { readonly kind: 'elect'; readonly type: 'preferred' | 'unclean' }
   | { readonly kind: 'reassign'; readonly topic: number; readonly replicas: readonly number[] | null }
   | { readonly kind: 'stop' | 'kill' | 'start' | 'pause' | 'resume'; readonly node: number }
+  | { readonly kind: 'zookeeper'; readonly change: ZooKeeperChange }
   | { readonly kind: 'advance'; readonly ms: number };
 
 const topicNumber = fc.nat({ max: 5 });
@@ -84,6 +89,13 @@ export const actions: fc.Arbitrary<readonly Action[]> = fc.array(
       arbitrary: fc.record({
         kind: fc.constantFrom('stop' as const, 'kill' as const, 'start' as const, 'pause' as const, 'resume' as const),
         node: fc.nat({ max: 9 }),
+      }),
+    },
+    {
+      weight: 3,
+      arbitrary: fc.record({
+        kind: fc.constant('zookeeper' as const),
+        change: fc.constantFrom<ZooKeeperChange>('stop', 'kill', 'pause', 'lose-disk', 'start', 'start', 'resume'),
       }),
     },
     {
@@ -156,6 +168,11 @@ export function withCluster<T>(
 /** Runs one action. The cluster may refuse it. If no controller is available, no request is sent. */
 export function runAction(session: ClusterSession, action: Action): void {
   if (action.kind === 'advance') return session.advance(action.ms);
+  if (action.kind === 'zookeeper') {
+    const cause = { kind: 'command', words: [action.kind, action.change] } as const;
+    succeeds(() => session.change(cause, (turn) => changeZooKeeper(turn, action.change)), RefusedOperation);
+    return;
+  }
   if ('node' in action) {
     session.change({ kind: 'command', words: [action.kind] }, (turn) => {
       const nodes = turn.nodes();

@@ -1,4 +1,5 @@
 import { durationPhrase } from '../../base/text/durations';
+import { zooKeeperNotes } from '../../sim/story/zooKeeperFailure';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { waitForClients } from '../../storage/sessions/passTime';
 import { terminalCanvas } from '../command/canvas';
@@ -61,4 +62,5 @@ async function printWhatHappened(
   );
   const events = groups.slice(-maxEvents).map((group) => eventOverview(group, translate));
   for (const line of eventLines(events, canvas)) context.err(line);
+  for (const note of session.read(zooKeeperNotes)) context.err(translate(note));
 }

@@ -8,11 +8,12 @@ import { isByCommand } from '../../sim/model/causes';
 import type { Partition } from '../../sim/model/cluster';
 import { allowedLagMs } from '../../sim/model/effectiveConfig';
 import { knowsEpoch, roundTripMs, unlinkedSinceMs } from '../../sim/model/linkedNodes';
-import { isConsideredAlive, isHeartbeating, servingBrokerIds } from '../../sim/model/liveness';
+import { isConsideredAlive, servingBrokerIds } from '../../sim/model/liveness';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import type { ClusterView } from '../../sim/model/turn';
 import { reachesBroker, stalledSinceMs } from '../../sim/model/wrongAddresses';
 import { commandOrReason } from '../../sim/story/causeText';
+import { isSilent, zooKeeperFailureOf, zooKeeperProblem } from '../../sim/story/zooKeeperFailure';
 
 /** Why a node is not available: "broker 3 was stopped by kafka-lab broker stop 3". Undefined if it is available. */
 export function nodeProblem(view: StoredCluster, id: number): Phrase | undefined {
@@ -26,7 +27,8 @@ export function nodeProblem(view: StoredCluster, id: number): Phrase | undefined
     return cause && isByCommand(cause)
       ? [`{0} was ${node.process} by {1}`, subject, commandOrReason(cause)]
       : [`{0} is ${node.process}`, subject];
-  if (node.role === 'controller' || (isConsideredAlive(node) && isHeartbeating(node))) return undefined;
+  if (node.role === 'controller' || (isConsideredAlive(node) && !isSilent(view, node))) return undefined;
+  if (zooKeeperFailureOf(view)) return ['{0} is running, but cannot register without ZooKeeper', subject];
   if (node.sessionCutSinceMs !== undefined) return ['{0} is running, but a cut link blocks its heartbeats', subject];
   return ['{0} is running, but has not joined the cluster yet', subject];
 }
@@ -58,6 +60,8 @@ export function obstacleOf(view: ClusterView, partition: Partition, id: number):
     return { text: ['broker {0} cannot reach the leader, broker {1}', id, leader], sinceMs };
   }
   if (!knowsEpoch(view, partition, id)) return { text: ["broker {0} does not get the controller's decisions", id] };
+  const zooKeeperFailure = zooKeeperFailureOf(view);
+  if (zooKeeperFailure) return { text: zooKeeperProblem(zooKeeperFailure) };
   if (!view.controller.isAvailable(view) || !servingBrokerIds(view).has(leader))
     return { text: ['the leader cannot add broker {0} to the ISR, because it reaches no active controller', id] };
   const throttle = throttleText(view, partition, id);

@@ -1,7 +1,8 @@
 import type { FaultCommand } from '../../sim/model/actions';
-import type { ClusterNode } from '../../sim/model/cluster';
+import type { ClusterNode, ProcessState } from '../../sim/model/cluster';
 import { hasProcess, isBroker, isController } from '../../sim/model/liveness';
 import type { ClusterView } from '../../sim/model/turn';
+import { zooKeeperProcess } from '../../sim/model/zooKeeperState';
 import { type Candidate, type CompletionSources, type Completions, candidatesOf } from './candidates';
 import { liveValues, nodeIds } from './liveValues';
 
@@ -17,6 +18,17 @@ const nodesWhere = (...conditions: readonly ((node: ClusterNode) => boolean)[]):
   fromCluster((view) => nodeIds(view, (node) => conditions.every((condition) => condition(node))));
 const allNodes = nodesWhere();
 const isDown = (node: ClusterNode) => !hasProcess(node);
+
+/** Offers the nodes that match, and ZooKeeper if its process has one of these states. */
+const nodesOrZooKeeper =
+  (matches: (node: ClusterNode) => boolean, ...states: readonly ProcessState[]): Source =>
+  (sources, _, given) =>
+    sources.read((view) => {
+      if (given.includes('zookeeper')) return [];
+      const fits =
+        given.length === 0 && !view.controller.quorum.brokersUseKraft && states.includes(zooKeeperProcess(view));
+      return [...nodeIds(view, matches), ...candidatesOf(fits ? ['zookeeper'] : [])];
+    }) ?? [];
 
 const repairArguments: Source = (sources, _, [part, id]) => {
   if (part === undefined) return candidatesOf(['disk', 'link']);
@@ -40,13 +52,13 @@ export function completeCliOption(before: readonly string[], sources: Completion
 }
 
 const faultSources: Readonly<Record<`fault ${FaultCommand}`, Source>> = {
-  'fault pause': allNodes,
-  'fault resume': nodesWhere(({ process }) => process === 'paused'),
+  'fault pause': nodesOrZooKeeper(() => true, 'running'),
+  'fault resume': nodesOrZooKeeper(({ process }) => process === 'paused', 'paused'),
   'fault power-off': allNodes,
   'fault slow-follower': nodesWhere(isBroker, hasProcess),
   'fault cut': allNodes,
   'fault delay': nodesWhere(isBroker),
-  'fault lose-disk': nodesWhere(isBroker),
+  'fault lose-disk': nodesOrZooKeeper(isBroker, 'stopped', 'killed'),
   'fault fill-disk': nodesWhere(isBroker),
   'fault lose-ack': fromCluster(liveValues.topicPartitions),
   'fault clear': allNodes,

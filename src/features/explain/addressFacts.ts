@@ -10,6 +10,7 @@ import { isBroker, isController } from '../../sim/model/liveness';
 import { zooKeeperPort } from '../../sim/model/ports';
 import type { ClusterView } from '../../sim/model/turn';
 import { isZooKeeperStopped } from '../../sim/model/zooKeeperState';
+import { zooKeeperFailureOf, zooKeeperReturn } from '../../sim/story/zooKeeperFailure';
 import { clientLocation } from '../../storage/sessions/clientPlace';
 import type { ToolRun } from '../command/toolWatcher';
 import { adviceForMistakes } from './composeFile';
@@ -82,7 +83,7 @@ export function bootstrapFacts({ words }: ToolRun, view: ClusterView, failedStar
     ...(isWrong && (worksElsewhere ? { unreachableAddress: typed } : { wrongAddress: typed })),
     otherRole: isWrong && nodesReachedFrom(location, !wantsController).length > 0 ? typed : undefined,
     downNode: down && String(down.id),
-    startNode: down && !isZooKeeperStopped(view) ? startCommand(down) : undefined,
+    startNode: down && !isZooKeeperStopped(view) && !zooKeeperFailureOf(view) ? startCommand(down) : undefined,
     startScript: nodes.length === 0 && !wantsController && !projectOf(view) ? 'kafka-server-start' : undefined,
   };
 }
@@ -108,6 +109,9 @@ function startCommand({ id, role, process }: ClusterNode): string {
 export function zooKeeperFacts({ words }: ToolRun, view: ClusterView): Facts {
   const servers = containersOf(view).filter(({ program }) => program.kind === 'zookeeper');
   if (servers[0] && servers.every(({ state }) => state !== 'running')) return { zooKeeperContainer: servers[0].name };
+  if (zooKeeperFailureOf(view)?.isEmptied) return { explainDataLoss: 'kafka-lab explain' };
+  const [returnCommand] = zooKeeperReturn(view);
+  if (returnCommand) return { zooKeeperReturn: returnCommand.join(' ') };
   if (isZooKeeperStopped(view) && !projectOf(view)) return { zooKeeperScript: 'zookeeper-server-start' };
   const typed = /(?:^zookeeper-shell|--zookeeper|zookeeper\.connect)[ =]([^\s-]\S*)/.exec(words.join(' '))?.[1];
   if (typed === undefined) return {};

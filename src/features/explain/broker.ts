@@ -6,10 +6,12 @@ import type { ClusterNode } from '../../sim/model/cluster';
 import { containerOfNode, projectOf } from '../../sim/model/containers';
 import { knowledgeOf } from '../../sim/model/knowledge';
 import { hasStaleMetadata, isLinked, isOpenToClients, roundTripMs } from '../../sim/model/linkedNodes';
+import { cutSinceMs } from '../../sim/model/links';
 import { addressText, endpointText } from '../../sim/model/listeners';
 import type { ClusterView } from '../../sim/model/turn';
 import { unknownNode } from '../../sim/operations/operation';
 import { clientPhrases, Reachability } from '../../sim/story/reachability';
+import { zooKeeperFailureOf, zooKeeperNotes } from '../../sim/story/zooKeeperFailure';
 import { clientPlace } from '../../storage/sessions/clientPlace';
 import { type CliContext, CliRefusal } from '../command/context';
 import { translatedAdvice } from '../overview/compose/adviceText';
@@ -122,12 +124,16 @@ function* linkAdvice(view: ClusterView, broker: ClusterNode): Iterable<Phrase> {
   const unreachableIds = others.filter((each) => !isLinked(view, id, each.id)).map((each) => each.id);
   if (unreachableIds.length > 0)
     yield ['It cannot connect to these nodes, because links are cut: {0}.', unreachableIds.join(', ')];
-  if (broker.sessionCutSinceMs !== undefined)
+  yield* zooKeeperNotes(view);
+  const heartbeatCutMs = zooKeeperFailureOf(view)
+    ? cutSinceMs(view.cuts(), broker, 'zookeeper')
+    : broker.sessionCutSinceMs;
+  if (heartbeatCutMs !== undefined)
     yield ['Its heartbeats do not arrive. The cluster treats a broker as dead once its session has expired.'];
   if (broker.metadataCutSinceMs !== undefined)
     yield ["It does not get the controller's decisions, so its metadata is old or empty."];
   const isCut = !isOpenToClients(view, id) || others.some((each) => !isLinked(view, each.id, id));
-  if (isCut || unreachableIds.length > 0 || broker.sessionCutSinceMs !== undefined)
+  if (isCut || unreachableIds.length > 0 || heartbeatCutMs !== undefined)
     yield ['Repair the links: kafka-lab fault clear'];
 }
 

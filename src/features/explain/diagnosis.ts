@@ -178,7 +178,7 @@ export function printDiagnoses(printer: ExplainPrinter, diagnoses: readonly Diag
   for (const diagnosis of diagnoses) {
     for (const sentence of diagnosis.sentences) printer.printText(sentence, indent);
     printDiagnosis(printer, diagnosis);
-    if (diagnosis.kind === 'no-leader')
+    if (diagnosis.kind === 'no-leader' && !diagnosis.causes.some(({ kind }) => kind === 'zookeeper-emptied'))
       printer.printText(['The fixes, and what each one loses: kafka-lab explain {0}', diagnosis.subject], indent);
   }
 }

@@ -14,7 +14,7 @@ import { existingPartition } from '../../sim/operations/operation';
 import type { CliContext } from '../command/context';
 import { presentObstacle } from '../command/obstacles';
 import { whyOutOfSync } from '../labs/checks/reasons';
-import { coordinatorEffects, type Effect, lostMajority, moveObstacles } from '../overview/effects';
+import { coordinatorEffects, type Effect, metadataOutage, moveObstacles } from '../overview/effects';
 import { type ImpossibleTopic, impossibleTopics } from '../overview/internalTopics';
 import { type LayoutRisk, layoutRisks } from '../overview/layoutRisks';
 import { type Reassignment, reassignmentOf } from '../overview/reassignments';
@@ -242,7 +242,7 @@ function inspectPartition(
     notes: [...killedCandidates(view, partition), ...keyedWrites(view, partition), ...partitionNotes(view, partition)],
     writes: writeStatus(view, partition, isOffline),
     retention: retentionOf(view, partition),
-    effects: [...lostMajority(view), ...coordinatorEffects(view, [partition])],
+    effects: [...metadataOutage(view), ...coordinatorEffects(view, [partition])],
     risks: layoutRisks(view, [partition]).filter(({ kind }) => kind === 'shared-rack'),
     disks: diskStatus(view, partition),
     ...(isOffline && {

@@ -202,7 +202,9 @@ function* preferredLines(
   else if (canLead) yield ['It is in sync. This command makes it the leader now:'];
 }
 
-function noControllerText({ copy }: PartitionAnswer): Phrase {
+function noControllerText({ copy, effects }: PartitionAnswer): Phrase {
+  if (effects.some(({ kind }) => kind === 'no-zookeeper'))
+    return ['No controller can elect leaders without ZooKeeper.'];
   return copy && copy.facts.activeController !== 'read'
     ? ['It is unknown whether the real cluster has an active controller. The copy has none, so it elects no leader.']
     : ['No controller is active, and only a controller can elect leaders.'];

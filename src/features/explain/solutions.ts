@@ -6,6 +6,7 @@ import type { RecordWithFate } from '../../sim/model/ledger';
 import { isDownWithSession, servingBrokerIds } from '../../sim/model/liveness';
 import type { RecordCause } from '../../sim/model/records';
 import type { StoredCluster } from '../../sim/model/storedCluster';
+import { zooKeeperReturn } from '../../sim/story/zooKeeperFailure';
 import { type RecordText, recordText } from '../command/recordText';
 import { suggestedAddress } from '../command/suggestedServer';
 import { causeOfLastElection } from '../labs/checks/reasons';
@@ -78,6 +79,7 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
   const votingReplicas = missing.filter((id) => voters.some((voter) => voter.id === id));
   const restore = (parts: readonly Part[]) => [
     ...(parts.includes('faults') ? clearing : []),
+    ...zooKeeperReturn(view),
     ...commandsThatStart(voters.filter(({ id }) => parts.includes(id) || !votingReplicas.includes(id))),
     ...brokerRepair(
       view,

@@ -14,6 +14,7 @@ import { startContainers, stopContainers } from '../../sim/operations/containers
 import { endFault } from '../../sim/operations/repairs';
 import { commandOrReason } from '../../sim/story/causeText';
 import { Reachability } from '../../sim/story/reachability';
+import { zooKeeperFailureOf, zooKeeperProblem, zooKeeperReturn } from '../../sim/story/zooKeeperFailure';
 import { clientPlace } from '../../storage/sessions/clientPlace';
 import { throttleText, unmeetableSizeLimit } from '../command/obstacles';
 import { lostMajority } from '../overview/effects';
@@ -29,6 +30,7 @@ import { type TrialStep, trialCause, type Words } from './trials';
 export interface Suspect {
   readonly kind:
     | Extract<Fault['kind'], 'cut' | 'delay' | 'slow-follower' | 'full-disk' | 'failed-dir' | 'wrong-address'>
+    | Extract<Fault['kind'], 'zookeeper-down' | 'zookeeper-emptied'>
     | (
         | 'not-running'
         | 'frozen'
@@ -64,6 +66,7 @@ export function suspectsFor(view: StoredCluster, { kind, partition, topic, broke
   );
   return [
     ...view.faults().flatMap((fault) => faultSuspect(view, parseFault(fault), absent)),
+    ...zooKeeperSuspect(view),
     ...voters.map((node) => nodeSuspect(view, node, commandsThatStart([node]), lostMajority(view).length > 0)),
     ...absent.map((node) => nodeSuspect(view, node, brokerRepair(view, partition, [node.id]))),
     ...brokers.flatMap((node) => addressSuspect(view, node)),
@@ -105,6 +108,16 @@ function faultSuspect(view: StoredCluster, fault: Fault, absent: readonly Cluste
       ? ['{0} has a full disk', name(fault.broker)]
       : ['the fault slow-follower keeps broker {0} from fetching', fault.broker];
   return suspect(fault.kind, [fault.broker], text);
+}
+
+function zooKeeperSuspect(view: StoredCluster): readonly Suspect[] {
+  const failure = zooKeeperFailureOf(view);
+  if (!failure) return [];
+  const [text, commands] = [zooKeeperProblem(failure), zooKeeperReturn(view)];
+  if (!failure.isEmptied) return [{ kind: 'zookeeper-down', nodes: [], text, commands }];
+  const kind = 'zookeeper-emptied';
+  const restoreData: TrialStep = (session) => session.change(trialCause, (turn) => endFault(turn, { kind }));
+  return [{ kind, nodes: [], text, removal: [restoreData, ...commands] }];
 }
 
 function nodeSuspect(view: StoredCluster, node: ClusterNode, commands: readonly Words[], isVoter = false): Suspect {

@@ -15,7 +15,7 @@ import {
   presentObstacle,
   unmeetableSizeLimit,
 } from '../command/obstacles';
-import { lostMajority, moveEffects } from '../overview/effects';
+import { metadataOutage, moveEffects } from '../overview/effects';
 import { creationProblems, outageOf, storesState } from '../overview/internalTopics';
 import { reassignmentOf, reassignmentText } from '../overview/reassignments';
 import { unreachableBroker } from './broker';
@@ -148,7 +148,7 @@ export function controllerSymptom(view: StoredCluster): readonly Symptom[] {
   const factsIn = (cluster: StoredCluster): readonly Phrase[] =>
     cluster.controller.isAvailable(cluster)
       ? []
-      : [lostMajority(cluster)[0]?.text ?? ['No controller is active, and only a controller can elect leaders.']];
+      : [metadataOutage(cluster)[0]?.text ?? ['No controller is active, and only a controller can elect leaders.']];
   return present(view, { kind: 'no-controller', subject: '', factsIn });
 }
 

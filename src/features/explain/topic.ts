@@ -9,7 +9,7 @@ import { inEnglish } from '../command/claimData';
 import type { CliContext } from '../command/context';
 import { userLanguage } from '../command/language';
 import { confirmsWrites } from '../command/obstacles';
-import { coordinatorEffects, lostMajority, nameList } from '../overview/effects';
+import { coordinatorEffects, metadataOutage, nameList } from '../overview/effects';
 import { layoutRisks } from '../overview/layoutRisks';
 import { reassignmentOf } from '../overview/reassignments';
 import { unreachableLeader } from './broker';
@@ -66,7 +66,7 @@ function inspectTopic(view: StoredCluster, topic: Topic, summaryOf: (setting: st
     partitionCount: partitions.length,
     replicationFactors: [...new Set(partitions.map((each) => targetReplicas(each).length))].sort(),
     settings: [...view.configs('topic', topic.name)].map(([name, value]) => ({ name, value, text: summaryOf(name) })),
-    effects: [...lostMajority(view), ...coordinatorEffects(view, partitions)],
+    effects: [...metadataOutage(view), ...coordinatorEffects(view, partitions)],
     notes: [
       ...(topic.deleting ? [deletionText] : []),
       ...automaticCreation(view, topic),

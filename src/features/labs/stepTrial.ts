@@ -1,5 +1,7 @@
 import { shellText } from '../../base/text/shell';
 import type { StoredCluster } from '../../sim/model/storedCluster';
+import { isZooKeeperFault } from '../../sim/model/zooKeeperState';
+import { zooKeeperReturn } from '../../sim/story/zooKeeperFailure';
 import type { Scenario, Step } from './lab';
 import type { Sandbox } from './sandbox';
 import {
@@ -173,7 +175,8 @@ function repairCommands(view: StoredCluster): readonly string[] {
     if (process === 'paused') return [`kafka-lab fault resume ${id}`];
     return [`kafka-lab ${role === 'controller' ? 'controller' : 'broker'} start ${id}`];
   });
-  const faultCommands = view.faults().map(({ kind, target }) => {
+  const clearable = view.faults().filter((fault) => !isZooKeeperFault(fault));
+  const faultCommands = clearable.map(({ kind, target }) => {
     // `replication settled` ends the stepwise mode, in which followers fetch one at a time.
     if (kind === 'stepwise') return 'kafka-lab replication settled';
     return kind === 'slow-follower' ? `kafka-lab fault clear ${target}` : 'kafka-lab fault clear';
@@ -190,5 +193,6 @@ function repairCommands(view: StoredCluster): readonly string[] {
     .topics()
     .filter(({ name }) => !name.startsWith('__'))
     .map(({ name }) => `kafka-topics ${server} --delete --topic ${name}`);
-  return [...new Set([...nodeCommands, ...faultCommands, ...configCommands, ...topicCommands])];
+  const zooKeeperCommands = zooKeeperReturn(view).map(shellText);
+  return [...new Set([...zooKeeperCommands, ...nodeCommands, ...faultCommands, ...configCommands, ...topicCommands])];
 }

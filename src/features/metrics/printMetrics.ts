@@ -4,6 +4,7 @@ import type { Phrase } from '../../base/text/phrase';
 import { tableLines } from '../../base/text/table';
 import { metrics } from '../../sim/metrics/table';
 import { chosenNodes } from '../../sim/operations/operation';
+import { zooKeeperNotes } from '../../sim/story/zooKeeperFailure';
 import { type Canvas, terminalCanvas } from '../command/canvas';
 import type { CliContext } from '../command/context';
 import type { FormatOption } from '../command/output';
@@ -22,7 +23,8 @@ export async function printMetrics(
     const metricsOfNodes = nodeReadings(view, chosenNodes(view, ids));
     const groups = shownGroups(view);
     if (format === 'json') return printEnvelope(context.print, 'metrics', { nodes: metricsOfNodes, groups });
-    if (!view.controller.isAvailable(view)) context.out(canvas.paint.bad(canvas.translate(['Controller: none'])));
+    const outage = zooKeeperNotes(view)[0] ?? ['Controller: none'];
+    if (!view.controller.isAvailable(view)) context.out(canvas.paint.bad(canvas.translate(outage)));
     for (const line of metricsLines(metricsOfNodes, groups, canvas)) context.out(line);
   });
 }

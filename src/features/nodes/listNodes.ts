@@ -3,6 +3,7 @@ import type { Phrase } from '../../base/text/phrase';
 import { tableLines } from '../../base/text/table';
 import { noNodesMessage } from '../../sim/cluster/membership';
 import type { Role } from '../../sim/operations/operation';
+import { zooKeeperFailureText } from '../../sim/story/zooKeeperFailure';
 import { terminalCanvas } from '../command/canvas';
 import type { CliContext } from '../command/context';
 import type { FormatOption } from '../command/output';
@@ -39,4 +40,5 @@ export async function listNodes(context: CliContext, role: Role, options: Format
       ? brokerTable(status.brokers, canvas)
       : tableLines(paint, controllerColumns.map(translate), () => rows, columns))
       context.out(line);
+  if (status.zooKeeperFailure) context.err(translate(zooKeeperFailureText(status.zooKeeperFailure)));
 }

@@ -11,6 +11,7 @@ import {
   waitForJoin,
 } from '../../sim/operations/nodes';
 import type { Role } from '../../sim/operations/operation';
+import { zooKeeperNotes } from '../../sim/story/zooKeeperFailure';
 import { type CliContext, causeOf } from '../command/context';
 import { localized } from '../command/language';
 
@@ -27,7 +28,8 @@ export interface StartOption extends WaitOption {
 export function stopNodes(context: CliContext, role: Role, ids: readonly number[], options: WaitOption): void {
   const session = context.open();
   const waitForEnd = beginShutdown(session, causeOf(context), role, ids);
-  for (const note of session.read((view) => shutdownNotes(view, ids))) context.err(localized(context, note));
+  for (const note of session.read((view) => [...zooKeeperNotes(view), ...shutdownNotes(view, ids)]))
+    context.err(localized(context, note));
   if (options.wait) waitForEnd();
 }
 
@@ -51,6 +53,7 @@ export function startNodes(context: CliContext, role: Role, ids: readonly number
     else if (session.read((view) => view.node(id)!.process === 'stopped'))
       context.err(localized(context, ['broker {0} could not register in time, so its process has exited', id]));
   }
+  for (const note of session.read(zooKeeperNotes)) context.err(localized(context, note));
   if (session.read((view) => !view.controller.quorum.hasMajority(view)))
     context.err(
       localized(context, [

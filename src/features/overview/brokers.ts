@@ -1,9 +1,10 @@
 import { nextExpiryMs } from '../../sim/cluster/nodes';
 import type { ClusterNode } from '../../sim/model/cluster';
 import { isOpenToClients } from '../../sim/model/linkedNodes';
-import { isConsideredAlive, isHeartbeating, isSameIncarnation } from '../../sim/model/liveness';
+import { isConsideredAlive, isSameIncarnation } from '../../sim/model/liveness';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import type { ClusterView } from '../../sim/model/turn';
+import { isSilent, zooKeeperFailureOf } from '../../sim/story/zooKeeperFailure';
 import type { PartitionRoles } from './roles';
 
 /** The state of a broker's process, and the controller's view of it. The partition counts include internal topics. */
@@ -16,7 +17,7 @@ export interface BrokerOverview extends PartitionRoles {
   readonly hasExited?: true;
   /**
    * The state of the broker's session:
-   * - `alive`: the broker has a session and sends heartbeats.
+   * - `alive`: the broker has a session and sends heartbeats, or would if ZooKeeper worked.
    * - `silent`: it sends no heartbeats, but its session has not expired yet.
    * - `joining`: its process runs, but it has no session yet.
    * - `fenced`: it is registered, but has no session.
@@ -37,9 +38,9 @@ export function brokerOverview(view: ClusterView, node: ClusterNode, roles: Part
     address: `${node.host}:${node.port}`,
     rack: node.rack,
     process: node.process,
-    state: stateOf(node),
+    state: stateOf(view, node),
     sessionLeftMs: expiryMs === null ? null : Math.max(0, expiryMs - view.nowMs),
-    ...(stateOf(node) === 'silent' &&
+    ...(stateOf(view, node) === 'silent' &&
       isSameIncarnation(node) &&
       isOpenToClients(view, node.id) && { answersClients: true }),
     ...roles,
@@ -58,9 +59,9 @@ export function exitedNodeIds(view: StoredCluster): ReadonlySet<number> {
   return ids;
 }
 
-function stateOf(node: ClusterNode): BrokerOverview['state'] {
-  if (isConsideredAlive(node)) return isHeartbeating(node) ? 'alive' : 'silent';
-  // The broker cannot join while cut links separate it from the controller or ZooKeeper (`sessionCutSinceMs`).
-  if (node.process === 'running' && node.sessionCutSinceMs === undefined) return 'joining';
+function stateOf(view: ClusterView, node: ClusterNode): BrokerOverview['state'] {
+  if (isConsideredAlive(node)) return isSilent(view, node) ? 'silent' : 'alive';
+  const isCutOff = node.sessionCutSinceMs !== undefined && !zooKeeperFailureOf(view);
+  if (node.process === 'running' && !isCutOff) return 'joining';
   return node.registered ? 'fenced' : 'gone';
 }

@@ -4,7 +4,9 @@ import { secondsPhrase } from '../../base/text/durations';
 import { countPhrase, type Phrase } from '../../base/text/phrase';
 import { tableLines } from '../../base/text/table';
 import { timeText } from '../../base/text/timeText';
+import { isZooKeeperFault } from '../../sim/model/zooKeeperState';
 import { copyTexts } from '../../sim/story/knowledgeText';
+import { zooKeeperFailureText } from '../../sim/story/zooKeeperFailure';
 import type { Canvas } from '../command/canvas';
 import { keepsOldText } from '../command/oldText';
 import { usesWindowsShell } from '../command/shownCommands';
@@ -97,7 +99,8 @@ export function headerTexts(
   isPast = false,
   hasEffects = false,
 ): readonly string[] {
-  const { kafkaVersion, mode, clusterId, nowMs, clockMode, faults, copy, compose } = overview;
+  const { kafkaVersion, mode, clusterId, nowMs, clockMode, copy, compose, zooKeeperFailure } = overview;
+  const faults = overview.faults.filter((fault) => !isZooKeeperFault(fault));
   const remarks = compose ? [...compose.mistakes, ...compose.notes] : [];
   const impossibleTopics = notableImpossibleTopics(overview).filter(
     (topic) => !remarks.some(({ kind, setting }) => kind === 'replication' && setting === topic.setting),
@@ -112,6 +115,7 @@ export function headerTexts(
     translate(['{0} ({1}), cluster {2}', paint.heading(`Kafka ${kafkaVersion}`), modeNames[mode], clusterId]),
     translate(clock),
     ...(copy ? [...copyTexts(copy)].map((text) => paint.warning(translate(text))) : []),
+    ...(zooKeeperFailure ? [paint.bad(translate(zooKeeperFailureText(zooKeeperFailure)))] : []),
     copy && (copy.facts.quorum !== 'read' || copy.facts.activeController !== 'read')
       ? translate(['{0} (assumed)', controllerText(overview, { paint, translate })])
       : controllerText(overview, { paint, translate }),
@@ -129,7 +133,7 @@ export function headerTexts(
 }
 
 function controllerText(
-  { controller, controllers }: ClusterOverview,
+  { controller, controllers, zooKeeperFailure }: ClusterOverview,
   { paint, translate }: Pick<Canvas, 'paint' | 'translate'>,
 ): string {
   const nodeList = (title: 'quorum {0}' | 'observers {0}', nodes: typeof controllers): string => {
@@ -149,6 +153,7 @@ function controllerText(
     controller.epoch,
   ];
   if (controller.available) return translate(title) + quorum;
+  if (zooKeeperFailure) return paint.bad(translate(['{0}. It can decide nothing without ZooKeeper', title]));
   const sentence =
     quorumNode?.process === 'running'
       ? '{0}. It runs, but has no majority: nothing can change until a controller is elected'
@@ -241,7 +246,7 @@ function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, translate,
     case 'alive':
       return paint.good(translate(['alive']));
     case 'silent': {
-      // The broker sends no heartbeats. Null means that its session cannot expire, because KRaft has no quorum.
+      // The broker sends no heartbeats. Null means that its session cannot expire now.
       if (sessionLeftMs === null) return paint.warning(translate(['silent, session held']));
       const remaining = secondsPhrase(sessionLeftMs);
       return paint.warning(translate([isNarrow ? 'alive, {0} left' : 'alive, session expires in {0}', remaining]));

@@ -7,6 +7,7 @@ import { knowledgeOf } from '../../sim/model/knowledge';
 import { isLinked } from '../../sim/model/linkedNodes';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { offsetsTopic, transactionsTopic } from '../../sim/model/topicNames';
+import { zooKeeperNotes } from '../../sim/story/zooKeeperFailure';
 import { presentObstacle } from '../command/obstacles';
 import { storedGroups } from './groups';
 import { creationProblems, impossibleTopics, internalTopics, storesState } from './internalTopics';
@@ -15,7 +16,7 @@ import { replacedBrokers } from './replacedBrokers';
 
 /** What a problem of the cluster does to applications. `--format json` prints these fields. */
 export interface Effect {
-  readonly kind: 'no-majority' | 'no-commits' | 'no-transactions' | 'waiting-move' | 'changed-id';
+  readonly kind: 'no-majority' | 'no-zookeeper' | 'no-commits' | 'no-transactions' | 'waiting-move' | 'changed-id';
   /** The voters that are missing, or the affected groups, transactional ids, partitions or broker. */
   readonly names: readonly string[];
   readonly text: Phrase;
@@ -60,6 +61,14 @@ export function moveEffects(view: StoredCluster, partition: Partition): readonly
   const name = partitionText(partition);
   const reasons = reassignmentOf(partition) && joinPhrases(moveObstacles(view, partition));
   return reasons ? [{ kind: 'waiting-move', names: [name], text: ['The move of {0} waits: {1}.', name, reasons] }] : [];
+}
+
+/** Empty if the quorum or ZooKeeper can store decisions. */
+export function metadataOutage(view: StoredCluster): readonly Effect[] {
+  return [
+    ...lostMajority(view),
+    ...zooKeeperNotes(view).map((text): Effect => ({ kind: 'no-zookeeper', names: [], text })),
+  ];
 }
 
 /** Empty if a majority of the voters can follow one of them, or if the cluster has no quorum. */

@@ -8,6 +8,7 @@ import { isBroker, isController } from '../../sim/model/liveness';
 import { controllerPort } from '../../sim/model/ports';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { type WrongAddress, wrongAddresses } from '../../sim/story/reachability';
+import { type ZooKeeperFailure, zooKeeperFailureOf } from '../../sim/story/zooKeeperFailure';
 import { clientPlace } from '../../storage/sessions/clientPlace';
 import { type ClockMode, readClock } from '../../storage/sessions/clock';
 import { type BrokerOverview, brokerOverview, exitedNodeIds } from './brokers';
@@ -38,6 +39,8 @@ export interface ClusterOverview extends PartitionCounts {
    * controller is active and can change metadata.
    */
   readonly controller: { readonly id: number | null; readonly epoch: number; readonly available: boolean };
+  /** Missing unless ZooKeeper has failed under the brokers. */
+  readonly zooKeeperFailure?: ZooKeeperFailure;
   /** Sorted by id. */
   readonly brokers: readonly BrokerOverview[];
   /** KRaft's controllers, sorted by id; empty with ZooKeeper. */
@@ -115,6 +118,7 @@ export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}):
       groups.some(({ hasVanished }) => hasVanished),
     ),
   ];
+  const zooKeeperFailure = zooKeeperFailureOf(view);
   const exitedIds = exitedNodeIds(view);
   const exitOf = (node: ClusterNode) => (exitedIds.has(node.id) ? { hasExited: true as const } : {});
   return {
@@ -125,6 +129,7 @@ export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}):
     nowMs: view.nowMs,
     clockMode: readClock((name) => view.meta(name))?.mode ?? 'live',
     controller: { id: id === noLeader ? null : id, epoch, available: view.controller.isAvailable(view) },
+    ...(zooKeeperFailure && { zooKeeperFailure }),
     brokers: nodes
       .filter(isBroker)
       .map((node) => ({ ...brokerOverview(view, node, roles.forBroker(node.id)), ...exitOf(node) })),

@@ -50,7 +50,7 @@ function slowFollowersInIsr({ brokers, faults }: ClusterOverview): readonly Brok
  * groups without a coordinator.
  */
 export function waitingTexts(overview: ClusterOverview): readonly Phrase[] {
-  const { brokers, groups, nowMs, compose } = overview;
+  const { brokers, groups, compose } = overview;
   // A mistake of the compose file says more about the same address.
   const remarks = compose ? [...compose.mistakes, ...compose.notes] : [];
   const isExplained = (id: number) => remarks.some(({ kind, node }) => kind === 'address' && node === id);
@@ -59,7 +59,7 @@ export function waitingTexts(overview: ClusterOverview): readonly Phrase[] {
   return [
     ...wrongAddresses.slice(0, maxAddresses).map(({ text }) => text),
     ...(more > 0 ? [['More wrong addresses: {0}', more] as const] : []),
-    ...brokers.filter(blocksClients).flatMap((broker) => [...brokerTexts(broker, nowMs)]),
+    ...brokers.filter(blocksClients).flatMap((broker) => [...brokerTexts(broker, overview)]),
     ...slowFollowersInIsr(overview).map(
       ({ id, inSync, leaders }): Phrase => [
         'Broker {0} does not fetch, but is in the ISR of {1}. Writes with acks=all wait until it leaves the ISR.',
@@ -83,12 +83,14 @@ export function waitingTexts(overview: ClusterOverview): readonly Phrase[] {
 
 function* brokerTexts(
   { id, leaders, inSync, sessionLeftMs, answersClients }: BrokerOverview,
-  nowMs: number,
+  { nowMs, zooKeeperFailure }: ClusterOverview,
 ): Iterable<Phrase> {
-  // `sessionLeftMs` is null if no controller is active, because then the broker's session cannot expire.
+  const whyEndless: Phrase = zooKeeperFailure
+    ? ['Its session cannot expire without ZooKeeper.']
+    : ['No controller is active that could replace it.'];
   const endOfWait: Phrase =
     sessionLeftMs === null
-      ? ['No controller is active that could replace it.']
+      ? whyEndless
       : [
           'The cluster will notice it at {0} (in {1}).',
           timeText(nowMs + sessionLeftMs),

@@ -3,6 +3,7 @@ import type { Phrase } from '../../base/text/phrase';
 import { knowledgeOf } from '../../sim/model/knowledge';
 import { hasProcess, isBroker } from '../../sim/model/liveness';
 import type { ClusterView } from '../../sim/model/turn';
+import { zooKeeperFailureOf, zooKeeperProblem } from '../../sim/story/zooKeeperFailure';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { type Canvas, terminalCanvas } from '../command/canvas';
 import { CheckFailed, type CliContext, CliRefusal, CliUsageError, causeOf } from '../command/context';
@@ -109,6 +110,7 @@ export async function rehearseReassignment(
   options: RehearseOptions & ReassignOptions,
 ): Promise<void> {
   const canvas = await terminalCanvas(context);
+  requireWorkingZooKeeper(context);
   const result = await reassign(context, plan, options);
   const { judgement, partitions, ...summary } = result;
   if (options.format === 'json')
@@ -156,6 +158,15 @@ function* outagesWithBroker(restarts: readonly Restart[]): Iterable<Outage & { r
   for (const { broker, outages } of restarts) for (const outage of outages) yield { broker, ...outage };
 }
 
+/** Without ZooKeeper, leaders and ISRs stay as they are, so they would not show the harm of a change. */
+function requireWorkingZooKeeper(context: CliContext): void {
+  const failure = zooKeeperFailureOf(context.open().view);
+  if (!failure) return;
+  const sentence = '{0}. A rehearsal needs a working ZooKeeper, because no change is safe without it.';
+  throw new CliRefusal([sentence, zooKeeperProblem(failure)]);
+}
+
 function onCopy<T>(context: CliContext, action: (session: ClusterSession) => T): Promise<T> {
+  requireWorkingZooKeeper(context);
   return withTemporaryCopy(context, (copy) => copy.useLastTime(action));
 }

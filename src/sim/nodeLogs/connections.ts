@@ -26,6 +26,8 @@ const electionTimeoutMs = 1000;
 const quorumRequestTimeoutMs = 2000;
 const connectionSetupTimeoutMs = 10_000;
 const heartbeatTimeoutMs = 4500;
+/** The ZooKeeper client waits a random time between 1.1 and 2.1 s. */
+const zooKeeperRetryMs = 1600;
 
 interface FailedConnection {
   /** The lines that the node writes at each attempt. */
@@ -149,10 +151,16 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<FailedC
   if (!node.isKraft) {
     // The ZooKeeper client closes a silent connection after two thirds of the session timeout.
     const silentMs = Math.floor((cluster.numberSetting(node, 'zookeeper.session.timeout.ms') * 2) / 3);
-    if (cluster.isCut(node, 'zookeeper')) {
+    const { process, isEmptied } = cluster.zooKeeper;
+    if (cluster.isCut(node, 'zookeeper') || process === 'paused') {
       // The lines repeat once per session timeout, which is 1.5 * silentMs.
       const timing = { firstDelayMs: silentMs, intervalMs: 1.5 * silentMs };
       yield failure('zookeeper-silent', node, timing, () => ({ ...zooKeeperValues(cluster, node), silentMs }));
+    } else if (process !== 'running' || (isEmptied && node.processMemory.hasStarted)) {
+      const timing = { firstDelayMs: zooKeeperRetryMs, intervalMs: zooKeeperRetryMs };
+      const passage = process === 'running' ? 'zookeeper-rejects' : 'zookeeper-refuses';
+      const session = !node.processMemory.hasStarted && { zooKeeperSessionId: '0x0' };
+      yield failure(passage, node, timing, () => ({ ...zooKeeperValues(cluster, node), ...session }));
     }
     if (node !== controller) return;
     for (const peer of cluster.aliveBrokers) {

@@ -1,7 +1,7 @@
 import { metadataVersionText } from '../../base/profiles/metadataVersions';
 import { unstoredRecordCount } from '../cluster/kraft/metadataLog';
 import type { Cause, DueCause } from '../model/causes';
-import { type ActiveController, noLeader } from '../model/cluster';
+import { type ActiveController, noLeader, type ProcessState } from '../model/cluster';
 import type { Cut } from '../model/faults';
 import type { GroupMetadata } from '../model/groups';
 import { cutSinceMs, type LinkEnd } from '../model/links';
@@ -74,6 +74,7 @@ export class LoggedCluster {
   producerIdBlockCount = 0;
   /** The network links that are cut now. The key is the `target` text of the fault. */
   readonly cuts = new Map<string, Cut>();
+  readonly zooKeeper: { process: ProcessState; isEmptied: boolean } = { process: 'running', isEmptied: false };
   /**
    * At first there is no controller. `lostSinceMs` is the time since which a KRaft quorum has had no working leader.
    * `unlisted` counts records of the metadata log that the history does not store.

@@ -1,6 +1,8 @@
 import { settingIn } from '../../base/profiles/settingValues';
 import { groupBy } from '../../base/protocol/perTopic';
 import { firstSession } from '../cluster/zookeeper/zxids';
+import type { ProcessState } from '../model/cluster';
+import { hasProcess } from '../model/liveness';
 import { reportedDir } from '../model/logDirs';
 import type { RecordOf } from '../model/records';
 import { isInternalTopic } from '../model/topicNames';
@@ -46,7 +48,7 @@ export function zooKeeperValues(cluster: LoggedCluster, node: LoggedNode): Value
   return {
     zooKeeperConnect: settingIn(node.properties, 'zookeeper.connect') ?? '',
     sessionTimeoutMs,
-    reachesZooKeeper: !cluster.isCut(node, 'zookeeper'),
+    reachesZooKeeper: hasProcess(cluster.zooKeeper) && !cluster.isCut(node, 'zookeeper'),
     // The operating system chooses a real client's port. We compute one from the broker id.
     clientPort: 40_000 + (node.id % 10_000),
   };
@@ -56,6 +58,18 @@ export function zooKeeperValues(cluster: LoggedCluster, node: LoggedNode): Value
 export function openSession(cluster: LoggedCluster, node: LoggedNode): void {
   node.zooKeeperSessionId = `0x${(firstSession + cluster.sessionCount).toString(16)}`;
   cluster.write(node, 'session-opened', zooKeeperValues(cluster, node));
+}
+
+/** ZooKeeper's end closes the brokers' connections. After its restart, they connect with their old sessions. */
+export function logZooKeeperProcess(cluster: LoggedCluster, process: ProcessState): void {
+  const { zooKeeper } = cluster;
+  const hadProcess = hasProcess(zooKeeper);
+  zooKeeper.process = process;
+  if (hadProcess === hasProcess(zooKeeper) || zooKeeper.isEmptied) return;
+  for (const node of cluster.aliveBrokers) {
+    if (!node.isRunning || !node.processMemory.hasStarted || cluster.isCut(node, 'zookeeper')) continue;
+    cluster.write(node, hadProcess ? 'zookeeper-closes' : 'session-established', zooKeeperValues(cluster, node));
+  }
 }
 
 /** Logs the first lines of a process. */

@@ -18,7 +18,7 @@ import {
   markUnappliedOnBrokers,
 } from './kraftController';
 import type { LoggedCluster } from './loggedCluster';
-import { logFailedDir, logPendingShutdown, logProcess, replaceDisks } from './processes';
+import { logFailedDir, logPendingShutdown, logProcess, logZooKeeperProcess, replaceDisks } from './processes';
 import { discoverController, logLostMajority, logReplayOnControllers } from './quorum';
 import { logAppend, logReplicaLogs } from './segments';
 import { LoggedNode, type PartitionState, partitionValues, stateAfterChange } from './state';
@@ -203,13 +203,16 @@ function applyReportedDirs(cluster: LoggedCluster): void {
   }
 }
 
-/** A node logs a failed directory immediately. For all other faults, it logs only their later effects. */
+/** A node logs a failed directory and ZooKeeper's end immediately. For other faults, it logs only later effects. */
 function logFault(record: FaultRecord, cluster: LoggedCluster): void {
   const fault = parseFault(record);
   // `sinceMs` is null if the fault has ended.
   const { sinceMs, target } = record;
   if (fault.kind === 'cut' && sinceMs === null) cluster.cuts.delete(target);
   else if (fault.kind === 'cut' && sinceMs !== null) cluster.cuts.set(target, { ...fault, sinceMs });
+  if (fault.kind === 'zookeeper-emptied') cluster.zooKeeper.isEmptied = sinceMs !== null;
+  if (fault.kind === 'zookeeper-down' && !record.isReplaced)
+    logZooKeeperProcess(cluster, sinceMs === null ? 'running' : fault.process);
   const node = 'broker' in fault ? cluster.nodes.get(fault.broker) : undefined;
   if (!node) return;
   if (fault.kind === 'wrong-address') setMember(node.wrongAddressFor, fault.affectedPeer, sinceMs !== null);

@@ -21,7 +21,7 @@ export async function judgeCauses({ cluster, answer, status, expect }: Partition
     if (kind === 'not-running' || kind === 'frozen') {
       const isSo = process !== 'running' && (process === 'paused') === (kind === 'frozen');
       expect('a cause has the true state of its node', isSo, { cause, process });
-    } else if (['cut', 'delay', 'slow-follower', 'full-disk'].includes(kind))
+    } else if (['cut', 'delay', 'slow-follower', 'full-disk', 'zookeeper-down', 'zookeeper-emptied'].includes(kind))
       expect(
         'a named fault is active',
         status.faults.some((fault) => fault.kind === kind),

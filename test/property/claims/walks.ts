@@ -34,6 +34,7 @@ export function walkOf(number: number): Walk {
     ...dice.subset(steps.read(), steps.read()),
     ...Array.from({ length: dice.between(1, 10) }, () => steps.next()).flat(),
     ...(dice.one(true, false, false) ? steps.ending() : []),
+    ...(layout.sessionPeer === 'zookeeper' && number % 7 >= 5 ? steps.zooKeeperFailure() : []),
   ];
   return { number, judged: steps.judged, lines };
 }
@@ -109,6 +110,21 @@ class Steps {
       this.write({ ...judged, partition }, '--acks 1'),
     );
     return [...[...repair, 'clock advance 45s'].map((words) => `kafka-lab ${words}`), ...writes, ...problem()];
+  }
+
+  /** ZooKeeper fails, more happens, and sometimes it returns. */
+  zooKeeperFailure(): readonly string[] {
+    const { dice } = this;
+    const [failure, recovery] = dice.one(
+      [['zookeeper stop'], 'zookeeper start'],
+      [['fault pause zookeeper'], 'fault resume zookeeper'],
+      [['zookeeper kill', 'fault lose-disk zookeeper'], 'zookeeper start'],
+    ) as [string[], string];
+    return [
+      ...failure.map((words) => `kafka-lab ${words}`),
+      ...Array.from({ length: dice.between(0, 2) }, () => this.next()).flat(),
+      ...dice.one([], [], [`kafka-lab ${recovery}`]),
+    ];
   }
 
   creation(topic: string): string {

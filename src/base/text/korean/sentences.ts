@@ -40,6 +40,7 @@ import { verdictSentences } from './verdicts';
 import { windowsPathSentences } from './windowsPath';
 import { windowsShellSentences } from './windowsShell';
 import { zooKeeperSentences } from './zooKeeper';
+import { zooKeeperFailureSentences } from './zooKeeperFailure';
 
 /** Every sentence that exists in two languages: the English one is the key, the Korean one the value. */
 export const korean = {
@@ -77,6 +78,7 @@ export const korean = {
   ...repairSentences,
   ...serverSentences,
   ...zooKeeperSentences,
+  ...zooKeeperFailureSentences,
   ...shareSentences,
   ...verdictSentences,
   ...siteSentences,

@@ -1,5 +1,6 @@
 import type { Phrase } from '../../../base/text/phrase';
 import { noLeader } from '../../../sim/model/cluster';
+import type { FaultKind } from '../../../sim/model/faults';
 import type { ClusterRecord } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { applyChange, initialPartitionState, type PartitionState } from '../../../sim/story/partitionStory';
@@ -19,6 +20,7 @@ export interface EventFilter {
  */
 interface Transition {
   readonly record: ClusterRecord;
+  readonly previous?: ClusterRecord | undefined;
   readonly before: PartitionState | undefined;
   readonly after: PartitionState | undefined;
 }
@@ -29,6 +31,9 @@ const isUnclean = ({ record }: Transition) => record.type === 'PartitionChangeRe
 /** Whether the ISR of `state` has a broker that the ISR of `other` does not have. */
 const hasExtraIsrMember = (state: PartitionState | undefined, other: PartitionState | undefined) =>
   other !== undefined && state?.isr.some((id) => !other.isr.includes(id)) === true;
+
+const beginsFault = (record: ClusterRecord, kind: FaultKind) =>
+  record.type === 'FaultRecord' && record.kind === kind && record.sinceMs !== null;
 
 /** The events that a check can name. */
 export const eventMatchers = {
@@ -50,6 +55,9 @@ export const eventMatchers = {
   throttle: ({ record }) =>
     record.type === 'ConfigRecord' && record.name === 'leader.replication.throttled.replicas' && Boolean(record.value),
   'lost answer': ({ record }) => record.type === 'FaultRecord' && record.kind === 'lose-ack' && record.struck === true,
+  'zookeeper outage': ({ record, previous }) =>
+    beginsFault(record, 'zookeeper-down') && !(previous?.type === 'FaultRecord' && previous.isReplaced),
+  'zookeeper data loss': ({ record }) => beginsFault(record, 'zookeeper-emptied'),
 } as const satisfies Readonly<Record<string, (change: Transition) => boolean>>;
 
 export type EventName = keyof typeof eventMatchers;
@@ -59,6 +67,8 @@ function requireKnownSubject(view: StoredCluster, { name, subjectName }: EventFi
   if (subjectName === '') return;
   switch (name) {
     case 'lost answer':
+    case 'zookeeper outage':
+    case 'zookeeper data loss':
       throw new NotFoundError(['the event "{0}" cannot be followed by "of"', [name]]);
     case 'controller change':
       return requireKnownNode(view, 'controller', subjectName);
@@ -94,8 +104,11 @@ export const eventAspect: Aspect<EventFilter> = {
     if (name === 'power failure')
       return powerFailures(view).filter((id) => subjectName === '' || String(id) === subjectName).length;
     let count = 0;
-    for (const [change, names] of transitionsOf(view))
-      if (eventMatchers[name](change) && (subjectName === '' || names.includes(subjectName))) count++;
+    let previous: ClusterRecord | undefined;
+    for (const [change, names] of transitionsOf(view)) {
+      if (eventMatchers[name]({ ...change, previous }) && (subjectName === '' || names.includes(subjectName))) count++;
+      previous = change.record;
+    }
     return count;
   },
 };

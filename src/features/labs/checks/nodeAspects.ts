@@ -3,11 +3,13 @@ import { describeBrokerConfigs } from '../../../sim/cluster/configs/describeBrok
 import { brokerConfigState, catalogOf } from '../../../sim/cluster/nodeConfigs';
 import { clientPlaces } from '../../../sim/model/addresses';
 import { type ClusterNode, noLeader } from '../../../sim/model/cluster';
-import { isBroker, isConsideredAlive, isController, isHeartbeating } from '../../../sim/model/liveness';
+import { isBroker, isConsideredAlive, isController } from '../../../sim/model/liveness';
 import type { RecordOf } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { zooKeeperProcess } from '../../../sim/model/zooKeeperState';
 import { causePhrase } from '../../../sim/story/causeText';
 import { Reachability } from '../../../sim/story/reachability';
+import { isSilent, zooKeeperFailureOf, zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
 import { nodeProblem } from '../../command/obstacles';
 import type { SubjectKind } from './aspect';
 import { NotFoundError } from './notFoundError';
@@ -32,6 +34,8 @@ function explainBrokerState(view: StoredCluster, id: number): readonly Phrase[] 
 
 /** Why nodes that could be the controller are not available. A broker in a KRaft cluster cannot be. */
 function controllerProblems(view: StoredCluster): readonly Phrase[] {
+  const zooKeeperFailure = zooKeeperFailureOf(view);
+  if (zooKeeperFailure) return [zooKeeperProblem(zooKeeperFailure)];
   const candidates = view.nodes().filter(view.controller.sendsRequests ? isBroker : isController);
   return nodeProblems(
     view,
@@ -57,8 +61,8 @@ function countLed(view: StoredCluster, id: number): number {
 }
 
 /** `silent`: the broker sends no heartbeats, but its session has not expired yet. `gone`: it is not registered. */
-function sessionOf(node: ClusterNode): string {
-  if (isConsideredAlive(node)) return isHeartbeating(node) ? 'alive' : 'silent';
+function sessionOf(view: StoredCluster, node: ClusterNode): string {
+  if (isConsideredAlive(node)) return isSilent(view, node) ? 'silent' : 'alive';
   return node.registered ? 'fenced' : 'gone';
 }
 
@@ -100,6 +104,23 @@ export const nodeChecks: SubjectKind<number> = {
   states: processStates,
 };
 
+/** The aspects of ZooKeeper: "zookeeper stopped". */
+export const zooKeeperChecks: SubjectKind<undefined> = {
+  aspects: {
+    process: {
+      kind: 'state',
+      label: () => ['the process of ZooKeeper'],
+      read: (view) => {
+        const process = zooKeeperProcess(view);
+        if (process === 'running' && !view.controller.znodes.isUp(view))
+          throw new NotFoundError(['there is no ZooKeeper'], [['this cluster uses KRaft']]);
+        return process;
+      },
+    },
+  },
+  states: processStates,
+};
+
 /** The aspects of a broker. */
 export const brokerChecks: SubjectKind<number> = {
   aspects: {
@@ -114,7 +135,7 @@ export const brokerChecks: SubjectKind<number> = {
       kind: 'state',
       label: (id) => ['as the cluster sees it, broker {0}', id],
       // A broker that was removed from the cluster is not a node any more, but its events remain.
-      read: (view, id) => (!view.node(id) && view.events.lastOfNode(id) ? 'gone' : sessionOf(brokerOf(view, id))),
+      read: (view, id) => (!view.node(id) && view.events.lastOfNode(id) ? 'gone' : sessionOf(view, brokerOf(view, id))),
       readFromRealCluster: (cluster, id) => cluster.sessionState(id),
       explainFailure: explainBrokerState,
     },

@@ -10,6 +10,7 @@ import type { RecordCause, RecordOf, RecordType } from '../../../sim/model/recor
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { causePhrase, commandOrReason } from '../../../sim/story/causeText';
 import { isrRemovals } from '../../../sim/story/partitionStory';
+import { zooKeeperFailureOf } from '../../../sim/story/zooKeeperFailure';
 import { nodeProblem, type Obstacle, obstacleOf } from '../../command/obstacles';
 import { NotFoundError } from './notFoundError';
 
@@ -74,6 +75,7 @@ export function whyInSync(view: StoredCluster, ids: readonly number[]): readonly
 export function undetectedFailure(view: StoredCluster, id: number): Phrase | undefined {
   const node = view.node(id);
   const problem = node && isDownWithSession(node) ? nodeProblem(view, id) : undefined;
+  if (problem && zooKeeperFailureOf(view)) return ['{0}, and the cluster cannot notice it without ZooKeeper', problem];
   if (problem && node && nextExpiryMs(view, node) === null)
     return ['{0}, and no controller is active that could notice it', problem];
   return problem && ['{0}, and the cluster has not noticed yet (kafka-lab clock advance 20s)', problem];

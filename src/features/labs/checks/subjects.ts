@@ -6,7 +6,7 @@ import type { Aspect, SubjectKind } from './aspect';
 import { clusterChecks } from './clusterAspects';
 import { type EventFilter, type EventName, eventAspect, eventMatchers } from './eventAspects';
 import { groupChecks } from './groupAspects';
-import { brokerChecks, brokersChecks, controllerChecks, nodeChecks } from './nodeAspects';
+import { brokerChecks, brokersChecks, controllerChecks, nodeChecks, zooKeeperChecks } from './nodeAspects';
 import { partitionChecks } from './partitionAspects';
 import type { Pattern } from './pattern';
 import { type RecordScope, recordChecks } from './recordAspects';
@@ -41,7 +41,7 @@ type ParseResult = Result<ParsedSubject, Message>;
 /** The valid beginnings of a check, as the error message lists them. */
 const subjectForms =
   'TOPIC-N, topic NAME, broker N, brokers, node N, controller, group NAME, records TOPIC, znode PATH, happened, ' +
-  'cluster, no record';
+  'cluster, zookeeper, no record';
 
 /** A parser for each first word of a check. It gets the remaining words. */
 const subjectParsers: Readonly<Record<string, (words: readonly string[]) => ParseResult>> = {
@@ -55,6 +55,7 @@ const subjectParsers: Readonly<Record<string, (words: readonly string[]) => Pars
   znode: (words) =>
     parseNamedSubject(words, ['the path of a znode'], znodeChecks, (path) => (path.startsWith('/') ? path : undefined)),
   cluster: (words) => parseAspect(clusterChecks, /* subject */ undefined, words),
+  zookeeper: (words) => parseAspect(zooKeeperChecks, /* subject */ undefined, words),
   happened: parseEvent,
   no: parseNoRecord,
 };

@@ -1,9 +1,13 @@
 import { type Znode, znodeAt } from '../../../sim/cluster/zookeeper/znodeTree';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { zooKeeperProcess } from '../../../sim/model/zooKeeperState';
+import { zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
 import { existenceStates, type SubjectKind } from './aspect';
 import { NotFoundError } from './notFoundError';
 
 function znodeOf(view: StoredCluster, path: string): Znode | undefined {
+  const process = zooKeeperProcess(view);
+  if (process !== 'running') throw new NotFoundError(zooKeeperProblem({ process, isEmptied: false }));
   if (!view.controller.znodes.isUp(view))
     throw new NotFoundError(['there is no ZooKeeper'], /* reasons */ [['this cluster uses KRaft']]);
   return znodeAt(view, path);

@@ -9,7 +9,7 @@ import type { FormatOption } from '../../command/output';
 import { commandsOf } from '../lab';
 import { ClusterClient } from '../real/clusterClient';
 import { kafkaHomeAt } from '../real/kafkaHome';
-import { type Fault, faultsIn } from '../real/kafkaLabReplacement';
+import { type Fault, failsZooKeeper, faultsIn } from '../real/kafkaLabReplacement';
 import { RealClusterError } from '../real/realClusterError';
 import { type RealRunResult, runOnRealCluster } from '../real/realRun';
 import { type ConsentOptions, namingLineIn, requireConsent } from './consent';
@@ -55,6 +55,7 @@ export async function runReal(
   const { lab } = readRunnableFile(file);
   if (!lab) throw new CliRefusal(['{0} is not a lab: it has no front matter that describes its cluster', file]);
   const commands = commandsOf(lab);
+  if (commands.some(failsZooKeeper)) throw new CliRefusal(['{0} lets ZooKeeper fail. --real cannot do that', file]);
   const faults = faultsIn(commands);
   if (faults.length > 0 && options.with === undefined && !context.isInteractive)
     throw new CliRefusal([

@@ -71,6 +71,11 @@ export function faultsIn(commands: readonly string[]): readonly Fault[] {
   );
 }
 
+/** Whether a command stops, freezes or empties ZooKeeper. The later steps would be wrong if it were skipped. */
+export function failsZooKeeper(command: string): boolean {
+  return /kafka-lab (?:zookeeper (?:stop|kill)|fault (?:pause|lose-disk) zookeeper)\b/.test(command);
+}
+
 /**
  * Replaces `kafka-lab` when a lab runs on a real cluster. Faults are caused by `actions`. If the lab moves the clock,
  * this waits in real time. Commands that only the simulation has are skipped.

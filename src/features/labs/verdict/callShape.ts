@@ -27,8 +27,10 @@ const targetOption = /^--(?:topic|partition|group|entity-name|election-type|id|r
 const serverOption = /^--(?:bootstrap-server|broker-list|zookeeper)$/;
 const changingTool = /producer|election|server-st|delete-records| (?:format|unregister|upgrade|downgrade)$/;
 const showingVerb = / (?:list|config|show|status)$/;
-const changingCommand = /^kafka-lab (?:produce|settle|init|undo|reset|fault|broker|controller|clock|migrate|replicat)/;
-const commandsWithVerb = /^(?:broker|controller|fault|clock|migrate|replication|rehearse|snapshot|metadata|lab)$/;
+const changingCommand =
+  /^kafka-lab (?:produce|settle|init|undo|reset|fault|broker|controller|zookeeper|clock|migrate|replicat)/;
+const commandsWithVerb =
+  /^(?:broker|controller|zookeeper|fault|clock|migrate|replication|rehearse|snapshot|metadata|lab)$/;
 /** The first argument of these commands is a topic or a node. All arguments of the others with a verb are nodes. */
 const commandsWithSubject = /^(?:produce|ledger|log)$/;
 
