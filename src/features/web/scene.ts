@@ -2,7 +2,7 @@ import { partitionOfKey } from '../../base/jvm/murmur2';
 import { appendTo } from '../../base/lists';
 import type { Acks } from '../../base/protocol/fields';
 import { byTopicPartition } from '../../base/protocol/topicPartition';
-import { english, type Phrase, type Translator } from '../../base/text/phrase';
+import { english, type Message, type Phrase, type Translator } from '../../base/text/phrase';
 import { znodeAt } from '../../sim/cluster/zookeeper/znodeTree';
 import { batchesOf } from '../../sim/log/read';
 import type { PartitionCounts } from '../../sim/metrics/partitionCounts';
@@ -14,6 +14,7 @@ import type { StoredCluster } from '../../sim/model/storedCluster';
 import { isInternalTopic } from '../../sim/model/topicNames';
 import type { TailLine } from '../../sim/nodeLogs/logTail';
 import { minIsrForWrites } from '../../sim/rules/writes';
+import { zooKeeperProblem } from '../../sim/story/zooKeeperFailure';
 import type { ReadOffsets } from '../command/lastRead';
 import { type Alert, alertsOf } from '../overview/alerts';
 import type { BrokerOverview } from '../overview/brokers';
@@ -82,6 +83,8 @@ export interface Scene extends Omit<ClusterOverview, 'partitions'> {
   readonly commandSeenMs?: number;
   /** How far the last consumer without commits has read. Only the scene of the present has it. */
   readonly lastRead?: ReadOffsets | undefined;
+  /** `zooKeeperFailure` in words. */
+  readonly zooKeeperProblem?: Message;
   /** At most `maxZnodes` znodes. Empty if the cluster has no ZooKeeper, or if ZooKeeper does not answer. */
   readonly znodes: readonly { readonly path: string; readonly data: string | null }[];
 }
@@ -137,6 +140,7 @@ export function sceneOf(view: StoredCluster, scope: SceneScope = {}): Scene {
     brokers: sceneBrokers(overview, scope.replay?.containers ?? containersOf(view)),
     partitions,
     alerts: scope.isForTimeline ? [] : alertsOf(view, scope.countCache),
+    ...(overview.zooKeeperFailure && { zooKeeperProblem: zooKeeperProblem(overview.zooKeeperFailure) }),
     znodes: !scope.isForTimeline && view.controller.znodes.isUp(view) ? znodesOf(view, scope.hasTopic) : [],
   };
 }

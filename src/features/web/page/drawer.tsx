@@ -1,5 +1,4 @@
 import { countPhrase, joinPhrases, type Phrase } from '../../../base/text/phrase';
-import { zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
 import type { Scene } from '../scene';
 import { describeController, describeGroupLag, processName } from './descriptions';
 import { hinted, moveThrough } from './hints';
@@ -49,7 +48,7 @@ export function Drawer({
 /** The KRaft controllers. With ZooKeeper, `controllers` is empty, and the broker that is the controller is shown. */
 function Quorum({ onAction, ...shown }: DrawerProps) {
   const translate = useTranslate();
-  const { controllers, controller, zooKeeperFailure } = shown.scene;
+  const { controllers, controller, zooKeeperProblem } = shown.scene;
   const withLastElection = (description: Phrase) =>
     withLastEvent(description, shown, ({ kind }) => kind === 'controller');
   const role = 'With ZooKeeper one of the brokers is the controller. It elects the leaders of partitions.';
@@ -64,7 +63,7 @@ function Quorum({ onAction, ...shown }: DrawerProps) {
             controller.epoch,
           ])}
         </p>
-        {zooKeeperFailure && <p>{translate(zooKeeperProblem(zooKeeperFailure))}</p>}
+        {zooKeeperProblem && <p>{translate(zooKeeperProblem)}</p>}
       </section>
     );
   return (

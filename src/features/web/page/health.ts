@@ -1,6 +1,5 @@
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { brokersPhrase } from '../../../sim/story/basicEvents';
-import { zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
 import type { Scene } from '../scene';
 import { nameOf } from '../step';
 
@@ -24,7 +23,7 @@ export function healthOf(scene: Scene): readonly Finding[] {
     ({ id, process }) => process !== 'running' && !lostBrokers.some((broker) => broker.id === id),
   );
   if (lostControllers.length > 0) add('warning', ['controller {0} unavailable', idList(lostControllers)]);
-  if (scene.zooKeeperFailure) add('bad', zooKeeperProblem(scene.zooKeeperFailure));
+  if (scene.zooKeeperProblem) add('bad', scene.zooKeeperProblem);
   else if (!controller.available) add('bad', ['no controller']);
   if (offline > 0) add('bad', ['offline: {0}', countPhrase(offline, 'partition')]);
   // A stale leader still acts as the leader, although another broker was elected.
