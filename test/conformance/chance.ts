@@ -19,6 +19,11 @@ export interface ChanceAnswer {
 
 export const chanceAnswers: readonly ChanceAnswer[] = [
   {
+    what: 'the call that times out without ZooKeeper, which depends on the broker that is asked for the settings',
+    in: ['2.8-zk/zookeeper-down'],
+    command: /quick\.properties --describe/,
+  },
+  {
     what: 'the JMX port, which only some recordings give to their brokers',
     in: ['2.8-zk/addresses', '3.9-zk/addresses'],
     command: /zookeeper-shell/,

@@ -42,9 +42,9 @@ export function faultCommands(profile: string, verb: string, words: readonly str
     case 'killnow':
       return words.map((id) => serverCommand('kill', id));
     case 'stopnow':
-      return words.map((id) => serverCommand('stop', id));
+      return words.map((id) => `${serverCommand('stop', id)} --no-wait`);
     case 'startnow':
-      return words.map((id) => serverCommand('start', id));
+      return words.map((id) => `${serverCommand('start', id)} --no-wait`);
     case 'power-off':
       return [`kafka-lab fault power-off ${words.join(' ')}`];
     case 'open-tx': {

@@ -72,6 +72,7 @@ export class ClusterPlayer implements Player {
         return `kafka-verifiable-producer --bootstrap-server localhost:${port} --topic ${second}${rest}`;
       }
       case 'zookeeper':
+        if (['stop', 'kill', 'start'].includes(first!)) return `kafka-lab zookeeper ${first}`;
         return `zookeeper-shell localhost:2181 ${words.join(' ')}`;
       case 'assert':
         return `kafka-lab assert ${words.join('␠')}`;

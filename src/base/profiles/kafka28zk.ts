@@ -47,6 +47,7 @@ export const kafka28zk: Profile = {
   hasElr: false, // KIP-966: eligible leader replicas.
   strictMinIsr: false, // The high watermark moves even while the ISR is below min.insync.replicas.
   appliesDefaultRate: false,
+  shutdownAsksZooKeeper: true,
   pausesAfterLastShutdownAttempt: true,
   raisesHighWatermarkOnShrink: false, // After the ISR shrinks, the high watermark moves only with the next write.
   skipsMarkersOfLeaderlessPartitions: false, // A partition without a leader gets a transaction's end marker later.

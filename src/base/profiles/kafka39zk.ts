@@ -26,6 +26,7 @@ export const kafka39zk: Profile = {
   requestRules: 'zk-3', // Brokers validate requests as Kafka 3.x with ZooKeeper does.
   strictMinIsr: true, // The high watermark does not move while the ISR is below min.insync.replicas.
   appliesDefaultRate: true,
+  shutdownAsksZooKeeper: false,
   pausesAfterLastShutdownAttempt: false,
   raisesHighWatermarkOnShrink: true, // When the ISR shrinks, the high watermark moves without a further write.
   validatesMemberInOneCheck: true, // A group member's id, generation and group.instance.id are checked together.

@@ -35,6 +35,8 @@ export interface Profile {
   readonly appliesDefaultRate: boolean;
   /** ZooKeeper mode: a broker also pauses after its last failed attempt at a controlled shutdown. */
   readonly pausesAfterLastShutdownAttempt: boolean;
+  /** A stopping broker asks ZooKeeper who the controller is, and waits for that without a limit. */
+  readonly shutdownAsksZooKeeper: boolean;
   /**
    * A coordinator treats a partition without a leader as deleted and sends it no end marker, so the transaction hangs
    * there (KRaftMetadataCache.getPartitionLeaderEndpoint, 4.3).

@@ -66,9 +66,13 @@ export function startNodes(context: CliContext, role: Role, ids: readonly number
 
 /** Says why the shutdown of these nodes takes long. */
 function shutdownNotes(view: ClusterView, ids: readonly number[]): readonly Message[] {
-  return stoppingBrokerIds(view, ids).map((id) => [
-    'no controller approves the shutdown of broker {0}, so it keeps running for up to {1} s of cluster time',
-    id,
-    Math.ceil((stoppingSinceMs(view, id)! + shutdownWaitMs(view, view.node(id)!) - view.nowMs) / 1000),
-  ]);
+  return stoppingBrokerIds(view, ids).map((id) =>
+    shutdownWaitMs(view, view.node(id)!) === Infinity
+      ? ['broker {0} keeps running until ZooKeeper returns. To end it now: kafka-lab broker kill {0}', id]
+      : [
+          'no controller approves the shutdown of broker {0}, so it keeps running for up to {1} s of cluster time',
+          id,
+          Math.ceil((stoppingSinceMs(view, id)! + shutdownWaitMs(view, view.node(id)!) - view.nowMs) / 1000),
+        ],
+  );
 }

@@ -9,6 +9,7 @@ import {
   nodeOf,
   type SmallCluster,
   type SmallNode,
+  storeId,
 } from './smallCluster';
 import { controllerCandidates, isSilent, smallControllerOf } from './smallControllers';
 import { afterStep, firstSilentRank, type Step } from './steps';
@@ -117,6 +118,15 @@ function isrRequestLinks(cluster: SmallCluster, leader: SmallNode): readonly Lin
   return [[leader.id, cluster.controllerId]];
 }
 
+/**
+ * If a session is shorter than the allowed lag, a leader needs ZooKeeper until its followers are overdue. A follower
+ * that lagged before the leader's cut can leave before that cut, unless the cut is older than the question.
+ */
+function linksToOutlastLag({ facts }: SmallCluster, leader: SmallNode): readonly Link[] {
+  const isSessionShorter = !facts.usesKraft && facts.shape.sessionMs < facts.shape.lagMs;
+  return isSessionShorter && !leader.member.trouble?.isCutFromStore ? [[leader.id, storeId]] : [];
+}
+
 /** A check of the ISR can remove any of the followers that do not fetch, because each has lagged for its own time. */
 function shrinks(cluster: SmallCluster): readonly Step[] {
   const leader = activeLeader(cluster);
@@ -128,7 +138,7 @@ function shrinks(cluster: SmallCluster): readonly Step[] {
     return node.process === 'running' || lagMs <= sessionMs || cluster.facts.usesKraft;
   });
   const links = lagging.length > 0 ? isrRequestLinks(cluster, leader) : undefined;
-  const repairs = links && repairsFor(cluster, links);
+  const repairs = links && repairsFor(cluster, [...linksToOutlastLag(cluster, leader), ...links]);
   if (!repairs) return [];
   return subsetsOf(lagging).flatMap((leaving): readonly Step[] => {
     if (leaving.length === 0) return [];

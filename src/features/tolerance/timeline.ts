@@ -1,7 +1,7 @@
 import { brokerStartUpMs } from '../../sim/cluster/processes';
 import { isWrittenBack } from '../../sim/rules/flush';
 import { isFetching, isLinked } from './links';
-import { activeLeader, nodeOf, type SmallCluster, type SmallNode } from './smallCluster';
+import { activeLeader, nodeOf, type SmallCluster, type SmallNode, storeId } from './smallCluster';
 import { isFollowedByMajority, isSilent, smallControllerOf } from './smallControllers';
 import { isFailure, type Step } from './steps';
 
@@ -38,9 +38,16 @@ const shortMarginMs = 1000;
 /** KRaft's voters elect a controller within this time. */
 const electionMs = 3000;
 
-/** After this time a leader has removed its lagging followers. */
-function lagWaitMs({ facts }: SmallCluster): number {
-  return 3 * facts.shape.lagMs;
+/** After this time a leader has removed its lagging followers. It checks them every half of the allowed lag. */
+function lagWaitMs(step: Step, before: SmallCluster): number {
+  return (racesOwnSession(step, before) ? 1.5 : 3) * before.facts.shape.lagMs;
+}
+
+/** Whether a leader without ZooKeeper must shrink its ISR before its session ends. */
+function racesOwnSession({ repairs = [] }: Step, before: SmallCluster): boolean {
+  return (
+    !before.facts.usesKraft && isSilent(before, activeLeader(before)!) && !repairs.some(([, to]) => to === storeId)
+  );
 }
 
 interface Timer {
@@ -126,7 +133,7 @@ function canBeScripted(step: Step, before: SmallCluster, after: SmallCluster): b
   // A script waits until all lagging followers have left. No session may end meanwhile.
   const leader = activeLeader(after)!;
   const hasStayed = (id: number): boolean => id === leader.id || isFetching(after, nodeOf(after, id)!, leader);
-  return after.partition.isr.every(hasStayed) && !hasTimer(after);
+  return after.partition.isr.every(hasStayed) && (!hasTimer(after) || racesOwnSession(step, before));
 }
 
 /** The time of the step. Undefined if a timer expires first. */
@@ -152,11 +159,13 @@ function timeOf(timeline: Timeline, step: Step, before: SmallCluster, after: Sma
   const pauseMs = 1000 * Math.floor(before.facts.shape.sessionMs / 3000);
   if (isFailure(step) && !step.isAtOnce && next && atMs + pauseMs < nextMs) atMs += pauseMs;
   if (atMs >= nextMs) return undefined;
-  return step.kind === 'shrink' ? atMs + lagWaitMs(before) : atMs;
+  if (step.kind !== 'shrink') return atMs;
+  const shrunkMs = atMs + lagWaitMs(step, before);
+  return shrunkMs < nextMs || !hasTimer(after) ? shrunkMs : undefined;
 }
 
 /** The time at which a script gives the commands of a step. A `shrink` begins with a write, and then takes its time. */
 export function commandTimeMs(step: Step, before: SmallCluster, timelineAfterStep: Timeline): number {
-  if (step.kind === 'shrink') return timelineAfterStep.nowMs - lagWaitMs(before);
+  if (step.kind === 'shrink') return timelineAfterStep.nowMs - lagWaitMs(step, before);
   return timelineAfterStep.nowMs - (step.kind === 'elect' ? electionMs : 0);
 }

@@ -186,9 +186,10 @@ export class AdminClient {
       const candidates = options.nodeId === undefined && candidateBrokers(this.identity, this.firstMetadata, apiKey);
       const chosenNode = candidates ? connectToAny(this.identity, deadline.leftMs, candidates) : bootstrapNode;
       if (!chosenNode) throw timeoutError(whyNotSent(this.identity, candidates || []));
-      const found = this.goesToControllerBroker(apiKey)
-        ? this.connectToControllerBroker(chosenNode, deadline)
-        : this.connectForCall(chosenNode, options, deadline);
+      const found =
+        controllerApis.has(apiKey) && this.talksToController
+          ? this.connectToControllerBroker(chosenNode, deadline)
+          : this.connectForCall(chosenNode, options, deadline);
       if (found && !found.ok) throw timeoutError(found.error);
       const sent = found && this.send(found.value, apiKey, request, deadline.leftMs, extract);
       if (sent?.state === 'answered') return sent.value as T;
@@ -233,9 +234,10 @@ export class AdminClient {
     return found && ok(found);
   }
 
-  private goesToControllerBroker(apiKey: ApiName): boolean {
+  /** Whether the client must itself reach the broker that is the controller. */
+  get talksToController(): boolean {
     const { profile, hasOldEffect } = this.environment;
-    if (!controllerApis.has(apiKey) || this.usesControllers || brokersForwardToController(profile.id)) return false;
+    if (this.usesControllers || brokersForwardToController(profile.id)) return false;
     return !hasOldEffect?.('messagesShareLinks');
   }
 

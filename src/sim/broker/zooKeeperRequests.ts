@@ -19,7 +19,6 @@ const znodeUses: Readonly<Partial<Record<ApiName, 'read' | 'write'>>> = {
   AlterUserScramCredentials: 'write',
   CreateAcls: 'write',
   DeleteAcls: 'write',
-  // The controller has the answer in its memory, but its only thread waits for ZooKeeper.
   ListPartitionReassignments: 'read',
 };
 
@@ -36,13 +35,22 @@ export function blockedZnodeUse(
   const use = znodeUses[apiKey];
   if (!use || view.controller.quorum.brokersUseKraft || view.node(brokerId)?.sessionCutSinceMs === undefined)
     return undefined;
-  if (hasOldEffect(view, 'messagesShareLinks') || isOnlyAboutMemory(apiKey, request)) return undefined;
+  if (hasOldEffect(view, 'messagesShareLinks') || answersFromMemory(view, apiKey, request)) return undefined;
   // A real tool reads from a random broker. Here it has the luck to find one with a link to ZooKeeper.
   return use === 'read' && withoutZooKeeperSinceMs(view) === undefined ? undefined : use;
 }
 
-/** A broker has its own settings and its loggers in its memory. */
-function isOnlyAboutMemory(apiKey: ApiName, request: Request<ApiName>): boolean {
+/** The controller has one thread for these requests, so one that waits for ZooKeeper blocks the next. */
+const controllerThreadWrites: readonly ApiName[] = ['ElectLeaders', 'AlterPartitionReassignments'];
+
+/** A broker remembers its own settings and its loggers, and the controller the reassignments. */
+function answersFromMemory(view: ClusterView, apiKey: ApiName, request: Request<ApiName>): boolean {
+  if (apiKey === 'ListPartitionReassignments') {
+    const { brokerEpoch } = view.node(view.activeController().id) ?? {};
+    return !view
+      .forwardedRequests()
+      .some((each) => each.brokerEpoch === brokerEpoch && controllerThreadWrites.includes(each.apiKey));
+  }
   if (apiKey !== 'DescribeConfigs' && apiKey !== 'IncrementalAlterConfigs') return false;
   const types = apiKey === 'DescribeConfigs' ? ['broker', 'broker-logger'] : ['broker-logger'];
   return (request as Request<typeof apiKey>).resources.every(({ resourceType }) => types.includes(resourceType));

@@ -7,6 +7,7 @@ import { batchSize } from '../../base/protocol/recordBatch';
 import { asTimestamp, datedMs, type Timestamp } from '../../base/protocol/timestamp';
 import type { Partition } from '../model/cluster';
 import { brokerSetting } from '../model/effectiveConfig';
+import { topicConfigsKnownTo } from '../model/knownConfigs';
 import { emptyLog, type ReplicaLog, type StoredBatch } from '../model/log';
 import { LogConfig } from '../model/logConfig';
 import type { AppendNotes } from '../model/records';
@@ -141,7 +142,7 @@ function acceptedContent(
 
 /** The largest batch that the leader accepts: the topic's max.message.bytes, or else the leader's message.max.bytes. */
 export function maxMessageBytes(view: ClusterView, { topic, leader }: Partition): number {
-  const topicLimit = settingIn(view.configs('topic', topic), 'max.message.bytes');
+  const topicLimit = settingIn(topicConfigsKnownTo(view, view.node(leader), topic), 'max.message.bytes');
   return topicLimit ?? brokerSetting(view, view.node(leader), 'message.max.bytes');
 }
 

@@ -51,8 +51,10 @@ export function withBlockedMessages(node: ClusterNode, state: LinkState): Cluste
   if (!sessionCut && requestsMs === undefined && !decisions) return node;
   return {
     ...node,
-    ...(sessionCut && { sessionCutSinceMs: sessionCut.timeMs }),
-    ...(heartbeatsMs !== undefined && { lastContactMs: lastHeartbeatMs(node, heartbeatsMs) }),
+    ...(sessionCut && {
+      sessionCutSinceMs: sessionCut.timeMs,
+      lastContactMs: lastHeartbeatMs(node, sessionCut.timeMs),
+    }),
     ...(requestsMs !== undefined && { controllerCutSinceMs: requestsMs }),
     ...(decisions && { metadataCutSinceMs: decisions.timeMs }),
     ...(decisions?.offset !== undefined && { firstMissedOffset: decisions.offset }),

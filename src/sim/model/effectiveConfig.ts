@@ -1,5 +1,6 @@
 import { type SettingName, type SettingValue, settingIn, settingValue } from '../../base/profiles/settingValues';
 import type { ClusterNode } from './cluster';
+import { topicConfigsKnownTo } from './knownConfigs';
 import { isController } from './liveness';
 import type { ClusterView } from './turn';
 
@@ -54,7 +55,10 @@ export function allowedLagMs(view: ClusterView, leaderId: number): number {
 export function minInsyncReplicas(view: ClusterView, topic: string, leader?: number): number {
   const name = 'min.insync.replicas';
   const broker = leader === undefined ? undefined : view.node(leader);
-  return settingIn(view.configs('topic', topic), name) ?? brokerSetting(view, broker ?? decidingController(view), name);
+  return (
+    settingIn(topicConfigsKnownTo(view, broker, topic), name) ??
+    brokerSetting(view, broker ?? decidingController(view), name)
+  );
 }
 
 /** A topic's unclean.leader.election.enable as the controller sees it. */

@@ -216,7 +216,10 @@ export interface SessionControl {
   open(turn: Turn, broker: ClusterNode): void;
   /** Ends a silent broker's session. Its partitions get other leaders, and it leaves every ISR that it can leave. */
   end(turn: Turn, broker: ClusterNode): void;
-  /** How long (ms) a broker tries to get its controlled shutdown approved. 0 if the controller answers now. */
+  /**
+   * How long (ms) a broker tries to get its controlled shutdown approved. 0 if the controller answers now. It can be
+   * infinite.
+   */
   shutdownWaitMs(view: ClusterView, broker: ClusterNode): number;
   /** SIGTERM: a broker moves its leaders to others if it can, and a voter resigns. Then the process stops. */
   shutDown(turn: Turn, node: ClusterNode): void;

@@ -4,7 +4,7 @@ import { checkServerProperties } from '../cluster/configs/checkServerProperties'
 import { hasQuorum } from '../cluster/kraft/quorum';
 import { fillPlaceholders, withControllerListener } from '../cluster/newNodes';
 import { catalogOf } from '../cluster/nodeConfigs';
-import { type Refusal, startNode, stopNode } from '../cluster/nodes';
+import { type Refusal, shutdownWaitMs, startNode, stopNode } from '../cluster/nodes';
 import { stoppingSinceMs } from '../cluster/processes';
 import { storeFailedStart } from '../cluster/zookeeper/dataLoss';
 import type { CommandCause } from '../model/causes';
@@ -96,11 +96,13 @@ export function stoppingBrokerIds(view: ClusterView, ids?: readonly number[]): r
 
 /**
  * Moves the clock forward by the duration of a shutdown. That takes minutes for a broker that reaches no controller.
+ * It does not wait for a broker that stops only when ZooKeeper returns.
  * @param leaders the brokers that led partitions before they were stopped
  * @param ids the nodes that were stopped. Default: all brokers that are shutting down
  */
 export function waitForShutdown(session: OperatedCluster, leaders: readonly number[], ids?: readonly number[]): void {
-  const haveStopped = (view: ClusterView): boolean => stoppingBrokerIds(view, ids).length === 0;
+  const haveStopped = (view: ClusterView): boolean =>
+    stoppingBrokerIds(view, ids).every((id) => shutdownWaitMs(view, view.node(id)!) === Infinity);
   if (!session.read(haveStopped)) {
     session.advanceUntil(haveStopped, stopLimitMs);
     return;

@@ -21,7 +21,7 @@ export function controllerWaitEvents(view: ClusterView): readonly DueEvent[] {
     if (fault.kind === 'pending-shutdown') shutdowns.push(shutdownEvent(view, broker, stored.sinceMs));
     else reports.push(...dirReportEvents(view, broker, fault, stored.sinceMs));
   }
-  return [...reports, ...shutdowns];
+  return [...reports, ...shutdowns.filter(({ atMs }) => atMs < Infinity)];
 }
 
 /** The broker stops as soon as it reaches the controller, or when it gives up. */

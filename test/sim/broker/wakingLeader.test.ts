@@ -55,6 +55,7 @@ describe('what a woken leader remembers', () => {
       topic: () => ({}),
       partition: (_, index) => ({ ...partition(state.leader), partition: index }),
       partitionAt: (_, timeMs) => partition(timeMs < 5000 ? 1 : 2),
+      partitionKnownTo: () => partition(1),
       replicaLogs: () => new Map([[1, { endOffset: state.endOffset }]]),
       startOffset: () => state.startOffset,
       isOffline: () => state.isOffline,

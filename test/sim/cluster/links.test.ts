@@ -91,9 +91,11 @@ describe.each(testedProfiles)('cut links: %s', (profile) => {
       /Bootstrap broker localhost:9092 .* disconnected/,
     );
     await console.ok('kafka-lab clock advance 1m');
-    expect(await console.ok('kafka-topics --bootstrap-server localhost:9093 --describe --topic a')).toContain(
-      'Leader: 1',
+    // With ZooKeeper, broker 1 is the controller, which the tool asks about reassignments.
+    expect((await console.run('kafka-topics --bootstrap-server localhost:9093 --describe --topic a')).out).toContain(
+      init.includes('-zk') ? 'listPartitionReassignments' : 'Leader: 1',
     );
+    await console.ok('kafka-lab assert a-0␠leader␠1');
   });
 
   test('a wrong node or link name gives a one-line error', async () => {

@@ -3,6 +3,8 @@ export const zooKeeperSentences = {
   'stopped: leaders and ISRs cannot change': '종료됨: 리더와 ISR을 바꿀 수 없음',
   'was killed: leaders and ISRs cannot change': '강제 종료됨: 리더와 ISR을 바꿀 수 없음',
   'is frozen: leaders and ISRs cannot change': '멈춤: 리더와 ISR을 바꿀 수 없음',
+  'broker {0} keeps running until ZooKeeper returns. To end it now: kafka-lab broker kill {0}':
+    '브로커 {0}{은/는} ZooKeeper가 돌아올 때까지 계속 실행됩니다. 바로 끝내려면: kafka-lab broker kill {0}',
   'answers again': '다시 응답함',
   'has lost all its data': '데이터가 모두 유실됨',
   'kafka-lab cannot let ZooKeeper fail while the cluster migrates':

@@ -1,4 +1,4 @@
-import { wrappedIn } from '../../../base/jvm/exception';
+import { type JavaException, wrappedIn } from '../../../base/jvm/exception';
 import { javaHashMapOrder, javaMapCopyCapacity } from '../../../base/jvm/hashOrder';
 import type { DescribeConfigsResult } from '../../../base/protocol/messages/configs';
 import { describeConfigs } from '../../clients/admin/configs';
@@ -14,6 +14,7 @@ import { toolsVersions } from '../versions';
 import type { TopicsOptions } from './options';
 import { matchesPartitionFilter, partitionLine, replicationFactorOf, showsWholeTopics, topicLine } from './render';
 import { describedNames } from './selection';
+import { versions } from './versions';
 
 /**
  * Runs --describe. It reads and prints one topic after the other, so that not all topics are in memory at once.
@@ -29,13 +30,26 @@ export function describe(session: Session, options: TopicsOptions): void {
     reassignments: new Map(ongoing),
     liveBrokers: new Set(describeNodes(admin).map(({ nodeId }) => nodeId)),
   };
-  const resources = ordered.map((name) => ({ resourceType: 'topic' as const, resourceName: name }));
   // Read the settings first. The callback of `describeTopics` runs inside an SQLite transaction, so a request from
   // there could not wait for a slow or frozen broker.
-  const configs = describeConfigs(admin, resources, (results) => Array.from(results, shownConfigs));
+  const configs = readConfigs(session, ordered);
   describeTopics(admin, ordered, (descriptions) =>
     printTopics(session.context, options, descriptions, configs, clusterState),
   );
+}
+
+function readConfigs(
+  { admin, context: { profile } }: Session,
+  names: readonly string[],
+): readonly ReturnType<typeof shownConfigs>[] {
+  const resources = names.map((name) => ({ resourceType: 'topic' as const, resourceName: name }));
+  try {
+    return describeConfigs(admin, resources, (results) => Array.from(results, shownConfigs));
+  } catch (error) {
+    const blocksController = admin.talksToController && versions[profile.toolVersion].asksControllerForConfigs;
+    if (!(error instanceof CallFailed) || !blocksController) throw error;
+    throw wrappedFailure(admin.timedOut('listPartitionReassignments', 'unansweredTimeout'));
+  }
 }
 
 /** Keeps only what the output needs, so that not all settings of all topics are in memory at once. */
@@ -102,6 +116,10 @@ function ongoingReassignments({ admin, context }: Session): readonly OngoingReas
   } catch (error) {
     if (!(error instanceof CallFailed) || toolsVersions[context.profile.toolVersion].uncaughtPrintedBy === 'jvm')
       throw error;
-    throw new Thrown(runtimeException(wrappedIn('java.util.concurrent.ExecutionException', error.thrown)));
+    throw wrappedFailure(error.thrown);
   }
+}
+
+function wrappedFailure(cause: JavaException): Thrown {
+  return new Thrown(runtimeException(wrappedIn('java.util.concurrent.ExecutionException', cause)));
 }

@@ -16,7 +16,7 @@ import { zooKeeperStartRefusal } from '../nodes';
 import { setProcess } from '../processes';
 import { electController, syncWithZooKeeper } from './controllerElection';
 import { storeFailedStart } from './dataLoss';
-import { znodeExpiryMs } from './sessions';
+import { finishShutdowns, znodeExpiryMs } from './sessions';
 import { renewEphemerals } from './znodeChanges';
 
 /** The state of ZooKeeper's process after each signal. */
@@ -39,6 +39,7 @@ export function setZooKeeperProcess(turn: Turn, process: ProcessState): void {
   // A new process reads the sessions from its disk, and gives each of them a full timeout.
   if (outage.process === 'paused') endOverdueSessions(turn, outage.sinceMs);
   else turn.setMeta(zooKeeperRestartMeta, String(turn.nowMs));
+  if (!isZooKeeperEmptied(turn)) finishShutdowns(turn, outage.sinceMs);
   continueStarts(turn);
   if (turn.controller.isAvailable(turn)) syncWithZooKeeper(turn);
 }

@@ -52,6 +52,7 @@ export const zooKeeperSessions: SessionControl = {
 
   shutdownWaitMs(view, broker) {
     if (reachesController(view, broker.id)) return 0;
+    if (view.profile.shutdownAsksZooKeeper && withoutZooKeeperSinceMs(view) !== undefined) return Infinity;
     return failedShutdownMs({
       count: brokerSetting(view, broker, 'controlled.shutdown.max.retries'),
       attemptMs: isControllerSilent(view, broker) ? brokerSetting(view, broker, 'controller.socket.timeout.ms') : 0,
@@ -139,6 +140,27 @@ function endSession(turn: Turn, { id, registered }: ClusterNode): void {
 export function deleteRegistration(turn: Turn, brokerId: number): void {
   turn.emit({ type: 'UnregisterBrokerRecord', brokerId, byHand: true });
   if (turn.controller.isAvailable(turn)) loseReplicas(turn, brokerId);
+}
+
+/**
+ * ZooKeeper is back, so the controller handles the requests of the brokers that gave up their controlled shutdown since
+ * `sinceMs`. If the controller was stopped itself, its process has waited for that, and now closes its session.
+ */
+export function finishShutdowns(turn: Turn, sinceMs: number): void {
+  const stopped = turn
+    .nodes()
+    .filter(
+      (broker) =>
+        broker.process === 'stopped' &&
+        broker.processSinceMs > sinceMs &&
+        isConsideredAlive(broker) &&
+        !turn.lastProcessRecord(broker.id)?.hasExitedWithError &&
+        brokerSetting(turn, broker, 'controlled.shutdown.enable'),
+    );
+  const controller = stopped.find(({ id }) => id === turn.activeController().id);
+  if (!controller && !turn.controller.isAvailable(turn)) return;
+  for (const broker of stopped) if (broker.controllerCutSinceMs === undefined) controlledShutdown(turn, broker);
+  if (controller) endSession(turn, controller);
 }
 
 /** Controlled shutdown: leaders move to other brokers, then the broker leaves the ISRs. */

@@ -1,6 +1,6 @@
 import { failure } from '../../../base/protocol/errors';
 import type { Controller, FeatureControl, QuorumControl } from '../../model/turn';
-import { zooKeeperProcess } from '../../model/zooKeeperState';
+import { withoutZooKeeperSinceMs, zooKeeperProcess } from '../../model/zooKeeperState';
 import { zooKeeperInitialRecords } from './initialRecords';
 import { leaderWhileMigrating } from './migrationState';
 import { zooKeeperPartitions } from './partitions';
@@ -45,8 +45,11 @@ export const zooKeeperController: Controller = {
     const reachesZooKeeper = node?.sessionCutSinceMs === undefined;
     return node?.process === 'running' && reachesZooKeeper;
   },
-  // Unlike in KRaft, a controller that cannot write does not answer read requests either.
-  answersReads: (view) => zooKeeperController.isAvailable(view),
+  // While ZooKeeper is down, the controller answers from its memory. One that is cut off is about to be replaced.
+  answersReads: (view) =>
+    withoutZooKeeperSinceMs(view) === undefined
+      ? zooKeeperController.isAvailable(view)
+      : view.node(view.activeController().id)?.process === 'running',
   // The controller sends LeaderAndIsr, UpdateMetadata and StopReplica requests to the brokers.
   sendsRequests: true,
   // Without a controller, a request that changes metadata waits until its deadline. The broker then stops waiting and
