@@ -14,7 +14,7 @@ import { metadataDirOf } from '../../sim/model/logDirs';
 import type { NodeDescription } from '../../sim/model/storage';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import type { ClusterView } from '../../sim/model/turn';
-import { zooKeeperOutage } from '../../sim/model/zooKeeperState';
+import { isZooKeeperStopped, zooKeeperOutage } from '../../sim/model/zooKeeperState';
 import { NodeLogs } from '../../sim/nodeLogs/nodeLogs';
 import { readLogTexts } from '../../sim/nodeLogs/texts';
 import { waitForJoin } from '../../sim/operations/nodes';
@@ -85,7 +85,8 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
 
 function hintAtWait(script: ScriptContext, view: ClusterView, node: NodeDescription): void {
   const seconds = Math.ceil(waitTimeoutMs(view, node, 'zookeeper') / 1000);
-  printHint(script, ['ZooKeeper is not running. The broker waits up to {0} s for it', seconds]);
+  const command = isZooKeeperStopped(view) ? 'zookeeper-server-start FILE' : 'kafka-lab fault resume zookeeper';
+  printHint(script, ['the broker exits unless ZooKeeper answers within {0} s: {1}', seconds, command]);
 }
 
 /** Tutorials find a server's process by the text "kafka.Kafka FILE". */

@@ -17,6 +17,8 @@ export const zooKeeperSentences = {
   'give zookeeper alone, without ids, paths, --dir or --unformatted':
     'zookeeper는 ID, 경로, --dir, --unformatted 없이 단독으로 쓰세요',
   'has its earlier data again': '이전 데이터를 되찾음',
+  'the broker exits unless ZooKeeper answers within {0} s: {1}':
+    'ZooKeeper가 {0}초 안에 응답하지 않으면 브로커가 종료됩니다: {1}',
   'the brokers have lost ZooKeeper': '브로커와 ZooKeeper의 연결이 끊겼습니다',
   'For a new cluster, kill all brokers and run kafka-server-start with empty log.dirs, or: kafka-lab reset':
     '새 클러스터를 만들려면 모든 브로커를 강제 종료하고 빈 log.dirs로 kafka-server-start를 실행하세요. 또는: kafka-lab reset',
