@@ -111,8 +111,8 @@ export const oldEffects = {
   /** ZooKeeper runs as long as a broker does, and sessions end although it is stopped. */
   zooKeeperCannotFail: '1.6.0',
   /**
-   * With ZooKeeper, a broker that loses ZooKeeper loses the controller too, and any broker hears a new controller's first
-   * decisions. Requests need no link to the controller or to ZooKeeper.
+   * With ZooKeeper, a broker that loses ZooKeeper loses the controller too, and any broker hears a new controller's
+   * first decisions. Requests need no link to the controller or to ZooKeeper.
    */
   messagesShareLinks: '1.6.0',
 } as const;

@@ -78,7 +78,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     .command('lose-disk')
     .argument(
       '<id...>',
-      'ids of stopped brokers; with --dir also of running brokers. Or zookeeper, or the paths that you would give to rm -rf',
+      'ids of stopped brokers; with --dir also of running ones. Or zookeeper, or the paths that you would rm -rf',
       idsOrPaths,
     )
     .option('--dir <directory>', 'lose only this directory of log.dirs; a running broker goes on without it')
@@ -97,7 +97,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     )
     .action((targets: readonly (number | string)[], options: DiskFlags) => {
       const { dir, unformatted } = options;
-      if (targets.includes('zookeeper'))
+      if (targets.includes(zooKeeperName))
         return runFault(context, zooKeeperAction('lose-disk', targets.length === 1 && !dir && !unformatted), options);
       if (targets.every((target) => typeof target === 'number'))
         return runFault(context, { kind: 'lose-disk', ids: targets, dir, unformatted }, options);
@@ -122,20 +122,22 @@ export function addFaultCommand(program: Command, context: CliContext): void {
   for (const command of fault.commands) command.addOption(afterOption());
 }
 
-type ProcessName = number | 'zookeeper';
+const zooKeeperName = 'zookeeper';
+
+type ProcessName = number | typeof zooKeeperName;
 
 function idsOrZooKeeper(text: string, earlier: readonly ProcessName[] = []): readonly ProcessName[] {
-  return [...earlier, text === 'zookeeper' ? text : nodeId(text)];
+  return [...earlier, text === zooKeeperName ? text : nodeId(text)];
 }
 
 function signalAction(kind: 'pause' | 'resume', targets: readonly ProcessName[]): Action {
-  if (targets.every((target) => target !== 'zookeeper')) return { kind, ids: targets };
+  if (targets.every((target) => target !== zooKeeperName)) return { kind, ids: targets };
   return zooKeeperAction(kind, targets.length === 1);
 }
 
 function zooKeeperAction(change: ZooKeeperChange, isAlone: boolean): Action {
   if (!isAlone) throw new CliUsageError(['give zookeeper alone, without ids, paths, --dir or --unformatted']);
-  return { kind: 'zookeeper', change };
+  return { kind: 'change-zookeeper', change };
 }
 
 /** A word that looks like a number is an id. */

@@ -22,5 +22,5 @@ export function addZooKeeperCommand(program: Command, context: CliContext): void
       .description(description)
       .addOption(afterOption())
       .addHelpText('after', example(`kafka-lab zookeeper ${change}`))
-      .action((options: AfterOption) => runFault(context, { kind: 'zookeeper', change }, options));
+      .action((options: AfterOption) => runFault(context, { kind: 'change-zookeeper', change }, options));
 }

@@ -34,7 +34,7 @@ export const targets: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** These files of the targets only put a result into words. */
-export const excludedFiles = ['features/tolerance/report.ts', 'features/tolerance/story.ts'];
+export const excludedFiles = ['features/tolerance/report/report.ts', 'features/tolerance/script/story.ts'];
 
 /** An emptied string is mostly a changed message, and no wrong decision. */
 export const excludedMutators = ['StringLiteral'];

@@ -1,9 +1,9 @@
-import { explore } from '../../src/features/tolerance/search';
-import { withoutRacks } from '../../src/features/tolerance/shape';
-import type { SmallCluster } from '../../src/features/tolerance/smallCluster';
-import { smallControllerOf } from '../../src/features/tolerance/smallControllers';
-import { presentStates } from '../../src/features/tolerance/starts';
-import type { Step } from '../../src/features/tolerance/steps';
+import { presentStates } from '../../src/features/tolerance/model/presentStates';
+import { withoutRacks } from '../../src/features/tolerance/model/shape';
+import type { SmallCluster } from '../../src/features/tolerance/model/smallCluster';
+import { smallControllerOf } from '../../src/features/tolerance/model/smallControllers';
+import type { Transition } from '../../src/features/tolerance/model/transitions';
+import { explore } from '../../src/features/tolerance/search/search';
 import { SeededRandom } from '../../src/storage/sessions/seededRandom';
 import { groupsOf } from '../features/tolerance/numbers';
 import type { Console } from './console';
@@ -74,7 +74,7 @@ export function reachedBySearch(
   console: Console,
   acks: string,
   maxFailures: number,
-  isAllowed = (_step: Step, _before: SmallCluster) => true,
+  isAllowed = (_step: Transition, _before: SmallCluster) => true,
 ) {
   const starts = presentStates(withoutRacks(groupsOf(console, acks)[0]!.shape)).map((cluster) => ({
     cluster,

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { hasTimer } from '../../src/features/tolerance/timeline';
+import { hasTimer } from '../../src/features/tolerance/script/timeline';
 import { createOrders } from '../features/tolerance/numbers';
 import { isLong } from '../long';
 import { Console } from './console';

@@ -19,7 +19,7 @@ function runNow(context: CliContext, action: Action): void {
   if (problem) context.err(localized(context, problem));
   // Timers take full directories offline, and do the work that has waited for ZooKeeper. Run them now, so that one undo
   // also reverts their changes.
-  if (action.kind === 'fill-disk' || action.kind === 'zookeeper') session.advance(0);
+  if (action.kind === 'fill-disk' || action.kind === 'change-zookeeper') session.advance(0);
   if (action.kind === 'clear') for (const hint of session.read(restartHints)) context.err(localized(context, hint));
 }
 

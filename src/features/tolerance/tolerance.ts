@@ -8,16 +8,16 @@ import { printHintLine } from '../command/hint';
 import { localized, userTranslator } from '../command/language';
 import { keepsOldText } from '../command/oldText';
 import type { FormatOption } from '../command/output';
-import { adviceFor } from './advice';
-import { type Cell, cellOf, fewestOf, Searches } from './answer';
-import { Proofs, type ProvedCell } from './proofs';
-import { type Question, Questions, type Selection } from './questions';
-import { accidentText, namingPhrase, type Report, reportData, reportLines, settingsPhrase } from './report';
-import { breachOf } from './requirement';
-import { scriptOf, scriptTexts } from './script';
-import { ignoredSettingsText, type SettingsOptions, subjectOfSettings } from './settings';
-import { hasRacks } from './shape';
-import { readSubject, type Subject } from './subject';
+import { hasRacks } from './model/shape';
+import { adviceFor } from './report/advice';
+import { type Question, Questions, type Selection } from './report/questions';
+import { accidentText, namingPhrase, type Report, reportData, reportLines, settingsPhrase } from './report/report';
+import { breachOf } from './report/requirement';
+import { Proofs, type ProvedCell } from './script/proofs';
+import { scriptOf, scriptTexts } from './script/script';
+import { type Cell, cellOf, fewestOf, Searches } from './search/answer';
+import { ignoredSettingsText, type SettingsOptions, subjectOfSettings } from './survey/settings';
+import { readSubject, type Subject } from './survey/subject';
 import { type AwaitedAcks, failureKinds, isRackKind } from './terms';
 
 export interface ToleranceOptions extends SettingsOptions, Selection, FormatOption {

@@ -241,7 +241,9 @@ export class AdminClient {
     return !hasOldEffect?.('messagesShareLinks');
   }
 
-  /** With ZooKeeper, the client waits until it reaches the broker that is the controller. Undefined after a disconnect. */
+  /**
+   * With ZooKeeper, the client waits until it reaches the broker that is the controller. Undefined after a disconnect.
+   */
   private connectToControllerBroker(
     connectedNode: NodeConnection,
     deadline: RetryDeadline,

@@ -18,7 +18,7 @@ export type Action =
     }
   | { readonly kind: 'pause' | 'resume' | 'power-off' | 'slow-follower' | 'clear'; readonly ids: readonly number[] }
   | ({ readonly kind: 'lose-disk' | 'fill-disk'; readonly ids: readonly number[] } & DiskOptions)
-  | { readonly kind: 'zookeeper'; readonly change: ZooKeeperChange }
+  | { readonly kind: 'change-zookeeper'; readonly change: ZooKeeperChange }
   | ({ readonly kind: 'lose-ack' } & TopicPartition)
   | {
       readonly kind: 'cut';
@@ -34,7 +34,7 @@ export type Action =
     };
 
 /** The subcommands of `kafka-lab fault`. A table with these keys stops compiling when a new one is added. */
-export type FaultCommand = Exclude<Action['kind'], 'stop' | 'kill' | 'start' | 'zookeeper'>;
+export type FaultCommand = Exclude<Action['kind'], 'stop' | 'kill' | 'start' | 'change-zookeeper'>;
 
 /** The action of a command with `--after`. */
 export interface ScheduledAction {

@@ -11,7 +11,9 @@ interface KnownConfigs {
 /** A change of a broker or of its links gives it a new object, so an entry is never outdated. */
 const knownByBroker = new WeakMap<ClusterNode, KnownConfigs>();
 
-/** A topic's settings as a broker has them. With ZooKeeper, it gets their changes from there, not from the controller. */
+/**
+ * A topic's settings as a broker has them. With ZooKeeper, it gets their changes from there, not from the controller.
+ */
 export function topicConfigsKnownTo(
   view: ClusterView,
   broker: ClusterNode | undefined,

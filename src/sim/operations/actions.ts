@@ -35,7 +35,7 @@ export function runAction(turn: Turn, action: Action): Message | undefined {
     case 'lose-ack':
       loseNextAcknowledgement(turn, action);
       break;
-    case 'zookeeper':
+    case 'change-zookeeper':
       changeZooKeeper(turn, action.change);
       break;
     case 'cut':
@@ -52,7 +52,7 @@ export function runAction(turn: Turn, action: Action): Message | undefined {
 
 /** The ids of the nodes that an action names. */
 export function nodeIdsOf(action: Action): readonly number[] {
-  if (action.kind === 'lose-ack' || action.kind === 'zookeeper') return [];
+  if (action.kind === 'lose-ack' || action.kind === 'change-zookeeper') return [];
   return 'ids' in action ? action.ids : [action.node, action.peer].filter((each) => typeof each === 'number');
 }
 
@@ -72,7 +72,7 @@ const targetRoles: Readonly<Record<FaultCommand, 'node' | 'broker'>> = {
 
 /** @throws RefusedOperation if the action names a node or a partition that does not exist */
 export function requireTargets(view: ClusterView, action: Action): void {
-  if (action.kind === 'zookeeper') return requireZooKeeper(view);
+  if (action.kind === 'change-zookeeper') return requireZooKeeper(view);
   if (action.kind === 'lose-ack') existingPartition(view, action);
   for (const id of nodeIdsOf(action)) nodeWithRole(view, 'role' in action ? action.role : targetRoles[action.kind], id);
 }

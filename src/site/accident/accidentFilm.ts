@@ -1,11 +1,11 @@
 import type { Phrase, Translator } from '../../base/text/phrase';
 import type { CliContext } from '../../features/command/context';
 import { userTranslator } from '../../features/command/language';
-import { readSubject } from '../../features/tolerance/subject';
+import { type ToldAccident, toldAccident } from '../../features/tolerance/report/toldAccident';
+import { withTrial } from '../../features/tolerance/script/trial';
+import { readSubject } from '../../features/tolerance/survey/subject';
 import type { FailureKind } from '../../features/tolerance/terms';
-import { type ToldAccident, toldAccident } from '../../features/tolerance/toldAccident';
 import { findAccident } from '../../features/tolerance/tolerance';
-import { withTrial } from '../../features/tolerance/trial';
 import { Film, type FilmPart, type Frame } from '../../features/web/film';
 import { describePartition } from '../../features/web/page/descriptions';
 import type { ScenePartition } from '../../features/web/scene';

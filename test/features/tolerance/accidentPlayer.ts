@@ -1,33 +1,34 @@
 import { english } from '../../../src/base/text/phrase';
-import { accidentsOf } from '../../../src/features/tolerance/accidents';
-import { failureSteps, freeSteps, outcomesOf } from '../../../src/features/tolerance/choices';
-import { isServed, needsFailureForLoss, reachesGoal } from '../../../src/features/tolerance/goals';
-import { linksOf } from '../../../src/features/tolerance/links';
-import { momentAfter, type Scene, sceneOf } from '../../../src/features/tolerance/scenes';
-import { scriptOf, scriptTexts } from '../../../src/features/tolerance/script';
-import { explore } from '../../../src/features/tolerance/search';
-import { layoutsOf } from '../../../src/features/tolerance/shape';
-import { newSmallCluster, type SmallCluster } from '../../../src/features/tolerance/smallCluster';
-import { builtStarts, presentStates } from '../../../src/features/tolerance/starts';
-import { afterStep, isFailure, type Step } from '../../../src/features/tolerance/steps';
+import { failureTransitions, freeTransitions, outcomesOf } from '../../../src/features/tolerance/model/choices';
+import { isServed, needsFailureForLoss, reachesGoal } from '../../../src/features/tolerance/model/goals';
+import { linksOf } from '../../../src/features/tolerance/model/links';
+import { presentStates } from '../../../src/features/tolerance/model/presentStates';
+import { layoutsOf } from '../../../src/features/tolerance/model/shape';
+import { newSmallCluster, type SmallCluster } from '../../../src/features/tolerance/model/smallCluster';
+import { afterTransition, countsAsFailure, type Transition } from '../../../src/features/tolerance/model/transitions';
+import { accidentsOf } from '../../../src/features/tolerance/script/accidents';
+import { type Episode, episodeOf, momentAfter } from '../../../src/features/tolerance/script/episodes';
+import { scriptOf, scriptTexts } from '../../../src/features/tolerance/script/script';
+import { builtStarts } from '../../../src/features/tolerance/script/starts';
+import { newTimeline } from '../../../src/features/tolerance/script/timeline';
+import { explore } from '../../../src/features/tolerance/search/search';
 import { failureKinds, goals } from '../../../src/features/tolerance/terms';
-import { newTimeline } from '../../../src/features/tolerance/timeline';
 import type { Player } from '../../scenarioFiles';
 import { stateText } from '../../sim/clusterPlayer';
-import { shapeOf, stepsText, stepText } from './smallClusterPlayer';
+import { shapeOf, stepsText, transitionText } from './smallClusterPlayer';
 
 /**
  * Each command begins with a new cluster of the last `shape SHAPE [layout=N]`. STEPS is a list with commas, such as
- * "cut 1 only 1>2 2>1, crash 2!". A failure with "!" follows the previous step without a pause.
+ * "cut 1 only 1>2 2>1, crash 2!". A failure with "!" follows the previous transition without a pause.
  *
- *     choices STEPS          the steps that are possible afterwards
+ *     choices STEPS          the transitions that are possible afterwards
  *     failures KIND STEPS    the failures that are possible afterwards
- *     outcomes STEPS         the results of the last step
+ *     outcomes STEPS         the results of the last transition
  *     verdict STEPS          which clients are served afterwards, and which goals are reached
- *     times STEPS            the time of each step in a script, in seconds
+ *     times STEPS            the time of each transition in a script, in seconds
  *     head                   the commands that create the cluster
- *     script GOAL STEPS      the other commands. The steps before a ";" build the present state
- *     plainest KIND GOAL N   the steps of the first accident with N failures
+ *     script GOAL STEPS      the other commands. The transitions before a ";" build the present state
+ *     plainest KIND GOAL N   the transitions of the first accident with N failures
  *     states KIND GOAL N     the numbers of new states with 0 to N failures
  */
 export class AccidentPlayer implements Player {
@@ -41,15 +42,15 @@ export class AccidentPlayer implements Player {
         this.first = newSmallCluster(layoutsOf(shapeOf(all))[Number(/layout=(\d)/.exec(all)?.[1] ?? 0)]!);
         return [];
       case 'choices':
-        return [stepsText(freeSteps(this.after(listOf(all)), 'lose'))];
+        return [stepsText(freeTransitions(this.after(listOf(all)), 'lose'))];
       case 'failures':
-        return [stepsText(failureSteps(this.after(listOf(rest)), words[0], 'stop'))];
+        return [stepsText(failureTransitions(this.after(listOf(rest)), words[0], 'stop'))];
       case 'outcomes':
         return this.outcomes(listOf(all));
       case 'verdict':
         return [verdictOf(this.after(listOf(all)))];
       case 'times': {
-        const times = this.scenes(listOf(all)).map(({ timeline }) => timeline.nowMs / 1000);
+        const times = this.episodes(listOf(all)).map(({ timeline }) => timeline.nowMs / 1000);
         return [[...times, ...(times.length < listOf(all).length ? ['no script'] : [])].join(', ')];
       }
       case 'head':
@@ -58,7 +59,7 @@ export class AccidentPlayer implements Player {
         return this.script(words[0]!, rest).slice(this.head().length);
       case 'plainest': {
         const [accident] = accidentsOf(builtStarts(this.first.facts.shape), words[0], words[1], Number(words[2]));
-        return [accident?.scenes.map(exactText).join(', ') ?? 'none'];
+        return [accident?.episodes.map(exactText).join(', ') ?? 'none'];
       }
       case 'states':
         return [this.stateCounts(words).join(', ')];
@@ -70,7 +71,7 @@ export class AccidentPlayer implements Player {
   facts = (): ReadonlyMap<string, string> => new Map();
 
   private after(texts: readonly string[]): SmallCluster {
-    return texts.reduce((cluster, text) => afterStep(cluster, stepOf(cluster, text)), this.first);
+    return texts.reduce((cluster, text) => afterTransition(cluster, stepOf(cluster, text)), this.first);
   }
 
   private outcomes(texts: readonly string[]): readonly string[] {
@@ -81,16 +82,16 @@ export class AccidentPlayer implements Player {
     );
   }
 
-  /** It ends before the first step that no script can play. */
-  private scenes(texts: readonly string[]): readonly Scene[] {
-    const scenes: Scene[] = [];
+  /** It ends before the first transition that no script can play. */
+  private episodes(texts: readonly string[]): readonly Episode[] {
+    const episodes: Episode[] = [];
     for (const text of texts) {
-      const moment = momentAfter({ cluster: this.first, timeline: newTimeline }, scenes);
-      const scene = sceneOf(moment, stepOf(moment.cluster, text));
-      if (!scene) break;
-      scenes.push(scene);
+      const moment = momentAfter({ cluster: this.first, timeline: newTimeline }, episodes);
+      const episode = episodeOf(moment, stepOf(moment.cluster, text));
+      if (!episode) break;
+      episodes.push(episode);
     }
-    return scenes;
+    return episodes;
   }
 
   private head(): readonly string[] {
@@ -100,12 +101,12 @@ export class AccidentPlayer implements Player {
 
   private script(goal: string, text: string): readonly string[] {
     const [own, earlier = []] = text.split(/; ?/).map(listOf).reverse();
-    const scenes = this.scenes([...earlier, ...own!]);
-    if (scenes.length < earlier.length + own!.length) throw new Error(`no script can play: ${text}`);
-    const setUp = scenes.slice(0, earlier.length);
+    const episodes = this.episodes([...earlier, ...own!]);
+    if (episodes.length < earlier.length + own!.length) throw new Error(`no script can play: ${text}`);
+    const setUp = episodes.slice(0, earlier.length);
     const start = { ...momentAfter({ cluster: this.first, timeline: newTimeline }, setUp), setUp };
-    if (text && !reachesGoal(momentAfter(start, scenes).cluster, goal)) throw new Error(`no accident: ${text}`);
-    const lines = scriptTexts(scriptOf({ goal, start, scenes: scenes.slice(earlier.length) }, 't'), english);
+    if (text && !reachesGoal(momentAfter(start, episodes).cluster, goal)) throw new Error(`no accident: ${text}`);
+    const lines = scriptTexts(scriptOf({ goal, start, episodes: episodes.slice(earlier.length) }, 't'), english);
     return lines.map((line) => line.replace(/^# /, '// '));
   }
 
@@ -120,26 +121,27 @@ export class AccidentPlayer implements Player {
 
 const listOf = (text: string): readonly string[] => text.split(', ').filter(Boolean);
 
-/** The first possible step that begins with the text, or one of the faults that only build a present state. */
-function stepOf(cluster: SmallCluster, text: string): Step {
+/** The first possible transition that begins with the text, or one of the faults that only build a present state. */
+function stepOf(cluster: SmallCluster, text: string): Transition {
   const [name, only] = text.replace('!', '').split(' only ');
   const [kind, ...ids] = name!.split(' ');
   if (['fill', 'stop', 'slow', 'stop-quorum'].includes(kind!)) return { kind, ids: ids.map(Number) };
   const possible = [
-    ...freeSteps(cluster, 'lose'),
-    ...failureKinds.flatMap((each) => failureSteps(cluster, each, 'lose')),
+    ...freeTransitions(cluster, 'lose'),
+    ...failureKinds.flatMap((each) => failureTransitions(cluster, each, 'lose')),
   ];
-  const step =
-    possible.find((each) => stepText(each) === name) ?? possible.find((each) => stepText(each).startsWith(`${name} (`));
-  if (!step) throw new Error(`${text} is not among: ${stepsText(possible)}`);
+  const transition =
+    possible.find((each) => transitionText(each) === name) ??
+    possible.find((each) => transitionText(each).startsWith(`${name} (`));
+  if (!transition) throw new Error(`${text} is not among: ${stepsText(possible)}`);
   const links = only?.split(' ').map((link) => link.split('>').map(Number));
-  return { ...step, links, isAtOnce: text.endsWith('!') };
+  return { ...transition, links, isAtOnce: text.endsWith('!') };
 }
 
-function exactText({ step, before }: Scene): string {
-  const isPartial = step.links && step.links.length < linksOf(before, step.ids[0]!).length;
-  const only = isPartial ? ` only ${step.links.map((link) => link.join('>')).join(' ')}` : '';
-  return `${stepText(step)}${only}${isFailure(step) && step.isAtOnce ? '!' : ''}`;
+function exactText({ transition, before }: Episode): string {
+  const isPartial = transition.links && transition.links.length < linksOf(before, transition.ids[0]!).length;
+  const only = isPartial ? ` only ${transition.links.map((link) => link.join('>')).join(' ')}` : '';
+  return `${transitionText(transition)}${only}${countsAsFailure(transition) && transition.isAtOnce ? '!' : ''}`;
 }
 
 function verdictOf(cluster: SmallCluster): string {

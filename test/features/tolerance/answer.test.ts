@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { english } from '../../../src/base/text/phrase';
-import { adviceFor } from '../../../src/features/tolerance/advice';
-import { cellOf, Searches } from '../../../src/features/tolerance/answer';
-import { isOneCutAtATime, search } from '../../../src/features/tolerance/search';
-import { maxMembers, SeenStates } from '../../../src/features/tolerance/seenStates';
-import { hasRacks, layoutsOf, replicaCount } from '../../../src/features/tolerance/shape';
-import { newSmallCluster } from '../../../src/features/tolerance/smallCluster';
-import { presentStates } from '../../../src/features/tolerance/starts';
-import { afterStep } from '../../../src/features/tolerance/steps';
+import { presentStates } from '../../../src/features/tolerance/model/presentStates';
+import { hasRacks, layoutsOf, replicaCount } from '../../../src/features/tolerance/model/shape';
+import { newSmallCluster } from '../../../src/features/tolerance/model/smallCluster';
+import { afterTransition } from '../../../src/features/tolerance/model/transitions';
+import { adviceFor } from '../../../src/features/tolerance/report/advice';
+import { cellOf, Searches } from '../../../src/features/tolerance/search/answer';
+import { isOneCutAtATime, search } from '../../../src/features/tolerance/search/search';
+import { maxMembers, SeenStates } from '../../../src/features/tolerance/search/seenStates';
 import { searches } from './numbers';
 import { shapeOf } from './smallClusterPlayer';
 
@@ -30,7 +30,7 @@ describe('a search', () => {
 
   test('for an early accident allows a cut only while no link is cut', () => {
     const whole = presentStates(shapeOf('3.9-kraft'))[0];
-    const cut = afterStep(whole, { kind: 'cut', ids: [1], links: [[1, 2]] });
+    const cut = afterTransition(whole, { kind: 'cut', ids: [1], links: [[1, 2]] });
     const areAllowed = (cluster) => ['cut', 'crash'].map((kind) => isOneCutAtATime({ kind }, cluster));
     expect([...areAllowed(whole), ...areAllowed(cut)]).toEqual([true, true, false, true]);
   });
@@ -143,7 +143,7 @@ describe('the advice', () => {
 
 describe('a state', () => {
   const written = (shape: string) =>
-    afterStep(newSmallCluster(layoutsOf(shapeOf(shape))[0]), { kind: 'write', ids: [1] });
+    afterTransition(newSmallCluster(layoutsOf(shapeOf(shape))[0]), { kind: 'write', ids: [1] });
   const withNode =
     (change: object, index = 2) =>
     (cluster) => ({
@@ -215,7 +215,10 @@ describe('a state', () => {
   test('has a key that fits the most members, and refuses more', () => {
     const crashed = (count: number) => {
       const ids = Array.from({ length: count }, (_, index) => index + 1);
-      return afterStep(written(`3.9-zk members=${count} racks=${ids.map((id) => id - 1)}`), { kind: 'crash', ids });
+      return afterTransition(written(`3.9-zk members=${count} racks=${ids.map((id) => id - 1)}`), {
+        kind: 'crash',
+        ids,
+      });
     };
     expect(new SeenStates().add(crashed(maxMembers))).toBe(true);
     expect(() => new SeenStates().add(crashed(maxMembers + 1))).toThrow('too small');

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { english } from '../../../src/base/text/phrase';
-import { adviceFor } from '../../../src/features/tolerance/advice';
-import { changesOf } from '../../../src/features/tolerance/changes';
-import { isHealthy, layoutsOf, withoutRacks } from '../../../src/features/tolerance/shape';
+import { isHealthy, layoutsOf, withoutRacks } from '../../../src/features/tolerance/model/shape';
+import { adviceFor } from '../../../src/features/tolerance/report/advice';
+import { changesOf } from '../../../src/features/tolerance/report/changes';
 import { shapeOf } from './smallClusterPlayer';
 
 const offline = 'the partition stays offline until a complete replica returns';

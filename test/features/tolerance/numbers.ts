@@ -1,5 +1,5 @@
-import { cellOf, Searches } from '../../../src/features/tolerance/answer';
-import { readSubject } from '../../../src/features/tolerance/subject';
+import { cellOf, Searches } from '../../../src/features/tolerance/search/answer';
+import { readSubject } from '../../../src/features/tolerance/survey/subject';
 
 export const server = '--bootstrap-server localhost:9092';
 

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
 import { expect, test } from 'vitest';
 import { english } from '../../../src/base/text/phrase';
-import { Proofs } from '../../../src/features/tolerance/proofs';
+import { Proofs } from '../../../src/features/tolerance/script/proofs';
 import { innerCommandState, runWithState } from '../../../src/host/process/commandState';
 import { shapeOf } from './smallClusterPlayer';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { english } from '../../../src/base/text/phrase';
-import { Questions } from '../../../src/features/tolerance/questions';
-import { breachOf } from '../../../src/features/tolerance/requirement';
+import { Questions } from '../../../src/features/tolerance/report/questions';
+import { breachOf } from '../../../src/features/tolerance/report/requirement';
 
 describe('the numbers that the options ask about', () => {
   const kinds = ['crash', 'rack-cut'];

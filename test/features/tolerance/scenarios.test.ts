@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { english } from '../../../src/base/text/phrase';
-import type { Doubt } from '../../../src/features/tolerance/doubts';
-import { type Member, replicaCount } from '../../../src/features/tolerance/shape';
-import { builtStarts } from '../../../src/features/tolerance/starts';
-import { readSubject } from '../../../src/features/tolerance/subject';
-import type { ShapeGroup } from '../../../src/features/tolerance/survey';
+import { type Member, replicaCount } from '../../../src/features/tolerance/model/shape';
+import { builtStarts } from '../../../src/features/tolerance/script/starts';
+import type { Doubt } from '../../../src/features/tolerance/survey/doubts';
+import { readSubject } from '../../../src/features/tolerance/survey/subject';
+import type { ShapeGroup } from '../../../src/features/tolerance/survey/survey';
 import { failureKinds, goals } from '../../../src/features/tolerance/terms';
 import { testComments, testScenarios } from '../../scenarioFiles';
 import { ClusterPlayer } from '../../sim/clusterPlayer';
@@ -69,7 +69,8 @@ function groupLines({ names, brokerIds, shape }: ShapeGroup): readonly string[] 
     .slice(0, 2)
     .map(({ cluster, setUp }) => {
       const ids = cluster.facts.positions.map((position) => brokerIds[position]);
-      return `  numbered ${ids}${setUp.length > 0 ? `, built by ${stepsText(setUp.map(({ step }) => step))}` : ''}`;
+      const transitions = setUp.map(({ transition }) => transition);
+      return `  numbered ${ids}${setUp.length > 0 ? `, built by ${stepsText(transitions)}` : ''}`;
     });
   return [
     `${names.join(' ')}: ${settings.filter(Boolean).join(', ')}`,

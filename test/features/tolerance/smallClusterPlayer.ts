@@ -1,23 +1,24 @@
 import { profiles } from '../../../src/base/profiles/profiles';
 import { english } from '../../../src/base/text/phrase';
-import { accidentsOf } from '../../../src/features/tolerance/accidents';
-import { startsWithElr } from '../../../src/features/tolerance/changes';
-import { failureSteps, freeSteps } from '../../../src/features/tolerance/choices';
-import { reachesGoal } from '../../../src/features/tolerance/goals';
-import { isLinked } from '../../../src/features/tolerance/links';
-import { scriptOf, scriptTexts } from '../../../src/features/tolerance/script';
-import { search } from '../../../src/features/tolerance/search';
-import { layoutsOf, type Shape } from '../../../src/features/tolerance/shape';
-import { newSmallCluster, type SmallCluster, type SmallNode } from '../../../src/features/tolerance/smallCluster';
-import { builtStarts, presentStates } from '../../../src/features/tolerance/starts';
-import { afterStep, failures, type Step } from '../../../src/features/tolerance/steps';
-import { storyOf, storyText } from '../../../src/features/tolerance/story';
+import { failureTransitions, freeTransitions } from '../../../src/features/tolerance/model/choices';
+import { reachesGoal } from '../../../src/features/tolerance/model/goals';
+import { isLinked } from '../../../src/features/tolerance/model/links';
+import { presentStates } from '../../../src/features/tolerance/model/presentStates';
+import { layoutsOf, type Shape } from '../../../src/features/tolerance/model/shape';
+import { newSmallCluster, type SmallCluster, type SmallNode } from '../../../src/features/tolerance/model/smallCluster';
+import { afterTransition, failures, type Transition } from '../../../src/features/tolerance/model/transitions';
+import { startsWithElr } from '../../../src/features/tolerance/report/changes';
+import { accidentsOf } from '../../../src/features/tolerance/script/accidents';
+import { scriptOf, scriptTexts } from '../../../src/features/tolerance/script/script';
+import { builtStarts } from '../../../src/features/tolerance/script/starts';
+import { storyOf, storyText } from '../../../src/features/tolerance/script/story';
+import { search } from '../../../src/features/tolerance/search/search';
 import { goals } from '../../../src/features/tolerance/terms';
 import type { Player } from '../../scenarioFiles';
 import { stateText } from '../../sim/clusterPlayer';
 
 /** Such as "shrink 2 3 (repairs 1>0)". */
-export function stepText({ kind, ids, repairs }: Step): string {
+export function transitionText({ kind, ids, repairs }: Transition): string {
   return [
     kind,
     ...ids,
@@ -25,7 +26,8 @@ export function stepText({ kind, ids, repairs }: Step): string {
   ].join(' ');
 }
 
-export const stepsText = (steps: readonly Step[]): string => steps.map(stepText).join(', ') || 'nothing';
+export const stepsText = (transitions: readonly Transition[]): string =>
+  transitions.map(transitionText).join(', ') || 'nothing';
 
 /**
  * Such as "3.9-zk replicas=2 min=2 acks=1 unclean flush=1 voters=3 members=4 racks=0,0,1 separate=0,1,2 session=40
@@ -64,31 +66,31 @@ export function shapeOf(text: string): Shape {
 }
 
 /**
- * The cluster of the search. `shape SHAPE [layout=N]` creates it, and each step that is possible is a command. Further
- * commands are `steps` and `failures KIND`, which list what is possible, and `search KIND GOAL` and `script KIND GOAL`,
- * which begin with the new cluster.
+ * The cluster of the search. `shape SHAPE [layout=N]` creates it, and each transition that is possible is a command.
+ * Further commands are `transitions` and `failures KIND`, which list what is possible, and `search KIND GOAL` and
+ * `script KIND GOAL`, which begin with the new cluster.
  */
 export class SmallClusterPlayer implements Player {
   private cluster!: SmallCluster;
 
   run(command: string): readonly string[] {
     const [kind, ...words] = command.split(' ');
-    if (kind === 'steps') return [stepsText(freeSteps(this.cluster, 'lose'))];
-    if (kind === 'failures') return [stepsText(failureSteps(this.cluster, words[0] as never, 'lose'))];
+    if (kind === 'transitions') return [stepsText(freeTransitions(this.cluster, 'lose'))];
+    if (kind === 'failures') return [stepsText(failureTransitions(this.cluster, words[0] as never, 'lose'))];
     if (kind === 'search' || kind === 'script') return this.search(words, kind === 'script');
     if (kind === 'shape') {
       const layouts = layoutsOf(shapeOf(words.join(' ')));
       this.cluster = newSmallCluster(layouts[Number(/layout=(\d)/.exec(command)?.[1] ?? 0)]!);
       return [];
     }
-    const isFailure = failures.includes(kind as never);
-    const possible = isFailure
-      ? failureSteps(this.cluster, ['cut', 'freeze'].includes(kind!) ? 'any' : (kind as never), 'lose')
-      : freeSteps(this.cluster, 'lose');
-    const step = possible.find((each) => `${stepText(each)} `.startsWith(`${command} `));
-    if (!step) return ['not possible'];
-    this.cluster = afterStep(this.cluster, step);
-    return stepText(step) === command ? [] : [stepText(step)];
+    const countsAsFailure = failures.includes(kind as never);
+    const possible = countsAsFailure
+      ? failureTransitions(this.cluster, ['cut', 'freeze'].includes(kind!) ? 'any' : (kind as never), 'lose')
+      : freeTransitions(this.cluster, 'lose');
+    const transition = possible.find((each) => `${transitionText(each)} `.startsWith(`${command} `));
+    if (!transition) return ['not possible'];
+    this.cluster = afterTransition(this.cluster, transition);
+    return transitionText(transition) === command ? [] : [transitionText(transition)];
   }
 
   facts(): ReadonlyMap<string, string> {
@@ -114,7 +116,7 @@ export class SmallClusterPlayer implements Player {
       (events) => `${events}.`,
       english,
     );
-    return [`${failureCount}: ${stepsText(accident!.scenes.map(({ step }) => step))}`, story];
+    return [`${failureCount}: ${stepsText(accident!.episodes.map(({ transition }) => transition))}`, story];
   }
 }
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { ScriptFaults } from '../../../src/features/tolerance/scriptFaults';
-import { nothingKnown } from '../../../src/features/tolerance/smallCluster';
-import { presentStates } from '../../../src/features/tolerance/starts';
-import { afterStep } from '../../../src/features/tolerance/steps';
+import { presentStates } from '../../../src/features/tolerance/model/presentStates';
+import { nothingKnown } from '../../../src/features/tolerance/model/smallCluster';
+import { afterTransition } from '../../../src/features/tolerance/model/transitions';
+import { ScriptFaults } from '../../../src/features/tolerance/script/scriptFaults';
 import { shapeOf } from './smallClusterPlayer';
 
 const noTrouble = { process: 'running', hasSession: true, silentRank: 0, membership: 'isr', isSlow: false, cutTo: [] };
@@ -67,7 +67,7 @@ describe('the present state of a shape', () => {
     ['power', false],
     ['disk', true],
   ])('lets a failure by %s of a stopped broker decide about its clean shutdown', (kind, uncleanShutdown) => {
-    const cluster = afterStep(firstState(troubled('4.3-kraft', { process: 'stopped' })), { kind, ids: [1] });
+    const cluster = afterTransition(firstState(troubled('4.3-kraft', { process: 'stopped' })), { kind, ids: [1] });
     expect(cluster.nodes[0]).toMatchObject({ process: 'stopped', uncleanShutdown });
   });
 });
@@ -79,7 +79,7 @@ describe("a script's lasting faults", () => {
     return states.map((state) => {
       const words = state.split(' ').filter(Boolean);
       const links = words.filter((word) => word.includes('>')).map((word) => word.split('>').map(Number));
-      const cluster = afterStep(firstState(shapeOf('4.3-kraft replicas=4')), { kind: 'cut', ids: [1], links });
+      const cluster = afterTransition(firstState(shapeOf('4.3-kraft replicas=4')), { kind: 'cut', ids: [1], links });
       return faults.changeTo(cluster, words.filter((word) => !word.includes('>')).map(Number)).join(', ');
     });
   }

@@ -81,7 +81,7 @@ export const clusterHelpSentences = {
   'such as orders-0': '토픽과 파티션 번호(예: orders-0)',
   "replace a stopped broker's disk with an empty one; the broker copies everything again":
     '종료된 브로커의 디스크를 빈 디스크로 바꿉니다. 브로커는 모든 데이터를 다시 복제합니다',
-  'ids of stopped brokers; with --dir also of running brokers. Or zookeeper, or the paths that you would give to rm -rf':
+  'ids of stopped brokers; with --dir also of running ones. Or zookeeper, or the paths that you would rm -rf':
     '종료된 브로커의 ID. --dir를 쓰면 실행 중인 브로커도 됩니다. ID 대신 zookeeper나 rm -rf에 넘길 경로를 써도 됩니다',
   'lose only this directory of log.dirs; a running broker goes on without it':
     'log.dirs 중 이 디렉터리만 고장 냅니다. 실행 중인 브로커는 나머지 디렉터리로 계속 동작합니다',
