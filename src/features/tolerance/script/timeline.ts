@@ -1,3 +1,4 @@
+import { byRules } from '../../../base/orderedRules';
 import { brokerStartUpMs } from '../../../sim/cluster/processes';
 import { isWrittenBack } from '../../../sim/rules/flush';
 import { isFetching, isLinked } from '../model/links';
@@ -80,14 +81,12 @@ export function hasTimer(cluster: SmallCluster): boolean {
 /** The simulator elects a voter that has not restarted, with the most links. Then the id decides. */
 function likelyController(timeline: Timeline, cluster: SmallCluster): SmallNode | undefined {
   const voters = cluster.nodes.filter(({ member }) => member.isVoter);
-  const scoreOf = (voter: SmallNode): number => {
-    const linked = voters.filter((other) => isLinked(cluster, other, voter.id) && isLinked(cluster, voter, other.id));
-    const hasRestarted = timeline.nodes[voter.id - 1]?.startedMs === timeline.quorumSinceMs;
-    const idScore = cluster.facts.profile.electionWinner === 'lowest-id' ? -voter.id : voter.id;
-    return (hasRestarted ? 0 : 10_000) + linked.length * 100 + idScore;
-  };
+  const hasRestarted = ({ id }: SmallNode): boolean => timeline.nodes[id - 1]?.startedMs === timeline.quorumSinceMs;
+  const lostPeerCount = (voter: SmallNode): number =>
+    voters.filter((other) => !isLinked(cluster, other, voter.id) || !isLinked(cluster, voter, other.id)).length;
+  const placeOfId = ({ id }: SmallNode): number => (cluster.facts.profile.electionWinner === 'lowest-id' ? id : -id);
   const candidates = voters.filter(({ id }) => isFollowedByMajority(cluster, id));
-  return candidates.sort((one, other) => scoreOf(other) - scoreOf(one))[0];
+  return candidates.sort(byRules(hasRestarted, lostPeerCount, placeOfId))[0];
 }
 
 /** The timeline after a transition. Undefined if no script can make the simulator take that transition now. */

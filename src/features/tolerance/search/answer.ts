@@ -1,3 +1,4 @@
+import { byRules } from '../../../base/orderedRules';
 import { presentStates } from '../model/presentStates';
 import { isHealthy, replicaCount, type Shape, withoutRacks } from '../model/shape';
 import type { ShapeGroup } from '../survey/survey';
@@ -84,7 +85,7 @@ export function cellOf(
   let weakest: Cell['weakest'] = [];
   let searchedUpTo = Infinity;
   // An accident limits the search for the other groups, so the likely weak ones come first.
-  for (const each of cases.toSorted((one, other) => strengthOf(one.group.shape) - strengthOf(other.group.shape))) {
+  for (const each of cases.toSorted(likelyWeakestFirst)) {
     const { group } = each;
     // After a search that gave up, a longer one for another group would not change the number.
     const maxFailures = Math.min(fewest, searchedUpTo + 1, Math.max(atLeast, replicaCount(group.shape)));
@@ -102,6 +103,7 @@ export function cellOf(
   return { kind, goal, failureCount: fewest, searchedUpTo: Math.max(atLeast, fewest), weakest };
 }
 
-function strengthOf(shape: Shape): number {
-  return 2 * replicaCount(shape) + Number(isHealthy(shape));
-}
+const likelyWeakestFirst = byRules<Case>(
+  ({ group }) => replicaCount(group.shape),
+  ({ group }) => isHealthy(group.shape),
+);
