@@ -178,6 +178,9 @@ export function logListeners(
 }
 
 function giveUpStart(cluster: LoggedCluster, node: LoggedNode): void {
+  if (cluster.zooKeeper.process !== 'running') return cluster.write(node, 'exits-without-id', { hasNoZooKeeper: true });
+  // A broker that has reached ZooKeeper exits for another reason, which `logFailedStart` logs.
+  if (!node.isKraft && cluster.causingTimer !== 'start-timed-out') return;
   const values = node.isKraft ? { isUnregistered: true, hasSockets: true } : { lacksZooKeeper: true };
   if (node.isKraft) cluster.write(node, 'never-registered');
   cluster.write(node, 'start-aborted', values);

@@ -79,6 +79,7 @@ function logControlledShutdown(cluster: LoggedCluster, id: number): void {
   if (cluster.causingTimer === 'shutdown-timed-out') return;
   if (
     !peer?.hasSession ||
+    !peer.processMemory.hasStarted ||
     !cluster.controller?.isRunning ||
     settingIn(peer.properties, 'controlled.shutdown.enable') === false
   )

@@ -76,3 +76,13 @@ test.each([
   expect(/0x\w+/.exec(after!)![0]).toBe(/0x\w+/.exec(meanwhile!)![0]);
   expect(await lab('fault pause zookeeper', 'clock advance 13s', 'log 2')).toContain('have not heard from server');
 });
+
+test.each([
+  [['broker start 2'], 'ZooKeeperClientTimeoutException', /controlled shutdown|NodeExists/],
+  [['broker start 2 --no-wait', 'zookeeper start'], 'NodeExists', /controlled shutdown|ClientTimeoutException/],
+])('a start that fails after %j logs only its own reason', async (commands, reason, others) => {
+  const { lab } = await clusterAfter(['zookeeper stop', 'broker kill 2', ...commands]);
+  const log = await lab('log 2');
+  expect(log).toContain(reason);
+  expect(log).not.toMatch(others);
+});
