@@ -1,3 +1,4 @@
+import { accidentSentences } from './accidents';
 import { addressSentences } from './addresses';
 import { apiSentences } from './api';
 import { changeSentences } from './changes';
@@ -77,6 +78,7 @@ export const korean = {
   ...fileErrorSentences,
   ...repairSentences,
   ...serverSentences,
+  ...accidentSentences,
   ...zooKeeperSentences,
   ...zooKeeperFailureSentences,
   ...shareSentences,

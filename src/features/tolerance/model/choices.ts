@@ -43,12 +43,13 @@ function racksOf({ nodes }: SmallCluster): readonly (readonly number[])[] {
   return [...racks].map((rack) => idsOf(nodes.filter(({ member }) => member.rack === rack)));
 }
 
-/** The transitions that are no failures. Only a search for a loss needs writes. */
+/** The transitions that are no failures. A search for stopped writes needs no write. */
 export function freeTransitions(cluster: SmallCluster, goal: Goal): readonly Transition[] {
   const instant = instantTransitions(cluster);
   if (instant.length > 0) return [...instant, ...sessionRepairs(cluster)];
   return [
     ...(goal === 'lose' ? writes(cluster) : []),
+    ...(goal === 'read' ? lastWrites(cluster) : []),
     ...reactions(cluster),
     ...starts(cluster),
     ...sessionRepairs(cluster),
@@ -202,6 +203,13 @@ function writes(cluster: SmallCluster): readonly Transition[] {
     if (repairs) transitions.push({ kind: 'write', ids: [node.id], repairs });
   }
   return transitions;
+}
+
+/** With acks=1, any later write is above a high watermark that stands still, so that needs no transition. */
+export function lastWrites(cluster: SmallCluster): readonly Transition[] {
+  const leader = activeLeader(cluster);
+  const repairs = leader && cluster.facts.shape.acks !== 1 ? repairsForWrite(cluster, leader) : undefined;
+  return leader && repairs ? [{ kind: 'last-write', ids: [leader.id], repairs }] : [];
 }
 
 /** A broker that cannot register yet does nothing, so it starts only when it can. A voter can start at any time. */

@@ -21,31 +21,39 @@ export function isServed(cluster: SmallCluster, goal: 'stop' | 'read'): boolean 
   const leader = nodeOf(cluster, cluster.partition.leader);
   if (!leader) return false;
   // A leader that has missed its own election sends producers on to the leader that it knows.
-  const named = goal === 'stop' && leader.process === 'running' ? nodeOf(cluster, leader.known.leader) : leader;
+  const named = goal === 'stop' && answersClients(leader) ? nodeOf(cluster, leader.known.leader) : leader;
   return named !== undefined && serves(cluster, named, goal);
 }
 
 /** Whether a broker acknowledges writes, or lets consumers read every acknowledged record. */
 function serves(cluster: SmallCluster, broker: SmallNode, goal: 'stop' | 'read'): boolean {
-  if (!actsAsLeader(broker)) return false;
+  if (!answersClients(broker) || !actsAsLeader(broker)) return false;
   if (goal === 'stop') return repairsForWrite(cluster, broker)?.length === 0;
   // A leader that was replaced lacks the records that its successor acknowledges.
   if (broker.id !== cluster.partition.leader) return !isServed(cluster, 'stop');
-  const { shape, profile, minIsr } = cluster.facts;
-  // With acks=all, every acknowledged record is below the high watermark.
-  if (shape.acks !== 1) return true;
-  const isWatermarkHeld = profile.strictMinIsr && broker.known.isr.length < minIsr;
-  return !isWatermarkHeld && repairsForReplication(cluster, broker)?.length === 0;
+  // With acks=all, a record is below the high watermark of the leader that has acknowledged it.
+  return (cluster.facts.shape.acks !== 1 && !broker.lacksWatermark) || raisesWatermark(cluster, broker);
+}
+
+export function raisesWatermark(cluster: SmallCluster, leader: SmallNode): boolean {
+  const { profile, minIsr } = cluster.facts;
+  const isHeld = profile.strictMinIsr && leader.known.isr.length < minIsr;
+  return !isHeld && repairsForReplication(cluster, leader)?.length === 0;
+}
+
+/** The clients that count are outside each rack that is cut off. Those inside it stop in any layout. */
+export function answersClients({ process, isRackCut }: SmallNode): boolean {
+  return process === 'running' && !isRackCut;
 }
 
 /** A running broker that has missed an election, and names a leader that does not serve its clients. */
 export function misleadingBroker(cluster: SmallCluster, goal: 'stop' | 'read'): SmallNode | undefined {
   return cluster.nodes.find((asked) => {
-    if (asked.process !== 'running' || asked.member.isSeparate || asked.known.leader === cluster.partition.leader)
+    if (!answersClients(asked) || asked.member.isSeparate || asked.known.leader === cluster.partition.leader)
       return false;
     const named = nodeOf(cluster, asked.known.leader);
     // A running broker that knows of the election sends the client on.
-    return named?.process !== 'running' || (actsAsLeader(named) && !serves(cluster, named, goal));
+    return !named || !answersClients(named) || (actsAsLeader(named) && !serves(cluster, named, goal));
   });
 }
 

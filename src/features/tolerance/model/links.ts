@@ -58,3 +58,7 @@ export function wouldFetch(follower: SmallNode, leader: SmallNode): boolean {
 export function isFetching(cluster: SmallCluster, follower: SmallNode, leader: SmallNode): boolean {
   return wouldFetch(follower, leader) && isLinked(cluster, follower, leader.id);
 }
+
+export function isReverseOf([from, to]: Link, other: Link): boolean {
+  return from === other[1] && to === other[0];
+}

@@ -41,6 +41,7 @@ export function presentState(layout: Layout): SmallCluster {
   for (const node of nodes) {
     const { trouble, record = 'none' } = node.member;
     node.record = record;
+    node.lacksWatermark = node.member.lacksWatermark === true;
     node.known = cluster.partition;
     if (!trouble) continue;
     const { process, hasSession, silentRank, isSlow, oldView } = trouble;

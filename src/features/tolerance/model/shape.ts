@@ -43,6 +43,8 @@ export interface Member {
   readonly trouble?: Trouble | undefined;
   /** Where it has the last acknowledged record. Missing if there is none, or if a new record is at the same risk. */
   readonly record?: RecordPlace | undefined;
+  /** It may lead, but its high watermark is below an acknowledged record. */
+  readonly lacksWatermark?: true | undefined;
 }
 
 /** All that decides what a partition survives. It has no names and no ids, so that many partitions share one shape. */
@@ -151,4 +153,9 @@ export function memberWithId({ shape, positions }: Layout, id: number): Member {
 /** The ids of the replicas, in the order of the assignment. */
 export function replicaIds({ shape, positions }: Layout): readonly number[] {
   return Array.from({ length: replicaCount(shape) }, (_, position) => positions.indexOf(position) + 1);
+}
+
+/** The shape for writes and losses, which do not depend on high watermarks. */
+export function withoutWatermarks(shape: Shape): Shape {
+  return { ...shape, members: shape.members.map(({ lacksWatermark: _, ...member }) => member) };
 }

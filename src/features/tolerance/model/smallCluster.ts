@@ -48,6 +48,8 @@ export interface SmallNode {
   /** The partition as the broker last heard of it. */
   known: Partition;
   record: RecordPlace;
+  /** Its high watermark is below an acknowledged record, because a follower learns it one fetch late. */
+  lacksWatermark: boolean;
 }
 
 /** What no transition changes. */
@@ -129,6 +131,7 @@ export function newSmallCluster(layout: Layout): SmallCluster {
       isSlow: false,
       known: partition,
       record: 'none',
+      lacksWatermark: false,
     };
   });
   const facts: Facts = {
@@ -160,7 +163,7 @@ export function copyOf(cluster: SmallCluster): SmallCluster {
 
 function copyOfNode(node: SmallNode): SmallNode {
   const { id, member, process, hasSession, silentRank, sessionNumber, uncleanShutdown } = node;
-  const { cutTo, isRackCut, isSlow, known, record } = node;
+  const { cutTo, isRackCut, isSlow, known, record, lacksWatermark } = node;
   return {
     id,
     member,
@@ -174,6 +177,7 @@ function copyOfNode(node: SmallNode): SmallNode {
     isSlow,
     known,
     record,
+    lacksWatermark,
   };
 }
 
@@ -208,4 +212,8 @@ export function activeLeader(cluster: SmallCluster): SmallNode | undefined {
   return leader?.process === 'running' && leader.known.leaderEpoch === cluster.partition.leaderEpoch
     ? leader
     : undefined;
+}
+
+export function hasLateWatermark({ nodes }: SmallCluster): boolean {
+  return nodes.some(({ lacksWatermark }) => lacksWatermark);
 }

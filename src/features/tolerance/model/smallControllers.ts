@@ -52,6 +52,10 @@ export function isSilent(cluster: SmallCluster, broker: SmallNode): boolean {
   return broker.process !== 'running' || !smallControllerOf(cluster).reachesSessionPeer(cluster, broker);
 }
 
+export function isZooKeeperDown(cluster: SmallCluster): boolean {
+  return !cluster.facts.usesKraft && !zooKeeper.canOpenAndEndSessions(cluster);
+}
+
 function applyChange(cluster: SmallCluster, change: PartitionChangeRecord | undefined): void {
   if (!change) return;
   const { partition: before } = cluster;
@@ -155,7 +159,10 @@ const zooKeeper: SmallController = {
     const controller = nodeOf(cluster, cluster.controllerId);
     return controller !== undefined && !isSilent(cluster, controller);
   },
-  canOpenAndEndSessions: () => true,
+  canOpenAndEndSessions(cluster) {
+    const { voterIds } = cluster.facts;
+    return voterIds.length === 0 || voterIds.some((id) => isFollowedByMajority(cluster, id));
+  },
   sessionPeer: () => storeId,
   reachesSessionPeer(cluster, broker) {
     if (!isLinked(cluster, broker, storeId)) return false;

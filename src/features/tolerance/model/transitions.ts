@@ -2,7 +2,7 @@ import { noLeader } from '../../../sim/model/cluster';
 import { isFetching, type Link, linksOf, setLinks } from './links';
 import type { RecordPlace } from './shape';
 import { copyOf, isDead, nodeOf, nothingKnown, type SmallCluster, type SmallNode } from './smallCluster';
-import { isSilent, type Luck, smallControllerOf } from './smallControllers';
+import { isSilent, isZooKeeperDown, type Luck, smallControllerOf } from './smallControllers';
 
 // What each transition does to a small cluster. `choices.ts` says when a transition is possible.
 
@@ -15,7 +15,16 @@ export type FailingKind = (typeof failures)[number];
 type Reaction = 'expire' | 'register' | 'resign' | 'elect' | 'shrink' | 'catch-up';
 
 /** What producers and operators do. `repair` has no effect beside `Transition.repairs`. */
-type Action = 'write' | 'prefer' | 'start' | 'resume' | 'repair' | 'repair-rack' | 'speed-up' | 'start-quorum';
+type Action =
+  | 'write'
+  | 'last-write'
+  | 'prefer'
+  | 'start'
+  | 'resume'
+  | 'repair'
+  | 'repair-rack'
+  | 'speed-up'
+  | 'start-quorum';
 
 /** These only build the faults that a cluster has before the question. */
 type EarlierFault = 'fill' | 'stop' | 'slow' | 'stop-quorum';
@@ -74,7 +83,12 @@ export function afterTransition(before: SmallCluster, transition: Transition): S
 function rankSilentSessions(cluster: SmallCluster, beforeExpiry: SmallCluster | undefined): void {
   let lastRank = 0;
   for (const { silentRank } of cluster.nodes) lastRank = Math.max(lastRank, silentRank);
-  for (const node of cluster.nodes) node.silentRank = isSilent(cluster, node) ? node.silentRank || lastRank + 1 : 0;
+  // When ZooKeeper gets its majority back, all timeouts start again together.
+  const isDown = isZooKeeperDown(cluster);
+  for (const node of cluster.nodes) {
+    const rank = isDown ? 1 : node.silentRank || lastRank + 1;
+    node.silentRank = isSilent(cluster, node) ? rank : 0;
+  }
   if (beforeExpiry) cluster.isSessionDue = firstSilentRank(cluster) === firstSilentRank(beforeExpiry);
   else cluster.isSessionDue &&= firstSilentRank(cluster) < Number.POSITIVE_INFINITY;
 }
@@ -131,6 +145,10 @@ const nodeUpdates: Readonly<
     const holders = cluster.facts.shape.acks === 1 ? [leader.id] : leader.known.isr;
     for (const node of cluster.nodes) node.record = holders.includes(node.id) ? placeOfNewRecord(cluster) : 'none';
     cluster.hasRecord = true;
+  },
+  // The write before an accident that stops reads. No follower has fetched since its acknowledgement.
+  'last-write'(cluster, leader) {
+    for (const node of cluster.nodes) node.lacksWatermark = node.member.hasReplica && node !== leader;
   },
   prefer: (cluster) => smallControllerOf(cluster).electPreferred(cluster),
   start(_, node) {

@@ -1,11 +1,12 @@
 import { catchUps, failureTransitions, freeTransitions } from '../model/choices';
 import { reachesGoal } from '../model/goals';
-import { type Link, linksOf } from '../model/links';
+import { isReverseOf, linksOf } from '../model/links';
 import type { SmallCluster } from '../model/smallCluster';
 import { countsAsFailure, type Transition } from '../model/transitions';
 import { explore, isOneCutAtATime, transitionsTo } from '../search/search';
 import type { FailureKind, Goal } from '../terms';
-import { type Accident, type Episode, episodeOf, heldBackIds, momentAfter, type Start } from './episodes';
+import { type Accident, type Episode, episodeOf, momentAfter, type Start } from './episodes';
+import { plainestFirst } from './plainness';
 import { type Timeline, timelineAfter } from './timeline';
 
 // The search knows how many failures an accident needs. This file finds one that a script can play, and makes it plain.
@@ -63,7 +64,8 @@ function replay(start: Start, goal: Goal, transitions: readonly Transition[]): A
 /** The ways to take a transition now, each with the repairs that it needs. */
 function formsOf(wanted: Transition, cluster: SmallCluster): readonly Transition[] {
   const isSame = ({ kind, ids }: Transition): boolean => kind === wanted.kind && ids.join() === wanted.ids.join();
-  if (!countsAsFailure(wanted)) return freeTransitions(cluster, 'lose').filter(isSame);
+  if (!countsAsFailure(wanted))
+    return freeTransitions(cluster, wanted.kind === 'last-write' ? 'read' : 'lose').filter(isSame);
   const kind = wanted.kind === 'freeze' || wanted.kind === 'cut' ? 'any' : wanted.kind;
   return failureTransitions(cluster, kind, 'lose').some(isSame) ? [wanted] : [];
 }
@@ -75,7 +77,7 @@ function simplest(first: Accident, kind: FailureKind): Accident {
     isBetter = false;
     for (const transitions of editsOf(best.episodes, kind)) {
       const edited = replay(best.start, best.goal, transitions);
-      if (!edited || complexityOf(edited) >= complexityOf(best)) continue;
+      if (!edited || plainestFirst(edited.episodes, best.episodes) >= 0) continue;
       [best, isBetter] = [edited, true];
       break;
     }
@@ -106,29 +108,4 @@ function* editsOf(episodes: readonly Episode[], kind: FailureKind): Iterable<rea
       yield transitions.with(index, { ...transition, links: links.filter((each) => each !== link) });
     }
   }
-}
-
-/** Whether two links connect the same nodes in opposite directions. */
-export function isReverseOf([from, to]: Link, other: Link): boolean {
-  return from === other[1] && to === other[0];
-}
-
-/**
- * What a reader finds hard, from the hardest: repairs, transitions, waits, followers that stay behind, one-way cuts.
- */
-function complexityOf({ episodes }: Accident): number {
-  let sum = 0;
-  let timerCount = 0;
-  for (const [index, { transition, before }] of episodes.entries()) {
-    sum +=
-      1000 * (transition.repairs?.length ?? 0) +
-      (transition.kind === 'catch-up' ? 1 : 200) +
-      20 * heldBackIds(episodes, index).length;
-    if (transition.kind === 'expire') timerCount++;
-    if (countsAsFailure(transition))
-      sum += 30 * timerCount + (transition.isAtOnce ? 0 : 10) + (transition.kind === 'disk' ? 5 : 0);
-    const links = transition.kind === 'cut' ? (transition.links ?? linksOf(before, transition.ids[0]!)) : [];
-    for (const link of links) sum += links.some((other) => isReverseOf(link, other)) ? 2 : 5;
-  }
-  return sum;
 }

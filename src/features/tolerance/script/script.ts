@@ -2,9 +2,10 @@ import { profiles } from '../../../base/profiles/profiles';
 import type { Phrase } from '../../../base/text/phrase';
 import { controllerOf } from '../../../sim/cluster/controllers';
 import { elrVersion } from '../../../sim/cluster/kraft/features';
-import { isServed, misleadingBroker } from '../model/goals';
+import { answersClients, isServed, misleadingBroker } from '../model/goals';
 import { type Layout, replicaIds, usesKraft } from '../model/shape';
 import { actsAsLeader, isDead, nodeOf, type SmallCluster, type SmallNode } from '../model/smallCluster';
+import { isZooKeeperDown } from '../model/smallControllers';
 import { startsWithElr } from '../report/changes';
 import { type Accident, momentAfter } from './episodes';
 import { scriptIdOf } from './scriptFaults';
@@ -29,7 +30,8 @@ export function scriptOf(accident: Accident, topic: string): readonly ScriptLine
   writer.lines.push(...clusterCommands(end.facts, topic));
   // A consumer needs a record to miss. It is written first if the leader will not take one later.
   const lastLeader = nodeOf(end, end.partition.leader);
-  const takesLateRecord = lastLeader?.process === 'running' && (end.facts.shape.acks === 1 || isServed(end, 'stop'));
+  const takesLateRecord =
+    lastLeader !== undefined && answersClients(lastLeader) && (end.facts.shape.acks === 1 || isServed(end, 'stop'));
   if (goal === 'read' && !takesLateRecord) writer.lines.push(writer.produce(1));
   if (start.setUp.length > 0) writer.lines.push({ comment: ['The state that the partition has now'] });
   writer.addEpisodes(start.setUp, 'set-up');
@@ -48,6 +50,7 @@ export function scriptOf(accident: Accident, topic: string): readonly ScriptLine
     );
   writer.waitUntil(endMs + (waitsForTimer ? marginMs : 0));
   if (goal === 'lose') return [...writer.lines, ...recoveryLines(end, topic, writer.hasFaults)];
+  writer.lines.push(...outsideClientLines(end));
   const askedId = askedBrokerId(end, goal, writer);
   if (goal === 'read') return [...writer.lines, ...writer.failingRead(end, takesLateRecord, askedId)];
   const { acks } = end.facts.shape;
@@ -56,10 +59,20 @@ export function scriptOf(accident: Accident, topic: string): readonly ScriptLine
   return [...writer.lines, { ...writer.writeThrough(askedId, acks), outcome: 'may-fail', lacks: 'send_success' }];
 }
 
+function outsideClientLines({ nodes }: SmallCluster): readonly ScriptLine[] {
+  const cutOff = nodes.filter(({ isRackCut, member }) => isRackCut && !member.isSeparate);
+  if (cutOff.length === 0) return [];
+  return [
+    { comment: ['The client is outside the racks that are cut off'] },
+    ...cutOff.map(({ id }) => lab(`fault cut ${id} clients`)),
+  ];
+}
+
 /** The broker whose clients fail. If only a replaced leader is left, the script adds a broker that knows better. */
 function askedBrokerId(end: SmallCluster, goal: 'stop' | 'read', writer: ScriptWriter): number {
-  const asked = isServed(end, goal) ? misleadingBroker(end, goal) : informedBroker(end);
-  if (asked || !end.nodes.some(actsAsLeader)) return asked?.id ?? 1;
+  const reachable = end.nodes.filter(answersClients);
+  const asked = isServed(end, goal) ? misleadingBroker(end, goal) : informedBroker({ ...end, nodes: reachable });
+  if (asked || !reachable.some(actsAsLeader)) return asked?.id ?? 1;
   writer.lines.push(lab('broker add'));
   return end.nodes.filter(({ member }) => !member.isSeparate).length + 1;
 }
@@ -107,6 +120,7 @@ function* recoveryLines(end: SmallCluster, topic: string, hasFaults: boolean): I
   const sessionWaitMs = facts.shape.sessionMs + marginMs;
   yield { comment: ['Everything is repaired, but the record stays lost'] };
   if (hasFaults) yield lab('fault clear');
+  if (isZooKeeperDown(end)) yield lab('zookeeper start');
   const controllers = isQuorumDown ? '101 102' : listOf((node) => isDead(node) && node.member.isSeparate === true);
   if (controllers) yield lab(`controller start ${controllers}`);
   const [frozen, down] = [

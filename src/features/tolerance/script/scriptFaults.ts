@@ -1,7 +1,7 @@
 import { firstControllerId } from '../../../sim/cluster/newNodes';
 import { isLinked } from '../model/links';
 import { type SmallCluster, type SmallNode, storeId } from '../model/smallCluster';
-import { smallControllerOf } from '../model/smallControllers';
+import { isZooKeeperDown, smallControllerOf } from '../model/smallControllers';
 
 /** A fault that lasts until `kafka-lab fault clear`. */
 interface LastingFault {
@@ -65,7 +65,7 @@ function cutsOf(cluster: SmallCluster, failingIds: readonly number[]): Map<strin
     }
     const reachesStore = facts.usesKraft
       ? isLinked(cluster, node, storeId)
-      : smallControllerOf(cluster).reachesSessionPeer(cluster, node);
+      : isZooKeeperDown(cluster) || smallControllerOf(cluster).reachesSessionPeer(cluster, node);
     if (!reachesStore)
       cuts.set(`store ${id}`, { words: `cut ${id} ${facts.usesKraft ? 'controllers' : 'zookeeper'}`, ids: [id] });
   }

@@ -1,8 +1,16 @@
 import { acksText } from '../../../base/text/acksText';
 import type { Phrase } from '../../../base/text/phrase';
 import { setLinks } from '../model/links';
-import { copyOf, idsOf, isDead, nodeOf, type SmallCluster, type SmallNode } from '../model/smallCluster';
-import { isSilent, smallControllerOf } from '../model/smallControllers';
+import {
+  copyOf,
+  hasLateWatermark,
+  idsOf,
+  isDead,
+  nodeOf,
+  type SmallCluster,
+  type SmallNode,
+} from '../model/smallCluster';
+import { isSilent, isZooKeeperDown, smallControllerOf } from '../model/smallControllers';
 import { countsAsFailure } from '../model/transitions';
 import type { AwaitedAcks } from '../terms';
 import { type Episode, heldBackIds } from './episodes';
@@ -29,6 +37,9 @@ export interface ScriptPause {
 
 export type ScriptLine = ScriptCommand | ScriptPause | { readonly comment: Phrase };
 
+/** Marks the record that a consumer must miss. */
+const lastValuePrefix = 777;
+
 const sameId = (id: number): number => id;
 /** A command of `kafka-lab`. */
 export const lab = (command: string): ScriptCommand => ({ command: `kafka-lab ${command}` });
@@ -44,6 +55,7 @@ export class ScriptWriter {
   private readonly faults = new ScriptFaults();
   /** The followers that the script holds back, although the model does not call them slow. */
   private heldIds: readonly number[] = [];
+  private hasKilledZooKeeper = false;
   private nowMs = 0;
   private recordCount = 0;
 
@@ -98,6 +110,7 @@ export class ScriptWriter {
       this.changeFaults(repaired);
       this.lines.push(...this.commandsOf(episode, part, isFollowedByRegistration ? episodes[index + 1] : undefined));
       this.changeFaults(after, transition.ids);
+      if (episodes[index - 1]?.transition.kind === 'last-write') this.lines.push(lab('replication settled'));
       if (transition.kind === 'shrink') this.waitUntil(timeline.nowMs);
       if (part === 'accident') this.pause([episode]);
     }
@@ -114,6 +127,8 @@ export class ScriptWriter {
     const { transition } = episode;
     const [effect] = eventClauses(episode, sameId);
     if (countsAsFailure(transition)) this.comment(['Failure: {0}', failureClause(episode, sameId)]);
+    else if (transition.kind === 'last-write')
+      this.comment(['A producer writes. Real followers learn the high watermark one fetch late']);
     else if (isUsualWrite(episode)) this.comment(['A producer writes']);
     else if (effect && transition.kind !== 'start') this.comment(['Effect: {0}', effect]);
   }
@@ -128,6 +143,10 @@ export class ScriptWriter {
   private changeFaults(cluster: SmallCluster, failingIds?: readonly number[]): void {
     const slowIds = cluster.nodes.filter(({ id, isSlow }) => isSlow || this.heldIds.includes(id)).map(({ id }) => id);
     this.lines.push(...this.faults.changeTo(cluster, slowIds, failingIds).map((words) => lab(`fault ${words}`)));
+    // The simulator has one ZooKeeper, which stands for the majority of the servers.
+    if (isZooKeeperDown(cluster) !== this.hasKilledZooKeeper)
+      this.lines.push(lab(this.hasKilledZooKeeper ? 'zookeeper start' : 'zookeeper kill'));
+    this.hasKilledZooKeeper = isZooKeeperDown(cluster);
   }
 
   /** @param registration the next episode, if a broker registers in it */
@@ -146,6 +165,8 @@ export class ScriptWriter {
     switch (transition.kind) {
       case 'write':
         return [this.write(before, transition.ids[0]!, shape.acks)];
+      case 'last-write':
+        return [lab('replication stepwise'), this.writeThrough(transition.ids[0]!, shape.acks, lastValuePrefix)];
       case 'fill':
         return [this.write(before, transition.ids[0]!, 1)];
       case 'shrink': {
@@ -201,12 +222,13 @@ export class ScriptWriter {
 
   /** A consumer that does not get the last acknowledged record. */
   failingRead(end: SmallCluster, writesNow: boolean, askedId: number): readonly ScriptCommand[] {
-    const prefix = 777;
     const server = serverOption(askedId);
     const options = `--topic ${this.topic} --partition 0 --offset earliest --timeout-ms 20000`;
     const read = { command: `kafka-console-consumer ${server} ${options}`, outcome: 'may-fail' } as const;
+    const missesLast = { ...read, lacks: `${lastValuePrefix}.0` };
+    if (hasLateWatermark(end)) return [missesLast];
     if (!writesNow) return [{ ...read, lacks: 'record-1' }];
-    return [this.writeThrough(end.partition.leader, end.facts.shape.acks, prefix), { ...read, lacks: `${prefix}.0` }];
+    return [this.writeThrough(end.partition.leader, end.facts.shape.acks, lastValuePrefix), missesLast];
   }
 }
 
@@ -240,5 +262,5 @@ export function isPlain({ transition }: Episode): boolean {
 
 /** A running broker that knows the partition as it is. */
 export function informedBroker({ nodes, partition }: SmallCluster): SmallNode | undefined {
-  return nodes.find(({ process, known, member }) => process === 'running' && known === partition && !member.isSeparate);
+  return nodes.find((node) => node.process === 'running' && node.known === partition && !node.member.isSeparate);
 }

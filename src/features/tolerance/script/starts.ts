@@ -1,4 +1,4 @@
-import { instantTransitions, reactions } from '../model/choices';
+import { instantTransitions, lastWrites, reactions } from '../model/choices';
 import { isCut, linksOf } from '../model/links';
 import { presentState } from '../model/presentStates';
 import { type Layout, layoutsOf, type Shape } from '../model/shape';
@@ -68,9 +68,10 @@ function visibleText(cluster: SmallCluster, showsController: boolean): string {
   const nodeTexts = nodes.map((node) => {
     const { id, process, hasSession, cutTo, isSlow, known, record } = node;
     const roles = [isr, elr, lastKnownElr].map((ids) => Number(ids.includes(id)));
+    const lacksWatermark = node.lacksWatermark && process === 'running' && isr.includes(id);
     const view = process === 'running' &&
       !node.member.isSeparate && [known.leader, known.leaderEpoch === partition.leaderEpoch];
-    return [process, hasSession, cutTo, isSlow, record === 'none', roles, view];
+    return [process, hasSession, cutTo, isSlow, record === 'none', roles, view, lacksWatermark];
   });
   return [leader, isQuorumDown, hasRecord, showsController && cluster.controllerId, nodeTexts].join();
 }
@@ -81,6 +82,7 @@ function setUpTransitions(cluster: SmallCluster, wanted: SmallCluster): readonly
   const leader = activeLeader(cluster);
   const transitions: Transition[] = wanted.hasRecord && leader ? [{ kind: 'fill', ids: [leader.id] }] : [];
   transitions.push(...cluster.nodes.flatMap((node) => faultsToward(cluster, node, wanted)));
+  if (wanted.nodes.some(({ lacksWatermark }) => lacksWatermark)) transitions.push(...lastWrites(cluster));
   if (wanted.isQuorumDown && !cluster.isQuorumDown) transitions.push({ kind: 'stop-quorum', ids: [] });
   return [...transitions, ...reactions(cluster).filter(({ repairs }) => !repairs?.length)];
 }

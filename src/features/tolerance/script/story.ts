@@ -1,11 +1,10 @@
 import { joinPhrases, type Message, type Phrase, type Translator } from '../../../base/text/phrase';
 import { noLeader } from '../../../sim/model/cluster';
 import { isServed, misleadingBroker } from '../model/goals';
-import { linksOf } from '../model/links';
+import { isReverseOf, linksOf } from '../model/links';
 import { activeLeader, idsOf, isUp, nodeOf, type SmallCluster, storeId } from '../model/smallCluster';
 import { isFollowedByMajority, smallControllerOf } from '../model/smallControllers';
 import { countsAsFailure } from '../model/transitions';
-import { isReverseOf } from './accidents';
 import { type Accident, type Episode, momentAfter } from './episodes';
 
 /** Gives a broker of the script the id that the reader knows. */
@@ -95,6 +94,8 @@ export function eventClauses(episode: Episode, naming: Naming): readonly Message
   if (transition.kind === 'write') clauses.push(writeClause(episode, naming));
   if (transition.kind === 'start' && !nodeOf(before, id)!.member.isSeparate)
     clauses.push(['broker {0} starts again', naming(id)]);
+  if (transition.kind === 'last-write')
+    clauses.push(['a record is acknowledged before the followers know the new high watermark']);
   if (transition.kind === 'resume') clauses.push(['broker {0} wakes up', naming(id)]);
   if (transition.kind === 'prefer') clauses.push(['a preferred election takes place']);
   if (transition.kind === 'catch-up' && !before.partition.isr.includes(id))
@@ -146,7 +147,7 @@ export interface Story {
 
 /** Whether an episode is no reaction of the cluster. A story's result says what the cluster does after the last one. */
 export function isCommanded({ transition }: Episode): boolean {
-  return countsAsFailure(transition) || ['start', 'resume', 'write', 'prefer'].includes(transition.kind);
+  return countsAsFailure(transition) || ['start', 'resume', 'write', 'last-write', 'prefer'].includes(transition.kind);
 }
 
 /** Tells an accident. */
@@ -201,6 +202,7 @@ function stopSentence(end: SmallCluster, goal: 'stop' | 'read', naming: Naming):
   if (voters.length > 0 && !idsOf(voters.filter(isUp)).some((id) => isFollowedByMajority(end, id)))
     return ['The voters have no majority, so no controller can elect a leader or shrink the ISR.'];
   if (!leader) return ['The partition has no working leader.'];
+  if (leader.isRackCut) return ['The leader stays in a rack that is cut off, so the clients outside cannot reach it.'];
   const { isr } = leader.known;
   if (isr.length >= end.facts.minIsr)
     return ['The leader waits for a follower, and reaches no controller to remove it from the ISR.'];

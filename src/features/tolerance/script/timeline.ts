@@ -1,6 +1,7 @@
 import { byRules } from '../../../base/orderedRules';
 import { brokerStartUpMs } from '../../../sim/cluster/processes';
 import { isWrittenBack } from '../../../sim/rules/flush';
+import { raisesWatermark } from '../model/goals';
 import { isFetching, isLinked } from '../model/links';
 import { activeLeader, nodeOf, type SmallCluster, type SmallNode, storeId } from '../model/smallCluster';
 import { isFollowedByMajority, isSilent, smallControllerOf } from '../model/smallControllers';
@@ -127,6 +128,8 @@ export function timelineAfter(
 
 function canBeScripted(transition: Transition, before: SmallCluster, after: SmallCluster): boolean {
   if (transition.leaderId !== undefined || transition.controllerId !== undefined) return false;
+  if (transition.kind === 'last-write') return !hasTimer(before);
+  if (learnsWatermark(after)) return false;
   // A new producer cannot connect to a frozen broker.
   if (transition.kind === 'write') return nodeOf(before, transition.ids[0]!)!.process === 'running';
   if (transition.kind !== 'shrink') return true;
@@ -134,6 +137,14 @@ function canBeScripted(transition: Transition, before: SmallCluster, after: Smal
   const leader = activeLeader(after)!;
   const hasStayed = (id: number): boolean => id === leader.id || isFetching(after, nodeOf(after, id)!, leader);
   return after.partition.isr.every(hasStayed) && (!hasTimer(after) || racesOwnSession(transition, before));
+}
+
+/** The model lets a replica lack the high watermark for any time. In a script, the next fetch brings it. */
+function learnsWatermark(cluster: SmallCluster): boolean {
+  const leader = activeLeader(cluster);
+  if (!leader) return false;
+  if (leader.lacksWatermark) return raisesWatermark(cluster, leader);
+  return cluster.nodes.some((node) => node.lacksWatermark && isFetching(cluster, node, leader));
 }
 
 /** The time of the transition. Undefined if a timer expires first. */

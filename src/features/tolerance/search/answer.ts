@@ -1,6 +1,6 @@
 import { byRules } from '../../../base/orderedRules';
 import { presentStates } from '../model/presentStates';
-import { isHealthy, replicaCount, type Shape, withoutRacks } from '../model/shape';
+import { isHealthy, replicaCount, type Shape, withoutRacks, withoutWatermarks } from '../model/shape';
 import type { ShapeGroup } from '../survey/survey';
 import { type FailureKind, type Goal, isRackKind } from '../terms';
 import { type Bounds, type Finding, search } from './search';
@@ -23,7 +23,8 @@ export class Searches {
   constructor(private readonly onSearch: () => void = () => undefined) {}
 
   find(wholeShape: Shape, kind: FailureKind, goal: Goal, bounds: Bounds): Answer {
-    const shape = isRackKind(kind) ? wholeShape : withoutRacks(wholeShape);
+    const forGoal = goal === 'read' ? wholeShape : withoutWatermarks(wholeShape);
+    const shape = isRackKind(kind) ? forGoal : withoutRacks(forGoal);
     const key = JSON.stringify([shape, kind, goal]);
     const known = this.answers.get(key);
     if (known && isEnough(known.answer, known.bounds, bounds)) return known.answer;

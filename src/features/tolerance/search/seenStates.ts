@@ -51,10 +51,14 @@ export function describe(cluster: SmallCluster, keepsFirstId = false): Descripti
   const riskOf = ({ record }: SmallNode): number => (cluster.hasRecord ? recordRisks[record] : 0);
   const placeOf = ({ id }: SmallNode): number =>
     cluster.facts.shape.hasExactOrder ? partition.replicas.indexOf(id) : 0;
-  const ranks = nodes.map(
-    (node) => placeOf(node) * 2 ** 40 + roles[node.id - 1]! * 256 + cutCount(nodes, node) * 4 + riskOf(node),
+  const sorted = insertionSorted(
+    nodes,
+    (one, other) =>
+      placeOf(one) - placeOf(other) ||
+      roles[one.id - 1]! - roles[other.id - 1]! ||
+      cutCount(nodes, one) - cutCount(nodes, other) ||
+      riskOf(one) - riskOf(other),
   );
-  const sorted = insertionSorted(nodes, ranks);
   const newIds = [0];
   for (let index = 0; index < sorted.length; index++) newIds[sorted[index]!.id] = index + 1;
   const flags = [
@@ -77,7 +81,7 @@ export function describe(cluster: SmallCluster, keepsFirstId = false): Descripti
 
 const processCodes = { running: 0, starting: 1, paused: 2, killed: 3, stopped: 3 } as const;
 
-/** All facts about one node that name no other node, in 30 bits. */
+/** All facts about one node that name no other node, in 31 bits. */
 function roleCode(cluster: SmallCluster, node: SmallNode, keepsFirstId: boolean): number {
   const { nodes, partition, facts } = cluster;
   const { id, member, known } = node;
@@ -99,6 +103,7 @@ function roleCode(cluster: SmallCluster, node: SmallNode, keepsFirstId: boolean)
   code = packFlag(code, node.isSlow);
   code = packFlag(code, node.isRackCut);
   code = packFlag(code, known.leader === id);
+  code = packFlag(code, node.lacksWatermark);
   // These two counts keep the order of the ranks and the epochs, but not their values.
   let silentPlace = 0;
   let epochAge = Number(known.leaderEpoch < partition.leaderEpoch);
@@ -132,12 +137,14 @@ function renamedSet(set: number, newIds: readonly number[]): number {
 }
 
 /** For so few items it is several times as fast as `sort`. */
-function insertionSorted(nodes: readonly SmallNode[], ranks: readonly number[]): readonly SmallNode[] {
+function insertionSorted(
+  nodes: readonly SmallNode[],
+  compare: (one: SmallNode, other: SmallNode) => number,
+): readonly SmallNode[] {
   const sorted: SmallNode[] = [];
   for (const node of nodes) {
     let place = sorted.length;
-    for (; place > 0 && ranks[sorted[place - 1]!.id - 1]! > ranks[node.id - 1]!; place--)
-      sorted[place] = sorted[place - 1]!;
+    for (; place > 0 && compare(sorted[place - 1]!, node) > 0; place--) sorted[place] = sorted[place - 1]!;
     sorted[place] = node;
   }
   return sorted;

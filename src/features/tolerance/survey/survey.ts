@@ -168,6 +168,7 @@ export class ShapeSurvey {
         isSeparate: isSeparate || undefined,
         rack: places.hasRacks ? distinctRacks.indexOf(racks[position]!) : undefined,
         trouble: trouble && isSeparate ? { ...trouble, hasSession: false } : trouble,
+        ...(this.acks !== 1 && reader.lacksWatermark(partition, id) && { lacksWatermark: true }),
       };
     });
   }

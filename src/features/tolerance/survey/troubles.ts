@@ -12,7 +12,7 @@ import {
 import type { ReplicaLog } from '../../../sim/model/log';
 import type { ClusterView } from '../../../sim/model/turn';
 import { reachesBroker } from '../../../sim/model/wrongAddresses';
-import { epochAt } from '../../../sim/rules/lineage';
+import { commonEndOffset, epochAt } from '../../../sim/rules/lineage';
 import type { RecordPlace, SmallProcess, Trouble } from '../model/shape';
 import type { AwaitedAcks } from '../terms';
 
@@ -104,6 +104,24 @@ export class TroubleReader {
     if (controllers.some(isBroker)) return false;
     const reachesNone = controllers.length > 0 && !controllers.some(({ id }) => isLinked(this.view, node.id, id));
     return node.sessionCutSinceMs !== undefined || reachesNone;
+  }
+
+  /** Whether a running member of the ISR lacks the newest high watermark, and no leader can tell it. */
+  lacksWatermark(partition: Partition, id: number): boolean {
+    const { leader, isr, replicas } = partition;
+    const isHealthy = !this.hasCuts && isr.length === replicas.length && isr.every((each) => this.isServing(each));
+    if (this.isCopy || isHealthy || !isr.includes(id) || !this.isServing(id)) return false;
+    const logs = this.view.replicaLogs(partition);
+    const isLate = (replica: number): boolean => {
+      const own = logs.get(replica);
+      return (
+        own !== undefined &&
+        [...logs.values()].some(
+          (other) => other.highWatermark > own.highWatermark && commonEndOffset(other, own) > own.highWatermark,
+        )
+      );
+    };
+    return isLate(id) && (!this.isServing(leader) || isLate(leader));
   }
 
   /** Where each of these replicas has the last acknowledged record. Undefined if there is none. */
