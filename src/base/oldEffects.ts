@@ -115,6 +115,8 @@ export const oldEffects = {
    * first decisions. Requests need no link to the controller or to ZooKeeper.
    */
   messagesShareLinks: '1.6.0',
+  /** A producer asks the same broker for metadata after each timeout, so it never leaves a leader that is cut off. */
+  producerAsksOneBroker: '1.6.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

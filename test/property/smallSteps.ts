@@ -40,7 +40,7 @@ export class SmallSteps {
   constructor(
     private readonly console: Console,
     private readonly random: SeededRandom,
-    private readonly question: { readonly kind: string; readonly acks: string },
+    private readonly question: { readonly kind: string; readonly acks: string; readonly goal?: string },
   ) {}
 
   private oneOf<T>(items: readonly T[]): T {
@@ -157,10 +157,21 @@ export class SmallSteps {
     return this.run(`kafka-leader-election --bootstrap-server localhost:${port} ${options}`);
   }
 
-  private async fail({ brokers, partition, usesKraft }): Promise<void> {
+  private async fail({ leaders }): Promise<void> {
     this.position = { ...this.position, failureCount: this.position.failureCount + 1 };
-    const { kind } = this.question;
     if (this.random.nextInt(2) === 0) await this.lab(`clock advance ${this.oneOf([1, 3, 6])}s`);
+    const isJustAfterWrite = this.question.goal === 'read' && leaders.length > 0 && this.random.nextInt(3) > 0;
+    if (!isJustAfterWrite) return this.breakSomething();
+    // Only in this mode do followers learn the high watermark one fetch late, as real ones always do.
+    await this.lab('replication stepwise');
+    await this.write(leaders[0].id);
+    await this.breakSomething();
+    await this.lab('replication settled');
+  }
+
+  private async breakSomething(): Promise<void> {
+    const { brokers, partition, usesKraft } = this.state();
+    const { kind } = this.question;
     const failure =
       kind === 'any' ? this.oneOf(['crash', 'power', 'disk', 'disk', 'freeze', 'cut', 'cut', 'cut']) : kind;
     // Most accidents need a failure of the leader.
@@ -212,6 +223,18 @@ export class SmallSteps {
     for (const node of this.state().brokers) if (!hasProcess(node)) await this.lab(`broker start ${node.id} --no-wait`);
     await this.lab('clock advance 1m');
     return (await this.lab('assert no␠record␠lost')).exitCode !== 0;
+  }
+
+  /** Whether the leader gives no consumer the last acknowledged record, although the cluster has had time. */
+  async haveReadsStopped(): Promise<boolean> {
+    // That lets the ISR shrink. If a write is acknowledged, it is the record to read.
+    await this.haveWritesStopped();
+    await this.lab('clock advance 1m');
+    const { leaders, partition, logs } = this.state();
+    if (!leaders.some(({ id }) => id === partition.leader)) return true;
+    const [log, last] = [logs.get(partition.leader), this.position.acknowledged];
+    // A record that the leader lacks is a loss.
+    return !!last && !!log && containsRecord(log, last.epoch, last.offset) && log.highWatermark <= last.offset;
   }
 
   /** Whether writes fail although the cluster has had time. */

@@ -69,7 +69,7 @@ const question = fc.record({
   setting: fc.constantFrom('retention.ms=-1', 'unclean.leader.election.enable=true', 'flush.messages=1'),
   acks: fc.constantFrom('all', 'all', 'all', '1'),
   kind: fc.constantFrom('crash', 'power', 'disk', 'rack', 'any', 'any', 'any'),
-  goal: fc.constantFrom('stop', 'lose', 'lose'),
+  goal: fc.constantFrom('stop', 'read', 'lose', 'lose'),
   earlierFaults: fc.oneof(fc.constant([]), fc.array(earlierFault, { maxLength: 4 })),
 });
 
@@ -110,7 +110,7 @@ test(
       }
       const maxFailures = Math.min(3, failureCount === undefined ? searchedUpTo : failureCount - 1);
       if (maxFailures < 0) return;
-      const stepCount = (isLong ? 600 : 30) / (goal === 'stop' ? 3 : 1);
+      const stepCount = (isLong ? 600 : 30) / (goal === 'lose' ? 1 : 3);
       const { objection, stateCount } = await findAccident(console, { kind, acks, maxFailures, stepCount, seed }, goal);
       counts.states += stateCount;
       expect(objection).toBeUndefined();

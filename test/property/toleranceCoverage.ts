@@ -95,6 +95,7 @@ const maxKeptOfPlace = 12;
 export interface WalkPlan {
   readonly kind: string;
   readonly acks: string;
+  readonly goal?: string;
   readonly maxFailures: number;
   readonly stepCount: number;
   readonly seed: number;
@@ -133,7 +134,15 @@ export async function guidedWalk(
       const silenceOrder = silent.map(({ lastContactMs }) =>
         silent.some((other) => other.lastContactMs > lastContactMs),
       );
-      const key = JSON.stringify([placeKey, state.faults, silenceOrder, state.brokers.map(({ process }) => process)]);
+      const isLate = ({ highWatermark }) => plan.goal === 'read' && highWatermark <= position.acknowledged?.offset;
+      const lateIds = [...state.logs.values()].filter(isLate).map(({ broker }) => broker);
+      const key = JSON.stringify([
+        placeKey,
+        state.faults,
+        silenceOrder,
+        lateIds,
+        state.brokers.map(({ process }) => process),
+      ]);
       // Without a failure to spare, a state that is known already is rarely worth more steps.
       if (seen.has(key) && position.failureCount >= plan.maxFailures && random.nextInt(3) === 0) left = 0;
       if (seen.has(key)) continue;
@@ -169,9 +178,10 @@ export function findUncoveredState(console: Console, plan: WalkPlan, reached: Pi
 }
 
 /** Looks for an accident on the simulator. A loss counts only after a full recovery. */
-export function findAccident(console: Console, plan: WalkPlan, goal: 'stop' | 'lose') {
-  return guidedWalk(console, plan, (steps, sights) => {
+export function findAccident(console: Console, plan: WalkPlan, goal: 'stop' | 'read' | 'lose') {
+  return guidedWalk(console, { ...plan, goal }, (steps, sights) => {
     if (goal === 'stop') return steps.haveWritesStopped();
+    if (goal === 'read') return steps.haveReadsStopped();
     return sights.some(({ roles, lacksRecord }) => lacksRecord && /isr|lastKnown/.test(roles)) && steps.hasLostRecord();
   });
 }

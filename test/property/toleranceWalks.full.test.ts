@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { hasTimer } from '../../src/features/tolerance/script/timeline';
-import { createOrders } from '../features/tolerance/numbers';
+import { cellFor, createOrders } from '../features/tolerance/numbers';
 import { isLong } from '../long';
 import { Console } from './console';
 import { findAccident, findUncoveredState, reachedBySearch } from './toleranceCoverage';
@@ -28,6 +28,14 @@ describe('the walks expose a search that lacks a step', () => {
     expect((await findUncoveredState(console, plan, reached)).objection).toContain('broker start');
     console.restore(start);
     expect((await findAccident(console, plan, 'lose')).objection).toMatch(/power-off 2.*power-off 1.*start 2/s);
+  });
+
+  test('a follower that is left alone before it has learned the high watermark', async () => {
+    await createOrders(console, { init: '--profile 4.3-kraft', replicas: '1:2:3', configs: minIsr2 });
+    const { failureCount } = cellFor(console, 'crash', 'read', 'all');
+    const plan = { kind: 'crash', acks: 'all', maxFailures: 2, stepCount: 2000, seed: 1 };
+    expect((await findAccident(console, plan, 'read')).objection).toMatch(/stepwise.*broker kill/s);
+    expect(failureCount).toBe(2);
   });
 
   test(

@@ -13,8 +13,10 @@ import { adviceFor } from './report/advice';
 import { type Question, Questions, type Selection } from './report/questions';
 import { accidentText, namingPhrase, type Report, reportData, reportLines, settingsPhrase } from './report/report';
 import { breachOf } from './report/requirement';
+import { groupScriptOf } from './script/groupScript';
 import { Proofs, type ProvedCell } from './script/proofs';
 import { scriptOf, scriptTexts } from './script/script';
+import { disagreementAbout } from './script/trial';
 import { type Cell, cellOf, fewestOf, Searches } from './search/answer';
 import { ignoredSettingsText, type SettingsOptions, subjectOfSettings } from './survey/settings';
 import { readSubject, type Subject } from './survey/subject';
@@ -188,7 +190,7 @@ function remarksOf(
   return { unknowns: [...general, ...unproved.values()], notes };
 }
 
-function printScript(context: CliContext, found: FoundAccident, hasOwnIds: boolean): void {
+async function printScript(context: CliContext, found: FoundAccident, hasOwnIds: boolean): Promise<void> {
   const { cell, proof, topic } = found;
   const translate = userTranslator(context);
   const head: Phrase[] = [
@@ -198,5 +200,8 @@ function printScript(context: CliContext, found: FoundAccident, hasOwnIds: boole
   if (hasOwnIds) head.push(namingPhrase(proof));
   head.push(['Run this in a folder without a cluster, with bash or kafka-lab shell.']);
   for (const comment of head) context.out(`# ${translate(comment)}`);
-  for (const line of scriptTexts(scriptOf(proof.accident, topic), translate)) context.out(line);
+  // The failed write is proved already, so it is shown if the simulator lets the group read.
+  const forGroup = cell.goal !== proof.accident.goal && groupScriptOf(proof.accident, topic);
+  const stopsGroup = forGroup && (await disagreementAbout(context, proof.accident, forGroup)) === undefined;
+  for (const line of scriptTexts(stopsGroup ? forGroup : scriptOf(proof.accident, topic), translate)) context.out(line);
 }

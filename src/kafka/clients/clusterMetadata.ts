@@ -32,6 +32,7 @@ export class ClusterMetadata {
   private readonly connections = new Map<number, NodeConnection>();
   /** The number of failed connections to each node, and the time of the next attempt (cluster time, ms). */
   private readonly failedConnects = new Map<number, { readonly count: number; readonly nextMs: number }>();
+  private passedNodeCount = 0;
   private lastCorrelationId = 1;
   /** How many times the metadata was stale, because a connection closed or a node was no longer the leader. */
   invalidationCount = 0;
@@ -62,11 +63,21 @@ export class ClusterMetadata {
   /** A connection to any node that answers now, known nodes first; undefined if there is none. Logs nothing. */
   connectToAnyNode(): NodeConnection | undefined {
     const { network } = this.clientContext.environment;
-    for (const address of [...this.nodes, ...this.clientContext.addresses]) {
+    const start = this.passedNodeCount % (this.nodes.length || 1);
+    for (const address of [
+      ...this.nodes.slice(start),
+      ...this.nodes.slice(0, start),
+      ...this.clientContext.addresses,
+    ]) {
       const connection = network.connect(address);
       if (connection && isAnswering(this.clientContext, connection)) return connection;
     }
     return undefined;
+  }
+
+  /** Lets `connectToAnyNode` begin with the next node. */
+  askAnotherNode(): void {
+    this.passedNodeCount++;
   }
 
   /** Sends a request and waits at most `timeoutMs`. `extract` converts the response to the result's `value`. */

@@ -1,7 +1,7 @@
 import { catchUps, failureTransitions, freeTransitions } from '../model/choices';
 import { reachesGoal } from '../model/goals';
 import { isReverseOf, linksOf } from '../model/links';
-import type { SmallCluster } from '../model/smallCluster';
+import { nodeOf, type SmallCluster } from '../model/smallCluster';
 import { countsAsFailure, type Transition } from '../model/transitions';
 import { explore, isOneCutAtATime, transitionsTo } from '../search/search';
 import type { FailureKind, Goal } from '../terms';
@@ -18,12 +18,21 @@ interface Note {
   readonly timeline: Timeline;
 }
 
+export type TransitionFilter = (transition: Transition, before: SmallCluster) => boolean;
+
+/** A script can hold back only a follower that lacks a record. One with the whole log joins the ISR at once. */
+export const letsFollowersJoin: TransitionFilter = ({ kind }, before) =>
+  kind === 'catch-up' ||
+  kind === 'register' ||
+  catchUps(before).every(({ ids, repairs }) => repairs?.length || nodeOf(before, ids[0]!)!.record === 'none');
+
 /** The accidents with this many failures that a script can play, those with the fewest transitions first. */
 export function* accidentsOf(
   starts: readonly Start[],
   kind: FailureKind,
   goal: Goal,
   failureCount: number,
+  isWanted: TransitionFilter = () => true,
 ): Iterable<Accident> {
   const visits = starts.map((start) => ({ cluster: start.cluster, note: { start, timeline: start.timeline } }));
   for (const allowsSeveralCuts of kind === 'any' ? [false, true] : [true]) {
@@ -33,7 +42,7 @@ export function* accidentsOf(
       before: SmallCluster,
       after: SmallCluster,
     ): Note | undefined => {
-      const isAllowed = allowsSeveralCuts || isOneCutAtATime(transition, before);
+      const isAllowed = (allowsSeveralCuts || isOneCutAtATime(transition, before)) && isWanted(transition, before);
       const timeline = isAllowed ? timelineAfter(note.timeline, transition, before, after) : undefined;
       return timeline && { start: note.start, timeline };
     };
@@ -41,7 +50,7 @@ export function* accidentsOf(
     for (const { visit } of explore({ kind, goal, starts: visits, follow, keepsFirstId: true }, failureCount)) {
       if (--statesLeft < 0) break;
       const accident = reachesGoal(visit.cluster, goal) && replay(visit.note.start, goal, transitionsTo(visit));
-      if (accident) yield simplest(accident, kind);
+      if (accident) yield simplest(accident, kind, isWanted);
     }
   }
 }
@@ -71,13 +80,14 @@ function formsOf(wanted: Transition, cluster: SmallCluster): readonly Transition
 }
 
 /** Takes each edit that keeps the accident and makes it easier to follow. */
-function simplest(first: Accident, kind: FailureKind): Accident {
+function simplest(first: Accident, kind: FailureKind, isWanted: TransitionFilter): Accident {
   let best = first;
   for (let isBetter = true; isBetter; ) {
     isBetter = false;
     for (const transitions of editsOf(best.episodes, kind)) {
       const edited = replay(best.start, best.goal, transitions);
       if (!edited || plainestFirst(edited.episodes, best.episodes) >= 0) continue;
+      if (!edited.episodes.every(({ transition, before }) => isWanted(transition, before))) continue;
       [best, isBetter] = [edited, true];
       break;
     }

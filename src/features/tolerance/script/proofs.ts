@@ -3,7 +3,7 @@ import { currentCommand } from '../../../host/process/commandState';
 import type { CliContext } from '../../command/context';
 import type { Answer, Cell } from '../search/answer';
 import type { ShapeGroup } from '../survey/survey';
-import { accidentsOf } from './accidents';
+import { accidentsOf, letsFollowersJoin, type TransitionFilter } from './accidents';
 import type { Accident, Start } from './episodes';
 import { builtStarts } from './starts';
 import { namesPhrase } from './story';
@@ -17,6 +17,8 @@ export interface ProvedCell extends Cell {
 }
 
 type Attempt = Accident | 'cannot-rebuild' | 'no-script' | { readonly disagreement: string };
+
+const isAccident = (attempt: Attempt): attempt is Accident => typeof attempt === 'object' && 'episodes' in attempt;
 
 const maxTrials = 8;
 const maxGroups = 4;
@@ -33,9 +35,9 @@ export class Proofs {
     if (cell.failureCount === undefined) return cell;
     const failed: Attempt[] = [];
     for (const { group, answer } of cell.weakest.slice(0, maxGroups)) {
-      const attempt = this.attempts.get(answer) ?? (await this.attempt(answer));
+      const attempt = this.attempts.get(answer) ?? (await this.bestAttempt(answer));
       this.attempts.set(answer, attempt);
-      if (typeof attempt === 'object' && 'episodes' in attempt) return { ...cell, proof: { accident: attempt, group } };
+      if (isAccident(attempt)) return { ...cell, proof: { accident: attempt, group } };
       failed.push(attempt);
     }
     const [first] = failed;
@@ -57,13 +59,21 @@ export class Proofs {
     return { kind: cell.kind, goal: cell.goal, searchedUpTo: cell.failureCount - 1, weakest: [], doubt };
   }
 
-  private async attempt({ shape, kind, goal, failureCount }: Answer): Promise<Attempt> {
+  /** The model knows only one record, so only a trial shows whether a script can hold a follower back. */
+  private async bestAttempt(answer: Answer): Promise<Attempt> {
+    const first = await this.attempt(answer);
+    if (typeof first === 'string' || isAccident(first)) return first;
+    const second = await this.attempt(answer, letsFollowersJoin);
+    return isAccident(second) ? second : first;
+  }
+
+  private async attempt({ shape, kind, goal, failureCount }: Answer, isWanted?: TransitionFilter): Promise<Attempt> {
     const key = JSON.stringify(shape);
     const starts = this.starts.get(key) ?? builtStarts(shape);
     this.starts.set(key, starts);
     let failed: Attempt = starts.length === 0 ? 'cannot-rebuild' : 'no-script';
     const tried = new Set<string>();
-    for (const accident of accidentsOf(starts, kind, goal, failureCount!)) {
+    for (const accident of accidentsOf(starts, kind, goal, failureCount!, isWanted)) {
       const text = JSON.stringify([
         starts.indexOf(accident.start),
         accident.episodes.map(({ transition }) => transition),

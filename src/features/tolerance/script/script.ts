@@ -7,6 +7,7 @@ import { type Layout, replicaIds, usesKraft } from '../model/shape';
 import { actsAsLeader, isDead, nodeOf, type SmallCluster, type SmallNode } from '../model/smallCluster';
 import { isZooKeeperDown } from '../model/smallControllers';
 import { startsWithElr } from '../report/changes';
+import type { Goal } from '../terms';
 import { type Accident, momentAfter } from './episodes';
 import { scriptIdOf } from './scriptFaults';
 import {
@@ -25,7 +26,7 @@ import { hasTimer, marginMs } from './timeline';
 /** The commands that build a cluster and play an accident on it. The first one is `init`. */
 export function scriptOf(accident: Accident, topic: string): readonly ScriptLine[] {
   const { goal, start } = accident;
-  const { cluster: end, timeline } = momentAfter(start, accident.episodes);
+  const { cluster: end } = momentAfter(start, accident.episodes);
   const writer = new ScriptWriter(topic);
   writer.lines.push(...clusterCommands(end.facts, topic));
   // A consumer needs a record to miss. It is written first if the leader will not take one later.
@@ -33,22 +34,7 @@ export function scriptOf(accident: Accident, topic: string): readonly ScriptLine
   const takesLateRecord =
     lastLeader !== undefined && answersClients(lastLeader) && (end.facts.shape.acks === 1 || isServed(end, 'stop'));
   if (goal === 'read' && !takesLateRecord) writer.lines.push(writer.produce(1));
-  if (start.setUp.length > 0) writer.lines.push({ comment: ['The state that the partition has now'] });
-  writer.addEpisodes(start.setUp, 'set-up');
-  // The write that fails also makes the ISR shrink.
-  const endsWithShrink =
-    goal === 'stop' && accident.episodes.at(-1)?.transition.kind === 'shrink' && isPlain(accident.episodes.at(-1)!);
-  const episodes = joinedEpisodes(endsWithShrink ? accident.episodes.slice(0, -1) : accident.episodes);
-  writer.addEpisodes(episodes, 'accident');
-  const endMs = endsWithShrink ? momentAfter(start, episodes).timeline.nowMs : timeline.nowMs;
-  const waitsForTimer = momentAfter(start, episodes).timeline.isAfterTimer && !hasTimer(end);
-  if (goal !== 'lose')
-    writer.comment(
-      goal === 'stop'
-        ? ['The cluster has time to react, but the write fails']
-        : ['The cluster has time to react, but the consumer gets no record'],
-    );
-  writer.waitUntil(endMs + (waitsForTimer ? marginMs : 0));
+  addAccident(writer, accident, resultComments[goal]);
   if (goal === 'lose') return [...writer.lines, ...recoveryLines(end, topic, writer.hasFaults)];
   writer.lines.push(...outsideClientLines(end));
   const askedId = askedBrokerId(end, goal, writer);
@@ -59,7 +45,30 @@ export function scriptOf(accident: Accident, topic: string): readonly ScriptLine
   return [...writer.lines, { ...writer.writeThrough(askedId, acks), outcome: 'may-fail', lacks: 'send_success' }];
 }
 
-function outsideClientLines({ nodes }: SmallCluster): readonly ScriptLine[] {
+const resultComments: Readonly<Record<Goal, Phrase | undefined>> = {
+  stop: ['The cluster has time to react, but the write fails'],
+  read: ['The cluster has time to react, but the consumer gets no record'],
+  lose: undefined,
+};
+
+/** Builds the present state, plays the accident, and waits until the cluster has reacted. */
+export function addAccident(writer: ScriptWriter, accident: Accident, resultComment: Phrase | undefined): void {
+  const { goal, start } = accident;
+  const { cluster: end, timeline } = momentAfter(start, accident.episodes);
+  if (start.setUp.length > 0) writer.lines.push({ comment: ['The state that the partition has now'] });
+  writer.addEpisodes(start.setUp, 'set-up');
+  // The write that fails also makes the ISR shrink.
+  const endsWithShrink =
+    goal === 'stop' && accident.episodes.at(-1)?.transition.kind === 'shrink' && isPlain(accident.episodes.at(-1)!);
+  const episodes = joinedEpisodes(endsWithShrink ? accident.episodes.slice(0, -1) : accident.episodes);
+  writer.addEpisodes(episodes, 'accident');
+  const endMs = endsWithShrink ? momentAfter(start, episodes).timeline.nowMs : timeline.nowMs;
+  const waitsForTimer = momentAfter(start, episodes).timeline.isAfterTimer && !hasTimer(end);
+  if (resultComment) writer.comment(resultComment);
+  writer.waitUntil(endMs + (waitsForTimer ? marginMs : 0));
+}
+
+export function outsideClientLines({ nodes }: SmallCluster): readonly ScriptLine[] {
   const cutOff = nodes.filter(({ isRackCut, member }) => isRackCut && !member.isSeparate);
   if (cutOff.length === 0) return [];
   return [
@@ -69,7 +78,7 @@ function outsideClientLines({ nodes }: SmallCluster): readonly ScriptLine[] {
 }
 
 /** The broker whose clients fail. If only a replaced leader is left, the script adds a broker that knows better. */
-function askedBrokerId(end: SmallCluster, goal: 'stop' | 'read', writer: ScriptWriter): number {
+export function askedBrokerId(end: SmallCluster, goal: 'stop' | 'read', writer: ScriptWriter): number {
   const reachable = end.nodes.filter(answersClients);
   const asked = isServed(end, goal) ? misleadingBroker(end, goal) : informedBroker({ ...end, nodes: reachable });
   if (asked || !reachable.some(actsAsLeader)) return asked?.id ?? 1;
@@ -77,7 +86,11 @@ function askedBrokerId(end: SmallCluster, goal: 'stop' | 'read', writer: ScriptW
   return end.nodes.filter(({ member }) => !member.isSeparate).length + 1;
 }
 
-function* clusterCommands(layout: Layout, topic: string): Iterable<ScriptLine> {
+export function* clusterCommands(
+  layout: Layout,
+  topic: string,
+  brokerConfigs: readonly string[] = [],
+): Iterable<ScriptLine> {
   const { shape } = layout;
   const { profile, members, hasElr, minInsyncReplicas, allowsUnclean, flushMessages } = shape;
   const { defaults } = profiles[profile];
@@ -93,6 +106,7 @@ function* clusterCommands(layout: Layout, topic: string): Iterable<ScriptLine> {
     ...(controllerCount > 0 ? [`--controllers ${controllerCount}`] : []),
     // An election every five minutes would move the leader in a long accident.
     '--broker-config auto.leader.rebalance.enable=false',
+    ...brokerConfigs.map((line) => `--broker-config ${line}`),
     ...timeouts
       .filter(([name, ms]) => Number(defaults[name]) !== ms)
       .map(([name, ms]) => `--broker-config ${name}=${ms}`),

@@ -205,7 +205,7 @@ export class ScriptWriter {
     }
   }
 
-  private write(cluster: SmallCluster, leaderId: number, acks: AwaitedAcks | 0): ScriptCommand {
+  protected write(cluster: SmallCluster, leaderId: number, acks: AwaitedAcks | 0): ScriptCommand {
     return hasUnreliableBroker(cluster) ? this.writeThrough(leaderId, acks) : this.produce(acks);
   }
 

@@ -25,8 +25,12 @@ export function withTrial<T>(context: CliContext, action: (trial: Trial) => Prom
 }
 
 /** Plays an accident's script. Returns the command at which the simulator does something else, with its last line. */
-export function disagreementAbout(context: CliContext, accident: Accident): Promise<string | undefined> {
-  const commands = scriptOf(accident, 'orders').filter((line): line is ScriptCommand => 'command' in line);
+export function disagreementAbout(
+  context: CliContext,
+  accident: Accident,
+  script = scriptOf(accident, 'orders'),
+): Promise<string | undefined> {
+  const commands = script.filter((line): line is ScriptCommand => 'command' in line);
   return withTrial(context, async (trial) => {
     const problemOf = async (words: readonly string[], { outcome, lacks }: Omit<ScriptCommand, 'command'>) => {
       const { exitCode, texts } = await trial.run(words);

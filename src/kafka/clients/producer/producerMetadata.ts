@@ -26,6 +26,7 @@ export class ProducerMetadata {
   /** Topics whose names brokers have refused. The producer does not ask for them again. */
   private readonly invalidTopics = new Set<string>();
   private readonly leaders = new Map<string, ConnectedNode>();
+  private readonly lastTimeoutMs = new Map<number, number>();
   /**
    * The node that `partitionsOf` asked last. The producer uses this node's metadata until a leader fails, even if the
    * metadata is outdated.
@@ -94,6 +95,19 @@ export class ProducerMetadata {
     if (leader) this.cluster.disconnect(leader.nodeId);
     this.leaders.delete(partitionName);
     this.metadataSource = undefined;
+  }
+
+  /**
+   * A real producer asks a random broker for metadata, so it finds one that knows of an election sooner or later. In
+   * recordings of a leader that is cut off, that happens after the second timeout.
+   */
+  noteTimeout(nodeId: number): void {
+    const { clock, hasOldEffect } = this.cluster.clientContext.environment;
+    const earlierMs = this.lastTimeoutMs.get(nodeId);
+    // The requests in flight fail together.
+    if (earlierMs !== undefined && clock.ownMs - earlierMs < this.requestTimeoutMs) return;
+    this.lastTimeoutMs.set(nodeId, clock.ownMs);
+    if (earlierMs !== undefined && !hasOldEffect?.('producerAsksOneBroker')) this.cluster.askAnotherNode();
   }
 
   private findLeader(topic: string, partition: number): ConnectedNode | undefined {

@@ -258,6 +258,7 @@ export class Sender {
       for (const later of this.queues.get(`${topic}-${partition}`)!)
         if (later.request?.leader.connection === leader.connection) later.request.untilMs = clock.ownMs;
     const result = (!isTooLate && answer.value) || disconnectError(this.versions, answer.state, leader.nodeId);
+    if (clock.ownMs >= untilMs && result.errorCode !== 'NONE') this.metadata.noteTimeout(leader.nodeId);
     if (staleLeaderErrors.has(result.errorCode)) this.metadata.forgetLeader(topic, partition);
     const wasClosedBefore = endedBeforePoll && answer.state === 'disconnected';
     if (!wasClosedBefore) return result;
