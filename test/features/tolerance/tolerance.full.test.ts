@@ -97,7 +97,7 @@ test('a rack takes its voters with it, also in a compose file', () => {
   const { rack, 'rack-cut': cut } = kinds(`${question} a,b,c`);
   expect([rack, cut.stopsWrites, cut.losesRecord]).toEqual([
     { stopsWrites: 2, losesRecord: 2, stopsReads: 2, searchedUpTo: 3 },
-    1,
+    2,
     null,
   ]);
   const { stdout, exitCode } = sandbox.run(

@@ -61,18 +61,23 @@ export class Proofs {
 
   /** The model knows only one record, so only a trial shows whether a script can hold a follower back. */
   private async bestAttempt(answer: Answer): Promise<Attempt> {
-    const first = await this.attempt(answer);
-    if (typeof first === 'string' || isAccident(first)) return first;
-    const second = await this.attempt(answer, letsFollowersJoin);
+    const tried = new Set<string>();
+    const first = await this.attempt(answer, tried);
+    if (answer.goal !== 'lose' || typeof first === 'string' || isAccident(first)) return first;
+    const second = await this.attempt(answer, tried, letsFollowersJoin);
     return isAccident(second) ? second : first;
   }
 
-  private async attempt({ shape, kind, goal, failureCount }: Answer, isWanted?: TransitionFilter): Promise<Attempt> {
+  private async attempt(
+    { shape, kind, goal, failureCount }: Answer,
+    tried: Set<string>,
+    isWanted?: TransitionFilter,
+  ): Promise<Attempt> {
     const key = JSON.stringify(shape);
     const starts = this.starts.get(key) ?? builtStarts(shape);
     this.starts.set(key, starts);
     let failed: Attempt = starts.length === 0 ? 'cannot-rebuild' : 'no-script';
-    const tried = new Set<string>();
+    let trialCount = 0;
     for (const accident of accidentsOf(starts, kind, goal, failureCount!, isWanted)) {
       const text = JSON.stringify([
         starts.indexOf(accident.start),
@@ -82,7 +87,7 @@ export class Proofs {
       const disagreement = await disagreementAbout(this.context, accident);
       if (disagreement === undefined) return accident;
       if (tried.add(text).size === 1) failed = { disagreement };
-      if (tried.size === maxTrials) break;
+      if (++trialCount === maxTrials) break;
     }
     return failed;
   }
