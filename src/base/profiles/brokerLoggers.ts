@@ -43,59 +43,101 @@ kafka.controller.TopicDeletionManager
 `;
 
 /** The loggers of 3.9 with ZooKeeper. */
-export const brokerLoggers39zk = `${brokerLoggers28zk}
--kafka.coordinator.transaction.ProducerIdManager -kafka.log.AbstractIndex -kafka.log.Log -kafka.log.LogConfig
--kafka.log.OffsetIndex -kafka.log.TimeIndex -kafka.network.Acceptor -kafka.network.RequestChannel
--kafka.server.BrokerMetadataCheckpoint -kafka.server.BrokerToControllerRequestThread -kafka.server.FetchSessionCache
--kafka.server.FinalizedFeatureCache -kafka.server.epoch.LeaderEpochFileCache -kafka.utils.FileLock
--kafka.utils.KafkaScheduler -org.apache.kafka.common.network.PlaintextChannelBuilder
--org.apache.zookeeper.SaslServerPrincipal -org.apache.zookeeper.client.ZooKeeperSaslClient
-kafka.log.LocalLog kafka.log.LogCleaner$CleanerThread kafka.log.UnifiedLog kafka.log.UnifiedLog$
-kafka.network.DataPlaneAcceptor kafka.server.AddPartitionsToTxnManager kafka.server.ConfigAdminManager
-kafka.server.FetchSessionCacheShard kafka.server.NodeToControllerRequestThread kafka.server.metadata.ZkMetadataCache
-org.apache.kafka.coordinator.group.assignor.UniformAssignor org.apache.kafka.metadata.properties.MetaPropertiesEnsemble
-org.apache.kafka.server.config.ConfigSynonym org.apache.kafka.server.metrics.LinuxIoMetricsCollector
-org.apache.kafka.server.util.FileLock org.apache.kafka.server.util.KafkaScheduler
+export const brokerLoggers39zk = `
+com.yammer.metrics.reporting.JmxReporter kafka.cluster.Partition kafka.cluster.Replica
+kafka.common.ZkNodeChangeNotificationListener$ChangeEventProcessThread kafka.controller.ControllerChannelManager
+kafka.controller.ControllerEventManager$ControllerEventThread kafka.controller.KafkaController
+kafka.controller.RequestSendThread kafka.controller.TopicDeletionManager kafka.controller.ZkPartitionStateMachine
+kafka.controller.ZkReplicaStateMachine kafka.coordinator.group.GroupCoordinator
+kafka.coordinator.transaction.TransactionCoordinator kafka.coordinator.transaction.TransactionMarkerChannelManager
+kafka.log.LocalLog kafka.log.LogCleaner kafka.log.LogCleaner$CleanerThread kafka.log.LogManager kafka.log.UnifiedLog
+kafka.log.UnifiedLog$ kafka.network.ConnectionQuotas kafka.network.DataPlaneAcceptor kafka.network.Processor
+kafka.network.RequestChannel$ kafka.network.SocketServer kafka.request.logger kafka.server.AddPartitionsToTxnManager
+kafka.server.ClientQuotaManager$ThrottledChannelReaper kafka.server.ConfigAdminManager
+kafka.server.DelayedCreatePartitions kafka.server.DelayedOperationPurgatory
+kafka.server.DelayedOperationPurgatory$ExpiredOperationReaper kafka.server.FetchManager
+kafka.server.FetchSessionCacheShard kafka.server.FinalizedFeatureChangeListener
+kafka.server.FinalizedFeatureChangeListener$ChangeNotificationProcessorThread kafka.server.FullFetchContext
+kafka.server.KafkaApis kafka.server.KafkaConfig kafka.server.KafkaRequestHandler kafka.server.KafkaServer
+kafka.server.NodeToControllerRequestThread kafka.server.ReplicaFetcherManager kafka.server.ReplicaManager
+kafka.server.ReplicaManager$LogDirFailureHandler kafka.server.ZkAdminManager kafka.server.metadata.ZkMetadataCache
+kafka.utils.CoreUtils$ kafka.utils.Log4jControllerRegistration$ kafka.zk.AdminZkClient kafka.zk.KafkaZkClient
+kafka.zookeeper.ZooKeeperClient org.apache.kafka.clients.ClientUtils org.apache.kafka.clients.ClusterConnectionStates
+org.apache.kafka.clients.CommonClientConfigs org.apache.kafka.clients.NetworkClient
+org.apache.kafka.common.config.AbstractConfig org.apache.kafka.common.metrics.JmxReporter
+org.apache.kafka.common.metrics.Metrics org.apache.kafka.common.network.ChannelBuilders
+org.apache.kafka.common.network.NetworkReceive org.apache.kafka.common.network.Selector
+org.apache.kafka.common.protocol.Errors org.apache.kafka.common.record.MemoryRecords
+org.apache.kafka.common.requests.FetchMetadata org.apache.kafka.common.security.JaasUtils
+org.apache.kafka.common.utils.AppInfoParser org.apache.kafka.common.utils.ConfigUtils
+org.apache.kafka.common.utils.KafkaThread org.apache.kafka.common.utils.LoggingSignalHandler
+org.apache.kafka.common.utils.Utils org.apache.kafka.coordinator.group.assignor.UniformAssignor
+org.apache.kafka.metadata.properties.MetaPropertiesEnsemble org.apache.kafka.server.config.ConfigSynonym
+org.apache.kafka.server.metrics.LinuxIoMetricsCollector org.apache.kafka.server.util.FileLock
+org.apache.kafka.server.util.KafkaScheduler
 org.apache.kafka.storage.internals.checkpoint.CheckpointFileWithFailureHandler
 org.apache.kafka.storage.internals.checkpoint.CleanShutdownFileHandler
 org.apache.kafka.storage.internals.epoch.LeaderEpochFileCache org.apache.kafka.storage.internals.log.AbstractIndex
 org.apache.kafka.storage.internals.log.LogConfig org.apache.kafka.storage.internals.log.LogDirFailureChannel
 org.apache.kafka.storage.internals.log.LogSegment org.apache.kafka.storage.internals.log.OffsetIndex
 org.apache.kafka.storage.internals.log.ProducerStateManager org.apache.kafka.storage.internals.log.TimeIndex
-org.apache.kafka.storage.internals.utils.Throttler org.apache.zookeeper.ZKWatchManager=WARN
+org.apache.kafka.storage.internals.utils.Throttler org.apache.zookeeper=WARN org.apache.zookeeper.ClientCnxn=WARN
+org.apache.zookeeper.ClientCnxnSocket=WARN org.apache.zookeeper.ClientCnxnSocketNIO=WARN
+org.apache.zookeeper.CreateMode=WARN org.apache.zookeeper.ZKWatchManager=WARN org.apache.zookeeper.ZooKeeper=WARN
+org.apache.zookeeper.client.StaticHostProvider=WARN org.apache.zookeeper.common.X509Util=WARN
+org.apache.zookeeper.common.ZKConfig=WARN org.apache.zookeeper.server.ZooKeeperThread=WARN root
+state.change.logger=TRACE
 `;
 
 /** The loggers of 3.9 with KRaft. */
-export const brokerLoggers39kraft = `${brokerLoggers39zk}
--kafka.common.ZkNodeChangeNotificationListener$ChangeEventProcessThread -kafka.controller.ControllerChannelManager
--kafka.controller.ControllerEventManager$ControllerEventThread -kafka.controller.KafkaController
--kafka.controller.RequestSendThread -kafka.controller.TopicDeletionManager -kafka.controller.ZkPartitionStateMachine
--kafka.controller.ZkReplicaStateMachine -kafka.server.DelayedCreatePartitions -kafka.server.DelayedOperationPurgatory
--kafka.server.FinalizedFeatureChangeListener
--kafka.server.FinalizedFeatureChangeListener$ChangeNotificationProcessorThread -kafka.server.KafkaServer
--kafka.server.ZkAdminManager -kafka.server.metadata.ZkMetadataCache -kafka.zk.AdminZkClient -kafka.zk.KafkaZkClient
--kafka.zookeeper.ZooKeeperClient -org.apache.kafka.common.config.AbstractConfig
--org.apache.kafka.common.security.JaasUtils -org.apache.zookeeper.ClientCnxn -org.apache.zookeeper.ClientCnxnSocket
--org.apache.zookeeper.ClientCnxnSocketNIO -org.apache.zookeeper.CreateMode -org.apache.zookeeper.ZKWatchManager
--org.apache.zookeeper.ZooKeeper -org.apache.zookeeper.client.StaticHostProvider
--org.apache.zookeeper.server.ZooKeeperThread
-kafka.raft.KafkaMetadataLog$ kafka.raft.TimingWheelExpirationService$ExpiredOperationReaper
-kafka.server.BrokerLifecycleManager kafka.server.BrokerServer kafka.server.KafkaRaftServer kafka.server.SharedServer
-kafka.server.metadata.BrokerMetadataPublisher org.apache.kafka.common.metrics.stats.Percentiles
-org.apache.kafka.common.record.ControlRecordType org.apache.kafka.image.loader.MetadataBatchLoader
+export const brokerLoggers39kraft = `
+com.yammer.metrics.reporting.JmxReporter kafka.cluster.Partition kafka.cluster.Replica
+kafka.coordinator.group.GroupCoordinator kafka.coordinator.transaction.TransactionCoordinator
+kafka.coordinator.transaction.TransactionMarkerChannelManager kafka.log.LocalLog kafka.log.LogCleaner
+kafka.log.LogCleaner$CleanerThread kafka.log.LogManager kafka.log.UnifiedLog kafka.log.UnifiedLog$
+kafka.network.ConnectionQuotas kafka.network.DataPlaneAcceptor kafka.network.Processor kafka.network.RequestChannel$
+kafka.network.SocketServer kafka.raft.KafkaMetadataLog$ kafka.raft.TimingWheelExpirationService$ExpiredOperationReaper
+kafka.request.logger kafka.server.AddPartitionsToTxnManager kafka.server.BrokerLifecycleManager
+kafka.server.BrokerServer kafka.server.ClientQuotaManager$ThrottledChannelReaper kafka.server.ConfigAdminManager
+kafka.server.DelayedOperationPurgatory$ExpiredOperationReaper kafka.server.FetchManager
+kafka.server.FetchSessionCacheShard kafka.server.FullFetchContext kafka.server.KafkaApis kafka.server.KafkaConfig
+kafka.server.KafkaRaftServer kafka.server.KafkaRequestHandler kafka.server.NodeToControllerRequestThread
+kafka.server.ReplicaFetcherManager kafka.server.ReplicaManager kafka.server.ReplicaManager$LogDirFailureHandler
+kafka.server.SharedServer kafka.server.metadata.BrokerMetadataPublisher kafka.utils.CoreUtils$
+kafka.utils.Log4jControllerRegistration$ org.apache.kafka.clients.ClientUtils
+org.apache.kafka.clients.ClusterConnectionStates org.apache.kafka.clients.CommonClientConfigs
+org.apache.kafka.clients.NetworkClient org.apache.kafka.common.metrics.JmxReporter
+org.apache.kafka.common.metrics.Metrics org.apache.kafka.common.metrics.stats.Percentiles
+org.apache.kafka.common.network.ChannelBuilders org.apache.kafka.common.network.NetworkReceive
+org.apache.kafka.common.network.Selector org.apache.kafka.common.protocol.Errors
+org.apache.kafka.common.record.ControlRecordType org.apache.kafka.common.record.MemoryRecords
+org.apache.kafka.common.requests.FetchMetadata org.apache.kafka.common.utils.AppInfoParser
+org.apache.kafka.common.utils.ConfigUtils org.apache.kafka.common.utils.KafkaThread
+org.apache.kafka.common.utils.LoggingSignalHandler org.apache.kafka.common.utils.Utils
+org.apache.kafka.coordinator.group.assignor.UniformAssignor org.apache.kafka.image.loader.MetadataBatchLoader
 org.apache.kafka.image.loader.MetadataLoader org.apache.kafka.image.publisher.BrokerRegistrationTracker
 org.apache.kafka.image.publisher.SnapshotEmitter org.apache.kafka.image.publisher.SnapshotGenerator
-org.apache.kafka.metadata.ListenerInfo org.apache.kafka.metadata.util.BatchFileReader
-org.apache.kafka.queue.KafkaEventQueue org.apache.kafka.raft.FileQuorumStateStore org.apache.kafka.raft.FollowerState
-org.apache.kafka.raft.KafkaNetworkChannel org.apache.kafka.raft.KafkaNetworkChannel$SendThread
-org.apache.kafka.raft.KafkaRaftClient org.apache.kafka.raft.KafkaRaftClientDriver org.apache.kafka.raft.QuorumState
-org.apache.kafka.raft.UnattachedState org.apache.kafka.raft.internals.AddVoterHandler
-org.apache.kafka.raft.internals.DefaultRequestSender org.apache.kafka.raft.internals.KRaftControlRecordStateMachine
-org.apache.kafka.raft.internals.RemoveVoterHandler org.apache.kafka.raft.internals.VoterSetHistory
-org.apache.kafka.server.AssignmentsManager org.apache.kafka.server.ClientMetricsManager
+org.apache.kafka.metadata.ListenerInfo org.apache.kafka.metadata.properties.MetaPropertiesEnsemble
+org.apache.kafka.metadata.util.BatchFileReader org.apache.kafka.queue.KafkaEventQueue
+org.apache.kafka.raft.FileQuorumStateStore org.apache.kafka.raft.FollowerState org.apache.kafka.raft.KafkaNetworkChannel
+org.apache.kafka.raft.KafkaNetworkChannel$SendThread org.apache.kafka.raft.KafkaRaftClient
+org.apache.kafka.raft.KafkaRaftClientDriver org.apache.kafka.raft.QuorumState org.apache.kafka.raft.UnattachedState
+org.apache.kafka.raft.internals.AddVoterHandler org.apache.kafka.raft.internals.DefaultRequestSender
+org.apache.kafka.raft.internals.KRaftControlRecordStateMachine org.apache.kafka.raft.internals.RemoveVoterHandler
+org.apache.kafka.raft.internals.VoterSetHistory org.apache.kafka.server.AssignmentsManager
+org.apache.kafka.server.ClientMetricsManager org.apache.kafka.server.config.ConfigSynonym
 org.apache.kafka.server.fault.LoggingFaultHandler org.apache.kafka.server.fault.ProcessTerminatingFaultHandler
-org.apache.kafka.server.network.EndpointReadyFutures org.apache.kafka.server.util.timer.SystemTimerReaper$Reaper
-org.apache.kafka.snapshot.Snapshots
+org.apache.kafka.server.metrics.LinuxIoMetricsCollector org.apache.kafka.server.network.EndpointReadyFutures
+org.apache.kafka.server.util.FileLock org.apache.kafka.server.util.KafkaScheduler
+org.apache.kafka.server.util.timer.SystemTimerReaper$Reaper org.apache.kafka.snapshot.Snapshots
+org.apache.kafka.storage.internals.checkpoint.CheckpointFileWithFailureHandler
+org.apache.kafka.storage.internals.checkpoint.CleanShutdownFileHandler
+org.apache.kafka.storage.internals.epoch.LeaderEpochFileCache org.apache.kafka.storage.internals.log.AbstractIndex
+org.apache.kafka.storage.internals.log.LogConfig org.apache.kafka.storage.internals.log.LogDirFailureChannel
+org.apache.kafka.storage.internals.log.LogSegment org.apache.kafka.storage.internals.log.OffsetIndex
+org.apache.kafka.storage.internals.log.ProducerStateManager org.apache.kafka.storage.internals.log.TimeIndex
+org.apache.kafka.storage.internals.utils.Throttler org.apache.zookeeper=WARN org.apache.zookeeper.common.X509Util=WARN
+org.apache.zookeeper.common.ZKConfig=WARN root state.change.logger=TRACE
 `;
 
 /** The loggers of 4.1. */
