@@ -31,7 +31,6 @@ export function writeUtf8(target: Uint8Array, text: string, offset: number): num
   return hasBuffer ? asBuffer(target).write(text, offset) : portableBytes.writeUtf8(target, text, offset);
 }
 
-/** A new array with the bytes of all parts. */
 export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
   return hasBuffer ? Buffer.concat(parts) : portableBytes.concatBytes(parts);
 }

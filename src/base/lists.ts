@@ -14,7 +14,6 @@ export function firstIndexAfter<T>(sorted: readonly T[], isAfter: (item: T) => b
   return low;
 }
 
-/** Appends a value to the list of a key. */
 export function appendTo<Key, Value>(lists: Map<Key, Value[]>, key: Key, value: Value): void {
   const list = lists.get(key);
   if (list) list.push(value);

@@ -36,7 +36,6 @@ export function usePlatform(find: () => Platform): void {
   findPlatform = find;
 }
 
-/** The platform of the running command. */
 export function currentPlatform(): Platform {
   if (!findPlatform) throw new Error('There is no host. Call useHost first');
   return findPlatform();

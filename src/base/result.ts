@@ -14,12 +14,10 @@ export interface Err<E> {
   readonly error: E;
 }
 
-/** The result of a step that succeeded. */
 export function ok<T>(value: T): Ok<T> {
   return { ok: true, value };
 }
 
-/** The result of a step that failed. */
 export function err<E>(error: E): Err<E> {
   return { ok: false, error };
 }

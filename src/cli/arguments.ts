@@ -25,7 +25,6 @@ export function wholeNumber(min: number, max = Number.MAX_SAFE_INTEGER): (text: 
 /** Parses a port, or a number that is added to ports. */
 export const portNumber = wholeNumber(0, 65_535);
 
-/** Parses the id of a node. */
 export function nodeId(text: string): number {
   if (!isNodeId(text)) throw invalidValue(['Write a number such as 1.']);
   return Number(text);

@@ -54,7 +54,6 @@ function lineForWindows(line: string, shown: ShownCommands): string {
   return /^eval |Invoke-Expression/.test(line) ? line : shown.text(line);
 }
 
-/** The section with examples at the end of a command's help. */
 export function example(...lines: readonly string[]): ReturnType<typeof commandSection> {
   return commandSection(lines.length > 1 ? 'Examples:' : 'Example:', lines);
 }

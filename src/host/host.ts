@@ -50,7 +50,6 @@ export function currentHost(): Host {
   return currentPlatform() as Host;
 }
 
-/** The files of the current host. */
 export function fileSystem(): FileSystem {
   return currentHost().files;
 }

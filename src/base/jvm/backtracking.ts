@@ -2,6 +2,7 @@ import type { Assertion, PatternNode } from './patternNode';
 
 type NodeOf<Kind extends PatternNode['kind']> = Extract<PatternNode, { kind: Kind }>;
 
+/** Matches the rest of the pattern from this position. */
 type Rest = (position: number) => boolean;
 
 /** 1 matches forwards. -1 matches backwards, inside a look-behind. */

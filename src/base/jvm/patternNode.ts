@@ -29,5 +29,4 @@ export const sequence = (parts: readonly PatternNode[]): PatternNode =>
 /** Parts that are tried in this order. */
 export const alternatives = (parts: readonly PatternNode[]): PatternNode =>
   parts.length === 1 ? parts[0]! : { kind: 'alternatives', parts };
-/** Never matches. */
 export const neverMatches: PatternNode = { kind: 'alternatives', parts: [] };

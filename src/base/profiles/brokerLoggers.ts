@@ -89,7 +89,6 @@ org.apache.zookeeper.common.ZKConfig=WARN org.apache.zookeeper.server.ZooKeeperT
 state.change.logger=TRACE
 `;
 
-/** The loggers of 3.9 with KRaft. */
 export const brokerLoggers39kraft = `
 com.yammer.metrics.reporting.JmxReporter kafka.cluster.Partition kafka.cluster.Replica
 kafka.coordinator.group.GroupCoordinator kafka.coordinator.transaction.TransactionCoordinator
@@ -140,7 +139,6 @@ org.apache.kafka.storage.internals.utils.Throttler org.apache.zookeeper=WARN org
 org.apache.zookeeper.common.ZKConfig=WARN root state.change.logger=TRACE
 `;
 
-/** The loggers of 4.1. */
 export const brokerLoggers41kraft = `${brokerLoggers39kraft}
 -kafka.cluster.Replica -kafka.coordinator.group.GroupCoordinator -kafka.log.LocalLog -kafka.log.LogCleaner$CleanerThread
 -kafka.log.UnifiedLog -kafka.log.UnifiedLog$ -kafka.raft.TimingWheelExpirationService$ExpiredOperationReaper
@@ -171,7 +169,6 @@ org.apache.kafka.storage.internals.log.UnifiedLog org.apache.kafka.storage.log.m
 state.change.logger
 `;
 
-/** The loggers of 4.3. */
 export const brokerLoggers43kraft = `${brokerLoggers41kraft}
 -kafka.raft.KafkaMetadataLog$ -kafka.server.BrokerLifecycleManager
 -kafka.server.ClientQuotaManager$ThrottledChannelReaper -kafka.server.FetchManager -kafka.server.FetchSessionCacheShard

@@ -1,6 +1,7 @@
 import type { Profile } from './profile';
 import { byRelease } from './releases';
 
+/** One level of the feature metadata.version. */
 export interface MetadataVersion {
   readonly level: number;
   /** Such as "4.3-IV0". */

@@ -16,13 +16,11 @@ export const profiles: Readonly<Record<ProfileId, Profile>> = {
   '4.4-kraft': kafka44kraft,
 };
 
-/** The names of the modes. */
 export const modeNames: Readonly<Record<Profile['mode'], string>> = { zookeeper: 'ZooKeeper', kraft: 'KRaft' };
 
 /** The default profile of `kafka-lab init`. */
 export const defaultProfileId: ProfileId = '4.3-kraft';
 
-/** The newest profile that has ZooKeeper. */
 export const lastZooKeeperProfile: ProfileId = '3.9-zk';
 
 /**

@@ -98,16 +98,15 @@ export class Nested<N extends Nesting = Nesting, F extends Fields = Fields, M ex
   }
 }
 
-/** One structure. */
 export const struct = <const F extends Fields>(fields: F): Nested<'struct', F, ''> => new Nested('struct', fields, '');
 
-/** An array of structures. */
 export const list = <const F extends Fields>(fields: F): Nested<'list', F, ''> => new Nested('list', fields, '');
 
 /** A list whose items are computed during the iteration. Read it before the database transaction ends. */
 export const lazyList = <const F extends Fields>(fields: F): Nested<'lazyList', F, ''> =>
   new Nested('lazyList', fields, '');
 
+/** The TypeScript type of a structure. */
 export type ValuesOf<F> = {
   readonly [Name in keyof F as IsOptional<Name, F[Name]> extends true ? never : Name]: ValueOf<F[Name]>;
 } & {

@@ -19,7 +19,6 @@ export type BrokerIds = string;
 const parsedIdLists = new Map<BrokerIds, readonly number[]>();
 const maxParsedIdLists = 10_000;
 
-/** The ids of a list, in its order. */
 export function brokerIdList(text: BrokerIds): readonly number[] {
   let ids = parsedIdLists.get(text);
   if (ids === undefined) {

@@ -112,6 +112,7 @@ const types: Readonly<Record<string, MetadataRecordType>> = {
   ClearElrRecord: { key: 28, fields: { topicName: 'string' } },
 };
 
+/** A record of __cluster_metadata with its fields. */
 export interface MetadataRecord {
   /** For example "TopicRecord". */
   readonly type: string;

@@ -53,6 +53,7 @@ export interface SendOptions {
   readonly createdMs?: number | undefined;
 }
 
+/** A client's connection to one listener of one node. */
 export interface NodeConnection {
   /**
    * Sends a request. `extract` copies the needed parts of the response while the database transaction is still open.

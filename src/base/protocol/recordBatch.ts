@@ -81,7 +81,6 @@ export function encodeBatch(batch: Omit<RecordBatch, 'checksum'>, checksum = bat
   return concatBytes([encodeBatchHeader(batch, checksum), batch.records]);
 }
 
-/** The bytes before a batch's records. */
 export function encodeBatchHeader(batch: Omit<RecordBatch, 'checksum'>, checksum: number): Uint8Array {
   const bytes = uninitializedBytes(batchOverheadBytes);
   const fields = dataView(bytes);

@@ -4,6 +4,7 @@ import { batchOverheadBytes, CorruptBatchError, type RecordBatch } from './recor
 import { bodySize, type Header, noHeaders, serializedSize, varintSize } from './recordFields';
 import { asTimestamp, datedMs, type Timestamp } from './timestamp';
 
+/** A record of a log, as a consumer gets it. */
 export interface LogRecord {
   readonly offset: number;
   readonly timestampMs: Timestamp;

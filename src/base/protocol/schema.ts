@@ -6,6 +6,7 @@ export interface Versions {
   readonly last: number;
 }
 
+/** A field of a message, or of a structure in it. */
 export interface Field {
   readonly name: string;
   /** The name of the type. Undefined for a structure. */

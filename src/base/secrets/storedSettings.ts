@@ -57,7 +57,6 @@ export function isZnodeOfSettings(path: string): boolean {
   return /\/config\/(?:topics|brokers|users|clients|ips|client-metrics)\//.test(path);
 }
 
-/** The stored form of a znode's data. */
 export function storedZnodeData(path: string, data: string): string {
   return isZnodeOfSettings(path) ? storedZnodeSettings(data) : data;
 }

@@ -10,6 +10,7 @@ export type Phrase = string | Message;
 /** A phrase that has a translation. Errors use this type, so that an English-only text does not compile. */
 export type Message = readonly [sentence: Sentence, ...values: (Phrase | number)[]];
 
+/** Translates a phrase into one language. */
 export type Translator = (phrase: Phrase | number) => string;
 
 /**

@@ -1,3 +1,4 @@
+/** A piece of a command line, as bash reads it. */
 export interface ShellPiece {
   readonly kind:
     | 'blank'

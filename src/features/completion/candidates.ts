@@ -29,6 +29,7 @@ export function completeList(current: string, candidates: readonly Candidate[]):
     .map((candidate) => ({ ...candidate, text: prefix + candidate.text }));
 }
 
+/** The words of drills that the Tab key offers. */
 export interface DrillWords {
   /** Whether a running drill closes this command. Its arguments could show a fault. */
   isClosed(command: readonly string[]): boolean;

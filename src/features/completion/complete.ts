@@ -6,6 +6,7 @@ import { completeCliArgument, completeCliOption } from './cliArguments';
 import { configurations, entities, liveValues } from './liveValues';
 import type { HelpOption, ToolHelp } from './toolHelp';
 
+/** A partly typed command line. */
 export interface TypedLine {
   /** The words before the word at the cursor. The first one is the command's name. */
   readonly before: readonly string[];

@@ -1,6 +1,5 @@
 import { powerShellScript } from './powerShellScript';
 
-/** Shells that have a completion script. */
 export const shells = ['bash', 'zsh', 'fish', 'powershell'] as const;
 export type ShellName = (typeof shells)[number];
 

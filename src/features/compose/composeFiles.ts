@@ -30,6 +30,7 @@ export interface ComposeChoices {
   readonly scales?: ReadonlyMap<string, number> | undefined;
 }
 
+/** The merged compose files of a project. */
 export interface ComposeFiles {
   readonly files: ProjectFiles;
   readonly root: YamlValue;

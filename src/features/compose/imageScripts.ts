@@ -28,7 +28,6 @@ export interface ScriptResult {
 /** The last words of a script, with the setting that it lacks. */
 type ScriptFailure = Sourced & { readonly setting?: string };
 
-/** The start script of each family of images. */
 export const imageScripts: Readonly<Record<Family, (input: ScriptInput) => ScriptResult>> = {
   confluent: (input) => confluent(input, input.service.environment),
   'confluent-local': confluentLocal,

@@ -1,5 +1,6 @@
 import { storedSettings } from '../../base/secrets/storedSettings';
 
+/** A topic that a container creates once the brokers run. */
 export interface PlannedTopic {
   readonly name: string;
   readonly partitions?: number | undefined;

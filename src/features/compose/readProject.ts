@@ -19,6 +19,7 @@ import { composeLimits, inFile, LineProblem } from './problems';
 import type { Service } from './services';
 import { textOf, type YamlValue } from './yamlValues';
 
+/** A compose file as the simulation uses it. */
 export interface ReadProject {
   readonly project: PlannedProject;
   /** What the simulation leaves out or assumes. */

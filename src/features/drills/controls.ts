@@ -56,6 +56,7 @@ export interface Edit {
   readonly after: Control | undefined;
 }
 
+/** What a move has changed. */
 export interface Effect {
   readonly edits: readonly Edit[];
   /** A safeguard became stronger, and none weaker. */

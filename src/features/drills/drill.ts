@@ -49,6 +49,7 @@ export interface Drill extends DrillFront {
   readonly texts: DrillTexts;
 }
 
+/** The Markdown of the debriefing and the hints. */
 export interface DrillTexts {
   readonly happened: string;
   readonly visible: string;

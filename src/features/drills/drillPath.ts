@@ -9,7 +9,6 @@ export interface DrillPath {
   readonly isBundled?: boolean;
 }
 
-/** The folder of the drills that come with the package. */
 export function bundledDrillsFolder(packageFolder: string): string {
   return join(packageFolder, 'fixtures', 'drills');
 }

@@ -91,7 +91,6 @@ function asksForHelp(argv: readonly string[]): boolean {
   return ['--help', '-h'].includes(argv.at(-1) ?? '') && argv.slice(0, -1).every((word) => !word.startsWith('-'));
 }
 
-/** Whether a value from a file is a list of moves. */
 export function isMoveList(value: unknown): value is readonly Move[] {
   const isText = (each: unknown) => typeof each === 'string';
   const isMove = ({ words, input = '', from = '', files = {} }: Partial<Move>) =>

@@ -22,6 +22,7 @@ import { sentencesInDrill } from './rewording';
 // and the solution on two copies of a new cluster. So a command must depend on nothing but its move: it gets no
 // terminal input, and it cannot wait in real time.
 
+/** What a drill needs from its process. */
 export interface DrillHost extends Pick<CliContext, 'runAsProgram' | 'withCluster' | 'wallClock' | 'packageFolder'> {
   /** Called before the time of a move passes. */
   readonly onMove?: (move: Move) => void;

@@ -11,6 +11,7 @@ import { parseRequest } from './requests';
 /** Why a change costs no points. */
 export type FreeReason = 'stronger' | 'temporary' | 'evacuation' | 'split' | 'careful';
 
+/** What a move did. */
 export interface PlayedMove extends Effect {
   readonly move: Move;
   /** The cluster time since the alert at which the move began, ms. */
@@ -45,7 +46,6 @@ export function countedChanges(played: PlayedMove): number {
   return played.freeReason || (played.isSensible && !isHarmful(played)) ? 0 : played.changes;
 }
 
-/** The sum of the counted changes. */
 export function countedSum(moves: readonly PlayedMove[]): number {
   return moves.reduce((sum, played) => sum + countedChanges(played), 0);
 }
@@ -100,7 +100,6 @@ export async function playMove(
   };
 }
 
-/** Whether the move names the cause. */
 export function isDiagnosis({ words }: Move): boolean {
   const request = kindOf(words) === 'request' ? parseRequest(words.slice(2)) : undefined;
   return request?.ok === true && request.value.kind === 'diagnose';

@@ -8,6 +8,7 @@ import type { CliContext } from '../command/context';
 import { textIfUsable } from '../labs/labCatalog';
 import type { Attempt } from './score';
 
+/** A drill that the learner has finished. */
 export interface PastResult {
   readonly id: string;
   readonly seed: number;

@@ -21,6 +21,7 @@ import { setUp } from './setUp';
 import { storedMove } from './storedMoves';
 import { type Story, storyOf } from './story';
 
+/** The content of a running drill's file. */
 export interface DrillRecord extends DrillPath {
   readonly seed: number;
   readonly level: number;

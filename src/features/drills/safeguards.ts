@@ -158,7 +158,6 @@ function byStrength(one: Reading, other: Reading): number {
   return Number(strengthOf(one) > strengthOf(other)) - Number(strengthOf(one) < strengthOf(other));
 }
 
-/** The readings of a cluster at one moment. */
 export class Readings {
   private readonly byPlace = new Map<string, Reading>();
   private readonly weakest = new Map<string, Reading>();

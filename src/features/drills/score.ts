@@ -42,6 +42,7 @@ export interface Attempt {
   readonly release?: string | undefined;
 }
 
+/** A score, with the material for the debriefing. */
 export interface Result {
   readonly score: Score;
   readonly scenario: Scenario;

@@ -29,7 +29,6 @@ export function askedText({ text, situation }: QuestionTask): Texts {
   return textsFrom(joined);
 }
 
-/** Makes a text in each language. */
 export function textsFrom(textOf: (language: string) => string): Texts {
   return { en: textOf('en'), ...Object.fromEntries(languageCodes.map((code) => [code, textOf(code)])) };
 }
@@ -45,6 +44,7 @@ export interface DrillTask {
 
 export type Task = QuestionTask | DrillTask;
 
+/** An exam, as its file describes it. */
 export interface Exam {
   readonly id: string;
   readonly title: Texts;

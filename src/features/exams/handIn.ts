@@ -29,6 +29,7 @@ export interface PlayedDrill extends Omit<Attempt, 'file'> {
   readonly drill: string;
 }
 
+/** A drill that was played outside an exam. */
 export interface DrillHandIn extends PlayedDrill {
   readonly name: string;
   /** How many hints the learner has seen, if any. */

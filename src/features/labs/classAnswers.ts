@@ -25,13 +25,13 @@ export interface LearnerAnswer extends QuestionPlace {
   readonly afterSolution: boolean | null;
 }
 
+/** The answers of a class to one question. */
 export interface QuestionResult extends QuestionPlace {
   readonly lab: string;
   readonly question: string | null;
   readonly answers: readonly (Pick<LearnerAnswer, 'answer' | 'result'> & { readonly names: string[] })[];
 }
 
-/** All questions of a started lab, for its hand-in. */
 export function handInQuestions({ folder, lab, progress }: LabAttempt): readonly HandInQuestion[] {
   const versions = ['en', ...languageCodes].map((language) => [language, folder.lab(language) ?? lab] as const);
   const places = lab.steps.flatMap((step) => questionsOf(step).map((_, index) => ({ step: step.number, index })));

@@ -32,7 +32,6 @@ function parseEntry(lines: readonly string[]): ConsoleEntry {
   return prompted;
 }
 
-/** The text of a block with these entries. */
 export function consoleText(entries: readonly ConsoleEntry[]): string {
   return entries.map((entry) => `${entry.written ?? withPrompts(entry.command)}\n${entry.expectedOutput}`).join('');
 }

@@ -60,7 +60,6 @@ export function labAfter(labs: readonly CourseLab[], id: string): CourseLab | un
   return index < 0 ? undefined : labs[index + 1];
 }
 
-/** The command that starts a lab. */
 export function startCommand({ number, front }: CourseLab): string {
   return `kafka-lab lab start ${number ?? front.id}`;
 }

@@ -7,6 +7,7 @@ import type { FrontMatter, Problem } from './lab';
 import { type LabSubject, labSubjects } from './labSubject';
 import { maxNesting, nestingMessage } from './limits';
 
+/** A file's front matter, and the beginning of the rest. */
 export interface SplitFile {
   /** Undefined if the file has none. */
   readonly yaml: string | undefined;
@@ -29,9 +30,9 @@ interface Field<T> {
   readonly defaultValue: T | 'required';
 }
 
+/** The definition of each field of a front matter. */
 export type Fields<Front> = { readonly [Name in keyof Front]: Field<Front[Name]> };
 
-/** Defines one field of a front matter. */
 export const field = <T>(
   expected: Message,
   read: (value: unknown) => T | undefined,
@@ -52,7 +53,6 @@ const textList = (value: unknown) =>
 const labId = (value: unknown) => (typeof value === 'string' && isLabId(value) ? value : undefined);
 const labIds = (value: unknown) => (Array.isArray(value) && value.every(labId) ? (value as string[]) : undefined);
 
-/** The fields of a lab's front matter. */
 export const labFields: Fields<FrontMatter> = {
   id: field(['lower-case letters, digits and -'], labId, 'required'),
   title: field(['a line of text'], nonEmptyText, 'required'),

@@ -36,7 +36,6 @@ export interface GuessingScore {
   readonly rightAnswers: number;
 }
 
-/** The questions of a lab that have choices. */
 export function choiceQuestionsOf(lab: Lab): readonly Question[] {
   return lab.steps.flatMap(questionsOf).filter(({ choices }) => choices.length > 0);
 }

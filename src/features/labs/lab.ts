@@ -3,6 +3,7 @@ import type { Message } from '../../base/text/phrase';
 import type { Check, ValueQuery as CheckQuery } from './checks/check';
 import type { LabSubject } from './labSubject';
 
+/** The front matter of a lab's file. */
 export interface FrontMatter {
   readonly id: string;
   readonly title: string;
@@ -31,6 +32,7 @@ export interface FrontMatter {
   readonly subject: LabSubject | undefined;
 }
 
+/** A command, and its output. */
 export interface ConsoleEntry {
   /** The command, without the prompts `$` and `>`. */
   readonly command: string;
@@ -76,6 +78,7 @@ export interface Question {
   readonly query: CheckQuery | undefined;
 }
 
+/** A part of a lab's text. */
 export type Part = Prose | ConsoleGroup | Question;
 
 export interface Hint {
@@ -103,6 +106,7 @@ export interface Step {
   readonly shownWhenDone: readonly Part[];
 }
 
+/** A lab, as its file describes it. */
 export interface Lab {
   readonly frontMatter: FrontMatter;
   readonly intro: readonly Part[];
@@ -111,22 +115,22 @@ export interface Lab {
   readonly closing: readonly Part[];
 }
 
+/** An error in a lab's file. */
 export interface Problem {
   /** From 1. */
   readonly line: number;
   readonly message: Message;
 }
 
-/** The groups of console blocks among parts. */
 export function consoleGroupsOf(parts: readonly Part[]): readonly ConsoleGroup[] {
   return parts.filter((part): part is ConsoleGroup => part.kind === 'console');
 }
 
-/** The questions of a step, in their order. */
 export function questionsOf({ parts }: Pick<Step, 'parts'>): readonly Question[] {
   return parts.filter((part): part is Question => part.kind === 'question');
 }
 
+/** The profile and the variant in which a lab runs. */
 export interface Scenario {
   /** Empty if `runFile` runs the console blocks of a Markdown file that is not a lab. Such a file has no profile. */
   readonly profile: string;
@@ -134,7 +138,6 @@ export interface Scenario {
   readonly variant: number;
 }
 
-/** Each profile of a lab with each of its variants. */
 export function scenariosOf({ frontMatter }: Lab): readonly (Scenario & { readonly profile: ProfileId })[] {
   return frontMatter.profiles.flatMap((profile) => frontMatter.variants.map((_, variant) => ({ profile, variant })));
 }

@@ -334,6 +334,7 @@ export class LabAttempt {
   }
 }
 
+/** The result of checking the current step. */
 export interface StepResult {
   readonly checkResults: readonly CheckResult[];
   readonly isDone: boolean;

@@ -11,6 +11,7 @@ import { readLab } from './readLab';
 import { labNumber } from './tracks';
 import { applyTranslation, languageOf, translationOf } from './translation';
 
+/** A lab and the file that it was read from. */
 export interface LabFile {
   /** The absolute path. */
   readonly path: string;

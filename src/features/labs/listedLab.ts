@@ -8,6 +8,7 @@ import { isCompleted, isSkippedCompletely, outcomeOf } from './score';
 /** 'begun': the learner has not come to the end of the lab. 'skipped': the learner has skipped every step. */
 type LabState = 'new' | 'begun' | 'skipped' | 'done';
 
+/** A lab of the course with the learner's progress. */
 export interface ListedLab {
   readonly lab: CourseLab;
   readonly progress: Progress | undefined;

@@ -14,6 +14,7 @@ export function withHints(score: Phrase, hints = 0): Phrase {
   return [hints === 1 ? '{0} ({1} hint)' : '{0} ({1} hints)', score, hints];
 }
 
+/** The score that the replay of a drill has computed. */
 export interface ReplayedDrill {
   /** Its position in the exam, from 1. */
   readonly task: number;

@@ -47,6 +47,7 @@ export function actionsOf({ frontMatter, intro, steps, closing }: Lab, scenario:
   ];
 }
 
+/** A block, with the actual output of each of its commands. */
 export interface BlockOutput {
   readonly block: ConsoleBlock;
   readonly outputs: readonly string[];
@@ -62,7 +63,6 @@ export interface Difference {
   readonly isTeachingText?: true;
 }
 
-/** Runs the commands of a block, one after the other. */
 export async function runBlock(
   runner: CommandRunner,
   block: ConsoleBlock,

@@ -13,6 +13,7 @@ import {
 import { Sandbox, type SandboxHost, withShell } from './sandbox';
 import type { ScenarioOutput } from './update';
 
+/** A Markdown file whose commands are run. */
 export interface RunnableFile {
   readonly text: string;
   /** Undefined if the file is not a lab. */

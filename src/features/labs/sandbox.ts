@@ -20,6 +20,7 @@ import { createLabCluster } from './labCluster';
 import { withLineEnd } from './runBlocks';
 import { withRefusal } from './shellRefusal';
 
+/** What a sandbox needs from its process. */
 export interface SandboxHost {
   /** Runs a command of this package inside this process. */
   readonly runCall: (call: ToolCall) => Promise<ToolResult>;

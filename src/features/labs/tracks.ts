@@ -3,6 +3,7 @@ import type { Translations } from '../../base/text/language';
 import { fileSystem } from '../../host/host';
 import { basename, join } from '../../host/paths';
 
+/** A group of labs about one subject. */
 interface Track {
   readonly id: string;
   readonly title: Translations<string> & { readonly en: string };
@@ -16,7 +17,6 @@ interface Tracks {
   readonly core: readonly number[];
 }
 
-/** Reads the tracks from the folder of the built-in labs. */
 export function readTracks(labsFolder: string): Tracks {
   return parse(fileSystem().readText(join(labsFolder, 'tracks.yaml'))) as Tracks;
 }

@@ -12,12 +12,10 @@ export function languageOf(path: string): string | undefined {
   return translationName.exec(path)?.[2];
 }
 
-/** The path of a translation's original. */
 export function originalOf(path: string): string {
   return path.replace(translationName, '$1.md');
 }
 
-/** The path of an original's translation. */
 export function translationOf(path: string, language: string): string {
   return path.replace(/\.md$/i, `.${language}.md`);
 }

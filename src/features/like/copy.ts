@@ -33,7 +33,6 @@ export interface CopyPlan {
   gaps(): Iterable<Phrase>;
 }
 
-/** Plans a copy of a saved cluster for a profile. */
 export function planCopy(cluster: SavedCluster, profile: Profile, cause: CommandCause, choice: UserChoice): CopyPlan {
   const omissions: Omissions = { configs: new Set(), groups: new Set() };
   const keepsVoters = choice.controllers === undefined;

@@ -58,7 +58,6 @@ export function idList(text = ''): readonly number[] | undefined {
   return ids.every(isNodeId) ? ids.map(Number) : undefined;
 }
 
-/** The words of a line. */
 export function wordsOf(line: string): readonly string[] {
   return line.match(/\S+/g) ?? [];
 }

@@ -25,7 +25,6 @@ import type { Output } from './entryParser';
 import { KcatListing } from './kcatParsers';
 import type { SavedDir } from './savedCluster';
 
-/** Whether a line begins a JSON object. */
 export function startsJson(line: string): boolean {
   return /^\s*\{\s*(?:"|$)/.test(line);
 }

@@ -47,6 +47,7 @@ export interface SavedOffset {
   readonly endOffset?: number | undefined;
 }
 
+/** A log directory of a broker. */
 export interface SavedDir {
   readonly path: string;
   readonly hasFailed: boolean;

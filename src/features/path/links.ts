@@ -107,5 +107,4 @@ function isLink(path: string): boolean {
   return fileSystem().entryIfExists(path)?.isSymbolicLink() === true;
 }
 
-/** The names of all commands of the package. */
 export const commandNames: readonly string[] = ['kafka-lab', ...Object.keys(tools)];

@@ -42,7 +42,6 @@ export function realToolOnPath(name: string): string | undefined {
   return realToolIn(searchedFolders(), name);
 }
 
-/** The real tool with this name in KAFKA_HOME. */
 export function realToolInKafkaHome(name: string): string | undefined {
   const { KAFKA_HOME } = currentCommand().environment;
   if (!KAFKA_HOME) return undefined;

@@ -27,7 +27,6 @@ export interface ProduceOptions {
   readonly end: 'commit' | 'abort' | 'none';
 }
 
-/** Warns that these options have no effect. */
 export function warnOfTransactionOptions(context: CliContext, names: readonly string[]): void {
   for (const name of names)
     context.err(userTranslator(context)(['kafka-lab: --{0} has no effect without --transactional-id', name]));

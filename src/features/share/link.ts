@@ -5,7 +5,6 @@ import type { CliContext } from '../command/context';
 
 // docs/reference/link-format.md has the format. Later releases must open every link that an earlier one has made.
 
-/** The format of new links. */
 export const linkFormat = 1;
 
 /** What a link may contain, and what it may cause. */

@@ -28,6 +28,7 @@ export class TooMuchWork extends CliRefusal {
   }
 }
 
+/** What a cluster is compared by. */
 export interface ClusterDigests {
   /** A short hash of the state, without times: nodes, topics, settings, faults, records, groups and their offsets. */
   readonly check: string;

@@ -16,6 +16,7 @@ export interface Size {
   readonly rows: number;
 }
 
+/** Colours and language. */
 export type TextStyle = Pick<Canvas, 'paint' | 'translate'>;
 
 type Content = Pick<ScreenData, 'overview' | 'position' | 'alerts' | 'logLines'>;

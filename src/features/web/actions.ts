@@ -1,6 +1,7 @@
 import type { ToolResult } from '../../host/interfaces/shell';
 import type { Present } from './feed';
 
+/** A button's action, as the page sends it. */
 export interface PageAction {
   readonly name: string;
   /** The action's argument: a node's id, a partition, the seconds for `advance`, or a new record's number. */

@@ -30,6 +30,7 @@ export type PictureUpdate =
 /** The way to the cluster that commands use. */
 export type ClusterAccess = Pick<CliContext, 'path' | 'withCluster'>;
 
+/** The program in which a feed runs. */
 export interface FeedOwner extends Pick<CliContext, 'packageFolder' | 'pause' | 'wallClock'> {
   readonly translate: Translator;
   /** Selects the topics that are shown; by default all except Kafka's internal topics. */

@@ -16,6 +16,7 @@ const stepTypes = [
   'ReplicaLogsRecord',
 ] as const;
 
+/** A record of the history from which steps can follow. */
 export type StepRecord = RecordOf<(typeof stepTypes)[number]>;
 
 /** Whether steps can follow from this record. */

@@ -8,6 +8,7 @@ import { commonEndOffset } from '../../sim/rules/lineage';
 import type { PartitionOverview } from '../overview/partitions';
 import type { OffsetByBroker } from './pageCacheEnds';
 
+/** A follower that lacks records of its leader. */
 export interface FollowerLag {
   readonly broker: number;
   /** The number of records that it lacks. */

@@ -16,6 +16,7 @@ export type PageStart = {
   | { readonly kind: 'film'; readonly parts: readonly FilmPart[] }
 );
 
+/** The built script and style of the page. */
 export interface PageCode {
   readonly script: string;
   readonly style: string;

@@ -7,6 +7,7 @@ import type { Translator } from '../../base/text/phrase';
 import { createHttpServer } from '../../host/node/sockets';
 import { cspHeader } from './cspHeader';
 
+/** The content and the actions of the page. */
 export interface PageSource {
   page(nonce: string): string;
   initialEvents(): readonly PageEvent[];

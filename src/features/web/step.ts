@@ -89,7 +89,6 @@ export function logOf({ logs }: ScenePartition, broker: number): LogOverview {
   return logs.find((log) => log.broker === broker) ?? { broker, startOffset: 0, endOffset: 0, highWatermark: 0 };
 }
 
-/** Whether a record has one of these offsets. */
 export function isInRange({ offset }: Pick<SceneRecord, 'offset'>, { from, to }: OffsetRange): boolean {
   return from <= offset && offset < to;
 }

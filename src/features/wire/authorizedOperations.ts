@@ -15,6 +15,7 @@ const operations = {
 
 const configOperations = ['DESCRIBE_CONFIGS', 'ALTER_CONFIGS'] as const;
 
+/** A field of a response that holds authorized operations. */
 interface OperationsField {
   /** The request's flag that asks for the operations. Undefined if the response always has them. */
   readonly requestFlag?: string;

@@ -22,7 +22,6 @@ type RequestContext = Pick<CheckContext, 'view' | 'nodeId' | 'listener' | 'versi
 
 const checksByRequest = groupBy(requestChecks, ({ request }): string => request);
 
-/** Whether the table in requestChecks has checks for this request. */
 export function hasChecks(name: string): boolean {
   return checksByRequest.has(name);
 }

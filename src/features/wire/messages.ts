@@ -2,6 +2,7 @@ import type { Definition } from '../../base/protocol/definition';
 import { handledMessages, refusedMessages } from '../../base/protocol/messages';
 import { type Field, parseFields } from '../../base/protocol/schema';
 
+/** A request with its response. */
 export interface Message {
   readonly name: string;
   readonly key: number;

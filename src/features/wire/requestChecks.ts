@@ -183,7 +183,6 @@ const releases: Readonly<Record<string, readonly RequestRules[]>> = {
   '3.x': ['zk-3', 'kraft'],
 };
 
-/** The checks of all requests, in the order of the table. */
 export const requestChecks: readonly RequestCheck[] = table
   .replaceAll(/\n {2}/g, ' ')
   .split('\n')

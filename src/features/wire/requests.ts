@@ -23,6 +23,7 @@ import { type ReceivedHeader, skipTags } from './requestHeader';
 import { usesTopicIds, withIds, withNames } from './topicIds';
 import { downgradeResponse, type MessageData, upgradeRequest } from './versionConversion';
 
+/** The header of a received request, and the answer to that request. */
 export interface Exchange {
   readonly header: ReceivedHeader;
   readonly answer: Answer<EncodedResponse>;

@@ -5,7 +5,6 @@ import { portableShell } from '../portableShell';
 import { notFoundExitCode } from '../process/exitCodes';
 import { currentPlace, scheduledProcesses } from './scheduler';
 
-/** The user's folder. */
 export const homeFolder = '/home/learner';
 
 /** The folder with package.json and the fixtures. The worker fills it at each start, so it is never saved. */

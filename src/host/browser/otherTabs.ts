@@ -33,7 +33,6 @@ export function announceProcess(identity: string, ended: Promise<unknown>): void
   });
 }
 
-/** Asks the browser which processes are announced now. */
 export async function findAnnouncedProcesses(): Promise<void> {
   const locks = await globalThis.navigator?.locks?.query().catch(() => undefined);
   sleepingElsewhere = new Set(locks?.held?.map(({ name }) => name ?? ''));

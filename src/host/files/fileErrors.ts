@@ -26,7 +26,6 @@ export class DiskFullError extends ClusterFileError {}
 /** The file system cannot map SQLite's index of the write-ahead log into shared memory, or cannot lock it. */
 export class NoSharedMemoryError extends ClusterFileError {}
 
-/** The file's content is invalid. */
 export class DamagedFileError extends ClusterFileError {}
 
 /** The error for a cluster's file that was truncated, overwritten or edited. */

@@ -37,6 +37,7 @@ export interface OpenFile {
   close(): void;
 }
 
+/** A lock that one process holds. */
 export interface FileLock {
   release(): void;
 }

@@ -67,6 +67,7 @@ export interface Processes {
   limitHeapGrowth(percent: number): void;
 }
 
+/** The user who runs kafka-lab. */
 export interface User {
   /** Undefined on systems without file owners. Then no owner is checked. */
   readonly id: number | undefined;
@@ -80,6 +81,7 @@ export interface User {
   readonly tempVariable?: string;
 }
 
+/** A shell asks for the completions of a line. */
 export interface CompletionRequest {
   readonly folder: string;
   /** The shell's KAFKA_LAB_HOME; '' for none. */

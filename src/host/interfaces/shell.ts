@@ -16,6 +16,7 @@ export interface ShellSystem {
   noteRefusal?(need: Need): void;
 }
 
+/** A request from the shell to this process to run a tool. */
 export interface ToolCall {
   /** Working directory of the shell when it called. */
   readonly folder: string;
@@ -59,6 +60,7 @@ export interface LabShell {
   close(): void;
 }
 
+/** A command that the user's shell has asked for. */
 export interface StubCall {
   readonly name: string;
   readonly argv: readonly string[];
@@ -108,12 +110,14 @@ export interface ShellTools {
   readonly simulatesDocker?: (output: Output) => boolean;
 }
 
+/** A command that a lab's shell passes to this process. */
 export interface LabTool {
   readonly readsInput: boolean;
   /** For one of the `dockerNames`: it is the computer's program until a call finds a cluster from a compose file. */
   readonly mayBeReal?: boolean;
 }
 
+/** A script as the user named it. */
 export interface ScriptFile {
   readonly path: string;
   readonly args: readonly string[];

@@ -27,7 +27,6 @@ abstract class BaseEntry {
   }
 }
 
-/** A symbolic link. */
 export class LinkEntry extends BaseEntry {
   readonly kind = 'link';
 

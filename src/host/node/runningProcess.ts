@@ -49,7 +49,6 @@ function readProcessStat(pid: number): { readonly state: string; readonly startT
   return { state: fields[0]!, startTime: fields[19]! };
 }
 
-/** Whether a process with this id exists. */
 export function processExists(pid: number): boolean {
   try {
     process.kill(pid, 0); // Signal 0 only checks that the process exists.

@@ -5,6 +5,7 @@ import type { FileSystem } from '../interfaces/files';
 import type { InputChunk, Streams } from '../terminal/streams';
 import { FatalError, onFile } from './errors';
 
+/** Where a command reads. */
 export interface Source {
   /** Whether `take` has bytes or the end. */
   isReady(): boolean;
@@ -13,6 +14,7 @@ export interface Source {
   putBack(bytes: Uint8Array): void;
 }
 
+/** Where a command writes. */
 export interface Sink {
   /** The sink keeps the bytes, so the caller must not change them. */
   write(bytes: Uint8Array): void;
@@ -97,7 +99,6 @@ export class Collector implements Sink {
   }
 }
 
-/** /dev/null */
 export const nullChannel: Channel = { source: sourceOf(new Uint8Array()), sink: { write: () => undefined } };
 
 /** A source without an end, such as /dev/zero. */

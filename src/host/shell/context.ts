@@ -36,6 +36,7 @@ export interface ComputerPrograms {
   start(path: string, args: readonly string[], place: Place, shared: readonly boolean[]): StartedProgram;
 }
 
+/** What all subshells of a session share. */
 export interface Session {
   readonly tools: Pick<ShellTools, 'names' | 'run' | 'disks' | 'clock' | 'simulatesDocker'> & {
     /** The tool that a command calls, if the tools have a fixed place. Default: any folder and ending will do. */
@@ -61,6 +62,7 @@ export interface Runner {
   kindOf(context: Context, name: string): 'builtin' | 'file' | undefined;
 }
 
+/** Where a command runs. */
 export interface Context {
   readonly state: ShellState;
   readonly channels: Channels;

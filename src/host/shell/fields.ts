@@ -3,6 +3,7 @@ import type { Context } from './context';
 import { matchingPaths } from './matchingPaths';
 import type { ShellState } from './shellState';
 
+/** A part of an expanded word. */
 export interface Piece {
   /**
    * 'quoted' and 'literal' are used as they are, but 'literal' is special in a regular expression. 'wildcard' is a

@@ -4,7 +4,6 @@ import { CommandError, FatalError, Leave, LoopJump, Signalled } from './errors';
 import { runText } from './parse';
 import { copyState } from './shellState';
 
-/** The context of a new subshell. */
 export function subshellOf(context: Context, changes: Partial<Context> = {}): Context {
   return { ...context, state: copyState(context.state), channels: new Map(context.channels), ...changes };
 }

@@ -9,12 +9,10 @@ export interface Variable {
   isInteger?: boolean;
 }
 
-/** The pattern of a variable's name. */
 export const namePattern = '[A-Za-z_]\\w*';
 
 const wholeName = new RegExp(`^${namePattern}$`);
 
-/** Whether a variable may have this name. */
 export const isVariableName = (text: string): boolean => wholeName.test(text);
 
 /** The global variables, and those of the running functions. */

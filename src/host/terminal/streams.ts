@@ -10,6 +10,7 @@ export type InputChunk = Uint8Array | 'nothing' | 'end';
 /** The user pressed Ctrl-C while a command waited for its input. */
 export class InputInterrupted extends Error {}
 
+/** The input and output of one command. */
 export interface Streams {
   readonly output: Output;
   /** Reads all of standard input. @throws IOException when it cannot be read */

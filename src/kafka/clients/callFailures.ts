@@ -2,7 +2,6 @@ import type { JavaException } from '../../base/jvm/exception';
 import { type Failure, noError } from '../../base/protocol/errors';
 import { exceptionOf } from './exceptions';
 
-/** The exception with which a call fails. */
 export class CallFailed extends Error {
   constructor(readonly thrown: JavaException) {
     super(thrown.message ?? '');

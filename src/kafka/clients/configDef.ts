@@ -28,7 +28,6 @@ export function catchConfigError<T>(read: () => T): Result<T, JavaException> {
   }
 }
 
-/** The ConfigException for an invalid value of one setting. */
 export function invalidValueError(name: string, value: string, reason: string): ConfigError {
   return new ConfigError(`Invalid value ${value} for configuration ${name}: ${reason}`);
 }

@@ -23,6 +23,7 @@ export interface ClientEnvironment {
   readonly noteRead?: ((offsets: readonly PartitionOffset[], hasEnded: boolean) => void) | undefined;
 }
 
+/** A client of a tool, with all its settings. */
 export interface StartedClient {
   readonly kind: 'producer' | 'consumer' | 'admin';
   /** Its security.protocol, in upper case. */

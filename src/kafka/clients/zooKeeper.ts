@@ -133,7 +133,6 @@ export interface ZooKeeperEnvironment {
   readonly zooKeeper: ZooKeeper;
 }
 
-/** Whether ZooKeeper answers at one of these addresses. */
 export function zooKeeperAnswers(
   { environment, zooKeeper }: ZooKeeperEnvironment,
   addresses: readonly Address[],

@@ -53,6 +53,7 @@ export interface ArgparseCommands {
   readonly parsers: readonly ArgparseCommand[];
 }
 
+/** A command, which has a parser of its own. */
 export interface ArgparseCommand extends ArgparseParser {
   readonly name: string;
   readonly help: string;
@@ -75,7 +76,6 @@ const helpArgument: ArgparseArgument = {
 
 const isGroup = (entry: ArgparseArgument | ArgparseGroup): entry is ArgparseGroup => 'arguments' in entry;
 
-/** The groups of a parser, in order. */
 export function groupsOf(parser: ArgparseParser): readonly ArgparseGroup[] {
   return parser.arguments.filter(isGroup);
 }
@@ -88,7 +88,6 @@ export function argumentsOf(parser: ArgparseParser): readonly ArgparseArgument[]
   ];
 }
 
-/** The exclusive group that contains the argument. */
 export function exclusiveGroupOf(parser: ArgparseParser, argument: ArgparseArgument): ArgparseGroup | undefined {
   return groupsOf(parser).find((group) => group.exclusive && group.arguments.includes(argument));
 }
@@ -98,6 +97,5 @@ export function argumentName({ flags }: ArgparseArgument): string {
   return (flags.find((flag) => flag.startsWith('--')) ?? flags[0]).replace(/^-+/, '');
 }
 
-/** Whether the option has a value. */
 export const takesValue = ({ action = 'store' }: ArgparseArgument): boolean =>
   action === 'store' || action === 'append';

@@ -52,23 +52,19 @@ function withArgument(type: JoptType, defaults: ArgumentSettings = {}) {
   });
 }
 
-/** An option without an argument. */
 export function flag<const N extends string>(name: N, description: string): JoptOption<N> {
   return { name, description };
 }
 
-/** A copy of the option with these conditions. */
 export function withConditions<N extends string>(conditions: JoptConditions, option: JoptOption<N>): JoptOption<N> {
   return { ...option, conditions };
 }
 
-/** An option with a text argument. */
 export const text = withArgument('String');
 
 /** An option with the argument true or false. Its default is false. */
 export const boolean = withArgument('Boolean', { defaultValue: 'false' });
 
-/** An option with a 32-bit integer argument. */
 export const integer = withArgument('Integer');
 
 /** An option with a 64-bit integer argument. */

@@ -17,6 +17,7 @@ interface Occurrence {
   readonly argument?: string;
 }
 
+/** An argument of an option, converted. */
 export type JoptValue = string | number;
 
 /** The options of a command line. Their arguments are converted only when they are read (joptsimple.OptionSet). */

@@ -1,3 +1,4 @@
+/** Configurations by name. */
 export type Properties = ReadonlyMap<string, string>;
 
 /** Parses "key=value" texts (CommandLineUtils.parseKeyValueArgs). A value may be missing, or contain equals signs. */

@@ -4,6 +4,7 @@ import { byRelease, type Release } from '../../base/profiles/releases';
 /** The release of Kafka's command-line tools. It is the key of the tables of options and messages. */
 export type ToolVersion = Release;
 
+/** The part of a profile that parsing needs. */
 export interface ToolProfile {
   readonly toolVersion: ToolVersion;
   /** Such as "4.3.1". */

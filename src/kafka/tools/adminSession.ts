@@ -6,6 +6,7 @@ import { loadProperties } from './inputFiles';
 import { orThrow } from './thrown';
 import type { ToolContext } from './tool';
 
+/** One run of a tool with its admin client. */
 export interface Session {
   readonly context: ToolContext;
   readonly admin: AdminClient;

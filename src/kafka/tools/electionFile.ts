@@ -16,6 +16,7 @@ import { runtimeException, unreadableFile } from './javaExceptions';
 import { adminOperationException, Thrown } from './thrown';
 import type { ToolContext } from './tool';
 
+/** Messages about a file that the tool cannot use. */
 export interface ElectionFileTexts {
   readonly invalidJson: string;
   readonly noPartitions: string;

@@ -16,7 +16,6 @@ export function runtimeException(cause: JavaException | string): JavaException {
   return typeof cause === 'string' ? { exception, message: cause } : wrappedIn(exception, cause);
 }
 
-/** java.lang.NullPointerException */
 export function nullPointerException(message: string | null): JavaException {
   return { exception: 'java.lang.NullPointerException', message };
 }

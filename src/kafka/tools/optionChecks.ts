@@ -35,14 +35,12 @@ export function readInt(line: OptionsReader, text: string): number {
   return parsed.ok ? parsed.value : line.fail('java.lang.NumberFormatException', parsed.error.message);
 }
 
-/** Prints the warning about an option that has a new name. */
 export function warnOfRenamedOption(line: Pick<OptionsReader, 'print'>, oldName: string, newName: string): void {
   line.print(
     `Option --${oldName} has been deprecated and will be removed in a future version. Use --${newName} instead.`,
   );
 }
 
-/** Prints the warning about --zookeeper. */
 export function warnOfZooKeeperOption(line: OptionsReader): void {
   line.print('Warning: --zookeeper is deprecated and will be removed in a future version of Kafka.');
   line.print('Use --bootstrap-server instead to specify a broker to connect to.');

@@ -2,7 +2,6 @@ import { type JavaException, stackTraceText } from '../../base/jvm/exception';
 import { logLine } from '../../base/text/logLine';
 import type { ToolContext } from './tool';
 
-/** Prints lines to standard output. */
 export function printLines(context: ToolContext, lines: Iterable<string>): void {
   for (const line of lines) context.out(line);
 }

@@ -5,6 +5,7 @@ import type { UnreadReason } from '../model/records';
 import type { ClusterView, Turn } from '../model/turn';
 import type { SentBatches } from './sentBatches';
 
+/** A client's connection to one listener of one node. */
 export interface BrokerConnection {
   readonly nodeId: number;
   readonly listener: 'broker' | 'controller';

@@ -14,7 +14,6 @@ import type { Turn } from '../model/turn';
 export const firstControllerId = 101;
 /** How many ids are reserved for controllers. */
 export const maxControllers = 99;
-/** The most brokers that a new cluster can have. */
 export const maxBrokers = 1000;
 
 /** Port of the first broker. The other brokers have the next ports. */
@@ -65,7 +64,6 @@ export function plannedIdsAndPorts(
   return ids.map((id, index) => ({ id, port: firstPort + (isSparse ? index : id - firstId) }));
 }
 
-/** Ids and ports of separate controllers. */
 export function controllerIdsAndPorts(count: number, firstId = firstControllerId): readonly IdAndPort[] {
   return Array.from({ length: count }, (_, index) => ({ id: firstId + index, port: firstControllerPort + index }));
 }
@@ -151,7 +149,6 @@ export function withControllerListener(properties: ClusterNode['properties'], po
   return { ...properties, listeners: [...brokerListeners, `${name}://localhost:${port}`].join() };
 }
 
-/** The value of controller.quorum.voters. */
 export function votersText(controllers: readonly IdAndPort[]): string {
   return controllers.map(({ id, port }) => `${id}@localhost:${port}`).join();
 }

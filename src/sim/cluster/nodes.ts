@@ -30,7 +30,6 @@ export interface Refusal {
   readonly awaits?: 'zookeeper' | 'controller';
 }
 
-/** Creates a refusal with this message. */
 export const refused = (message: Message, failure?: StartFailure): Refusal => ({
   message,
   ...(failure && { failure }),

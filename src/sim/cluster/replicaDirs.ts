@@ -97,7 +97,6 @@ export function cancelReplicaMoves(turn: Turn, copies: readonly FutureReplica[])
   }
 }
 
-/** Cancels moves from or to a lost directory. */
 export function cancelMovesOfDir(turn: Turn, brokerId: number, lostDir: string): void {
   const source = ({ topicId, partition }: FutureReplica) =>
     turn.replicaDir(turn.partitionById(topicId, partition)!, brokerId);

@@ -16,6 +16,7 @@ export interface OwnedPartition {
  */
 export const memberStates = { stable: 0, unrevoked: 1, unreleased: 2 } as const;
 
+/** A member of a group of the consumer protocol. */
 export interface ConsumerMember {
   readonly memberId: string;
   /** The member's client, subscription and settings. */
@@ -43,7 +44,6 @@ export function newMember(memberId: string): ConsumerMember {
   return { memberId, metadata, epoch: 0, previousEpoch: -1, state: memberStates.stable, assigned: [], revoking: [] };
 }
 
-/** Whether both are the same partition. */
 export function isSamePartition(
   a: Pick<OwnedPartition, 'topicId' | 'partition'>,
   b: Pick<OwnedPartition, 'topicId' | 'partition'>,

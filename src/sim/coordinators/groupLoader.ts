@@ -97,7 +97,6 @@ export class GroupLoader {
   }
 }
 
-/** A group without records. */
 export function newGroup(id: string): LoadedGroup {
   return { id, metadata: undefined, offsets: new Map(), pendingPartitions: new Set<string>(), consumer: undefined };
 }

@@ -32,6 +32,7 @@ export interface GroupMember {
   readonly assignment: Uint8Array;
 }
 
+/** A group as it is stored in its coordinator's log. */
 export interface GroupMetadataValue {
   readonly protocolType: string;
   readonly generation: number;

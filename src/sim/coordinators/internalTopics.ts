@@ -131,6 +131,7 @@ export function coordinatorSetting<Name extends SettingName>(
   return brokerSetting(view, partition && view.node(partition.leader), name);
 }
 
+/** A batch of records that a coordinator writes. */
 export interface CoordinatorRecords {
   readonly records: readonly { readonly key: Uint8Array; readonly value: Uint8Array | null }[];
   /** Set if the records are part of this producer's transaction. */

@@ -30,6 +30,7 @@ export interface AcceptedJoin {
   readonly leaderBeforeStaticRejoin?: string | null;
 }
 
+/** A client's JoinGroup request. */
 export interface JoinInput {
   /** The member that joins. Its memberId is '' if the client has no id yet. */
   readonly joiner: JoinRequestMember;

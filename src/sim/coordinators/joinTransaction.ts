@@ -19,6 +19,7 @@ import { type Answer, mapAnswer, PendingResult } from './transactionStates';
  */
 export type TransactionSupport = 'is-added' | 'knows-abortable' | 'earlier';
 
+/** A producer's write to partitions of one leader. */
 export interface TransactionalWrite {
   readonly transactionalId: string;
   readonly producer: ProducerIdentity;

@@ -16,6 +16,7 @@ export interface SubscribedMember {
 export type TargetAssignment = ReadonlyMap<string, readonly OwnedPartition[]>;
 
 type Members = readonly SubscribedMember[];
+/** The number of partitions by topic id. */
 type PartitionCounts = ReadonlyMap<string, number>;
 
 export type ServerAssignor = (members: Members, partitionCounts: PartitionCounts) => TargetAssignment;

@@ -102,7 +102,6 @@ export function extraStateOf({ memory, startMs }: TransactionMetadata): Transact
   return memory ?? { ...defaults, coordinatorEpoch: -1, updatedMs: startMs };
 }
 
-/** Stores the coordinator's current state. */
 export function storeTransaction(turn: Turn, transaction: TransactionMetadata): void {
   turn.emit({ type: 'TransactionStateRecord', ...transaction });
 }

@@ -6,6 +6,7 @@ import { effectiveMinIsr } from './replication';
 // A write is *confirmed* when the in-sync replicas have it. The same code handles the writes of producers, offset
 // commits, new generations of groups, transactions and their end markers.
 
+/** The position of records that a leader wrote. */
 export interface WritePosition extends AppendedWrite {
   readonly topicId: string;
   readonly partition: number;

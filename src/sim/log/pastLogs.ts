@@ -22,7 +22,6 @@ const noLogs: ReadonlyMap<number, ReplicaLog> = new Map();
 /** Identifies a partition in a map. */
 export const partitionKey = ({ topicId, partitionId }: PartitionId): string => `${topicId}-${partitionId}`;
 
-/** The leader's log with the appended batch. */
 export function logAfterAppend(before: ReplicaLog | undefined, record: AppendRecord): ReplicaLog {
   const lineage = extendLineage(before?.lineage ?? [], record.leaderEpoch, record.baseOffset);
   return { ...(before ?? emptyLog(record.leader)), broker: record.leader, endOffset: record.lastOffset + 1, lineage };

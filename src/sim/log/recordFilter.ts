@@ -9,6 +9,7 @@ import type { ClusterView } from '../model/turn';
 import { type ProducerState, producersAt } from './producers';
 import { checksumOf } from './storedBatch';
 
+/** The inputs of one run of the log cleaner. */
 interface FilterOptions {
   /** The last offset of each key (its bytes as latin1 text) in the part of the log that was not compacted yet. */
   readonly lastOffsets: ReadonlyMap<string, number>;

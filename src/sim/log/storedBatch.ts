@@ -8,7 +8,6 @@ export function asRecordBatch<B extends Omit<StoredBatch, 'acks' | 'segment' | '
   return { ...batch, isControl: batch.control !== 'none' };
 }
 
-/** The checksum of a new batch. */
 export function checksumOf(batch: Omit<StoredBatch, 'acks' | 'checksum' | 'segment' | 'position'>): number {
   return batchChecksum(asRecordBatch({ ...batch, checksum: 0 }));
 }

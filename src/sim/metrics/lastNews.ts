@@ -15,6 +15,7 @@ export interface ClusterTotals {
   readonly fencedBrokers: number;
 }
 
+/** What a node last heard of the quorum. */
 export interface KnownQuorum {
   readonly leaderId: number;
   readonly epoch: number;

@@ -14,7 +14,6 @@ export interface BrokerPartitions {
   readonly atMinIsr: number;
 }
 
-/** The counts of a broker without replicas. */
 export const noPartitions: BrokerPartitions = {
   replicas: 0,
   leaders: 0,

@@ -6,6 +6,7 @@ export type ClientPlace = (typeof clientPlaces)[number];
 
 const containerPrefix = 'container:';
 
+/** A container of a compose file, as the place of a client. */
 export type ContainerPlace = `${typeof containerPrefix}${string}`;
 
 /** A value of KAFKA_LAB_FROM. */

@@ -96,7 +96,6 @@ export interface Partition {
   readonly recovering: boolean;
 }
 
-/** Whether a reassignment is adding or removing replicas. */
 export function isBeingReassigned(partition: Pick<Partition, 'addingReplicas' | 'removingReplicas'>): boolean {
   return partition.addingReplicas.length > 0 || partition.removingReplicas.length > 0;
 }

@@ -37,6 +37,7 @@ export interface PartitionCount {
   readonly count: number;
 }
 
+/** Selects records of the history. */
 export interface HistoryPart {
   /** Cluster time, ms. */
   readonly sinceMs?: number;
@@ -52,6 +53,7 @@ export interface UserZnode {
   readonly expiresMs: number | null;
 }
 
+/** A znode's access control list. */
 export interface StoredZnodeAcl {
   readonly acl: readonly ZnodeAcl[];
   /** How often the list was set since the znode was created. */

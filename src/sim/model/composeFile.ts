@@ -43,7 +43,6 @@ export function isRefusal({ kind }: Finding): boolean {
   return refusalKinds.some((each) => each === kind);
 }
 
-/** The sentence for a finding. */
 export function findingText({ kind, name }: Finding): Message {
   const sentences = {
     'unknown-key': 'Docker Compose refuses the file: it knows no key {0} here',

@@ -16,12 +16,14 @@ import type { ClusterView } from './turn';
 /** Where a connection begins. 'inside' is a container that is in all networks and has no name. */
 export type NetworkOrigin = Container | 'here' | 'inside' | 'outside';
 
+/** An open port of a container. */
 export interface Socket {
   readonly container: Container;
   /** The name of Kafka's listener. Missing for ZooKeeper's port. */
   readonly listenerName?: string;
 }
 
+/** The result of connecting to an address. */
 export interface SocketRoute {
   readonly ip: string | undefined;
   readonly end: Socket | DeadEnd;

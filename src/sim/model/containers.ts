@@ -6,6 +6,7 @@ import type { ClusterState } from './clusterState';
 import type { Finding, ProjectFiles, StartExit } from './composeFile';
 import { hostKind } from './listeners';
 
+/** A port of this computer that Docker forwards to a port of a container. */
 export interface PublishedPort {
   readonly hostPort: number;
   readonly containerPort: number;
@@ -17,6 +18,7 @@ export interface PublishedPort {
   readonly line?: number | undefined;
 }
 
+/** The side of a published port that is on this computer. */
 export type HostPort = Pick<PublishedPort, 'hostPort' | 'hostIp'>;
 
 /** Whether two containers cannot publish these ports at the same time. */
@@ -24,6 +26,7 @@ export function isSamePort(one: HostPort, other: HostPort): boolean {
   return one.hostPort === other.hostPort && (!one.hostIp || !other.hostIp || one.hostIp === other.hostIp);
 }
 
+/** A directory of a container that is stored outside of it. */
 export interface Mount {
   readonly path: string;
   /**
@@ -83,6 +86,7 @@ export interface Bootstrap {
   readonly line: number;
 }
 
+/** A container as a compose file describes it. */
 export interface ContainerSpec {
   readonly name: string;
   readonly service: string;
@@ -169,6 +173,7 @@ export function splitContainer(container: Container): {
   };
 }
 
+/** The containers of one compose file. */
 export interface Project<Member extends ContainerSpec = Container> extends ProjectFiles {
   readonly name: string;
   readonly findings?: readonly Finding[] | undefined;
@@ -245,7 +250,6 @@ export function containerNamed(view: ProjectView, name: string): Container | und
   return containersOf(view).find((each) => each.name === name);
 }
 
-/** The container in which a node runs. */
 export function containerOfNode(view: ProjectView, nodeId: number): Container | undefined {
   return containersOf(view).find((each) => each.nodeId === nodeId);
 }

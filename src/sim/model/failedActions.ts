@@ -71,6 +71,7 @@ export interface FailedActionEntry {
   readonly action: FailedAction;
 }
 
+/** Stores failed actions for the nodes' logs. */
 export interface FailureStorage {
   /** @param nextOffset the offset of the first record that the action wrote, if it succeeded in part */
   storeFailure(action: FailedAction, nextOffset?: number): void;

@@ -1,6 +1,7 @@
 import type { ErrorCode } from '../../base/protocol/errors';
 import type { PositionInLog } from './transactions';
 
+/** A member of a group, with the fields of its JoinGroup request. */
 export interface JoiningMember {
   readonly memberId: string;
   /** group.instance.id: the name of a static member. Unlike the member id, it stays the same after a restart. */

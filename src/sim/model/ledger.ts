@@ -37,6 +37,7 @@ export interface LossEvent {
   readonly alsoNeeded?: readonly LossEvent[];
 }
 
+/** A written record, and what happened to it. */
 export interface RecordWithFate {
   readonly partition: Partition;
   readonly batch: LedgerBatch;

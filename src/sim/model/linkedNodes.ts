@@ -44,7 +44,6 @@ export function roundTripMs(view: Pick<ClusterView, 'delays'>, from: number | 'c
   return sumMs;
 }
 
-/** Whether clients can connect to a node. */
 export function isOpenToClients(view: ClusterView, nodeId: number): boolean {
   const cuts = view.cuts();
   const node = cuts.length === 0 ? undefined : view.node(nodeId);
@@ -83,7 +82,6 @@ export function partitionsKnownTo(view: ClusterView, nodeId: number, topic: Topi
   });
 }
 
-/** Whether a node knows that a topic exists. */
 export function knowsTopic(view: ClusterView, nodeId: number, topic: Topic): boolean {
   return !hasStaleMetadata(view, nodeId) || partitionsKnownTo(view, nodeId, topic).length > 0;
 }

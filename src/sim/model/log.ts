@@ -128,7 +128,6 @@ export type CleanedBatch = Pick<
   | 'records'
 >;
 
-/** A replica's log without records. */
 export function emptyLog(broker: number): ReplicaLog {
   return {
     broker,

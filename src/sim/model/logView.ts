@@ -20,6 +20,7 @@ export interface EntryRange {
   readonly cleaning?: number | undefined;
 }
 
+/** The position of a batch, without its records. */
 export interface BatchPosition {
   readonly baseOffset: number;
   readonly lastOffset: number;

@@ -16,6 +16,7 @@ export interface Destination {
   readonly name?: string;
 }
 
+/** The result of connecting to an address. */
 export interface Route {
   /** Undefined if the name does not resolve. */
   readonly ip: string | undefined;
@@ -44,7 +45,6 @@ export type NetworkInterface = 'loopback' | 'network';
 
 /** The host name of this computer. It resolves from every place. */
 export const computerName = 'kafka-lab.example';
-/** The IP address of this computer. */
 export const computerIp = '192.0.2.1';
 
 /** Whether a socket that is bound to this host gets the connections that arrive at an interface. */

@@ -81,6 +81,7 @@ export interface RegisterNodeRecord {
   readonly directoryId?: string;
 }
 
+/** Removes a node from the cluster. */
 export interface UnregisterNodeRecord {
   readonly type: 'UnregisterNodeRecord';
   readonly id: number;

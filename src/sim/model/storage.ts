@@ -32,6 +32,7 @@ export interface Bootstrap {
   readonly credentials?: readonly ScramCredential[];
 }
 
+/** A node as its properties file describes it. */
 export type NodeDescription = Pick<ClusterNode, 'id' | 'role' | 'host' | 'port' | 'rack' | 'properties'>;
 
 /** A voting controller, identified by its id and the directory id of its disk (ReplicaKey). */

@@ -99,6 +99,7 @@ export interface Controller {
   initialRecords(turn: Turn, plan: ClusterPlan): Iterable<PlainRecord>;
 }
 
+/** Leaders, ISRs and replicas of partitions. */
 export interface PartitionControl {
   /** Whether a partition without any replica is accepted (`--replica-assignment :`). */
   readonly allowsPartitionWithoutReplicas: boolean;

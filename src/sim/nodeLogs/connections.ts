@@ -29,6 +29,7 @@ const heartbeatTimeoutMs = 4500;
 /** The ZooKeeper client waits a random time between 1.1 and 2.1 s. */
 const zooKeeperRetryMs = 1600;
 
+/** A connection that a node needs and cannot use. */
 interface FailedConnection {
   /** The lines that the node writes at each attempt. */
   readonly passage: Passage;

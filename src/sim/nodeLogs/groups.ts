@@ -177,6 +177,7 @@ export function coordinatorPartitionOf(cluster: LoggedCluster, topic: string, id
   return counts.map((count) => partitionFor(count)).find(isExpectedByLeader) ?? partitionFor(partitions.length);
 }
 
+/** The values that all lines about a classic group get. */
 interface GroupValues extends Pick<LoggedPartition, 'name' | 'partition'> {
   readonly group: string;
   readonly phase: string;

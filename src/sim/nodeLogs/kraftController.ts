@@ -198,7 +198,6 @@ function registrationValues(cluster: LoggedCluster, peer: LoggedNode) {
   return { peer, brokerEpoch, incarnation, directories, isMigrating: !peer.isKraft, supported, ...listeners };
 }
 
-/** A controller's process has registered. */
 export function logControllerRegistration(
   { controllerId }: RecordOf<'RegisterControllerRecord'>,
   cluster: LoggedCluster,

@@ -72,7 +72,6 @@ export function logZooKeeperProcess(cluster: LoggedCluster, process: ProcessStat
   }
 }
 
-/** Logs the first lines of a process. */
 export function logProcessStart(cluster: LoggedCluster, node: LoggedNode): void {
   for (const key of ['num.partitions', 'default.replication.factor'])
     if (!node.isController && key in node.properties) cluster.write(node, 'setting-in-wrong-role', { key });

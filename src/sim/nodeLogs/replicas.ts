@@ -55,7 +55,6 @@ export function applyRole(cluster: LoggedCluster, replica: Replica, state: Parti
   return isNewEpoch;
 }
 
-/** The ids of the replicas' directories. */
 export function directoriesOf(
   cluster: LoggedCluster,
   partition: LoggedPartition,
@@ -97,7 +96,6 @@ export function splitIntoRequests(partitions: readonly LoggedPartition[]): reado
   return [...byLeader.values()].flatMap((all) => (all.length > 1 ? [all.slice(0, 1), all.slice(1)] : [all]));
 }
 
-/** The leader has changed the partition's ISR. */
 export function logIsrChange(cluster: LoggedCluster, partition: LoggedPartition, before: PartitionState): void {
   const { state } = partition;
   const replica = cluster.nodes.get(before.leader)?.localReplicas.get(partition);

@@ -237,7 +237,6 @@ export class Replica {
 
 const noLog = emptyLog(noLeader);
 
-/** The log of a partition's replica. */
 export function replicaLogOf({ logs }: LoggedPartition, brokerId: number): ReplicaLog {
   return logs?.get(brokerId) ?? noLog;
 }
@@ -251,7 +250,6 @@ function shared(ids: readonly number[] | undefined): readonly number[] | undefin
   return brokerLists.get(key) ?? brokerLists.set(key, ids).get(key);
 }
 
-/** A partition's state after a change. */
 export function stateAfterChange(before: PartitionState, change: Omit<PartitionChangeRecord, 'type'>): PartitionState {
   return {
     leader: change.leader ?? before.leader,
@@ -270,7 +268,6 @@ export function stateAfterChange(before: PartitionState, change: Omit<PartitionC
 
 type PartitionValues = Pick<LoggedPartition, PartitionValueName> & PartitionState;
 
-/** The values for lines about a partition. */
 export function partitionValues(logged: LoggedPartition, state = logged.state): PartitionValues {
   const { name, topic, topicId, partition } = logged;
   return { name, topic, topicId, partition, ...state };

@@ -25,7 +25,6 @@ export function applyChangeIf(
   return true;
 }
 
-/** Whether a change elects a leader. */
 export const isElection = ({ leader }: PartitionChangeRecord): boolean => leader !== undefined && leader !== noLeader;
 
 /**

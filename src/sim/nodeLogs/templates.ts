@@ -2,7 +2,6 @@ import { isSince, type Release } from '../../base/profiles/releases';
 import { escapeControls } from '../../base/text/visible';
 import { type LogLevel, type LogTexts, placeholderPattern, type TextRow } from './texts';
 
-/** The log files of a node. */
 export const logFiles = ['server.log', 'controller.log', 'state-change.log'] as const;
 export type LogFile = (typeof logFiles)[number];
 

@@ -36,6 +36,7 @@ interface Passage {
   readonly rows: TextRow[];
 }
 
+/** The templates of all log lines, for all releases. */
 export interface LogTexts {
   readonly passages: ReadonlyMap<string, Passage>;
   /** The `logger` and `text` rows by name. Of the rows with one name, the last whose conditions are true is used. */

@@ -50,7 +50,6 @@ export function runAction(turn: Turn, action: Action): Message | undefined {
   return undefined;
 }
 
-/** The ids of the nodes that an action names. */
 export function nodeIdsOf(action: Action): readonly number[] {
   if (action.kind === 'lose-ack' || action.kind === 'change-zookeeper') return [];
   return 'ids' in action ? action.ids : [action.node, action.peer].filter((each) => typeof each === 'number');

@@ -82,7 +82,6 @@ export class RefusedStart extends RefusedOperation {
   }
 }
 
-/** Whether the broker leads any partition. */
 export function leadsPartitions(view: ClusterView, brokerId: number): boolean {
   for (const page of view.partitionsOnBroker(brokerId, 'leader')) if (page.length > 0) return true;
   return false;

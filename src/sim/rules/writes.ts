@@ -19,6 +19,7 @@ export function refusalBeforeAppend({ isr }: Pick<Partition, 'isr'>, acks: Acks,
   return acks === -1 && isr.length < minIsr ? failure('NOT_ENOUGH_REPLICAS') : undefined;
 }
 
+/** Records that a leader has appended. */
 export interface AppendedWrite {
   /** The broker id of the leader that wrote them. */
   readonly leader: number;

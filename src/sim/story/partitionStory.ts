@@ -14,7 +14,6 @@ export type PartitionState = Pick<
 
 const noBrokers: readonly number[] = [];
 
-/** The state of a new partition. */
 export function initialPartitionState({
   partitionId,
   leader,
@@ -34,7 +33,6 @@ export function initialPartitionState({
   };
 }
 
-/** The state of a partition after a change. */
 export function applyChange(before: PartitionState, record: PartitionChangeRecord): PartitionState {
   return {
     partition: before.partition,

@@ -8,7 +8,6 @@ import { addressText, externalListener } from '../model/listeners';
 import { isBroker } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
 
-/** The phrase for the clients of each ClientPlace. */
 export const clientPhrases = {
   here: ['Clients on this computer'],
   inside: ["Clients in the brokers' network"],

@@ -23,7 +23,6 @@ export function zooKeeperProblem({ process, isEmptied }: ZooKeeperFailure): Mess
   return [process === 'paused' ? 'ZooKeeper is frozen' : 'ZooKeeper is down'];
 }
 
-/** The failure and its effect, as sentences. */
 export function zooKeeperFailureText(failure: ZooKeeperFailure): Phrase {
   const effect: Phrase = [
     '{0}. Running leaders go on, but no leader, ISR or topic can change.',

@@ -24,7 +24,6 @@ export function RequestedEditor() {
   return <EditorDialog key={file} file={file} savedText={file.text} onClose={close} />;
 }
 
-/** A plain text editor. */
 export function EditorDialog({ file, savedText, onClose }: EditorProps) {
   const [name, setName] = useState('');
   const [text, setText] = useState(savedText);

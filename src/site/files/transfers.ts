@@ -15,7 +15,6 @@ export async function downloadExport(): Promise<Result<unknown, Phrase>> {
   return exported;
 }
 
-/** Downloads a file of the user's folder. */
 export async function downloadFile({ path }: UserFile): Promise<Result<unknown, Phrase>> {
   const content = await engine().files.read(activePlace.value, path);
   if (content.ok) offerDownload(path.slice(path.lastIndexOf('/') + 1), content.value);

@@ -50,7 +50,6 @@ function movingHandlers(
   };
 }
 
-/** The handle above the terminal. */
 export function TerminalDivider() {
   const percent = useObservable(upperShare.percent);
   const handlers = movingHandlers(upperShare, ['ArrowUp', 'ArrowDown'], ({ currentTarget, clientY }) => {
@@ -71,7 +70,6 @@ export function TerminalDivider() {
   );
 }
 
-/** The handle at the right of the guide. */
 export function GuideDivider() {
   const percent = useObservable(guideShare.percent);
   const handlers = movingHandlers(guideShare, ['ArrowLeft', 'ArrowRight'], ({ currentTarget, clientX }) => {

@@ -23,7 +23,6 @@ import { largePane, type PaneName } from './largePane';
 
 const paneTitles = { guide: 'Guide', picture: 'Picture', terminal: 'Terminal' } as const;
 
-/** The whole page. */
 export function Frame() {
   useObservable(language);
   const upperPercent = useObservable(upperShare.percent);

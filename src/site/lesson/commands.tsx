@@ -82,7 +82,6 @@ interface StepBarProps {
   readonly current: number;
 }
 
-/** A bar with a piece for each step. */
 export function StepBar({ steps, current }: StepBarProps) {
   return (
     <div class="site-steps" role="img" aria-label={translate(['step {0} of {1}', current, steps.length])}>

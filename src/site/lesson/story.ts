@@ -2,7 +2,6 @@ import type { Message } from '../../base/text/phrase';
 
 const server = '--bootstrap-server localhost:9092';
 
-/** Creates the cluster of the story. */
 export const storyInit = 'kafka-lab init --seed 7';
 
 /** Brings that cluster to the story's beginning. */

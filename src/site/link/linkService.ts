@@ -18,6 +18,7 @@ export type Shared =
   | { readonly link: string; readonly notes: readonly Message[]; readonly hasSite: boolean }
   | { readonly link?: undefined; readonly needsExport: Message };
 
+/** A link that the user has received. */
 export interface Received extends Preview {
   readonly kind: Link['kind'];
   readonly name: string;
@@ -25,6 +26,7 @@ export interface Received extends Preview {
   readonly isOpened: boolean;
 }
 
+/** The names of the opened links, and the one that commands use. */
 export interface OpenedLinks {
   readonly names: readonly string[];
   readonly active: string | undefined;

@@ -9,7 +9,6 @@ import { useEngineAnswer } from '../page/useEngineAnswer';
 import { activePlace } from '../terminal/page/openTerminals';
 import type { Shared } from './linkService';
 
-/** The header's button that makes a link. */
 export function ShareButton() {
   const [isOpen, setOpen] = useState(false);
   return (

@@ -53,7 +53,6 @@ function restoreCaret(): void {
   field.focus();
 }
 
-/** A cross that closes a dialog or a notice. */
 export function CloseButton({ onClick }: { readonly onClick: () => void }) {
   return (
     <button type="button" class="site-quiet site-close" aria-label={translate(['Close'])} onClick={onClick}>

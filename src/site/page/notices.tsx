@@ -24,7 +24,6 @@ export function removeNotice(id: string | undefined): void {
   notices.set(notices.value.filter((notice) => notice.id !== id));
 }
 
-/** The place of all notices. */
 export function Notices() {
   return (
     <div class="site-notices" aria-live="polite">

@@ -46,7 +46,6 @@ class LanguageChoice extends Observable<Language> {
   }
 }
 
-/** The language of the page and of its commands. */
 export const language: Observable<Language> = new LanguageChoice(
   rememberedChoice('language', languages, browserLanguage()),
 );

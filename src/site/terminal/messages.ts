@@ -32,6 +32,7 @@ export interface TerminalSettings {
   readonly language: string;
 }
 
+/** Where the commands of a terminal run. */
 export interface TerminalPlace {
   readonly folder: string;
   readonly environment: Environment;
@@ -49,6 +50,7 @@ export interface EditedFile {
   readonly text: string;
 }
 
+/** A message from the worker to a terminal in the page. */
 export type ToPage =
   | { readonly type: 'output'; readonly text: string }
   | { readonly type: 'read'; readonly id: number; readonly reading: Reading }
@@ -65,6 +67,7 @@ export type ToPage =
   | { readonly type: 'place'; readonly place: TerminalPlace }
   | { readonly type: 'exit' };
 
+/** A message from a terminal in the page to the worker. */
 export type ToWorker =
   | { readonly type: 'settings'; readonly settings: TerminalSettings }
   | { readonly type: 'reply'; readonly id: number; readonly reply: Reply }

@@ -158,7 +158,6 @@ export function makeTrustedFolder(folder: string): readonly string[] {
   }
 }
 
-/** Deletes a folder if it is empty. */
 export function removeEmptyFolder(folder: string): void {
   unlessFailed(() => fileSystem().removeEmptyFolder(folder));
 }

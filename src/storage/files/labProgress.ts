@@ -91,7 +91,6 @@ export interface Progress {
   readonly review?: readonly ReviewCard[];
 }
 
-/** The progress of a step that begins now. */
 export function newStep(nowMs: number): StepProgress {
   return {
     startedMs: nowMs,
@@ -105,7 +104,6 @@ export function newStep(nowMs: number): StepProgress {
   };
 }
 
-/** The name of the progress file in a lab's folder. */
 export const progressName = 'progress.json';
 
 /** Replaces the progress file atomically. @throws ClusterFileError */

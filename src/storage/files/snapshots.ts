@@ -21,6 +21,7 @@ export function isSnapshotName(name: string): boolean {
   return allowedName.test(name) && name.length <= maxNameLength;
 }
 
+/** A stored state of a cluster. */
 export interface Snapshot {
   readonly name: string;
   readonly path: string;

@@ -20,7 +20,6 @@ export const labsFolderName = 'labs';
 export const formatReceiptPrefix = '.format-receipt-';
 const fileName = 'cluster.db';
 
-/** The cluster's file in a folder. */
 export function clusterFileIn(home: string): string {
   return join(home, fileName);
 }
@@ -106,7 +105,6 @@ export function setActiveLink(base: string, name: string | undefined): void {
   writeId(base, activeLinkFile, name);
 }
 
-/** The folder of an opened link. */
 export function linkHome(base: string, name: string): string {
   return join(base, linksFolderName, name);
 }

@@ -39,7 +39,6 @@ export function hasSitting(home: string): boolean {
   return fileSystem().exists(sittingFile(home));
 }
 
-/** The language of the running drill. */
 export function languageOfDrill(home: string): string | undefined {
   const language: unknown = unlessFailed(() => JSON.parse(fileSystem().readText(runningDrillFile(home))).language);
   return typeof language === 'string' ? language : undefined;

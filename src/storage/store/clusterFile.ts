@@ -8,7 +8,6 @@ import { applicationId } from './fileLayout';
 /** The byte offsets of the application id and of the schema version (user_version) in SQLite's file header. */
 const applicationIdOffset = 68;
 const versionOffset = 60;
-/** Length of SQLite's header, bytes. */
 export const headerBytes = 100;
 /** The byte offset of the journal mode in the header, and the bytes of each mode. */
 export const journalMode = { offset: 18, rollbackJournal: Uint8Array.of(1, 1), writeAheadLog: Uint8Array.of(2, 2) };
@@ -60,7 +59,6 @@ export function applicationIdIn(header: Uint8Array): number | undefined {
   return dataView(header).getUint32(applicationIdOffset);
 }
 
-/** The schema version in the header of a cluster's file. */
 export function versionIn(header: Uint8Array): number {
   return dataView(header).getInt32(versionOffset);
 }

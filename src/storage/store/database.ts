@@ -150,7 +150,6 @@ function migrated(db: Connection, path: string): Connection {
   return currentHost().databases.inMemory(migratedBytes, { isReadOnly: true });
 }
 
-/** An empty database in memory. */
 export function memoryDatabase(): Connection {
   return currentHost().databases.inMemory();
 }

@@ -11,7 +11,6 @@ export function insertFailedAction(view: StateView, action: FailedAction, nextOf
     .run(nextOffset, view.nowMs, JSON.stringify(action));
 }
 
-/** The failed actions from this id on, oldest first. */
 export function failedActions(view: StateView, firstId: number): FailedActionEntry[] {
   const rows = view
     .sql('SELECT id, next_offset, time_ms, data FROM failed_action WHERE id >= ? ORDER BY id')

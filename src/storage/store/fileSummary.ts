@@ -3,6 +3,7 @@ import { currentHost } from '../../host/host';
 import type { Cause } from '../../sim/model/causes';
 import { withJournalFallback } from './database';
 
+/** A summary of the state in a cluster's file. */
 export interface FileSummary {
   /** A profile's id, such as "3.9-zk". */
   readonly profile: string;

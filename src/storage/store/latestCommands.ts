@@ -19,6 +19,7 @@ export type HistoryTable = keyof typeof historyTables;
 /** Tables of the history, to which commands only add rows. */
 export const historyTableNames = Object.keys(historyTables) as readonly HistoryTable[];
 
+/** The state at the beginning of a command. */
 export interface CommandStart {
   /** All of table `meta`: the clock, the random generator, the profile. */
   readonly meta: Readonly<Record<string, string>>;

@@ -75,6 +75,7 @@ function lacksBatch({ record, leaderEpoch, logs }: ServedLogs, batch: BatchPlace
   return (batch.record < record || batch.leaderEpoch < leaderEpoch) && !logs.some((log) => descendsFrom(log, batch));
 }
 
+/** The state of a partition while the history is read. */
 interface PartitionHistory {
   readonly id: Pick<LogChange, 'topicId' | 'partitionId'>;
   state: PartitionState;

@@ -183,7 +183,6 @@ function cleanedFromText(text: string): CleanedLog | null {
   };
 }
 
-/** Converts a row to a replica's log. */
 export function logFromRow(row: LogRow): ReplicaLog {
   const [broker, startOffset, endOffset, highWatermark, fetchedOffset, lineage, firstSegment, cleanedColumn] = row;
   const [cleaned = '', originalEnd, bytes] = cleanedColumn.split('/');

@@ -27,7 +27,6 @@ const historyColumns = {
   failed_action: 'id INTEGER PRIMARY KEY, next_offset INTEGER NOT NULL, time_ms INTEGER NOT NULL, data TEXT NOT NULL',
 };
 
-/** Tables of batches, and their indexes. */
 export const batchTables = `
 CREATE TABLE batch (${historyColumns.batch});
 CREATE UNIQUE INDEX batch_place ON batch (topic, partition, leader_epoch, base_offset);

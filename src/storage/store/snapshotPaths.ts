@@ -1,10 +1,8 @@
 import { dirname, join } from '../../host/paths';
 import { pathExists } from './clusterFile';
 
-/** The ending of a snapshot's file. */
 export const snapshotSuffix = '.db';
 
-/** The folder of a cluster's snapshots. */
 export function snapshotFolderOf(clusterPath: string): string {
   return join(dirname(clusterPath), 'snapshots');
 }

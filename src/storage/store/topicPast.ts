@@ -7,6 +7,7 @@ import { history, typesOfAllTopics } from './history';
 import { LossCauses } from './losses';
 import { RemovalCauses } from './removals';
 
+/** What the history says about the records of a topic. */
 export interface TopicPast {
   losses(): LossCauses;
   removals(): RemovalCauses;

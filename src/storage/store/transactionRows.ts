@@ -20,7 +20,6 @@ export interface TransactionRow {
 export const selectTransactions =
   'SELECT txn.*, txn_memory.data AS memory FROM txn LEFT JOIN txn_memory ON txn_memory.id = txn.id';
 
-/** Converts a row to a transaction. */
 export function transactionFromRow(row: TransactionRow): TransactionMetadata {
   return {
     transactionalId: row.id,

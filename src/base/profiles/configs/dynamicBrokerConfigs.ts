@@ -234,7 +234,6 @@ const added44 = [
   'group.streams.assignor.offload.enable',
 ];
 
-/** The dynamic configurations of 2.8. */
 export const dynamicBrokerConfigs28 = (): DynamicBrokerConfigs => ({
   names: names28,
   checkOrder: 'as-listed',
@@ -246,7 +245,6 @@ export const dynamicBrokerConfigs39 = (): DynamicBrokerConfigs => ({
   names: [...names28, ...added39],
   checkOrder: 'scala-map',
 });
-/** The dynamic configurations of 4.1. */
 export const dynamicBrokerConfigs41 = (): DynamicBrokerConfigs => ({
   names: [...dynamicBrokerConfigs39().names.filter((name) => !removed41.includes(name)), ...added41],
   checkOrder: 'scala-map',

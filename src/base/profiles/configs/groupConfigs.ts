@@ -72,7 +72,6 @@ const internal = (...[name, type, defaultValue, validator]: ConfigRow): ConfigRo
   { broker: `group.${name}`, isInternal: true },
 ];
 
-/** Group configurations of 4.4. */
 export const groupConfigs44 = (): readonly ConfigRow[] =>
   changeRows(groupConfigs43(), {
     after: {

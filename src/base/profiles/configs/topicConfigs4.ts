@@ -24,7 +24,6 @@ export const topicConfigs41 = (): readonly ConfigRow[] =>
     },
   });
 
-/** Topic configurations of 4.3. */
 export const topicConfigs43 = (): readonly ConfigRow[] =>
   changeRows(topicConfigs41(), {
     changed: [
@@ -32,7 +31,6 @@ export const topicConfigs43 = (): readonly ConfigRow[] =>
     ],
   });
 
-/** Topic configurations of 4.4. */
 export const topicConfigs44 = (): readonly ConfigRow[] =>
   changeRows(topicConfigs43(), {
     after: {

@@ -31,7 +31,6 @@ const partitionData = {
 } as const;
 export type PartitionData = ValuesOf<typeof partitionData>;
 
-/** The message that reads records. */
 export const fetchMessages = {
   /**
    * Reads records, starting at the given offsets. The broker waits until it has minBytes, but not longer than

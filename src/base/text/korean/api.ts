@@ -1,4 +1,3 @@
-/** Errors of the API for tests. */
 export const apiSentences = {
   'The options of {0} must be an object, not {1}': '{0}의 옵션은 객체여야 합니다. 받은 값: {1}',
   '{0} has no option {1}. It has: {2}': '{0}에는 {1} 옵션이 없습니다. 사용할 수 있는 옵션: {2}',

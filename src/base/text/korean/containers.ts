@@ -1,4 +1,3 @@
-/** Sentences about simulated containers. */
 export const containerSentences = {
   // The state of a container.
   'There is no container {0}': '{0} 컨테이너가 없습니다',

@@ -94,4 +94,5 @@ export const korean = {
 /** The compiler prints this name for a missing sentence. Without `Extract`, it would list all sentences instead. */
 type SentenceWithTranslationInBaseTextKorean = Extract<keyof typeof korean, string>;
 
+/** An English sentence that has a translation. */
 export type Sentence = SentenceWithTranslationInBaseTextKorean;

@@ -1,4 +1,3 @@
-/** The Korean sentences for the shell and the console of Windows. */
 export const windowsShellSentences = {
   '--real needs bash, which starts the official tools. On Windows, install kafka-lab in WSL and run it there':
     '--real 옵션은 bash로 공식 도구를 실행합니다. Windows에서는 WSL에 kafka-lab을 설치해서 실행하세요',

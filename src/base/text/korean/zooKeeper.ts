@@ -1,4 +1,3 @@
-/** ZooKeeper's process and its failures. */
 export const zooKeeperSentences = {
   'stopped: leaders and ISRs cannot change': '종료됨: 리더와 ISR을 바꿀 수 없음',
   'was killed: leaders and ISRs cannot change': '강제 종료됨: 리더와 ISR을 바꿀 수 없음',

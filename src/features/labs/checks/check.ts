@@ -245,13 +245,11 @@ function partitionTargets({ targetFor }: EachPartition, count: number): readonly
   return Array.from({ length: count }, (_, partition) => targetFor(partition));
 }
 
-/** The result of a check with its reasons. */
 export function checkResultPhrase({ message, reasons }: CheckResult): Phrase {
   const why = joinPhrases(reasons);
   return why ? ['{0}. Reason: {1}', message, why] : message;
 }
 
-/** The result of a check as one line of text. */
 export function checkResultText(result: CheckResult, translate: Translator = english): string {
   return translate(checkResultPhrase(result));
 }

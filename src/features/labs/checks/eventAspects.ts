@@ -8,6 +8,7 @@ import type { Aspect } from './aspect';
 import { requireKnownNode, requireKnownTopic, requireKnownTopicOrPartition } from './knownNames';
 import { NotFoundError } from './notFoundError';
 
+/** Selects the events that a check counts. */
 export interface EventFilter {
   readonly name: EventName;
   /** A topic, a partition such as "orders-0", or a broker id. '' selects all. */
@@ -35,7 +36,6 @@ const hasExtraIsrMember = (state: PartitionState | undefined, other: PartitionSt
 const beginsFault = (record: ClusterRecord, kind: FaultKind) =>
   record.type === 'FaultRecord' && record.kind === kind && record.sinceMs !== null;
 
-/** The events that a check can name. */
 export const eventMatchers = {
   'unclean election': isUnclean,
   'clean election': (change) => isElection(change) && !isUnclean(change),

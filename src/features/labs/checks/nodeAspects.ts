@@ -121,7 +121,6 @@ export const zooKeeperChecks: SubjectKind<undefined> = {
   states: processStates,
 };
 
-/** The aspects of a broker. */
 export const brokerChecks: SubjectKind<number> = {
   aspects: {
     process: {
@@ -173,7 +172,6 @@ export const brokerChecks: SubjectKind<number> = {
   },
 };
 
-/** The aspects of all brokers together. */
 export const brokersChecks: SubjectKind<undefined> = {
   aspects: {
     running: {
@@ -217,7 +215,6 @@ export const brokersChecks: SubjectKind<undefined> = {
   states: {},
 };
 
-/** The aspects of the active controller. */
 export const controllerChecks: SubjectKind<undefined> = {
   aspects: {
     id: {

@@ -70,7 +70,6 @@ export function parsePattern(text: string, kind: ValueKind): Result<Pattern, Mes
     : err(['"{0}" is not {1}', invalidValue, isCount ? ['a number'] : description]);
 }
 
-/** Whether a value matches a pattern. */
 export function matchesPattern(value: Value, { operator, values }: Pattern, kind: ValueKind): boolean {
   const isEmpty = value === null || value === 0 || value === '' || (Array.isArray(value) && value.length === 0);
   const amount = Array.isArray(value) ? value.length : Number(value);
@@ -132,7 +131,6 @@ export function isTooHigh(count: number, pattern: Pattern): boolean {
   return lowerCounts.some((each) => matchesPattern(each, pattern, 'number'));
 }
 
-/** The ids of all nodes that a pattern names. */
 export function namedIds({ operator, values }: Pattern, kind: ValueKind): readonly number[] {
   const hasIds = kind === 'id' || kind === 'ids' || kind === 'list';
   return hasIds && operator !== 'at least' && operator !== 'at most' ? values.flatMap(idsOf) : [];

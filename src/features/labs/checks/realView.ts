@@ -9,6 +9,7 @@ export type RealPartition = Pick<
   'partition' | 'leader' | 'leaderEpoch' | 'replicas' | 'isr' | 'elr' | 'lastKnownElr'
 >;
 
+/** The offset that a group has committed in a partition. */
 export interface RealCommit extends TopicPartition {
   readonly offset: number;
 }

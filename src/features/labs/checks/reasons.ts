@@ -81,7 +81,6 @@ export function undetectedFailure(view: StoredCluster, id: number): Phrase | und
   return problem && ['{0}, and the cluster has not noticed yet (kafka-lab clock advance 20s)', problem];
 }
 
-/** Why a broker does not lead a partition. */
 export function whyNotLeading(view: StoredCluster, partition: Partition, id: number): readonly Phrase[] {
   const isAvailableReplica = partition.replicas.includes(id) && !nodeProblem(view, id);
   const isWaiting = partition.leader === noLeader && isAvailableReplica;
@@ -103,7 +102,6 @@ export function whyNotLeading(view: StoredCluster, partition: Partition, id: num
   return whyLeading(view, partition);
 }
 
-/** Why a partition's leader leads it. */
 export function whyLeading(view: StoredCluster, partition: Partition): readonly Phrase[] {
   const problem = undetectedFailure(view, partition.leader);
   if (problem !== undefined) return [problem];

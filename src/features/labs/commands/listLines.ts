@@ -10,7 +10,6 @@ import { scoreText } from '../score';
 /** A narrower terminal has no room for the columns Id and Profile. */
 const columnsForAllDetails = 120;
 
-/** Every track with all its labs. */
 export function* courseLines(labs: readonly ListedLab[], canvas: Canvas, nowMs: number): Iterable<string> {
   for (const track of tracksOf(labs)) yield* [...trackLines(track, canvas), ''];
   const coreLabs = labs.filter(({ lab }) => lab.isCore);

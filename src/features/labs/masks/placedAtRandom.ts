@@ -1,3 +1,4 @@
+/** A command and the lines of its standard output. */
 interface CommandOutput {
   /** The command line. */
   readonly text: string;

@@ -25,6 +25,7 @@ const checkTimeoutMs = 20_000;
 /** Port of the simulation's broker 1. The other brokers have the next ports. */
 const firstPort = 9092;
 
+/** The result of running a lab on a real cluster. */
 export interface RealRunResult {
   /** The number of command outputs that were compared with the lab's file. */
   readonly answers: number;

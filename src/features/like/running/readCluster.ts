@@ -100,7 +100,6 @@ export async function readElr(connection: ReadOnlyConnection, cluster: SavedClus
   }
 }
 
-/** Reads the settings of all topics. */
 export async function readTopicConfigs(connection: ReadOnlyConnection, cluster: SavedCluster): Promise<void> {
   const all = [...cluster.topics.keys()].map(
     (resourceName) => ({ resourceType: 'topic', resourceName, configurationKeys: null }) as const,

@@ -17,7 +17,6 @@ import { afterTransition, firstSilentRank, type Transition } from './transitions
 
 // The transitions that are possible in a state. The plainest come first, because the search tells the first accident.
 
-/** The failures of a kind that can happen now. */
 export function failureTransitions(cluster: SmallCluster, kind: FailureKind, goal: Goal): readonly Transition[] {
   if (instantTransitions(cluster).length > 0) return [];
   if (kind === 'rack' || kind === 'rack-cut') return racksOf(cluster).map((ids) => ({ kind, ids }));

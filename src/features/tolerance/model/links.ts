@@ -41,7 +41,6 @@ export function repairsFor(cluster: SmallCluster, links: readonly Link[]): reado
   return repairs;
 }
 
-/** Breaks or restores links. */
 export function setLinks(cluster: SmallCluster, links: readonly Link[], state: 'cut' | 'repaired'): void {
   for (const [from, to] of links) {
     const node = nodeOf(cluster, from)!;
@@ -54,7 +53,6 @@ export function wouldFetch(follower: SmallNode, leader: SmallNode): boolean {
   return follower.process === 'running' && !follower.isSlow && follower.known.leaderEpoch === leader.known.leaderEpoch;
 }
 
-/** Whether a follower fetches from this leader now. */
 export function isFetching(cluster: SmallCluster, follower: SmallNode, leader: SmallNode): boolean {
   return wouldFetch(follower, leader) && isLinked(cluster, follower, leader.id);
 }

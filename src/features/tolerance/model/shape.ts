@@ -86,12 +86,10 @@ export function usesKraft({ profile }: Pick<Shape, 'profile'>): boolean {
   return controllerOf(profiles[profile]).quorum.brokersUseKraft;
 }
 
-/** The number of replicas. */
 export function replicaCount({ members }: Shape): number {
   return members.filter(({ hasReplica }) => hasReplica).length;
 }
 
-/** Whether the brokers have racks. */
 export function hasRacks({ members }: Shape): boolean {
   return members[0]!.rack !== undefined;
 }
@@ -145,7 +143,6 @@ export function layoutsOf(shape: Shape): readonly Layout[] {
   );
 }
 
-/** The member that has this id in the layout. */
 export function memberWithId({ shape, positions }: Layout, id: number): Member {
   return shape.members[positions[id - 1]!]!;
 }

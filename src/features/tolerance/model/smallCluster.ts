@@ -181,7 +181,6 @@ function copyOfNode(node: SmallNode): SmallNode {
   };
 }
 
-/** The ids of these nodes. */
 export function idsOf(nodes: readonly SmallNode[]): readonly number[] {
   return nodes.map(({ id }) => id);
 }
@@ -191,7 +190,6 @@ export function nodeOf({ nodes }: SmallCluster, id: number): SmallNode | undefin
   return id > 0 ? nodes[id - 1] : undefined;
 }
 
-/** Whether the process has ended. */
 export function isDead({ process }: SmallNode): boolean {
   return process === 'killed' || process === 'stopped';
 }

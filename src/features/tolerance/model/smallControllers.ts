@@ -41,7 +41,6 @@ export interface SmallController {
   electPreferred(cluster: SmallCluster): void;
 }
 
-/** The controller of the cluster's mode. */
 export function smallControllerOf({ facts }: SmallCluster): SmallController {
   return facts.usesKraft ? kraft : zooKeeper;
 }

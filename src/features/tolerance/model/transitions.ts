@@ -41,12 +41,10 @@ export interface Transition extends Luck {
   readonly isAtOnce?: boolean | undefined;
 }
 
-/** Whether a transition counts as a failure. */
 export function countsAsFailure(transition: Transition): transition is Transition & { readonly kind: FailingKind } {
   return (failures as readonly string[]).includes(transition.kind);
 }
 
-/** The cluster after a transition. */
 export function afterTransition(before: SmallCluster, transition: Transition): SmallCluster {
   const cluster = copyOf(before);
   const controller = smallControllerOf(cluster);

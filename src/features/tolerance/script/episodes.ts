@@ -39,7 +39,6 @@ export function episodeOf({ cluster: before, timeline: earlier }: Moment, transi
   return timeline && { transition, before, after, timeline };
 }
 
-/** The moment after these episodes. */
 export function momentAfter(start: Moment, episodes: readonly Episode[]): Moment {
   const last = episodes.at(-1);
   return last ? { cluster: last.after, timeline: last.timeline } : start;

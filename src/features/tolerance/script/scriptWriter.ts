@@ -249,7 +249,6 @@ function hasUnreliableBroker(cluster: SmallCluster): boolean {
   return cluster.nodes.some((node) => !node.member.isSeparate && !isDead(node) && !isReliable(node));
 }
 
-/** Asks a broker for a preferred election. */
 export function preferredElection(brokerId: number, topic: string): ScriptCommand {
   const options = `--election-type preferred --topic ${topic} --partition 0`;
   return { command: `kafka-leader-election ${serverOption(brokerId)} ${options}`, outcome: 'may-fail' };

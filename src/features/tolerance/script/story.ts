@@ -33,7 +33,6 @@ function aboutBrokers(ids: readonly number[], naming: Naming, one: Message[0], s
   return [ids.length === 1 ? one : several, ids.map(naming).join(', ')];
 }
 
-/** What fails in an episode. */
 export function failureClause(episode: Episode, naming: Naming): Message {
   const { transition, before } = episode;
   const ids = transition.ids.filter((id) => !nodeOf(before, id)!.member.isSeparate);
@@ -150,7 +149,6 @@ export function isCommanded({ transition }: Episode): boolean {
   return countsAsFailure(transition) || ['start', 'resume', 'write', 'last-write', 'prefer'].includes(transition.kind);
 }
 
-/** Tells an accident. */
 export function storyOf(accident: Accident, naming: Naming): Story {
   const { goal, start } = accident;
   const episodes = joinedEpisodes(accident.episodes);

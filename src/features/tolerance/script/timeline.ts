@@ -29,7 +29,6 @@ export interface Timeline {
   readonly isAfterTimer: boolean;
 }
 
-/** The timeline of a new cluster. */
 export const newTimeline: Timeline = { nowMs: 0, nodes: [], quorumSinceMs: 0, isAfterTimer: false };
 
 /** A command waits this long after the last timer, so that the script also works on a real cluster. */
@@ -74,7 +73,6 @@ function timersOf(timeline: Timeline, cluster: SmallCluster): readonly Timer[] {
   return timers.sort((one, other) => one.atMs - other.atMs);
 }
 
-/** Whether a timer runs. */
 export function hasTimer(cluster: SmallCluster): boolean {
   return timersOf(newTimeline, cluster).length > 0;
 }

@@ -18,7 +18,6 @@ interface Trail {
   readonly earlier: Trail | undefined;
 }
 
-/** The transitions that lead to a visit. */
 export function transitionsTo({ trail }: Visit<unknown>): readonly Transition[] {
   const transitions: Transition[] = [];
   for (let each = trail; each; each = each.earlier) transitions.unshift(each.transition);
@@ -98,6 +97,7 @@ export interface Bounds {
 /** A search with more states gives up. States count and not seconds, so that each computer gives the same answer. */
 const maxStates = { beyondMinimum: 4000, usual: 20_000, patient: 150_000 } as const;
 
+/** The result of a search in the model. */
 export interface Finding {
   /** No accident has fewer failures. Undefined if none has `searchedUpTo` failures or fewer. */
   readonly failureCount?: number | undefined;

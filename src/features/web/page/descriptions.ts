@@ -149,11 +149,11 @@ export function describeRecord(record: SceneRecord): Phrase {
   return heldBy.length > 0 ? ['{0} It is on {1}.', state, brokersPhrase(heldBy)] : state;
 }
 
-/** The number of brokers that have a record. */
 export function copiesPhrase({ heldBy }: SceneRecord): Phrase {
   return heldBy.length === 1 ? ['1 copy'] : ['{0} copies', heldBy.length];
 }
 
+/** A sentence below a partition. */
 export interface PartitionNote {
   readonly level: 'lost' | 'bad' | 'warning';
   readonly text: Phrase;
@@ -231,7 +231,6 @@ export function describeGroupLag(
   return count === 0 ? known : ['{0}, no committed offset in {1}', known, countPhrase(count, 'partition')];
 }
 
-/** Describes a KRaft controller. */
 export function describeController(node: Scene['controllers'][number], isActive: boolean): Phrase {
   const { id, process, votes, hasExited } = node;
   if (isActive)

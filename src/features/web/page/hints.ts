@@ -4,7 +4,6 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 // An element explains itself in `data-hint`. The picture shows the hint of the element under the pointer, or else of
 // the element with the focus. Tab stops once in each part of the picture, and the arrow keys move inside that part.
 
-/** The attributes of an element with a hint. */
 export function hinted(text: string) {
   return { 'data-hint': text, tabIndex: -1 };
 }

@@ -8,6 +8,7 @@ import { type Ruler, span } from './ruler';
 import type { Setting } from './setting';
 import { useTranslate } from './translation';
 
+/** The props of everything that draws a part of one partition. */
 export interface PartitionProps extends Setting {
   readonly partition: ScenePartition;
   readonly ruler: Ruler;

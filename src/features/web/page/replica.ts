@@ -49,7 +49,6 @@ export function replicaOf(
   return { label, hint, state, isStale };
 }
 
-/** The brokers with these ids. */
 export function brokersOf({ scene }: Shown, ids: readonly number[]): readonly SceneBroker[] {
   return ids.map((id) => scene.brokers.find((broker) => broker.id === id) ?? unknownBroker(id));
 }

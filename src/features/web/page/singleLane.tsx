@@ -21,7 +21,6 @@ export function columnsOf(setting: Setting, { replicas }: ScenePartition): reado
   return [...new Set([...shared, ...replicas])].sort((one, other) => one - other);
 }
 
-/** Explains the columns of the single lanes. */
 export function ColumnLegend(props: Pick<Setting, 'subject'>) {
   const translate = useTranslate();
   return (

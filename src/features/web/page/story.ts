@@ -45,7 +45,6 @@ const maxFrames = 3000;
 /** The state before the first update. */
 export const nothingReceived: Received = { present: undefined, story: emptied({ generation: -1 }) };
 
-/** Adds an update of the feed. */
 export function withUpdate({ present, story }: Received, { name, data }: PictureUpdate): Received {
   if (name === 'past') return { present, story: withNextPart(story, data), awaitsFrames: !data.isLast };
   if (data.kind === 'cluster') return { present: data, story, awaitsFrames: true };
@@ -73,7 +72,6 @@ function withNextPart(story: Story, part: FilmPart): Story {
   };
 }
 
-/** The state of the cluster in one frame. */
 export function sceneAt({ partitions, frames }: Story, frameIndex: number): Scene | undefined {
   const frame = frames[frameIndex];
   return frame && { ...frame.scene, partitions: frame.partitions.map((index) => partitions[index]!) };

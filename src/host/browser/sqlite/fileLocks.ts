@@ -1,6 +1,5 @@
 const lockLevels = { none: 0, shared: 1, reserved: 2, pending: 3, exclusive: 4 } as const;
 
-/** The locks of one connection. */
 export class HeldLocks {
   level: number = lockLevels.none;
   /** The locked slots of the write-ahead log's index, one bit for each. */

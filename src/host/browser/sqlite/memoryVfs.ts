@@ -17,6 +17,7 @@ const indexHeaderBytes = 96;
 const unixEpochInJulianMs = 210_866_760_000_000;
 const { OK, BUSY } = resultCodes;
 
+/** What all connections to one file share. */
 interface SharedFile {
   readonly locks: Set<HeldLocks>;
   /** The index of the write-ahead log. On a computer it is the file `-shm`. */

@@ -6,6 +6,7 @@ const valueTypes = { integer: 1, float: 2, text: 3, blob: 4 } as const;
 /** As a destructor, it makes SQLite copy the value. */
 const transient = -1;
 
+/** What a statement needs from its connection. */
 export interface StatementOwner {
   readonly sqlite: SqliteModule;
   /** @throws TypeError after the connection was closed */

@@ -13,7 +13,6 @@ function takeKeyboard(): void {
   if (isWindows) releaseConsole();
 }
 
-/** The terminal of this process. */
 export const nodeTerminal: Terminal = {
   get columns() {
     return (isTerminal(1) && process.stdout.columns) || undefined;

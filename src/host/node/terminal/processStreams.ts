@@ -70,7 +70,6 @@ let takeInput: (() => InputChunk) | undefined;
 
 const processOutput = new Output(isWindows ? writeOnWindows : writeAll, mayHaveReader);
 
-/** The streams of this process. */
 export const processStreams: Streams = {
   output: processOutput,
   progress: new Progress(processOutput, processScreen),
@@ -115,7 +114,6 @@ export function mayHaveReader(): boolean {
   return streamKind(1) !== 'device' || isTerminal(1);
 }
 
-/** Whether a standard stream is a terminal. */
 export function isTerminal(stream: 0 | 1 | 2): boolean {
   if (isWindows) return isConsole(stream);
   const status = fstatSync(stream);

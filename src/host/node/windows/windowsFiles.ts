@@ -14,7 +14,6 @@ import { withWindowsRules } from './windowsRules';
 const shareWithNoProcess = 0x1000_0000;
 const removeOnClose = 0x40;
 
-/** The files of a computer with Windows. */
 export const windowsFiles: FileSystem = withWindowsRules(
   {
     ...nodeFiles,

@@ -51,6 +51,7 @@ const crashExitCode = 134;
 
 const outOfMemory = () => new CommandError('this filter needs more memory than jq has in this shell', crashExitCode);
 
+/** What jq sees of its surroundings. */
 export interface JqCall {
   readonly args: readonly string[];
   readonly environment: Readonly<Record<string, string>>;

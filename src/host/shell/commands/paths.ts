@@ -60,7 +60,6 @@ const mktemp: Command = (context, args) => {
   return printLines(context, [shown]);
 };
 
-/** The builtins for the working directory. */
 export const pathBuiltins: Readonly<Record<string, Command>> = { cd, pwd };
 
 /** Programs that print absolute paths, which just-bash would print in the wrong form on Windows. */

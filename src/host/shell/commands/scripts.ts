@@ -25,7 +25,6 @@ export function findScript(state: ShellState, name: string): string | undefined 
     .find((path) => isScript(system.files, hostPath(state, path)));
 }
 
-/** Whether this shell can run the file. */
 export function isScript(files: FileSystem, path: string): boolean {
   const start = new Uint8Array(256);
   const readStart = () => useAndClose(files.open(path, 'read'), (file) => start.subarray(0, file.read(start)));

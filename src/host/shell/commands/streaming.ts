@@ -41,5 +41,4 @@ const pager: Command = (context, args) =>
     args.filter((word) => !/^[-+]./.test(word)),
   );
 
-/** The programs that work on a stream. */
 export const streamingPrograms: Readonly<Record<string, Command>> = { cat, tee, yes, less: pager, more: pager };

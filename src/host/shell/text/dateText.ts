@@ -3,7 +3,6 @@ import { clockOf } from '../clock';
 import type { Context } from '../context';
 import { CommandError } from '../errors';
 
-/** The English names of the months. */
 export const monthNames: readonly string[] =
   'January February March April May June July August September October November December'.split(' ');
 const dayNames: readonly string[] = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');

@@ -9,7 +9,6 @@ export interface Conversion {
 /** The letters of the conversions for whole numbers. */
 export const radixes: Readonly<Record<string, number>> = { d: 10, i: 10, u: 10, o: 8, x: 16, X: 16 };
 
-/** Adds the spaces for the width. */
 export function padded(text: string, { flags, width }: Conversion): string {
   return flags.includes('-') || width < 0 ? text.padEnd(Math.abs(width)) : text.padStart(width);
 }

@@ -73,7 +73,6 @@ export function escapedCharacter(sequence: string): string {
 /** A bracket expression of sed or grep. A backslash does not protect its closing bracket. */
 export const bracketExpression = String.raw`\[\^?\]?(?:\[:\w+:\]|[^\]])*\]`;
 
-/** A bracket expression of awk. */
 export const awkBracketExpression = String.raw`\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]`;
 
 const noEscape = '(?!)';
@@ -134,7 +133,6 @@ function translateEscape(character: string, { program, isExtended }: Dialect): s
   return operatorEscapes[program === 'awk' && character === 'y' ? 'b' : character] ?? literal(character);
 }
 
-/** A compiled expression. */
 export class Pattern {
   readonly expression: RegExp;
   /** By the place before which they cannot end. */

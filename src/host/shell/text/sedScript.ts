@@ -19,6 +19,7 @@ export interface Substitution {
   readonly prints: boolean;
 }
 
+/** One command of a script. */
 export interface Instruction {
   readonly start: Address | undefined;
   readonly end: Address | undefined;

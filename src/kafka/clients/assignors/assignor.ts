@@ -11,6 +11,7 @@ export interface MemberSubscription extends ConsumerSubscription {
 /** The members' subscriptions by member id. */
 export type Subscriptions = ReadonlyMap<string, MemberSubscription>;
 
+/** The number of partitions of each existing topic. */
 export type PartitionCounts = ReadonlyMap<string, number>;
 
 /** The partitions of each member. */

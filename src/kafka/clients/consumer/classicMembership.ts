@@ -21,6 +21,7 @@ import { clientVersions } from '../versions';
 import { ConsumerFailure } from './consumerFailure';
 import { GroupCoordinatorClient } from './groupCoordinatorClient';
 
+/** The data of a joining member. */
 interface JoinState {
   readonly topics: readonly string[];
   /** The partitions that the member keeps during the rebalance. */

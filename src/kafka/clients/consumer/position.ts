@@ -59,7 +59,6 @@ export function seek(position: Position, offset: number, leaderEpoch = -1): void
   Object.assign(position, { offset, leaderEpoch, currentLeader: undefined });
 }
 
-/** The offsets of these positions, for a commit. */
 export function offsetsOf(positions: readonly Position[]): readonly OffsetToCommit[] {
   return positions.flatMap(({ topic, partition, offset, leaderEpoch }) =>
     offset === undefined ? [] : [{ topic, partition, offset, leaderEpoch }],

@@ -78,7 +78,6 @@ export const fetchMetrics: MetricNames = {
     records-per-request-avg`,
 };
 
-/** The metrics of each node that a client has connected to. */
 export const nodeMetrics: MetricNames = {
   all: `
       incoming-byte-rate incoming-byte-total outgoing-byte-rate outgoing-byte-total request-latency-avg
@@ -86,21 +85,18 @@ export const nodeMetrics: MetricNames = {
       response-total`,
 };
 
-/** The metrics of each topic that a producer has written to. */
 export const producerTopicMetrics: MetricNames = {
   all: `
       byte-rate byte-total compression-rate record-error-rate record-error-total record-retry-rate
       record-retry-total record-send-rate record-send-total`,
 };
 
-/** The metrics of each topic that a consumer has read. */
 export const consumerTopicMetrics: MetricNames = {
   all: `
       bytes-consumed-rate bytes-consumed-total fetch-size-avg fetch-size-max records-consumed-rate
       records-consumed-total records-per-request-avg`,
 };
 
-/** The metrics of each partition that a consumer reads. */
 export const consumerPartitionMetrics: MetricNames = {
   all: `
       records-lag records-lag-avg records-lag-max records-lead records-lead-avg records-lead-min`,

@@ -20,7 +20,6 @@ import { producerVersions } from './versions';
 /** Kafka's default of delivery.timeout.ms. */
 export const defaultDeliveryTimeoutMs = 120_000;
 
-/** Kafka's default of buffer.memory. */
 export const defaultBufferMemory = 33_554_432;
 
 const int32Max = 2147483647;

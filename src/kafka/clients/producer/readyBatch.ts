@@ -16,6 +16,7 @@ export interface RecordMetadata {
 /** Called once for each record. `thrown` is undefined if the producer considers the record written. */
 export type SendCallback = (thrown: JavaException | undefined, written?: RecordMetadata) => void;
 
+/** A full or flushed batch. */
 export interface ReadyBatch {
   readonly topic: string;
   readonly partition: number;

@@ -1,5 +1,6 @@
 import { factsByRelease } from '../../../base/profiles/releases';
 
+/** What differs between the releases' producers. */
 interface ProducerVersion {
   /** Default of linger.ms. */
   readonly lingerMs: number;

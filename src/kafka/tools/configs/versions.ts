@@ -84,7 +84,6 @@ export interface ConfigsVersion {
   readonly restrictsZooKeeperAccess: boolean;
 }
 
-/** Flags for the default entity of a type. */
 export const defaultEntityFlags = [
   ['client-defaults', 'clients'],
   ['user-defaults', 'users'],

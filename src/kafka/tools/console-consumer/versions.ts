@@ -37,7 +37,6 @@ const optionsSince39 = [
   long('timeout-ms', ...timeout),
 ] as const;
 
-/** Options of kafka-console-consumer by release. */
 export const consoleConsumerOptions = byRelease({
   '2.8': [
     ...commonOptions,

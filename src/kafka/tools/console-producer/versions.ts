@@ -62,7 +62,6 @@ const optionsSince4 = [
   text('line-reader', ...reader, { defaultValue: javaReader }),
 ] as const;
 
-/** Options of kafka-console-producer by release. */
 export const consoleProducerOptions = byRelease({
   '2.8': [
     ...commonOptions,
@@ -105,7 +104,6 @@ interface ConsoleProducerVersion {
   readonly closesInShutdownHook: boolean;
 }
 
-/** The differences by release. */
 export const versions = factsByRelease<ConsoleProducerVersion>({
   '2.8': {
     readerClass: scalaReader,

@@ -12,7 +12,6 @@ export const missingValue = '-';
  */
 export type LineEnds = 'after-each-row' | 'between-rows' | 'none';
 
-/** Prints a table with these column widths. */
 export function printTable(
   context: ToolContext,
   lineEnds: LineEnds,

@@ -42,7 +42,6 @@ export const consumerGroupsOptions = byRelease({
 
 export type OptionName = (typeof consumerGroupsOptions)[ToolVersion][number]['name'];
 
-/** Options that select groups. */
 export const groupSelectionOptions = ['group', 'all-groups'] as const;
 /** The actions that work on whole groups (allConsumerGroupLevelOpts in Kafka). */
 export const groupLevelActions = ['list', 'describe', 'delete', 'reset-offsets'] as const;
@@ -193,7 +192,6 @@ export interface OutputRules {
 
 const quoted = (groups: readonly string[]) => groups.map((group) => `'${group}'`).join(', ');
 
-/** The tables and messages of each release. */
 export const outputRules = factsByRelease<OutputRules>({
   '2.8': {
     describeTableLineEnds: 'after-each-row',

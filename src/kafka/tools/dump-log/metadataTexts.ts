@@ -15,7 +15,6 @@ import type { LogRecord } from '../../../base/protocol/records';
 import type { Field } from '../../../base/protocol/schema';
 import type { DumpRules } from './versions';
 
-/** Formats a control record. */
 export function controlText(record: LogRecord, { printsLeaderChanges }: DumpRules): string {
   const { value } = record;
   const type = controlTypeOf(record);

@@ -43,7 +43,6 @@ const laterOptions = [
   flag('remote-log-metadata-decoder', 'Read the log as metadata of remote log segments.'),
 ] as const;
 
-/** Options of kafka-dump-log by release. */
 export const dumpLogOptions = byRelease({
   '2.8': [...commonOptions, ...decoderOptions(`${earlyPackage}StringDecoder`)],
   '3.9': laterOptions,

@@ -37,7 +37,6 @@ const timeHelpAndDefault = [
   { defaultValue: 'latest' },
 ] as const;
 
-/** Options of kafka-get-offsets by release. */
 export const getOffsetsOptions = byRelease({
   '2.8': scalaToolOptions,
   '3.9': [

@@ -22,7 +22,6 @@ const common = [
 // The name, placeholder and help of --one-time. With `required: false`, the option may be given without a value.
 const oneTime = ['one-time', 'one-time', 'Report once.'] as const;
 
-/** Options of kafka-jmx by release. */
 export const jmxOptions = byRelease({
   '2.8': [...common, boolean(...oneTime), flag('help', 'Show this text.')],
   '3.6': [...common, ...defaultOptions, boolean(...oneTime, { required: false })],
@@ -49,7 +48,6 @@ interface JmxRules {
 
 const badObjectName = 'javax.management.MalformedObjectNameException';
 
-/** The rules of kafka-jmx by release. */
 export const jmxRules = byRelease<JmxRules>({
   '2.8': {
     printsHelpToStdout: true,

@@ -24,7 +24,6 @@ const commandConfigOption = text('command-config', 'Config file', 'Properties fi
 
 export type OptionName = (typeof commonOptions)[number]['name'] | typeof commandConfigOption.name;
 
-/** Options of kafka-leader-election by release. */
 export const leaderElectionOptions = byRelease({
   '2.8': commonOptions,
   '4.3': [...commonOptions, commandConfigOption],

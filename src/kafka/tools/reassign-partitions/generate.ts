@@ -22,7 +22,6 @@ export function generate(session: AdminSession, options: ReassignPartitionsOptio
   printProposal(session, current, logDirs, brokersWithRacks(session, brokers, options.rackAware));
 }
 
-/** Prints the current and the proposed replicas. */
 export function printProposal(
   session: Session,
   current: readonly PartitionAssignment[],

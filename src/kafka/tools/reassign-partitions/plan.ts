@@ -22,10 +22,12 @@ export interface PartitionAssignment extends TopicPartition {
   readonly replicas: readonly number[];
 }
 
+/** A replica with its new log directory. */
 export interface LogDirMove extends Replica {
   readonly logDir: string;
 }
 
+/** The content of a reassignment file. */
 export interface Plan {
   /** The new replicas of each partition, in the file's order. */
   readonly targets: readonly PartitionAssignment[];

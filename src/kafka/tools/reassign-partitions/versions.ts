@@ -56,7 +56,6 @@ const controllerOptions = [
 ] as const;
 
 export type OptionName = (typeof zookeeperOptions | typeof controllerOptions)[number]['name'];
-/** Options of kafka-reassign-partitions by release. */
 export const reassignPartitionsOptions = byRelease({
   '2.8': zookeeperOptions,
   '3.9': [...commonOptions, text('bootstrap-server', serversPlaceholder, 'REQUIRED: brokers to connect to.')],
@@ -91,7 +90,6 @@ export interface ReassignVersion {
   readonly placement: 'shifted' | 'striped';
 }
 
-/** The differences by release. */
 export const versions = factsByRelease<ReassignVersion>({
   '2.8': {
     connectionOptions: ['zookeeper', 'bootstrap-server'],

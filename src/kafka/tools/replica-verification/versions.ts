@@ -16,7 +16,6 @@ const laterOptions = [
   text('topics-include', 'Java regex (String)', 'Topics to verify.', { defaultValue: '.*' }),
 ] as const;
 
-/** Options of kafka-replica-verification by release. */
 export const replicaVerificationOptions = byRelease({
   '2.8': commonOptions,
   '3.9': laterOptions,

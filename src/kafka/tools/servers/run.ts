@@ -83,7 +83,6 @@ export const kafkaServerStop: Tool = async (context) => {
   return exitCode ?? 1;
 };
 
-/** zookeeper-server-start.sh */
 export const zooKeeperServerStart: Tool = async (context) => {
   const { isDaemon, args } = splitDaemon(context.argv);
   const [file] = args;
@@ -98,7 +97,6 @@ export const zooKeeperServerStart: Tool = async (context) => {
   return (await context.openServers()).startZooKeeper({ file, settings, isDaemon, texts });
 };
 
-/** zookeeper-server-stop.sh */
 export const zooKeeperServerStop: Tool = async (context) => {
   const exitCode = (await context.openServers()).stopZooKeeper();
   if (exitCode === undefined) context.out('No zookeeper server to stop');

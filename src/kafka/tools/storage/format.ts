@@ -102,7 +102,6 @@ export function requireKraftConfig(config: Config): void {
   );
 }
 
-/** The error for a directory that is already formatted. */
 export function alreadyFormatted(directory: string): Error {
   return exitError(
     `Log directory ${directory} is already formatted. Use --ignore-formatted to ignore this directory and format the ` +

@@ -2,6 +2,7 @@ import { illegalArgument } from '../../../base/jvm/exception';
 import { parseUuid } from '../../../base/jvm/uuid';
 import { Thrown } from '../thrown';
 
+/** A voter of a new dynamic quorum. */
 export interface InitialVoter {
   readonly id: number;
   readonly port: number;

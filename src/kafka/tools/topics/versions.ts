@@ -52,7 +52,6 @@ export const responseLimitOption = 'partition-size-limit-per-response';
 export type OptionName =
   | (typeof javaToolOptions | typeof scalaToolOptions)[number]['name']
   | typeof responseLimitOption;
-/** Options of kafka-topics by release. */
 export const topicsOptions = byRelease({
   '2.8': scalaToolOptions,
   '3.9': [

@@ -110,7 +110,6 @@ const parserBefore41 = parserOf([
   findHanging,
 ]);
 
-/** The parser of kafka-transactions by release. */
 export const parsers = byRelease<ArgparseParser>({
   // The table must start with '2.8', although the tool exists only since 3.0.
   '2.8': parserBefore41,

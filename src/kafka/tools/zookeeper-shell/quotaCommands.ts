@@ -176,7 +176,6 @@ const deleteQuota = ({ options, hasHardLimits }: QuotaRelease): ShellCommand => 
   },
 });
 
-/** The commands for quotas, by name. */
 export function quotaCommands(release: QuotaRelease): Readonly<Record<string, ShellCommand>> {
   return { delquota: deleteQuota(release), listquota: listQuota, setquota: setQuota(release) };
 }

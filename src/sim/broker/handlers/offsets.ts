@@ -166,7 +166,6 @@ class Commit {
   }
 }
 
-/** Deletes committed offsets of a group. */
 export const offsetDeleteHandler: Handler<'OffsetDelete'> = {
   answeredBy: 'receiving-node',
   answer: (turn, { groupId, topics }, { connection }) => {

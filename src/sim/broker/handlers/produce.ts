@@ -27,6 +27,7 @@ import { type SentBatch, SentBatches } from '../sentBatches';
 import { whenAddedToTransaction } from '../transactionAnswers';
 import { noteUnreadWrite, replacedWhileFrozen } from '../wakingLeader';
 
+/** The result for one partition of a request. */
 interface WriteResult extends Failure {
   readonly topic: string;
   readonly partition: number;

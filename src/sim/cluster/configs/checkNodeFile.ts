@@ -19,7 +19,6 @@ function processRoles(properties: Properties): readonly string[] {
   return properties['process.roles']?.match(/[^,\s]+/g) ?? [];
 }
 
-/** The role of the node that a file describes. */
 export function roleIn(properties: Properties): ClusterNode['role'] {
   const roles = processRoles(properties);
   if (!roles.includes('controller')) return 'broker';

@@ -12,6 +12,7 @@ export interface ConfigSynonym {
   readonly source: ConfigSource;
 }
 
+/** One entry of a DescribeConfigs response. */
 export interface DescribedConfig {
   readonly name: string;
   /** Null if it has no value or is sensitive. */

@@ -14,6 +14,7 @@ import { type ConfigTexts, parseConfig } from './configValue';
 import { withoutListenerPrefix } from './describeBrokerConfigs';
 import { changedTexts, toResponseError, valueTooLongError } from './validateTopicConfigs';
 
+/** A requested change of dynamic broker configurations. */
 export interface BrokerConfigChange {
   /** The broker whose configurations change; undefined for the cluster-wide default. */
   readonly brokerId: number | undefined;

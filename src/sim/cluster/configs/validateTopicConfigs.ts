@@ -37,6 +37,7 @@ export function validateNewTopicConfigs(
   return valueTooLongError(catalog, overrides.values()) ?? (problem && failure('INVALID_CONFIG', problem.message));
 }
 
+/** A requested change of a topic's overrides. */
 export interface TopicConfigChange {
   readonly topic: string;
   /** The topic's overrides now. */

@@ -21,6 +21,7 @@ export interface DiskFolder {
 
 export type DiskEntry = DiskFile | DiskFolder;
 
+/** The entries of a folder by their names. */
 export type Entries = Record<string, DiskEntry>;
 
 /** A folder whose entries are calculated when they are needed. */

@@ -25,12 +25,12 @@ import {
   unreadableFile,
 } from './entries';
 
+/** One broker's log of a partition. */
 export interface Replica {
   readonly partition: Partition;
   readonly log: ReplicaLog;
 }
 
-/** The folder of KRaft's metadata log. */
 export const metadataFolderName = '__cluster_metadata-0';
 
 /** The metadata log has fixed settings and a fixed topic id. */

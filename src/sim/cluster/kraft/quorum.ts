@@ -81,7 +81,6 @@ export function isSameVoter(a: QuorumVoter, b: QuorumVoter): boolean {
   return a.id === b.id && a.directoryId === b.directoryId;
 }
 
-/** The record for a new set of voters. */
 export function votersRecord(all: readonly QuorumVoter[]): VotersRecord {
   const keys = all.map(({ id, directoryId }) => ({ id, directoryId }));
   return { type: 'VotersRecord', voters: keys.sort((a, b) => a.id - b.id) };
@@ -215,7 +214,6 @@ function forgetLastLeader(turn: Turn): void {
   });
 }
 
-/** A voter becomes the leader with this epoch. */
 export function becomeLeader(turn: Turn, controllerId: number, epoch: number): void {
   const isFirstLeader = turn.activeController().epoch === 0 && !turn.features().has('metadata.version');
   // Add 1 for the leader's first record, a LeaderChangeMessage, which the history does not store.

@@ -11,6 +11,7 @@ const recordsPerList = 1024;
 /** KafkaRaftClient.MAX_BATCH_SIZE_BYTES */
 const maxBatchBytes = 8 * 1024 * 1024;
 
+/** The data for a snapshot's header and footer. */
 export interface SnapshotFrame {
   readonly epoch: number;
   /** Time of writing, ms. */

@@ -3,6 +3,7 @@ import type { ZnodeWrite } from '../../model/znode';
 import { configEntityPath, quotaEntityPath } from './configPaths';
 import { Notifications } from './notifications';
 
+/** A change of a znode below /config. */
 export type ConfigChange = Extract<
   ClusterRecord,
   { type: 'ConfigRecord' | 'ClientQuotaRecord' | 'UserScramCredentialRecord' | 'RemoveUserScramCredentialRecord' }

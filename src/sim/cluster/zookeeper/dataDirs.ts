@@ -15,7 +15,6 @@ export interface ZooKeeperDirs {
 /** The dataDir in the file that Kafka ships. A ZooKeeper that `kafka-lab init` has started uses it. */
 const defaultDataDir = '/tmp/zookeeper';
 
-/** The directories of a cluster with ZooKeeper. */
 export function zooKeeperDirs(view: ClusterView): ZooKeeperDirs {
   const json = view.meta(zooKeeperDirsMeta);
   return json === undefined ? { current: defaultDataDir, kept: [] } : (JSON.parse(json) as ZooKeeperDirs);

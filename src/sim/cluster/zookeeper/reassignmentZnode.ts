@@ -10,6 +10,7 @@ import type { ClusterView, Turn } from '../../model/turn';
  */
 export const reassignmentZnode = '/admin/reassign_partitions';
 
+/** The target replicas of a partition. */
 export interface ZnodeReassignment {
   readonly topic: string;
   readonly partition: number;
@@ -34,7 +35,6 @@ export function dropReassignments(turn: Turn, shouldDrop: (request: ZnodeReassig
   else turn.emit({ type: 'ZnodeRecord', change: 'set', path: reassignmentZnode, data: reassignmentsJson(remaining) });
 }
 
-/** The znode's text for these requests. */
 export function reassignmentsJson(requests: readonly ZnodeReassignment[]): string {
   return jacksonText({
     version: 1,

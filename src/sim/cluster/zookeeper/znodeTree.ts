@@ -76,7 +76,6 @@ export function swapChroot(view: ClusterView, path: string): string {
   return isBelow ? relative : chroot + path;
 }
 
-/** The znode that a client finds at a path. */
 export function znodeForClient(view: ClusterView, path: string): Znode | undefined {
   const chroot = clusterChroot(view);
   const znode = znodeAt(view, swapChroot(view, path));

@@ -25,7 +25,6 @@ export function shareKeysWithBrowser(terminal: Terminal): void {
   });
 }
 
-/** Scrolls with a finger. */
 export function scrollByTouch(terminal: Terminal, element: HTMLElement): void {
   let lastY = 0;
   element.addEventListener('touchstart', ({ touches }) => (lastY = touches[0]?.clientY ?? 0), { passive: true });

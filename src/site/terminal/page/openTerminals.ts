@@ -22,6 +22,7 @@ export const activePlace = new Observable<TerminalPlace | undefined>(undefined);
 /** Grows whenever a command begins to wait, as a consumer does. */
 export const waitingCommands = new Observable(0);
 
+/** A command that waits for the editor. */
 export interface EditRequest {
   readonly file: EditedFile;
   /** Removes the request, and lets the command end. */

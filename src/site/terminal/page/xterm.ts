@@ -8,6 +8,7 @@ import type { Grid } from '../editor/editArea';
 const scrollback = 25_000;
 const fontFamily = 'ui-monospace, "SF Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace';
 
+/** A terminal of xterm.js with its add-ons. */
 export interface Xterm {
   readonly terminal: Terminal;
   readonly grid: Grid;

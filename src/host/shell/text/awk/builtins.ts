@@ -141,7 +141,6 @@ const builtins: Readonly<Record<string, readonly [min: number, max: number, Buil
   toupper: [1, 1, onTexts((text) => text.toUpperCase())],
 };
 
-/** The names of awk's own functions. */
 export const builtinNames: readonly string[] = Object.keys(builtins);
 
 /** @throws CommandError */

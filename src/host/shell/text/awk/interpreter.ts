@@ -56,7 +56,6 @@ class Random {
   }
 }
 
-/** Runs a program of awk. */
 export class Interpreter {
   readonly memory = new Memory();
   readonly random = new Random();

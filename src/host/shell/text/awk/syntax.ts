@@ -19,6 +19,7 @@ export type Expression =
   | { readonly kind: 'call'; readonly name: string; readonly args: readonly Expression[] }
   | { readonly kind: 'getline'; readonly place: Place | undefined; readonly from: Redirection | undefined };
 
+/** What can be assigned. */
 export type Place =
   | { readonly kind: 'variable'; readonly name: string }
   | { readonly kind: 'element'; readonly name: string; readonly keys: readonly Expression[] }
