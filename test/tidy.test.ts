@@ -405,6 +405,8 @@ describe('the folders of src', () => {
         /\bDate\.now\b|\bnew Date\(\)|\bMath\.random\b|\bprocess\.|\bconsole\./,
       ),
     ).toEqual([]);
+    // The page's animations run in a browser, without a host.
+    expect(offenders(({ path }) => !isIn(path, ['host', 'site', 'features/web/page']), /\bperformance\./)).toEqual([]);
   });
 
   test('code for Windows avoids rmSync and cpSync, which fail there for paths with Korean letters', () => {

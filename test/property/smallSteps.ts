@@ -1,8 +1,7 @@
 import { expect } from 'vitest';
-import { repairLink } from '../../src/sim/cluster/linkChanges';
 import { parseFault } from '../../src/sim/model/faults';
 import { hasProcess, isBroker, isConsideredAlive, isController } from '../../src/sim/model/liveness';
-import { faultRecord } from '../../src/sim/model/records';
+import { endFault } from '../../src/sim/operations/repairs';
 import { containsRecord, epochAt } from '../../src/sim/rules/lineage';
 import { dueEvents } from '../../src/sim/timers/dueEvents';
 import type { SeededRandom } from '../../src/storage/sessions/seededRandom';
@@ -145,11 +144,7 @@ export class SmallSteps {
   /** No command ends a single fault. */
   private end(fault): void {
     this.note(`# the end of ${JSON.stringify(fault)}`);
-    this.console.withSession((session) =>
-      session.change(cause, (turn) =>
-        fault.kind === 'cut' ? repairLink(turn, fault) : turn.emit(faultRecord(fault, null)),
-      ),
-    );
+    this.console.withSession((session) => session.change(cause, (turn) => endFault(turn, fault)));
   }
 
   private prefer(port: number) {

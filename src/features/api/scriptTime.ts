@@ -1,5 +1,6 @@
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { interruptedExitCode, signalExitCodes } from '../../host/process/exitCodes';
+import { stopwatchMs } from '../../host/process/wallClock';
 import { durationMs, parseOptions } from '../../host/shell/commands/options';
 import type { Command, Context } from '../../host/shell/context';
 import { CommandError } from '../../host/shell/errors';
@@ -38,7 +39,7 @@ export class ScriptTime {
     private readonly clusterMs: () => number | undefined,
     limitMs: number,
   ) {
-    this.endMs = performance.now() + limitMs;
+    this.endMs = stopwatchMs() + limitMs;
   }
 
   /** They replace the shell's programs, which use real time. */
@@ -56,7 +57,7 @@ export class ScriptTime {
 
   /** The shell calls it with more than 0 ms if no part of the script can work. */
   readonly sleepOfShell: Sleep = async (ms) => {
-    this.hasReachedLimit ||= performance.now() >= this.endMs;
+    this.hasReachedLimit ||= stopwatchMs() >= this.endMs;
     if (ms > 0 && this.waits.size > 0) this.endNextWait();
     else if (ms > 0) await setTimeout(Math.min(ms, realPauseMs));
     else await setImmediate();

@@ -14,7 +14,7 @@ export class ExecLifetime {
   private readonly outer = currentCommand();
   private readonly path: string;
   private nextOffset: number;
-  private checkedMs = performance.now();
+  private checkedMs: number;
   private isOver = false;
 
   constructor(
@@ -22,6 +22,7 @@ export class ExecLifetime {
     private container: Container,
   ) {
     this.path = context.path;
+    this.checkedMs = context.wallClock();
     this.nextOffset = context.withCluster(this.path, ({ view }) => view.past.nextOffset());
   }
 
@@ -36,21 +37,21 @@ export class ExecLifetime {
       if (!(error instanceof ClusterFileError)) throw error;
       this.isOver = true;
     }
-    this.checkedMs = performance.now();
+    this.checkedMs = this.context.wallClock();
     return this.isOver;
   }
 
   readonly sleep: CommandState['sleep'] = async (ms, shouldWake) => {
-    const untilMs = performance.now() + ms;
+    const untilMs = this.context.wallClock() + ms;
     let isWoken = false;
     const wake = () => (isWoken ||= shouldWake?.() ?? false);
     let restMs = ms;
     do {
       const signal = await this.outer.sleep(Math.min(restMs, pollMs), wake);
       if (signal !== undefined) return signal;
-      const isCheckDue = ms > 0 || performance.now() > this.checkedMs + pollMs;
+      const isCheckDue = ms > 0 || this.context.wallClock() > this.checkedMs + pollMs;
       if (isCheckDue ? this.hasEnded() : this.isOver) return signalCodes.killed;
-      restMs = restMs <= pollMs ? 0 : Math.ceil(untilMs - performance.now());
+      restMs = restMs <= pollMs ? 0 : Math.min(restMs - pollMs, untilMs - this.context.wallClock());
     } while (restMs > 0 && !isWoken);
     return undefined;
   };

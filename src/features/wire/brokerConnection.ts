@@ -9,6 +9,7 @@ import type { Request, Response } from '../../base/protocol/messages';
 import type { Address } from '../../base/protocol/network';
 import { type Message, PhraseError, verbatim } from '../../base/text/phrase';
 import { loadKafkaLibrary } from '../../host/node/sockets';
+import { stopwatchMs } from '../../host/process/wallClock';
 import { messages } from './messages';
 
 /** All requests that kafka-lab sends to a real cluster, with their highest versions. */
@@ -118,7 +119,7 @@ export class BrokerConnection {
   }
 
   private async withRetries<T>(action: (socket: Socket) => Promise<T>): Promise<T> {
-    const deadline = performance.now() + this.options.apiTimeout;
+    const deadline = stopwatchMs() + this.options.apiTimeout;
     for (let retry = 0; ; retry++) {
       try {
         this.socket ??= await this.connect();
@@ -131,7 +132,7 @@ export class BrokerConnection {
         const mayHelp = error.kind === 'lost' || (error.kind === 'timeout' && hasAnswered);
         const retries = Math.min(this.options.retries, hasAnswered ? Infinity : retriesBeforeFirstAnswer);
         const waitMs = Math.min(backoffMs.first * 2 ** retry, backoffMs.max);
-        if (!mayHelp || retry >= retries || performance.now() + waitMs >= deadline) throw error;
+        if (!mayHelp || retry >= retries || stopwatchMs() + waitMs >= deadline) throw error;
         await sleep(waitMs);
       }
     }

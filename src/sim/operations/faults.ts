@@ -1,11 +1,11 @@
 import type { TopicPartition } from '../../base/protocol/topicPartition';
 import type { Message } from '../../base/text/phrase';
-import { repairLink } from '../cluster/linkChanges';
 import { type FaultOf, type FaultReaders, parseFault, readFault } from '../model/faults';
 import { hasProcess } from '../model/liveness';
 import { faultRecord } from '../model/records';
 import type { ClusterView, Turn } from '../model/turn';
 import { existingBroker, existingNode, existingPartition, RefusedOperation } from './operation';
+import { endFault } from './repairs';
 
 /** The broker stops fetching until the fault is cleared. */
 export function slowDownFollower(turn: Turn, id: number): void {
@@ -46,34 +46,34 @@ export function clearFaults(turn: Turn, ids: readonly number[]): Message | undef
 
 /**
  * `fault clear` ends the faults of the given nodes, or all faults if no node is given.
- * A fault record with the time `null` ends a fault. 'nothing' means that `fault clear` does not end this kind.
+ * 'nothing' means that `fault clear` does not end this kind.
  */
 const clearHandlers: FaultReaders<[Turn, readonly number[]], void> = {
   'wrong-address': 'nothing', // A wrong advertised address. It ends when the broker's settings are corrected.
   'slow-follower': (fault, turn, ids) => {
-    if (isSelected(ids, fault.broker)) turn.emit(faultRecord(fault, null));
+    if (isSelected(ids, fault.broker)) endFault(turn, fault);
   },
   cut: (fault, turn, ids) => {
-    if (isSelected(ids, fault.node, fault.other)) repairLink(turn, fault);
+    if (isSelected(ids, fault.node, fault.other)) endFault(turn, fault);
   },
   delay: (fault, turn, ids) => {
-    if (isSelected(ids, fault.node, fault.other)) turn.emit(faultRecord(fault, null));
+    if (isSelected(ids, fault.node, fault.other)) endFault(turn, fault);
   },
   'lose-ack': (fault, turn, ids) => {
-    if (ids.length === 0) turn.emit(faultRecord(fault, null));
+    if (ids.length === 0) endFault(turn, fault);
   },
   // With this fault, one follower fetches once at each `kafka-lab clock step`, or after replica.fetch.wait.max.ms.
   // `kafka-lab replication settled` ends the fault.
   stepwise: 'nothing',
   'full-disk': (fault, turn, ids) => {
-    if (isSelected(ids, fault.broker)) turn.emit(faultRecord(fault, null));
+    if (isSelected(ids, fault.broker)) endFault(turn, fault);
   },
   // A full directory went offline. It stays offline until the broker restarts, so only a stopped broker's fault ends.
   'offline-dir': (fault, turn, ids) => {
-    if (isSelected(ids, fault.broker) && !isRunningOn(turn, fault)) turn.emit(faultRecord(fault, null));
+    if (isSelected(ids, fault.broker) && !isRunningOn(turn, fault)) endFault(turn, fault);
   },
   'failed-dir': (fault, turn, ids) => {
-    if (isSelected(ids, fault.broker) && !isRunningOn(turn, fault)) turn.emit(faultRecord(fault, null));
+    if (isSelected(ids, fault.broker) && !isRunningOn(turn, fault)) endFault(turn, fault);
   },
   // These two end when the broker reaches the controller, or when its process ends.
   'unreported-dir': 'nothing',

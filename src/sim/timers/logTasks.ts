@@ -75,7 +75,7 @@ export function* logTaskEvents(view: ClusterView, untilMs: number): Iterable<Due
     return;
   }
   const nextTasks = new Map<string, Omit<NextTask, 'atMs'> & { atMs: number }>();
-  for (const [partition, taskTimes] of view.cachedPerLog((each) => taskTimesOf(view, each))) {
+  for (const [partition, taskTimes] of taskTimesOfLogs(view)) {
     for (const task of Object.keys(taskRunners) as LogTask[]) {
       if (taskTimes[task] === never) continue;
       const { leader } = partition;
@@ -121,7 +121,7 @@ function logTaskEvent(view: ClusterView, { leader, task, byCleaner, atMs }: Next
     periodic: true, // So `kafka-lab settle` does not wait for this event.
     run: (turn) => {
       const duePartitions: Partition[] = [];
-      for (const [partition, taskTimes] of turn.cachedPerLog((each) => taskTimesOf(turn, each)))
+      for (const [partition, taskTimes] of taskTimesOfLogs(turn))
         if (partition.leader === leader && taskTimes.isCompacted === byCleaner && taskTimes[task] <= turn.nowMs)
           duePartitions.push(partition);
       for (const partition of duePartitions) taskRunners[task](turn, partition);
@@ -156,4 +156,13 @@ function taskTimesOf(view: ClusterView, partition: Partition): TaskTimes {
     compaction: isCompacted ? compactableAtMs(view, partition, log, config) : never,
     'offset-retention': offsetExpiryMs,
   };
+}
+
+/**
+ * They are sorted, so that the tasks of one moment run in the same order in one long command as in several short ones.
+ */
+function taskTimesOfLogs(view: ClusterView): readonly (readonly [Partition, TaskTimes])[] {
+  const logs = [...view.cachedPerLog((each) => taskTimesOf(view, each))];
+  if (hasOldEffect(view, 'logTasksRunInOrderOfChange')) return logs;
+  return logs.sort(([one], [other]) => one.topicKey - other.topicKey || one.partition - other.partition);
 }

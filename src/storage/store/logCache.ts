@@ -1,8 +1,7 @@
-import { hasOldEffect } from '../../base/oldEffects';
 import type { Partition, Topic } from '../../sim/model/cluster';
 import type { ClusterState } from '../../sim/model/clusterState';
 
-interface PartitionSource extends Pick<ClusterState, 'partition' | 'meta'> {
+interface PartitionSource extends Pick<ClusterState, 'partition'> {
   topicByKey(key: number): Topic;
   partitionsWithBatches(): readonly Partition[];
   hasBatches(topicKey: number, partition: number): boolean;
@@ -13,14 +12,12 @@ interface CacheEntry {
   readonly value: unknown;
 }
 
-const byKey = (a: Partition, b: Partition): number => a.topicKey - b.topicKey || a.partition - b.partition;
-
 /**
  * Caches one value for each partition with records. The value is computed again when the partition's logs, its leader
  * or a configuration change. Without this cache, each search for due events (timers) would read every log.
  */
 export class LogCache {
-  private cache = new Map<string, CacheEntry>();
+  private readonly cache = new Map<string, CacheEntry>();
   private readonly changed = new Map<string, readonly [topicKey: number, partition: number]>();
   /** The cache was filled for all partitions. */
   private isComplete = false;
@@ -38,7 +35,7 @@ export class LogCache {
   }
 
   /**
-   * Each partition with records and its value, sorted by topic key and partition. `derive` computes only the values
+   * Each partition with records and its value, the changed ones last. `derive` computes only the values
    * that are not cached, so all calls must pass an equivalent function.
    */
   *cachedPerLog<T>(view: PartitionSource, derive: (partition: Partition) => T): Iterable<readonly [Partition, T]> {
@@ -46,16 +43,12 @@ export class LogCache {
       this.isComplete = true;
       for (const partition of view.partitionsWithBatches()) this.put(partition, derive(partition));
     }
-    const movesToEnd = this.changed.size > 0 && hasOldEffect(view, 'logTasksRunInOrderOfChange');
-    let hasNewEntry = false;
     for (const [cacheKey, [topicKey, partitionId]] of this.changed) {
       const partition =
         view.hasBatches(topicKey, partitionId) && view.partition(view.topicByKey(topicKey), partitionId);
-      if (!partition || movesToEnd) this.cache.delete(cacheKey);
-      else hasNewEntry ||= !this.cache.has(cacheKey);
+      this.cache.delete(cacheKey);
       if (partition) this.put(partition, derive(partition));
     }
-    if (hasNewEntry) this.cache = new Map([...this.cache].sort(([, a], [, b]) => byKey(a.partition, b.partition)));
     this.changed.clear();
     for (const { partition, value } of this.cache.values()) yield [partition, value as T];
   }

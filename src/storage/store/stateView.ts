@@ -329,6 +329,11 @@ export class StateView extends LogsView implements ClusterView {
     return this.sql('SELECT time_ms FROM record WHERE offset = ?').pluck().get(offset) as number | undefined;
   }
 
+  meta(name: string): string | undefined {
+    const read = () => this.sql('SELECT value FROM meta WHERE name = ?').pluck().get(name) as string | undefined;
+    return this.cached('meta', name, read);
+  }
+
   /** Writes a value of the whole cluster, such as its clock. The history has no record of this write. */
   writeMeta(name: string, value: string): void {
     // `sql` comes first, because the counted work must not depend on whether the real time has changed.

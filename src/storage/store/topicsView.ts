@@ -47,11 +47,6 @@ export class TopicsView extends Statements {
     this.topicsById.clear();
   }
 
-  meta(name: string): string | undefined {
-    const read = () => this.sql('SELECT value FROM meta WHERE name = ?').pluck().get(name) as string | undefined;
-    return this.cached('meta', name, read);
-  }
-
   topic(name: string): Topic | undefined {
     return this.cached('topic', name, () => {
       const row = this.sql('SELECT * FROM topic WHERE name = ?').get(name) as TopicRow | undefined;
