@@ -40,7 +40,9 @@ export function addToleranceCommand(program: Command, context: CliContext): void
     .description('find the fewest failures that stop writes or lose an acknowledged record')
     .addOption(new Option('--acks <acks>', "the producer's acks: all or 1").argParser(awaitedAcks).default(-1, 'all'))
     .addOption(
-      new Option('--kind <kind>', 'the kind of failure for the accident and for --require').choices(failureKinds),
+      new Option('--kind <kind>', 'the kind of failure for the accident, the advice and --require').choices(
+        failureKinds,
+      ),
     )
     .addOption(
       new Option('--goal <result>', 'the only result for the accident, the advice and --require').choices(goals),

@@ -9,10 +9,11 @@ import { localized, userTranslator } from '../command/language';
 import { keepsOldText } from '../command/oldText';
 import type { FormatOption } from '../command/output';
 import { hasRacks } from './model/shape';
-import { adviceFor } from './report/advice';
+import { Adviser } from './report/advice';
 import { type Question, Questions, type Selection } from './report/questions';
 import { accidentText, namingPhrase, type Report, reportData, reportLines, settingsPhrase } from './report/report';
-import { breachOf } from './report/requirement';
+import { breachOf, warningAboutGroups } from './report/requirement';
+import { verdictOf } from './report/verdict';
 import { groupScriptOf } from './script/groupScript';
 import { Proofs, type ProvedCell } from './script/proofs';
 import { scriptOf, scriptTexts } from './script/script';
@@ -26,31 +27,32 @@ export interface ToleranceOptions extends SettingsOptions, Selection, FormatOpti
   /** The user has given an option of `SettingsOptions`, so the cluster does not matter. */
   readonly hasSettings: boolean;
   readonly acks: AwaitedAcks;
-  readonly require?: number;
 }
 
-type SearchOptions = Selection & Partial<Pick<ToleranceOptions, 'require' | 'format'>>;
+type SearchOptions = Selection & Partial<FormatOption>;
 
-/** The numbers that the options ask for. With `--script`, they are not proved yet. */
+/** The whole table, and its `cells` to show. Only those are proved, and with `--script` none is yet. */
 async function findCells(context: CliContext, subject: Subject, options: SearchOptions) {
   const { script, require: requiredCount } = options;
   const kinds = failureKinds.filter((kind) => !isRackKind(kind) || hasRacks(subject.groups[0]!.shape));
   if (options.kind && !kinds.includes(options.kind))
     throw new CliRefusal(['No broker has a rack. Set broker.rack first.']);
   const questions = new Questions(options);
-  const asked = questions.toAnswer(kinds, options.format === 'json' || !keepsOldText(context));
+  const asked = questions.toAnswer(kinds);
+  const showsAll = options.format === 'json' || !keepsOldText(context);
+  const isShown = (question: Question): boolean => showsAll || questions.isPiped(question);
 
   // The advice is one more part of the work.
   const progress = { task: ['Searching for accidents'] as const, done: 0, total: asked.length + 1 };
   const searches = new Searches(() => context.reportProgress({ ...progress }));
   const proofs = new Proofs(context);
-  const cells: ProvedCell[] = [];
+  const table: ProvedCell[] = [];
   for (const question of asked) {
     const cell = answerTo(searches, subject, question, questions.isRequired(question) ? requiredCount : undefined);
-    cells.push(script ? cell : await proofs.prove(cell));
+    table.push(script || !isShown(cell) ? cell : await proofs.prove(cell));
     progress.done++;
   }
-  return { questions, searches, proofs, cells };
+  return { questions, searches, proofs, table, cells: table.filter(isShown) };
 }
 
 /** An accident that the simulator has played. */
@@ -97,14 +99,15 @@ export async function showTolerance(
     : context.open().read((view) => readSubject(view, name, options));
   if (options.script) return printScript(context, await findAccident(context, subject, options), hasOwnIds);
 
-  const { questions, searches, cells } = await findCells(context, subject, options);
+  const { questions, searches, table, cells } = await findCells(context, subject, options);
   const breach =
     requiredCount === undefined
       ? undefined
       : breachOf(cells.filter(questions.isRequired), subject.doubts, requiredCount);
   const tellable = breach?.cell ? [breach.cell] : cells.filter(questions.mayBeTold);
   const told = cellToTell(tellable);
-  const advised = breach?.cell ? [breach.cell] : cells.filter(questions.mayBeAdvised);
+  const advised = breach?.cell ? [breach.cell] : table.filter(questions.isAsked);
+  const adviser = new Adviser(searches, subject, questions, table);
   const report: Report = {
     ...remarksOf(subject, cells, options, hasCluster),
     groups: groupsToReport(subject, cells),
@@ -115,11 +118,10 @@ export async function showTolerance(
     cells,
     told,
     isToldShortest: told !== undefined && isShortest(told, tellable),
-    advice: adviceFor(searches, {
-      cells: advised,
-      watched: cells.filter(questions.counts),
-      brokerCount: subject.brokerCount,
-    }),
+    isOnTerminal: !keepsOldText(context),
+    verdict: verdictOf(table, subject),
+    advice: adviser.adviceFor(advised),
+    textWithoutAdvice: adviser.textWithoutAdvice(advised),
   };
   if (options.format === 'json') printEnvelope(context.print, 'tolerance', reportData(report));
   else for (const line of reportLines(report, await terminalCanvas(context))) context.out(line);
@@ -133,6 +135,11 @@ export async function showTolerance(
     ];
     context.err(localized(context, message));
     throw new CheckFailed();
+  }
+  if (requiredCount !== undefined) {
+    const reads = table.find(({ kind, goal }) => kind === questions.requiredKind && goal === 'read')!;
+    const warning = warningAboutGroups(reads, subject, requiredCount);
+    if (warning) context.err(localized(context, warning));
   }
   if (told && options.format === 'text' && requiredCount === undefined)
     printHintLine(

@@ -8,7 +8,8 @@ export const toleranceSentences = {
   'a setting of that topic, such as min.insync.replicas=2': '그 토픽의 설정. 예: min.insync.replicas=2',
   'number of brokers; default: 3, or one for each replica': '브로커 수. 기본값: 3, 레플리카가 더 많으면 그 수',
   "the producer's acks: all or 1": '프로듀서의 acks: all 또는 1',
-  'the kind of failure for the accident and for --require': '사고 시나리오와 --require에 쓸 장애 종류',
+  'the kind of failure for the accident, the advice and --require':
+    '사고 시나리오, 권장 변경, --require에 쓸 장애 종류',
   'print the shortest accident as a script': '가장 짧은 사고를 스크립트로 출력합니다',
   'exit with code 1 unless this many failures are survived (default kind: crash)':
     '장애를 이 횟수만큼 견디지 못하면 종료 코드 1로 끝납니다(기본 종류: crash)',
@@ -188,9 +189,7 @@ export const toleranceSentences = {
   '{0} (for {1})': '{0}(대상: {1})',
   'A producer cannot create a topic now, because {0} needs more running brokers.':
     '{0}만큼의 브로커가 실행 중이지 않아 지금은 프로듀서가 토픽을 만들 수 없습니다.',
-  'move a voter to a rack of its own': '투표 노드 하나를 별도의 랙으로 이동',
   '{0} voters': '투표 노드 {0}대',
-  '{0} voters, each new one in a rack of its own': '투표 노드 {0}대(새 투표 노드는 각각 별도의 랙에 배치)',
   'one more rack': '랙이 하나 더 필요합니다',
   'one more machine': '서버가 한 대 더 필요합니다',
   '{0} more machines': '서버가 {0}대 더 필요합니다',
@@ -201,13 +200,55 @@ export const toleranceSentences = {
   'each write waits for the slowest replica in the ISR': '쓰기마다 ISR에서 가장 느린 레플리카를 기다립니다',
   'the partition stays offline until a complete replica returns':
     '온전한 레플리카가 돌아올 때까지 파티션이 오프라인입니다',
-  'a record can have one copy fewer': '레코드의 사본이 하나 적을 수 있습니다',
   'the ELR of Kafka {0} or later, with min.insync.replicas={1}': 'Kafka {0} 이상의 ELR과 min.insync.replicas={1}',
-  'a rack of its own for each broker': '브로커를 서로 다른 랙에 배치',
   'replication between more racks': '랙 사이의 복제 트래픽이 늘어납니다',
   '{0} replicas with min.insync.replicas={1}': '레플리카 {0}개와 min.insync.replicas={1}',
   'more disks and more traffic': '디스크와 트래픽이 더 듭니다',
   'each write waits for the disks': '쓰기마다 디스크 기록을 기다립니다',
+  'move a voter to a third site': '투표 노드 하나를 세 번째 사이트로 이동',
+  'spread the voters evenly': '투표 노드를 고르게 분산',
+  'spread the brokers over three racks': '브로커를 랙 3개에 분산',
+  '{0}, then reassign all partitions': '{0} 후 모든 파티션 재할당',
+  'reassign {0} evenly over the racks': '{0}의 레플리카를 랙마다 고르게 재할당',
+  'the moved replicas must be copied': '옮기는 레플리카를 복사해야 합니다',
+  'a record can have fewer copies': '레코드의 사본이 줄어들 수 있습니다',
+  'default.replication.factor={0} with min.insync.replicas={1}':
+    'default.replication.factor={0} 및 min.insync.replicas={1}',
+  'the ELR of Kafka {0} or later': 'Kafka {0} 이상의 ELR',
+  'a migration to KRaft': 'KRaft로 마이그레이션해야 합니다',
+  '{0} more racks': '랙이 {0}개 더 필요합니다',
+  '{0} with the controller role': '컨트롤러를 겸하는 {0}',
+  '{0}, plus {1}': '{0}, 그리고 {1}',
+  'Nothing to change.': '바꿀 것이 없습니다.',
+  'Nothing to change for this question.': '질문한 범위에서는 바꿀 것이 없습니다.',
+  'Nothing to change for the failures that the search has counted.': '탐색에 반영한 장애만 보면 바꿀 것이 없습니다.',
+  'writes can stop': '쓰기가 멈출 수 있습니다',
+  'a record can be lost': '레코드가 유실될 수 있습니다',
+  'reads can stop': '읽기가 멈출 수 있습니다',
+  'one broker': '브로커 1대',
+  'two brokers': '브로커 2대',
+  'Even without a further failure, {0}.': '장애가 더 나지 않아도 {0}.',
+  'Does not survive one broker: {0}.': '브로커 1대만 장애가 나도 {0}.',
+  'Does not survive one rack: {0}.': '랙 1개만 장애가 나도 {0}.',
+  'Survives one broker, but not one rack: {0}.': '브로커 1대의 장애는 견디지만, 랙 장애가 나면 {0}.',
+  'Survives one broker, but not two: {0}.': '브로커 1대의 장애는 견디지만, 장애가 2번 나면 {0}.',
+  'It is unknown whether it survives one broker. The reason is below the table.':
+    '브로커 1대의 장애를 견디는지 알 수 없습니다. 이유는 표 아래에 있습니다.',
+  'Survives one broker. It is unknown whether it survives one rack.':
+    '브로커 1대의 장애는 견딥니다. 랙 장애를 견디는지는 알 수 없습니다.',
+  'Survives {0}.': '{0}의 장애를 견딥니다.',
+  'Survives {0} or one rack.': '{0} 또는 랙 1개의 장애를 견딥니다.',
+  'Survives {0} or one rack. It does not survive both.':
+    '{0} 또는 랙 1개의 장애를 견딥니다. 둘이 겹치면 견디지 못합니다.',
+  'any stops writes at 1 even in a good layout: a cut-off leader keeps its clients.':
+    '구성이 좋아도 any의 쓰기 중단은 1입니다. 단절된 리더에 클라이언트가 남습니다.',
+  'The racks {0} and {1} differ only in spelling, but count as two.':
+    '랙 {0}{과/와} {1}{은/는} 표기만 다르지만 서로 다른 랙으로 계산합니다.',
+  'The rack {0} has no broker, but elections stop if it fails.':
+    '랙 {0}에는 브로커가 없지만, 이 랙에 장애가 나면 리더 선출이 멈춥니다.',
+  'Warning: {0}': '경고: {0}',
+  'Failures ({0}) that stop consumer groups: {1}. Check them with --goal read.':
+    '컨슈머 그룹이 멈추는 장애 횟수({0}): {1}. --goal read로 확인하세요.',
 
   'Brokers {0} here stand for brokers {1} of {2}.': '여기의 브로커 {0}{은/는} {2}의 브로커 {1}에 해당합니다.',
   'Run this in a folder without a cluster, with bash or kafka-lab shell.':

@@ -1,109 +1,161 @@
-import type { Phrase } from '../../../base/text/phrase';
-import { isHealthy, type Shape } from '../model/shape';
-import { type Cell, minFailures, type Searches } from '../search/answer';
+import { byRules } from '../../../base/orderedRules';
+import { english, type Phrase } from '../../../base/text/phrase';
+import type { Cell, Searches } from '../search/answer';
 import type { Finding } from '../search/search';
-import { maxMembers } from '../search/seenStates';
+import type { Subject } from '../survey/subject';
 import type { FailureKind, Goal } from '../terms';
-import { type Change, changesOf } from './changes';
-import type { Question } from './questions';
+import { type Change, changesFor, type Weakness } from './changes';
+import type { Question, Questions } from './questions';
+import { survivedCount, TriedCopy } from './triedCopy';
 
-/** A number of the table, without and with a change. */
-export interface Effect {
-  readonly kind: FailureKind;
-  readonly goal: Goal;
+// An advice is applied to a copy of the whole cluster, and the table is asked again. Its gain and its price are
+// differences between the two tables. Without a rise of an asked number, there is no advice.
+
+/** A number of the table, without and with the advice. */
+export interface Difference extends Question {
   readonly before: Finding;
   readonly after: Finding;
 }
 
-/** A change, the number that it raises, and those that it lowers. */
-export interface Advice extends Change {
+export interface Advice {
+  /** Several only if fewer do not help. */
+  readonly changes: readonly Change[];
   /** The partitions to change. */
   readonly names: readonly string[];
-  readonly gain: Effect;
-  readonly losses: readonly Effect[];
+  readonly gain: Difference;
+  readonly losses: readonly Difference[];
 }
 
-export interface AdviceQuestion {
-  /** The numbers that it may raise. */
-  readonly cells: readonly Cell[];
-  /** The numbers that its price names if they fall. */
-  readonly watched: readonly Question[];
-  readonly brokerCount: number;
+/** The changed cluster must survive `count` failures. */
+interface Demand extends Question {
+  readonly count: number;
 }
 
-/** The cheapest change that raises the weakest number that any change can raise. The search has tried it. */
-export function adviceFor(searches: Searches, question: AdviceQuestion): Advice | undefined {
-  const cells = question.cells
-    .filter(({ weakest }) => weakest.length > 0)
-    .sort((one, other) => strengthOf(one) - strengthOf(other));
-  for (const cell of cells) {
-    const advice = adviceForCell(searches, cell, question);
-    if (advice) return advice;
+/** Each trial with more than one failure takes long. */
+const maxTrials = { forOneFailure: 150, forMore: 16 } as const;
+
+const commonKindsFirst: readonly FailureKind[] = ['crash', 'rack', 'rack-cut', 'any', 'disk', 'power'];
+const worseGoalsFirst: readonly Goal[] = ['lose', 'stop', 'read'];
+
+const weakestFirst = byRules<Cell>(
+  (cell) => cell.failureCount !== 0,
+  (cell) => !isLossByCrashes(cell),
+  (cell) => cell.failureCount!,
+  (cell) => cell.failureCount! > 1 && cell.goal !== 'lose',
+  (cell) => commonKindsFirst.indexOf(cell.kind),
+  (cell) => worseGoalsFirst.indexOf(cell.goal),
+);
+
+function isLossByCrashes({ kind, goal }: Question): boolean {
+  return kind === 'crash' && goal === 'lose';
+}
+
+/** Finds the advice for one table. */
+export class Adviser {
+  /** Every advice for a cluster with faults begins with this, because the copy has none. */
+  private readonly repair: readonly Change[];
+
+  constructor(
+    private readonly searches: Searches,
+    private readonly subject: Subject,
+    private readonly questions: Questions,
+    private readonly table: readonly Cell[],
+  ) {
+    const { blueprint, needsRepair } = subject;
+    const text: Phrase = ['repair the cluster first (kafka-lab status)'];
+    this.repair = needsRepair ? [{ blueprint, text, costs: [['the replicas need time to catch up']] }] : [];
   }
-  return undefined;
-}
 
-/** Of equal numbers, those of the most common failures come first. */
-const kindsByUrgency: readonly FailureKind[] = ['crash', 'rack', 'rack-cut', 'any', 'disk', 'power'];
-
-/**
- * Lower is weaker. A loss by mere crashes is the weakest result, and the number of failures decides among the others.
- * If a single failure is survived, a loss is worse than a stop.
- */
-function strengthOf({ kind, goal, failureCount = 0 }: Cell): number {
-  if (kind === 'crash' && goal === 'lose') return -1;
-  const isLesserHarm = goal !== 'lose' && failureCount > 1;
-  return failureCount * 1000 + Number(isLesserHarm) * 100 + kindsByUrgency.indexOf(kind) * 10 + Number(goal !== 'lose');
-}
-
-function adviceForCell(searches: Searches, cell: Cell, { watched, brokerCount }: AdviceQuestion): Advice | undefined {
-  const { group, answer } = cell.weakest[0]!;
-  const find = (shape: Shape, kind: FailureKind, goal: Goal, count: number): Finding =>
-    searches.find(shape, kind, goal, { minFailures: count, maxFailures: count });
-  const repaired = repairedShape(group.shape);
-  const changes = [...(isHealthy(group.shape) ? [] : [repairOf(repaired)]), ...changesOf(repaired, brokerCount)];
-  const count = cell.failureCount!;
-  for (const change of changes.filter(({ shape }) => shape.members.length <= maxMembers)) {
-    // Fewer copies of a record are too high a price, unless a single failure stops the partition.
-    if (change.shape.minInsyncReplicas < group.shape.minInsyncReplicas && count > 1) continue;
-    const tried = find(change.shape, cell.kind, answer.goal, count);
-    if (tried.searchedUpTo < count || (tried.failureCount ?? Infinity) <= count) continue;
-    const losses = watched.flatMap(({ kind, goal }): readonly Effect[] => {
-      const before = find(group.shape, kind, goal, minFailures);
-      const after = find(
-        change.shape,
-        kind,
-        goal,
-        before.failureCount === undefined ? before.searchedUpTo : before.failureCount - 1,
-      );
-      return (after.failureCount ?? Infinity) < (before.failureCount ?? before.searchedUpTo + 1)
-        ? [{ kind, goal, before, after }]
-        : [];
-    });
-    // A change must not trade the gain for a weaker number. Cuts stop some clients in every cluster.
-    const isWorse = ({ kind, goal, after }: Effect): boolean =>
-      (goal === 'lose' || kind === 'crash' || kind === 'rack') &&
-      after.failureCount! < Math.min(Math.max(count, 2), minFailures);
-    if (losses.some(isWorse)) continue;
-    const after = find(change.shape, cell.kind, answer.goal, Math.max(count, minFailures));
-    return { ...change, names: group.names, gain: { kind: cell.kind, goal: cell.goal, before: cell, after }, losses };
+  /** The fewest changes that raise the weakest of the asked numbers that can rise. */
+  adviceFor(asked: readonly Cell[]): Advice | undefined {
+    const cells = asked.filter(({ failureCount }) => failureCount !== undefined).sort(weakestFirst);
+    if (this.subject.needsRepair) {
+      const repaired = this.copyAfter(this.repair);
+      const cell = cells.find((each) => repaired.weakSets(each, each.failureCount!).length === 0);
+      const advice = cell && this.compare(cell, this.repair);
+      if (advice) return advice;
+    }
+    for (const cell of cells) {
+      // It is best to meet --require at once, but a smaller rise helps too.
+      for (const count of new Set([
+        Math.max(cell.failureCount!, this.questions.wantedCount(cell)),
+        cell.failureCount!,
+      ])) {
+        const changes = this.changesToMeet({ ...cell, count });
+        const advice = changes && this.compare(cell, changes);
+        if (advice) return advice;
+      }
+    }
+    return undefined;
   }
-  return undefined;
-}
 
-function repairedShape(shape: Shape): Shape {
-  const members = shape.members.map((member) => ({ ...member, trouble: undefined, record: undefined }));
-  return {
-    ...shape,
-    members,
-    hasExactOrder: false,
-    isQuorumDown: false,
-    leaderPosition: 0,
-    controllerPosition: undefined,
-  };
-}
+  /** What to say if there is no advice for these numbers. */
+  textWithoutAdvice(asked: readonly Cell[]): Phrase {
+    const { questions, subject } = this;
+    const isEnough = (cell: Cell): boolean => survivedCount(cell) >= questions.wantedCount(cell);
+    if (!asked.every(isEnough) || asked.every((cell) => survivedCount(cell) < 1))
+      return ['The search has found no single change that raises a number.'];
+    // Two failures include the doubt about voters that lose their majority with one.
+    const hasDoubt = subject.doubts.some(({ affects }) =>
+      asked.some(({ kind, goal }) => affects?.(kind, goal, 2) ?? true),
+    );
+    if (hasDoubt || subject.needsRepair || subject.notes.length > 0)
+      return ['Nothing to change for the failures that the search has counted.'];
+    return asked.length < this.table.length ? ['Nothing to change for this question.'] : ['Nothing to change.'];
+  }
 
-function repairOf(shape: Shape): Change {
-  const costs: readonly Phrase[] = [['the replicas need time to catch up']];
-  return { shape, text: ['repair the cluster first (kafka-lab status)'], costs };
+  private copyAfter(changes: readonly Change[]): TriedCopy {
+    return new TriedCopy(this.searches, (changes.at(-1) ?? this.subject).blueprint);
+  }
+
+  /** Tries each change, then each pair, and so on. No other number may become too low by them. */
+  private changesToMeet(demand: Demand): readonly Change[] | undefined {
+    const kept = this.table.map((cell) => ({
+      ...cell,
+      count: Math.min(survivedCount(cell), this.questions.wantedCount(cell)),
+    }));
+    const queue = new Map<string, readonly Change[]>([['', this.repair]]);
+    const limit = demand.count > 1 ? maxTrials.forMore : maxTrials.forOneFailure;
+    for (const changes of queue.values()) {
+      const copy = this.copyAfter(changes);
+      if (!copy.fitsSearch) continue;
+      const weakness = this.firstWeakness(copy, [demand, ...kept]);
+      if (!weakness) return changes.length > 0 ? changes : undefined;
+      for (const change of changesFor(weakness, this.questions.options)) {
+        const longer = [...changes, change];
+        const key = [...new Set(longer.map(({ text }) => english(text)))].sort().join();
+        if (queue.size < limit && !queue.has(key)) queue.set(key, longer);
+      }
+    }
+    return undefined;
+  }
+
+  private firstWeakness(copy: TriedCopy, demands: readonly Demand[]): Weakness | undefined {
+    for (const demand of demands) {
+      const { kind, goal, count } = demand;
+      const weak = copy.weakSets(demand, count);
+      if (weak.length > 0)
+        return { kind, goal, blueprint: copy.blueprint, weak, isUrgent: count <= this.questions.wantedCount(demand) };
+    }
+    return undefined;
+  }
+
+  private compare(cell: Cell, changes: readonly Change[]): Advice | undefined {
+    const copy = this.copyAfter(changes);
+    const after = copy.answerTo(cell, this.questions.wantedCount(cell));
+    if (survivedCount(after) <= survivedCount(cell)) return undefined;
+    const losses: Difference[] = [];
+    for (const before of this.table) {
+      const lower = copy.lowerThan(before);
+      if (lower) losses.push({ kind: before.kind, goal: before.goal, before, after: lower });
+    }
+    const weakest = cell.weakest.map(({ group }) => group);
+    const names = changes.flatMap(({ sets }) => (sets ?? weakest).flatMap((each) => each.names));
+    return {
+      changes,
+      names: [...new Set(names)],
+      gain: { kind: cell.kind, goal: cell.goal, before: cell, after },
+      losses,
+    };
+  }
 }

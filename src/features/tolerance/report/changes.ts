@@ -1,164 +1,208 @@
+import { byRules } from '../../../base/orderedRules';
 import type { Profile } from '../../../base/profiles/profile';
 import { profiles } from '../../../base/profiles/profiles';
 import type { Phrase } from '../../../base/text/phrase';
 import { elrVersion } from '../../../sim/cluster/kraft/features';
-import { hasRacks, type Member, replicaCount, type Shape, usesKraft } from '../model/shape';
+import { offsetsTopic } from '../../../sim/model/topicNames';
+import { usesKraft } from '../model/shape';
+import { namesPhrase } from '../script/story';
+import type { Blueprint, PartitionSet } from '../survey/blueprint';
+import { firstTopic } from '../survey/comingTopics';
+import type { Settings } from '../survey/survey';
+import { isRackKind } from '../terms';
+import { brokersInThreeRacks, moreVoters, type NodeChange, racksOf, spreadVoters, withBrokers } from './nodeChanges';
+import type { Question, Selection } from './questions';
 
-/** Something that an operator can do, and the partition afterwards. */
-export interface Change {
-  readonly shape: Shape;
-  readonly text: Phrase;
-  /** What it costs, beside the numbers that get worse. */
-  readonly costs: readonly Phrase[];
+/** Something that an operator can do, and the cluster afterwards. */
+export interface Change extends NodeChange {
+  /** The partitions that it changes, unless it is for the whole cluster. */
+  readonly sets?: readonly PartitionSet[];
 }
 
+/** A number to raise. */
+export interface Weakness extends Question {
+  readonly blueprint: Blueprint;
+  /** The partitions that keep the number low. */
+  readonly weak: readonly PartitionSet[];
+  /** The number is too low, so that more than the usual layout is worth its price. */
+  readonly isUrgent: boolean;
+}
+
+const usualReplicaCount = 3;
+const usualMinIsr = 2;
 /** With more, the searches for an advice would take too long. */
-const maxAdvisedReplicas = 5;
-
-/** The changes of a healthy partition, from the cheapest: settings, then placements and releases, then machines. */
-export function changesOf(shape: Shape, brokerCount: number): readonly Change[] {
-  return [...settingChanges(shape), ...placementChanges(shape), ...machineChanges(shape, brokerCount)];
-}
+const largerReplicaCounts = [4, 5];
 
 const offlineCost: Phrase = ['the partition stays offline until a complete replica returns'];
 
-function* settingChanges(shape: Shape): Iterable<Change> {
-  const count = replicaCount(shape);
-  const minIsr = Math.min(shape.minInsyncReplicas, count);
-  const withMinIsr = (value: number, costs: readonly Phrase[]): Change => ({
-    shape: { ...shape, minInsyncReplicas: value },
-    text: `min.insync.replicas=${value}`,
-    costs,
-  });
-  if (shape.acks === 1)
-    yield {
-      shape: { ...shape, acks: -1 },
-      text: 'acks=all',
-      costs: [['each write waits for the slowest replica in the ISR']],
-    };
-  if (shape.allowsUnclean)
-    yield {
-      shape: { ...shape, allowsUnclean: false },
-      text: 'unclean.leader.election.enable=false',
-      costs: [offlineCost],
-    };
-  if (minIsr + 1 < count) yield withMinIsr(minIsr + 1, []);
-  // A minimum of 1 would let a single copy acknowledge a record.
-  if (minIsr > 2) yield withMinIsr(minIsr - 1, [['a record can have one copy fewer']]);
-  if (shape.flushMessages !== 1)
-    yield {
-      shape: { ...shape, flushMessages: 1 },
-      text: 'flush.messages=1',
-      costs: [['each write waits for the disks']],
-    };
+/** The changes to try, in an engineer's order: first what differs from the usual layout, then what goes beyond it. */
+export function* changesFor(weakness: Weakness, asked: Selection): Iterable<Change> {
+  const { blueprint, weak, kind, goal, isUrgent } = weakness;
+  if (goal !== 'stop') yield* acksAll(weakness);
+  if (goal === 'lose') yield* saferSettings(weakness);
+  if (isRackKind(kind)) yield* reassignment(weakness);
+  if (goal !== 'lose' && isUrgent) yield* lowerMinIsr(weakness);
+  yield* moreReplicas(weakness, usualReplicaCount);
+  if (isRackKind(kind) && isUrgent) yield* spreadVoters(blueprint);
+  if (goal === 'lose') {
+    if (asked.kind === 'power')
+      yield* topicSetting(blueprint, weak, { flushMessages: 1 }, 'flush.messages=1', [
+        ['each write waits for the disks'],
+      ]);
+    const allowsSingleCopy = weak.some(({ settings }) => settings.minInsyncReplicas < usualMinIsr);
+    if (isUrgent || allowsSingleCopy || asked.goal === 'lose') yield* eligibleLeaders(weakness);
+  }
+  if (!isUrgent) return;
+  const larger = [
+    ...largerReplicaCounts.flatMap((count) => [...moreReplicas(weakness, count)]),
+    ...(isRackKind(kind) ? brokersInThreeRacks(blueprint) : []),
+    ...moreVoters(blueprint),
+  ];
+  yield* larger.sort(byRules((change) => change.blueprint.brokerIds.length));
 }
 
-function* placementChanges(shape: Shape): Iterable<Change> {
-  const { members } = shape;
-  const count = replicaCount(shape);
-  if (hasRacks(shape)) {
-    // The voter that moves comes from the rack with the most voters.
-    const votersIn = (rack: number | undefined) => members.filter((each) => each.isVoter && each.rack === rack).length;
-    const [crowded] = members
-      .filter(({ isSeparate }) => isSeparate)
-      .sort((one, other) => votersIn(other.rack) - votersIn(one.rack));
-    if (crowded && votersIn(crowded.rack) > 1)
-      yield {
-        shape: { ...shape, members: members.with(members.indexOf(crowded), { ...crowded, rack: newRack(members) }) },
-        text: ['move a voter to a rack of its own'],
-        costs: [['one more rack']],
-      };
-    const replicaRacks = members.slice(0, count).map(({ rack }) => rack);
-    const sharing = replicaRacks.findLastIndex((rack, position) => replicaRacks.indexOf(rack) < position);
-    if (sharing >= 0) {
-      const moved = members.map((member, position) =>
-        position < count && replicaRacks.indexOf(member.rack) < position
-          ? { ...member, rack: newRack(members) + position }
-          : member,
-      );
-      yield {
-        shape: withDenseRacks({ ...shape, members: moved }),
-        text: ['a rack of its own for each broker'],
-        costs: [['replication between more racks']],
-      };
-    }
-  }
-  if (!shape.hasElr && count > 2) {
-    const { id, toolVersion, defaults } = Object.values(profiles).find(startsWithElr)!;
-    const minInsyncReplicas = Math.max(Math.min(shape.minInsyncReplicas, count), 2);
-    // With KRaft, a broker without a replica or a vote does not matter.
-    const kept = members.filter(({ hasReplica, isVoter }) => hasReplica || isVoter);
-    const sessionMs = usesKraft(shape) ? shape.sessionMs : Number(defaults['broker.session.timeout.ms']);
-    yield {
-      shape: { ...shape, profile: id, hasElr: true, minInsyncReplicas, sessionMs, members: kept },
-      text: ['the ELR of Kafka {0} or later, with min.insync.replicas={1}', toolVersion, minInsyncReplicas],
-      costs: [offlineCost],
-    };
-  }
+function withSets(
+  blueprint: Blueprint,
+  sets: readonly PartitionSet[],
+  edit: (set: PartitionSet) => Partial<PartitionSet>,
+): Blueprint {
+  const chosen = new Set(sets);
+  return { ...blueprint, sets: blueprint.sets.map((set) => (chosen.has(set) ? { ...set, ...edit(set) } : set)) };
 }
 
-function* machineChanges(shape: Shape, brokerCount: number): Iterable<Change> {
-  const { members } = shape;
-  const voters = members.filter(({ isVoter }) => isVoter);
-  if (voters.length > 0) {
-    // Only an odd number of voters survives more than the number before it.
-    const addedCount = 1 + (voters.length % 2);
-    const added = Array.from(
-      { length: addedCount },
-      (_, index): Member => ({
-        ...voters[0]!,
-        hasReplica: false,
-        rack: hasRacks(shape) ? newRack(members) + index : undefined,
-      }),
+function withSettings(blueprint: Blueprint, sets: readonly PartitionSet[], values: Partial<Settings>): Blueprint {
+  return withSets(blueprint, sets, ({ settings }) => ({ settings: { ...settings, ...values } }));
+}
+
+function wholeTopics(blueprint: Blueprint, sets: readonly PartitionSet[]): readonly PartitionSet[] {
+  const topics = new Set(sets.map(({ topic }) => topic));
+  return blueprint.sets.filter(({ topic }) => topics.has(topic));
+}
+
+/** Adds the topics to a text. The topic that the options describe needs no name. */
+function forTopics(text: Phrase, sets: readonly PartitionSet[]): Phrase {
+  if (sets.every(({ exists, topic }) => !exists && topic !== offsetsTopic && topic !== firstTopic)) return text;
+  const topics = [...new Set(sets.map(({ topic }) => topic))];
+  return ['{0} (for {1})', text, namesPhrase(topics.sort(byRules((topic) => topic !== offsetsTopic)))];
+}
+
+function* topicSetting(
+  blueprint: Blueprint,
+  chosen: readonly PartitionSet[],
+  values: Partial<Settings>,
+  text: string,
+  costs: readonly Phrase[],
+): Iterable<Change> {
+  const sets = wholeTopics(blueprint, chosen);
+  if (sets.length > 0)
+    yield { blueprint: withSettings(blueprint, sets, values), text: forTopics(text, sets), costs, sets };
+}
+
+function* acksAll({ blueprint, weak }: Weakness): Iterable<Change> {
+  if (!weak.some(({ settings }) => settings.acks === 1)) return;
+  yield {
+    blueprint: withSettings(blueprint, blueprint.sets, { acks: -1 }),
+    text: 'acks=all',
+    costs: [['each write waits for the slowest replica in the ISR']],
+  };
+}
+
+function* saferSettings({ blueprint, weak, isUrgent }: Weakness): Iterable<Change> {
+  const unclean = weak.filter(({ settings }) => settings.allowsUnclean);
+  yield* topicSetting(blueprint, unclean, { allowsUnclean: false }, 'unclean.leader.election.enable=false', [
+    offlineCost,
+  ]);
+  for (const value of isUrgent ? [usualMinIsr, usualMinIsr + 1] : [usualMinIsr]) {
+    const lower = weak.filter(
+      ({ settings, replicaCount }) => settings.minInsyncReplicas < value && value < replicaCount,
     );
-    yield {
-      shape: { ...shape, members: [...members, ...added] },
-      text: hasRacks(shape)
-        ? ['{0} voters, each new one in a rack of its own', voters.length + addedCount]
-        : ['{0} voters', voters.length + addedCount],
-      costs: [addedCount === 1 ? ['one more machine'] : ['{0} more machines', addedCount]],
-    };
+    yield* topicSetting(blueprint, lower, { minInsyncReplicas: value }, `min.insync.replicas=${value}`, []);
   }
-  const count = Math.max(3, replicaCount(shape) + 1);
-  if (count > maxAdvisedReplicas) return;
-  const missingCount = count - brokerCount;
-  const brokerCost: Phrase = missingCount === 1 ? ['one more broker'] : ['{0} more brokers', missingCount];
-  const presentMinimum = Math.max(2, Math.min(shape.minInsyncReplicas, count - 1));
-  for (const minInsyncReplicas of new Set([presentMinimum, Math.min(presentMinimum + 1, count - 1)]))
-    yield {
-      shape: withDenseRacks({ ...shape, members: withReplicas(shape, count), minInsyncReplicas }),
-      text: ['{0} replicas with min.insync.replicas={1}', count, minInsyncReplicas],
-      costs: [...(missingCount > 0 ? [brokerCost] : []), ['more disks and more traffic']],
-    };
+}
+
+/** Never to 1, which would let a single copy acknowledge a record. */
+function* lowerMinIsr({ blueprint, weak }: Weakness): Iterable<Change> {
+  for (const value of [usualMinIsr + 1, usualMinIsr]) {
+    const higher = weak.filter(
+      ({ settings, replicaCount }) => value < Math.min(settings.minInsyncReplicas, replicaCount),
+    );
+    yield* topicSetting(blueprint, higher, { minInsyncReplicas: value }, `min.insync.replicas=${value}`, [
+      ['a record can have fewer copies'],
+    ]);
+  }
+}
+
+function* reassignment({ blueprint, weak }: Weakness): Iterable<Change> {
+  const rackCount = new Set(racksOf(blueprint, blueprint.brokerIds)).size;
+  const sets = weak.filter(({ placement, replicaCount }) => {
+    const racks = racksOf(blueprint, placement?.replicas ?? []);
+    return racks.some((rack) => racks.filter((each) => each === rack).length > Math.ceil(replicaCount / rackCount));
+  });
+  if (sets.length === 0) return;
+  yield {
+    blueprint: withSets(blueprint, sets, () => ({ placement: undefined })),
+    text: ['reassign {0} evenly over the racks', namesPhrase([...new Set(sets.flatMap(({ names }) => names))])],
+    costs: [['the moved replicas must be copied']],
+    sets,
+  };
+}
+
+function* moreReplicas({ blueprint, weak, goal, isUrgent }: Weakness, count: number): Iterable<Change> {
+  const smaller = wholeTopics(
+    blueprint,
+    weak.filter(({ replicaCount }) => replicaCount < count),
+  );
+  const grown = withBrokers(blueprint, count);
+  const changeOf = (sets: readonly PartitionSet[], text: Phrase, values: Partial<Settings>): Change => ({
+    blueprint: withSets(grown.blueprint, sets, ({ settings }) => ({
+      replicaCount: count,
+      placement: undefined,
+      settings: { ...settings, ...values },
+    })),
+    text: forTopics(text, sets),
+    costs: [...grown.costs, ['more disks and more traffic']],
+    sets,
+  });
+  const own = smaller.filter(({ topic }) => topic !== offsetsTopic);
+  if (own.length > 0) {
+    const isDefault = own.every(({ topic, exists }) => topic === firstTopic && !exists);
+    const sentence = isDefault
+      ? 'default.replication.factor={0} with min.insync.replicas={1}'
+      : '{0} replicas with min.insync.replicas={1}';
+    const highestMinIsr = goal === 'lose' && isUrgent ? count - 1 : usualMinIsr;
+    for (let minIsr = usualMinIsr; minIsr <= highestMinIsr; minIsr++)
+      yield changeOf(own, [sentence, count, minIsr], { minInsyncReplicas: minIsr });
+  } else if (smaller.length > 0) {
+    // Kafka reads this setting only when it creates the topic.
+    yield changeOf(
+      smaller,
+      smaller[0]!.exists ? ['{0} replicas', count] : `offsets.topic.replication.factor=${count}`,
+      {},
+    );
+  }
+}
+
+function* eligibleLeaders({ blueprint, weak }: Weakness): Iterable<Change> {
+  const { settings } = weak[0]!;
+  if (settings.hasElr || weak.some(({ replicaCount }) => replicaCount < usualReplicaCount)) return;
+  const { id, toolVersion, defaults } = Object.values(profiles).find(startsWithElr)!;
+  const lower = wholeTopics(
+    blueprint,
+    weak.filter((set) => set.settings.minInsyncReplicas < usualMinIsr),
+  );
+  const raised = withSettings(blueprint, lower, { minInsyncReplicas: usualMinIsr });
+  const sessionMs = usesKraft(settings) ? settings.sessionMs : Number(defaults['broker.session.timeout.ms']);
+  yield {
+    blueprint: withSettings(raised, raised.sets, { profile: id, hasElr: true, sessionMs }),
+    text:
+      lower.length > 0
+        ? forTopics(['the ELR of Kafka {0} or later, with min.insync.replicas={1}', toolVersion, usualMinIsr], lower)
+        : ['the ELR of Kafka {0} or later', toolVersion],
+    costs: usesKraft(settings) ? [offlineCost] : [['a migration to KRaft'], offlineCost],
+  };
 }
 
 /** Whether a new cluster of this release has eligible leader replicas. */
 export function startsWithElr({ features }: Profile): boolean {
   return (features[elrVersion]?.initial ?? 0) > 0;
-}
-
-function newRack(members: readonly Member[]): number {
-  return 1 + Math.max(...members.map(({ rack = 0 }) => rack));
-}
-
-/** Numbers the racks from 0 on, because the key of a state has little room for them. */
-function withDenseRacks(shape: Shape): Shape {
-  const racks = [...new Set(shape.members.map(({ rack }) => rack))];
-  return hasRacks(shape)
-    ? { ...shape, members: shape.members.map((member) => ({ ...member, rack: racks.indexOf(member.rack) })) }
-    : shape;
-}
-
-/** Brokers without a replica get one first. A new broker is in the rack with the fewest replicas. */
-function withReplicas({ members }: Shape, count: number): readonly Member[] {
-  const brokers = members.filter(({ isSeparate }) => !isSeparate);
-  const replicasIn = (rack: number | undefined): number => brokers.filter((each) => each.rack === rack).length;
-  while (brokers.length < count) {
-    const [rack] = brokers.map((each) => each.rack).sort((one, other) => replicasIn(one) - replicasIn(other));
-    brokers.push({ hasReplica: true, isVoter: false, rack });
-  }
-  return [
-    ...brokers.map((member, position) => ({ ...member, hasReplica: position < count })),
-    ...members.filter(({ isSeparate }) => isSeparate),
-  ];
 }

@@ -10,6 +10,7 @@ export interface Selection extends GivenRacks {
   readonly kind?: FailureKind;
   readonly goal?: Goal;
   readonly script?: Goal;
+  readonly require?: number;
 }
 
 /** Says which numbers the options ask about. */
@@ -17,26 +18,31 @@ export class Questions {
   /** An option for racks or goals is given, so reads and cut racks count like the other numbers. */
   private readonly asksForAll: boolean;
 
-  constructor(private readonly options: Selection) {
+  constructor(readonly options: Selection) {
     const { racks, controllerRacks, goal, kind, script } = options;
     this.asksForAll = Boolean(racks ?? controllerRacks ?? goal) || kind === 'rack-cut' || script === 'read';
   }
 
-  /** The numbers to find. @param mayShowAll the output is no pipe, of which users keep snapshots */
-  toAnswer(kinds: readonly FailureKind[], mayShowAll: boolean): readonly Question[] {
+  /** The numbers to find. */
+  toAnswer(kinds: readonly FailureKind[]): readonly Question[] {
     const all = kinds.flatMap((kind) => goals.map((goal) => ({ kind, goal })));
-    if (this.options.script) return all.filter(this.mayBeTold);
-    return mayShowAll ? all : all.filter(this.counts);
+    return this.options.script ? all.filter(this.mayBeTold) : all;
   }
 
-  /** Whether a number counts for the accident and the advice. They are the same in a pipe and on a terminal. */
-  readonly counts = ({ kind, goal }: Question): boolean => this.asksForAll || (kind !== 'rack-cut' && goal !== 'read');
+  /** Whether a pipe gets this number. Users keep snapshots of that table. */
+  readonly isPiped = ({ kind, goal }: Question): boolean => this.asksForAll || (kind !== 'rack-cut' && goal !== 'read');
 
-  readonly mayBeAdvised = (question: Question): boolean =>
-    this.counts(question) && question.goal === (this.options.script ?? this.options.goal ?? question.goal);
+  readonly isAsked = ({ kind, goal }: Question): boolean =>
+    kind === (this.options.kind ?? kind) && goal === (this.options.script ?? this.options.goal ?? goal);
 
-  readonly mayBeTold = (question: Question): boolean =>
-    this.mayBeAdvised(question) && question.kind === (this.options.kind ?? question.kind);
+  /** The accident is the same in a pipe and on a terminal. */
+  readonly mayBeTold = (question: Question): boolean => this.isPiped(question) && this.isAsked(question);
+
+  /** The failures that the cluster should survive. No layout keeps one cut from stopping some clients. */
+  wantedCount(question: Question): number {
+    const usualCount = question.kind === 'any' && question.goal !== 'lose' ? 0 : 1;
+    return this.isRequired(question) ? Math.max(usualCount, this.options.require ?? 0) : usualCount;
+  }
 
   /** The kind that `--require` judges. */
   get requiredKind(): FailureKind {

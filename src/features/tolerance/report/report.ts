@@ -1,13 +1,6 @@
 import { modeNames, profiles } from '../../../base/profiles/profiles';
 import { acksText } from '../../../base/text/acksText';
-import {
-  countPhrase,
-  english,
-  joinPhrases,
-  type Message,
-  type Phrase,
-  type Translator,
-} from '../../../base/text/phrase';
+import { countPhrase, english, joinPhrases, type Phrase, type Translator } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import type { Canvas } from '../../command/canvas';
@@ -20,7 +13,8 @@ import { fewestOf } from '../search/answer';
 import type { Finding } from '../search/search';
 import type { ShapeGroup } from '../survey/survey';
 import type { AwaitedAcks, FailureKind, Goal } from '../terms';
-import type { Advice, Effect } from './advice';
+import type { Advice } from './advice';
+import { advicePhrase, changePhrase, numberPhrase, pricePhrase } from './adviceText';
 
 /** All that `kafka-lab tolerance` has found. */
 export interface Report {
@@ -31,12 +25,15 @@ export interface Report {
   readonly isAboutCluster: boolean;
   /** The user knows the brokers by their ids, from a cluster or from `--racks`. */
   readonly hasOwnIds: boolean;
+  readonly isOnTerminal: boolean;
   readonly cells: readonly ProvedCell[];
   /** The cell whose accident the report tells. */
   readonly told: ProvedCell | undefined;
   /** No search has ended so early that a shorter accident may exist. */
   readonly isToldShortest: boolean;
+  readonly verdict: Phrase;
   readonly advice: Advice | undefined;
+  readonly textWithoutAdvice: Phrase;
   /** What can make every number lower. */
   readonly unknowns: readonly Phrase[];
   readonly notes: readonly Phrase[];
@@ -102,11 +99,6 @@ function weakestNames({ weakest }: ProvedCell): readonly string[] {
   return namesOf(weakest.map(({ group }) => group));
 }
 
-function numberPhrase({ failureCount, searchedUpTo }: Finding): Phrase {
-  if (failureCount !== undefined) return String(failureCount);
-  return searchedUpTo < 0 ? ['unknown'] : ['more than {0}', searchedUpTo];
-}
-
 function headingOf({ groups, acks, isAboutCluster }: Report): Phrase {
   const settings = groups.map(({ shape }) => settingsPhrase(shape));
   const names = namesOf(groups);
@@ -134,40 +126,7 @@ function toldText({ told, hasOwnIds, isToldShortest }: Report, translate: Transl
   );
 }
 
-const gainSentences: Readonly<Record<Goal, Message[0]>> = {
-  stop: 'The failures ({0}) for a stop rise from {2} to {1}.',
-  lose: 'The failures ({0}) for a loss rise from {2} to {1}.',
-  read: 'The failures ({0}) that stop reads rise from {2} to {1}.',
-};
-
-const lossClauses: Readonly<Record<Goal, Message[0]>> = {
-  stop: 'the failures ({0}) for a stop fall from {2} to {1}',
-  lose: 'the failures ({0}) for a loss fall from {2} to {1}',
-  read: 'the failures ({0}) that stop reads fall from {2} to {1}',
-};
-
-function pricePhrase({ costs, losses }: Advice): Phrase {
-  const changeOf = ({ goal, before, after }: Effect): string => [goal, before.failureCount, after.failureCount].join();
-  const firstOfEach = losses.filter(
-    (loss, index) => losses.findIndex((each) => changeOf(each) === changeOf(loss)) === index,
-  );
-  const clauses = firstOfEach.map((loss): Phrase => {
-    const kinds = losses.filter((each) => changeOf(each) === changeOf(loss)).map(({ kind }) => kind);
-    return [lossClauses[loss.goal], kinds.join(', '), numberPhrase(loss.after), numberPhrase(loss.before)];
-  });
-  return joinPhrases([...costs, ...clauses]) ?? ['no number of this table gets worse'];
-}
-
-function advicePhrase({ advice, told }: Report): Phrase {
-  if (!advice) return ['The search has found no single change that raises a number.'];
-  const { kind, goal, before, after } = advice.gain;
-  const gain: Phrase = [gainSentences[goal], kind, numberPhrase(after), numberPhrase(before)];
-  const isAboutOthers = told !== undefined && !weakestNames(told).includes(advice.names[0]!);
-  const change: Phrase = isAboutOthers ? ['{0} (for {1})', advice.text, namesPhrase(advice.names)] : advice.text;
-  return ['Helps most: {0}. {1} Price: {2}.', change, gain, pricePhrase(advice)];
-}
-
-function* tableOf(cells: readonly ProvedCell[], canvas: Canvas): Iterable<string> {
+function* tableOf({ cells, isOnTerminal }: Report, canvas: Canvas): Iterable<string> {
   const { paint, translate } = canvas;
   const goals = [...new Set(cells.map(({ goal }) => goal))];
   const numberText = (cell: ProvedCell): string => {
@@ -189,16 +148,25 @@ function* tableOf(cells: readonly ProvedCell[], canvas: Canvas): Iterable<string
       ? ['The fewest failures that stop writes, lose an acknowledged record or stop reads:']
       : ['The fewest failures that stop writes, or lose an acknowledged record:'],
   );
-  yield '';
+  if (!isOnTerminal) yield '';
   yield* tableLines(paint, head.map(translate), () => rows, canvas.columns);
+  const stopsWithOne = (kind: FailureKind): boolean =>
+    cells.some((cell) => cell.kind === kind && cell.goal === 'stop' && cell.failureCount === 1);
+  if (isOnTerminal && stopsWithOne('any') && !stopsWithOne('crash'))
+    yield* sentenceLines(
+      canvas,
+      ['any stops writes at 1 even in a good layout: a cut-off leader keeps its clients.'],
+      paint.faint,
+    );
 }
 
 /** The answer for a screen of 80 x 24. */
 export function* reportLines(report: Report, canvas: Canvas): Iterable<string> {
   const { cells, told, groups, isAboutCluster } = report;
   const { paint, translate } = canvas;
-  yield* sentenceLines(canvas, headingOf(report), paint.heading);
-  yield* tableOf(cells, canvas);
+  if (report.isOnTerminal) yield* sentenceLines(canvas, report.verdict, paint.heading);
+  yield* sentenceLines(canvas, headingOf(report), report.isOnTerminal ? undefined : paint.heading);
+  yield* tableOf(report, canvas);
   yield* sentenceLines(canvas, report.controllersText, paint.faint);
   for (const note of [...report.unknowns, ...report.notes]) yield* sentenceLines(canvas, note, paint.warning);
   yield '';
@@ -210,7 +178,7 @@ export function* reportLines(report: Report, canvas: Canvas): Iterable<string> {
   }
   const story = toldText(report, translate);
   if (story) yield* sentenceLines(canvas, story);
-  yield* sentenceLines(canvas, advicePhrase(report));
+  yield* sentenceLines(canvas, report.advice ? advicePhrase(report.advice) : report.textWithoutAdvice);
 }
 
 /** The fields for `--format json`, which is never translated. */
@@ -236,7 +204,7 @@ export function reportData(report: Report): object {
     accident: told ? { kind: told.kind, goal: told.goal, text: toldText(report, english) } : null,
     advice: advice
       ? {
-          change: english(advice.text),
+          change: english(changePhrase(advice)),
           ...(isAboutCluster && { partitions: advice.names.slice(0, maxNamedPartitions) }),
           price: english(pricePhrase(advice)),
           kind: advice.gain.kind,
@@ -246,6 +214,8 @@ export function reportData(report: Report): object {
           searchedUpTo: advice.gain.after.searchedUpTo,
         }
       : null,
+    whyNoAdvice: advice ? null : english(report.textWithoutAdvice),
+    verdict: english(report.verdict),
     unknowns: report.unknowns.map(english),
     notes: report.notes.map(english),
   };

@@ -1,7 +1,9 @@
 import type { Message, Phrase } from '../../../base/text/phrase';
+import { offsetsTopic } from '../../../sim/model/topicNames';
 import type { ProvedCell } from '../script/proofs';
 import { fewestOf } from '../search/answer';
 import type { Doubt } from '../survey/doubts';
+import type { Subject } from '../survey/subject';
 import type { Goal } from '../terms';
 
 /** Why `--require` fails. */
@@ -34,4 +36,20 @@ export function breachOf(cells: readonly ProvedCell[], doubts: readonly Doubt[],
       cells.find((each) => each.doubt)?.doubt ?? ['The search could try only {0} failures.', searchedUpTo],
     ],
   };
+}
+
+/** A warning if consumers may not survive the failures that the judged numbers survive. */
+export function warningAboutGroups(
+  reads: ProvedCell,
+  { missingOffsetsText }: Subject,
+  count: number,
+): Phrase | undefined {
+  const { failureCount = Infinity, kind, weakest } = reads;
+  if (failureCount > count) return missingOffsetsText && ['Warning: {0}', missingOffsetsText];
+  const needsOffsets = weakest.every(({ answer }) => answer.goal === 'stop');
+  const number: Phrase = needsOffsets ? ['{0} ({1})', failureCount, offsetsTopic] : String(failureCount);
+  return [
+    'Warning: {0}',
+    ['Failures ({0}) that stop consumer groups: {1}. Check them with --goal read.', kind, number],
+  ];
 }

@@ -48,7 +48,12 @@ export function* doubtsAbout(view: ClusterView, places: Places, isAboutAllTopics
       text: ['It assumes that no rack holds a majority of the voters. Give their racks: --controller-racks a,b,c'],
       affects: (kind, _, failureCount) => isRackKind(kind) && failureCount > 0,
     };
-  const { failuresToLoseMajority: voterCount = 0 } = places;
+  const { racksSpelledAlike, failuresToLoseMajority: voterCount = 0 } = places;
+  if (racksSpelledAlike)
+    yield {
+      text: ['The racks {0} and {1} differ only in spelling, but count as two.', ...racksSpelledAlike],
+      affects: () => true,
+    };
   if (voterCount > 0)
     yield {
       text: [

@@ -1,6 +1,7 @@
 import type { Phrase } from '../../../base/text/phrase';
-import { voters } from '../../../sim/cluster/kraft/quorum';
+import { isFollowedByMajority, voters } from '../../../sim/cluster/kraft/quorum';
 import type { ClusterNode } from '../../../sim/model/cluster';
+import { isLinked } from '../../../sim/model/linkedNodes';
 import { isBroker } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
 import { CliUsageError } from '../../command/context';
@@ -11,6 +12,8 @@ export interface GivenRacks {
   readonly controllerRacks?: readonly string[] | undefined;
 }
 
+export type NodePlaces = Pick<Places, 'combinedIds' | 'separateIds' | 'hasRacks' | 'rackOf'>;
+
 /** The racks of a cluster's nodes, and its voters: the KRaft controllers, or the servers of ZooKeeper. */
 export class Places {
   /** The voters, if one of them is a broker. Then each can fail by itself. */
@@ -19,7 +22,7 @@ export class Places {
   readonly separateIds: readonly number[];
   readonly hasRacks: boolean;
   private readonly kraftVoters: readonly ClusterNode[];
-  private readonly racksById = new Map<number, string>();
+  readonly racksById = new Map<number, string>();
 
   /** @throws CliUsageError if the racks of the controllers do not fit the cluster */
   constructor(
@@ -72,8 +75,49 @@ export class Places {
   get failuresToLoseMajority(): number | undefined {
     const voterCount = this.kraftVoters.length || this.separateIds.length;
     if (this.combinedIds.length > 0 || voterCount === 0) return undefined;
-    const downCount = this.kraftVoters.filter(({ process }) => process !== 'running').length;
-    return voterCount - downCount - Math.floor(voterCount / 2);
+    if (this.kraftVoters.length === 0) return Math.ceil(voterCount / 2);
+    if (this.view.cuts().length > 0) return this.failuresToStopElections(this.kraftVoters, 0);
+    return this.workingVoters(this.kraftVoters).length - Math.floor(voterCount / 2);
+  }
+
+  /** The voters that run, and reach one that a majority can elect. */
+  private workingVoters(all: readonly ClusterNode[]): readonly ClusterNode[] {
+    const running = all.filter(({ process }) => process === 'running');
+    const electable = running.filter(({ id }) => isFollowedByMajority(this.view, all, id));
+    return running.filter(({ id }) => electable.some((leader) => isLinked(this.view, id, leader.id)));
+  }
+
+  /** With cut links it matters which voters fail. So each one from `index` on is tried dead and alive. */
+  private failuresToStopElections(all: readonly ClusterNode[], index: number): number {
+    if (this.workingVoters(all).length === 0) return 0;
+    const voter = all[index];
+    if (!voter) return Infinity;
+    const withoutIt = all.with(index, { ...voter, process: 'killed' });
+    return Math.min(
+      1 + this.failuresToStopElections(withoutIt, index + 1),
+      this.failuresToStopElections(all, index + 1),
+    );
+  }
+
+  /** Two racks that are probably one, such as dc1 and DC-01. */
+  get racksSpelledAlike(): readonly [string, string] | undefined {
+    const racksByEssence = new Map<string, string>();
+    for (const rack of new Set(this.racksById.values())) {
+      const lettersAndNumbers = rack.toLowerCase().match(/\p{L}|\d+/gu) ?? [rack];
+      const essence = lettersAndNumbers.map((part) => part.replace(/^0+/, '')).join();
+      const other = racksByEssence.get(essence);
+      if (other !== undefined) return [other, rack];
+      racksByEssence.set(essence, rack);
+    }
+    return undefined;
+  }
+
+  /** A rack without brokers that the majority of the voters depends on. Its failure alone changes no number. */
+  get decidingRackWithoutBrokers(): string | undefined {
+    const brokers = this.view.nodes().filter(isBroker);
+    const racks = this.separateIds.map((id) => this.racksById.get(id));
+    const deciding = racks.filter((rack) => racks.filter((each) => each === rack).length >= racks.length / 2);
+    return deciding.find((rack) => brokers.every(({ id }) => this.rackOf(id) !== rack));
   }
 
   get votersText(): Phrase {
@@ -88,7 +132,7 @@ export class Places {
       ];
     if (!this.view.controller.quorum.brokersUseKraft)
       return ['ZooKeeper is not counted. It needs a majority of its own servers.'];
-    const runningCount = kraftVoters.filter(({ process }) => process === 'running').length;
-    return ['Controllers are not counted. Elections stop if {0} of their {1} fail.', failureCount, runningCount];
+    const workingCount = this.workingVoters(kraftVoters).length;
+    return ['Controllers are not counted. Elections stop if {0} of their {1} fail.', failureCount, workingCount];
   }
 }

@@ -1,5 +1,5 @@
 import type { NumberSetting } from '../../../base/profiles/settingValues';
-import { parsePartitionName, partitionText } from '../../../base/protocol/topicPartition';
+import { parsePartitionName } from '../../../base/protocol/topicPartition';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { isBeingReassigned, type Partition } from '../../../sim/model/cluster';
 import { brokerSetting } from '../../../sim/model/effectiveConfig';
@@ -13,10 +13,13 @@ import { replicaCount } from '../model/shape';
 import { namesPhrase } from '../script/story';
 import { maxMembers } from '../search/seenStates';
 import type { AwaitedAcks } from '../terms';
-import { comingPartitions } from './comingTopics';
+import type { Blueprint } from './blueprint';
+import { firstTopic } from './comingTopics';
+import { conditionOf } from './condition';
 import { type Doubt, doubtsAbout } from './doubts';
+import { fitsSearch, PartitionReader } from './partitionReader';
 import { type GivenRacks, Places } from './places';
-import { type ShapeGroup, ShapeSurvey } from './survey';
+import type { ShapeGroup } from './survey';
 
 export interface Subject {
   readonly groups: readonly ShapeGroup[];
@@ -24,7 +27,11 @@ export interface Subject {
   readonly offsetsGroups: readonly ShapeGroup[];
   /** The same partitions, if the question is about all topics and they do not exist yet. */
   readonly comingGroups: readonly ShapeGroup[];
-  readonly brokerCount: number;
+  /** Why `offsetsGroups` is empty. */
+  readonly missingOffsetsText: Phrase | undefined;
+  readonly blueprint: Blueprint;
+  /** The cluster has a fault that the blueprint lacks. */
+  readonly needsRepair: boolean;
   readonly controllersText: Phrase;
   readonly doubts: readonly Doubt[];
   readonly notes: readonly Phrase[];
@@ -35,9 +42,6 @@ export interface SubjectOptions extends GivenRacks {
   /** Asks about all placements of the named topic with this many replicas, and not about its partitions. */
   readonly comingReplicaCount?: number;
 }
-
-/** The name of the topic that a producer will create in a cluster without topics. */
-const firstTopic = 'first-topic';
 
 /**
  * @param name a topic or a partition. Default: all partitions
@@ -50,33 +54,32 @@ export function readSubject(view: ClusterView, name: string | undefined, options
   const places = new Places(view, options);
   const brokers = view.nodes().filter(isBroker);
   const setting = (key: NumberSetting): number => brokerSetting(view, brokers[0], key);
-  const [survey, offsetsSurvey] = [new ShapeSurvey(view, options.acks, places), new ShapeSurvey(view, -1, places)];
-  const addComing = (to: ShapeSurvey, topic: string, count: number): boolean => {
-    const partitions = comingPartitions(view, places, topic, count);
-    for (const partition of partitions) to.add(partition, topic);
-    return partitions.length > 0;
-  };
+  const condition = conditionOf(view, places);
+  const survey = new PartitionReader(view, options.acks, places, condition);
+  const offsetsSurvey = new PartitionReader(view, -1, places, condition);
   const doubts = [...doubtsAbout(view, places, name === undefined)];
   const notes: Phrase[] = [];
+  const votersRack = places.decidingRackWithoutBrokers;
+  if (votersRack !== undefined) notes.push(['The rack {0} has no broker, but elections stop if it fails.', votersRack]);
   if (options.comingReplicaCount === undefined) doubts.push(...addPartitions(survey, partitionsNamed(view, name)));
-  else addComing(survey, name!, options.comingReplicaCount);
+  else survey.addComing(name!, options.comingReplicaCount);
 
   const isCopy = knowledgeOf(view) !== undefined;
   const offsetsCount = setting('offsets.topic.replication.factor');
   if (view.topic(offsetsTopic)) addPartitions(offsetsSurvey, partitionsNamed(view, offsetsTopic));
-  else if (!isCopy) addComing(offsetsSurvey, offsetsTopic, offsetsCount);
-  if (offsetsSurvey.groups.length === 0)
-    doubts.push({
-      text: isCopy
-        ? ['The copy lacks {0}, so commits are not counted.', offsetsTopic]
-        : ['Groups cannot work now, because {0} needs {1} running brokers.', offsetsTopic, offsetsCount],
-      affects: (_, goal) => goal === 'read',
-    });
+  else if (!isCopy) offsetsSurvey.addComing(offsetsTopic, offsetsCount);
+  let missingOffsetsText: Phrase | undefined;
+  if (offsetsSurvey.groups.length === 0) {
+    missingOffsetsText = isCopy
+      ? ['The copy lacks {0}, so commits are not counted.', offsetsTopic]
+      : ['Groups cannot work now, because {0} needs {1} running brokers.', offsetsTopic, offsetsCount];
+    doubts.push({ text: missingOffsetsText, affects: (_, goal) => goal === 'read' });
+  }
 
   const hasTopic = view.topics().some((topic) => !topic.deleting && !isInternalTopic(topic.name));
   if (name === undefined && !isCopy && !hasTopic) {
     const config = 'default.replication.factor';
-    if (addComing(survey, firstTopic, setting(config)))
+    if (survey.addComing(firstTopic, setting(config)))
       notes.push(['There is no topic yet. {0} stands for the first one that a producer creates.', firstTopic]);
     else
       doubts.push({ text: ['A producer cannot create a topic now, because {0} needs more running brokers.', config] });
@@ -97,27 +100,30 @@ export function readSubject(view: ClusterView, name: string | undefined, options
   if (name === undefined && !isCopy) notes.push(...transactionNotes(view, groups, setting));
   const offsetsGroups = offsetsSurvey.groups.filter(fitsSearch);
   const comingGroups = name === undefined && !view.topic(offsetsTopic) ? offsetsGroups : [];
+  const asksAboutOffsets = name === undefined || name === offsetsTopic;
+  const sets = [...survey.sets({ isAsked: true }), ...offsetsSurvey.sets({ isAsked: asksAboutOffsets })];
+  const { combinedIds, separateIds, hasRacks, racksById } = places;
+  const brokerIds = brokers.map(({ id }) => id);
+  const hasTrouble = [...groups, ...offsetsGroups].some(({ shape }) => shape.members.some(({ trouble }) => trouble));
   return {
     groups,
     offsetsGroups,
+    missingOffsetsText,
     comingGroups,
-    brokerCount: brokers.length,
+    blueprint: { brokerIds, combinedIds, separateIds, hasRacks, racksById, sets },
+    needsRepair: hasTrouble || condition.hasClusterTrouble || !brokerIds.every((id) => condition.reader.isServing(id)),
     controllersText: places.votersText,
     doubts,
     notes,
   };
 }
 
-function fitsSearch({ shape }: ShapeGroup): boolean {
-  return shape.members.length <= maxMembers;
-}
-
 /** Returns a doubt if some of the partitions move. */
-function addPartitions(survey: ShapeSurvey, partitions: Iterable<Partition>): readonly Doubt[] {
+function addPartitions(survey: PartitionReader, partitions: Iterable<Partition>): readonly Doubt[] {
   let movingCount = 0;
   for (const partition of partitions) {
     if (isBeingReassigned(partition)) movingCount++;
-    if (partition.replicas.length > 0) survey.add(partition, partitionText(partition));
+    if (partition.replicas.length > 0) survey.add(partition);
   }
   if (movingCount === 0) return [];
   return [{ text: ['A reassignment changes the numbers of {0} when it ends.', countPhrase(movingCount, 'partition')] }];
