@@ -3,7 +3,7 @@ import type { Phrase } from '../../base/text/phrase';
 import { isInternalTopic } from '../../sim/model/topicNames';
 import { pathExists } from '../../storage/store/clusterFile';
 import { terminalCanvas } from '../command/canvas';
-import { CheckFailed, type CliContext, CliRefusal } from '../command/context';
+import { type CliContext, CliRefusal } from '../command/context';
 import { printHintLine } from '../command/hint';
 import { localized, userTranslator } from '../command/language';
 import { keepsOldText } from '../command/oldText';
@@ -12,7 +12,7 @@ import { hasRacks } from './model/shape';
 import { Adviser } from './report/advice';
 import { type Question, Questions, type Selection } from './report/questions';
 import { accidentText, namingPhrase, type Report, reportData, reportLines, settingsPhrase } from './report/report';
-import { breachOf, warningAboutGroups } from './report/requirement';
+import { breachOf, endCheck } from './report/requirement';
 import { verdictOf } from './report/verdict';
 import { groupScriptOf } from './script/groupScript';
 import { Proofs, type ProvedCell } from './script/proofs';
@@ -126,22 +126,9 @@ export async function showTolerance(
   if (options.format === 'json') printEnvelope(context.print, 'tolerance', reportData(report));
   else for (const line of reportLines(report, await terminalCanvas(context))) context.out(line);
   context.flush();
-  if (breach) {
-    const message: Phrase = [
-      '--require {0} is not met for the kind {1}. {2}',
-      requiredCount!,
-      questions.requiredKind,
-      breach.reason,
-    ];
-    context.err(localized(context, message));
-    throw new CheckFailed();
-  }
-  if (requiredCount !== undefined) {
-    const reads = table.find(({ kind, goal }) => kind === questions.requiredKind && goal === 'read')!;
-    const warning = warningAboutGroups(reads, subject, requiredCount);
-    if (warning) context.err(localized(context, warning));
-  }
-  if (told && options.format === 'text' && requiredCount === undefined)
+  if (requiredCount !== undefined)
+    return endCheck(context, { table, subject, breach, kind: questions.requiredKind, requiredCount });
+  if (told && options.format === 'text')
     printHintLine(
       context.streams,
       localized(context, ['To get this accident as a script, add: --script {0}', told.goal]),
@@ -155,7 +142,12 @@ function groupsToReport({ groups, comingGroups }: Subject, cells: readonly Cell[
 }
 
 /** Partitions that do not exist yet decide a number only if they are weaker than all others. */
-function answerTo(searches: Searches, subject: Subject, question: Question, requiredCount: number | undefined): Cell {
+export function answerTo(
+  searches: Searches,
+  subject: Subject,
+  question: Question,
+  requiredCount: number | undefined,
+): Cell {
   const cases = subject.groups.map((group) => ({ group, goal: question.goal }));
   const further =
     question.goal === 'read'

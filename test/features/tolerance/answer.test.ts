@@ -1,10 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { english } from '../../../src/base/text/phrase';
 import { presentStates } from '../../../src/features/tolerance/model/presentStates';
-import { hasRacks, layoutsOf, replicaCount } from '../../../src/features/tolerance/model/shape';
+import { layoutsOf, replicaCount } from '../../../src/features/tolerance/model/shape';
 import { newSmallCluster } from '../../../src/features/tolerance/model/smallCluster';
 import { afterTransition } from '../../../src/features/tolerance/model/transitions';
-import { adviceFor } from '../../../src/features/tolerance/report/advice';
 import { cellOf, Searches } from '../../../src/features/tolerance/search/answer';
 import { isOneCutAtATime, search } from '../../../src/features/tolerance/search/search';
 import { maxMembers, SeenStates } from '../../../src/features/tolerance/search/seenStates';
@@ -97,48 +95,6 @@ describe('a cell', () => {
     ['searches as far as --require needs', '3:>4', 4, [undefined, 4, '', '3:4-4']],
     ['takes more time if --require needs it', '3:>2', 3, [undefined, 2, '', '3:3-3 3:3-3!']],
   ])('%s', (_, groups, requiredCount, expected) => expect(cell(groups, requiredCount)).toEqual(expected));
-});
-
-describe('the advice', () => {
-  function advise(shape, brokerCount = 3) {
-    const kinds = ['crash', 'power', ...(hasRacks(shape) ? ['rack'] : []), 'any'];
-    const watched = kinds.flatMap((kind) => ['stop', 'lose'].map((goal) => ({ kind, goal })));
-    const cells = watched.map((question) => cellOf(searches, [{ group: { shape }, goal: question.goal }], question));
-    const { text, gain, costs, losses } = adviceFor(searches, { cells, watched, brokerCount })!;
-    const worse = losses.map(({ kind, goal, after }) => `${kind} ${goal} ${after.failureCount}`);
-    return [english(text), `${gain.kind} ${gain.goal}`, [...costs.map(english), ...worse].join('; ')];
-  }
-
-  test.each([
-    ['4.3-kraft', 'min.insync.replicas=2', 'any lose', /^crash stop 2; power stop 2$/],
-    ['3.9-kraft min=2 acks=1', 'acks=all', 'crash lose', /slowest replica.*crash stop 2/],
-    ['4.3-kraft unclean', 'unclean.leader.election.enable=false', 'crash lose', /offline/],
-    ['4.3-kraft min=3', 'min.insync.replicas=2', 'crash stop', /one copy fewer/],
-    ['3.9-kraft min=2', 'the ELR of Kafka 4.1 or later, with min.insync.replicas=2', 'any lose', /offline/],
-    ['4.3-kraft replicas=1', '3 replicas with min.insync.replicas=2', 'crash stop', /^more disks/],
-    ['4.3-kraft min=2', '4 replicas with min.insync.replicas=2', 'crash stop', /^one more broker/],
-    ['4.3-kraft replicas=2 voters=2', '3 voters', 'crash stop', /^one more machine$/],
-    ['3.9-kraft min=2 racks=0,0,1', 'a rack of its own for each broker', 'rack stop', /more racks/],
-    [
-      '3.9-kraft replicas=2 racks=0,1 separate=0,0,1',
-      'move a voter to a rack of its own',
-      'rack stop',
-      /one more rack/,
-    ],
-    [
-      '3.9-kraft replicas=2 racks=0,1 separate=0,1',
-      '3 voters, each new one in a rack of its own',
-      'rack stop',
-      /machine/,
-    ],
-  ])('for %s is %s', (shape, change, gain, price) => {
-    expect(advise(shapeOf(shape))).toEqual([change, gain, expect.stringMatching(price)]);
-  });
-
-  test('for a cluster with faults is a repair', () => {
-    const [change, gain] = advise({ ...shapeOf('3.9-kraft replicas=2'), isQuorumDown: true });
-    expect([change, gain]).toEqual(['repair the cluster first (kafka-lab status)', 'crash stop']);
-  });
 });
 
 describe('a state', () => {

@@ -27,12 +27,10 @@ test('the advice is for the weakest partition', async () => {
   expect(await console.ok('kafka-lab tolerance')).toMatch(/Helps most: 3 replicas .* rise from 1 to 2/);
 });
 
-test('the advice names its partitions if the accident is about others', async () => {
+test('the advice names its topic', async () => {
   await createOrders(console, { replicas: '1:2:3', configs: ['min.insync.replicas=3'] });
   await console.ok(`kafka-topics ${server} --create --topic pay --replica-assignment 1:2:3`);
-  expect(await console.ok('kafka-lab tolerance')).toMatch(
-    /meant below: pay-0.*min.insync.replicas=2 \(for orders-0\)/s,
-  );
+  expect(await console.ok('kafka-lab tolerance')).toMatch(/meant below: pay-0.*min.insync.replicas=2 \(for orders\)/s);
 });
 
 test('--require makes only the search of its kind longer', async () => {
@@ -88,6 +86,12 @@ describe('--require passes only on what is known', () => {
     }
   });
 
+  test('racks that differ only in spelling may be one', async () => {
+    expect(
+      await failure('--replication-factor 2 --racks dc1,dc2 --controller-racks DC1,DC1,DC2 --require 1 --kind rack'),
+    ).toContain('dc1 and DC1 differ only in spelling');
+  });
+
   test('a single controller and one broker are two failures', async () => {
     expect(await failure('--controllers 1 --require 2')).toContain('2 failures are enough if they hit the voters');
   });
@@ -113,7 +117,9 @@ test('reads stop with the topic for offsets', async () => {
   await createOrders(console, { init: '--broker-config offsets.topic.replication.factor=1', replicas: '1:2' });
   const { out, err } = await console.expectExit(1, 'kafka-lab tolerance orders --goal read --require 1');
   expect(out + err).toMatch(/belongs to __consumer_offsets, so a group cannot commit.*Failures that stop reads: 1/s);
-  await console.ok('kafka-lab tolerance orders --require 1');
+  expect((await console.expectExit(0, 'kafka-lab tolerance orders --require 1')).err).toMatch(
+    /^Warning: .* stop consumer groups: 1 \(__consumer_offsets\)/,
+  );
 });
 
 test('names the weakest partitions, and the offsets topic that does not exist yet', async () => {

@@ -10,15 +10,15 @@ describe('the numbers that the options ask about', () => {
   const textOf = (questions) => questions.map(({ kind, goal }) => `${kind} ${goal}`).join(', ');
 
   test.each([
-    [{}, { piped: usual, shown: all, advised: usual, told: usual, required: usual }],
+    [{}, { piped: usual, shown: all, advised: all, told: usual, required: usual }],
     [{ racks: ['a'] }, { piped: all, shown: all, advised: all, told: all, required: usual }],
     [{ controllerRacks: ['a'] }, { piped: all, told: all }],
-    [{ kind: 'crash' }, { piped: usual, told: usual }],
+    [{ kind: 'crash' }, { piped: usual, told: usual, advised: 'crash stop, crash lose, crash read' }],
     [
       { kind: 'rack-cut' },
       {
         piped: all,
-        advised: all,
+        advised: 'rack-cut stop, rack-cut lose, rack-cut read',
         told: 'rack-cut stop, rack-cut lose, rack-cut read',
         required: 'rack-cut stop, rack-cut lose',
       },
@@ -32,11 +32,11 @@ describe('the numbers that the options ask about', () => {
     [{ script: 'lose', goal: 'stop', kind: 'rack-cut' }, { piped: 'rack-cut lose' }],
   ])('for %j', (options, expected) => {
     const questions = new Questions(options);
-    const table = new Questions({}).toAnswer(kinds, true);
+    const table = new Questions({}).toAnswer(kinds);
     expect({
-      piped: textOf(questions.toAnswer(kinds, false)),
-      shown: textOf(questions.toAnswer(kinds, true)),
-      advised: textOf(table.filter(questions.mayBeAdvised)),
+      piped: textOf(questions.toAnswer(kinds).filter(questions.isPiped)),
+      shown: textOf(questions.toAnswer(kinds)),
+      advised: textOf(table.filter(questions.isAsked)),
       told: textOf(table.filter(questions.mayBeTold)),
       required: textOf(table.filter(questions.isRequired)),
     }).toMatchObject(expected);

@@ -231,7 +231,7 @@ export const toleranceSentences = {
   'Does not survive one broker: {0}.': '브로커 1대만 장애가 나도 {0}.',
   'Does not survive one rack: {0}.': '랙 1개만 장애가 나도 {0}.',
   'Survives one broker, but not one rack: {0}.': '브로커 1대의 장애는 견디지만, 랙 장애가 나면 {0}.',
-  'Survives one broker, but not two: {0}.': '브로커 1대의 장애는 견디지만, 장애가 2번 나면 {0}.',
+  'Survives one broker. After two failures, {0}.': '브로커 1대의 장애는 견디지만, 장애가 2번 나면 {0}.',
   'It is unknown whether it survives one broker. The reason is below the table.':
     '브로커 1대의 장애를 견디는지 알 수 없습니다. 이유는 표 아래에 있습니다.',
   'Survives one broker. It is unknown whether it survives one rack.':

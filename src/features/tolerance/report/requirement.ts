@@ -1,10 +1,12 @@
 import type { Message, Phrase } from '../../../base/text/phrase';
 import { offsetsTopic } from '../../../sim/model/topicNames';
+import { CheckFailed, type CliContext } from '../../command/context';
+import { localized } from '../../command/language';
 import type { ProvedCell } from '../script/proofs';
 import { fewestOf } from '../search/answer';
 import type { Doubt } from '../survey/doubts';
 import type { Subject } from '../survey/subject';
-import type { Goal } from '../terms';
+import type { FailureKind, Goal } from '../terms';
 
 /** Why `--require` fails. */
 export interface Breach {
@@ -38,18 +40,32 @@ export function breachOf(cells: readonly ProvedCell[], doubts: readonly Doubt[],
   };
 }
 
-/** A warning if consumers may not survive the failures that the judged numbers survive. */
-export function warningAboutGroups(
-  reads: ProvedCell,
-  { missingOffsetsText }: Subject,
-  count: number,
-): Phrase | undefined {
-  const { failureCount = Infinity, kind, weakest } = reads;
-  if (failureCount > count) return missingOffsetsText && ['Warning: {0}', missingOffsetsText];
-  const needsOffsets = weakest.every(({ answer }) => answer.goal === 'stop');
-  const number: Phrase = needsOffsets ? ['{0} ({1})', failureCount, offsetsTopic] : String(failureCount);
-  return [
-    'Warning: {0}',
-    ['Failures ({0}) that stop consumer groups: {1}. Check them with --goal read.', kind, number],
-  ];
+interface Check {
+  readonly table: readonly ProvedCell[];
+  readonly subject: Subject;
+  readonly kind: FailureKind;
+  readonly requiredCount: number;
+  readonly breach: Breach | undefined;
+}
+
+/** Prints what `--require` says on standard error. @throws CheckFailed */
+export function endCheck(context: CliContext, check: Check): void {
+  const { kind, requiredCount, breach } = check;
+  const warning = warningAboutGroups(check);
+  if (warning) context.err(localized(context, ['Warning: {0}', warning]));
+  if (!breach) return;
+  context.err(
+    localized(context, ['--require {0} is not met for the kind {1}. {2}', requiredCount, kind, breach.reason]),
+  );
+  throw new CheckFailed();
+}
+
+/** Consumers may stop with fewer failures than the check suggests. */
+function warningAboutGroups({ table, subject, kind, requiredCount, breach }: Check): Phrase | undefined {
+  const { failureCount = Infinity, weakest } = table.find((cell) => cell.kind === kind && cell.goal === 'read')!;
+  const suggestedCount = breach?.cell?.failureCount ?? requiredCount + 1;
+  if (failureCount >= suggestedCount) return breach ? undefined : subject.missingOffsetsText;
+  const stopsOnlyCommits = weakest.every(({ answer }) => answer.goal === 'stop');
+  const number = stopsOnlyCommits ? `${failureCount} (${offsetsTopic})` : failureCount;
+  return ['Failures ({0}) that stop consumer groups: {1}. Check them with --goal read.', kind, number];
 }

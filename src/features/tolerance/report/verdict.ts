@@ -35,7 +35,7 @@ export function verdictOf(table: readonly ProvedCell[], { doubts, groups }: Subj
   const brokers: Phrase = byTwoBrokers ? ['one broker'] : ['two brokers'];
   if (rackCells.length === 0)
     return byTwoBrokers?.cell
-      ? ['Survives one broker, but not two: {0}.', harms[byTwoBrokers.cell.goal]]
+      ? ['Survives one broker. After two failures, {0}.', harms[byTwoBrokers.cell.goal]]
       : ['Survives {0}.', brokers];
   return groups.some(({ shape }) => stopsWithoutRackAndBroker(shape))
     ? ['Survives {0} or one rack. It does not survive both.', brokers]
