@@ -112,7 +112,8 @@ export class AdviceJudge {
   /** The data of `kafka-lab tolerance --format json`. */
   async ask(layout: Layout, { kind, goal }: Question) {
     const { profile, brokerCount, racks, voterRacks, topics } = layout;
-    const cluster = `--profile ${profile} --broker-config offsets.topic.replication.factor=${layout.offsetsCount}${layout.isCombined ? ' --combined' : ''}`;
+    const offsets = `--broker-config offsets.topic.replication.factor=${layout.offsetsCount}`;
+    const cluster = `--profile ${profile} ${offsets}${layout.isCombined ? ' --combined' : ''}`;
     let line = `kafka-lab tolerance --format json --acks ${layout.acks}${option('kind', kind)}${option('goal', goal)}`;
     line += option('controller-racks', voterRacks);
     if (layout.isBuilt) await this.build(layout, cluster);

@@ -105,7 +105,7 @@ describe('a remark', () => {
       await console.ok('kafka-lab produce orders tea', 'kafka-lab broker stop 3');
       const { missingOffsetsText } = subjectOf(console, 'orders');
       const { out } = await console.run(
-        `kafka-console-consumer ${server} --topic orders --group g --from-beginning --max-messages 1 --timeout-ms 20000`,
+        `kafka-console-consumer ${server} --topic orders --group g --from-beginning --timeout-ms 20000`,
       );
       expect(missingOffsetsText === undefined).toBe(out.includes('tea'));
     },

@@ -6,7 +6,6 @@ import { afterTransition } from '../../../src/features/tolerance/model/transitio
 import { cellOf, Searches } from '../../../src/features/tolerance/search/answer';
 import { isOneCutAtATime, search } from '../../../src/features/tolerance/search/search';
 import { maxMembers, SeenStates } from '../../../src/features/tolerance/search/seenStates';
-import { searches } from './numbers';
 import { shapeOf } from './smallClusterPlayer';
 
 const bounds = (minFailures: number, maxFailures = minFailures) => ({ minFailures, maxFailures });
