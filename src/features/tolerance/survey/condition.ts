@@ -7,7 +7,7 @@ import { TroubleReader } from './troubles';
 
 /** What is wrong with a cluster's nodes and links. */
 export interface Condition {
-  readonly reader: Pick<TroubleReader, 'isServing' | 'troubleOf' | 'recordPlaces'>;
+  readonly reader: Pick<TroubleReader, 'isServing' | 'troubleOf' | 'lacksWatermark' | 'recordPlaces'>;
   /** A link is cut, or no controller works. */
   readonly hasClusterTrouble: boolean;
   /** The controller's id, if chance could not as well have chosen another one. */
@@ -40,6 +40,7 @@ export function healthyCondition(controllerCandidates: readonly number[], record
     reader: {
       isServing: () => true,
       troubleOf: () => undefined,
+      lacksWatermark: () => false,
       recordPlaces: (_, ids) => record && ids.map(() => record),
     },
     hasClusterTrouble: false,

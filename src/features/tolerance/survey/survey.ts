@@ -49,7 +49,7 @@ export class ShapeSurvey {
     const brokerIds = [...ordered, ...voters, ...this.spareControllers(replicas), ...separate];
     const leaderPosition = brokerIds.indexOf(partition.leader);
     const controllerPosition = fixedControllerId === undefined ? undefined : brokerIds.indexOf(fixedControllerId);
-    const plainMembers = this.membersOf(partition, brokerIds, replicas);
+    const plainMembers = this.membersOf(partition, brokerIds, replicas, settingsOf(ordered[0]!));
     return allSettings.map((settings) => {
       const minIsr = minIsrForWrites(
         settings.minInsyncReplicas,
@@ -98,7 +98,12 @@ export class ShapeSurvey {
     return [...new Set([...firstOfRacks, ...spare])].slice(0, Math.max(maxSpareControllers, firstOfRacks.length));
   }
 
-  private membersOf(partition: Partition, ids: readonly number[], replicas: readonly number[]): readonly Member[] {
+  private membersOf(
+    partition: Partition,
+    ids: readonly number[],
+    replicas: readonly number[],
+    { acks }: Settings,
+  ): readonly Member[] {
     const { places } = this;
     const { reader, fixedControllerId } = this.condition;
     const racks = ids.map((id) => places.rackOf(id) ?? id);
@@ -116,7 +121,7 @@ export class ShapeSurvey {
         isSeparate: isSeparate || undefined,
         rack: places.hasRacks ? distinctRacks.indexOf(racks[position]!) : undefined,
         trouble: trouble && isSeparate ? { ...trouble, hasSession: false } : trouble,
-        ...(this.acks !== 1 && reader.lacksWatermark(partition, id) && { lacksWatermark: true }),
+        ...(acks !== 1 && reader.lacksWatermark(partition, id) && { lacksWatermark: true }),
       };
     });
   }
