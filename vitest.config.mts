@@ -59,6 +59,8 @@ export function project(name: string, { exclude = [], ...settings }: NonNullable
 export default defineConfig({
   test: {
     globalSetup: ['test/tempFolder.ts'],
+    // `vitest related` sees no import of src, and would report success without running a test.
+    passWithNoTests: false,
     reporters: ['./test/quietReporter.ts'],
     // The stress tests print their figures also when they pass.
     silent: process.env.KAFKA_LAB_LONG === '1' ? false : 'passed-only',

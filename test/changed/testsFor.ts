@@ -1,0 +1,76 @@
+// Most tests reach the code through a command line, so imports alone do not tell which tests cover a file.
+import { readFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { pathsBelow } from '../projectFiles';
+
+export const projectFolder = resolve(import.meta.dirname, '../..');
+
+/** Tests that cover a part of the project from another folder. Both sides are beginnings of paths. */
+export const distantTests: Readonly<Record<string, readonly string[]>> = {
+  'src/base/': ['test/conformance/', 'test/released/'],
+  'src/sim/': ['test/sim/', 'test/conformance/'],
+  'src/storage/': ['test/storage/', 'test/sim/scenarios', 'test/released/'],
+  'src/kafka/': ['test/kafka/', 'test/conformance/'],
+  'src/features/': ['test/released/'],
+  'src/cli/': ['test/docs/commandsPage', 'test/released/'],
+  'fixtures/drills/': ['test/features/drills/'],
+  'fixtures/exams/': ['test/features/exams/'],
+  'fixtures/explain/': ['test/features/explain/'],
+  'fixtures/labs/': ['test/features/labs/', 'test/features/labs/labs.full.test.ts', 'test/process/tour'],
+  'fixtures/logs/': ['test/sim/nodeLogs/'],
+  'fixtures/transcripts/': ['test/conformance/', 'test/oracle/'],
+  'docs/': ['test/docs/'],
+  'docs/guide/': ['test/docs/examples.full.test.ts'],
+  README: ['test/docs/'],
+  CHANGELOG: ['test/docs/'],
+};
+
+const testCode = pathsBelow(join(projectFolder, 'test'))
+  .filter((path) => path.endsWith('.ts'))
+  .map((path) => `test/${path}`);
+const allTests = testCode.filter((path) => /(?<!\.long)\.test\.ts$/.test(path));
+const importsByFile = new Map(testCode.map((path) => [path, importsOf(path)]));
+
+function importsOf(path: string): readonly string[] {
+  const imports = readFileSync(join(projectFolder, path), 'utf8').matchAll(/from '(\.[^']*)'/g);
+  return [...imports].map(([, name]) => join(dirname(path), `${name}.ts`));
+}
+
+/** The file itself if it is a test, and the tests that import it, also through other files in `test`. */
+function testsImporting(path: string): string[] {
+  const files = new Set([path]);
+  for (const file of files) {
+    for (const [importer, imports] of importsByFile) if (imports.includes(file)) files.add(importer);
+  }
+  return allTests.filter((test) => files.has(test));
+}
+
+const testsBeginningWith = (start: string): string[] => allTests.filter((test) => test.startsWith(start));
+
+/** The tests of the nearest folder that has some. The tests of one feature say nothing about another. */
+function testsBeside(path: string): string[] {
+  const folder = dirname(path.replace(/^src\//, 'test/'));
+  if (!folder.startsWith('test/') || folder === 'test/features') return [];
+  const tests = testsBeginningWith(`${folder}/`);
+  return tests.length > 0 ? tests : testsBeside(folder);
+}
+
+/**
+ * The test files for a path from the project's folder. A file without tests of its own gets all tests.
+ * @param withFull whether to include the files of `test:full` even if faster ones exist
+ */
+export function testsFor(path: string, withFull: boolean): string[] {
+  if (allTests.includes(path)) return [path];
+  const preferFast = (tests: string[]) => {
+    const fast = tests.filter((test) => !test.endsWith('.full.test.ts'));
+    return withFull || fast.length === 0 ? tests : fast;
+  };
+  const beside = testsBeside(path);
+  const distant = Object.entries(distantTests)
+    .filter(([start]) => path.startsWith(start))
+    .flatMap(([, starts]) => starts.flatMap((start) => preferFast(testsBeginningWith(start))));
+  const isSource = path.startsWith('src/');
+  if (beside.length === 0 && (isSource || distant.length === 0)) return preferFast(allTests);
+  const near = preferFast([...beside, ...testsImporting(path)]);
+  return [...new Set([...near, ...distant, ...(isSource ? ['test/tidy.test.ts'] : [])])];
+}
