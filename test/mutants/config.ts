@@ -31,6 +31,28 @@ export const targets: Readonly<Record<string, readonly string[]>> = {
   explain: ['features/explain/'],
   sessions: ['sim/cluster/kraft/sessions.ts', 'sim/cluster/zookeeper/sessions.ts', 'sim/cluster/kraft/quorum.ts'],
   reassignments: ['sim/cluster/kraft/reassignment.ts', 'sim/cluster/zookeeper/reassignment.ts'],
+  tools: [
+    'kafka/tools/configs/',
+    'kafka/tools/consumer-groups/',
+    'kafka/tools/electionFile.ts',
+    'kafka/tools/elections.ts',
+    'kafka/tools/get-offsets/',
+    'kafka/tools/groups/',
+    'kafka/tools/leader-election/',
+    'kafka/tools/preferred-replica-election/',
+    'kafka/tools/reassign-partitions/',
+    'kafka/tools/topics/',
+  ],
+  settings: [
+    'sim/cluster/configs/brokerConfigState.ts',
+    'sim/cluster/configs/describeBrokerConfigs.ts',
+    'sim/cluster/configs/describeTopicConfigs.ts',
+    'sim/cluster/configs/describedConfig.ts',
+    'sim/cluster/configs/topicDefaults.ts',
+    'sim/model/effectiveConfig.ts',
+    'sim/model/knownConfigs.ts',
+    'sim/model/logConfig.ts',
+  ],
 };
 
 /** These files of the targets only put a result into words. */

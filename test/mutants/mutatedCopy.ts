@@ -42,10 +42,13 @@ export function describeMutant({ fileName, location: { start, end }, replacement
   return `src/${fileName}:${start.line + 1}  ${original}  ->  ${replacement.replaceAll(/\s+/g, ' ').slice(0, 100)}`;
 }
 
-/** All mutants of the target files whose path matches `pattern`, in a random order that depends on the seed. */
-export async function shuffledMutants(seed: string, pattern: RegExp): Promise<readonly Mutant[]> {
+/** All mutants of the target files that `isWanted` selects, in a random order that depends on the seed. */
+export async function shuffledMutants(
+  seed: string,
+  isWanted: (fileName: string) => boolean,
+): Promise<readonly Mutant[]> {
   const names = pathsBelow(join(projectFolder, 'src')).filter(
-    (name) => name.endsWith('.ts') && subjectOf(name) && !excludedFiles.includes(name) && pattern.test(name),
+    (name) => name.endsWith('.ts') && subjectOf(name) && !excludedFiles.includes(name) && isWanted(name),
   );
   const { mutants } = await instrument(names, functionBodiesIn);
   const rankOf = (mutant: Mutant) => createHash('sha256').update(seed).update(keyOf(mutant)).digest().readUInt32BE();

@@ -1,4 +1,5 @@
-// npm run test:mutants -- [--seed N] [--count N] [--source PATTERN] [--together N] [TEST_PATH...]
+// npm run test:mutants -- [--seed N] [--count N] [--subject NAME]... [--source PATTERN] [--together N] [--fast]
+//   [TEST_PATH...]
 // Makes small wrong changes in a copy of src, and lists those that the tests of `.ci/run` do not notice.
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
@@ -15,6 +16,9 @@ const { values, positionals: testPaths } = parseArgs({
   options: {
     seed: { type: 'string', default: '1' },
     count: { type: 'string', default: '200' },
+    subject: { type: 'string', multiple: true, default: Object.keys(targets) },
+    // Only the tests of `npm test`.
+    fast: { type: 'boolean', default: false },
     source: { type: 'string', default: '' },
     // If a sample has many mutants of one file, they hide each other. A small number prevents that.
     together: { type: 'string', default: '1000' },
@@ -37,7 +41,7 @@ interface TestFile {
 
 /** The files of `npm test`, and then those of `test:full`. The nearest come first. */
 function testFilesIn(copy: string): readonly TestFile[] {
-  const projects = ['unit', 'program', 'isolated', 'full'].map((name) => `--project=${name}`);
+  const projects = ['unit', 'program', ...(values.fast ? [] : ['isolated', 'full'])].map((name) => `--project=${name}`);
   const listing = ['list', ...testPaths, ...projects, '--filesOnly', '--json'];
   const files = JSON.parse(execFileSync('node_modules/.bin/vitest', listing, { cwd: copy, encoding: 'utf8' }));
   const beginsWith = (file: string) => (start: string) => relative(copy, file).startsWith(start);
@@ -69,7 +73,12 @@ function printResult(sample: readonly Mutant[], survivors: readonly Mutant[]): v
 }
 
 const [count, together] = [positiveNumber('count'), positiveNumber('together')];
-const all = await shuffledMutants(values.seed, new RegExp(values.source));
+if (values.subject.some((subject) => !Object.hasOwn(targets, subject))) {
+  console.error(`--subject must be one of ${Object.keys(targets).join(', ')}`);
+  process.exit(2);
+}
+const isWanted = (name: string) => values.subject.includes(subjectOf(name)!) && new RegExp(values.source).test(name);
+const all = await shuffledMutants(values.seed, isWanted);
 if (all.length === 0) {
   console.error('--source matches none of the targets in test/mutants/config.ts');
   process.exit(2);
