@@ -28,7 +28,8 @@ jobs:
         if: runner.os == 'Linux'
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - if: runner.os == 'Linux'
-        run: sudo apt-get update && sudo apt-get install --yes gawk kcat zsh fish strace && npm run test:full
+        run: sudo apt-get update && sudo apt-get install --yes gawk kcat zsh fish strace
+      - run: npm run test:full
   windows:
     strategy:
       fail-fast: false
