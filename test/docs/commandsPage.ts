@@ -37,7 +37,7 @@ const purposes = {
     'Start a broker or controller from its [properties file](../guide/follow-a-course.md#a-cluster-by-hand).',
   'kafka-server-stop': 'Stop brokers and controllers.',
   'zookeeper-server-start': 'Start ZooKeeper, in a cluster that uses it.',
-  'zookeeper-server-stop': 'Stop ZooKeeper, after the brokers.',
+  'zookeeper-server-stop': 'Stop ZooKeeper. Stop the brokers first, because their shutdown needs it.',
   'kafka-run-class': 'Run a tool by the name of its Java class, such as `kafka.tools.GetOffsetShell` in 2.8.',
   'zookeeper-shell': "Show and change Kafka's znodes.",
 };
@@ -52,42 +52,73 @@ function commandsBelow(lines) {
   });
 }
 
-/** Many commands have these options, so the page explains them once. */
+/** Many commands have these options. Their lines name them, and the page explains them once. */
 const commonOptions = {
-  '--format json': 'prints JSON for scripts. Most commands that show something have it',
-  '--lang ko': 'prints Korean',
-  '--after 20s': 'returns at once, and acts after this cluster time. For `fault`, and to stop, kill or start a node',
-  '--no-wait': 'does not wait until a node has started or stopped',
-  '--profile': "selects Kafka's version and mode, such as `3.9-zk`",
-  '--topic': 'selects topics by a name, a list with commas, or a regular expression',
-  '--name': 'sets your name in a hand-in',
-  '--yes': 'does not ask for confirmation',
-  '--shell': 'lets a lab run [any program](lab-format.md#which-commands-a-lab-may-run)',
+  '--format': '`json` is for scripts. Its fields stay in later releases',
+  '--lang': 'the language of the output. Every command accepts it',
+  '--after': 'returns at once, and [acts after this cluster time](faults.md#commands-with---after), such as `20s`',
 };
 
-const firstClauseOf = (description) => cell(description).replace(/(?:; (?!manual)| \((?:choices|default):).*/, '');
-
-/** The options of a command or subcommand, without the common ones. */
-function optionsOf(name) {
-  return (sections(helps.get(name)).get('Options:') ?? []).flatMap((line) => {
-    const [, option, description] = /(--[a-z-]+).*? {2,}(\S.*)/.exec(line) ?? [];
-    const isCommon = `${Object.keys(commonOptions).join(' ')} --help `.includes(`${option} `);
-    if (!option || (isCommon && !['tour --no-wait', 'env --shell'].includes(`${name} ${option}`))) return [];
-    return [{ option, text: firstClauseOf(description) }];
+/** The arguments or the options of a command, each with its value and its whole description. */
+function entriesOf(name, heading) {
+  return (sections(helps.get(name)).get(heading) ?? []).flatMap((line) => {
+    const [, term, description = ''] = /^ {2}(\S.*?)(?: {2,}(\S.*))?$/.exec(line) ?? [];
+    return term && !term.includes('--help') ? [{ term, text: cell(description).replaceAll(/"([^"]*)"/g, '`$1`') }] : [];
   });
 }
 
-/** A command's row. Below it are its subcommands, and a row for each option. */
+const isCommon = ({ term }) => term.split(' ')[0] in commonOptions;
+
+/** "--format text|json", because the choices differ between commands. */
+function withChoices({ term, text }) {
+  const choices = /choices: (.*?)(?:, default|\))/.exec(text)?.[1];
+  return choices ? term.replace(/<.*>/, choices.replaceAll('`', '').replaceAll(', ', '|')) : term;
+}
+
+/** How to write a command. Below that is a row for each argument and option, and then each subcommand. */
 function rowsOf({ name, description }) {
-  const subcommands = commandsBelow(sections(helps.get(name)).get('Commands:') ?? []).map((each) => each.name);
-  const optionRows = (words) =>
-    optionsOf([name, ...words].join(' ')).map(({ option, text }) => `  - \`${[...words, option].join(' ')}\`: ${text}`);
+  const subcommands = commandsBelow(sections(helps.get(name)).get('Commands:') ?? []);
+  const options = entriesOf(name, 'Options:');
+  const usage = /^Usage: (.*)/.exec(helps.get(name))[1].replace(' [options]', '');
+  const line = [
+    usage,
+    ...options
+      .filter((option) => isCommon(option) && !option.term.startsWith('--lang'))
+      .map((option) => `[${withChoices(option)}]`),
+  ].join(' ');
+  const entries = [...entriesOf(name, 'Arguments:'), ...options.filter((option) => !isCommon(option))];
   return [
-    `- **${name}**: ${firstClauseOf(description)}`,
-    ...(subcommands.length > 0 ? [`  - ${subcommands.map((each) => `**${each}**`).join(', ')}`] : []),
-    ...optionRows([]),
-    ...subcommands.flatMap((each) => optionRows([each])),
+    `- \`${line}\`: ${cell(description)}`,
+    ...entries.map(({ term, text }) => `  - \`${term}\`: ${text}`),
+    ...subcommands.flatMap((each) => rowsOf({ ...each, name: `${name} ${each.name}` })),
   ];
+}
+
+/** The everyday forms of the main tools, without --bootstrap-server. A test runs them in this order. */
+export const toolForms = [
+  'kafka-topics --create --topic orders --partitions 3 --replication-factor 3 --config min.insync.replicas=2',
+  'kafka-topics --list',
+  'kafka-topics --describe --topic orders',
+  'kafka-topics --describe --under-replicated-partitions',
+  'kafka-topics --alter --topic orders --partitions 6',
+  'kafka-configs --describe --entity-type topics --entity-name orders --all',
+  'kafka-configs --alter --entity-type topics --entity-name orders --add-config retention.ms=60000',
+  'kafka-configs --alter --entity-type topics --entity-name orders --delete-config retention.ms',
+  'kafka-configs --alter --entity-type brokers --entity-default --add-config min.insync.replicas=2',
+  'kafka-leader-election --election-type preferred --all-topic-partitions',
+  'kafka-leader-election --election-type unclean --topic orders --partition 0',
+  'kafka-reassign-partitions --list',
+  'kafka-console-producer --topic orders',
+  'kafka-console-consumer --topic orders --group billing --from-beginning --max-messages 1',
+  'kafka-consumer-groups --describe --group billing',
+  'kafka-consumer-groups --reset-offsets --group billing --topic orders --to-earliest --execute',
+  'kafka-get-offsets --topic orders --time earliest',
+  'kafka-topics --delete --topic orders',
+];
+
+function toolRows(name) {
+  const forms = toolForms.filter((form) => form.startsWith(`${name} `));
+  return [`- **${name}**: ${cell(purposes[name])}${profilesWith(name)}`, ...forms.map((form) => `  - \`${form}\``)];
 }
 
 function profilesWith(tool) {
@@ -109,8 +140,8 @@ export function commandsPage() {
     '',
     '## kafka-lab',
     '',
-    '`kafka-lab help COMMAND` adds the details, the arguments, the defaults and examples. Several commands share',
-    'these options:',
+    '`<id>` is a value that you must give, and `[id]` one that you may leave out. `...` allows several.',
+    '`kafka-lab help COMMAND` adds examples. Several commands share these options:',
     '',
     ...Object.entries(commonOptions).map(([option, text]) => `- \`${option}\`: ${text}`),
     ...groups.flatMap(([heading, lines]) => [
@@ -124,8 +155,9 @@ export function commandsPage() {
     '',
     'Each tool also has a name with `.sh`. Options, output and exit codes are those of the simulated release. A tool',
     'that the release does not have, or that is not simulated, prints what to use instead.',
+    '`TOOL --help` lists the options of your release. Add `--bootstrap-server localhost:9092` to each example.',
     '',
-    ...Object.keys(tools).map((name) => `- **${name}**: ${cell(purposes[name])}${profilesWith(name)}`),
+    ...Object.keys(tools).flatMap(toolRows),
     '',
   ].join('\n');
 }

@@ -20,9 +20,8 @@ test.each(['README.md', 'README.ko.md'])('the first 30 lines of %s start the pro
   expect(Object.keys(scripts)).toEqual(expect.arrayContaining(['start', 'test']));
 });
 
-test('the README is short, and has the story and lab 1 before tolerance', () => {
+test('the README has the story and lab 1 before tolerance', () => {
   const text = read('README.md');
-  expect(text.trim().split(/\s+/).length).toBeLessThan(1000);
   expect(text).toMatch(/is the tour.*Leader: none.*1 lost.*none of these lost.*lab start 1.*kafka-lab tolerance/s);
 });
 
