@@ -30,6 +30,8 @@ export default function setup(): () => void {
   // Some tests run commands as another user.
   chmodSync(folder, 0o755);
   process.env.TMPDIR = folder;
+  // kafka-lab keeps the results of drills and the list of recent clusters there.
+  process.env.XDG_DATA_HOME = join(folder, 'user-data');
   return () => rmSync(folder, { recursive: true, force: true });
 }
 
