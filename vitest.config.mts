@@ -20,7 +20,8 @@ export const isolatedTests = ['test/storage/sessions/runaway.full.test.ts', 'tes
 const otherProjectsTests = [...fullTests, ...longTests];
 
 /** A file is no unit test if it imports something that runs programs, measures time or makes random input. */
-const slowImport = /from '(?:node:child_process|fast-check|.*\/(?:sandbox|replayShell|console|clusterPlayer|soon))';/;
+const slowImport =
+  /from '(?:node:child_process|fast-check|.*\/(?:sandbox|replayShell|console|clusterPlayer|soon|testSavedFiles))';/;
 
 const unitTests = ['base', 'sim', 'host', 'storage', 'kafka']
   .flatMap((group) =>

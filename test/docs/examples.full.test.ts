@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { projectFolder, Sandbox } from '../process/sandbox';
 import { namesIn } from '../projectFiles';
+import { coreGuides, testConsoleBlocks } from './consoleBlocks';
 import { runJavaScript, tokensOf, vitestArgv } from './pageExamples';
 
 const sandbox = new Sandbox();
@@ -25,12 +26,9 @@ test.each(guide)('%s begins with an example', (page) => {
   expect(first.lang).toBe(otherLanguages[page] ?? 'console');
 });
 
-test.each(guide.filter((page) => tokensOf(page).some(({ lang }) => lang === 'console')))(
-  'the console blocks of %s show the real output (lab run --yes --shell --update writes it)',
-  (page) => {
-    const answer = sandbox.run(['kafka-lab', 'lab', 'run', join(projectFolder, page), '--yes', '--shell', '--strict']);
-    expect(answer, answer.stdout).toMatchObject({ stderr: '', exitCode: 0 });
-  },
+testConsoleBlocks(
+  sandbox,
+  guide.filter((page) => !coreGuides.includes(page) && tokensOf(page).some(({ lang }) => lang === 'console')),
 );
 
 test('each example of docs/guide/losing-records.md works alone', () => {

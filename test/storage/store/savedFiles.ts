@@ -15,11 +15,12 @@ export function useSavedFiles(name: string) {
   afterEach(() => sandbox.remove());
 
   const releasedOutput = (file: string) => readFileSync(join(sandbox.folder, `${file}.txt`), 'utf8');
+  const releasedJson = (file: string) => JSON.parse(releasedOutput(file));
   /** Returns a function that runs kafka-lab with the cluster of this folder. */
   const labIn = (folder: string) => (words: string) => {
     const answer = sandbox.run(`kafka-lab ${words}`, { KAFKA_LAB_HOME: join(sandbox.folder, folder, '.kafka-lab') });
     expect(answer, words).toMatchObject({ stderr: '', exitCode: 0 });
     return answer.stdout;
   };
-  return { sandbox, releasedOutput, labIn };
+  return { sandbox, releasedOutput, releasedJson, labIn };
 }
