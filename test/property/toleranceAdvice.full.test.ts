@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
-import { isLong } from '../long';
+import { isLong, printFigure } from '../long';
 import '../seed';
 import { AdviceJudge, type Layout, type Question } from './toleranceAdvice';
 
@@ -73,9 +73,10 @@ test('a user who follows the advice gets the promised gain, at the named price',
   const property = fc.asyncProperty(cases, async ([layout, question]) => {
     const answer = await judge.ask(layout, question);
     if (!answer.advice) return;
-    adviceCount++;
     expect(await judge.objections(layout, question, answer), JSON.stringify(answer.advice)).toEqual([]);
+    adviceCount++;
   });
-  await fc.assert(property, { numRuns: isLong ? 60 : 5, endOnFailure: true, unbiased: true });
+  await fc.assert(property, { numRuns: isLong ? 60 : 5, endOnFailure: true, unbiased: true, maxSkipsPerRun: 1 });
+  printFigure(`the advice was followed in ${adviceCount} layouts`);
   expect(adviceCount).toBeGreaterThan(0);
 }, 3_600_000);

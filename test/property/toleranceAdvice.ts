@@ -1,6 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
+import fc from 'fast-check';
+import { expect } from 'vitest';
 import { server } from '../features/tolerance/numbers';
+import { printFigure } from '../long';
 import { Console } from './console';
 
 // Reads an advice as a user does, builds the cluster that it describes, and asks again. It uses only commands.
@@ -158,8 +161,18 @@ export class AdviceJudge {
     if (hasStoppedBroker) await this.run('kafka-lab broker stop 2');
   }
 
+  private async runHere(line: string): Promise<string> {
+    const { out, err, exitCode } = await this.console.run(line);
+    // Such a table has a gap, and cannot judge an advice. tolerance.full.test.ts judges the accidents.
+    const unconfirmed = /an accident does not happen \(.*?\)/.exec(err);
+    if (unconfirmed) printFigure(`left out, because ${unconfirmed}: ${line}`);
+    fc.pre(!unconfirmed);
+    expect(exitCode, `${line}\n${err}`).toBe(0);
+    return out;
+  }
+
   private async run(line: string): Promise<string> {
-    if (!this.releaseFolder) return this.console.ok(line);
+    if (!this.releaseFolder) return this.runHere(line);
     const [name, ...words] = line.split(' ');
     const { home } = this.console;
     const program = join(this.releaseFolder, 'dist/bin', `${name}.cjs`);

@@ -6,6 +6,7 @@ import { wrapWords } from '../../../src/base/text/columns';
 import { reachesGoal } from '../../../src/features/tolerance/model/goals';
 import { presentStates } from '../../../src/features/tolerance/model/presentStates';
 import { explore } from '../../../src/features/tolerance/search/search';
+import { hasScript } from '../../machine';
 import { Sandbox } from '../../process/sandbox';
 import { server } from './numbers';
 import { shapeOf } from './smallClusterPlayer';
@@ -136,4 +137,11 @@ test('the topic for offsets will be spread over the racks', () => {
 test('two racks survive the failure of one if the controllers are in three racks', () => {
   const question = '--replication-factor 2 --racks a,b --require 1 --kind rack --controller-racks a,b,c';
   expect(sandbox.run(`kafka-lab tolerance ${question}`).exitCode).toBe(0);
+});
+
+test.runIf(hasScript)('only a terminal gets the verdict, and the reason for the 1 of any', async () => {
+  const command = 'kafka-lab tolerance --config min.insync.replicas=2';
+  const shown = await sandbox.onTerminal(`stty cols 80 rows 24; ${command} 2> /dev/null`, []);
+  expect(shown).toMatch(/^[^\n]*Survives one broker.*even in a good layout.*Nothing to change/s);
+  expect(sandbox.run(command).stdout).not.toMatch(/Survives|good layout/);
 });

@@ -1,9 +1,8 @@
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import { type Case, type Cell, cellOf, fewestOf, minFailures, Searches } from '../search/answer';
 import type { Finding } from '../search/search';
-import { type Blueprint, type PartitionSet, surveyBlueprint } from '../survey/blueprint';
+import { type Blueprint, type PartitionSet, type SurveyedSets, surveyBlueprint } from '../survey/blueprint';
 import { fitsSearch } from '../survey/partitionReader';
-import type { ShapeGroup } from '../survey/survey';
 import type { Goal } from '../terms';
 import type { Question } from './questions';
 
@@ -14,17 +13,17 @@ export function survivedCount({ failureCount, searchedUpTo }: Finding): number {
 
 /** Asks the questions of the table again, about a changed blueprint. */
 export class TriedCopy {
-  private readonly groupsBySet: ReadonlyMap<PartitionSet, readonly ShapeGroup[]>;
+  private readonly surveyed: readonly SurveyedSets[];
 
   constructor(
     private readonly searches: Searches,
     readonly blueprint: Blueprint,
   ) {
-    this.groupsBySet = surveyBlueprint(blueprint);
+    this.surveyed = surveyBlueprint(blueprint);
   }
 
   get fitsSearch(): boolean {
-    return [...this.groupsBySet.values()].every((groups) => groups.every(fitsSearch));
+    return this.surveyed.every(({ groups }) => groups.every(fitsSearch));
   }
 
   /** The partitions that are not known to survive this many failures. */
@@ -32,7 +31,7 @@ export class TriedCopy {
     const bounds = { minFailures: count, maxFailures: count };
     const isWeak = (each: Case): boolean =>
       survivedCount(this.searches.find(each.group.shape, kind, each.goal, bounds)) < count;
-    return this.blueprint.sets.filter((set) => this.casesOf(set, goal).some(isWeak));
+    return this.surveyed.filter((each) => casesOf(each, goal).some(isWeak)).flatMap(({ sets }) => sets);
   }
 
   /** The new number, as the table would show it. Earlier searches may have ended too soon for that. */
@@ -51,13 +50,12 @@ export class TriedCopy {
   }
 
   private allCases(goal: Goal): readonly Case[] {
-    const cases = this.blueprint.sets.flatMap((set) => this.casesOf(set, goal));
-    return [...new Map(cases.map((each) => [JSON.stringify([each.group.shape, each.goal]), each])).values()];
+    return this.surveyed.flatMap((each) => casesOf(each, goal));
   }
+}
 
-  private casesOf(set: PartitionSet, goal: Goal): readonly Case[] {
-    const groups = this.groupsBySet.get(set)!;
-    if (goal === 'read' && set.topic === offsetsTopic) return groups.map((group) => ({ group, goal: 'stop' }));
-    return set.isAsked ? groups.map((group) => ({ group, goal })) : [];
-  }
+function casesOf({ groups, sets }: SurveyedSets, goal: Goal): readonly Case[] {
+  const { topic, isAsked } = sets[0]!;
+  if (goal === 'read' && topic === offsetsTopic) return groups.map((group) => ({ group, goal: 'stop' }));
+  return isAsked ? groups.map((group) => ({ group, goal })) : [];
 }

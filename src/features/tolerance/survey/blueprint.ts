@@ -1,3 +1,4 @@
+import { offsetsTopic } from '../../../sim/model/topicNames';
 import { type RecordPlace, usesKraft } from '../model/shape';
 import { newPartition } from '../model/smallCluster';
 import { comingPartitions } from './comingTopics';
@@ -26,8 +27,14 @@ export interface Blueprint extends Pick<NodePlaces, 'combinedIds' | 'separateIds
   readonly sets: readonly PartitionSet[];
 }
 
-/** The shapes of each set, from the same survey that reads a cluster. Sets that are alike share one list. */
-export function surveyBlueprint(blueprint: Blueprint): ReadonlyMap<PartitionSet, readonly ShapeGroup[]> {
+/** Sets of any number of topics that give the same answers. */
+export interface SurveyedSets {
+  readonly sets: PartitionSet[];
+  readonly groups: readonly ShapeGroup[];
+}
+
+/** The shapes of a blueprint, from the same survey that reads a cluster. */
+export function surveyBlueprint(blueprint: Blueprint): readonly SurveyedSets[] {
   const { brokerIds, racksById, sets } = blueprint;
   const places: NodePlaces = { ...blueprint, rackOf: (id) => racksById.get(id) ?? null };
   const brokers = brokerIds.map((id) => ({ id, rack: places.rackOf(id), fenced: false }));
@@ -40,12 +47,18 @@ export function surveyBlueprint(blueprint: Blueprint): ReadonlyMap<PartitionSet,
     for (const partition of partitions) survey.add(partition, topic, () => repaired);
     return survey.groups;
   };
-  const known = new Map<string, readonly ShapeGroup[]>();
-  return new Map(
-    sets.map((set) => {
-      const key = JSON.stringify([set.settings, set.replicaCount, set.placement, set.record]);
-      if (!known.has(key)) known.set(key, groupsOf(set));
-      return [set, known.get(key)!];
-    }),
-  );
+  const byPlacement = new Map<string, SurveyedSets>();
+  const byShapes = new Map<string, SurveyedSets>();
+  for (const set of sets) {
+    const role = [set.isAsked, set.topic === offsetsTopic];
+    const placementKey = JSON.stringify([role, set.settings, set.replicaCount, set.placement, set.record]);
+    if (!byPlacement.has(placementKey)) {
+      const groups = groupsOf(set);
+      const shapesKey = JSON.stringify([role, groups.map(({ shape }) => shape)]);
+      if (!byShapes.has(shapesKey)) byShapes.set(shapesKey, { sets: [], groups });
+      byPlacement.set(placementKey, byShapes.get(shapesKey)!);
+    }
+    byPlacement.get(placementKey)!.sets.push(set);
+  }
+  return [...byShapes.values()];
 }
