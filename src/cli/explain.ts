@@ -11,7 +11,7 @@ export function addExplainCommand(program: Command, context: CliContext): void {
     .command('explain')
     .argument(
       '[name...]',
-      'a topic, partition, broker, group, term, setting or error message; default: the last change',
+      'a topic, partition, broker, group, term, setting or error message; default: what fails now',
     )
     .description('explain a topic, a partition, a broker, a group, a term, a setting, or a message of a tool')
     .option('--line <text>', 'a line of --describe output, a log line, or an error message')

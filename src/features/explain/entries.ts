@@ -4,7 +4,7 @@ import { type ProfileId, profilesSince } from '../../base/profiles/releases';
 import { languageCodes, type Translations } from '../../base/text/language';
 import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
-import type { Finder } from './findings';
+import type { Finder, StartFailures } from './findings';
 import type { Meaning } from './meanings';
 import type { SettingsOfKafkaClass } from './readers';
 
@@ -67,10 +67,10 @@ export interface ToolError extends EntryText, Translations<EntryText>, ProfileFi
   readonly replacedOptions?: Readonly<Record<string, readonly string[]>>;
   /** Searches the cluster for the cause. What it finds is also the hint on a terminal. */
   readonly finds?: Finder;
+  /** With `finds: start`, only these failures explain the line. The default is all. */
+  readonly startFailures?: StartFailures;
   /** Commands that help to find the cause. */
   readonly way?: readonly string[];
-  /** The commands of `way` repair a broker whose start has failed for this reason. */
-  readonly repairs?: string;
   /** Commands that reproduce the error, for a test. The last one prints it. They use the same cluster as `Term.see`. */
   readonly provoke?: readonly string[];
 }

@@ -1,6 +1,7 @@
 import { configCatalog } from '../../base/profiles/configs/configCatalog';
 import type { Profile } from '../../base/profiles/profile';
 import { defaultProfileId, profiles } from '../../base/profiles/profiles';
+import type { Translator } from '../../base/text/phrase';
 import { fileSystem } from '../../host/host';
 import { missingToolMessage } from '../../kafka/tools/registry';
 import { effectiveConfigs } from '../../sim/cluster/configs/brokerConfigState';
@@ -9,6 +10,7 @@ import { brokerConfigState } from '../../sim/cluster/nodeConfigs';
 import { Addresses } from '../../sim/model/addresses';
 import type { ClusterNode } from '../../sim/model/cluster';
 import { brokerConfigText, decidingController } from '../../sim/model/effectiveConfig';
+import type { ClusterEvent } from '../../sim/model/event';
 import { isBroker } from '../../sim/model/liveness';
 import { logDirsOf } from '../../sim/model/logDirs';
 import type { StoredCluster } from '../../sim/model/storedCluster';
@@ -16,8 +18,9 @@ import { isDrillRunning } from '../../storage/locations/drillFolder';
 import type { CliContext } from '../command/context';
 import { suggestedServer } from '../command/suggestedServer';
 import type { ToolError } from './entries';
-import { failedStarts } from './failedStarts';
-import { findingFor } from './findings';
+import { type Finding, findingFor } from './findings';
+import { authorIdIn, partitionsIn, peerIn, searchedPart } from './lineSubjects';
+import { relatedEvents } from './relatedEvents';
 
 // The example commands of `kafka-lab explain` are written with this topic and this broker address.
 const exampleTopic = 'orders';
@@ -103,9 +106,10 @@ export class ExampleCluster {
     return (broker.get(name) ?? topic.get(name))?.defaultValue ?? '';
   }
 
-  /** Replaces placeholders such as {min.insync.replicas} with this cluster's values. */
-  fillValues(text: string): string {
-    return text.replace(/\{([a-z][a-z.]+)\}/g, (_, name: string) => this.value(name));
+  /** Replaces placeholders such as {min.insync.replicas} with their values, and says whose values these are. */
+  fillValues(text: string, translate: Translator): string {
+    const sentence = this.exists ? '{0} in this cluster' : '{0} by default';
+    return text.replace(/\{([a-z][a-z.]+)\}/g, (_, name: string) => translate([sentence, this.value(name)]));
   }
 
   /**
@@ -120,19 +124,28 @@ export class ExampleCluster {
     return [`mkdir ${exampleFolder}`, `cd ${exampleFolder}`, `kafka-lab init --profile ${profile.id}`, ...steps];
   }
 
-  finding({ finds }: Pick<ToolError, 'finds'>, line: string): ReturnType<typeof findingFor> {
-    return finds && this.view && findingFor(this.view, finds, line);
+  finding({ finds, startFailures }: Pick<ToolError, 'finds' | 'startFailures'>, line: string): Finding | undefined {
+    return finds && this.view && findingFor(this.view, finds, line, startFailures);
   }
 
-  /** The commands for an error. A repair can destroy a disk, so it is only for a broker that has this very failure. */
-  wayOut({ way, repairs }: Pick<ToolError, 'way' | 'repairs'>): readonly string[] {
-    if (!way) return [];
-    if (!repairs) return this.runnableCommands(way);
+  relatedEvents({ finds }: Pick<ToolError, 'finds'>, line: string, translate: Translator): readonly ClusterEvent[] {
+    return finds && this.view ? relatedEvents(this.view, finds, line, translate) : [];
+  }
+
+  /** The commands that look at an error. They create nothing, because a new cluster or topic would be healthy. */
+  wayOut({ way = [] }: Pick<ToolError, 'way'>, line: string): readonly string[] {
     const { view } = this;
-    const lastFailures = new Map((view ? failedStarts(view) : []).map(({ nodeId, reason }) => [nodeId, reason]));
-    const broker = view?.nodes().find((node) => isBroker(node) && lastFailures.get(node.id) === repairs);
-    if (!broker) return this.runnableCommands(['kafka-lab status']);
-    return way.map((command) => command.replace(brokerIdInCommand, String(broker.id)));
+    if (this.isHidden) return [];
+    if (!view) return way.filter(worksOnRealCluster);
+    if (way.length > 0 && !view.nodes().some(isBroker)) return ['kafka-lab status'];
+    const commands = way
+      .filter((command) => this.hasToolFor(command))
+      .map((command) => forSubjectOf(view, searchedPart(line), command) ?? 'kafka-lab status');
+    return [...new Set(commands)].map((command) => command.replaceAll(exampleAddress, suggestedServer(view)));
+  }
+
+  private hasToolFor(command: string): boolean {
+    return missingToolMessage(command.split(' ')[0]!, this.profile) === undefined;
   }
 
   /**
@@ -157,10 +170,28 @@ export class ExampleCluster {
       );
     const address = view ? suggestedServer(view) : exampleAddress;
     const existingId = (id: string) => String(brokerIds.includes(Number(id)) ? id : brokerIds[0]);
-    const hasTool = (command: string) => missingToolMessage(command.split(' ')[0]!, this.profile) === undefined;
-    const adapted = commands.filter(hasTool).map((command) => command.replace(brokerIdInCommand, existingId));
+    const adapted = commands
+      .filter((command) => this.hasToolFor(command))
+      .map((command) => command.replace(brokerIdInCommand, existingId));
     return [...setup, ...adapted].map((command) => command.replaceAll(exampleAddress, address));
   }
+}
+
+const worksOnRealCluster = (command: string): boolean =>
+  !command.startsWith('kafka-lab ') && !command.includes(exampleTopic);
+
+/** An example command with the line's own broker or topic. Undefined if it needs one that the line does not name. */
+function forSubjectOf(view: StoredCluster, line: string, command: string): string | undefined {
+  if (brokerIdInCommand.test(command)) {
+    const broker = peerIn(view, line) ?? view.nodes().find((node) => isBroker(node) && node.id === authorIdIn(line));
+    return broker && command.replace(brokerIdInCommand, String(broker.id));
+  }
+  if (!command.includes(exampleTopic)) return command;
+  const [named] = partitionsIn(view, line) ?? [];
+  return (
+    named &&
+    command.replace(`${exampleTopic}-0`, `${exampleTopic}-${named.partition}`).replace(exampleTopic, named.topic)
+  );
 }
 
 function onlyShows(command: string): boolean {

@@ -1,3 +1,4 @@
+import type { Phrase } from '../../base/text/phrase';
 import type { FailedStart } from '../../sim/model/failedActions';
 import { hasProcess } from '../../sim/model/liveness';
 import type { StoredCluster } from '../../sim/model/storedCluster';
@@ -17,4 +18,28 @@ export function failedStarts(view: StoredCluster): readonly FailedStart[] {
         return [];
     return [action];
   });
+}
+
+/** Kafka's error for a failed start, if the failure has stored one. */
+export function errorOf(failure: FailedStart): string | undefined {
+  if (failure.reason === 'invalid-setting') return `${failure.exceptionClass}: ${failure.message}`;
+  if (failure.reason === 'other-cluster') return 'INCONSISTENT_CLUSTER_ID';
+  return 'message' in failure ? failure.message : undefined;
+}
+
+/** The last attempt to start a node, if it has failed. Its id may be that of a running node, or of none. */
+export function lastStartIfFailed(view: StoredCluster): FailedStart | undefined {
+  const last = view.past.failedActions(1).findLast(({ action }) => action.kind === 'start');
+  if (last?.action.kind !== 'start') return undefined;
+  for (const { record } of view.past.records({ type: 'NodeProcessRecord', firstOffset: last.nextOffset })) {
+    if (record.type === 'NodeProcessRecord' && hasProcess(record)) return undefined;
+  }
+  return last.action;
+}
+
+/** Says that a start has failed, and why. */
+export function failedStartText(failure: FailedStart): Phrase {
+  const reason: Phrase = errorOf(failure) ?? ['See: kafka-lab log {0} --level ERROR', failure.nodeId];
+  if (failure.nodeId < 0) return ['A start of a node has failed. {0}', reason];
+  return ['A start of node {0} has failed. {1}', failure.nodeId, reason];
 }

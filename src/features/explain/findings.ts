@@ -1,15 +1,27 @@
+import { groupBy } from '../../base/protocol/perTopic';
+import { maxMessageBytes } from '../../sim/log/append';
+import { hasActiveLeader } from '../../sim/log/replication';
+import { nameList } from '../overview/effects';
+import { type FailedStart } from '../../sim/model/failedActions';
+import { partitionText } from '../../base/protocol/topicPartition';
 import { countPhrase, type Phrase } from '../../base/text/phrase';
-import type { Partition } from '../../sim/model/cluster';
+import { dirsWithFault } from '../../sim/cluster/fullDisks';
+import type { ClusterNode, Partition } from '../../sim/model/cluster';
 import { brokerSetting } from '../../sim/model/effectiveConfig';
-import { isBroker } from '../../sim/model/liveness';
+import { cutSinceMs } from '../../sim/model/links';
+import { hasProcess, isBroker } from '../../sim/model/liveness';
 import type { StoredCluster } from '../../sim/model/storedCluster';
-import { offsetsTopic, transactionsTopic } from '../../sim/model/topicNames';
 import { suggestedServer } from '../command/suggestedServer';
 import { impossibleTopics } from '../overview/internalTopics';
+import { type OffsetProblem, offsetProblems } from '../overview/offsetProblems';
+import { failedStarts, failedStartText, lastStartIfFailed } from './failedStarts';
+import { authorIdIn, coordinatorIn, groupIn, namesIn, partitionsIn, peerIn, searchedPart } from './lineSubjects';
 import {
+  absenceSymptom,
   brokerSymptom,
   controllerSymptom,
   coordinatorSymptom,
+  offsetSymptom,
   type PartitionSymptomKind,
   partitionSymptom,
   placementSymptom,
@@ -20,35 +32,52 @@ import { automaticCreation } from './topicOrigin';
 
 // Matches a line of a tool or of a log to the cluster: to its topic, partition, group or broker.
 
-/** A search in a longer line would be slow. */
-const searchedLength = 2000;
-
 type Search = (view: StoredCluster, line: string) => readonly Symptom[];
 
 function inPartitions(...kinds: readonly PartitionSymptomKind[]): Search {
   return (view, line) => partitionSymptom(view, partitionsIn(view, line) ?? usablePartitions(view), kinds);
 }
 
-const coordinator: Search = (view, line) =>
-  /transaction|Producer ?Id|EndTxn/i.test(line.replace('transactionalId=null', ''))
-    ? coordinatorSymptom(view, transactionsTopic, /transactionalId=([^\],\s]+)/.exec(line)?.[1])
-    : coordinatorSymptom(
-        view,
-        offsetsTopic,
-        /(?:groupId=|(?:for|rebalance) group |Group ")([^\],\s"]+)/.exec(line)?.[1],
-      );
+const coordinator: Search = (view, line) => {
+  const { topic, key } = coordinatorIn(line);
+  return coordinatorSymptom(view, topic, key);
+};
 
 const broker: Search = (view, line) => {
-  const number = (pattern: RegExp) => Number(pattern.exec(line)?.[1]);
-  const id = number(/(?:leaderId=|[Nn]ode |to broker |\(id: |Connection to |:\d+\/)(-?\d+)\b/);
-  const port = number(/(?:localhost|127\.0\.0\.1):(\d+)/);
-  const brokers = view.nodes().filter(isBroker);
-  // A client gives a coordinator the id 2147483647 minus the broker's, and a bootstrap server a negative one.
-  const named =
-    brokers.find((each) => each.id === id || each.id === 2 ** 31 - 1 - id) ??
-    brokers.find((each) => !(id >= 0) && each.port === port);
-  return named ? brokerSymptom(view, named.id, view.node(number(/(?:replicaId|Controller id)=(\d+)/))?.id) : [];
+  const peer = peerIn(view, line);
+  const from = view.node(Number(/(?:replicaId|Controller id)=(\d+)/.exec(line)?.[1]));
+  return peer ? brokerSymptom(view, peer.id, from?.id) : [];
 };
+
+/** Looks at the node that has logged the line. If the line has no id, it looks at the nodes that could have. */
+function inAuthor(couldBeAuthor: (view: StoredCluster, node: ClusterNode) => boolean): Search {
+  return (view, line) => {
+    const id = authorIdIn(line);
+    const authors = view.nodes().filter((node) => (id === undefined ? couldBeAuthor(view, node) : node.id === id));
+    return authors.flatMap((node) => absenceSymptom(view, node.id));
+  };
+}
+
+const cutOffAuthor = inAuthor(
+  (view, node) => hasProcess(node) || cutSinceMs(view.cuts(), node, 'zookeeper') !== undefined,
+);
+const controller: Search = (view, line) => [...controllerSymptom(view), ...cutOffAuthor(view, line)];
+
+const hasBadDisk = (view: StoredCluster, node: ClusterNode): boolean =>
+  dirsWithFault(view, 'full-disk', node).length > 0 || view.failedDirs(node.id).size > 0;
+
+const disk: Search = (view, line) => {
+  const hasOfflineReplica = (each: Partition) => each.replicas.some((id) => view.isOffline(each, id));
+  const partitions = (partitionsIn(view, line) ?? usablePartitions(view)).filter(hasOfflineReplica);
+  return [...inAuthor(hasBadDisk)(view, line), ...partitionSymptom(view, partitions)];
+};
+
+function offsetProblemsIn(view: StoredCluster, line: string): readonly OffsetProblem[] {
+  const [group, names] = [groupIn(line), partitionsIn(view, line)?.map(partitionText)];
+  return offsetProblems(view)
+    .filter((each) => group === undefined || each.group === group)
+    .filter((each) => names === undefined || names.includes(partitionText(each)));
+}
 
 const writes = inPartitions('deletion', 'no-leader', 'no-writes');
 const leader: Search = (view, line) => [
@@ -66,7 +95,11 @@ const timeout: Search = (view, line) => {
     .filter(isBroker)
     .map(({ id }) => brokerSymptom(view, id));
   const noBootstrap = unreachable.every((each) => each.length > 0) ? unreachable.flat() : [];
-  if (/Producer ?I[Dd]|EndTxn|transactional state|[Cc]oordinator|committed offset|Group|Processed a total/.test(line))
+  if (
+    /Producer ?I[Dd]|EndTxn|transactional (?:state|PID)|init_?[Tt]ransactions|[Cc]oordinator|committed offset|Group|Processed a total/.test(
+      line,
+    )
+  )
     return [...coordinator(view, line), ...(named ? leader(view, line) : []), ...noBootstrap];
   if (named?.length) return (/Consumer|position|offsets|metadata/.test(line) ? leader : writes)(view, line);
   return [...broker(view, line), ...controllerSymptom(view), ...noBootstrap];
@@ -90,43 +123,17 @@ const searches = {
   leader,
   isr: inPartitions('no-leader', 'small-isr'),
   move: inPartitions('waiting-move'),
-  controller: controllerSymptom,
+  controller,
+  zookeeper: (view, line) => (view.controller.quorum.brokersUseKraft ? [] : controller(view, line)),
+  disk,
+  offsets: (view, line) => offsetSymptom(view, offsetProblemsIn(view, line)),
   coordinator,
   broker,
   timeout,
 } satisfies Record<string, Search>;
 
 /** The values of `finds` in errors.yaml and logs.yaml. */
-export type Finder = keyof typeof searches;
-
-/** The patterns capture a topic, and a partition if they can. They cover Java's clients and librdkafka. */
-const partitionPatterns = [
-  /(?:record\(s\) for|[Pp]artitions?|topic-partition) \[?(?:[\w-]{22}:)?([\w.-]{1,249})-(\d+)\b/g,
-  /\btopic(?:: ?|=| )'?([\w.-]{1,249})'?,?\s+partition(?:: ?|=| )(\d+)/gi,
-  /\b[Tt]opic (?:'([\w.-]{1,249})'|([\w.-]{1,249})(?= not present| with key))/g,
-  /[{ ]([\w.-]{1,249})=[A-Z]+_[A-Z_]+[,}]/g,
-];
-
-/** Other words have these forms too, so they count only with the name of a topic. */
-const loosePattern = /([\w.-]{1,249}) ?\[(\d+)\]|\b[Tt]opic ([\w.-]{1,249})/g;
-
-function namesIn(view: StoredCluster, line: string): readonly (readonly [topic: string, partition?: string])[] {
-  const matches =
-    partitionPatterns.map((pattern) => [...line.matchAll(pattern)]).find((all) => all.length > 0) ??
-    [...line.matchAll(loosePattern)].filter((match) => view.topic(match[1] ?? match[3]!));
-  return matches.map(([, ...groups]) => groups.filter(Boolean) as [string, string?]);
-}
-
-/** The partitions of this cluster that a line names, also by their topic. Undefined if the line names none at all. */
-function partitionsIn(view: StoredCluster, line: string): readonly Partition[] | undefined {
-  const names = namesIn(view, line);
-  if (names.length === 0) return undefined;
-  return names.flatMap(([name, number]) => {
-    const topic = view.topic(name);
-    if (!topic) return [];
-    return number === undefined ? view.partitions(topic) : (view.partition(topic, Number(number)) ?? []);
-  });
-}
+export type Finder = keyof typeof searches | 'start' | 'size';
 
 /** Says that the line's topic does not exist, and which setting keeps a client from creating it. */
 function missingTopic(view: StoredCluster, line: string): readonly Phrase[] {
@@ -145,16 +152,60 @@ function missingTopic(view: StoredCluster, line: string): readonly Phrase[] {
   return reasons.length > 0 ? [fact, setting, ...reasons] : [fact];
 }
 
-/** What the cluster says about a line without a trial, and the command that shows more. */
-export function findingFor(view: StoredCluster, finder: Finder, line: string) {
-  const [symptom] = searches[finder](view, line.slice(0, searchedLength));
-  if (symptom) {
-    const command = symptom.subject ? `kafka-lab explain ${symptom.subject}` : 'kafka-lab status';
-    return { symptom, sentences: symptom.factsIn(view), command };
-  }
-  const missing = ['leader', 'timeout', 'writes'].includes(finder)
-    ? missingTopic(view, line.slice(0, searchedLength))
-    : [];
+/** What the cluster says about a line without a trial. */
+export interface Finding {
+  readonly symptom?: Symptom;
+  readonly sentences: readonly Phrase[];
+  /** It shows more. */
+  readonly command: string;
+}
+
+const errorLogCommand = (id: number): string => `kafka-lab log ${id} --level ERROR`;
+
+function commandFor({ kind, subject, broker: id }: Symptom, finder: Finder): string {
+  if (kind === 'absent-node' && finder === 'disk') return errorLogCommand(id!);
+  return subject ? `kafka-lab explain ${subject}` : 'kafka-lab status';
+}
+
+/** The failures of a start that log a certain line. */
+export type StartFailures = readonly FailedStart['reason'][];
+
+function failedStartFinding(view: StoredCluster, line: string, reasons?: StartFailures): Finding | undefined {
+  const id = authorIdIn(line);
+  const failures = [...failedStarts(view), lastStartIfFailed(view)].filter((each) => each !== undefined);
+  const lastOfEachNode = new Map(failures.map((each) => [each.nodeId, each]));
+  const failure = [...lastOfEachNode.values()]
+    .filter(({ nodeId }) => id === undefined || nodeId === id)
+    .findLast(({ reason }) => reasons?.includes(reason) ?? true);
+  if (!failure) return undefined;
+  const command = failure.nodeId < 0 ? 'kafka-lab status' : errorLogCommand(failure.nodeId);
+  const [symptom] = absenceSymptom(view, failure.nodeId);
+  return symptom ? { symptom, sentences: symptom.factsIn(view), command } : { sentences: [failedStartText(failure)], command };
+}
+
+const maxSizeLimits = 3;
+
+/** The lowest limits of the topics, unless the producer's own limit has refused the record. */
+function sizeLimitFinding(view: StoredCluster, line: string): Finding | undefined {
+  const partitions = (partitionsIn(view, line) ?? usablePartitions(view)).filter((each) => hasActiveLeader(view, each));
+  if (partitions.length === 0 || /max[._]request[._]size|buffer[._]memory/.test(line)) return undefined;
+  const sentences = [...groupBy(partitions, (each) => maxMessageBytes(view, each))]
+    .sort(([one], [other]) => one - other)
+    .slice(0, maxSizeLimits)
+    .map(([limit, alike]): Phrase => ['{0} for topic {1}', `max.message.bytes=${limit}`, nameList([...new Set(alike.map(({ topic }) => topic))])]);
+  return { sentences, command: 'kafka-lab explain max.message.bytes' };
+}
+
+/** Undefined if the cluster does not have the line's problem now. */
+export function findingFor(view: StoredCluster, finder: Finder, wholeLine: string, startFailures?: StartFailures): Finding | undefined {
+  const line = searchedPart(wholeLine);
+  if (finder === 'start') return failedStartFinding(view, line, startFailures);
+  if (finder === 'size') return sizeLimitFinding(view, line);
+  const [symptom] = searches[finder](view, line);
+  if (symptom) return { symptom, sentences: symptom.factsIn(view), command: commandFor(symptom, finder) };
+  const [missingOffset] = finder === 'offsets' ? offsetProblemsIn(view, line) : [];
+  if (missingOffset) return { sentences: missingOffset.sentences, command: `kafka-lab explain ${missingOffset.group}` };
+  const missing = ['leader', 'timeout', 'writes'].includes(finder) ? missingTopic(view, line) : [];
   if (missing.length > 0)
     return { sentences: missing, command: `kafka-topics --bootstrap-server ${suggestedServer(view)} --list` };
   const topic = view.topic(/Topic '([\w.-]+)' already exists/.exec(line)?.[1] ?? '');

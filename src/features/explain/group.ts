@@ -10,14 +10,14 @@ import { inEnglish } from '../command/claimData';
 import type { CliContext } from '../command/context';
 import { type GroupOverview, lagPhrase, shownGroups } from '../overview/groups';
 import { type OffsetProblem, offsetProblems } from '../overview/offsetProblems';
-import { diagnose, printDiagnoses } from './diagnosis';
+import { diagnose } from './diagnosis';
+import { printDiagnoses, printDiagnosis } from './diagnosisPage';
 import { lostAfterReading } from './lostAfterReading';
 import type { ExplainOptions } from './options';
 import { explainPartition, type PartitionAnswer } from './partition';
 import { printPartition } from './partitionPage';
 import { ExplainPrinter } from './printer';
-import { retentionOf } from './retention';
-import { coordinatorSymptom, partitionSymptom } from './symptoms';
+import { coordinatorSymptom, offsetFacts, offsetSymptom, partitionSymptom } from './symptoms';
 
 /** `group` is undefined if the group was never stored, has expired with its offsets, or was lost with them. */
 interface FoundGroup {
@@ -35,10 +35,7 @@ export function findGroup(context: CliContext, id: string): FoundGroup | undefin
     const found = shownGroups(view).filter(({ group }) => group === id);
     const problems = offsetProblems(view)
       .filter(({ group }) => group === id)
-      .map((each) => {
-        const why = each.kind === 'deleted' ? retentionOf(view, findPartition(view, each)!).sentences.slice(0, 1) : [];
-        return { ...each, sentences: [...each.sentences, ...why] };
-      });
+      .map((each) => ({ ...each, sentences: offsetFacts(view, each) }));
     // A vanished group may have begun again in another partition.
     const group = found.find(({ hasVanished }) => !hasVanished) ?? found[0];
     if (!group && problems.length === 0 && !classicGroupState(view, id)) return undefined;
@@ -64,9 +61,11 @@ export async function explainGroup(
     return [
       ...(partitionExplanation ? [] : coordinatorSymptom(view, offsetsTopic, id)),
       ...partitionSymptom(view, read, ['no-leader']),
+      ...offsetSymptom(view, problems),
     ];
   });
-  const obstacles = diagnoses.flatMap(({ sentences }) => sentences);
+  const blocking = diagnoses.filter(({ kind }) => kind !== 'group-offset');
+  const obstacles = blocking.flatMap(({ sentences }) => sentences);
   if (isJson) {
     printEnvelope(context.print, 'explain', {
       group,
@@ -83,8 +82,9 @@ export async function explainGroup(
     printer.printText(['This is a copy. It has no members of the real group, and its offsets may be incomplete.'], 2);
   for (const line of group ? linesOf(group, partitionExplanation) : []) printer.printText(line, /* indent */ 2);
   for (const sentence of losses) printer.printText(sentence, /* indent */ 2);
-  printDiagnoses(printer, diagnoses);
+  printDiagnoses(printer, blocking);
   for (const { sentences } of problems) for (const sentence of sentences) printer.printText(sentence, /* indent */ 2);
+  for (const each of diagnoses) if (!blocking.includes(each)) printDiagnosis(printer, each);
   if (!partitionExplanation) return;
   printer.printBlankLine();
   printPartition(printer, partitionExplanation);

@@ -14,8 +14,7 @@ import { metaPropertiesOf } from '../../sim/cluster/metaProperties';
 import { nextExpiryMs } from '../../sim/cluster/nodes';
 import { storedMeta } from '../../sim/cluster/servers/describedNode';
 import type { ClusterNode } from '../../sim/model/cluster';
-import type { FailedStart } from '../../sim/model/failedActions';
-import { hasProcess, isBroker } from '../../sim/model/liveness';
+import { hasProcess, isBroker, isController } from '../../sim/model/liveness';
 import { allDirsOf } from '../../sim/model/logDirs';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { offsetsTopic } from '../../sim/model/topicNames';
@@ -26,7 +25,9 @@ import type { ToolRun } from '../command/toolWatcher';
 import { impossibleTopics } from '../overview/internalTopics';
 import { bootstrapFacts, type Facts, zooKeeperFacts } from './addressFacts';
 import { adviceForMistakes } from './composeFile';
-import { failedStarts } from './failedStarts';
+import { errorOf, failedStarts } from './failedStarts';
+
+const votersSetting = 'controller.quorum.voters';
 
 const isServerScript = (name: string): boolean => /-server-st(?:art|op)$/.test(name);
 const isRunning = (node: ClusterNode): boolean => node.process === 'running';
@@ -132,13 +133,6 @@ function failedStartFacts({ isStuck, followsFailure, earlierFailureId }: ToolRun
   return { startError: errorOf(failure) };
 }
 
-/** Kafka's error for a failed start, if the failure has stored one. */
-function errorOf(failure: FailedStart): string | undefined {
-  if (failure.reason === 'invalid-setting') return `${failure.exceptionClass}: ${failure.message}`;
-  if (failure.reason === 'other-cluster') return 'INCONSISTENT_CLUSTER_ID';
-  return 'message' in failure ? failure.message : undefined;
-}
-
 /** The facts about a directory with old data, which has made this start or this `format` fail. */
 function diskFacts({ words, earlierFailureId }: ToolRun, view: StoredCluster): Facts {
   const failure = view.past.failedActions(earlierFailureId + 1).at(-1)?.action;
@@ -151,8 +145,14 @@ function diskFacts({ words, earlierFailureId }: ToolRun, view: StoredCluster): F
   const dir = node ? allDirsOf(node).find(hasOtherOwner) : formattedDir(words, view);
   if (dir === undefined) return {};
   const user = view.nodes().find((each) => hasProcess(each) && allDirsOf(each).includes(dir));
+  const stored = node ? storedMeta(view, node, dir) : metaPropertiesOf(view, dir);
+  const isKraft = view.controller.quorum.brokersUseKraft;
   return {
     dir,
+    storedId: stored && `${isKraft ? 'node.id' : 'broker.id'}=${stored.nodeId}`,
+    votersSetting: node && isController(node) && node.properties[votersSetting] ? votersSetting : undefined,
+    formattedId: node ? undefined : stored?.clusterId,
+    quorumsId: isKraft ? view.clusterId : undefined,
     // A daemon prints nothing, so the error of its start selects the entry.
     startFailure: start && errorOf(start),
     dirUser: user && String(user.id),

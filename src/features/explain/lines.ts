@@ -1,14 +1,18 @@
+import { shellText } from '../../base/text/shell';
 import { errorCodes } from '../../base/protocol/errors';
 import { shortened } from '../../base/text/columns';
 import { printEnvelope } from '../../base/text/envelope';
 import { translationOf } from '../../base/text/language';
+import { english } from '../../base/text/phrase';
 import { exceptionFacts } from '../../kafka/clients/exceptionFacts';
 import { subjectOfLine } from '../../sim/nodeLogs/recognize';
 import { type LogTexts, readLogTexts } from '../../sim/nodeLogs/texts';
 import { inEnglish } from '../command/claimData';
 import type { CliContext } from '../command/context';
 import { userLanguage } from '../command/language';
-import { diagnose, printDiagnoses } from './diagnosis';
+import { adviceForMistakes, printAdvice } from './composeFile';
+import { type Diagnosis, diagnose } from './diagnosis';
+import { printDiagnoses } from './diagnosisPage';
 import { type Field, type LogSubject, readIndex, readTable, type ToolError } from './entries';
 import { ExampleCluster } from './exampleCluster';
 import type { ExplainOptions } from './options';
@@ -139,6 +143,11 @@ export function isKnownLine(packageFolder: string, line: string): boolean {
   );
 }
 
+/** The commands that bring back a node, if that is the line's problem. */
+function nodeRepair([diagnosis]: readonly Diagnosis[]): readonly string[] | undefined {
+  return diagnosis?.kind === 'absent-node' ? diagnosis.repairs[0]?.commands.map(shellText) : undefined;
+}
+
 /**
  * Explains a line from one of Kafka's tools or from a node's log. It prints the meaning of each field, of a log line,
  * or of an error with its solution.
@@ -171,29 +180,38 @@ export async function explainLine(
   const finding = ExampleCluster.use(context, (cluster) => cluster.finding(entry ?? { finds: 'partition' }, line));
   const symptom = finding?.symptom;
   const diagnoses = symptom ? await diagnose(context, () => [symptom]) : [];
+  // No command repairs a mistake of a compose file.
+  const lacksRepair = (symptom !== undefined || entry?.finds === 'start') && diagnoses.every(({ repairs, endsAtMs }) => repairs.length === 0 && !endsAtMs);
+  const advice = finding && lacksRepair && context.open().read(adviceForMistakes);
   return ExampleCluster.use(context, (cluster) => {
     if (entry) {
       const { title, text } = translationOf(entry, lang) ?? entry;
-      const way = finding ? [finding.command] : cluster.wayOut(entry);
+      const way = finding ? [finding.command] : cluster.wayOut(entry, line);
+      const events = finding ? [] : cluster.relatedEvents(entry, line, format === 'json' ? english : printer.translate);
       const findings = finding?.sentences.map((sentence) => printer.translate(sentence));
       const { isGeneral } = entry;
       if (format === 'json')
         printEnvelope(context.print, 'explain', {
-          error: { title, text, way, isGeneral, findings },
+          error: { title, text, way: nodeRepair(diagnoses) ?? way, isGeneral, findings },
+          ...(events.length > 0 && { events }),
           ...(symptom && { diagnoses: inEnglish(diagnoses) }),
         });
       else {
         printer.printHeading(title);
         if (findings) printer.printHeading(['In this cluster:']);
+        else if (events.length > 0)
+          printer.printText(['kafka-lab finds no cause now. These earlier events may explain the line:']);
         else if (entry.finds && cluster.exists)
           printer.printText(['kafka-lab finds no cause in this cluster now. It may have ended, or be in the client.']);
         if (symptom) printDiagnoses(printer, diagnoses);
         else for (const sentence of findings ?? []) printer.printText(sentence, /* indent */ 2);
-        if (findings) printer.printHeading(['In general:']);
+        for (const event of events) printer.printEvent(event);
+        if (advice) printAdvice(printer, advice);
+        if (findings || events.length > 0) printer.printHeading(['In general:']);
         if (isGeneral && !symptom)
           printer.printMarkdown(['Only a general rule matches this line, so the exact cause is unknown.']);
         printer.printMarkdown(text);
-        if (way.length > 0) printer.printHeading(['Look at it:']);
+        if (way.length > 0) printer.printHeading([cluster.exists ? 'Look at it:' : 'Look at it on your cluster:']);
         printer.printCommands(way);
       }
       return undefined;

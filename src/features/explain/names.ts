@@ -6,15 +6,17 @@ import { findPartition } from '../../sim/model/findPartition';
 import { offsetsTopic } from '../../sim/model/topicNames';
 import { existingPartition } from '../../sim/operations/operation';
 import { isDrillRunning } from '../../storage/locations/drillFolder';
+import { pathExists } from '../../storage/store/clusterFile';
 import { inEnglish } from '../command/claimData';
 import { type CliContext, CliRefusal } from '../command/context';
 import { userLanguage } from '../command/language';
-import { explainBroker } from './broker';
+import { withOtherFolders } from '../command/noCluster';
+import { explainBroker } from './brokerPage';
+import { explainCluster } from './clusterPage';
 import { configNames } from './configFacts';
 import { findName, findTerms, readTable, similarNames } from './entries';
 import { ExampleCluster } from './exampleCluster';
 import { explainGroup, findGroup } from './group';
-import { explainLastChange } from './lastChange';
 import { explainLine, isKnownLine } from './lines';
 import type { ExplainOptions } from './options';
 import { explainPartition } from './partition';
@@ -30,15 +32,26 @@ import { explainTopic } from './topic';
 const looksLikePartition = /^.+-\d{1,9}$/;
 
 /**
- * `kafka-lab explain`: explains a line that a tool printed, or a name. With neither, it explains the last change.
+ * `kafka-lab explain`: explains a line that a tool printed, or a name. With neither, it explains the cluster.
  * @returns an error message if the command line is wrong
  */
 export async function explain(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
   if (options.line !== undefined) return explainLine(context, options.line, options);
   if (name !== '') return explainSubject(context, subjectOf(name), options);
   refuseDuringDrill();
-  await explainLastChange(context, options);
+  requireCluster(context);
+  await explainCluster(context, options);
   return undefined;
+}
+
+/** The usual advice, `kafka-lab init`, would make a healthy cluster with nothing to explain. */
+function requireCluster(context: CliContext): void {
+  if (pathExists(context.path)) return;
+  throw new CliRefusal(
+    withOtherFolders(context, [
+      'There is no cluster here. To explain an error of another cluster: kafka-lab explain --line "MESSAGE"',
+    ]),
+  );
 }
 
 function refuseDuringDrill(): void {
@@ -93,7 +106,11 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
   const brokerId = /^(?:broker|\ube0c\ub85c\ucee4) (\d{1,10})$/i.exec(name)?.[1];
   const isPartition = looksLikePartition.test(name) && partitionExists(context, name);
   if (brokerId !== undefined || isPartition) refuseDuringDrill();
-  if (brokerId !== undefined) return void (await explainBroker(context, Number(brokerId), options));
+  if (brokerId !== undefined) {
+    requireCluster(context);
+    await explainBroker(context, Number(brokerId), options);
+    return undefined;
+  }
   if (isPartition) {
     await showPartition(context, name, options);
     return undefined;
@@ -118,8 +135,11 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
     const found = findTerms(glossary, name);
     const pages = settingPages(context.packageFolder, cluster, name, language);
     if (found.length === 0 && pages.length === 0) {
-      // The partition does not exist, so this call throws a CliRefusal with the reason.
-      if (looksLikePartition.test(name)) existingPartition(context.open().view, parsePartitionName(name)!);
+      if (looksLikePartition.test(name)) {
+        requireCluster(context);
+        // The partition does not exist, so this call throws a CliRefusal with the reason.
+        existingPartition(context.open().view, parsePartitionName(name)!);
+      }
       const clientConfigs = clientSettings(readTable(context.packageFolder, 'settings'), cluster.profile.toolVersion);
       const suggestions = similarNames(glossary, new Set([...configNames(id), ...clientConfigs.keys()]), name);
       if (suggestions.length === 0) refuseDuringDrill();

@@ -14,7 +14,8 @@ import { impossibleTopicText } from '../overview/internalTopics';
 import { reassignmentText } from '../overview/reassignments';
 import { staleLeaderTexts } from '../overview/staleLeaders';
 import type { Explanation } from './causes';
-import { type Diagnosis, printDiagnoses, printDiagnosis } from './diagnosis';
+import type { Diagnosis } from './diagnosis';
+import { printDiagnoses, printDiagnosis } from './diagnosisPage';
 import type { DiskStatus, OfflineStatus, PartitionAnswer, PreferredReplica } from './partition';
 import type { ExplainPrinter } from './printer';
 import type { NextLeader, RecordAtRisk, Solution } from './solutions';
@@ -69,7 +70,9 @@ export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer)
         : ['Broker {0} is still listed as the leader, but does not answer:', leader],
     );
     if (answer.writes.outcome === 'deleting') printer.printText(deletionText, indent);
-    for (const each of diagnosisOf('no-leader')) printDiagnosis(printer, each);
+    // The list of fixes below has the commands that restore a leader.
+    for (const each of diagnosisOf('no-leader'))
+      printDiagnosis(printer, { ...each, repairs: each.repairs.filter(({ kind }) => kind !== 'restore') });
     if (answer.writes.outcome !== 'deleting')
       for (const line of offlineLines(answer, offline)) printer.printText(line, indent);
   }

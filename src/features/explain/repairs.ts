@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/protocol/perTopic';
 import type { Phrase } from '../../base/text/phrase';
 import { dirsWithFault } from '../../sim/cluster/fullDisks';
 import { nextBrokerId } from '../../sim/cluster/membership';
@@ -8,11 +9,14 @@ import { hasProcess, isBroker, isConsideredAlive, isController, servingBrokerIds
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { isInternalTopic } from '../../sim/model/topicNames';
 import type { ClusterView } from '../../sim/model/turn';
+import { suggestedServer } from '../command/suggestedServer';
 import { creationSettings, fittingSettings } from '../overview/internalTopics';
+import type { OffsetProblem } from '../overview/offsetProblems';
 import { unreachableBroker } from './broker';
 import { addressForElection } from './nextLeader';
+import { type CommandStep, commandStep, commandsOf, stepsThatStart } from './repairSteps';
 import type { Symptom } from './symptoms';
-import type { TrialStep, Words } from './trials';
+import type { Words } from './trials';
 
 /** Waits until the sessions of dead brokers have expired. */
 export const settleCommand: Words = ['kafka-lab', 'settle'];
@@ -30,7 +34,8 @@ export interface Repair {
     | 'more-brokers'
     | 'broker-settings'
     | 'lower-min-isr'
-    | 'acks-1';
+    | 'acks-1'
+    | 'reset-offset';
   readonly text?: Phrase;
   readonly commands: readonly Words[];
   /** The content of plan.json, which a command reads. */
@@ -40,7 +45,11 @@ export interface Repair {
 }
 
 /** The repairs that are tried besides the removal of the causes. */
-export function* repairsBesidesRestoring(view: StoredCluster, { kind, partition, topic }: Symptom): Iterable<Repair> {
+export function* repairsBesidesRestoring(
+  view: StoredCluster,
+  { kind, partition, topic, offsets }: Symptom,
+): Iterable<Repair> {
+  if (offsets) yield offsetReset(view, offsets);
   const additions = (count: number) => Array.from({ length: count }, () => ['kafka-lab', 'broker', 'add']);
   const brokers = view.nodes().filter(isBroker);
   if (topic !== undefined) {
@@ -96,6 +105,27 @@ export function* repairsBesidesRestoring(view: StoredCluster, { kind, partition,
 
 const maxAdditions = 5;
 
+/** @param problems of one group */
+function offsetReset(view: StoredCluster, problems: readonly OffsetProblem[]): Repair {
+  const { group } = problems[0]!;
+  const reset = [
+    'kafka-consumer-groups',
+    '--bootstrap-server',
+    suggestedServer(view),
+    '--group',
+    group,
+    '--reset-offsets',
+  ];
+  const alike = groupBy(problems, ({ topic, firstUnreadOffset }) => `${topic} ${firstUnreadOffset}`);
+  const commands = [...alike.values()].map((some) => {
+    const { topic, firstUnreadOffset } = some[0]!;
+    const target = firstUnreadOffset === undefined ? ['--to-earliest'] : ['--to-offset', String(firstUnreadOffset)];
+    return [...reset, '--topic', `${topic}:${some.map(({ partition }) => partition).join()}`, ...target, '--execute'];
+  });
+  const text: Phrase = ['Move the group to the first offset that it has not read. The missing records do not return.'];
+  return { kind: 'reset-offset', text, commands, isSafe: true };
+}
+
 function serverOptions(view: StoredCluster, brokerId: number): Words {
   return ['--bootstrap-server', addressText(addressForElection(view, brokerId))];
 }
@@ -115,18 +145,6 @@ export function restartWith(ids: readonly number[], settings: Readonly<Record<st
   ];
 }
 
-/** Leaves out repeated commands, and starts nodes together: a voter alone may find no majority. */
-export function joinCommands<Step extends TrialStep>(steps: readonly Step[]): readonly (Step | Words)[] {
-  const joined: (Step | Words)[] = [];
-  const startOf = (step?: TrialStep) => /^kafka-lab,\w+,start(?=[,\d]+$)/.exec(String(step))?.[0];
-  for (const step of steps) {
-    if (startOf(step) && startOf(step) === startOf(joined.at(-1)))
-      joined.push([...(joined.pop() as Words), ...(step as Words).slice(3)]);
-    else if (typeof step === 'function' || !joined.some((each) => String(each) === String(step))) joined.push(step);
-  }
-  return joined;
-}
-
 /** Empty if no link, follower or disk has a fault. */
 export function faultClearing(view: ClusterView): readonly Words[] {
   const hasFault = view.faults().some(({ kind }) => ['cut', 'delay', 'slow-follower', 'full-disk'].includes(kind));
@@ -144,7 +162,7 @@ export function brokerRepair(
   view: ClusterView,
   partition: Partition | undefined,
   ids: readonly number[],
-): readonly Words[] {
+): readonly CommandStep[] {
   const voterIds = downVoters(view).map(({ id }) => id);
   const brokers = ids.filter((id) => !voterIds.includes(id)).flatMap((id) => view.node(id) ?? []);
   const absent = brokers.filter(
@@ -154,9 +172,9 @@ export function brokerRepair(
   const hasOldSession =
     !view.controller.quorum.brokersUseKraft && absent.some((each) => !hasProcess(each) && isConsideredAlive(each));
   return [
-    ...(hasOldSession ? [settleCommand] : []),
-    ...absent.flatMap((broker) => diskRepair(view, partition, broker)),
-    ...commandsThatStart(absent),
+    ...(hasOldSession ? [commandStep(settleCommand)] : []),
+    ...absent.flatMap((broker) => diskRepair(view, partition, broker)).map(commandStep),
+    ...stepsThatStart(absent),
   ];
 }
 
@@ -175,23 +193,7 @@ export function diskRepair(view: ClusterView, partition: Partition | undefined, 
   ];
 }
 
-/** The commands that bring nodes back: `resume` for frozen processes, `start` for the others. */
+/** The commands that bring nodes back. */
 export function commandsThatStart(nodes: readonly ClusterNode[]): readonly Words[] {
-  const command = (words: Words, targets: readonly ClusterNode[]): readonly Words[] =>
-    targets.length === 0 ? [] : [['kafka-lab', ...words, ...targets.map(({ id }) => String(id)).sort()]];
-  const down = nodes.filter(({ process }) => process !== 'paused');
-  return [
-    ...command(
-      ['fault', 'resume'],
-      nodes.filter(({ process }) => process === 'paused'),
-    ),
-    ...command(
-      ['controller', 'start'],
-      down.filter(({ role }) => role === 'controller'),
-    ),
-    ...command(
-      ['broker', 'start'],
-      down.filter(({ role }) => role !== 'controller'),
-    ),
-  ];
+  return commandsOf(stepsThatStart(nodes));
 }

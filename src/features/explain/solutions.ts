@@ -11,6 +11,7 @@ import { type RecordText, recordText } from '../command/recordText';
 import { suggestedAddress } from '../command/suggestedServer';
 import { causeOfLastElection } from '../labs/checks/reasons';
 import { addressForElection, electionCommand, leaderCandidates, waitLimitMs } from './nextLeader';
+import { commandsOf } from './repairSteps';
 import { brokerRepair, commandsThatStart, downVoters, faultClearing, settleCommand } from './repairs';
 import type { RunTrial, Words } from './trials';
 
@@ -81,10 +82,12 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
     ...(parts.includes('faults') ? clearing : []),
     ...zooKeeperReturn(view),
     ...commandsThatStart(voters.filter(({ id }) => parts.includes(id) || !votingReplicas.includes(id))),
-    ...brokerRepair(
-      view,
-      partition,
-      parts.filter((part) => part !== 'faults'),
+    ...commandsOf(
+      brokerRepair(
+        view,
+        partition,
+        parts.filter((part) => part !== 'faults'),
+      ),
     ),
   ];
   const faults: readonly Part[] = clearing.length > 0 ? ['faults'] : [];

@@ -7,7 +7,7 @@ import { type ClusterNode, type Partition, targetReplicas } from '../../sim/mode
 import { containerOfNode, projectOf } from '../../sim/model/containers';
 import { type Fault, parseFault } from '../../sim/model/faults';
 import { isPartOfCopying, throttledReplicasConfigs } from '../../sim/model/knowledge';
-import { endpointText } from '../../sim/model/listeners';
+import { endpointText, hostKind } from '../../sim/model/listeners';
 import { isBroker } from '../../sim/model/liveness';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { startContainers, stopContainers } from '../../sim/operations/containers';
@@ -16,15 +16,17 @@ import { commandOrReason } from '../../sim/story/causeText';
 import { Reachability } from '../../sim/story/reachability';
 import { zooKeeperFailureOf, zooKeeperProblem, zooKeeperReturn } from '../../sim/story/zooKeeperFailure';
 import { clientPlace } from '../../storage/sessions/clientPlace';
+import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { throttleText, unmeetableSizeLimit } from '../command/obstacles';
 import { lostMajority } from '../overview/effects';
 import { creationSettings, fittingSettings } from '../overview/internalTopics';
 import { type ReplacedBroker, replacedBrokers } from '../overview/replacedBrokers';
 import { unreachableBroker } from './broker';
 import { failedStarts } from './failedStarts';
-import { alterTopic, brokerRepair, commandsThatStart, downVoters, restartWith } from './repairs';
+import { type CommandStep, commandStep, type RepairStep, stepsThatStart } from './repairSteps';
+import { alterTopic, brokerRepair, downVoters, restartWith } from './repairs';
 import type { Symptom } from './symptoms';
-import { type TrialStep, trialCause, type Words } from './trials';
+import { trialCause } from './trials';
 
 /** A condition of the cluster that may cause a symptom. */
 export interface Suspect {
@@ -44,32 +46,34 @@ export interface Suspect {
   readonly nodes: readonly number[];
   readonly text: Phrase;
   /** The commands with which a user removes it. Missing if that takes a decision, or an edit of a file. */
-  readonly commands?: readonly Words[];
+  readonly commands?: readonly CommandStep[];
   /** What the user does instead of commands, or besides them. */
   readonly advice?: Phrase;
   /** Removes exactly this condition in a copy. The default is `commands`. */
-  readonly removal?: readonly TrialStep[];
+  readonly removal?: readonly RepairStep[];
 }
 
 /** The conditions that a trial tests for a symptom, in the order in which they can be removed. */
 export function suspectsFor(view: StoredCluster, { kind, partition, topic, broker }: Symptom): readonly Suspect[] {
+  // The cause is an event of the past, which no trial can remove.
+  if (kind === 'group-offset') return [];
   const voters = downVoters(view);
   const ids = partition && involvedIds(view, partition, kind);
   const isInvolved = ({ id }: ClusterNode) => ids?.includes(id) ?? (broker ?? id) === id;
-  const brokers = view.nodes().filter((node) => isBroker(node) && isInvolved(node));
+  const nodes = view.nodes().filter((node) => (isBroker(node) && isInvolved(node)) || node.id === broker);
   const replaced = replacedBrokers(view).filter(({ old }) => isInvolved(old));
   const isAbsent = (node: ClusterNode) =>
     node.process !== 'running' || (partition && view.isOffline(partition, node.id));
   const isVoter = ({ id }: ClusterNode) => voters.some((voter) => voter.id === id);
-  const absent = brokers.filter(
+  const absent = nodes.filter(
     (node) => isAbsent(node) && !isVoter(node) && !replaced.some(({ old }) => old.id === node.id),
   );
   return [
     ...view.faults().flatMap((fault) => faultSuspect(view, parseFault(fault), absent)),
     ...zooKeeperSuspect(view),
-    ...voters.map((node) => nodeSuspect(view, node, commandsThatStart([node]), lostMajority(view).length > 0)),
+    ...voters.map((node) => nodeSuspect(view, node, stepsThatStart([node]), lostMajority(view).length > 0)),
     ...absent.map((node) => nodeSuspect(view, node, brokerRepair(view, partition, [node.id]))),
-    ...brokers.flatMap((node) => addressSuspect(view, node)),
+    ...nodes.filter(isBroker).flatMap((node) => addressSuspect(view, node)),
     ...replaced.map((each) => idSuspect(view, each)),
     ...(partition ? partitionSuspects(view, partition, kind) : []),
     ...(topic === undefined ? [] : settingSuspect(view, topic)),
@@ -92,8 +96,15 @@ const peers = {
 function faultSuspect(view: StoredCluster, fault: Fault, absent: readonly ClusterNode[]): readonly Suspect[] {
   const name = (id: number) => nodePhrase(view.node(id)?.role ?? 'broker', id);
   const suspect = (kind: Suspect['kind'], nodes: readonly number[], text: Phrase): readonly Suspect[] => {
-    const removal: TrialStep = (session) => session.change(trialCause, (turn) => endFault(turn, fault));
-    return [{ kind, nodes, text, commands: [['kafka-lab', 'fault', 'clear', String(nodes[0])]], removal: [removal] }];
+    return [
+      {
+        kind,
+        nodes,
+        text,
+        commands: [commandStep(['kafka-lab', 'fault', 'clear', String(nodes[0])])],
+        removal: [faultEnding(fault)],
+      },
+    ];
   };
   if (fault.kind === 'cut' || fault.kind === 'delay') {
     const { kind, node, other } = fault;
@@ -110,17 +121,25 @@ function faultSuspect(view: StoredCluster, fault: Fault, absent: readonly Cluste
   return suspect(fault.kind, [fault.broker], text);
 }
 
+function faultEnding(fault: Fault): RepairStep {
+  return { kind: 'change', apply: (copy) => copy.change(trialCause, (turn) => endFault(turn, fault)) };
+}
+
 function zooKeeperSuspect(view: StoredCluster): readonly Suspect[] {
   const failure = zooKeeperFailureOf(view);
   if (!failure) return [];
-  const [text, commands] = [zooKeeperProblem(failure), zooKeeperReturn(view)];
+  const [text, commands] = [zooKeeperProblem(failure), zooKeeperReturn(view).map(commandStep)];
   if (!failure.isEmptied) return [{ kind: 'zookeeper-down', nodes: [], text, commands }];
   const kind = 'zookeeper-emptied';
-  const restoreData: TrialStep = (session) => session.change(trialCause, (turn) => endFault(turn, { kind }));
-  return [{ kind, nodes: [], text, removal: [restoreData, ...commands] }];
+  return [{ kind, nodes: [], text, removal: [faultEnding({ kind }), ...commands] }];
 }
 
-function nodeSuspect(view: StoredCluster, node: ClusterNode, commands: readonly Words[], isVoter = false): Suspect {
+function nodeSuspect(
+  view: StoredCluster,
+  node: ClusterNode,
+  commands: readonly CommandStep[],
+  isVoter = false,
+): Suspect {
   const { id, role, process } = node;
   const [name, cause] = [nodePhrase(role, id), view.events.lastOfNode(id)?.cause];
   const suspect = (kind: Suspect['kind'], fact: Phrase): Suspect => {
@@ -157,7 +176,13 @@ function addressSuspect(view: StoredCluster, broker: ClusterNode): readonly Susp
       ? { host: broker.container ?? 'localhost', port }
       : addresses.bootstrapAddress(origin, broker);
   const value = [...advertised.filter((each) => each.name !== name), { name, ...address }].map(endpointText).join();
-  const removal = restartWith([broker.id], { 'advertised.listeners': value });
+  const isRemote = origin === 'inside' || origin === 'outside';
+  const closed = bound.find((each) => isRemote && each.name === name && hostKind(each.host) === 'loopback');
+  const listeners =
+    closed && broker.properties.listeners?.replace(endpointText(closed), endpointText({ ...closed, host: '0.0.0.0' }));
+  const removal = restartWith([broker.id], { ...(listeners && { listeners }), 'advertised.listeners': value }).map(
+    commandStep,
+  );
   const text: Phrase = ['broker {0} has a wrong address: {1}', broker.id, reachability.wrongAddress(origin, broker)!];
   return [{ kind: 'wrong-address', nodes: [broker.id], text, removal, ...(!projectOf(view) && { commands: removal }) }];
 }
@@ -168,15 +193,15 @@ function idSuspect(view: StoredCluster, { old, successor, settings, text, advice
   if (name === undefined || program?.kind !== 'kafka')
     return {
       ...suspect,
-      commands: [['kafka-lab', 'broker', 'stop', String(successor.id)], ...commandsThatStart([old])],
+      commands: [commandStep(['kafka-lab', 'broker', 'stop', String(successor.id)]), ...stepsThatStart([old])],
     };
-  const recreate: TrialStep = (session) => {
+  const recreate = (session: ClusterSession) => {
     stopContainers(session, trialCause, [name]);
     const changes = { program: { ...program, properties: { ...program.properties, ...settings } }, usedDirs: [] };
     session.change(trialCause, (turn) => updateContainer(turn, name, changes));
     startContainers(session, trialCause, [name]);
   };
-  return { ...suspect, removal: [recreate] };
+  return { ...suspect, removal: [{ kind: 'change', apply: recreate }] };
 }
 
 function* partitionSuspects(view: StoredCluster, partition: Partition, kind: Symptom['kind']): Iterable<Suspect> {
@@ -188,15 +213,15 @@ function* partitionSuspects(view: StoredCluster, partition: Partition, kind: Sym
       kind: 'throttle',
       nodes: [],
       text: throttle,
-      commands: [alterTopic(view, partition, '--delete-config', lists.join())],
+      commands: [commandStep(alterTopic(view, partition, '--delete-config', lists.join()))],
     };
   if (kind === 'waiting-move' && !view.controller.quorum.brokersUseKraft) {
-    const commands = [['zookeeper-shell', 'localhost:2181', 'delete', '/controller']];
+    const commands = [commandStep(['zookeeper-shell', 'localhost:2181', 'delete', '/controller'])];
     yield { kind: 'forgotten-move', nodes: [], text: ['the controller does not look at the move again'], commands };
   }
   const limit = unmeetableSizeLimit(view, partition);
   if (limit !== undefined) {
-    const commands = [alterTopic(view, partition, '--add-config', 'max.message.bytes=1048588')];
+    const commands = [commandStep(alterTopic(view, partition, '--add-config', 'max.message.bytes=1048588'))];
     yield { kind: 'size-limit', nodes: [], text: ['no batch fits into {0}', `max.message.bytes=${limit}`], commands };
   }
   const minIsr = effectiveMinIsr(view, partition);
@@ -205,7 +230,7 @@ function* partitionSuspects(view: StoredCluster, partition: Partition, kind: Sym
     kind: 'few-replicas',
     nodes: [],
     text: ['the replication factor is {0}, so the ISR never reaches min.insync.replicas={1}', replicas.length, minIsr],
-    removal: [alterTopic(view, partition, '--add-config', `min.insync.replicas=${replicas.length}`)],
+    removal: [commandStep(alterTopic(view, partition, '--add-config', `min.insync.replicas=${replicas.length}`))],
   };
 }
 
@@ -220,6 +245,11 @@ function settingSuspect(view: StoredCluster, topic: string): readonly Suspect[] 
   const running = ids.filter((id) => view.node(id)!.process === 'running');
   const text: Phrase = ['{0} does not fit {1}', `${setting}=${replicationFactor}`, limit];
   return [
-    { kind: hasFewBrokers ? 'few-brokers' : 'few-replicas', nodes: [], text, removal: restartWith(running, fitting) },
+    {
+      kind: hasFewBrokers ? 'few-brokers' : 'few-replicas',
+      nodes: [],
+      text,
+      removal: restartWith(running, fitting).map(commandStep),
+    },
   ];
 }

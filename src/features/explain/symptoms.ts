@@ -1,6 +1,6 @@
 import { coordinatorPartition } from '../../base/jvm/murmur2';
 import { partitionText } from '../../base/protocol/topicPartition';
-import { countPhrase, type Phrase } from '../../base/text/phrase';
+import { countPhrase, nodePhrase, type Phrase } from '../../base/text/phrase';
 import { effectiveMinIsr, hasActiveLeader } from '../../sim/log/replication';
 import { noLeader, type Partition } from '../../sim/model/cluster';
 import { findPartition } from '../../sim/model/findPartition';
@@ -15,23 +15,36 @@ import {
   presentObstacle,
   unmeetableSizeLimit,
 } from '../command/obstacles';
-import { metadataOutage, moveEffects } from '../overview/effects';
+import { metadataOutage, moveEffects, nameList } from '../overview/effects';
 import { creationProblems, outageOf, storesState } from '../overview/internalTopics';
+import { type OffsetProblem, offsetProblems } from '../overview/offsetProblems';
 import { reassignmentOf, reassignmentText } from '../overview/reassignments';
+import { replacedBrokers } from '../overview/replacedBrokers';
 import { unreachableBroker } from './broker';
 import { copiedOutsideIsr } from './causes';
+import { failedStarts } from './failedStarts';
 import { leaderCandidates } from './nextLeader';
+import { retentionOf } from './retention';
 import { deletionText } from './topicOrigin';
 
 /** Something that fails. It names no cause, because only a trial can prove one. */
 export interface Symptom {
-  readonly kind: keyof typeof partitionFacts | 'no-internal-topic' | 'few-brokers' | 'no-controller' | 'unreachable';
+  readonly kind:
+    | keyof typeof partitionFacts
+    | 'no-internal-topic'
+    | 'few-brokers'
+    | 'no-controller'
+    | 'unreachable'
+    | 'absent-node'
+    | 'group-offset';
   /** What `kafka-lab explain` takes to show more, such as "orders-0". Empty for the whole cluster. */
   readonly subject: string;
   readonly partition?: Partition;
-  /** The internal topic that is missing, or the broker that does not answer. */
+  /** The internal topic that is missing, or the node that does not answer. */
   readonly topic?: string;
   readonly broker?: number;
+  /** The offsets of one group that are not in their logs. */
+  readonly offsets?: readonly OffsetProblem[];
   /** Describes the symptom in the cluster or in a copy. Empty if it is not there. */
   readonly factsIn: (view: StoredCluster) => readonly Phrase[];
 }
@@ -178,11 +191,65 @@ export function clusterSymptoms(view: StoredCluster): readonly Symptom[] {
     ...partitionSymptom(view, deleting, ['deletion']),
     ...coordinatorSymptom(view, offsetsTopic),
   ];
-  const running = view.nodes().filter((node) => isBroker(node) && node.process === 'running');
-  if (symptoms.length === 0) symptoms.push(...running.flatMap(({ id }) => brokerSymptom(view, id)).slice(0, 1));
-  // Many clusters never use transactions.
-  const needsTransactions = view.topic(transactionsTopic) || symptoms.length === 0;
-  return [...symptoms, ...(needsTransactions ? coordinatorSymptom(view, transactionsTopic) : [])];
+  if (usesTransactions(view)) symptoms.push(...coordinatorSymptom(view, transactionsTopic));
+  if (symptoms.length === 0) symptoms.push(...nodeSymptoms(view).slice(0, 1));
+  return [...symptoms, ...offsetSymptom(view, offsetProblems(view))];
+}
+
+/** A producer that could not create the topic has left only its command. */
+function usesTransactions(view: StoredCluster): boolean {
+  if (view.topic(transactionsTopic)) return true;
+  return view.past
+    .latestCommandLines()
+    .flat()
+    .some((word) => /transactional[.-]id|^--transaction-duration-ms/.test(word));
+}
+
+/** One symptom for each node that is absent, or that the user's clients do not reach. */
+export function nodeSymptoms(view: StoredCluster): readonly Symptom[] {
+  const replacedIds = replacedBrokers(view).map(({ old }) => old.id);
+  return view
+    .nodes()
+    .filter(({ id }) => !replacedIds.includes(id))
+    .flatMap((node) => {
+      const unreachable = isBroker(node) && node.process === 'running' ? brokerSymptom(view, node.id) : [];
+      return unreachable.length > 0 ? unreachable : absenceSymptom(view, node.id);
+    });
+}
+
+/** Empty if the node takes part in the cluster. Also empty if a user's file has failed, which no trial can start. */
+export function absenceSymptom(view: StoredCluster, id: number): readonly Symptom[] {
+  const node = view.node(id);
+  if (!node || failedStarts(view).some(({ nodeId, attempt }) => nodeId === id && attempt)) return [];
+  const factsIn = (cluster: StoredCluster): readonly Phrase[] =>
+    nodeProblem(cluster, id) ? [['The cluster lacks {0}.', nodePhrase(node.role, id)]] : [];
+  return present(view, { kind: 'absent-node', subject: isBroker(node) ? `broker ${id}` : '', broker: id, factsIn });
+}
+
+/** Whether a group has a committed offset that the log does not have, or has given to another record. */
+const isOutsideLog = ({ kind }: OffsetProblem): boolean => kind !== 'expired' && kind !== 'lost';
+
+/** The symptom of the first group that has such an offset among these problems. */
+export function offsetSymptom(view: StoredCluster, problems: readonly OffsetProblem[]): readonly Symptom[] {
+  const first = problems.find(isOutsideLog);
+  if (!first) return [];
+  const offsetsIn = (cluster: StoredCluster) =>
+    offsetProblems(cluster).filter((each) => each.group === first.group && isOutsideLog(each));
+  const factsIn = (cluster: StoredCluster): readonly Phrase[] => {
+    const all = offsetsIn(cluster);
+    const shown = all.find((each) => partitionText(each) === partitionText(first)) ?? all[0];
+    if (!shown) return [];
+    const others = all.filter((each) => each !== shown).map(partitionText);
+    const facts = offsetFacts(cluster, shown);
+    return others.length > 0 ? [...facts, ['Also: {0}', nameList(others)]] : facts;
+  };
+  return [{ kind: 'group-offset', subject: first.group, offsets: offsetsIn(view), factsIn }];
+}
+
+/** The sentences of `status`, and what has deleted the records. */
+export function offsetFacts(view: StoredCluster, problem: OffsetProblem): readonly Phrase[] {
+  if (problem.kind !== 'deleted') return problem.sentences;
+  return [...problem.sentences, ...retentionOf(view, findPartition(view, problem)!).sentences.slice(0, 1)];
 }
 
 const present = (view: StoredCluster, symptom: Symptom) => (symptom.factsIn(view).length > 0 ? [symptom] : []);

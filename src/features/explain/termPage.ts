@@ -1,4 +1,4 @@
-import { translationOf } from '../../base/text/language';
+import { translationOf, translatorFor } from '../../base/text/language';
 import { joinPhrases, type Phrase } from '../../base/text/phrase';
 import { bundledLabsFolder, frontMattersIn } from '../labs/labCatalog';
 import { nameList } from '../overview/effects';
@@ -32,7 +32,7 @@ export function termAnswer(entries: readonly Term[], cluster: ExampleCluster, la
   return {
     word: entry.word,
     title,
-    text: cluster.fillValues(text),
+    text: cluster.fillValues(text, translatorFor(language)),
     see: isInRelease ? cluster.demonstration(entry.see) : [],
     more: entry.more,
     ...(!isInRelease && { seenIn: entry.profiles!.at(-1)! }),

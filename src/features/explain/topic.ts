@@ -13,7 +13,8 @@ import { coordinatorEffects, metadataOutage, nameList } from '../overview/effect
 import { layoutRisks } from '../overview/layoutRisks';
 import { reassignmentOf } from '../overview/reassignments';
 import { unreachableLeader } from './broker';
-import { type Diagnosis, diagnose, printDiagnosis } from './diagnosis';
+import { type Diagnosis, diagnose } from './diagnosis';
+import { printDiagnosis } from './diagnosisPage';
 import { ExampleCluster } from './exampleCluster';
 import type { ExplainOptions } from './options';
 import { lossNotes, openTransactionNotes } from './partitionNotes';

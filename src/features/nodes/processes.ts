@@ -14,6 +14,7 @@ import type { Role } from '../../sim/operations/operation';
 import { zooKeeperNotes } from '../../sim/story/zooKeeperFailure';
 import { type CliContext, causeOf } from '../command/context';
 import { localized } from '../command/language';
+import { missingMajority } from '../command/missingMajority';
 
 export interface WaitOption {
   wait: boolean;
@@ -54,14 +55,8 @@ export function startNodes(context: CliContext, role: Role, ids: readonly number
       context.err(localized(context, ['broker {0} could not register in time, so its process has exited', id]));
   }
   for (const note of session.read(zooKeeperNotes)) context.err(localized(context, note));
-  if (session.read((view) => !view.controller.quorum.hasMajority(view)))
-    context.err(
-      localized(context, [
-        role === 'broker'
-          ? 'too few controllers are running for a majority, so the broker cannot register yet'
-          : 'too few controllers are running for a majority, so no controller is active yet',
-      ]),
-    );
+  const waiting = session.read((view) => missingMajority(view, role));
+  if (waiting) context.err(localized(context, waiting));
 }
 
 /** Says why the shutdown of these nodes takes long. */

@@ -20,6 +20,8 @@ export interface OffsetProblem extends TopicPartition {
   /** 'diverged': the group was ahead of the log, and other records have got its offsets since. */
   readonly kind: 'ahead' | 'diverged' | 'deleted' | 'expired' | 'lost';
   readonly sentences: readonly Phrase[];
+  /** Where the log differs from what the group has read. Only for 'ahead' and 'diverged'. */
+  readonly firstUnreadOffset?: number;
 }
 
 const resetSentence: Phrase = [
@@ -88,7 +90,7 @@ function problemOf(
   view: StoredCluster,
   group: string,
   committed: CommittedOffset & TopicPartition,
-): Pick<OffsetProblem, 'kind' | 'sentences'> | undefined {
+): Pick<OffsetProblem, 'kind' | 'sentences' | 'firstUnreadOffset'> | undefined {
   const { offset, leaderEpoch, commitTimestampMs } = committed;
   const partition = findPartition(view, committed);
   const log = partition && knownLog(view, partition);
@@ -146,5 +148,5 @@ function problemOf(
       firstNew,
     ]);
   else if (isAhead) sentences.push(['While the log is shorter, a consumer follows auto.offset.reset.']);
-  return { kind: isAhead ? 'ahead' : 'diverged', sentences };
+  return { kind: isAhead ? 'ahead' : 'diverged', sentences, firstUnreadOffset: firstNew };
 }

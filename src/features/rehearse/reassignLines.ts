@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/protocol/perTopic';
 import { partitionText } from '../../base/protocol/topicPartition';
 import { durationPhrase } from '../../base/text/durations';
 import { countPhrase, type Phrase } from '../../base/text/phrase';
@@ -31,6 +32,7 @@ export function* reassignLines(result: Reassignment, canvas: Canvas, showAll: bo
   } else {
     yield* sentenceLines(canvas, ['The plan does not complete: {0} stuck', countPhrase(stuck, 'partition')], paint.bad);
   }
+  for (const remark of growthRemarks(partitions)) yield* sentenceLines(canvas, remark, paint.warning);
   if (brokers.length > 0) {
     yield '';
     const rows = brokers.map((each) => [String(each.broker), sizeText(each.sentBytes), sizeText(each.receivedBytes)]);
@@ -50,6 +52,17 @@ export function* reassignLines(result: Reassignment, canvas: Canvas, showAll: bo
       .join(', ') || '-',
   ]);
   yield* limitedTable([['Partition'], ['Replicas'], ['Leader'], ['To copy'], ['Problem']], rows, canvas, showAll);
+}
+
+/** More replicas are safe, but may be an accident: during a move, --generate counts the old and the new ones. */
+function growthRemarks(moves: readonly Move[]): readonly Phrase[] {
+  const grown = moves.filter(({ replicas, replicasBefore }) => replicas.length > replicasBefore.length);
+  const byChange = groupBy(grown, ({ replicas, replicasBefore }) => `${replicasBefore.length} -> ${replicas.length}`);
+  return [...byChange].map(([change, alike]) => [
+    'The replication factor of {0} rises: {1}',
+    countPhrase(alike.length, 'partition'),
+    change,
+  ]);
 }
 
 /** Says how long the plan takes, or what the user must add to find that out. */

@@ -21,6 +21,7 @@ import { waitForJoin } from '../../sim/operations/nodes';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { lastStartOf, noteSignOfLife } from '../../storage/sessions/foregroundNodes';
 import { closeSessions, isReplayed } from '../../storage/sessions/openSessions';
+import { missingMajority } from '../command/missingMajority';
 import { readerOf } from '../logs/logOutput';
 import { waitForOtherServer, waitTimeoutMs } from './awaitedServer';
 import { keepEarlyBroker } from './earlyBrokers';
@@ -151,8 +152,8 @@ export function waitForStart(script: ScriptContext, session: ClusterSession, ...
       .map((node) => node.id),
   );
   waitForJoin(session, [...ids, ...waitingIds]);
-  if (session.read((view) => !view.controller.quorum.hasMajority(view)))
-    printHint(script, ['too few controllers are running for a majority, so no controller is active yet']);
+  const waiting = session.read((view) => missingMajority(view, 'controller'));
+  if (waiting) printHint(script, waiting);
 }
 
 class ConsoleLog {

@@ -60,6 +60,8 @@ export interface History {
   chapters(): readonly Chapter[];
   /** Undefined if no command has changed anything. Without `translate`, the events are in English. */
   lastCommand(translate?: Translator): LastCommand | undefined;
+  /** The words of the latest commands, also of those that have only waited. */
+  latestCommandLines(): readonly (readonly string[])[];
   /** A text that changes with each command that changes something, and with each undo and redo. */
   lastCommandKey(): string;
 }

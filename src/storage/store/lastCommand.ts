@@ -35,3 +35,13 @@ export function lastCommandKey(view: StateView): string {
   const row = view.sql('SELECT id, words FROM command WHERE changes = 1 ORDER BY id DESC LIMIT 1').get();
   return JSON.stringify(row) ?? '';
 }
+
+const maxCommandLines = 20;
+
+/** The newest command comes first. */
+export function latestCommandLines(view: StateView): readonly (readonly string[])[] {
+  const rows = view.sql('SELECT words FROM command ORDER BY id DESC LIMIT ?').all(maxCommandLines) as {
+    words: string;
+  }[];
+  return rows.map(({ words }) => JSON.parse(words) as readonly string[]);
+}

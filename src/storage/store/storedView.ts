@@ -18,7 +18,7 @@ import {
 } from './eventRows';
 import { failedActions } from './failedActions';
 import { causesOfTimers, chapters, history, lastOffset } from './history';
-import { lastCommand, lastCommandKey } from './lastCommand';
+import { lastCommand, lastCommandKey, latestCommandLines } from './lastCommand';
 import { expiryTombstones, retryEffects } from './ledgerRows';
 import { lossAt, lossesOfDeletedTopics, lostRecords } from './lostRecords';
 import { ReplayedCluster } from './pastCluster';
@@ -44,6 +44,7 @@ export class StoredView extends StateView implements StoredCluster {
     causeIdsOfTimers: (timerKinds) => causesOfTimers(this, timerKinds),
     chapters: () => chapters(this),
     lastCommand: (translate) => lastCommand(this, translate),
+    latestCommandLines: () => latestCommandLines(this),
     lastCommandKey: () => lastCommandKey(this),
   };
 

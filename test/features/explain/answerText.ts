@@ -1,7 +1,8 @@
 // The JSON of `explain`, as short text. One run of the trials gives both the page and the fields that it does not show.
 import { english } from '../../../src/base/text/phrase';
 import { timeText } from '../../../src/base/text/timeText';
-import { type Diagnosis, printDiagnoses } from '../../../src/features/explain/diagnosis';
+import type { Diagnosis } from '../../../src/features/explain/diagnosis';
+import { printDiagnoses } from '../../../src/features/explain/diagnosisPage';
 import type { PartitionAnswer } from '../../../src/features/explain/partition';
 import { printPartition } from '../../../src/features/explain/partitionPage';
 import type { ExplainPrinter } from '../../../src/features/explain/printer';

@@ -197,3 +197,92 @@ test('a group that lags behind deleted records gets the setting that has deleted
   const lines = [create('1 --config retention.ms=60000'), 'produce t a', consume, 'produce t b', 'clock advance 11m'];
   expect(await lab().init('', ...lines, 'explain g')).toMatch(/on deleted records.*\(retention\.ms=60000\)/);
 });
+
+const oneBroker = `--brokers 1 --combined ${configs('offsets.topic.replication.factor=1', 'offsets.topic.num.partitions=1')}`;
+
+test('a group behind the log comes first, and its consumer reads again after the repair', async () => {
+  const { init, run, data } = lab();
+  const consume = `kafka-console-consumer ${server} --topic t --group g --max-messages 1 --timeout-ms 9000`;
+  await init(oneBroker, create('1 --config retention.ms=60000'), 'produce t a b', `${consume} --from-beginning`);
+  const strict = `${consume} --consumer-property auto.offset.reset=none`;
+  expect(await run('clock advance 11m', 'produce t c', strict)).toBe('');
+  expect(await run('explain')).toMatch(/^What fails now: Group g .* A safe fix.* The last command/);
+  const [{ repairs }] = (await data('kafka-lab explain --line "OffsetOutOfRangeException: {t-0=1}"')).diagnoses;
+  expect(await run(...repairs[0].commands.map((words) => words.join(' ')), strict)).toBe('c ');
+});
+
+test('transactions are named only after a producer has tried one', async () => {
+  const { run, succeed, data } = terminalFolder();
+  await succeed(`kafka-lab init --seed 7 ${oneBroker}`);
+  await succeed(create('1'));
+  expect((await data('kafka-lab explain')).diagnoses).toEqual([]);
+  await run('kafka-lab produce t a --transactional-id x');
+  expect((await data('kafka-lab explain')).diagnoses).toMatchObject([{ kind: 'no-internal-topic' }]);
+});
+
+test('problems without a diagnosis are named too', async () => {
+  const { init, data } = lab();
+  await init('', create('2,3,1'), 'produce t a --partition 2 --transactional-id x --end none', 'controller stop 103', 'broker stop 2');
+  expect((await data('kafka-lab explain')).notes).toEqual(['The cluster lacks controller 103.', expect.stringContaining('the transaction x is open')]);
+});
+
+test('two symptoms with one cause share their repair', async () => {
+  const page = await lab().init('--profile 3.9-zk', create('1:2'), 'broker stop 2', 'explain');
+  expect(page).toMatch(/lacks replica 2.* Consumer groups cannot read/);
+  expect(page.match(/\$ kafka-lab broker start 2/g)).toHaveLength(1);
+});
+
+test.each([
+  ['broker stop 2', '1 partitions have leader brokers without a matching listener, including [t-1]', 'not-running 2'],
+  ['fault cut 2 zookeeper', 'ZooKeeperClientTimeoutException', 'cut 2'],
+])('after %s, "%s" gets its cause and a repair', async (fault, line, cause) => {
+  const { init, diagnosis } = lab();
+  await init('--profile 2.8-zk', create('3,2'), 'broker stop 3', fault, 'clock advance 1m');
+  expect(await diagnosis(`--line "${line}"`)).toEqual({ causes: [cause], repairs: ['restore'] });
+});
+
+test('a line whose problem has ended gets the events and the log of its own subject', async () => {
+  const { init, run } = lab();
+  await init('--profile 2.8-zk', create('2:1,1:2'), 'broker stop 2', 'broker start 2', 'clock advance 6m');
+  expect(await run('explain --line "partition t-0: NOT_LEADER_OR_FOLLOWER"')).toContain('leader 1 -> 2');
+  expect(await run('explain --line "partition t-1: NOT_LEADER_OR_FOLLOWER"')).not.toContain('earlier events');
+  expect(await run('explain --line "[KafkaServer id=2] Fatal error during KafkaServer startup"')).toContain('log 2 ');
+});
+
+test('the repair of a compose file serves a client on another computer', async () => {
+  const { run, succeed, write } = terminalFolder();
+  const outside = { variables: { KAFKA_LAB_FROM: 'outside' } };
+  const listWith = async (port: string, host: string) => {
+    write('compose.yaml', 'services:', '  zk: { image: wurstmeister/zookeeper }',
+      `  kafka: { image: wurstmeister/kafka, ports: ['${port}'],`,
+      `    environment: { KAFKA_ADVERTISED_HOST_NAME: ${host}, KAFKA_ZOOKEEPER_CONNECT: 'zk:2181' } }`);
+    await succeed('kafka-lab init --force --seed 7 --compose compose.yaml');
+    return (await run('kafka-topics --bootstrap-server kafka-lab.example:9092 --list', outside)).exitCode;
+  };
+  expect(await listWith('127.0.0.1:9092:9092', 'localhost')).toBe(1);
+  const { out } = await succeed('kafka-lab explain broker 1001 --format json', outside);
+  const [port, host] = JSON.parse(out).data.compose.edits;
+  expect(await listWith(port.value, host.value)).toBe(0);
+});
+
+test.each([
+  ['fault cut ID controllers', 'too few controllers reach each other'],
+  ['fault pause ID', 'a controller that is frozen'],
+  ['controller kill ID', 'too few controllers are running'],
+])('after %s, a starting broker says: %s', async (fault, reason) => {
+  const { init, succeed } = lab();
+  await init('', 'broker stop 1', ...['101', '102'].map((id) => fault.replace('ID', id)));
+  expect((await succeed('kafka-lab broker start 1')).err).toContain(reason);
+});
+
+test.each(['', 'broker 1', 't-0', '--line NOT_ENOUGH_REPLICAS'])('"explain %s" advises no new cluster', async (what) => {
+  const { out, err } = await terminalFolder().run(`kafka-lab explain ${what}`);
+  expect(out + err).toMatch(/^(?!.*kafka-lab init).*(?:another|your) cluster/s);
+});
+
+test('a record that is too large gets the limit of the topic, unless its producer has refused it', async () => {
+  const { init, run } = lab();
+  await init('', create('1 --config max.message.bytes=200'));
+  expect(await run('explain --line MESSAGE_TOO_LARGE')).toContain('max.message.bytes=200 for topic t');
+  expect(await run('explain --line "RecordTooLargeException: max.request.size"')).not.toContain('=200');
+});

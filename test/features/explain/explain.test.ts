@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { profiles } from '../../../src/base/profiles/profiles';
+import { english } from '../../../src/base/text/phrase';
 import { entryForProfile, findName, findTerms, readTable, similarNames } from '../../../src/features/explain/entries';
 import { ExampleCluster } from '../../../src/features/explain/exampleCluster';
 import { nearestProfiles } from '../../../src/features/explain/hintFacts';
@@ -181,7 +182,9 @@ test('the nearest profiles have the same mode', () => {
 
 test('a text gets the values of its placeholders', () => {
   const cluster = new ExampleCluster(profiles['2.8-zk'], undefined);
-  expect(cluster.fillValues('{replica.lag.time.max.ms} {segment.ms} {0}')).toBe('30000 604800000 {0}');
+  expect(cluster.fillValues('{replica.lag.time.max.ms} {segment.ms} {0}', english)).toBe(
+    '30000 by default 604800000 by default {0}',
+  );
   const table = new NoEffectTable(projectFolder, cluster.profile);
   const values = { subject: 'other-protocol', name: 'SSL', protocol: 'PLAINTEXT' };
   expect(table.text(values, 'en')).toBe(

@@ -40,10 +40,11 @@ export const changeSentences = {
     '컨트롤러 {0}{이/가} 옵저버로 쿼럼을 따릅니다. 투표 노드로 만들려면 차례로 실행하세요: {1}, {2}',
   'Write a name.': '이름을 입력하세요.',
   'broker {0} started, but its first write failed: {1}': '브로커 {0}{이/가} 시작되었지만 첫 쓰기에 실패했습니다: {1}',
-  'too few controllers are running for a majority, so the broker cannot register yet':
-    '실행 중인 컨트롤러가 과반수에 못 미쳐 브로커를 아직 등록할 수 없습니다',
-  'too few controllers are running for a majority, so no controller is active yet':
-    '실행 중인 컨트롤러가 과반수에 못 미쳐 아직 활성 컨트롤러가 없습니다',
+  '{0}, so the broker cannot register yet': '{0} 브로커를 아직 등록할 수 없습니다',
+  '{0}, so no controller is active yet': '{0} 아직 활성 컨트롤러가 없습니다',
+  'too few controllers are running for a majority': '실행 중인 컨트롤러가 과반수에 못 미쳐',
+  'too few controllers reach each other for a majority': '서로 통신할 수 있는 컨트롤러가 과반수에 못 미쳐',
+  'a majority needs a controller that is frozen': '과반수에 필요한 컨트롤러가 일시 정지되어',
 
   // Faults.
   'write a delay with its unit, at most 1h: kafka-lab fault delay {0} 200ms':

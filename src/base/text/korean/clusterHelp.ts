@@ -191,8 +191,8 @@ export const clusterHelpSentences = {
   'print every event, even if thousands are alike': '비슷한 이벤트가 수천 개여도 모두 출력합니다',
   'explain a topic, a partition, a broker, a group, a term, a setting, or a message of a tool':
     '토픽, 파티션, 브로커, 그룹, 용어, 설정 또는 도구의 메시지를 설명합니다',
-  'a topic, partition, broker, group, term, setting or error message; default: the last change':
-    '토픽, 파티션, 브로커, 그룹, 용어, 설정 또는 오류 메시지. 생략하면 마지막 변경',
+  'a topic, partition, broker, group, term, setting or error message; default: what fails now':
+    '토픽, 파티션, 브로커, 그룹, 용어, 설정 또는 오류 메시지. 생략하면 현재의 문제',
   'a line of --describe output, a log line, or an error message':
     '--describe 출력의 한 줄, 로그 한 줄 또는 오류 메시지',
   'en for English, ko for Korean': '영어는 en, 한국어는 ko',

@@ -224,4 +224,24 @@ export const findingSentences = {
   'Broker {0}': '브로커 {0}',
   'The topic is marked for deletion, so clients cannot use it. The deletion ends when all its replicas are online.':
     '삭제 대기 중인 토픽이라서 클라이언트가 쓸 수 없습니다. 모든 레플리카가 온라인이 되면 삭제가 끝납니다.',
+  'The replication factor of {0} rises: {1}': '{0}의 복제 계수가 늘어납니다: {1}',
+  '{0} stands for the name or IP address of this computer.': '{0} 자리에는 이 컴퓨터의 이름이나 IP 주소를 씁니다.',
+  'the port is published only at {0}': '포트가 {0}에만 공개되어 있습니다',
+  'Look at it on your cluster:': '사용 중인 클러스터에서 확인하기:',
+  'kafka-lab finds no cause now. These earlier events may explain the line:':
+    '지금은 원인이 보이지 않습니다. 앞서 일어난 다음 이벤트 때문일 수 있습니다:',
+  '{0} in this cluster': '이 클러스터에서는 {0}',
+  '{0} by default': '기본값 {0}',
+  'There is no cluster here. To explain an error of another cluster: kafka-lab explain --line "MESSAGE"':
+    '여기에는 클러스터가 없습니다. 다른 클러스터의 오류 설명 보기: kafka-lab explain --line "MESSAGE"',
+  'kafka-lab finds nothing that fails now.': '지금 발견된 문제는 없습니다.',
+  'Other problems:': '그 밖의 문제:',
+  '... and {0} more of this kind': '... 같은 종류의 문제가 {0}개 더 있습니다',
+  'See: kafka-lab log {0} --level ERROR': '자세히 보기: kafka-lab log {0} --level ERROR',
+  'A start of a node has failed. {0}': '노드가 시작에 실패했습니다. {0}',
+  'A start of node {0} has failed. {1}': '노드 {0}{이/가} 시작에 실패했습니다. {1}',
+  'The cluster lacks {0}.': '{0}{이/가} 클러스터에서 빠져 있습니다.',
+  'Move the group to the first offset that it has not read. The missing records do not return.':
+    '그룹을 아직 읽지 않은 첫 오프셋으로 옮깁니다. 사라진 레코드는 돌아오지 않습니다.',
+  "Each fix was tested alone. Apply one, and then ask again.": "각 방법은 따로 확인한 것입니다. 하나를 적용한 뒤 다시 확인하세요.",
 } as const;

@@ -2,7 +2,7 @@ import { configCatalog } from '../../../base/profiles/configs/configCatalog';
 import type { Profile } from '../../../base/profiles/profile';
 import type { Phrase } from '../../../base/text/phrase';
 import { checkNodeFile } from '../../../sim/cluster/configs/checkNodeFile';
-import { type ClientLocation, inContainer } from '../../../sim/model/addresses';
+import { type ClientLocation, type ClientPlace, inContainer } from '../../../sim/model/addresses';
 import { addressText, hostKind } from '../../../sim/model/listeners';
 import { kafkaImageOf } from '../../compose/images';
 import { repeatsPortTooEarly } from '../../compose/startChecks';
@@ -15,6 +15,8 @@ import type { KafkaContainer, TrialNetwork } from './trialNetwork';
 export interface Audience {
   readonly host: boolean;
   readonly containers: boolean;
+  /** They use the same listener as the clients on this computer. */
+  readonly otherComputers?: boolean;
 }
 
 /** A broker that clients or other brokers cannot reach. */
@@ -47,6 +49,8 @@ export function signsOfHostClients(network: TrialNetwork): { publishes: boolean;
 export function addressMistakes(network: TrialNetwork, audience: Audience): readonly AddressMistake[] {
   const clients: (readonly [Phrase, ClientLocation, string])[] = [];
   if (audience.host) clients.push([['Clients on this computer'], 'here', bestListeners(network, 'here')[0]!]);
+  if (audience.otherComputers)
+    clients.push([['Clients on another computer'], 'outside', bestListeners(network, 'outside')[0]!]);
   if (audience.containers)
     clients.push([['Clients in other containers'], 'inside', bestListeners(network, 'inside')[0]!]);
   const mistakes: AddressMistake[] = [];
@@ -65,13 +69,13 @@ export function addressMistakes(network: TrialNetwork, audience: Audience): read
 }
 
 /** The names of the advertised listeners. The one that is most likely meant for these clients comes first. */
-function bestListeners(network: TrialNetwork, from: 'here' | 'inside'): readonly string[] {
+function bestListeners(network: TrialNetwork, from: ClientPlace): readonly string[] {
   const scores = new Map<string, number>();
   for (const broker of network.brokers) {
     const { advertised, interBroker } = network.listenersOf(broker);
     for (const { name, host } of advertised) {
       const signsForHost = Number(hostKind(host) === 'loopback') + Number(name !== interBroker);
-      const signs = from === 'here' ? signsForHost : -signsForHost;
+      const signs = from === 'inside' ? -signsForHost : signsForHost;
       const score = network.works(from, broker, name) ? scoreIfWorking : signs;
       scores.set(name, (scores.get(name) ?? 0) + score);
     }
@@ -98,13 +102,18 @@ function diagnosis(
   if (end === 'other-network') return [line, because(['this address is in another network'])];
   const isLocalhost = hostKind(address.host) === 'loopback';
   const isOwnContainer = from === inContainer(broker.name);
+  if (isLocalhost && from === 'outside')
+    return [line, because(['for these clients, this address is their own container or computer'])];
   if (isLocalhost && from !== 'here' && !isOwnContainer)
     return [line, because(['in a container, this address is that container itself'])];
   if (hostKind(bound.host) === 'loopback' && !(isLocalhost && isOwnContainer))
     return [origins.listeners?.line, ['{0} listens only on {1} inside the container', name, addressText(bound)]];
-  if (from !== 'here') return [line, because(['the listener has port {0} in the container', bound.port])];
+  if (from !== 'here' && from !== 'outside')
+    return [line, because(['the listener has port {0} in the container', bound.port])];
   const { ports } = network.project.containers.find((each) => each.name === broker.sharesNetworkOf) ?? broker;
   const published = ports.find(({ containerPort }) => containerPort === bound.port);
+  if (published?.hostIp && from === 'outside')
+    return [published.line ?? line, because(['the port is published only at {0}', published.hostIp])];
   if (published) return [line, because(['the listener is published at port {0}', published.hostPort])];
   const misdirected = ports.find(({ hostPort }) => hostPort === address.port);
   return [misdirected?.line ?? line, because(["the listener's port {0} is not published", bound.port])];
@@ -121,7 +130,8 @@ export function addressEdits(
   profile: Profile,
   allContainers: readonly KafkaContainer[],
 ): readonly FileEdit[] | undefined {
-  const hostListeners = audience.host ? [...bestListeners(network, 'here'), newListenerName] : [undefined];
+  const hostClients = audience.otherComputers ? 'outside' : 'here';
+  const hostListeners = audience.host ? [...bestListeners(network, hostClients), newListenerName] : [undefined];
   const plans = hostListeners.flatMap((hostListener) =>
     [false, true].flatMap((servesContainers) =>
       [false, true].map((keepsAdvertisedPort) => ({ hostListener, servesContainers, keepsAdvertisedPort })),
@@ -133,7 +143,10 @@ export function addressEdits(
   let best: readonly FileEdit[] | undefined;
   // The user's commands and programs name the ports, so a port moves only if nothing else helps.
   for (const moves of ['none', 'other', 'host'] as const) {
-    for (const brokers of [network.brokers, ...plans.map((plan) => repairedBrokers(network, { ...plan, moves }))]) {
+    for (const brokers of [
+      network.brokers,
+      ...plans.map((plan) => repairedBrokers(network, { ...plan, hostClients, moves })),
+    ]) {
       const changes = brokers.map((after) => [allContainers.find(({ name }) => name === after.name)!, after] as const);
       const brokerEdits = fileEdits(changes, allContainers);
       const staysDown = brokerEdits?.length === 0 && brokers.some(({ exit }) => exit);

@@ -7,6 +7,7 @@ import type { Container, Project } from '../../../sim/model/containers';
 import { addressConfigs, parseListeners } from '../../../sim/model/listeners';
 import { offsetsTopic, transactionsTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
+import { clientLocation } from '../../../storage/sessions/clientPlace';
 import {
   creationSettings,
   fewReplicasText,
@@ -51,7 +52,7 @@ export function composeAdvice(view: ClusterView, project: Project, audience: Par
   const network = new TrialNetwork(view, { ...project, containers: ports.containers }, startingBrokers);
   const addresses = addressAdvice(
     network,
-    audience,
+    { ...usersClients(), ...audience },
     brokers.some(({ exit }) => exit),
   );
   const needsAddresses =
@@ -91,6 +92,12 @@ export function composeAdvice(view: ClusterView, project: Project, audience: Par
     notes: placed([...addresses.notes, ...replication.notes, ...hosts.notes, ...fileNotes({ ...project, containers })]),
     unknowns: placed(hosts.unknowns),
   };
+}
+
+/** A repair must also work in the place that the user has chosen with KAFKA_LAB_FROM. */
+function usersClients(): Partial<Audience> {
+  if (clientLocation() === 'outside') return { host: true, otherComputers: true };
+  return clientLocation() === 'inside' ? { containers: true } : {};
 }
 
 /** @param hasExitedBroker its exit already explains why the clients fail */

@@ -1,4 +1,5 @@
 import type { Phrase, Translator } from '../../../base/text/phrase';
+import { computerName } from '../../../sim/model/network';
 import type { ComposeAdvice } from './advice';
 import { editText } from './fileEdits';
 import type { ComposeRemark } from './remarks';
@@ -43,5 +44,7 @@ export function* repairLines({ file, edits }: ComposeAdvice, translate: Translat
     if (at === 0 || edit.file !== edits[at - 1]!.file) yield translate(['To repair {0}:', edit.file ?? file]);
     yield `  ${translate(editText(edit))}`;
   }
+  if (edits.some(({ value }) => value.includes(computerName)))
+    yield translate(['{0} stands for the name or IP address of this computer.', computerName]);
   yield translate(['Then apply the file in kafka-lab shell: docker compose up -d']);
 }

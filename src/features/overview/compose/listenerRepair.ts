@@ -8,12 +8,15 @@ import {
   parseListeners,
   protocolOf,
 } from '../../../sim/model/listeners';
+import { computerName } from '../../../sim/model/network';
 import { type KafkaContainer, type TrialNetwork, withSettings } from './trialNetwork';
 
 /** One way to repair the addresses of all brokers. It may fail, so the caller tests the result. */
 export interface RepairPlan {
   /** The listener for clients on this computer. A broker that lacks it gets it. Undefined if none is needed. */
   readonly hostListener: string | undefined;
+  /** The farthest clients that must reach that listener. */
+  readonly hostClients: 'here' | 'outside';
   /** The inter-broker listener must work from other containers. */
   readonly servesContainers: boolean;
   /** If the published and the advertised port differ, the published one changes. */
@@ -53,13 +56,19 @@ class BrokerDraft {
     this.interBroker = network.listenersOf(broker).interBroker;
   }
 
-  repair({ hostListener, servesContainers, keepsAdvertisedPort, moves }: RepairPlan): KafkaContainer {
+  repair({ hostListener, hostClients, servesContainers, keepsAdvertisedPort, moves }: RepairPlan): KafkaContainer {
     const { network, broker } = this;
     const hasExited = broker.exit !== undefined;
     if (hasExited) this.completeListeners(hostListener);
     // The host's listener comes first, because a new one takes over the address that the old one advertises.
     if (hostListener !== undefined && (hasExited || !network.works('here', broker, hostListener)))
       this.openToHost(hostListener, keepsAdvertisedPort);
+    if (
+      hostListener !== undefined &&
+      hostClients === 'outside' &&
+      (hasExited || !network.works('outside', broker, hostListener))
+    )
+      this.openToOtherComputers(hostListener);
     if (servesContainers && hostListener !== this.interBroker) this.openToContainers(this.interBroker);
     if (hostListener !== undefined && moves !== 'none') this.separatePorts(hostListener, moves);
     return { ...withSettings(broker, this.changedSettings()), ports: this.ports };
@@ -123,6 +132,14 @@ class BrokerDraft {
     else this.ports.push({ hostPort, containerPort });
     const host = old && hostKind(old.host) === 'loopback' ? old.host : 'localhost';
     this.advertised.set(name, { name, host, port: hostPort });
+  }
+
+  private openToOtherComputers(name: string): void {
+    const listener = this.advertised.get(name)!;
+    if (hostKind(listener.host) !== 'public') this.advertised.set(name, { ...listener, host: computerName });
+    for (const [at, { hostIp, ...onAllInterfaces }] of this.ports.entries()) {
+      if (onAllInterfaces.hostPort === listener.port && hostIp) this.ports[at] = onAllInterfaces;
+    }
   }
 
   private separatePorts(name: string, moves: RepairPlan['moves']): void {

@@ -1,0 +1,64 @@
+import type { Suspect } from './suspects';
+import type { SymptomCase } from './symptomCase';
+import type { SymptomEnd, SymptomTrials } from './symptomTrials';
+
+/** The removal of these suspects has ended the symptom on a copy. */
+interface Proof {
+  readonly removed: readonly Suspect[];
+  readonly end: SymptomEnd;
+}
+
+type Prove = (removed: readonly Suspect[]) => Promise<Proof | undefined>;
+
+/**
+ * A smallest set whose removal ends the symptom, and the suspects that can take the place of one of its members.
+ * @param ownEndMs when the symptom ends by itself. The removal of a cause must end it sooner
+ */
+export async function provedCauses(
+  trials: SymptomTrials,
+  known: SymptomCase,
+  ownEndMs: number,
+): Promise<readonly Suspect[]> {
+  const prove: Prove = async (removed) => {
+    const end = removed.length > 0 ? await trials.endWithout(removed) : undefined;
+    return end && end.atMs < ownEndMs ? { removed, end } : undefined;
+  };
+  const first = await firstProof(prove, known.suspects);
+  if (!first) return [];
+  const smallest = await withoutNeedless(prove, first);
+  const causes: Suspect[] = [];
+  for (const suspect of known.suspects) {
+    if (smallest.removed.includes(suspect) || (await canStandIn(prove, suspect, smallest, known))) causes.push(suspect);
+  }
+  return causes;
+}
+
+const without = (all: readonly Suspect[], one: Suspect): readonly Suspect[] => all.filter((each) => each !== one);
+
+/** Also tries subsets: a suspect that cannot be removed, such as a broker that fails to start, must not hide others. */
+async function firstProof(prove: Prove, all: readonly Suspect[]): Promise<Proof | undefined> {
+  const allButOne = all.map((each) => without(all, each));
+  const onlyOne = all.length > 2 ? all.map((each) => [each]) : [];
+  for (const removed of [all, ...allButOne, ...onlyOne]) {
+    const proof = await prove(removed);
+    if (proof) return proof;
+  }
+  return undefined;
+}
+
+async function withoutNeedless(prove: Prove, first: Proof): Promise<Proof> {
+  let proof = first;
+  for (const suspect of first.removed.toReversed()) proof = (await prove(without(proof.removed, suspect))) ?? proof;
+  return proof;
+}
+
+/** Whether the proof also holds with this suspect in the place of a member, like the second of two dead followers. */
+async function canStandIn(prove: Prove, suspect: Suspect, proof: Proof, { leadership }: SymptomCase): Promise<boolean> {
+  if (suspect.nodes.length === 0) return false;
+  for (const member of proof.removed) {
+    const other = await prove([...without(proof.removed, member), suspect]);
+    // A broker that returns and takes the leadership only hides what is wrong with the present leader.
+    if (other && (leadership !== 'led' || other.end.leader === proof.end.leader)) return true;
+  }
+  return false;
+}
