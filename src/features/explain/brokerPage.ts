@@ -92,10 +92,9 @@ export async function explainBroker(context: CliContext, id: number, { format, l
     const hasAddressAdvice = advice?.mistakes.some(({ kind }) => kind !== 'replication');
     if (!diagnosis || hasAddressAdvice) return undefined;
     if (diagnosis.repairs.length > 0) {
-printer.printHeading(['What fails now:']);
-printDiagnosis(printer, diagnosis);
-}
-    else printHowToChangeAddress(printer, view, id);
+      printer.printHeading(['What fails now:']);
+      printDiagnosis(printer, diagnosis);
+    } else printHowToChangeAddress(printer, view, id);
     return undefined;
   });
 }

@@ -19,7 +19,7 @@ export function clusterNotes(view: StoredCluster, diagnoses: readonly Diagnosis[
   const usersTopics = view.topics().filter(({ name }) => !isInternalTopic(name));
   const hasLosses = view.ledger.lostCounts().size > 0;
   const kinds: readonly (readonly Phrase[])[] = [
-    failedStart ? [failedStartText(failedStart)] : [],
+    failedStart ? [failedStartText(view, failedStart)] : [],
     otherNodes(view, diagnoses),
     staleLeaderTexts(staleLeaders(view, partitions)).map((text) => ['{0}.', text]),
     hasLosses ? usersTopics.flatMap((topic) => lossNotes(view, view.partitions(topic))) : [],

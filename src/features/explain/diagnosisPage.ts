@@ -26,11 +26,14 @@ export function printDiagnosis(printer: ExplainPrinter, { kind, causes, endsAtMs
 
 /** Prints symptoms with their diagnoses. Symptoms with the same causes and repairs share them. */
 export function printDiagnoses(printer: ExplainPrinter, diagnoses: readonly Diagnosis[]): void {
-  const groups = [...groupBy(diagnoses, ({ causes, endsAtMs, repairs }) => JSON.stringify([causes, endsAtMs, repairs])).values()];
+  const groups = [
+    ...groupBy(diagnoses, ({ causes, endsAtMs, repairs }) => JSON.stringify([causes, endsAtMs, repairs])).values(),
+  ];
   for (const alike of groups) {
     for (const sentence of alike.flatMap(({ sentences }) => sentences)) printer.printText(sentence, indent);
     printDiagnosis(printer, alike[0]!);
-    for (const { subject } of alike.filter(hasMoreFixes)) printer.printText(['The fixes, and what each one loses: kafka-lab explain {0}', subject], indent);
+    for (const { subject } of alike.filter(hasMoreFixes))
+      printer.printText(['The fixes, and what each one loses: kafka-lab explain {0}', subject], indent);
   }
   if (groups.filter(([first]) => first!.repairs.length > 0).length > 1)
     printer.printText(['Each fix was tested alone. Apply one, and then ask again.'], indent);

@@ -17,6 +17,8 @@ import type { StoredCluster } from '../../sim/model/storedCluster';
 import { isDrillRunning } from '../../storage/locations/drillFolder';
 import type { CliContext } from '../command/context';
 import { suggestedServer } from '../command/suggestedServer';
+import type { ComposeAdvice } from '../overview/compose/advice';
+import { adviceForMistakes } from './composeFile';
 import type { ToolError } from './entries';
 import { type Finding, findingFor } from './findings';
 import { authorIdIn, partitionsIn, peerIn, searchedPart } from './lineSubjects';
@@ -126,6 +128,10 @@ export class ExampleCluster {
 
   finding({ finds, startFailures }: Pick<ToolError, 'finds' | 'startFailures'>, line: string): Finding | undefined {
     return finds && this.view && findingFor(this.view, finds, line, startFailures);
+  }
+
+  fileAdvice(): ComposeAdvice | undefined {
+    return this.view && adviceForMistakes(this.view);
   }
 
   relatedEvents({ finds }: Pick<ToolError, 'finds'>, line: string, translate: Translator): readonly ClusterEvent[] {

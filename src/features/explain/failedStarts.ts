@@ -1,6 +1,8 @@
 import type { Phrase } from '../../base/text/phrase';
+import { storedMeta } from '../../sim/cluster/servers/describedNode';
 import type { FailedStart } from '../../sim/model/failedActions';
 import { hasProcess } from '../../sim/model/liveness';
+import { allDirsOf } from '../../sim/model/logDirs';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 
 /** The failed starts after which the node has not run, oldest first. */
@@ -38,8 +40,28 @@ export function lastStartIfFailed(view: StoredCluster): FailedStart | undefined 
 }
 
 /** Says that a start has failed, and why. */
-export function failedStartText(failure: FailedStart): Phrase {
-  const reason: Phrase = errorOf(failure) ?? ['See: kafka-lab log {0} --level ERROR', failure.nodeId];
+export function failedStartText(view: StoredCluster, failure: FailedStart): Phrase {
+  const error: Phrase = errorOf(failure) ?? ['See: kafka-lab log {0} --level ERROR', failure.nodeId];
+  const storedId = earlierId(view, failure);
+  const reason: Phrase =
+    storedId === undefined
+      ? error
+      : ['Its disk has the id {0}. To keep the records, use that id again. Kafka says: {1}', storedId, error];
   if (failure.nodeId < 0) return ['A start of a node has failed. {0}', reason];
   return ['A start of node {0} has failed. {1}', failure.nodeId, reason];
+}
+
+/** The other id that a failed process has found on its disk, unless that node runs. */
+function earlierId(view: StoredCluster, { attempt }: FailedStart): number | undefined {
+  if (!attempt) return undefined;
+  const usedIds = [
+    attempt.id,
+    ...view
+      .nodes()
+      .filter(hasProcess)
+      .map(({ id }) => id),
+  ];
+  return allDirsOf(attempt)
+    .map((dir) => storedMeta(view, attempt, dir)?.nodeId)
+    .find((id) => id !== undefined && !usedIds.includes(id));
 }

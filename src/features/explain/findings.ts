@@ -1,17 +1,17 @@
 import { groupBy } from '../../base/protocol/perTopic';
-import { maxMessageBytes } from '../../sim/log/append';
-import { hasActiveLeader } from '../../sim/log/replication';
-import { nameList } from '../overview/effects';
-import { type FailedStart } from '../../sim/model/failedActions';
 import { partitionText } from '../../base/protocol/topicPartition';
 import { countPhrase, type Phrase } from '../../base/text/phrase';
 import { dirsWithFault } from '../../sim/cluster/fullDisks';
+import { maxMessageBytes } from '../../sim/log/append';
+import { hasActiveLeader } from '../../sim/log/replication';
 import type { ClusterNode, Partition } from '../../sim/model/cluster';
 import { brokerSetting } from '../../sim/model/effectiveConfig';
+import type { FailedStart } from '../../sim/model/failedActions';
 import { cutSinceMs } from '../../sim/model/links';
 import { hasProcess, isBroker } from '../../sim/model/liveness';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { suggestedServer } from '../command/suggestedServer';
+import { nameList } from '../overview/effects';
 import { impossibleTopics } from '../overview/internalTopics';
 import { type OffsetProblem, offsetProblems } from '../overview/offsetProblems';
 import { failedStarts, failedStartText, lastStartIfFailed } from './failedStarts';
@@ -180,7 +180,9 @@ function failedStartFinding(view: StoredCluster, line: string, reasons?: StartFa
   if (!failure) return undefined;
   const command = failure.nodeId < 0 ? 'kafka-lab status' : errorLogCommand(failure.nodeId);
   const [symptom] = absenceSymptom(view, failure.nodeId);
-  return symptom ? { symptom, sentences: symptom.factsIn(view), command } : { sentences: [failedStartText(failure)], command };
+  return symptom
+    ? { symptom, sentences: symptom.factsIn(view), command }
+    : { sentences: [failedStartText(view, failure)], command };
 }
 
 const maxSizeLimits = 3;
@@ -192,12 +194,23 @@ function sizeLimitFinding(view: StoredCluster, line: string): Finding | undefine
   const sentences = [...groupBy(partitions, (each) => maxMessageBytes(view, each))]
     .sort(([one], [other]) => one - other)
     .slice(0, maxSizeLimits)
-    .map(([limit, alike]): Phrase => ['{0} for topic {1}', `max.message.bytes=${limit}`, nameList([...new Set(alike.map(({ topic }) => topic))])]);
+    .map(
+      ([limit, alike]): Phrase => [
+        '{0} for topic {1}',
+        `max.message.bytes=${limit}`,
+        nameList([...new Set(alike.map(({ topic }) => topic))]),
+      ],
+    );
   return { sentences, command: 'kafka-lab explain max.message.bytes' };
 }
 
 /** Undefined if the cluster does not have the line's problem now. */
-export function findingFor(view: StoredCluster, finder: Finder, wholeLine: string, startFailures?: StartFailures): Finding | undefined {
+export function findingFor(
+  view: StoredCluster,
+  finder: Finder,
+  wholeLine: string,
+  startFailures?: StartFailures,
+): Finding | undefined {
   const line = searchedPart(wholeLine);
   if (finder === 'start') return failedStartFinding(view, line, startFailures);
   if (finder === 'size') return sizeLimitFinding(view, line);

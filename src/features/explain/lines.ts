@@ -1,16 +1,17 @@
-import { shellText } from '../../base/text/shell';
 import { errorCodes } from '../../base/protocol/errors';
 import { shortened } from '../../base/text/columns';
 import { printEnvelope } from '../../base/text/envelope';
 import { translationOf } from '../../base/text/language';
 import { english } from '../../base/text/phrase';
+import { shellText } from '../../base/text/shell';
 import { exceptionFacts } from '../../kafka/clients/exceptionFacts';
 import { subjectOfLine } from '../../sim/nodeLogs/recognize';
 import { type LogTexts, readLogTexts } from '../../sim/nodeLogs/texts';
 import { inEnglish } from '../command/claimData';
 import type { CliContext } from '../command/context';
 import { userLanguage } from '../command/language';
-import { adviceForMistakes, printAdvice } from './composeFile';
+import type { ComposeAdvice } from '../overview/compose/advice';
+import { printAdvice } from './composeFile';
 import { type Diagnosis, diagnose } from './diagnosis';
 import { printDiagnoses } from './diagnosisPage';
 import { type Field, type LogSubject, readIndex, readTable, type ToolError } from './entries';
@@ -143,6 +144,17 @@ export function isKnownLine(packageFolder: string, line: string): boolean {
   );
 }
 
+/** The mistakes of the compose file, if they can be the cause: a container has exited, or no command is a repair. */
+function fileAdviceFor(
+  cluster: ExampleCluster,
+  { finds }: Pick<ToolError, 'finds'>,
+  diagnoses: readonly Diagnosis[],
+): ComposeAdvice | undefined {
+  if (diagnoses.some(({ repairs, endsAtMs }) => repairs.length === 0 && !endsAtMs)) return cluster.fileAdvice();
+  const advice = finds === 'start' || finds === 'zookeeper' ? cluster.fileAdvice() : undefined;
+  return advice?.mistakes.some(({ kind }) => kind === 'exit') ? advice : undefined;
+}
+
 /** The commands that bring back a node, if that is the line's problem. */
 function nodeRepair([diagnosis]: readonly Diagnosis[]): readonly string[] | undefined {
   return diagnosis?.kind === 'absent-node' ? diagnosis.repairs[0]?.commands.map(shellText) : undefined;
@@ -180,15 +192,13 @@ export async function explainLine(
   const finding = ExampleCluster.use(context, (cluster) => cluster.finding(entry ?? { finds: 'partition' }, line));
   const symptom = finding?.symptom;
   const diagnoses = symptom ? await diagnose(context, () => [symptom]) : [];
-  // No command repairs a mistake of a compose file.
-  const lacksRepair = (symptom !== undefined || entry?.finds === 'start') && diagnoses.every(({ repairs, endsAtMs }) => repairs.length === 0 && !endsAtMs);
-  const advice = finding && lacksRepair && context.open().read(adviceForMistakes);
   return ExampleCluster.use(context, (cluster) => {
     if (entry) {
       const { title, text } = translationOf(entry, lang) ?? entry;
       const way = finding ? [finding.command] : cluster.wayOut(entry, line);
       const events = finding ? [] : cluster.relatedEvents(entry, line, format === 'json' ? english : printer.translate);
       const findings = finding?.sentences.map((sentence) => printer.translate(sentence));
+      const advice = fileAdviceFor(cluster, entry, diagnoses);
       const { isGeneral } = entry;
       if (format === 'json')
         printEnvelope(context.print, 'explain', {
@@ -198,7 +208,7 @@ export async function explainLine(
         });
       else {
         printer.printHeading(title);
-        if (findings) printer.printHeading(['In this cluster:']);
+        if (findings || advice) printer.printHeading(['In this cluster:']);
         else if (events.length > 0)
           printer.printText(['kafka-lab finds no cause now. These earlier events may explain the line:']);
         else if (entry.finds && cluster.exists)
@@ -207,7 +217,7 @@ export async function explainLine(
         else for (const sentence of findings ?? []) printer.printText(sentence, /* indent */ 2);
         for (const event of events) printer.printEvent(event);
         if (advice) printAdvice(printer, advice);
-        if (findings || events.length > 0) printer.printHeading(['In general:']);
+        if (findings || advice || events.length > 0) printer.printHeading(['In general:']);
         if (isGeneral && !symptom)
           printer.printMarkdown(['Only a general rule matches this line, so the exact cause is unknown.']);
         printer.printMarkdown(text);

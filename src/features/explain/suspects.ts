@@ -144,7 +144,9 @@ function nodeSuspect(
   const [name, cause] = [nodePhrase(role, id), view.events.lastOfNode(id)?.cause];
   const suspect = (kind: Suspect['kind'], fact: Phrase): Suspect => {
     const text: Phrase = isVoter ? ['{0}, so the quorum has no majority', fact] : fact;
-    return { kind, nodes: [id], text, commands };
+    // `broker start` uses the node's last working settings, so the compose file would fail again.
+    const needsEdit = containerOfNode(view, id)?.exit?.setting !== undefined;
+    return { kind, nodes: [id], text, ...(needsEdit ? { removal: commands } : { commands }) };
   };
   if (process !== 'paused' && dirsWithFault(view, 'full-disk', node).length > 0)
     return suspect('full-disk', ['{0} has a full disk', name]);

@@ -1,6 +1,6 @@
-import { knowledgeOf } from '../../sim/model/knowledge';
 import type { Phrase } from '../../base/text/phrase';
 import { hasActiveLeader } from '../../sim/log/replication';
+import { knowledgeOf } from '../../sim/model/knowledge';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { hangingFollowers } from '../command/obstacles';
 import { type Repair, repairsBesidesRestoring } from './repairs';

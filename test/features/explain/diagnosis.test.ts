@@ -204,7 +204,7 @@ test('a group behind the log comes first, and its consumer reads again after the
   const { init, run, data } = lab();
   const consume = `kafka-console-consumer ${server} --topic t --group g --max-messages 1 --timeout-ms 9000`;
   await init(oneBroker, create('1 --config retention.ms=60000'), 'produce t a b', `${consume} --from-beginning`);
-  const strict = `${consume} --consumer-property auto.offset.reset=none`;
+  const strict = `${consume} --command-property auto.offset.reset=none`;
   expect(await run('clock advance 11m', 'produce t c', strict)).toBe('');
   expect(await run('explain')).toMatch(/^What fails now: Group g .* A safe fix.* The last command/);
   const [{ repairs }] = (await data('kafka-lab explain --line "OffsetOutOfRangeException: {t-0=1}"')).diagnoses;
@@ -222,8 +222,17 @@ test('transactions are named only after a producer has tried one', async () => {
 
 test('problems without a diagnosis are named too', async () => {
   const { init, data } = lab();
-  await init('', create('2,3,1'), 'produce t a --partition 2 --transactional-id x --end none', 'controller stop 103', 'broker stop 2');
-  expect((await data('kafka-lab explain')).notes).toEqual(['The cluster lacks controller 103.', expect.stringContaining('the transaction x is open')]);
+  await init(
+    '',
+    create('2,3,1'),
+    'produce t a --partition 2 --transactional-id x --end none',
+    'controller stop 103',
+    'broker stop 2',
+  );
+  expect((await data('kafka-lab explain')).notes).toEqual([
+    'The cluster lacks controller 103.',
+    expect.stringContaining('the transaction x is open'),
+  ]);
 });
 
 test('two symptoms with one cause share their repair', async () => {
@@ -253,9 +262,13 @@ test('the repair of a compose file serves a client on another computer', async (
   const { run, succeed, write } = terminalFolder();
   const outside = { variables: { KAFKA_LAB_FROM: 'outside' } };
   const listWith = async (port: string, host: string) => {
-    write('compose.yaml', 'services:', '  zk: { image: wurstmeister/zookeeper }',
+    write(
+      'compose.yaml',
+      'services:',
+      '  zk: { image: wurstmeister/zookeeper }',
       `  kafka: { image: wurstmeister/kafka, ports: ['${port}'],`,
-      `    environment: { KAFKA_ADVERTISED_HOST_NAME: ${host}, KAFKA_ZOOKEEPER_CONNECT: 'zk:2181' } }`);
+      `    environment: { KAFKA_ADVERTISED_HOST_NAME: ${host}, KAFKA_ZOOKEEPER_CONNECT: 'zk:2181' } }`,
+    );
     await succeed('kafka-lab init --force --seed 7 --compose compose.yaml');
     return (await run('kafka-topics --bootstrap-server kafka-lab.example:9092 --list', outside)).exitCode;
   };
@@ -275,14 +288,41 @@ test.each([
   expect((await succeed('kafka-lab broker start 1')).err).toContain(reason);
 });
 
-test.each(['', 'broker 1', 't-0', '--line NOT_ENOUGH_REPLICAS'])('"explain %s" advises no new cluster', async (what) => {
-  const { out, err } = await terminalFolder().run(`kafka-lab explain ${what}`);
-  expect(out + err).toMatch(/^(?!.*kafka-lab init).*(?:another|your) cluster/s);
-});
+test.each(['', 'broker 1', 't-0', '--line NOT_ENOUGH_REPLICAS'])(
+  '"explain %s" advises no new cluster',
+  async (what) => {
+    const { out, err } = await terminalFolder().run(`kafka-lab explain ${what}`);
+    expect(out + err).toMatch(/^(?!.*kafka-lab init).*(?:another|your) cluster/s);
+  },
+);
 
 test('a record that is too large gets the limit of the topic, unless its producer has refused it', async () => {
   const { init, run } = lab();
   await init('', create('1 --config max.message.bytes=200'));
   expect(await run('explain --line MESSAGE_TOO_LARGE')).toContain('max.message.bytes=200 for topic t');
   expect(await run('explain --line "RecordTooLargeException: max.request.size"')).not.toContain('=200');
+});
+
+test('a changed id above a volume is set back in the file, and the records stay', async () => {
+  const { init, run, write, data, diagnosis } = lab();
+  const writeFile = (id: string) =>
+    write(
+      'compose.yaml',
+      'volumes: { d: }',
+      'services:',
+      '  zk: { image: wurstmeister/zookeeper }',
+      "  kafka: { image: wurstmeister/kafka, ports: ['9092:9092'], volumes: ['d:/kafka'],",
+      `    environment: { KAFKA_BROKER_ID: ${id}, KAFKA_LOG_DIRS: /kafka/logs,`,
+      "      KAFKA_ADVERTISED_HOST_NAME: localhost, KAFKA_ZOOKEEPER_CONNECT: 'zk:2181' } }",
+    );
+  writeFile('1');
+  await init('--compose compose.yaml', create('1'), 'produce t tea');
+  writeFile('2');
+  expect(await run('docker compose up -d', 'explain --line InconsistentBrokerIdException')).toMatch(
+    /To keep the records.* change KAFKA_BROKER_ID to 1/,
+  );
+  expect((await diagnosis('')).repairs).toEqual([]);
+  writeFile((await data('kafka-lab status')).compose.edits[0].value);
+  const consume = `kafka-console-consumer ${server} --topic t --partition 0 --from-beginning --max-messages 1`;
+  expect(await run('docker compose up -d', consume)).toBe('tea ');
 });

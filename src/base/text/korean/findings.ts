@@ -243,5 +243,8 @@ export const findingSentences = {
   'The cluster lacks {0}.': '{0}{이/가} 클러스터에서 빠져 있습니다.',
   'Move the group to the first offset that it has not read. The missing records do not return.':
     '그룹을 아직 읽지 않은 첫 오프셋으로 옮깁니다. 사라진 레코드는 돌아오지 않습니다.',
-  "Each fix was tested alone. Apply one, and then ask again.": "각 방법은 따로 확인한 것입니다. 하나를 적용한 뒤 다시 확인하세요.",
+  'Each fix was tested alone. Apply one, and then ask again.':
+    '각 방법은 따로 확인한 것입니다. 하나를 적용한 뒤 다시 확인하세요.',
+  'Its disk has the id {0}. To keep the records, use that id again. Kafka says: {1}':
+    '디스크에 저장된 ID는 {0}입니다. 레코드를 보존하려면 이 ID로 되돌리세요. Kafka의 메시지: {1}',
 } as const;

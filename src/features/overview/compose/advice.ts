@@ -19,6 +19,7 @@ import { type Audience, addressEdits, addressMistakes, signsOfHostClients } from
 import { clientProblem, clientsOf, isServed, workingServers } from './clientRepair';
 import { coordinatorChanges } from './coordinatorRepair';
 import { type ContainerChange, type FileEdit, fileEdits, portEdits } from './fileEdits';
+import { changedId, earlierIdChanges } from './idRepair';
 import { withFreePorts } from './portRepair';
 import { type ComposeRemark, fileNotes, hostRemarks } from './remarks';
 import { type KafkaContainer, runsBroker, TrialNetwork, withSettings } from './trialNetwork';
@@ -62,7 +63,12 @@ export function composeAdvice(view: ClusterView, project: Project, audience: Par
   // The settings of a container that ignores its variables are not those that the user means.
   const ignoresVariables = brokers.some(({ exitsAtStart }) => exitsAtStart?.cause === 'cfg-prefix');
   const replication = replicationAdvice(view, ignoresVariables ? [] : brokers);
-  const coordinators = coordinatorChanges(new ContainerNetwork(view, containers), containers, kafkaContainers);
+  const earlierIds = earlierIdChanges(kafkaContainers);
+  // A repair of the voters would follow the changed ids.
+  const coordinators =
+    earlierIds.length > 0
+      ? earlierIds
+      : coordinatorChanges(new ContainerNetwork(view, containers), containers, kafkaContainers);
   const refusals = (project.findings ?? [])
     .filter(isRefusal)
     .map((each): ComposeRemark => ({ kind: 'file', service: each.service, line: each.line, text: findingText(each) }));
@@ -156,7 +162,11 @@ function ownerOf({ service, nodeId }: Container): Pick<ComposeRemark, 'service' 
 function exitMistakes(container: Container): readonly ComposeRemark[] {
   const { name, exit, program } = container;
   if (!exit || exit.code === 0) return [];
-  const { setting, reason } = exit;
+  const { setting } = exit;
+  const storedId = changedId(container)?.stored;
+  const reason: Phrase = storedId
+    ? ['Its disk has the id {0}. To keep the records, use that id again. Kafka says: {1}', storedId, exit.reason]
+    : exit.reason;
   const origin = program.kind === 'kafka' && setting !== undefined ? program.origins[setting] : undefined;
   const line = exit.line ?? origin?.line ?? container.line;
   return [{ kind: 'exit', ...ownerOf(container), setting, line, text: ['{0} has exited: {1}', name, reason] }];
