@@ -87,6 +87,9 @@ const leader: Search = (view, line) => [
   ),
 ];
 
+const aboutTransactions = /Producer ?I[Dd]|EndTxn|transactional (?:state|PID)|init_?[Tt]ransactions/;
+const aboutGroups = /[Cc]oordinator|committed offset|Group|Processed a total/;
+
 /** A timeout can come from the partition, the coordinator or the broker that the line names, or from the controller. */
 const timeout: Search = (view, line) => {
   const named = partitionsIn(view, line);
@@ -95,11 +98,7 @@ const timeout: Search = (view, line) => {
     .filter(isBroker)
     .map(({ id }) => brokerSymptom(view, id));
   const noBootstrap = unreachable.every((each) => each.length > 0) ? unreachable.flat() : [];
-  if (
-    /Producer ?I[Dd]|EndTxn|transactional (?:state|PID)|init_?[Tt]ransactions|[Cc]oordinator|committed offset|Group|Processed a total/.test(
-      line,
-    )
-  )
+  if (aboutTransactions.test(line) || aboutGroups.test(line))
     return [...coordinator(view, line), ...(named ? leader(view, line) : []), ...noBootstrap];
   if (named?.length) return (/Consumer|position|offsets|metadata/.test(line) ? leader : writes)(view, line);
   return [...broker(view, line), ...controllerSymptom(view), ...noBootstrap];
@@ -124,7 +123,7 @@ const searches = {
   isr: inPartitions('no-leader', 'small-isr'),
   move: inPartitions('waiting-move'),
   controller,
-  zookeeper: (view, line) => (view.controller.quorum.brokersUseKraft ? [] : controller(view, line)),
+  'zookeeper-session': (view, line) => (view.controller.quorum.brokersUseKraft ? [] : controller(view, line)),
   disk,
   offsets: (view, line) => offsetSymptom(view, offsetProblemsIn(view, line)),
   coordinator,

@@ -151,7 +151,7 @@ function fileAdviceFor(
   diagnoses: readonly Diagnosis[],
 ): ComposeAdvice | undefined {
   if (diagnoses.some(({ repairs, endsAtMs }) => repairs.length === 0 && !endsAtMs)) return cluster.fileAdvice();
-  const advice = finds === 'start' || finds === 'zookeeper' ? cluster.fileAdvice() : undefined;
+  const advice = finds === 'start' || finds === 'zookeeper-session' ? cluster.fileAdvice() : undefined;
   return advice?.mistakes.some(({ kind }) => kind === 'exit') ? advice : undefined;
 }
 

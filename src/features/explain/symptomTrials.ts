@@ -15,7 +15,7 @@ export interface SymptomEnd {
   readonly damage: Damage;
 }
 
-/** Asks copies of the cluster about one symptom. An undefined end means that the symptom stays, or that a step fails. */
+/** Asks copies of the cluster about one symptom. An undefined end means that it stays, or that a step fails. */
 export class SymptomTrials {
   constructor(
     private readonly runTrial: RunTrial,
@@ -36,14 +36,15 @@ export class SymptomTrials {
   }
 
   private waitForEnd(copy: ClusterSession): SymptomEnd | undefined {
-    const { factsIn, partition } = this.known.symptom;
+    const { kind, factsIn, partition } = this.known.symptom;
     const isGone = () => factsIn(copy.view).length === 0;
     const limitMs = waitLimitMs(copy.view);
     if (!copy.advanceUntil(isGone, limitMs)) return undefined;
     const atMs = copy.view.nowMs;
     const leader = partition && findPartition(copy.view, partition)?.leader;
     // The next preferred election can bring the symptom back.
-    copy.advance(limitMs);
+    // A group's offset is not checked again, because a copy has no consumer that keeps ahead of retention.
+    if (kind !== 'group-offset') copy.advance(limitMs);
     return copy.read((view) => (isGone() ? { atMs, leader, damage: damageIn(view) } : undefined));
   }
 }

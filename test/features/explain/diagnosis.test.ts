@@ -198,7 +198,7 @@ test('a group that lags behind deleted records gets the setting that has deleted
   expect(await lab().init('', ...lines, 'explain g')).toMatch(/on deleted records.*\(retention\.ms=60000\)/);
 });
 
-const oneBroker = `--brokers 1 --combined ${configs('offsets.topic.replication.factor=1', 'offsets.topic.num.partitions=1')}`;
+const oneBroker = `--brokers 1 --combined ${configs('offsets.topic.replication.factor=1')}`;
 
 test('a group behind the log comes first, and its consumer reads again after the repair', async () => {
   const { init, run, data } = lab();
