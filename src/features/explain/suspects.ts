@@ -185,7 +185,11 @@ function addressSuspect(view: StoredCluster, broker: ClusterNode): readonly Susp
   const removal = restartWith([broker.id], { ...(listeners && { listeners }), 'advertised.listeners': value }).map(
     commandStep,
   );
-  const text: Phrase = ['broker {0} has a wrong address: {1}', broker.id, reachability.wrongAddress(origin, broker)!];
+  const fact: Phrase = ['broker {0} has a wrong address: {1}', broker.id, reachability.wrongAddress(origin, broker)!];
+  const sharesListener = broker.container !== undefined && advertised.length === 1 && brokers.length > 1;
+  const text: Phrase = sharesListener
+    ? ['{0}. Containers and clients outside them usually need separate listeners', fact]
+    : fact;
   return [{ kind: 'wrong-address', nodes: [broker.id], text, removal, ...(!projectOf(view) && { commands: removal }) }];
 }
 

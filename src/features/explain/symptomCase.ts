@@ -2,6 +2,8 @@ import type { Phrase } from '../../base/text/phrase';
 import { hasActiveLeader } from '../../sim/log/replication';
 import { knowledgeOf } from '../../sim/model/knowledge';
 import type { StoredCluster } from '../../sim/model/storedCluster';
+import { type WrongAddress, wrongAddresses } from '../../sim/story/reachability';
+import { clientPlace } from '../../storage/sessions/clientPlace';
 import { hangingFollowers } from '../command/obstacles';
 import { type Repair, repairsBesidesRestoring } from './repairs';
 import { type Suspect, suspectsFor } from './suspects';
@@ -26,10 +28,12 @@ export interface SymptomCase {
   readonly canTry: boolean;
 }
 
-/** A safe repair raises neither of these numbers. */
+/** A safe repair adds to none of these. */
 export interface Damage {
   readonly lostRecords: number;
   readonly offlinePartitions: number;
+  /** For the user's clients and for the brokers. */
+  readonly wrongAddresses: readonly WrongAddress[];
 }
 
 /** With more suspects, the trials take too long. */
@@ -76,5 +80,6 @@ export function damageIn(view: StoredCluster): Damage {
   return {
     lostRecords: [...view.ledger.lostCounts(() => true).values()].reduce((sum, count) => sum + count, 0),
     offlinePartitions: [...view.partitionsWithoutLeader()].flat().length,
+    wrongAddresses: wrongAddresses(view, clientPlace()),
   };
 }

@@ -41,6 +41,7 @@ async function testRemoval(
   }
   const end = commands.length > 0 ? await trials.endAfter(commands) : undefined;
   if (!end) return undefined;
+  if (causes.some(({ kind }) => kind === 'wrong-address') && locksOthersOut(end, known)) return undefined;
   // Another leader may keep more records. The page of the partition compares the candidates.
   const electsLeader = known.leadership === 'leaderless' && known.symptom.kind !== 'deletion';
   if (electsLeader && (end.damage.lostRecords > 0 || !known.hasRecords)) return undefined;
@@ -57,6 +58,13 @@ async function testOther(
   const commands = [...preparation, ...repair.commands];
   const end = await trials.endAfter(repair.plan ? [writePlan(planFile, repair.plan), ...commands] : commands);
   return end && { ...repair, commands, isSafe: repair.isSafe && isHarmless(end, known) };
+}
+
+/** For example, a container that advertises localhost serves this computer, but no longer its followers. */
+function locksOthersOut({ damage: after }: SymptomEnd, { damage: before }: SymptomCase): boolean {
+  return after.wrongAddresses.some(
+    ({ broker, from }) => !before.wrongAddresses.some((old) => old.broker === broker && old.from === from),
+  );
 }
 
 function isHarmless({ damage: after }: SymptomEnd, { damage: before }: SymptomCase): boolean {

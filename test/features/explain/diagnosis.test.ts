@@ -326,3 +326,9 @@ test('a changed id above a volume is set back in the file, and the records stay'
   const consume = `kafka-console-consumer ${server} --topic t --partition 0 --from-beginning --max-messages 1`;
   expect(await run('docker compose up -d', consume)).toBe('tea ');
 });
+
+test('an address that serves the client but cuts off the followers is no repair', async () => {
+  const { init, diagnosis } = lab();
+  await init(configs('listeners=PLAINTEXT://0.0.0.0:{port}', 'advertised.listeners=PLAINTEXT://kafka-{id}:{port}'));
+  expect(await diagnosis('')).toEqual({ causes: ['wrong-address 1'], repairs: [] });
+});

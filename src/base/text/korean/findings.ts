@@ -247,4 +247,6 @@ export const findingSentences = {
     '각 방법은 따로 확인한 것입니다. 하나를 적용한 뒤 다시 확인하세요.',
   'Its disk has the id {0}. To keep the records, use that id again. Kafka says: {1}':
     '디스크에 저장된 ID는 {0}입니다. 레코드를 보존하려면 이 ID로 되돌리세요. Kafka의 메시지: {1}',
+  '{0}. Containers and clients outside them usually need separate listeners':
+    '{0}. 보통 컨테이너 안과 밖의 클라이언트에는 리스너가 따로 필요합니다',
 } as const;
