@@ -201,6 +201,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     ...inSim('cluster', 'coordinators', 'model'),
   ],
   'features/wire': [
+    'host/process/wallClock',
     'host/node/sockets',
     ...inBase('profiles', 'protocol', 'text/phrase'),
     ...inSim('broker', 'cluster', 'coordinators', 'model'),

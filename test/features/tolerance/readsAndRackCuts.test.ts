@@ -61,3 +61,15 @@ test.each([
   const summary = (await console.ok(`kafka-producer-perf-test ${options}`)).trim().split('\n').at(-1);
   expect(summary).toMatch(new RegExp(`^200 records sent.* ${seconds}\\d{3}\\.00 ms max latency`));
 });
+
+test('reads stop if the followers outside a cut rack lack the high watermark', async () => {
+  const layout = '--replication-factor 4 --config min.insync.replicas=3 --racks a,a,b,b --controller-racks a,b,c';
+  expect((await lab(`tolerance ${layout} --kind rack-cut --script read`)).match(/# Failure/g)).toHaveLength(1);
+});
+
+test('no number is given while ZooKeeper is down', async () => {
+  await create('2.8-zk');
+  await lab('zookeeper stop');
+  const { out, err } = await console.expectExit(1, 'kafka-lab tolerance');
+  expect([out, err]).toEqual(['', expect.stringContaining('ZooKeeper is down, so one more failure')]);
+});

@@ -107,8 +107,8 @@ export const toleranceSentences = {
   'Unknown: the search has found an accident ({1}) of {0} that the simulator did not confirm.':
     '알 수 없음: 탐색에서 {0}의 사고({1})를 찾았지만 시뮬레이터로 확인하지 못했습니다.',
   'A reassignment changes the numbers of {0} when it ends.': '재할당이 끝나면 {0}의 결과가 달라집니다.',
-  'ZooKeeper serves no broker now, so one more failure can stop a partition.':
-    '지금은 브로커가 ZooKeeper를 쓸 수 없어서 장애가 하나만 더 나도 파티션이 멈출 수 있습니다.',
+  '{0}, so one more failure can stop a partition. The search needs a working ZooKeeper.':
+    '{0}. 장애가 하나만 더 나도 파티션이 멈출 수 있습니다. 탐색하려면 ZooKeeper가 정상이어야 합니다.',
   'The search leaves out slow links, cut-off clients and faults of disks.':
     '네트워크 지연, 클라이언트 단절, 디스크 고장은 탐색에 반영하지 않았습니다.',
   'Unknown: the search cannot rebuild the present faults of {0}.':

@@ -142,7 +142,8 @@ function learnsWatermark(cluster: SmallCluster): boolean {
   const leader = activeLeader(cluster);
   if (!leader) return false;
   if (leader.lacksWatermark) return raisesWatermark(cluster, leader);
-  return cluster.nodes.some((node) => node.lacksWatermark && isFetching(cluster, node, leader));
+  const late = cluster.nodes.filter(({ lacksWatermark, process }) => lacksWatermark && process === 'running');
+  return late.length > 0 && late.every((node) => isFetching(cluster, node, leader));
 }
 
 /** The time of the transition. Undefined if a timer expires first. */

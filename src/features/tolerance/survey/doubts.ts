@@ -7,7 +7,6 @@ import { type FactKind, type Knowledge, knowledgeOf } from '../../../sim/model/k
 import { isCutBy } from '../../../sim/model/links';
 import { isBroker } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
-import { withoutZooKeeperSinceMs } from '../../../sim/model/zooKeeperState';
 import { gapTexts } from '../../../sim/story/knowledgeText';
 import { type FailureKind, type Goal, isRackKind } from '../terms';
 import type { Places } from './places';
@@ -40,8 +39,6 @@ export function* doubtsAbout(view: ClusterView, places: Places, isAboutAllTopics
   const knowledge = knowledgeOf(view);
   if (knowledge) yield* doubtsAboutCopy(view, knowledge, isAboutAllTopics);
   if (hasOtherFaults(view)) yield { text: ['The search leaves out slow links, cut-off clients and faults of disks.'] };
-  if (withoutZooKeeperSinceMs(view) !== undefined)
-    yield { text: ['ZooKeeper serves no broker now, so one more failure can stop a partition.'] };
   yield* doubtsAboutTimeouts(view);
   if (places.lacksRacksOfVoters)
     yield {

@@ -8,6 +8,7 @@ import { knowledgeOf } from '../../../sim/model/knowledge';
 import { isBroker } from '../../../sim/model/liveness';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
+import { zooKeeperFailureOf, zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
 import { CliRefusal } from '../../command/context';
 import { replicaCount } from '../model/shape';
 import { namesPhrase } from '../script/story';
@@ -48,6 +49,12 @@ export interface SubjectOptions extends GivenRacks {
  * @throws CliRefusal if there is no such partition, or the cluster has two kinds of controllers
  */
 export function readSubject(view: ClusterView, name: string | undefined, options: SubjectOptions): Subject {
+  const failure = zooKeeperFailureOf(view);
+  if (failure)
+    throw new CliRefusal([
+      '{0}, so one more failure can stop a partition. The search needs a working ZooKeeper.',
+      zooKeeperProblem(failure),
+    ]);
   const { phase } = view.migration();
   if (phase !== 'not-started' && phase !== 'finalised')
     throw new CliRefusal(['The search does not know the rules of a migration. Finish it first: kafka-lab migrate']);
