@@ -15,7 +15,6 @@ export interface RecordText {
   readonly owner?: string;
 }
 
-/** Decodes a record of a topic. */
 export function recordText(topic: string, { key, value }: Pick<LogRecord, 'key' | 'value'>): RecordText {
   const decoded = key && topic === offsetsTopic ? decodeGroupRecord(key, value) : undefined;
   if (decoded?.kind === 'offset')

@@ -22,6 +22,7 @@ export interface Explanation {
 
 const leaderEventKinds: ReadonlySet<EventKind> = new Set(['election', 'unclean-election', 'offline']);
 
+/** The causes of a partition's state. */
 export interface Causes {
   readonly explanations: readonly Explanation[];
   /** The last ISR that was not empty. It is empty if a copy of a real cluster does not know it. */

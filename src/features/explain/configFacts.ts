@@ -43,7 +43,6 @@ const tablesOf = ({ topic, broker, dynamicOnlyBroker, group, clientMetrics, quot
     ['ip', quotas.ip],
   ] as const satisfies readonly (readonly [Scope, ConfigTable | undefined])[];
 
-/** The names of all configurations of a release. */
 export function configNames(profile: ProfileId): ReadonlySet<string> {
   return new Set(tablesOf(configCatalog(profile)).flatMap(([, table]) => [...(table?.keys() ?? [])]));
 }

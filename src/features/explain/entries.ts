@@ -8,6 +8,7 @@ import type { Finder, StartFailures } from './findings';
 import type { Meaning } from './meanings';
 import type { SettingsOfKafkaClass } from './readers';
 
+/** An explanation in one language. */
 interface EntryText {
   readonly title: string;
   /** Markdown; `{name}` in it is that configuration's value in the cluster. */
@@ -105,7 +106,6 @@ interface Tables {
 /** Caches the tables by their paths, because `kafka-lab shell` runs many commands in one process. */
 const tables = new Map<string, unknown>();
 
-/** Reads one of the tables that come with the package. */
 export function readTable<Name extends keyof Tables>(packageFolder: string, name: Name): Tables[Name] {
   const path = join(packageFolder, 'fixtures', 'explain', `${name}.yaml`);
   if (!tables.has(path)) tables.set(path, parseEntries(fileSystem().readText(path)));
@@ -119,7 +119,6 @@ export function parseEntries(source: string): readonly object[] {
   );
 }
 
-/** The text of each entry of a table. */
 export function entrySources(packageFolder: string, name: keyof Tables): readonly string[] {
   const text = fileSystem().readText(join(packageFolder, 'fixtures', 'explain', `${name}.yaml`));
   return text.split(/^(?=- )/m).slice(1);
@@ -178,7 +177,6 @@ export function termMatcher(term: Term): (spelling: string) => boolean {
   return (spelling) => keys.has(keyOf(spelling));
 }
 
-/** Finds the name that matches a spelling. */
 export function findName(names: Iterable<string>, spelling: string): string | undefined {
   const searchKey = keyOf(spelling);
   for (const name of names) if (keyOf(name) === searchKey) return name;

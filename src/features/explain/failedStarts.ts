@@ -39,7 +39,6 @@ export function lastStartIfFailed(view: StoredCluster): FailedStart | undefined 
   return last.action;
 }
 
-/** Says that a start has failed, and why. */
 export function failedStartText(view: StoredCluster, failure: FailedStart): Phrase {
   const error: Phrase = errorOf(failure) ?? ['See: kafka-lab log {0} --level ERROR', failure.nodeId];
   const storedId = earlierId(view, failure);

@@ -35,6 +35,7 @@ const groupColumns = [
 /** Longer values are shortened, so that their explanation fits beside them. */
 const maxValueLength = 24;
 
+/** A field of a line, with its value if the line has one. */
 interface FoundField {
   readonly name: string;
   readonly value: string | undefined;

@@ -16,6 +16,7 @@ export interface Meaning extends Translations<string> {
 
 type Text = Translations<string> & { readonly text?: string };
 
+/** The texts about a setting, in one language. */
 export interface SettingTexts {
   /** What the setting means in Kafka. */
   readonly meaning: string;

@@ -75,7 +75,6 @@ export function readerRow(reader: SettingsOfKafkaClass): Row {
   return { label: ['Read by'], text: ['{0} ({1})', [nodes[reader.node]], reader.class] };
 }
 
-/** The facts about a client's setting. */
 export function clientSettingRows({ defaultValue, reader, clients: owners }: ClientSetting): readonly Row[] {
   return [
     { label: ['Default'], text: defaultValue === '' ? '""' : defaultValue, isPlainText: true },

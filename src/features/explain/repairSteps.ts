@@ -35,7 +35,6 @@ export function commandsOf(steps: readonly CommandStep[]): readonly Words[] {
     .map(wordsOf);
 }
 
-/** The steps as a trial runs them. */
 export function trialStepsOf(steps: readonly RepairStep[]): readonly TrialStep[] {
   return joined(steps).map((step) => (step.kind === 'change' ? step.apply : wordsOf(step)));
 }

@@ -193,7 +193,6 @@ export function diskRepair(view: ClusterView, partition: Partition | undefined, 
   ];
 }
 
-/** The commands that bring nodes back. */
 export function commandsThatStart(nodes: readonly ClusterNode[]): readonly Words[] {
   return commandsOf(stepsThatStart(nodes));
 }

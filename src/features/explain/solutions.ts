@@ -21,6 +21,7 @@ export interface RecordAtRisk extends RecordText {
   readonly isAcknowledged: boolean;
 }
 
+/** The next leader of a partition, and the records that it lacks. */
 export interface NextLeader {
   readonly leader: number;
   /** Cluster time, ms. */

@@ -48,7 +48,6 @@ export function labThatTeaches(term: Term, packageFolder: string, language: stri
   return lab && { id: lab.id, title: lab.title };
 }
 
-/** Prints the answer about a term. */
 export function printTerm(
   printer: ExplainPrinter,
   { title, text, see, more, lab, seenIn }: TermAnswer,

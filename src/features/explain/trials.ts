@@ -14,6 +14,7 @@ import { cancelPendingInCopy } from '../faults/schedule';
 
 // `kafka-lab explain` has no rules that predict elections or repairs. It runs commands on copies and reads the result.
 
+/** A command, split into words. */
 export type Words = readonly string[];
 
 /** A command, or a change for which no command exists. `folder` is the working directory of the commands. */

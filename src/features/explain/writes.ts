@@ -27,6 +27,7 @@ export interface Recovery {
 /** Only a trial shows whether the leader reaches a controller in time. Without one, the write `may-time-out`. */
 type WaitingOutcome = 'succeeds-later' | 'fails-later' | 'times-out' | 'may-time-out';
 
+/** Whether the partition accepts writes, and why. */
 export interface WriteStatus {
   /** What becomes of a write with acks=all that arrives at the leader now. */
   readonly outcome: 'succeeds' | WaitingOutcome | 'refused' | 'no-leader' | 'deleting';

@@ -262,7 +262,6 @@ function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, translate,
   }
 }
 
-/** Consumer groups as a table. */
 export function groupTable(groups: readonly GroupOverview[], { paint, translate, columns }: Canvas): Iterable<string> {
   // A group without offsets has nothing that it could lag behind, so its 0 does not mislead.
   const lagText = (group: GroupOverview) =>

@@ -14,7 +14,6 @@ export interface EventOverview extends ClusterEvent {
   readonly why: string;
 }
 
-/** An event with its cause as text. */
 export function eventOverview({ first, count }: EventGroup, translate: Translator = english): EventOverview {
   const { offset, timeMs, cause, kind, node, subject, what, isr } = first;
   const why = translate === english ? causeText(cause) : translate(causePhrase(cause));

@@ -92,7 +92,6 @@ function overviewsOf(view: ClusterView, groups: ReturnType<typeof storedGroups>)
   }));
 }
 
-/** A group's lag for people. */
 export function lagPhrase({
   lag,
   ahead,

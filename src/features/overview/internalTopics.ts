@@ -32,7 +32,6 @@ const creationSettingNames = {
   },
 } as const;
 
-/** The topics of the coordinators. */
 export const internalTopics = [offsetsTopic, transactionsTopic] as const;
 
 export type CreationSettings = ReturnType<typeof creationSettings>;

@@ -83,6 +83,7 @@ export interface ClusterOverview extends PartitionCounts {
   readonly copy?: Knowledge;
 }
 
+/** Selects what an overview contains. */
 export interface OverviewScope extends PartitionScope {
   /** Number of latest events; none by default. */
   readonly events?: number;

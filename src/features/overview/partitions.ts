@@ -20,8 +20,10 @@ export interface PartitionCounts {
   readonly lostRecords: number;
 }
 
+/** The offsets of a replica's log. */
 export type LogOverview = Pick<ReplicaLog, 'broker' | 'startOffset' | 'endOffset' | 'highWatermark'>;
 
+/** A partition with its replicas and its problems. */
 export interface PartitionOverview {
   readonly topic: string;
   readonly partition: number;
@@ -50,6 +52,7 @@ export interface PartitionOverview {
   readonly logs: readonly LogOverview[];
 }
 
+/** Selects the partitions that are listed. */
 export interface PartitionScope {
   /** Selects topics by name. The default selects all topics except internal ones. */
   readonly hasTopic?: (name: string) => boolean;

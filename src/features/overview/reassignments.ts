@@ -23,7 +23,6 @@ export function reassignmentOf(state: Partition): Reassignment | undefined {
   return { topic, partition, target, notInSync: target.filter((id) => !isr.includes(id)) };
 }
 
-/** The reassignments of all topics. */
 export function runningReassignments(view: ClusterView): readonly Reassignment[] {
   return [...view.reassigningPartitions()].flat().flatMap((partition) => reassignmentOf(partition) ?? []);
 }

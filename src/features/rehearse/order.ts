@@ -2,6 +2,7 @@ import { effectiveMinIsr } from '../../sim/log/replication';
 import { noLeader } from '../../sim/model/cluster';
 import type { ClusterView } from '../../sim/model/turn';
 
+/** A partition with replicas outside its ISR. */
 interface ShrunkIsr {
   readonly isr: readonly number[];
   readonly outOfSync: readonly number[];

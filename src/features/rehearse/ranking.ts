@@ -39,7 +39,6 @@ export function worstFirst(outages: readonly Outage[]): readonly Outage[] {
   );
 }
 
-/** Counts outages for the summary. */
 export function countsOf(outages: readonly Outage[]): OutageCounts {
   const counts = { offline: 0, belowMinIsr: 0, waiting: 0, interrupted: 0, lostRecords: 0 };
   for (const outage of outages) {

@@ -67,6 +67,7 @@ export interface Reassignment {
   readonly judgement: Judgement;
 }
 
+/** The supported options of kafka-reassign-partitions. */
 export interface ReassignOptions {
   readonly throttle?: number;
   readonly additional?: boolean;

@@ -17,6 +17,7 @@ import { clientPlace } from '../../storage/sessions/clientPlace';
 const slowRoundTripMs = 2000;
 const maxNamedPartitions = 3;
 
+/** The state of all partitions, as far as risks depend on it. */
 export interface PartitionSurvey {
   /** The names of the partitions that do not accept writes with acks=all. */
   readonly refusing: readonly string[];

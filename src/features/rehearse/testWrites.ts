@@ -9,6 +9,7 @@ import type { Turn } from '../../sim/model/turn';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { smallestBatch } from '../command/smallestBatch';
 
+/** What decides whether a partition accepts a write. */
 export interface WriteTarget {
   readonly topic: Topic;
   readonly partition: number;

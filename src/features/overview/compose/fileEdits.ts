@@ -3,6 +3,7 @@ import type { Container, PublishedPort } from '../../../sim/model/containers';
 import { parseListeners } from '../../../sim/model/listeners';
 import type { KafkaContainer } from './trialNetwork';
 
+/** A change of a compose file. */
 export interface FileEdit {
   readonly service: string;
   /** The line that changes. For an addition, it is the line at which the service begins. */

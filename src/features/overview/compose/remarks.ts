@@ -12,6 +12,7 @@ import { ipLiteralOf } from '../../../sim/model/network';
 import { kafkaImageOf, zooKeeperImageOf } from '../../compose/images';
 import type { TrialNetwork } from './trialNetwork';
 
+/** A statement about a line of a compose file. */
 export interface ComposeRemark<Text = Phrase> {
   readonly kind:
     | 'file'

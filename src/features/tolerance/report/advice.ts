@@ -50,7 +50,6 @@ function isLossByCrashes({ kind, goal }: Question): boolean {
   return kind === 'crash' && goal === 'lose';
 }
 
-/** Finds the advice for one table. */
 export class Adviser {
   /** Every advice for a cluster with faults begins with this, because the copy has none. */
   private readonly repair: readonly Change[];

@@ -3,7 +3,6 @@ import type { Finding } from '../search/search';
 import type { Goal } from '../terms';
 import type { Advice, Difference } from './advice';
 
-/** A number as the table shows it. */
 export function numberPhrase({ failureCount, searchedUpTo }: Finding): Phrase {
   if (failureCount !== undefined) return String(failureCount);
   return searchedUpTo < 0 ? ['unknown'] : ['more than {0}', searchedUpTo];

@@ -79,7 +79,6 @@ export function clusterNaming({ accident, group }: NonNullable<ProvedCell['proof
   return (id) => group.brokerIds[accident.start.cluster.facts.positions[id - 1]!]!;
 }
 
-/** The ids of the brokers in a script. */
 export function scriptBrokerIds({ start }: Accident): readonly number[] {
   return start.cluster.nodes.filter(({ member }) => !member.isSeparate).map(({ id }) => id);
 }
@@ -107,7 +106,6 @@ function headingOf({ groups, acks, isAboutCluster }: Report): Phrase {
   return ['{0}: {1}', names.length === 1 ? names[0]! : countPhrase(names.length, 'partition'), shared];
 }
 
-/** A cell's accident as one paragraph. */
 export function accidentText(cell: ProvedCell, naming: Naming, isShortest: boolean, translate: Translator): string {
   const { accident } = cell.proof!;
   const story = storyOf(accident, naming);

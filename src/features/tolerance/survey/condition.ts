@@ -16,7 +16,6 @@ export interface Condition {
   readonly controllerCandidates: readonly number[];
 }
 
-/** The condition that the cluster has now. */
 export function conditionOf(view: ClusterView, places: NodePlaces): Condition {
   const reader = new TroubleReader(view);
   const { id } = view.activeController();

@@ -22,6 +22,7 @@ import { fitsSearch, PartitionReader } from './partitionReader';
 import { type GivenRacks, Places } from './places';
 import type { ShapeGroup } from './survey';
 
+/** What the user asks about. */
 export interface Subject {
   readonly groups: readonly ShapeGroup[];
   /** The partitions of `__consumer_offsets`, which every group needs for its commits. */
