@@ -8,6 +8,7 @@ import { addController } from '../../sim/cluster/newController';
 import { isBroker, isController } from '../../sim/model/liveness';
 import { changeNodes, waitForJoin } from '../../sim/operations/nodes';
 import type { Role } from '../../sim/operations/operation';
+import { zooKeeperNotes } from '../../sim/story/zooKeeperFailure';
 import { type CliContext, CliRefusal, causeOf } from '../command/context';
 import { localized } from '../command/language';
 import { needsShellNote, usesWindowsShell } from '../command/shownCommands';
@@ -41,6 +42,7 @@ export function addNewBroker(context: CliContext, { rack, properties, wait }: Ad
       `${host}:${port}`,
     ]),
   );
+  for (const note of zooKeeperNotes(session.view)) context.err(localized(context, note));
 }
 
 /** `kafka-lab broker remove` */

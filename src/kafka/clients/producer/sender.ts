@@ -258,7 +258,10 @@ export class Sender {
       for (const later of this.queues.get(`${topic}-${partition}`)!)
         if (later.request?.leader.connection === leader.connection) later.request.untilMs = clock.ownMs;
     const result = (!isTooLate && answer.value) || disconnectError(this.versions, answer.state, leader.nodeId);
-    if (clock.ownMs >= untilMs && result.errorCode !== 'NONE') this.metadata.noteTimeout(leader.nodeId);
+    // A broker's own REQUEST_TIMED_OUT is no reason to ask another one. But a request behind it times out on the
+    // client.
+    const delaysOthers = result.errorCode === 'REQUEST_TIMED_OUT' && this.unfinishedCount > 1;
+    if (answer.state === 'waiting' || isTooLate || delaysOthers) this.metadata.noteTimeout(leader.nodeId);
     if (staleLeaderErrors.has(result.errorCode)) this.metadata.forgetLeader(topic, partition);
     const wasClosedBefore = endedBeforePoll && answer.state === 'disconnected';
     if (!wasClosedBefore) return result;
