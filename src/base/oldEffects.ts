@@ -117,6 +117,8 @@ export const oldEffects = {
   messagesShareLinks: '1.6.0',
   /** A producer asks the same broker for metadata after each timeout, so it never leaves a leader that is cut off. */
   producerAsksOneBroker: '1.6.0',
+  /** kafka-consumer-groups of 2.8 fails at once for a partition without a leader, so no time passes. */
+  groupToolAwaitsNoLeader: '1.6.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

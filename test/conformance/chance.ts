@@ -19,6 +19,13 @@ export interface ChanceAnswer {
 
 export const chanceAnswers: readonly ChanceAnswer[] = [
   {
+    what: 'whether the time ended during a request for the metadata, or in the pause between two',
+    in: ['2.8-zk/offset-bounds'],
+    command: /--group remote .*--dry-run/,
+    pattern: /DisconnectException: Cancelled metadata request .*|TimeoutException: Timed out waiting for a node .*/,
+    replacement: '(one of two)',
+  },
+  {
     what: 'the call that times out without ZooKeeper, which depends on the broker that is asked for the settings',
     in: ['2.8-zk/zookeeper-down'],
     command: /quick\.properties --describe/,

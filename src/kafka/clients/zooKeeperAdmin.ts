@@ -156,8 +156,13 @@ export class ZooKeeperAdmin {
   }
 
   /** A value of null removes that quota. */
-  setQuotas(entity: QuotaEntity, changes: ReadonlyMap<string, number | null>): void {
-    this.warnUnchecked();
+  setQuotas(
+    entity: QuotaEntity,
+    changes: ReadonlyMap<string, number | null>,
+    { leavesNothing }: { readonly leavesNothing: boolean },
+  ): void {
+    // Kafka deletes an empty znode instead of writing it.
+    if (!leavesNothing) this.warnUnchecked();
     this.zooKeeper.writeQuotas(entity, changes);
   }
 

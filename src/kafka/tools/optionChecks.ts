@@ -41,7 +41,7 @@ export function warnOfRenamedOption(line: Pick<OptionsReader, 'print'>, oldName:
   );
 }
 
-export function warnOfZooKeeperOption(line: OptionsReader): void {
+export function warnOfZooKeeperOption(line: Pick<OptionsReader, 'print'>): void {
   line.print('Warning: --zookeeper is deprecated and will be removed in a future version of Kafka.');
   line.print('Use --bootstrap-server instead to specify a broker to connect to.');
 }

@@ -2,7 +2,7 @@ import { javaPropertiesOrder } from '../../../base/jvm/concurrentHashOrder';
 import { illegalArgument } from '../../../base/jvm/exception';
 import { javaStringHash } from '../../../base/jvm/hashOrder';
 import { javaDoubleText, parseJavaDouble } from '../../../base/jvm/numbers';
-import { scalaSetOrder, scalaSetText } from '../../../base/jvm/scalaOrder';
+import { scalaMutableOrder, scalaSetOrder, scalaSetText } from '../../../base/jvm/scalaOrder';
 import { configCatalog } from '../../../base/profiles/configs/configCatalog';
 import { ipQuotaRows, userAndClientQuotaRows } from '../../../base/profiles/configs/quotaConfigs';
 import { checkTopicConfigs } from '../../../sim/cluster/configs/checkTopicConfigs';
@@ -163,12 +163,10 @@ function writeConfigs(
   const validKeys = new Set<string>((type === 'ips' ? ipQuotaRows : userAndClientQuotaRows).map(([key]) => key));
   if (canHavePasswords) for (const key of configs.keys()) if (isScram(key)) validKeys.add(key);
   const unknown = [...configs.keys()].filter((key) => !validKeys.has(key));
-  if (unknown.length > 0)
-    throw new Thrown(
-      illegalArgument(
-        `requirement failed: Unknown Dynamic Configuration: ${scalaSetText(scalaSetOrder(unknown, javaStringHash))}.`,
-      ),
-    );
+  if (unknown.length > 0) {
+    const names = scalaMutableOrder(unknown, javaStringHash).join(', ');
+    throw new Thrown(illegalArgument(`requirement failed: Unknown Dynamic Configuration: HashSet(${names}).`));
+  }
   // A null value deletes the quota.
   const changes = new Map<string, number | null>(deleted.filter((key) => !isScram(key)).map((key) => [key, null]));
   for (const [key, text] of configs) {
@@ -179,7 +177,7 @@ function writeConfigs(
     changes.set(key, value.value);
   }
   if (canHavePasswords) admin.setCredentials(name, deleted.filter(isScram), passwords);
-  admin.setQuotas(quotaEntity(entity), changes);
+  admin.setQuotas(quotaEntity(entity), changes, { leavesNothing: configs.size === 0 });
 }
 
 /** Replaces an entity without a name by all entities of its type that have a znode (ConfigEntity.getAllEntities). */

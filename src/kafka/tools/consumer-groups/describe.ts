@@ -1,7 +1,19 @@
 import { compareTexts } from '../../../base/compareTexts';
-import { javaHashMapOrder, javaMapCopyCapacity, javaTopicPartitionOrder } from '../../../base/jvm/hashOrder';
+import type { JavaException } from '../../../base/jvm/exception';
+import {
+  javaHashMapOrder,
+  javaMapCopyCapacity,
+  javaTopicPartitionOrder,
+  topicPartitionHash,
+} from '../../../base/jvm/hashOrder';
+import { scalaSetOrder } from '../../../base/jvm/scalaOrder';
 import { failure, isFailure } from '../../../base/protocol/errors';
-import { byTopicPartition, isSamePartition, type TopicPartition } from '../../../base/protocol/topicPartition';
+import {
+  byTopicPartition,
+  isSamePartition,
+  partitionText,
+  type TopicPartition,
+} from '../../../base/protocol/topicPartition';
 import { findCoordinator } from '../../clients/admin/coordinators';
 import {
   type CommittedOffset,
@@ -77,16 +89,19 @@ export function requireCoordinator({ admin, context }: Session, method: string, 
   if (findCoordinator(admin, method, 'group', group).errorCode === 'NONE') return;
   const { clock, profile } = context.environment;
   const callName = clientVersions[profile.toolVersion].callName(method, 'FindCoordinator');
-  const { timeoutMs } = admin;
-  clock.sleep(timeoutMs);
-  const { nowMs } = clock;
+  clock.sleep(admin.timeoutMs);
+  throw new CallFailed(timeoutAfterRetries(admin, callName));
+}
+
+/** The error of a call that the client has repeated until its timeout. */
+function timeoutAfterRetries(admin: Session['admin'], callName: string, cause?: JavaException): JavaException {
+  const { nowMs } = admin.environment.clock;
   const retryBackoffMs = 100;
-  const tries = Math.ceil(timeoutMs / retryBackoffMs);
-  throw new CallFailed(
-    timeoutException(
-      `Call(callName=${callName}, deadlineMs=${nowMs - 1}, tries=${tries}, ` +
-        `nextAllowedTryMs=${nowMs + retryBackoffMs}) timed out at ${nowMs} after ${tries} attempt(s)`,
-    ),
+  const tries = Math.ceil(admin.timeoutMs / retryBackoffMs);
+  return timeoutException(
+    `Call(callName=${callName}, deadlineMs=${nowMs - 1}, tries=${tries}, ` +
+      `nextAllowedTryMs=${nowMs + retryBackoffMs}) timed out at ${nowMs} after ${tries} attempt(s)`,
+    cause,
   );
 }
 
@@ -100,6 +115,12 @@ function inRowOrder<T extends TopicPartition>(rules: OutputRules, rows: readonly
   const byPartition = [...rows].sort((a, b) => a.partition - b.partition);
   if (rules.describeOrder === 'by-hash') return javaTopicPartitionOrder(byPartition);
   return byPartition.sort(byTopicPartition);
+}
+
+function assignmentInRowOrder(rules: OutputRules, { assignment }: MemberDescription): readonly TopicPartition[] {
+  if (!rules.hasMemberRowsInScalaMap) return inRowOrder(rules, assignment);
+  const byPartition = javaTopicPartitionOrder(assignment).toSorted((a, b) => a.partition - b.partition);
+  return scalaSetOrder(byPartition, ({ topic, partition }) => topicPartitionHash(topic, partition));
 }
 
 /**
@@ -118,7 +139,7 @@ function offsetRows(
     .filter(({ assignment }) => assignment.length > 0)
     .sort((a, b) => b.assignment.length - a.assignment.length);
   const assignedRows = assigned.flatMap((member) =>
-    inRowOrder(rules, member.assignment).map((each): OffsetRow => ({ ...each, committed: offsetOf(each), member })),
+    assignmentInRowOrder(rules, member).map((each): OffsetRow => ({ ...each, committed: offsetOf(each), member })),
   );
   const isAssigned = (each: TopicPartition) => assignedRows.some((row) => isSamePartition(row, each));
   const unassignedRows = inRowOrder(
@@ -196,7 +217,8 @@ export function committedOffsets({ admin }: Session, group: string): readonly Co
  * exist or has no leader:
  * - 'check-first': its offset is undefined. --reset-offsets refuses such a partition before it calls this function.
  * - 'time-out': throws after the client's timeout.
- * - 'fail-at-once': throws at once. If the whole topic is missing, it throws after the timeout.
+ * - 'metadata-time-out': the same, but the error names the older client's call for the metadata. For a missing
+ *   partition of an existing topic, it throws at once.
  * @param at 'earliest', 'latest', or a timestamp (ms)
  * @throws Thrown
  */
@@ -216,11 +238,16 @@ export function fetchOffsets(
     return listed.map(({ errorCode, offset }) => (errorCode === 'NONE' ? offset : undefined));
   const failed = listed.find(({ errorCode }) => errorCode !== 'NONE');
   if (failed) {
-    const isKnown = partitionLeaders(admin, 'describeTopics', [failed.topic]).size > 0;
-    if (rules.unavailablePartitions === 'fail-at-once' && isKnown)
+    const leaders = partitionLeaders(admin, 'describeTopics', [failed.topic]);
+    const isOlderClient = rules.unavailablePartitions === 'metadata-time-out';
+    const waitsForLeader =
+      leaders.has(partitionText(failed)) && !context.environment.hasOldEffect?.('groupToolAwaitsNoLeader');
+    if (isOlderClient && leaders.size > 0 && !waitsForLeader)
       throw new Thrown(exceptionOf(failure('LEADER_NOT_AVAILABLE')));
     context.environment.clock.sleep(admin.timeoutMs);
-    throw new Thrown(lookupTimeout(admin, 'listOffsets'));
+    if (!isOlderClient) throw new Thrown(lookupTimeout(admin, 'listOffsets'));
+    const cause = timeoutException('Timed out waiting for a node assignment. Call: metadata');
+    throw new Thrown(timeoutAfterRetries(admin, 'metadata', cause));
   }
   return listed.map(({ offset }) => offset);
 }

@@ -52,18 +52,16 @@ export function resetOffsets(
     // Some releases check for unknown partitions and missing leaders before they ask for offsets.
     if (rules.unavailablePartitions === 'check-first')
       withWrappedFailures(rules.groupExceptionWrapping, () => requireLeaders(session, partitions));
-    const newOffsets = inMapOrder(
-      rules,
-      withWrappedFailures(rules.groupExceptionWrapping, () =>
-        calculateOffsets(session, rules, options, group, partitions),
-      ),
-      initialCapacity(session, options, group, partitions),
+    const calculated = withWrappedFailures(rules.groupExceptionWrapping, () =>
+      calculateOffsets(session, rules, options, group, partitions),
     );
+    const capacity = initialCapacity(session, options, group, partitions);
+    const newOffsets = inMapOrder(rules, calculated, capacity);
     if (!options.dryRun && newOffsets.length > 0) {
       const answer = alterGroupOffsets(session.admin, group, newOffsets);
       if (answer.errorCode !== 'NONE') throw new Thrown(exceptionOf(answer));
     }
-    results.set(group, newOffsets);
+    results.set(group, inMapOrder(rules, inInsertionOrder(rules, options, calculated), capacity));
   }
   if (options.export) {
     const isSingle = options.groups.length === 1;
@@ -116,6 +114,18 @@ function partitionsToReset(session: Session, options: ConsumerGroupsOptions, gro
     (partitions ?? partitionsOf(session, topic)).map((partition) => ({ topic, partition })),
   );
   return distinctPartitions(named);
+}
+
+/** The Java tool puts the partitions of `--topic NAME:0,1` into its map before those of whole topics. */
+function inInsertionOrder(
+  rules: OutputRules,
+  { topics }: ConsumerGroupsOptions,
+  offsets: readonly NewOffset[],
+): readonly NewOffset[] {
+  if (rules.resetOrder === 'scala') return offsets;
+  const isNamed = ({ topic, partition }: NewOffset) =>
+    topics.some((each) => each.topic === topic && each.partitions?.includes(partition));
+  return [...offsets.filter(isNamed), ...offsets.filter((each) => !isNamed(each))];
 }
 
 /** Several values of --topic may name the same partition. */

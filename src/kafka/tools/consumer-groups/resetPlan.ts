@@ -41,8 +41,7 @@ export function readPlan(
   const isOneGroup = options.groups.length === 1;
   // The releases that wrap their exceptions in a RuntimeException (since 3.9) also read the file twice.
   const readsTwice = rules.resetExceptionWrapping.own === 'runtime';
-  const csvException = readsTwice ? 'CsvReadException' : 'CsvMappingException';
-  const { firstLineError, hasGroupColumn, offsets, lineError } = cachedPlan(session, text, isOneGroup, csvException);
+  const { firstLineError, hasGroupColumn, offsets, lineError } = cachedPlan(session, text, isOneGroup, rules);
   // Each time it reads the file, the tool prints the parser's error about the first line.
   // If a line is wrong, the first reading fails and there is no second one.
   for (let pass = 0; pass < 2 && readsTwice && firstLineError; pass++) {
@@ -71,22 +70,22 @@ interface Plan {
 /** The parsed file of each run. The real tool parses the file again for each group, which is not needed here. */
 const plans = new WeakMap<Session, Plan>();
 
-function cachedPlan(session: Session, text: string, isOneGroup: boolean, csvException: string): Plan {
+function cachedPlan(session: Session, text: string, isOneGroup: boolean, rules: OutputRules): Plan {
   const cached = plans.get(session);
   if (cached?.text === text) return cached;
-  const plan = parsePlan(text, isOneGroup, csvException);
+  const plan = parsePlan(text, isOneGroup, rules);
   plans.set(session, plan);
   return plan;
 }
 
-function parsePlan(text: string, isOneGroup: boolean, csvException: string): Plan {
+function parsePlan(text: string, isOneGroup: boolean, rules: OutputRules): Plan {
   const lines = text.replace(/\n+$/, '').split('\n');
-  const firstRow = readRow(lines[0]!, csvException, { hasGroupColumn: false });
+  const firstRow = readRow(lines[0]!, rules, { hasGroupColumn: false });
   const firstLineError = firstRow.ok ? undefined : firstRow.error;
   const hasGroupColumn = firstLineError !== undefined || !isOneGroup;
   const offsets = new Map<string, Map<string, NewOffset>>();
   for (const line of lines) {
-    const read = readRow(line, csvException, { hasGroupColumn });
+    const read = readRow(line, rules, { hasGroupColumn });
     if (!read.ok) return { text, firstLineError, hasGroupColumn, offsets, lineError: read.error };
     const row = read.value;
     if (row.offset < 0) return { text, firstLineError, hasGroupColumn, offsets, lineError: 'negative' };
@@ -100,11 +99,10 @@ function parsePlan(text: string, isOneGroup: boolean, csvException: string): Pla
 
 /**
  * Parses a line as Jackson does. Missing numbers are 0.
- * @param csvException the release's exception for too many values
  */
 function readRow(
   line: string,
-  csvException: string,
+  rules: OutputRules,
   { hasGroupColumn }: { readonly hasGroupColumn: boolean },
 ): Result<PlannedOffset, JavaException> {
   const jackson = 'com.fasterxml.jackson';
@@ -117,22 +115,22 @@ function readRow(
   const maxFields = hasGroupColumn ? 4 : 3;
   const [group = '', topic = '', partition = '', offset = ''] = hasGroupColumn ? fields : ['', ...fields];
   const parsedPartition = parseJavaInt(partition.trim() || '0');
-  if (!parsedPartition.ok) return err(parseError('int', partition));
+  if (!parsedPartition.ok) return err(parseError(rules, 'int', partition));
   const parsedOffset = parseJavaLong(offset.trim() || '0');
-  if (!parsedOffset.ok) return err(parseError('long', offset));
+  if (!parsedOffset.ok) return err(parseError(rules, 'long', offset));
   const extra = fields[maxFields];
   if (extra !== undefined)
     return err({
-      exception: `${jackson}.dataformat.csv.${csvException}`,
+      exception: `${jackson}.dataformat.csv.${rules.csvErrors.tooManyEntries}`,
       message:
         `Too many entries: expected at most ${maxFields} (value #${maxFields} (${extra.length} ` + `chars) "${extra}")`,
     });
   return ok({ group, topic, partition: parsedPartition.value, offset: Number(parsedOffset.value) });
 }
 
-function parseError(type: 'int' | 'long', text: string): JavaException {
+function parseError(rules: OutputRules, type: 'int' | 'long', text: string): JavaException {
   return {
     exception: 'com.fasterxml.jackson.databind.exc.InvalidFormatException',
-    message: `Cannot deserialize value of type \`${type}\` from String "${text}": not a valid \`${type}\` value`,
+    message: `Cannot deserialize value of type \`${type}\` from String "${text}": not a valid ${rules.csvErrors[type]} value`,
   };
 }

@@ -134,6 +134,8 @@ export interface OutputRules {
   readonly describeTableLineEnds: LineEnds;
   /** The order of partitions in --describe: by a Java hash map, or by topic and partition. */
   readonly describeOrder: 'by-hash' | 'by-name';
+  /** The partitions of a member have the order of a Scala map instead. */
+  readonly hasMemberRowsInScalaMap: boolean;
   /** The tool creates the admin client before its try block, so the JVM prints the client's exceptions. */
   readonly createsClientBeforeTry: boolean;
   /** The outer exception (ExecutionException or RuntimeException) if listing groups or reading their offsets fails. */
@@ -144,7 +146,9 @@ export interface OutputRules {
     readonly future: 'execution' | 'runtime' | 'bare';
   };
   /** For a missing or leaderless partition. 'check-first': --describe shows no offset, and --reset-offsets refuses. */
-  readonly unavailablePartitions: 'fail-at-once' | 'time-out' | 'check-first';
+  readonly unavailablePartitions: 'metadata-time-out' | 'time-out' | 'check-first';
+  /** What the release's Jackson calls an exception and two types. */
+  readonly csvErrors: Readonly<Record<'tooManyEntries' | 'int' | 'long', string>>;
   /** The tool warns if a partition has no record after the given date. */
   readonly warnsOfEmptyPartitions: boolean;
   /** 4.x prints the exception of a failed deletion without the future's exception around it. */
@@ -199,13 +203,15 @@ export const outputRules = factsByRelease<OutputRules>({
     createsClientBeforeTry: true,
     groupExceptionWrapping: 'execution',
     resetExceptionWrapping: { own: 'bare', future: 'execution' },
-    unavailablePartitions: 'fail-at-once',
+    unavailablePartitions: 'metadata-time-out',
+    csvErrors: { tooManyEntries: 'CsvMappingException', int: 'Integer', long: 'Long' },
     warnsOfEmptyPartitions: false,
     deletionExceptions: 'wrapped',
     resetTableLineEnds: 'after-each-row',
     resetWidths: 'fixed',
     printsEmptyMemberTable: false,
     assignmentFormat: 'topic-in-front',
+    hasMemberRowsInScalaMap: true,
     resetOrder: 'scala',
     logger: 'kafka.admin.ConsumerGroupCommand$',
     offsetWarningEnd: '',
@@ -233,10 +239,12 @@ export const outputRules = factsByRelease<OutputRules>({
     groupExceptionWrapping: 'runtime',
     resetExceptionWrapping: { own: 'runtime', future: 'runtime' },
     unavailablePartitions: 'time-out',
+    csvErrors: { tooManyEntries: 'CsvReadException', int: '`int`', long: '`long`' },
     warnsOfEmptyPartitions: true,
     resetTableLineEnds: 'none',
     printsEmptyMemberTable: true,
     assignmentFormat: 'no-topic',
+    hasMemberRowsInScalaMap: false,
     resetOrder: 'java',
     coordinatorSeparator: '  ',
     logger: 'org.apache.kafka.tools.consumer.group.ConsumerGroupCommand',

@@ -2,7 +2,6 @@ import { parseCommandLine } from '../../parsing/commandLine';
 import { defaultOptions, text, withConditions } from '../../parsing/joptOption';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
 import type { ToolProfile } from '../../parsing/toolVersion';
-import { warnOfZooKeeperOption } from '../optionChecks';
 
 export interface PreferredReplicaElectionOptions {
   /** Either this or `zookeeper` is given. */
@@ -51,10 +50,8 @@ export function parsePreferredReplicaElectionOptions(
       if (line.has('bootstrap-server') === line.has('zookeeper')) {
         line.exitWithUsage("Exactly one of '[bootstrap-server]' or '[zookeeper]' must be provided");
       }
-      const jsonFile = line.text('path-to-json-file');
-      if (line.has('zookeeper')) warnOfZooKeeperOption(line);
       return {
-        jsonFile,
+        jsonFile: line.text('path-to-json-file'),
         zookeeper: line.text('zookeeper'),
         adminConfig: line.has('zookeeper') ? undefined : line.text('admin.config'),
         bootstrapServer: line.text('bootstrap-server'),

@@ -3,6 +3,7 @@ import { jacksonText } from '../../../base/jvm/jacksonText';
 import { scalaSetOrder, scalaSetText } from '../../../base/jvm/scalaOrder';
 import { partitionText, type TopicPartition } from '../../../base/protocol/topicPartition';
 import { ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
+import { warnOfZooKeeperOption } from '../optionChecks';
 import { commandFailed, orThrow } from '../thrown';
 import type { ToolContext } from '../tool';
 
@@ -17,6 +18,7 @@ export function electThroughZooKeeper(
   connectString: string,
   requested: readonly TopicPartition[] | null,
 ): void {
+  warnOfZooKeeperOption({ print: context.out });
   const admin = orThrow(ZooKeeperAdmin.connect(context, connectString));
   const existing = admin.partitions();
   const known = new Set(existing.map(partitionText));

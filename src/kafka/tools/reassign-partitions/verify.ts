@@ -26,7 +26,7 @@ function statusText(
 ): string {
   const byName = new Map(targets.map((target) => [partitionText(target), target]));
   const finished = [...byName.values()].filter((target) => !ongoing.has(partitionText(target)));
-  const replicas = session.replicasOf(finished.map(({ topic }) => topic));
+  const replicas = replicasByTopic(session, finished);
   // Look up every partition before printing, because a lookup may fail.
   const current = new Map(
     finished.map((target) => [partitionText(target), replicasAt(replicas.get(target.topic), target.partition)]),
@@ -70,4 +70,16 @@ function replicasAt(partitions: readonly (readonly number[])[] | undefined, part
       message: `Index ${partition} out of bounds for length ${partitions.length}`,
     });
   return replicas;
+}
+
+function replicasByTopic(
+  session: AdminSession,
+  targets: readonly PartitionAssignment[],
+): ReturnType<AdminSession['replicasOf']> {
+  try {
+    return session.replicasOf(targets.map(({ topic }) => topic));
+  } catch (error) {
+    const cause = error instanceof Thrown ? error.thrown.cause : undefined;
+    throw cause && session.version.unwrapsTopicErrors ? new Thrown(cause) : error;
+  }
 }

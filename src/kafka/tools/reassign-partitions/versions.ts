@@ -79,6 +79,8 @@ export interface ReassignVersion {
   readonly showsLogDirs: boolean;
   /** The tool refuses a missing partition, and its error message names the missing topic or partition. */
   readonly checksPartitionsExist: boolean;
+  /** --verify reports the error of a topic without the ExecutionException around it. */
+  readonly unwrapsTopicErrors: boolean;
   /**
    * Whether --cancel cancels a reassignment that adds and removes these replicas. Kafka 3.9 has a bug: its test of
    * `adding` is inverted, so it ignores a reassignment that only adds replicas.
@@ -101,6 +103,7 @@ export const versions = factsByRelease<ReassignVersion>({
     hasNewlineAfterNoMoves: true,
     showsLogDirs: false,
     checksPartitionsExist: false,
+    unwrapsTopicErrors: true,
     canCancel: (adding, removing) => adding.length > 0 || removing.length > 0,
     reportsMoves: 'together',
     placement: 'shifted',
@@ -112,6 +115,7 @@ export const versions = factsByRelease<ReassignVersion>({
     duplicateList: (items) => `[${items.join(', ')}]`,
     hasNewlineAfterNoMoves: false,
     checksPartitionsExist: true,
+    unwrapsTopicErrors: false,
     reportsMoves: 'each',
     connectionOptions: ['bootstrap-server'],
     canCancel: (adding, removing) => adding.length === 0 || removing.length > 0,

@@ -13,7 +13,7 @@ import type { ToolContext } from '../tool';
 import { toolsVersions } from '../versions';
 import type { TopicsOptions } from './options';
 import { matchesPartitionFilter, partitionLine, replicationFactorOf, showsWholeTopics, topicLine } from './render';
-import { describedNames } from './selection';
+import { describedNames, selectedTopicId } from './selection';
 import { versions } from './versions';
 
 /**
@@ -33,9 +33,15 @@ export function describe(session: Session, options: TopicsOptions): void {
   // Read the settings first. The callback of `describeTopics` runs inside an SQLite transaction, so a request from
   // there could not wait for a slow or frozen broker.
   const configs = readConfigs(session, ordered);
-  describeTopics(admin, ordered, (descriptions) =>
-    printTopics(session.context, options, descriptions, configs, clusterState),
-  );
+  describeTopics(admin, ordered, (descriptions) => {
+    const shown = selectedTopicId(options) === undefined ? descriptions : Array.from(descriptions, withoutElr);
+    printTopics(session.context, options, shown, configs, clusterState);
+  });
+}
+
+/** Kafka's client describes a topic id with a Metadata request, whose response has no ELR. */
+function withoutElr(topic: TopicDescription): TopicDescription {
+  return { ...topic, partitions: topic.partitions.map((each) => ({ ...each, elr: null, lastKnownElr: null })) };
 }
 
 function readConfigs(

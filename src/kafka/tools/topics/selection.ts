@@ -4,25 +4,27 @@ import { parseUuid } from '../../../base/jvm/uuid';
 import { zeroUuid } from '../../../base/protocol/fields';
 import { listTopics } from '../../clients/admin/topics';
 import type { Session } from '../adminSession';
-import { Thrown } from '../thrown';
+import { orThrow, Thrown } from '../thrown';
 import type { TopicsOptions } from './options';
 import { versions } from './versions';
 
-/** Names of the topics to describe. --topic-id overrides --topic, unless the id is all zeros. @throws Thrown */
+/** --topic-id overrides --topic, unless the id is all zeros. @throws Thrown */
+export function selectedTopicId({ topicId }: TopicsOptions): string | undefined {
+  if (topicId === undefined) return undefined;
+  const id = orThrow(parseUuid(topicId));
+  return id === zeroUuid ? undefined : id;
+}
+
+/** @throws Thrown */
 export function describedNames(session: Session, options: TopicsOptions): readonly string[] {
-  if (options.topicId !== undefined) {
-    const id = parseUuid(options.topicId);
-    if (!id.ok) throw new Thrown(id.error);
-    if (id.value !== zeroUuid) {
-      const found = listTopics(session.admin).filter(
-        (topic) => topic.topicId === id.value && !(options.excludeInternal && topic.isInternal),
-      );
-      if (found.length === 0 && !options.ifExists)
-        throw new Thrown(illegalArgument(`TopicId '${id.value}' does not exist as expected`));
-      return found.map(({ name }) => name);
-    }
-  }
-  return existingTopics(session, options);
+  const id = selectedTopicId(options);
+  if (id === undefined) return existingTopics(session, options);
+  const found = listTopics(session.admin).filter(
+    (topic) => topic.topicId === id && !(options.excludeInternal && topic.isInternal),
+  );
+  if (found.length === 0 && !options.ifExists)
+    throw new Thrown(illegalArgument(`TopicId '${id}' does not exist as expected`));
+  return found.map(({ name }) => name);
 }
 
 /** Like `matchingTopics`. @throws Thrown if --topic is given and matches no topic, except with --if-exists */
