@@ -6,6 +6,9 @@ import { type Recording, readTranscript } from './transcript';
 /** The recorder keeps the output of each node in such a file. */
 const nodeLogPath = /\/var\/kafka\/(node-(\d+)\.log)/g;
 
+/** `test:mutants` replays a recording many times, and only asks whether it differs. */
+const stopsAtFirstDifference = process.env.MUTANTS_SOCKET !== undefined;
+
 export interface Replayed {
   /** The number of recorded commands that were run and compared. */
   readonly commands: number;
@@ -48,6 +51,7 @@ export async function replayWith(
       for (const [, file, id] of step.text.matchAll(nodeLogPath)) await runLabCommand(`kafka-lab log ${id} > ${file}`);
       const answer = await run(step.text.replace(nodeLogPath, '$1'), step.stdin.map((line) => `${line}\n`).join(''));
       differences.push(...comparison.compare(step, answer));
+      if (stopsAtFirstDifference && differences.length > 0) break;
     }
   }
   return { commands, differences };

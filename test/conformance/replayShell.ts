@@ -36,6 +36,8 @@ const readers: readonly string[] = ['kafka-acls', 'kafka-console-producer', 'kaf
  */
 export class ReplayShell {
   private readonly folder = mkdtempSync(join(tmpdir(), 'kafka-lab-replay-'));
+  /** The shell starts in this folder. */
+  readonly workFolder = join(this.folder, 'work');
   private readonly shell;
 
   /** @param answer runs the calls. By default, the sources run them. */

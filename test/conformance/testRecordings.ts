@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ProfileId } from '../../src/base/profiles/profile';
 import { hasGnuShell } from '../machine';
+import { DirectCalls } from './directCalls';
 import { type Replayed, replayWith } from './replay';
 import { ReplayShell } from './replayShell';
 import { dividedRecordings, isByHand } from './sample';
@@ -41,9 +42,12 @@ async function replay(recording: Recording): Promise<Replayed> {
   const shell = new ReplayShell();
   // The recorder gave each command its own shell. A shared one would report the background jobs that were killed.
   const lineOf = isByHand(recording) ? (command: string) => `( ${command}\n)` : (command: string) => command;
+  const direct = new DirectCalls(shell);
+  const runner = isByHand(recording) || process.env.PORTABLE_SHELL ? shell : direct;
   try {
-    return await replayWith(recording, (command, stdin) => shell.run(lineOf(command), stdin));
+    return await replayWith(recording, (command, stdin) => runner.run(lineOf(command), stdin));
   } finally {
+    direct.close();
     shell.remove();
   }
 }

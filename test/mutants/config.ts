@@ -67,6 +67,9 @@ export const excludedMutators = ['StringLiteral'];
  */
 export const nearestTests = [
   'test/sim/rules/',
+  'test/sim/model/',
+  'test/kafka/parsing/wrongArguments',
+  'test/kafka/tools/reassign-partitions/',
   'test/features/tolerance/answer',
   'test/kafka/clients/scenarios',
   'test/features/tolerance/scenarios',
@@ -83,6 +86,8 @@ export const nearestTests = [
   'test/kafka/clients/',
   'test/features/labs/checks',
   'test/features/tolerance/',
+  'test/conformance/replay',
+  'test/conformance/generated',
   'test/sim/',
   'test/property/',
   'test/conformance/',

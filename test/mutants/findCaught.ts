@@ -16,7 +16,7 @@ export async function findCaught(vitest: TestProcess, file: string, mutants: rea
   let needsEarlierTests = false;
   while (caught.length < mutants.length) {
     const remaining = mutants.filter((mutant) => !caught.includes(mutant));
-    const { result, test } = await vitest.run({ file, from, except }, remaining, suspiciousMs);
+    const { result, test, reached } = await vitest.run({ file, from, except }, remaining, suspiciousMs);
     if (result === 'passed') break;
     const to = test?.index ?? from;
     const runUnchanged = () => vitest.run({ file, from, to, except }, [], longestTestMs);
@@ -36,7 +36,10 @@ export async function findCaught(vitest: TestProcess, file: string, mutants: rea
       except.push(to);
       continue;
     }
-    const found = await bisect(vitest, { file, from, to, except }, remaining, unchanged);
+    const tests = { file, from, to, except };
+    // Most mutants break a test as soon as they run, so the latest one is tried first.
+    let found = await bisect(vitest, tests, reached.slice(-1), unchanged);
+    if (found.length === 0) found = await bisect(vitest, tests, remaining, unchanged);
     caught.push(...found);
     // Otherwise the test runs again, because the caught mutants may have hidden others.
     if (found.length === 0) except.push(to);

@@ -25,7 +25,7 @@ export interface Outcome {
   readonly result: 'passed' | 'failed' | 'hung';
   /** The last test that began. Undefined if the file could not be loaded. */
   readonly test: Progress['test'];
-  /** The mutants whose code ran. */
+  /** The mutants whose code ran, in the order of their first runs. */
   readonly reached: readonly Mutant[];
   readonly tookMs: number;
 }
@@ -69,7 +69,9 @@ export class TestProcess {
     clearTimeout(watchdog);
     lines.close();
     const ids = readFileSync(join(this.folder, 'reached'), 'utf8').split('\n');
-    const reached = mutants.filter(({ id }) => ids.includes(id));
+    const reached = mutants
+      .filter(({ id }) => ids.includes(id))
+      .sort((one, other) => ids.indexOf(one.id) - ids.indexOf(other.id));
     const facts = { test: last.test, reached, tookMs: performance.now() - startedMs };
     if (last.hasPassed === undefined) this.stop();
     if (last.hasPassed === undefined || isOverdue) return { result: 'hung', ...facts };

@@ -86,4 +86,15 @@ const distinctCommands = new Map(
   commands.map((command) => [`${command.tool} ${command.version} ${command.argv.join(' ')}`, command]),
 );
 
-test.each([...distinctCommands])('%s', (_, command) => check(command));
+// A test for each of these thousands of commands would take longer than the checks.
+test.each(Object.keys(parsers))('%s reads its recorded arguments like the real tool', (tool) => {
+  const ofTool = [...distinctCommands].filter(([, command]) => command.tool === tool);
+  expect(ofTool).not.toHaveLength(0);
+  for (const [line, command] of ofTool) {
+    try {
+      check(command);
+    } catch (cause) {
+      throw new Error(`${command.place}: ${line}`, { cause });
+    }
+  }
+});
