@@ -131,6 +131,8 @@ function readRow(
 function parseError(rules: OutputRules, type: 'int' | 'long', text: string): JavaException {
   return {
     exception: 'com.fasterxml.jackson.databind.exc.InvalidFormatException',
-    message: `Cannot deserialize value of type \`${type}\` from String "${text}": not a valid ${rules.csvErrors[type]} value`,
+    message:
+      `Cannot deserialize value of type \`${type}\` from String "${text}": ` +
+      `not a valid ${rules.csvErrors[type]} value`,
   };
 }

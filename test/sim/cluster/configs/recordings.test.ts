@@ -225,7 +225,15 @@ function replay(id: ProfileId, path: string): readonly [number, number] {
  * Recordings that change configurations in a way that this test does not simulate: with the throttles of a
  * reassignment, after a timeout, through a controller, or with checks of the handlers. test/conformance compares them.
  */
-const withOtherChanges = ['reassign', 'turnover', 'late-effect', 'zookeeper-requests', 'same-again', 'odd-values'];
+const withOtherChanges = [
+  'reassign',
+  'reassign-throttles',
+  'turnover',
+  'late-effect',
+  'zookeeper-requests',
+  'same-again',
+  'odd-values',
+];
 
 describe.each(Object.keys(profiles) as ProfileId[])('%s', (id) => {
   const profileRecordings = recordings().filter(
