@@ -68,7 +68,8 @@ describe('compare', () => {
  */
 const randomNumbers: Readonly<Record<string, RegExp>> = {
   // __consumer_offsets is placed at random, and so are the coordinators of its groups; a member's id is random.
-  'kafka-consumer-groups': /localhost:«\d+»|localhost:\d+ +\(«\d»\)|^team +[\w«»-]{24} +\/127/,
+  'kafka-consumer-groups':
+    /localhost:«\d+»|localhost:\d+ +\(«\d»\)|^(?:team|new) +[\w«»-]{24} +(?:\/127|desk)|window-[\da-f«»-]{38} /,
   // chance.ts explains why the sizes of partition w-0 and of topic jobs are random.
   'kafka-log-dirs': /"words-2","size":«1(?:59|60)»|"w-0","size":«0»|"jobs-[^}]*«[01]»/,
   // An array is shown with its identity hash; a directory's id is random.
