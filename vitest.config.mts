@@ -5,6 +5,9 @@ import { compiledSources } from './test/compiledSources.mts';
 import { SlowestFirst } from './test/slowestFirst.mts';
 import { sqlitePackage } from './test/sqlitePackage.mjs';
 
+// It would report success without running a test.
+if (process.argv[2] === 'related') throw new Error('vitest related sees no import of src. Use npm run test:changed.');
+
 // No test needs further certificates, and Node 20 would read them at each of the thousands of starts.
 delete process.env.NODE_EXTRA_CA_CERTS;
 
@@ -60,8 +63,6 @@ export function project(name: string, { exclude = [], ...settings }: NonNullable
 export default defineConfig({
   test: {
     globalSetup: ['test/tempFolder.ts'],
-    // `vitest related` sees no import of src, and would report success without running a test.
-    passWithNoTests: false,
     reporters: ['./test/quietReporter.ts'],
     // The stress tests print their figures also when they pass.
     silent: process.env.KAFKA_LAB_LONG === '1' ? false : 'passed-only',
