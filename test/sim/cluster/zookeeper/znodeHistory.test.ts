@@ -11,6 +11,7 @@ function viewOf(...causes: readonly (readonly ClusterRecord[])[]): ClusterView {
     .map((logged, offset) => ({ ...logged, offset }));
   return {
     history: (types: readonly RecordType[]) => log.filter(({ record }) => types.includes(record.type)),
+    faults: () => [],
   } as unknown as ClusterView;
 }
 
