@@ -13,7 +13,7 @@ export function isByHand({ path }: Recording): boolean {
 /** The commands that the project was made for, and the rules that keep data safe. */
 const coreScenarios = [
   ...['topics-describe', 'configs-topics', 'leader-election', 'unclean', 'seed-failover', 'min-isr', 'elr'],
-  ...['reassign', 'members', 'transactions', 'quorum'],
+  ...['reassign', 'members', 'transactions', 'quorum', 'zookeeper-down', 'zookeeper-requests'],
 ];
 
 /**

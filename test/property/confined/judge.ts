@@ -27,6 +27,9 @@ function allowedPaths({ root, desk, temp, labFolder }: Computer): readonly (read
     rule('read', '/usr/share/zoneinfo.*', '/sys/(?:fs/cgroup|devices/system/cpu|kernel/mm)/.*', '/dev/urandom'),
     rule('read', '/proc/(?:meminfo|cpuinfo|stat|sys/vm/\\w+|(?:self|\\d+)/(?:cgroup|maps|exe|stat))'),
     rule('look', '/etc', '/usr', '/usr/share'),
+    // A Node with shared libraries searches its own folders for them, and newer ones ask for the kernel's version.
+    rule('look', ...['../lib', '../../lib'].map((folder) => tree(join(process.execPath, folder)))),
+    rule('read', '/proc/version_signature'),
     rule('change', '/dev/null'),
     // The package and its code cache.
     rule('read', ...['bin', 'dist', 'fixtures', 'package.json'].map((name) => tree(join(packageFolder, name)))),
