@@ -79,7 +79,7 @@ function withChoices({ term, text }) {
 function rowsOf({ name, description }) {
   const subcommands = commandsBelow(sections(helps.get(name)).get('Commands:') ?? []);
   const options = entriesOf(name, 'Options:');
-  const usage = /^Usage: (.*)/.exec(helps.get(name))[1].replace(' [options]', '');
+  const usage = /^Usage: kafka-lab (.*)/.exec(helps.get(name))[1].replace(' [options]', '');
   const line = [
     usage,
     ...options
@@ -140,6 +140,7 @@ export function commandsPage() {
     '',
     '## kafka-lab',
     '',
+    'Write `kafka-lab` before each command.',
     '`<id>` is a value that you must give, and `[id]` one that you may leave out. `...` allows several.',
     '`kafka-lab help COMMAND` adds examples. Several commands share these options:',
     '',

@@ -143,9 +143,10 @@ export class Brokers {
     request: Request<A>,
     retry: () => Answer<T>,
   ): Answer<T> | undefined {
-    const use = blockedZnodeUse(view, nodeId, apiKey, request);
-    if (!use) return undefined;
     const receiver = view.node(nodeId)!;
+    // The first condition spares a healthy cluster the loading of the rule.
+    const use = receiver.sessionCutSinceMs !== undefined && blockedZnodeUse(view, nodeId, apiKey, request);
+    if (!use) return undefined;
     const isReady = (laterView: ClusterView) =>
       !isListening(laterView, nodeId) || !blockedZnodeUse(laterView, nodeId, apiKey, request);
     const abandon = () => {
