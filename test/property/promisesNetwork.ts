@@ -1,7 +1,7 @@
 import { apiVersions } from '../../src/base/profiles/apiVersions';
 import type { ApiName, Request, Response } from '../../src/base/protocol/messages';
-import { type Answer, Brokers } from '../../src/sim/broker/brokers';
-import type { BrokerConnection } from '../../src/sim/broker/handler';
+import { Brokers } from '../../src/sim/broker/brokers';
+import type { Answer, BrokerConnection } from '../../src/sim/broker/handler';
 import type { ClusterView } from '../../src/sim/model/turn';
 import type { ClusterSession } from '../../src/storage/sessions/clusterSession';
 

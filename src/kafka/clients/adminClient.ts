@@ -21,7 +21,6 @@ import {
   connectToAny,
   isAnswering,
   logWithPrefix,
-  reconnectPauseMs,
   resolveBootstrap,
   warnUnreachable,
 } from './bootstrap';
@@ -30,14 +29,9 @@ import { unsupportedApiError } from './callNames';
 import { type ClientEnvironment, logNow } from './environment';
 import { configException, constructionFailed, exceptionOf, timeoutException } from './exceptions';
 import { missingLoginError } from './login';
+import { findBroker, findController, type NotSentReason, whyNotSent } from './requiredBroker';
 import { RetryDeadline } from './retryDeadline';
 import { type ClientVersion, clientVersions, notSentMessages } from './versions';
-
-/**
- * Why a call to a specific broker was never sent: the client found no usable broker (`noNodeTimeout`), or the broker
- * does not answer (`noSendTimeout`). `ClientVersion` has functions with these names, which return the error message.
- */
-type NotSentReason = 'noNodeTimeout' | 'noSendTimeout';
 
 /** Requests that an admin client sends to the controller (KafkaAdminClient.ControllerNodeProvider). */
 const controllerApis: ReadonlySet<ApiName> = new Set([
@@ -249,17 +243,7 @@ export class AdminClient {
     deadline: RetryDeadline,
   ): Result<NodeConnection, NotSentReason> | undefined {
     const readMetadata = () => this.requestMetadata(connectedNode, 'Metadata', { topics: [] }, deadline.leftMs);
-    for (let metadata = this.firstMetadata ?? readMetadata(); metadata; metadata = readMetadata()) {
-      const { brokers, controllerId } = metadata;
-      const controller = brokers.find(({ nodeId }) => nodeId === controllerId);
-      // During a migration, the controller is no broker, and any broker passes the request on.
-      if (!controller) return ok(connectedNode);
-      const connection = this.environment.network.connect(controller);
-      if (connection && isAnswering(this.identity, connection)) return ok(connection);
-      const isOutdated = metadata === this.firstMetadata;
-      if (!isOutdated && !deadline.pauseUntilChange()) return err(connection ? 'noSendTimeout' : 'noNodeTimeout');
-    }
-    return undefined;
+    return findController(this.identity, connectedNode, this.firstMetadata, readMetadata, deadline);
   }
 
   /** With bootstrap.controllers, the client sends all requests to the quorum's leader. */
@@ -380,48 +364,4 @@ function candidateBrokers(
 /** Only KRaft's brokers forward requests to the controller, and only they support DescribeQuorum. */
 function brokersForwardToController(profileId: ProfileId): boolean {
   return apiVersions(profileId).some(({ name, range }) => name === 'DescribeQuorum' && range);
-}
-
-/**
- * Chooses the timeout message. If a connection attempt gets no answer, Kafka keeps the call assigned to its broker
- * (`noSendTimeout`). If the connection is refused, Kafka removes the assignment and looks for a node again
- * (`noNodeTimeout`).
- */
-function whyNotSent({ environment }: ClientContext, brokers: readonly MetadataResponseBroker[]): NotSentReason {
-  return brokers.some((broker) => environment.network.lookUp(broker).dropsPackets) ? 'noSendTimeout' : 'noNodeTimeout';
-}
-
-/**
- * Connects to one broker of the metadata, with retries until the client's timeout
- * (KafkaAdminClient.ConstantNodeIdProvider).
- * @param readBrokers reads the brokers from the metadata. It returns undefined if the connection closed
- * @param requestTimeoutMs how long a client waits for a broker that accepts the connection but does not answer
- * @param waitsForReturn whether to wait for a broker that is missing from the metadata
- * @returns the connection; a `NotSentReason` after the timeout; 'left' if the broker is not in the metadata and
- * `waitsForReturn` is false; undefined if the metadata could not be read
- */
-function findBroker(
-  client: ClientContext,
-  nodeId: number,
-  readBrokers: () => readonly MetadataResponseBroker[] | undefined,
-  deadline: RetryDeadline,
-  requestTimeoutMs: number,
-  waitsForReturn: boolean,
-): NodeConnection | NotSentReason | 'left' | undefined {
-  for (let failures = 0; ; failures++) {
-    const knownBrokers = readBrokers();
-    if (!knownBrokers) return undefined;
-    const broker = knownBrokers.find((each) => each.nodeId === nodeId);
-    if (!broker) {
-      if (!waitsForReturn) return 'left';
-      // Waits until the cluster changes. It returns false if no time is left.
-      if (!deadline.pauseUntilChange()) return 'noNodeTimeout';
-      continue;
-    }
-    const connection = client.environment.network.connect(broker);
-    if (!connection) warnUnreachable(client, nodeId, broker);
-    else if (isAnswering(client, connection)) return connection;
-    const pauseMs = connection ? requestTimeoutMs : reconnectPauseMs(failures);
-    if (!deadline.waitForNextAttempt(pauseMs)) return connection ? 'noSendTimeout' : whyNotSent(client, [broker]);
-  }
 }

@@ -1,10 +1,8 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import { apiVersions } from '../../base/profiles/apiVersions';
 import type { ProfileId } from '../../base/profiles/profile';
-import { failure } from '../../base/protocol/errors';
 import type { ApiName, Request, Response } from '../../base/protocol/messages';
 import type { Address, RequestHeader } from '../../base/protocol/network';
-import { keepForController, keepForZooKeeper } from '../cluster/forwardedRequests';
 import { Addresses, type ClientLocation, type ClientPlace, containerNameOf } from '../model/addresses';
 import type { CommandCause } from '../model/causes';
 import { containerNamed } from '../model/containers';
@@ -13,11 +11,12 @@ import { hasProcess } from '../model/liveness';
 import type { Route } from '../model/network';
 import type { UnreadReason } from '../model/records';
 import type { ClusterView } from '../model/turn';
-import { type BrokerConnection, DelayedAnswer, type Handler, type Outcome, type RequestContext } from './handler';
+import { waitIfNoController } from './controllerRequests';
+import { type Answer, type BrokerConnection, DelayedAnswer, type Outcome, type RequestContext } from './handler';
 import { handlerOf } from './handlers';
 import type { ClusterHost } from './host';
 import { SentBatches } from './sentBatches';
-import { blockedZnodeUse } from './zooKeeperRequests';
+import { waitIfNoZooKeeper } from './zooKeeperRequests';
 
 /**
  * The client's address as brokers see it. The client runs on this computer (`here`), in the network of the brokers'
@@ -25,35 +24,14 @@ import { blockedZnodeUse } from './zooKeeperRequests';
  */
 const clientHosts = { here: '/127.0.0.1', inside: '/172.18.0.200', outside: '/192.0.2.2' } as const;
 
-/**
- * The result of a request.
- *
- * - waiting: call `resume` when `isReady` is true or the cluster's clock reaches `untilMs`. `waitsFor` is 'clients' if
- *   another client must act first. Call `abandon` instead if the client closes its connection.
- * - closed: the node stopped or closed the connection.
- * - unsupported: this listener does not support the request.
- */
-export type Answer<T> =
-  | { readonly kind: 'response'; readonly value: T }
-  | {
-      readonly kind: 'waiting';
-      readonly isReady: (view: ClusterView) => boolean;
-      readonly untilMs: number;
-      readonly waitsFor: 'cluster' | 'clients';
-      readonly resume: () => Answer<T>;
-      readonly abandon?: () => void;
-    }
-  | { readonly kind: 'closed' }
-  | { readonly kind: 'unsupported' };
-
 /** Connects clients to the simulated nodes, and answers their requests. */
 export class Brokers {
   private readonly sentBatches = new SentBatches();
 
   constructor(
-    private readonly host: ClusterHost,
+    readonly host: ClusterHost,
     /** The history stores this cause with the changes that these requests make. */
-    private readonly cause: CommandCause,
+    readonly cause: CommandCause,
   ) {}
 
   /**
@@ -86,10 +64,18 @@ export class Brokers {
     const handler = handlerOf(header.apiKey, request);
     const retry = () => this.answer(connection, header, request, extract);
     const call: RequestContext<A> = { connection, header, sentBatches: this.sentBatches };
+    const waitForZooKeeper = (view: ClusterView): Answer<T> | undefined => {
+      const broker = view.node(connection.nodeId);
+      if (broker?.sessionCutSinceMs === undefined) return undefined;
+      return waitIfNoZooKeeper(view, { host: this.host, cause: this.cause, broker, header, request }, retry);
+    };
+    const waitForController = (view: ClusterView): Answer<T> | undefined => {
+      if (handler.answeredBy === 'receiving-node-read-only' || handler.answeredBy === 'receiving-node')
+        return undefined;
+      return waitIfNoController(this, view, connection, handler, header, request, extract, retry);
+    };
     const answerIfBlocked = (view: ClusterView): Answer<T> | undefined =>
-      answerIfUnreachable(view, connection, retry) ??
-      this.waitIfNoZooKeeper(view, connection, header, request, retry) ??
-      this.waitIfNoController(view, connection, handler, header, request, extract, retry);
+      answerIfUnreachable(view, connection, retry) ?? waitForZooKeeper(view) ?? waitForController(view);
     if (handler.answeredBy === 'receiving-node-read-only' || handler.answeredBy === 'last-controller-read-only')
       return this.host.read(
         (view) => answerIfBlocked(view) ?? this.toAnswer(connection, handler.answer(view, request, call), extract),
@@ -134,74 +120,6 @@ export class Brokers {
       );
     return { kind: 'waiting', isReady, untilMs, waitsFor, resume };
   }
-
-  /** The broker does not notice that its client has timed out, so it still makes a change when ZooKeeper returns. */
-  private waitIfNoZooKeeper<A extends ApiName, T>(
-    view: ClusterView,
-    { nodeId }: BrokerConnection,
-    { apiKey, apiVersion, deadlineMs }: RequestHeader<A>,
-    request: Request<A>,
-    retry: () => Answer<T>,
-  ): Answer<T> | undefined {
-    const receiver = view.node(nodeId)!;
-    // The first condition spares a healthy cluster the loading of the rule.
-    const use = receiver.sessionCutSinceMs !== undefined && blockedZnodeUse(view, nodeId, apiKey, request);
-    if (!use) return undefined;
-    const isReady = (laterView: ClusterView) =>
-      !isListening(laterView, nodeId) || !blockedZnodeUse(laterView, nodeId, apiKey, request);
-    const abandon = () => {
-      if (use === 'write')
-        this.host.change(this.cause, (turn) => keepForZooKeeper(turn, receiver, { apiKey, apiVersion, request }));
-    };
-    const resume = (): Answer<T> => {
-      if (this.host.read(isReady)) return retry();
-      abandon();
-      return neverAnswered;
-    };
-    return { kind: 'waiting', isReady, untilMs: deadlineMs, waitsFor: 'cluster', resume, abandon };
-  }
-
-  /**
-   * Makes a request wait until a controller is available. The request fails at the client's timeout. Returns undefined
-   * if the request does not have to wait.
-   */
-  private waitIfNoController<A extends ApiName, T>(
-    view: ClusterView,
-    connection: BrokerConnection,
-    handler: Handler<A>,
-    { apiKey, apiVersion, deadlineMs }: RequestHeader<A>,
-    request: Request<A>,
-    extract: (response: Response<A>) => T,
-    retry: () => Answer<T>,
-  ): Answer<T> | undefined {
-    const { answeredBy } = handler;
-    const { nodeId } = connection;
-    if (answeredBy === 'receiving-node-read-only' || answeredBy === 'receiving-node') return undefined;
-    const isCutOff = (laterView: ClusterView) =>
-      laterView.controller.brokersForwardRequests && laterView.node(nodeId)?.controllerCutSinceMs !== undefined;
-    const isReady = (laterView: ClusterView) => isControllerAvailable(laterView, answeredBy) && !isCutOff(laterView);
-    if (isReady(view) || handler.needsNoController?.(view, request, connection)) return undefined;
-    const unanswered = { apiKey, apiVersion, request, receivedMs: view.nowMs };
-    const receiver = view.node(nodeId);
-    // Only a broker retries. A request that was sent directly to a controller ends with its client.
-    const abandon = () => {
-      if (handler.changesMetadata && connection.listener === 'broker' && receiver)
-        this.host.change(this.cause, (turn) => keepForController(turn, receiver, unanswered));
-    };
-    const resume = (): Answer<T> => {
-      if (this.host.read(isReady)) return retry();
-      // If the quorum's leader has lost its majority, it refuses the change. After that, brokers send it no more
-      // requests, not even requests that only read.
-      if (handler.changesMetadata)
-        this.host.change(this.cause, (turn) => turn.controller.quorum.forgetLastLeader(turn));
-      abandon();
-      return this.host.read((laterView): Answer<T> => {
-        const errorResponse = handler.errorResponse(laterView, request, failure('REQUEST_TIMED_OUT'));
-        return errorResponse === undefined ? neverAnswered : { kind: 'response', value: extract(errorResponse) };
-      });
-    };
-    return { kind: 'waiting', isReady, untilMs: deadlineMs, waitsFor: 'cluster', resume, abandon };
-  }
 }
 
 /** The client gets neither an answer nor an error, because the node is frozen or a cut link drops the packets. */
@@ -241,15 +159,6 @@ function answerIfUnreachable<T>(
   const isReady = (laterView: ClusterView) => !isSilent(laterView, nodeId);
   return { kind: 'waiting', isReady, untilMs: Number.POSITIVE_INFINITY, waitsFor: 'cluster', resume: retry };
 }
-
-/** An answer that never arrives. It is used where a real client times out before real Kafka answers. */
-export const neverAnswered: Answer<never> = {
-  kind: 'waiting',
-  isReady: () => false,
-  untilMs: Number.POSITIVE_INFINITY,
-  waitsFor: 'cluster',
-  resume: () => neverAnswered,
-};
 
 function isListening(view: ClusterView, nodeId: number): boolean {
   const node = view.node(nodeId);
@@ -294,11 +203,4 @@ const quorumOnlyApis: ReadonlySet<ApiName> = new Set(['DescribeQuorum', 'AddRaft
 function isSupported(profile: ProfileId, { listener }: BrokerConnection, name: ApiName): boolean {
   if (listener === 'controller') return !brokerOnlyApis.has(name);
   return !quorumOnlyApis.has(name) || apiVersions(profile).some((api) => api.name === name && api.range !== undefined);
-}
-
-/** Whether a controller can process the request. The quorum's last leader still answers reads that need no majority. */
-function isControllerAvailable(view: ClusterView, answeredBy: 'controller' | 'last-controller-read-only'): boolean {
-  return answeredBy === 'last-controller-read-only'
-    ? view.controller.answersReads(view)
-    : view.controller.isAvailable(view);
 }

@@ -17,8 +17,9 @@ import type { CommandCause } from '../model/causes';
 import { roundTripMs } from '../model/linkedNodes';
 import { committingProducerId } from '../model/transactions';
 import type { ClusterView } from '../model/turn';
-import { type Answer, Brokers, neverAnswered } from './brokers';
+import { Brokers } from './brokers';
 import type { BrokerConnection } from './handler';
+import { type Answer, neverAnswered } from './handler';
 import type { ClusterHost } from './host';
 
 /** How long a waiting request lets other clients work first, ms of real time. */

@@ -91,3 +91,33 @@ interface ControllerHandling<A extends ApiName> {
   /** Whether the node that receives this request can answer it alone. It then does not wait for a controller. */
   readonly needsNoController?: (view: ClusterView, request: Request<A>, connection: BrokerConnection) => boolean;
 }
+
+/**
+ * The result of a request.
+ *
+ * - waiting: call `resume` when `isReady` is true or the cluster's clock reaches `untilMs`. `waitsFor` is 'clients' if
+ *   another client must act first. Call `abandon` instead if the client closes its connection.
+ * - closed: the node stopped or closed the connection.
+ * - unsupported: this listener does not support the request.
+ */
+export type Answer<T> =
+  | { readonly kind: 'response'; readonly value: T }
+  | {
+      readonly kind: 'waiting';
+      readonly isReady: (view: ClusterView) => boolean;
+      readonly untilMs: number;
+      readonly waitsFor: 'cluster' | 'clients';
+      readonly resume: () => Answer<T>;
+      readonly abandon?: () => void;
+    }
+  | { readonly kind: 'closed' }
+  | { readonly kind: 'unsupported' };
+
+/** An answer that never arrives. It is used where a real client times out before real Kafka answers. */
+export const neverAnswered: Answer<never> = {
+  kind: 'waiting',
+  isReady: () => false,
+  untilMs: Number.POSITIVE_INFINITY,
+  waitsFor: 'cluster',
+  resume: () => neverAnswered,
+};

@@ -1,7 +1,14 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import type { ApiName, Request } from '../../base/protocol/messages';
+import type { RequestHeader } from '../../base/protocol/network';
+import { keepForZooKeeper } from '../cluster/forwardedRequests';
+import type { CommandCause } from '../model/causes';
+import type { ClusterNode } from '../model/cluster';
+import { hasProcess } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
 import { withoutZooKeeperSinceMs } from '../model/zooKeeperState';
+import { type Answer, neverAnswered } from './handler';
+import type { ClusterHost } from './host';
 
 /** The requests for which the receiving broker reads or writes znodes. It answers all others from its memory. */
 const znodeUses: Readonly<Partial<Record<ApiName, 'read' | 'write'>>> = {
@@ -22,11 +29,41 @@ const znodeUses: Readonly<Partial<Record<ApiName, 'read' | 'write'>>> = {
   ListPartitionReassignments: 'read',
 };
 
+interface ReceivedRequest<A extends ApiName> {
+  readonly host: ClusterHost;
+  readonly cause: CommandCause;
+  readonly broker: ClusterNode;
+  readonly header: RequestHeader<A>;
+  readonly request: Request<A>;
+}
+
+/** The broker does not notice that its client has timed out, so it still makes a change when ZooKeeper returns. */
+export function waitIfNoZooKeeper<A extends ApiName, T>(
+  view: ClusterView,
+  { host, cause, broker, header, request }: ReceivedRequest<A>,
+  retry: () => Answer<T>,
+): Answer<T> | undefined {
+  const { apiKey, apiVersion, deadlineMs } = header;
+  const use = blockedZnodeUse(view, broker.id, apiKey, request);
+  if (!use) return undefined;
+  const isReady = (later: ClusterView): boolean =>
+    !blockedZnodeUse(later, broker.id, apiKey, request) || !hasProcess(later.node(broker.id)!);
+  const abandon = (): void => {
+    if (use === 'write') host.change(cause, (turn) => keepForZooKeeper(turn, broker, { apiKey, apiVersion, request }));
+  };
+  const resume = (): Answer<T> => {
+    if (host.read(isReady)) return retry();
+    abandon();
+    return neverAnswered;
+  };
+  return { kind: 'waiting', isReady, untilMs: deadlineMs, waitsFor: 'cluster', resume, abandon };
+}
+
 /**
  * What a broker waits to do in ZooKeeper, without a time limit (KafkaZkClient.retryRequestsUntilConnected). Undefined
  * if it can answer the request now.
  */
-export function blockedZnodeUse(
+function blockedZnodeUse(
   view: ClusterView,
   brokerId: number,
   apiKey: ApiName,

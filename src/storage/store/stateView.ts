@@ -3,7 +3,6 @@ import type { Profile } from '../../base/profiles/profile';
 import type { ScramCredential } from '../../base/protocol/security';
 import type { Connection } from '../../host/interfaces/databases';
 import type { ScheduledAction } from '../../sim/model/actions';
-import { type LinkState, withBlockedMessages } from '../../sim/model/blockedMessages';
 import type { ActiveController, ClusterNode, Partition, PartitionKey, Topic } from '../../sim/model/cluster';
 import type {
   ClusterState,
@@ -23,11 +22,11 @@ import type {
 } from '../../sim/model/records';
 import type { ClusterView, Controller } from '../../sim/model/turn';
 import type { StoredConfigType } from '../../sim/model/unusedConfigs';
-import { withWrongAddresses } from '../../sim/model/wrongAddresses';
 import { withoutZooKeeperSinceMs } from '../../sim/model/zooKeeperState';
 import { lastProcessRecord, partitionCounts, startOffset } from './countsAndStarts';
 import { EarlierPartitions } from './earlierPartitions';
 import { lastOffsetBefore } from './history';
+import { withLinkEffects } from './linkEffects';
 import { LogsView } from './logsView';
 import { RecentElections } from './recentElections';
 import { RecordCount } from './recordCount';
@@ -121,32 +120,14 @@ export class StateView extends LogsView implements ClusterView {
     const inputs = [cuts, nodes, active, zooKeeperLostMs, messagesShareLinks, laterCutRenewsMetadata];
     const cached = this.cache.linkedNodes;
     if (cached?.inputs.every((input, at) => input === inputs[at])) return cached.nodes;
-    const { id, sinceMs } = active;
-    const controller = nodes.find((node) => node.id === id);
-    let changes: readonly LoggedRecord[] | undefined;
-    const state: LinkState = {
+    const result = withLinkEffects(this, nodes, {
       cuts,
-      controller,
-      controllerSinceMs: sinceMs,
       isKraft,
       zooKeeperLostMs,
-      roleChanges: () => (changes ??= this.readRoleChanges()),
       oldEffects: { messagesShareLinks, laterCutRenewsMetadata },
-    };
-    const linked = nodes.map((node) => withBlockedMessages(node, state));
-    const result = isKraft ? linked : linked.map((node) => withWrongAddresses(node, cuts, id));
+    });
     this.cache.linkedNodes = { inputs, nodes: result };
     return result;
-  }
-
-  /** It does not use `history`, because a caller may be in the middle of that query. */
-  private readRoleChanges(): readonly LoggedRecord[] {
-    this.newRecords.flush();
-    const rows = this.sql(
-      `SELECT offset, time_ms AS timeMs, cause, data FROM record
-         WHERE type IN ('ControllerChangeRecord', 'UnregisterBrokerRecord') ORDER BY offset DESC`,
-    ).all() as (Omit<LoggedRecord, 'record'> & { readonly data: string })[];
-    return rows.map(({ data, ...row }) => ({ ...row, record: JSON.parse(data) as ClusterRecord }));
   }
 
   private zooKeeperLostMs(): number | undefined {

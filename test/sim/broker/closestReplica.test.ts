@@ -4,7 +4,8 @@ import type { ApiName, Request, Response } from '../../../src/base/protocol/mess
 import type { PartitionData } from '../../../src/base/protocol/messages/fetch';
 import { decodeBatches } from '../../../src/base/protocol/recordBatch';
 import { decodeRecords } from '../../../src/base/protocol/records';
-import { type Answer, Brokers } from '../../../src/sim/broker/brokers';
+import { Brokers } from '../../../src/sim/broker/brokers';
+import type { Answer } from '../../../src/sim/broker/handler';
 import type { FaultKind } from '../../../src/sim/model/faults';
 import { batchOf, produceTo } from '../../features/wire/requests';
 import { TestCluster } from '../cluster/testCluster';

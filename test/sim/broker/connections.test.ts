@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { ApiName, Request, Response } from '../../../src/base/protocol/messages';
-import { type Answer, Brokers } from '../../../src/sim/broker/brokers';
+import { Brokers } from '../../../src/sim/broker/brokers';
+import type { Answer } from '../../../src/sim/broker/handler';
 import { killNode, pauseNode, resumeNode } from '../../../src/sim/cluster/nodes';
 import { batchOf, produceTo } from '../../features/wire/requests';
 import { TestCluster } from '../cluster/testCluster';

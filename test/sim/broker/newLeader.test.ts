@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { ApiName, Request, Response } from '../../../src/base/protocol/messages';
 import type { FetchPartition } from '../../../src/base/protocol/messages/fetch';
-import { type Answer, Brokers } from '../../../src/sim/broker/brokers';
+import { Brokers } from '../../../src/sim/broker/brokers';
+import type { Answer } from '../../../src/sim/broker/handler';
 import { killNode, pauseNode } from '../../../src/sim/cluster/nodes';
 import type { ClusterView } from '../../../src/sim/model/turn';
 import { tablesThatDifferFromReplay } from '../../../src/storage/store/rebuild';

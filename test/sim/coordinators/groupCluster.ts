@@ -3,7 +3,8 @@ import { encodeSubscription } from '../../../src/base/protocol/consumerProtocol'
 import type { ErrorCode } from '../../../src/base/protocol/errors';
 import type { ApiName, Request, Response } from '../../../src/base/protocol/messages';
 import type { JoinGroupRequest, JoinGroupResponse } from '../../../src/base/protocol/messages/groups';
-import { type Answer, Brokers } from '../../../src/sim/broker/brokers';
+import { Brokers } from '../../../src/sim/broker/brokers';
+import type { Answer } from '../../../src/sim/broker/handler';
 import { coordinatorPartitionOf } from '../../../src/sim/coordinators/internalTopics';
 import { TestCluster } from '../cluster/testCluster';
 
