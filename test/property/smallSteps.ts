@@ -141,6 +141,12 @@ export class SmallSteps {
     return this.position.lines.includes(`kafka-lab fault slow-follower ${id}`);
   }
 
+  /** Holding a follower back is no failure, so it must not be the reason of a stop. */
+  private releaseFollowers(): void {
+    for (const fault of this.state().faults)
+      if (fault.kind === 'slow-follower' && this.isHeldBack(fault.broker)) this.end(fault);
+  }
+
   /** No command ends a single fault. */
   private end(fault): void {
     this.note(`# the end of ${JSON.stringify(fault)}`);
@@ -222,9 +228,12 @@ export class SmallSteps {
 
   /** Whether the leader gives no consumer the last acknowledged record, although the cluster has had time. */
   async haveReadsStopped(): Promise<boolean> {
-    // That lets the ISR shrink. If a write is acknowledged, it is the record to read.
-    await this.haveWritesStopped();
-    await this.lab('clock advance 1m');
+    // Producers go on. The first write lets the ISR shrink, and Kafka 2.8 raises the high watermark only with the next.
+    for (let round = 0; round < 2; round++) {
+      await this.haveWritesStopped();
+      this.releaseFollowers();
+      await this.lab('clock advance 1m');
+    }
     const { leaders, partition, logs } = this.state();
     if (!leaders.some(({ id }) => id === partition.leader)) return true;
     const [log, last] = [logs.get(partition.leader), this.position.acknowledged];
@@ -234,8 +243,7 @@ export class SmallSteps {
 
   /** Whether writes fail although the cluster has had time. */
   async haveWritesStopped(): Promise<boolean> {
-    for (const fault of this.state().faults)
-      if (fault.kind === 'slow-follower' && this.isHeldBack(fault.broker)) this.end(fault);
+    this.releaseFollowers();
     // The first write makes the ISR shrink.
     for (let attempt = 0; attempt < 3; attempt++) {
       await this.lab('clock advance 1m');
