@@ -18,9 +18,18 @@ export function main(): void {
   const words = process.argv.slice(2);
   const argv = process.platform === 'win32' ? withCommasRestored(words) : words;
   const language = process.env.KAFKA_LAB_TEST_LANGUAGE;
-  runAsProgram(name, argv, language ? { ...processStreams, language } : processStreams).then((exitCode) =>
-    process.exit(exitCode),
-  );
+  runAsProgram(name, argv, language ? { ...processStreams, language } : processStreams).then(endProcess);
+}
+
+/**
+ * Since Node 24, `process.exit` can wait for ever for a compiler thread of V8 that needs a garbage collection. A process
+ * that runs out of work stops these threads first. In earlier versions, that way is the one that can hang.
+ */
+function endProcess(exitCode: number): void {
+  if (Number.parseInt(process.versions.node, 10) < 24) process.exit(exitCode);
+  process.exitCode = exitCode;
+  // An open socket or input must not keep the process alive.
+  setTimeout(() => process.exit(), 10).unref();
 }
 
 /** The entry point for a program that imports kafka-lab. src/features/api/entry calls it. */

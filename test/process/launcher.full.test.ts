@@ -349,3 +349,10 @@ test.runIf(hasScript)(
     expect(await sandbox.onTerminal('kafka-lab events', [], environment)).toBe('/no/such.pem\n');
   },
 );
+
+// With these options, a thread of V8 often waits for a garbage collection. Then 4 of 10 calls of `process.exit` hang.
+test.skipIf(Number.parseInt(process.versions.node, 10) < 24)('a command ends while a thread of V8 needs memory', () => {
+  const options = ['--stress-concurrent-allocation', '--no-incremental-marking', '--initial-old-space-size=4'];
+  const argv = [...options, join(installed, 'bin', 'kafka-lab.cjs'), '--version'];
+  for (let run = 0; run < 12; run++) expect(spawnSync(process.execPath, argv, { timeout: 60_000 }).status).toBe(0);
+});
