@@ -64,15 +64,16 @@ export class Brokers {
     const handler = handlerOf(header.apiKey, request);
     const retry = () => this.answer(connection, header, request, extract);
     const call: RequestContext<A> = { connection, header, sentBatches: this.sentBatches };
+    const received = { host: this.host, cause: this.cause, connection, header, request, extract, retry };
     const waitForZooKeeper = (view: ClusterView): Answer<T> | undefined => {
       const broker = view.node(connection.nodeId);
       if (broker?.sessionCutSinceMs === undefined) return undefined;
-      return waitIfNoZooKeeper(view, { host: this.host, cause: this.cause, broker, header, request }, retry);
+      return waitIfNoZooKeeper(view, broker, received);
     };
     const waitForController = (view: ClusterView): Answer<T> | undefined => {
       if (handler.answeredBy === 'receiving-node-read-only' || handler.answeredBy === 'receiving-node')
         return undefined;
-      return waitIfNoController(this, view, connection, handler, header, request, extract, retry);
+      return waitIfNoController(view, handler, received);
     };
     const answerIfBlocked = (view: ClusterView): Answer<T> | undefined =>
       answerIfUnreachable(view, connection, retry) ?? waitForZooKeeper(view) ?? waitForController(view);

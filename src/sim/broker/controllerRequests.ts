@@ -1,26 +1,20 @@
 import { failure } from '../../base/protocol/errors';
-import type { ApiName, Request, Response } from '../../base/protocol/messages';
-import type { RequestHeader } from '../../base/protocol/network';
+import type { ApiName } from '../../base/protocol/messages';
 import { keepForController } from '../cluster/forwardedRequests';
-import type { CommandCause } from '../model/causes';
 import type { ClusterView } from '../model/turn';
-import { type Answer, type BrokerConnection, type Handler, neverAnswered } from './handler';
-import type { ClusterHost } from './host';
+import { type Answer, type Handler, neverAnswered } from './handler';
+import type { ReceivedRequest } from './receivedRequest';
 
 /**
  * Makes a request wait until a controller is available. The request fails at the client's timeout. Returns undefined
  * if the request does not have to wait.
  */
 export function waitIfNoController<A extends ApiName, T>(
-  { host, cause }: { readonly host: ClusterHost; readonly cause: CommandCause },
   view: ClusterView,
-  connection: BrokerConnection,
   handler: Extract<Handler<A>, { readonly changesMetadata: boolean }>,
-  { apiKey, apiVersion, deadlineMs }: RequestHeader<A>,
-  request: Request<A>,
-  extract: (response: Response<A>) => T,
-  retry: () => Answer<T>,
+  { host, cause, connection, header, request, extract, retry }: ReceivedRequest<A, T>,
 ): Answer<T> | undefined {
+  const { apiKey, apiVersion, deadlineMs } = header;
   const { answeredBy } = handler;
   const { nodeId } = connection;
   const isCutOff = (laterView: ClusterView) =>

@@ -1,14 +1,12 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import type { ApiName, Request } from '../../base/protocol/messages';
-import type { RequestHeader } from '../../base/protocol/network';
 import { keepForZooKeeper } from '../cluster/forwardedRequests';
-import type { CommandCause } from '../model/causes';
 import type { ClusterNode } from '../model/cluster';
 import { hasProcess } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
 import { withoutZooKeeperSinceMs } from '../model/zooKeeperState';
 import { type Answer, neverAnswered } from './handler';
-import type { ClusterHost } from './host';
+import type { ReceivedRequest } from './receivedRequest';
 
 /** The requests for which the receiving broker reads or writes znodes. It answers all others from its memory. */
 const znodeUses: Readonly<Partial<Record<ApiName, 'read' | 'write'>>> = {
@@ -29,19 +27,11 @@ const znodeUses: Readonly<Partial<Record<ApiName, 'read' | 'write'>>> = {
   ListPartitionReassignments: 'read',
 };
 
-interface ReceivedRequest<A extends ApiName> {
-  readonly host: ClusterHost;
-  readonly cause: CommandCause;
-  readonly broker: ClusterNode;
-  readonly header: RequestHeader<A>;
-  readonly request: Request<A>;
-}
-
 /** The broker does not notice that its client has timed out, so it still makes a change when ZooKeeper returns. */
 export function waitIfNoZooKeeper<A extends ApiName, T>(
   view: ClusterView,
-  { host, cause, broker, header, request }: ReceivedRequest<A>,
-  retry: () => Answer<T>,
+  broker: ClusterNode,
+  { host, cause, header, request, retry }: ReceivedRequest<A, T>,
 ): Answer<T> | undefined {
   const { apiKey, apiVersion, deadlineMs } = header;
   const use = blockedZnodeUse(view, broker.id, apiKey, request);
