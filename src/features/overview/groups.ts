@@ -9,12 +9,12 @@ import { groupsIn, readableGroupsIn } from '../../sim/coordinators/loadedGroups'
 import { leaderLog } from '../../sim/log/read';
 import { hasActiveLeader } from '../../sim/log/replication';
 import type { Partition, Topic } from '../../sim/model/cluster';
-import { findPartition } from '../../sim/model/findPartition';
 import { knowledgeOf } from '../../sim/model/knowledge';
 import { emptyLog, type ReplicaLog } from '../../sim/model/log';
 import { offsetsTopic } from '../../sim/model/topicNames';
 import type { ClusterView } from '../../sim/model/turn';
 import { knownLog } from '../command/knownLog';
+import { partitionLags } from '../command/partitionLags';
 import { refusesCommits } from './internalTopics';
 
 /** A consumer group and how far it has read. `--format json` prints these fields. */
@@ -116,14 +116,17 @@ function placeAfterGrowth(
 }
 
 function overviewOf(view: ClusterView, group: Group): Omit<GroupOverview, 'coordinator' | 'place'> {
-  const offsets = offsetsOf(view, group);
+  const lags = partitionLags(view, group.offsets.values());
+  const offsets = lags
+    .map(({ partition: { topic, partition }, offset, lag }) => ({ topic, partition, offset, lag }))
+    .sort(byTopicPartition);
   let ahead = 0;
   // A copy may lack the real ends of its logs.
-  for (const each of knowledgeOf(view) ? [] : offsets.filter(({ lag }) => lag === 0)) {
-    const log = knownLog(view, findPartition(view, each)!);
+  for (const each of knowledgeOf(view) ? [] : lags.filter(({ lag }) => lag === 0)) {
+    const log = knownLog(view, each.partition);
     if (log) ahead += Math.max(0, each.offset - log.endOffset);
   }
-  const hasUnknownLag = offsets.length === 0 || offsets.some((each) => !knownLog(view, findPartition(view, each)!));
+  const hasUnknownLag = lags.length === 0 || lags.some(({ partition }) => !knownLog(view, partition));
   return {
     group: group.id,
     state: groupStateOf(view, group),
@@ -143,14 +146,4 @@ function latestLog(view: ClusterView, partition: Partition): ReplicaLog {
     (one, other) => epochOf(other) - epochOf(one) || other.endOffset - one.endOffset,
   );
   return latest ?? emptyLog(partition.leader);
-}
-
-function offsetsOf(view: ClusterView, group: Group): GroupOverview['offsets'] {
-  return [...group.offsets.values()]
-    .flatMap(({ topic, partition, offset }) => {
-      const found = findPartition(view, { topic, partition });
-      if (!found) return [];
-      return [{ topic, partition, offset, lag: Math.max(0, leaderLog(view, found).highWatermark - offset) }];
-    })
-    .sort(byTopicPartition);
 }

@@ -5,10 +5,10 @@ import type { Message } from '../../../base/text/phrase';
 import type { Group } from '../../../sim/coordinators/groupLoader';
 import { findGroup, groupStateOf, readableGroup } from '../../../sim/coordinators/groups';
 import { hasActiveLeader } from '../../../sim/log/replication';
-import { findPartition } from '../../../sim/model/findPartition';
 import { hasOldChecks } from '../../../sim/model/ledger';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { offsetsTopic } from '../../../sim/model/topicNames';
+import { partitionLags } from '../../command/partitionLags';
 import { existenceStates, type SubjectKind } from './aspect';
 import { NotFoundError } from './notFoundError';
 import { requireKnownLog } from './partitionAspects';
@@ -59,16 +59,13 @@ function offsetsOf(view: StoredCluster, id: string): Group['offsets'] {
  * '', it is the sum over all partitions with a committed offset.
  */
 function lagOf(view: StoredCluster, id: string, partitionName: string): number {
-  const offsets = [...offsetsOf(view, id)].filter(([key]) => partitionName === '' || key === partitionName);
+  const offsets = [...offsetsOf(view, id).values()].filter((each) => ['', partitionText(each)].includes(partitionName));
   if (offsets.length === 0) throw new NotFoundError(noOffset(id, partitionName));
-  const lags = offsets.flatMap(([, committed]) => {
-    const partition = findPartition(view, committed);
-    return partition ? [Math.max(0, requireKnownLog(view, partition).highWatermark - committed.offset)] : [];
-  });
-  // A coordinator that is down during a topic's deletion keeps the topic's offsets.
+  const lags = partitionLags(view, offsets);
+  for (const { partition } of lags) requireKnownLog(view, partition);
   if (lags.length === 0 && !hasOldEffect(view, 'deletedTopicHasNoLag'))
-    throw new NotFoundError(['there is no partition {0}', partitionText(offsets[0]![1])]);
-  return lags.reduce((sum, lag) => sum + lag, 0);
+    throw new NotFoundError(['there is no partition {0}', partitionText(offsets[0]!)]);
+  return lags.reduce((sum, { lag }) => sum + lag, 0);
 }
 
 async function realGroupOf(cluster: RealView, id: string): Promise<RealGroup> {
