@@ -45,12 +45,12 @@ export class OptionsReader {
   }
 
   /** Ends the tool with a Java exception of the class `exception`. */
-  fail(exception: string, message: string): never {
+  fail(exception: string, message: string | null): never {
     this.failWith({ exception, message });
   }
 
   /** Ends the tool with an exception that may have a cause. */
-  failWith(thrown: JavaException<string>): never {
+  failWith(thrown: JavaException): never {
     throw new ReadingEnded({ ...thrown, kind: 'error', lines: this.lines, thrownIn: this.phase, client: this.client });
   }
 

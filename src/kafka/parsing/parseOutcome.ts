@@ -28,7 +28,7 @@ export type ParseOutcome<O> =
   | ParseError;
 
 /** The exception with which the real tool ends. */
-export interface ParseError extends JavaException<string> {
+export interface ParseError extends JavaException {
   readonly kind: 'error';
   readonly lines: readonly OutputLine[];
   readonly thrownIn: 'options' | 'command';

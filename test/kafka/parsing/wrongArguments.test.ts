@@ -5,7 +5,7 @@ import type { ToolVersion } from '../../../src/kafka/parsing/toolVersion';
 import { withoutUsage } from './layouts';
 import { parsers, toolProfiles } from './tools';
 
-/** A real tool's answer to random arguments. Usage texts are replaced by `<usage>`, and stack frames are omitted. */
+/** A real tool's answer to wrong arguments. Usage texts are replaced by `<usage>`, and stack frames are omitted. */
 interface Answer {
   readonly version: ToolVersion;
   readonly tool: string;

@@ -127,7 +127,7 @@ export function parseReassignPartitionsOptions(
       const connection = line.text('zookeeper') ?? servers.bootstrapServer ?? servers.bootstrapController;
       // In 4.x the parser accepts --bootstrap-server and --bootstrap-controller without a value. The tool then fails
       // with this exception.
-      if (connection === undefined) line.fail('java.lang.NullPointerException', 'null');
+      if (connection === undefined) line.fail('java.lang.NullPointerException', null);
       return {
         action,
         commandConfig,
