@@ -24,10 +24,8 @@ const plainLine = /^[\w ./:=-]*$/;
 
 const commandsPage = readFileSync(join(settings.projectFolder, 'docs/reference/commands.md'), 'utf8');
 for (const section of commandsPage.split("\n## Kafka's tools")[0]!.split('\n### ').slice(1)) {
-  const listed = [...section.matchAll(/^- \*\*([a-z-]+)\*\*.*((?:\n {2}.*)*)/gm)].flatMap(([, command, rows]) => {
-    const subcommands = rows!.match(/(?<= \*\*)[a-z-]+/g) ?? [];
-    return [command!, ...subcommands.map((subcommand) => `${command} ${subcommand}`)];
-  });
+  const listed = section.match(/(?<=^- `)[a-z][a-z-]*(?: [a-z][a-z-]*)*/gm);
+  assert.ok(listed, `commands.md has a section without commands: ${section}`);
   const names = listed.filter((name) => ![...longRunning, ...shellCommands].includes(name));
   test(`the examples of "${section.split('\n')[0]}"`, (computer) => sweep(computer, names));
 }
