@@ -1,11 +1,18 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { Console } from '../property/console';
 import { commandsPage, toolForms } from './commandsPage';
+import { toolOptionsPage } from './toolOptionsPage';
 
 test('docs/reference/commands.md matches the help texts (npm run generate writes it)', async () => {
   const page = commandsPage();
   expect(page).not.toContain('undefined');
   await expect(page).toMatchFileSnapshot('../../docs/reference/commands.md');
+});
+
+test('docs/reference/tool-options.md matches the help texts (npm run generate writes it)', async () => {
+  const page = await toolOptionsPage();
+  expect(page).not.toContain('undefined');
+  await expect(page).toMatchFileSnapshot('../../docs/reference/tool-options.md');
 });
 
 test("the page's examples of Kafka's tools work", async () => {

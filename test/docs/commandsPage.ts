@@ -118,7 +118,10 @@ export const toolForms = [
 
 function toolRows(name) {
   const forms = toolForms.filter((form) => form.startsWith(`${name} `));
-  return [`- **${name}**: ${cell(purposes[name])}${profilesWith(name)}`, ...forms.map((form) => `  - \`${form}\``)];
+  return [
+    `- [${name}](tool-options.md#${name}): ${cell(purposes[name])}${profilesWith(name)}`,
+    ...forms.map((form) => `  - \`${form}\``),
+  ];
 }
 
 function profilesWith(tool) {
@@ -156,7 +159,7 @@ export function commandsPage() {
     '',
     'Each tool also has a name with `.sh`. Options, output and exit codes are those of the simulated release. A tool',
     'that the release does not have, or that is not simulated, prints what to use instead.',
-    '`TOOL --help` lists the options of your release. Add `--bootstrap-server localhost:9092` to each example.',
+    "A tool's name leads to its options. Add `--bootstrap-server localhost:9092` to each example.",
     '',
     ...Object.keys(tools).flatMap(toolRows),
     '',
