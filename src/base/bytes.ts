@@ -40,7 +40,6 @@ export function uninitializedBytes(length: number): Uint8Array {
   return hasBuffer ? Buffer.allocUnsafe(length) : new Uint8Array(length);
 }
 
-/** Whether two arrays have the same bytes. */
 export function equalBytes(first: Uint8Array, second: Uint8Array): boolean {
   return first.length === second.length && first.every((byte, index) => byte === second[index]);
 }

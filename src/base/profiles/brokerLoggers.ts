@@ -42,7 +42,6 @@ kafka.server.KafkaApis kafka.controller.ControllerChannelManager kafka.log.TimeI
 kafka.controller.TopicDeletionManager
 `;
 
-/** The loggers of 3.9 with ZooKeeper. */
 export const brokerLoggers39zk = `
 com.yammer.metrics.reporting.JmxReporter kafka.cluster.Partition kafka.cluster.Replica
 kafka.common.ZkNodeChangeNotificationListener$ChangeEventProcessThread kafka.controller.ControllerChannelManager

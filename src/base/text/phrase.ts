@@ -82,7 +82,6 @@ export function withSentences(phrase: Phrase | number, replaced: ReplacedSentenc
   return [replaced[sentence] ?? sentence, ...values.map((value) => withSentences(value, replaced))];
 }
 
-/** Formats phrases in English, without a translation. */
 export const english: Translator = createTranslator((sentence) => sentence);
 
 /** A text that is printed unchanged, because it comes from Kafka or a library, or is already translated. */

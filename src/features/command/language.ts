@@ -15,7 +15,6 @@ export function localized(context: CliContext, phrase: Phrase): string {
   return typeof phrase === 'string' ? phrase : userTranslator(context)(phrase);
 }
 
-/** Returns a function that translates phrases into the user's language. */
 export function userTranslator(context: CliContext): Translator {
   const translate = translatorFor(userLanguage(context));
   const { replacedSentences } = context;

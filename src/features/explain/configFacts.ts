@@ -47,7 +47,6 @@ export function configNames(profile: ProfileId): ReadonlySet<string> {
   return new Set(tablesOf(configCatalog(profile)).flatMap(([, table]) => [...(table?.keys() ?? [])]));
 }
 
-/** The facts about a configuration of a release. */
 export function configFacts(profile: ProfileId, name: string, effects: readonly ConfigEffect[]): ConfigFacts {
   const catalog = configCatalog(profile);
   const places = tablesOf(catalog).flatMap(([scope, table]): ScopedConfig[] => {

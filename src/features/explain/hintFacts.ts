@@ -33,7 +33,6 @@ const isServerScript = (name: string): boolean => /-server-st(?:art|op)$/.test(n
 const isRunning = (node: ClusterNode): boolean => node.process === 'running';
 const idsOf = (nodes: readonly ClusterNode[]): string => nodes.map(({ id }) => id).join(' ');
 
-/** Whether the brokers of a profile need ZooKeeper. */
 export const usesZooKeeper = (id: ProfileId): boolean => !controllerOf(profiles[id]).quorum.brokersUseKraft;
 
 /** The other profiles. Those of the same mode come first, and then the closest release. */

@@ -27,7 +27,6 @@ const maxValueLength = 24;
 /** The number of spaces before the lines under a heading. */
 const indent = 2;
 
-/** Prints the whole answer about a partition. */
 export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer): void {
   const { partition, explanations, preferred, offline, waysOut: solutions = [] } = answer;
   const { topic, leader, replicas, isr, elr, leaderEpoch } = partition;

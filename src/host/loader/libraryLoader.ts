@@ -18,5 +18,4 @@ const launcher: AddonLauncher = {
 };
 const table = readFileSync(moduleBundlePath, 'latin1').split('\n// next module\n');
 
-/** The exports of main.ts. */
 export const mainModule = loadMain(launcher, { compile: (index) => runInThisContext(table[index]!, moduleBundlePath) });

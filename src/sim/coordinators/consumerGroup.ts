@@ -167,7 +167,6 @@ export class ConsumerGroup {
   }
 }
 
-/** The value of a member's current-assignment record. */
 export function currentAssignmentValue({
   epoch,
   previousEpoch,

@@ -19,7 +19,6 @@ export function showNotice(notice: Notice): void {
   notices.set([...notices.value.filter(({ id }) => id !== notice.id), notice]);
 }
 
-/** Removes the notice with this id, if it is shown. */
 export function removeNotice(id: string | undefined): void {
   notices.set(notices.value.filter((notice) => notice.id !== id));
 }

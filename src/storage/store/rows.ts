@@ -202,7 +202,6 @@ export function logFromRow(row: LogRow): ReplicaLog {
 /** Used if the column `records` does not contain bytes, which can happen in a damaged file. */
 const noBytes = new Uint8Array();
 
-/** Converts a row to a batch with its records. */
 export function batchFromRow(row: BatchRow): StoredBatch {
   return {
     leaderEpoch: row.leader_epoch,

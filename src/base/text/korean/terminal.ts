@@ -1,4 +1,3 @@
-/** The terminals of the site. */
 export const terminalSentences = {
   'Terminal {0}': '터미널 {0}',
   'Open terminal 2': '터미널 2 열기',

@@ -95,7 +95,6 @@ export function describeReplica(partition: ScenePartition, broker: Broker, isSta
   ];
 }
 
-/** Describes a partition: its leader and its problems. */
 export function describePartition({
   topic,
   partition,

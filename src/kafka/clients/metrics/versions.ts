@@ -19,7 +19,6 @@ const networkMetrics = `
   select-rate select-total successful-authentication-no-reauth-total successful-authentication-rate
   successful-authentication-total successful-reauthentication-rate successful-reauthentication-total`;
 
-/** The metric group producer-metrics. */
 export const producerMetrics: MetricNames = {
   all: `${networkMetrics}
     batch-size-avg batch-size-max batch-split-rate batch-split-total buffer-available-bytes
@@ -43,7 +42,6 @@ export const producerMetrics: MetricNames = {
   }),
 };
 
-/** The metric group consumer-metrics. */
 export const consumerMetrics: MetricNames = {
   all: `${networkMetrics}
     last-poll-seconds-ago poll-idle-ratio-avg time-between-poll-avg time-between-poll-max`,
@@ -56,7 +54,6 @@ export const consumerMetrics: MetricNames = {
   }),
 };
 
-/** The metric group consumer-coordinator-metrics. */
 export const coordinatorMetrics: MetricNames = {
   all: `
     assigned-partitions commit-latency-avg commit-latency-max commit-rate commit-total
@@ -69,7 +66,6 @@ export const coordinatorMetrics: MetricNames = {
     sync-time-max sync-total`,
 };
 
-/** The metric group consumer-fetch-manager-metrics. */
 export const fetchMetrics: MetricNames = {
   all: `
     bytes-consumed-rate bytes-consumed-total fetch-latency-avg fetch-latency-max fetch-rate

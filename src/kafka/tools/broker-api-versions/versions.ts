@@ -5,7 +5,6 @@ interface BrokerApiVersionsVersion {
   readonly isScala: boolean;
 }
 
-/** Differences between the releases of kafka-broker-api-versions. */
 export const versions = factsByRelease<BrokerApiVersionsVersion>({
   '2.8': { isScala: true },
   '4.1': { isScala: false },

@@ -81,7 +81,6 @@ interface ConsumerPerfTestVersion {
 
 const about = 'This tool is used to verify the consumer performance.';
 
-/** Differences between the releases of kafka-consumer-perf-test. */
 export const versions = factsByRelease<ConsumerPerfTestVersion>({
   '2.8': {
     hasNewOptionNames: false,

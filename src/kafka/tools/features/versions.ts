@@ -158,7 +158,6 @@ interface FeaturesVersion {
   readonly columns: { readonly widths: readonly number[]; readonly separator: string };
 }
 
-/** Differences between the releases of kafka-features. */
 export const versions = factsByRelease<FeaturesVersion>({
   '2.8': {
     parser: undefined,

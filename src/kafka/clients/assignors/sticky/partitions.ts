@@ -23,7 +23,6 @@ export class PartitionPool {
   }
 }
 
-/** Removes an item from a list, if it is there. */
 export function removeFrom<T>(list: T[], item: T): void {
   const index = list.indexOf(item);
   if (index >= 0) list.splice(index, 1);
