@@ -13,8 +13,8 @@ const scriptForms = {
 };
 
 /** The table of a tool's options, or its usage line and those of its subcommands. */
-async function syntaxOf(console, command) {
-  const { out, err } = await console.run(`${command} --help`);
+async function syntaxOf(console, command, line = `${command} --help`) {
+  const { out, err } = await console.run(line);
   const help = (out + err).replaceAll(/ +$/gm, '');
   const table = /^Option .*Description\n.*\n([\s\S]*)/m.exec(help)?.[1];
   if (table)
@@ -39,8 +39,8 @@ async function syntaxesByRelease() {
       await console.ok(`kafka-lab init --force --seed 7 --profile ${profile.id}`);
       for (const [tool, byRelease] of syntaxes) {
         if (tool in scriptForms || missingToolMessage(tool, profile)) continue;
-        const syntax = await syntaxOf(console, tool);
-        if (syntax) byRelease.set(profile.toolVersion, syntax);
+        // An old tool without --help prints its options if it gets no argument.
+        byRelease.set(profile.toolVersion, (await syntaxOf(console, tool)) ?? (await syntaxOf(console, tool, tool)));
       }
     }
   } finally {
