@@ -79,8 +79,9 @@ export async function toolOptionsPage() {
   return [
     "# Options of Kafka's tools",
     '',
-    `These are the options of Kafka ${shownRelease}, or of the last release that has the tool. A list below them says where`,
-    "another release differs. [Commands](commands.md#kafkas-tools) has each tool's purpose, and examples.",
+    `These are the options of Kafka ${shownRelease}, or of the last release that has the tool.`,
+    'A list below them says where another release differs.',
+    "[Commands](commands.md#kafkas-tools) has each tool's purpose, and examples.",
     'A `*` marks a required option. The help texts are the source of this page. `npm run generate` writes it.',
     '',
     ...[...(await syntaxesByRelease())].flatMap(([tool, byRelease]) => sectionOf(tool, byRelease)),

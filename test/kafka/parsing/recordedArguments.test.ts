@@ -62,7 +62,7 @@ function check(command: RecordedCommand): void {
       expect(outcome.exitCode).toBe(command.exitCode);
       break;
     case 'error':
-      expect(withoutHashes(everything)).toContain(withoutHashes(outcome.message));
+      expect(withoutHashes(everything)).toContain(withoutHashes(outcome.message ?? outcome.exception));
       expect(streamOf(outcome.lines, 'stdout')).toEqual(command.stdout.slice(0, outcome.lines.length));
       expect(command.exitCode).toBe(failsWithExitCode0 ? 0 : 1);
       break;
