@@ -154,11 +154,12 @@ function requireLeaders({ admin }: Session, partitions: readonly TopicPartition[
     const names = refused.map(({ topic, partition }) => `${topic}-${partition}`).join();
     if (refused.length > 0) throw new ToolError(exceptionOf(failure(errorCode, `The partitions "${names}" ${reason}`)));
   };
-  const known = partitions.filter((each) => leaderOf(each) !== undefined);
   const unknown = partitions.filter((each) => leaderOf(each) === undefined);
-  if (unknown.some(({ topic }) => unknownTopicError(admin.environment.profile, topic) === 'INVALID_TOPIC_EXCEPTION'))
-    throw new Thrown(exceptionOf(failure('INVALID_TOPIC_EXCEPTION')));
+  // The real tool describes the topics first, which fails for a missing one.
+  const withoutTopic = unknown.find(({ topic }) => leaderOf({ topic, partition: 0 }) === undefined);
+  if (withoutTopic)
+    throw new Thrown(exceptionOf(failure(unknownTopicError(admin.environment.profile, withoutTopic.topic))));
   refuse('UNKNOWN_TOPIC_OR_PARTITION', unknown, 'do not exist');
-  const leaderless = known.filter((each) => leaderOf(each) === -1);
+  const leaderless = partitions.filter((each) => leaderOf(each) === -1);
   refuse('LEADER_NOT_AVAILABLE', leaderless, 'have no leader');
 }
