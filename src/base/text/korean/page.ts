@@ -193,7 +193,7 @@ export const pageSentences = {
     '브로커 {0}{이/가} ISR에 돌아왔습니다. {1}의 첫 번째 레플리카이지만, 리더는 여전히 브로커 {2}입니다.',
   '{0} has a leader again: broker {1}. The others in the ISR have copied its log.':
     '브로커 {1}{이/가} {0}의 새 리더입니다. ISR의 다른 레플리카는 이 리더의 로그를 복제했습니다.',
-  "does not know the controller's ISR": '컨트롤러의 ISR을 모름',
+  'has an outdated ISR': '컨트롤러의 ISR을 모름',
   elected: '선출됨',
   truncates: '잘라 냄',
   acknowledged: '성공 응답',

@@ -25,7 +25,7 @@ export function LaneNotes(props: PartitionProps & { readonly broker: number }) {
   // A lane has room for two lines.
   let detail: Phrase | undefined;
   if (cut?.isDiskLoss && endOffset === 0) detail = ['disk lost'];
-  else if (isStale) detail = ["does not know the controller's ISR"];
+  else if (isStale) detail = ['has an outdated ISR'];
   else if (unsavedCount > 0) detail = ['{0} only in memory', countPhrase(unsavedCount, 'record')];
   else if (knownEnd !== undefined) detail = ['leader knows LEO {0}', knownEnd];
   else if (exitMs !== undefined) detail = ['leaves the ISR in {0} s', Math.max(0, Math.ceil((exitMs - nowMs) / 1000))];
