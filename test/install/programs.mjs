@@ -27,7 +27,9 @@ export function managerFolder(name) {
   const folder = join(prefix, 'node_modules', '.bin');
   if (!existsSync(folder)) {
     mkdirSync(prefix, { recursive: true });
-    execFileSync('npm', ['install', '--silent', '--ignore-scripts', '--prefix', prefix, managers[name].source]);
+    // The manager may need a newer Node than the one that installs it.
+    const options = ['--silent', '--ignore-scripts', '--engine-strict=false', '--prefix', prefix];
+    execFileSync('npm', ['install', ...options, managers[name].source]);
   }
   return folder;
 }

@@ -22,7 +22,8 @@ beforeAll(() => {
   const archive = join(root, 'release.tar');
   execFileSync('git', ['archive', '--output', archive, lastRelease], { cwd: join(import.meta.dirname, '../..') });
   execFileSync('tar', ['-xf', archive], { cwd: releaseFolder });
-  execFileSync('npm', ['ci'], { cwd: releaseFolder });
+  // `npm run` passes on our .npmrc, but some libraries of the release ask for Node 22.
+  execFileSync('npm', ['ci', '--engine-strict=false'], { cwd: releaseFolder });
 }, hourMs);
 afterAll(() => rmSync(root, { recursive: true }));
 
