@@ -73,3 +73,18 @@ test('no number is given while ZooKeeper is down', async () => {
   const { out, err } = await console.expectExit(1, 'kafka-lab tolerance');
   expect([out, err]).toEqual(['', expect.stringContaining('ZooKeeper is down, so one more failure')]);
 });
+
+test.each([
+  ['is down', 3, ['broker stop 3']],
+  ['is the last of many', 6, []],
+])(
+  'a broker without a replica that %s can become a controller that the follower does not hear',
+  async (_, id, lines) => {
+    await createOrders(console, { init: `--profile 2.8-zk --brokers ${id}`, replicas: '1:2' });
+    await lab(...lines, `fault cut ${id} 2`);
+    for (const goal of ['stop', 'read']) expect(cellFor(console, 'crash', goal).failureCount, goal).toBe(1);
+    if (lines.length > 0) await lab(`broker start ${id}`);
+    await lab('broker kill 1', 'clock advance 5m');
+    expect((await console.run('kafka-lab produce orders a')).exitCode).toBe(1);
+  },
+);

@@ -46,7 +46,8 @@ export class ShapeSurvey {
       ordered[0]!,
     );
     const separate = this.sorted(this.places.separateIds, ordered[0]!);
-    const brokerIds = [...ordered, ...voters, ...this.spareControllers(replicas), ...separate];
+    const spare = this.spareControllers(replicas);
+    const brokerIds = [...ordered, ...voters, ...spare, ...this.brokersWithOtherCuts(replicas, spare), ...separate];
     const leaderPosition = brokerIds.indexOf(partition.leader);
     const controllerPosition = fixedControllerId === undefined ? undefined : brokerIds.indexOf(fixedControllerId);
     const plainMembers = this.membersOf(partition, brokerIds, replicas, settingsOf(ordered[0]!));
@@ -96,6 +97,21 @@ export class ShapeSurvey {
     const racks = spare.map((id) => (usedRacks.has(places.rackOf(id)) ? places.rackOf(id) : undefined));
     const firstOfRacks = spare.filter((_, index) => racks.indexOf(racks[index]) === index);
     return [...new Set([...firstOfRacks, ...spare])].slice(0, Math.max(maxSpareControllers, firstOfRacks.length));
+  }
+
+  /**
+   * A spare broker stands only for those with the same links. One that is cut from a replica can become a controller
+   * that this replica does not hear. One that is cut from the controller misleads its clients.
+   */
+  private brokersWithOtherCuts(replicas: readonly number[], spare: readonly number[]): readonly number[] {
+    const { reader, unusualBrokerIds, fixedControllerId } = this.condition;
+    if (unusualBrokerIds.length === 0) return [];
+    const peers = [...replicas, ...spare.filter((id) => id === fixedControllerId)];
+    const cutsOf = (id: number) => peers.flatMap((peer) => [reader.isCut(id, peer), reader.isCut(peer, id)]);
+    const kindOf = (id: number): string => `${cutsOf(id)} ${this.places.rackOf(id)}`;
+    const ids = [...spare, ...unusualBrokerIds.filter((id) => !replicas.includes(id) && cutsOf(id).includes(true))];
+    const kinds = ids.map(kindOf);
+    return ids.filter((_, index) => index >= spare.length && kinds.indexOf(kinds[index]!) === index);
   }
 
   private membersOf(

@@ -94,7 +94,7 @@ export class TroubleReader {
     return { age, leader: ids.indexOf(known.leader), isr: known.isr.map((each) => ids.indexOf(each)).sort() };
   }
 
-  private isCut(from: number, to: number): boolean {
+  isCut(from: number, to: number): boolean {
     return from !== to && this.nodes.has(to) && !reachesBroker(this.view, from, to);
   }
 
