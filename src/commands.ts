@@ -1,9 +1,10 @@
 import { storedWords } from './base/secrets/storedWords';
 import { english } from './base/text/phrase';
 import { ColourCodes } from './base/text/visible';
-import { flushBeforeWait, pause, reportFailure, terminalColumns, wholeInput } from './features/command/commandStreams';
+import { flushBeforeWait, pause, terminalColumns, wholeInput } from './features/command/commandStreams';
 import type { CliContext } from './features/command/context';
 import { reportOldFile } from './features/command/oldFileHint';
+import { reportFailure } from './features/command/reportFailure';
 import { currentHost } from './host/host';
 import type { CommandState } from './host/interfaces/processes';
 import type { ToolCall, ToolResult } from './host/interfaces/shell';

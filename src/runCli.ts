@@ -1,7 +1,8 @@
 import type { Translator } from './base/text/phrase';
-import { reportFailure, withProgress } from './features/command/commandStreams';
+import { withProgress } from './features/command/commandStreams';
 import type { CliContext } from './features/command/context';
 import { userTranslator } from './features/command/language';
+import { reportFailure } from './features/command/reportFailure';
 import { mayConfuseWithRealKafka, warnOfRealTool } from './features/path/realToolHints';
 import { currentHost } from './host/host';
 import type { Pager } from './host/interfaces/terminal';

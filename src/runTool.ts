@@ -3,19 +3,13 @@ import { english } from './base/text/phrase';
 import { clockDistanceHint } from './features/clock/clockDistance';
 import { hintAtByteOrderMark } from './features/command/byteOrderHint';
 import { reachableCluster } from './features/command/commandEnvironment';
-import {
-  flushBeforeWait,
-  pause,
-  reportFailure,
-  terminalColumns,
-  wholeInput,
-  withProgress,
-} from './features/command/commandStreams';
+import { flushBeforeWait, pause, terminalColumns, wholeInput, withProgress } from './features/command/commandStreams';
 import type { CliContext } from './features/command/context';
 import { ignoreFailedSearch, printHintLine, showsHints } from './features/command/hint';
 import { LabOutput } from './features/command/labOutput';
 import { localized } from './features/command/language';
 import { readRecorder } from './features/command/lastRead';
+import { reportFailure } from './features/command/reportFailure';
 import { type ToolRun, type ToolUse, ToolWatcher } from './features/command/toolWatcher';
 import { hintAtSimulation, mayConfuseWithRealKafka } from './features/path/realToolHints';
 import { NoClusterError } from './host/files/fileErrors';

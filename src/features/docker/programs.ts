@@ -4,10 +4,10 @@ import { notFoundExitCode } from '../../host/process/exitCodes';
 import type { Streams } from '../../host/terminal/streams';
 import { CommandRecorder } from '../../storage/sessions/commandRecorder';
 import { withRecorder } from '../../storage/sessions/openSessions';
-import { reportFailure } from '../command/commandStreams';
 import type { CliContext } from '../command/context';
 import { printHintLine } from '../command/hint';
 import { localized, userTranslator } from '../command/language';
+import { reportFailure } from '../command/reportFailure';
 import { clusterKind, mayBeFromCompose } from './clusterKind';
 import { dockerArguments } from './commandLine';
 
