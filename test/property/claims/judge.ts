@@ -41,7 +41,8 @@ export async function judgeWalk(walk: Walk, { expect, skip }: Verdicts): Promise
     for (const judge of clusterJudges) await judge(hearing);
     if (!cluster.exists) return skip('the judged topic is deleted');
     const answer = await cluster.json(`explain ${cluster.name}`);
-    if (answer.writes.outcome === 'deleting') return skip('the judged topic is being deleted');
+    if (answer.writes.outcome === 'deleting' || cluster.hasWaitingDeletion)
+      return skip('the judged topic is being deleted');
     for (const judge of partitionJudges) await judge({ ...hearing, answer });
     await cluster.withCopy((copy) => slowJudges[walk.number % slowJudges.length]!(hearing, copy));
   } finally {

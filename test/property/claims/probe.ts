@@ -77,6 +77,12 @@ export class Probe {
     return this.read((view) => findPartition(view, this.partition) !== undefined);
   }
 
+  /** A broker keeps a request to delete the topic, and runs it when ZooKeeper or a controller returns. */
+  get hasWaitingDeletion(): boolean {
+    const requests = this.read((view) => view.forwardedRequests());
+    return requests.some(({ apiKey, body }) => apiKey === 'DeleteTopics' && body.includes(`"${this.partition.topic}"`));
+  }
+
   get hasCutLinks(): boolean {
     return this.read((view) => view.cuts().length > 0);
   }
