@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LogRecord } from '../../../src/base/protocol/records';
 import { coordinatorContent, remoteLogContent, shareTypes } from '../../../src/kafka/tools/dump-log/internalRecords';
+import { metadataText } from '../../../src/kafka/tools/dump-log/metadataTexts';
 import { scalaTransactionContent, transactionType } from '../../../src/kafka/tools/dump-log/transactionTexts';
 import { dumpRules } from '../../../src/kafka/tools/dump-log/versions';
 import { transactionValue } from '../../../src/sim/coordinators/transactionLog';
@@ -65,4 +66,17 @@ test.each([
   ],
 ])('the decoder for remote logs skips the value %s', (value, reason) => {
   expect(remoteLogContent(record(null, value), dumpRules['4.3'])).toEqual({ payload: skipped + reason });
+});
+
+const unknownFrame = 'Could not deserialize metadata record due to unknown frame version 97';
+test.each([
+  ['2.8', '61', `${unknownFrame}(only frame version 0 is supported)`],
+  ['2.8', '', 'null'],
+  ['3.9', '61', `${unknownFrame}(only frame version 1 is supported)`],
+  ['4.3', '616263646566', `${unknownFrame}(only frame version 1 is supported)`],
+  ['4.3', '', 'Error while reading frame version'],
+  ['4.3', '01', 'Error while reading type'],
+  ['4.3', '010200', 'Failed to deserialize record with type 2'],
+])('in %s, the decoder of metadata skips the value "%s"', (release, value, reason) => {
+  expect(metadataText(bytes(value), 0, dumpRules[release])).toBe(`Error at 0, skipping. ${reason}`);
 });

@@ -1,8 +1,8 @@
 import { BinaryReader, BufferUnderflow } from '../../../base/protocol/binary';
 import { fixedTypes } from '../../../base/protocol/fixedTypes';
 import type { LogRecord } from '../../../base/protocol/records';
-import { unlessThrown } from '../../../base/unlessFailed';
 import { Thrown } from '../thrown';
+import { frameError } from './frames';
 import { type DumpRules, tombstoneText, versionedJson } from './versions';
 
 /** The text of a record's key and payload, if they are shown. */
@@ -87,24 +87,6 @@ export function coordinatorContent(
  * Undefined if the record begins like such metadata. The rest is not read: the simulation has no remote storage.
  */
 export function remoteLogContent({ offset, value }: LogRecord, rules: DumpRules): Content | undefined {
-  const reason = value
-    ? frameError(value)
-    : 'Cannot invoke "java.nio.ByteBuffer.remaining()" because the return value of ' +
-      `"${rules.recordClass}.value()" is null`;
+  const reason = frameError(value, rules);
   return reason === undefined ? undefined : { payload: `Error at offset ${offset}, skipping. ${reason}` };
-}
-
-/** Checks the frame version at the start of a value, which must be 1 (AbstractApiMessageSerde.read). */
-function frameError(value: Uint8Array): string | undefined {
-  let version = unlessThrown(BufferUnderflow, () => new BinaryReader(value).unsignedVarint() | 0);
-  if (version === undefined) return 'Error while reading frame version';
-  if (version > 0x7fff) return 'Value for frame version was too large.';
-  // Java casts the number to a short.
-  version = (version << 16) >> 16;
-  if (version === 1) return undefined;
-  return version === 0
-    ? 'Could not deserialize metadata record with frame version 0. Note that upgrades from the preview release of ' +
-        'KRaft in 2.8 to newer versions are not supported.'
-    : `Could not deserialize metadata record due to unknown frame version ${version}` +
-        '(only frame version 1 is supported)';
 }

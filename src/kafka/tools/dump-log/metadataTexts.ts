@@ -1,5 +1,6 @@
 import { toText } from '../../../base/bytes';
 import { javaDoubleText } from '../../../base/jvm/numbers';
+import { BufferUnderflow } from '../../../base/protocol/binary';
 import { controlTypeOf, controlTypes } from '../../../base/protocol/controlTypes';
 import type { Fields } from '../../../base/protocol/definition';
 import { endMarkerEpoch } from '../../../base/protocol/endMarker';
@@ -13,6 +14,8 @@ import {
 } from '../../../base/protocol/metadataRecords';
 import type { LogRecord } from '../../../base/protocol/records';
 import type { Field } from '../../../base/protocol/schema';
+import { unlessThrown } from '../../../base/unlessFailed';
+import { metadataError } from './frames';
 import type { DumpRules } from './versions';
 
 export function controlText(record: LogRecord, { printsLeaderChanges }: DumpRules): string {
@@ -34,10 +37,9 @@ function controlJson(definition: Fields, value: Uint8Array | null): string {
 }
 
 /** Formats a record of __cluster_metadata like MetadataJsonConverters, or returns the error. */
-export function metadataText(value: Uint8Array | null, offset: number): string {
-  const record = value && decodeMetadataRecord(value);
-  // The real tool ends this line with the message of an exception, which is null.
-  if (!record) return `Error at ${offset}, skipping. null`;
+export function metadataText(value: Uint8Array | null, offset: number, rules: DumpRules): string {
+  const record = value && unlessThrown(BufferUnderflow, () => decodeMetadataRecord(value));
+  if (!record) return `Error at ${offset}, skipping. ${metadataError(value, rules)}`;
   // For example, TopicRecord becomes TOPIC_RECORD.
   const type = record.type.replace(/\B[A-Z]/g, '_$&').toUpperCase();
   const data = jsonText(fieldsOf(record.definition), record.fields);

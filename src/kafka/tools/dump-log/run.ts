@@ -190,7 +190,8 @@ function messageParser(context: ToolContext, options: DumpLogOptions, rules: Dum
       const record = decodeGroupRecord(key, value);
       return record ? { key: rules.groupKey(record), payload: rules.groupValue(record) } : {};
     };
-  if (options.decoder === 'cluster-metadata') return ({ offset, value }) => ({ payload: metadataText(value, offset) });
+  if (options.decoder === 'cluster-metadata')
+    return ({ offset, value }) => ({ payload: metadataText(value, offset, rules) });
   const asStrings: Decode = ({ key, value }) => ({ key: text(key, String), payload: text(value, String) });
   if (options.decoder === 'transaction-log')
     return rules.transactionFormat === 'json'

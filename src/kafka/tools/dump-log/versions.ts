@@ -50,6 +50,8 @@ export const dumpLogOptions = byRelease({
 });
 
 export interface DumpRules {
+  /** Metadata must have the frame version 0 of KRaft's preview, which no simulated node writes. */
+  readonly readsPreviewFrames: boolean;
   /** The words before "offset:" in the line with a segment's first offset. */
   readonly startOffsetLabel: string;
   readonly deleteHorizonText: (deleteHorizonMs: number | null) => string;
@@ -113,6 +115,7 @@ const missingKey = (decoder: string) => (offset: number) =>
 /** Each release sets only its differences from the previous one. */
 export const dumpRules = factsByRelease<DumpRules>({
   '2.8': {
+    readsPreviewFrames: true,
     startOffsetLabel: 'Starting',
     transactionFormat: 'strict-text',
     startsPayloadOnlyLineWithBar: false,
@@ -140,6 +143,7 @@ export const dumpRules = factsByRelease<DumpRules>({
     },
   },
   '3.9': {
+    readsPreviewFrames: false,
     startOffsetLabel: 'Log starting',
     transactionFormat: 'text',
     deleteHorizonText: (deleteHorizonMs) => ` deleteHorizonMs: ${optionalLong(deleteHorizonMs)}`,

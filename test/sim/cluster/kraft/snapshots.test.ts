@@ -7,6 +7,7 @@ import type { MessageFields } from '../../../../src/base/protocol/flexibleMessag
 import { MetadataImage } from '../../../../src/base/protocol/metadataImage';
 import { decodeRecords } from '../../../../src/base/protocol/records';
 import { metadataText } from '../../../../src/kafka/tools/dump-log/metadataTexts';
+import { dumpRules } from '../../../../src/kafka/tools/dump-log/versions';
 import { imageRecords } from '../../../../src/sim/cluster/kraft/imageRecords';
 import { snapshotBatches } from '../../../../src/sim/cluster/kraft/snapshotBatches';
 
@@ -46,7 +47,7 @@ function snapshotOf(profile: ProfileId, log: readonly string[]): readonly string
   for (const line of log) image.replay(readRecord(line));
   const [header, batch, footer, ...more] = snapshotBatches(frame, imageRecords(image, profiles[profile]));
   expect([header?.isControl, footer?.isControl, more]).toEqual([true, true, []]);
-  return Array.from(decodeRecords(batch!), ({ value, offset }) => metadataText(value, offset));
+  return Array.from(decodeRecords(batch!), ({ value, offset }) => metadataText(value, offset, dumpRules['4.3']));
 }
 
 test("a snapshot has the same records as a real node's, in the same order", () => {
