@@ -202,6 +202,8 @@ const patterns: readonly RegExp[] = [
   /^\s*(?:\[[\w -]+\] )?\[?(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b|^%\d\|\d+\.\d+\|/,
   /^\s*(?:SLF4J|log4j|OpenJDK|Java HotSpot|Picked up|Caused by|Defaulted container|Defaulting container)\b/,
   /^\s*(?:at [\w.$/<>]+\(|\.\.\. \d+ more|\((?:kafka|org\.apache)\.[\w.$]+\)\s*$)/,
+  // A notice of kafka-topics.
+  /^\s*Only topic id will be used/,
   // Messages of shells, ssh, docker, kubectl and Ansible.
   /^\s*(?:Last login|Script (?:started|done)|Unable to use a TTY|Warning: Permanently added|(?:real|user|sys)\s+\d+m)/,
   /^\s*(?:Connection to \S+ closed|pod "\S+" deleted|If you don't see a command prompt|Use 'kubectl describe)/,
