@@ -258,6 +258,12 @@ export async function optionsOf(session: ClusterSession): Promise<ReadonlyMap<st
   return options;
 }
 
+const sampleNames = new Map([
+  ['--topic', ['foo', 'bar', 't']],
+  ['--group', ['g']],
+  ['--entity-name', ['1', 'foo']],
+]);
+
 /** Creates the topics foo, bar and t with records, and commits offsets of group g. */
 export async function createSampleData(session: ClusterSession): Promise<void> {
   const run = (line: string, input = '') => {
@@ -288,9 +294,7 @@ export function oddCommand(
   const pick = <T>(from: readonly T[]): T => from[draw(from.length)]!;
   const { tool, argv: original } = pick(calls.get(pick([...calls.keys()]))!);
   const argv = original.map((word, index) => {
-    const existingNames = { '--topic': ['foo', 'bar', 't'], '--group': ['g'], '--entity-name': ['1', 'foo'] }[
-      original[index - 1] ?? ''
-    ];
+    const existingNames = sampleNames.get(original[index - 1]);
     return existingNames && !original.includes('--create') && draw(3) > 0 ? pick(existingNames) : word;
   });
   // Usually replace the value of one option, because such a command runs longest before it fails.
