@@ -32,15 +32,15 @@ describe.runIf(isRoot)("a lab in another user's folder", () => {
   test('is neither shown nor changed', () => {
     sandbox.runIn('.', 'kafka-lab lab start 1');
     const home = join(sandbox.folder, '.kafka-lab');
-    const precious = join(sandbox.folder, 'precious');
-    writeFileSync(precious, 'hi');
-    for (const name of ['active-lab.new', 'labs/a-topic/progress.json.new']) symlinkSync(precious, join(home, name));
+    const texts = () =>
+      ['active-lab', 'labs/a-topic/progress.json'].map((name) => readFileSync(join(home, name), 'utf8'));
+    const textsBefore = texts();
     const before = readdirSync(home, { recursive: true });
     sandbox.changeOwner(otherUid);
     for (const words of ['', ' status', ' check', ' hint', ' solution', ' hand-in', ' quit', ' start 2', ' list'])
       expectRefusal(runInSubfolder(`kafka-lab lab${words}`), /\.kafka-lab belongs to another user/);
     expect(readdirSync(home, { recursive: true })).toEqual(before);
-    expect(readFileSync(precious, 'utf8')).toBe('hi');
+    expect(texts()).toEqual(textsBefore);
   });
 
   test('does not direct commands to a cluster of ours', () => {
@@ -60,10 +60,12 @@ test('a link in the place of our file is replaced, and its target is kept', () =
   sandbox.run('kafka-lab lab start 1');
   const precious = join(sandbox.folder, 'precious');
   writeFileSync(precious, 'hi');
-  for (const name of ['active-lab.new', 'labs/a-topic/progress.json.new'])
-    symlinkSync(precious, join(sandbox.home, name));
-  expect(sandbox.run('kafka-lab lab solution').exitCode).toBe(0);
-  expect(sandbox.run('kafka-lab lab start 2').exitCode).toBe(0);
+  // A draft's name has the process id. With exec, the command gets that of the shell.
+  const runWithLink = (name, words) =>
+    sandbox.shell(`ln -s "$PWD/precious" home/${name}.kafka-lab-new-$$ && exec kafka-lab lab ${words}`);
+  expect(runWithLink('labs/a-topic/progress.json', 'solution').exitCode).toBe(0);
+  expect(runWithLink('active-lab', 'start 2').exitCode).toBe(0);
+  expect(sandbox.shell('find home -type l').stdout).toBe('');
   expect(readFileSync(precious, 'utf8')).toBe('hi');
 });
 

@@ -19,14 +19,18 @@ export function tryToLock(path: string): FileLock | undefined {
     return { release };
   } catch (error) {
     if ((error as SystemError).code !== 'EEXIST') throw error;
-    if (!isOwnerRunning(path)) release();
+    if (isAbandoned(path)) release();
     return undefined;
   }
 }
 
-function isOwnerRunning(link: string): boolean {
+function isAbandoned(link: string): boolean {
   // The link is gone if the owner has just released the lock.
-  return unlessFailed(() => currentHost().processes.isRunning(fileSystem().readLink(link))) ?? true;
+  const readOwner = (): string | undefined => unlessFailed(() => fileSystem().readLink(link));
+  const owner = readOwner();
+  if (owner === undefined || currentHost().processes.isRunning(owner)) return false;
+  // The owner may have released the lock before it ended, and a third command may hold it by now.
+  return readOwner() === owner;
 }
 
 /** The lock that a process holds while it puts another file at `path`, on a host that cannot remove open files. */

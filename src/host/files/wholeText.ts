@@ -3,9 +3,10 @@ import { LimitReached } from '../../base/jvm/limit';
 import type { Phrase } from '../../base/text/phrase';
 import { TranslatedCommandError } from '../../base/text/translatedCommandError';
 import { useAndClose } from '../../base/useAndClose';
-import { fileSystem } from '../host';
+import { currentHost, fileSystem } from '../host';
 import type { SystemError } from '../interfaces/files';
 import type { CommandState } from '../interfaces/processes';
+import { basename, dirname } from '../paths';
 import { currentCommand, pathToOpen } from '../process/commandState';
 
 const pieceBytes = 1 << 16;
@@ -81,19 +82,33 @@ export function readTextIfReadable(path: string, encoding: 'utf8' | 'latin1' = '
   }
 }
 
+const draftMark = '.kafka-lab-new-';
+
 /**
  * Replaces the text of one of kafka-lab's small files. If the process is killed, the file has either the old text or
  * the new one. A symbolic link is replaced, not followed.
  */
 export function replaceText(path: string, text: string): void {
-  const draft = `${path}.new`;
-  fileSystem().removeIfExists(draft);
+  // Each process has its own draft, because two commands can replace one file at the same time.
+  const draft = path + draftMark + currentHost().processes.ownId;
+  removeAbandonedDraftsOf(path);
   try {
     fileSystem().write(draft, text, { mode: 0o644, ifExists: 'fail' });
   } catch (error) {
-    // A full disk leaves an empty draft. An existing one belongs to another process.
+    // A full disk leaves an empty draft. An existing one belongs to another writer.
     if ((error as SystemError).code !== 'EEXIST') fileSystem().removeIfExists(draft);
     throw error;
   }
   fileSystem().rename(draft, path);
+}
+
+function removeAbandonedDraftsOf(path: string): void {
+  const { processes } = currentHost();
+  const start = basename(path) + draftMark;
+  for (const name of fileSystem().list(dirname(path))) {
+    if (!name.startsWith(start)) continue;
+    const id = Number(name.slice(start.length));
+    // This process may have got the id of a killed one.
+    if (id === processes.ownId || !processes.exists(id)) fileSystem().removeIfExists(path + draftMark + id);
+  }
 }

@@ -1,3 +1,4 @@
+import { unlessMissing } from '../../host/files/unlessMissing';
 import { currentHost, fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
 import { processStartMs, wallClock } from '../../host/process/wallClock';
@@ -27,7 +28,10 @@ export function removeAbandonedDrafts(folder: string): void {
     const path = join(folder, name);
     const stats = fileSystem().entryIfExists(path);
     if (!stats?.isFile() || mayBeInUse(pid, stats.mtimeMs)) continue;
-    if (stats.size === 0 || isClusterFile(path) || isJournal(path)) fileSystem().remove(path);
+    // The draft's command may have just finished, or a third command also deletes the draft.
+    unlessMissing(() => {
+      if (stats.size === 0 || isClusterFile(path) || isJournal(path)) fileSystem().remove(path);
+    });
   }
 }
 

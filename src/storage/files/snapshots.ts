@@ -1,6 +1,7 @@
 import { compareTexts } from '../../base/compareTexts';
 import { ClusterFileError, NoClusterError, withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
+import { unlessMissing } from '../../host/files/unlessMissing';
 import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
 import { isClusterFile, pathExists, requireCluster, requireReplaceableCluster } from '../store/clusterFile';
@@ -37,15 +38,16 @@ export function snapshotsOf(clusterPath: string): readonly Snapshot[] {
     fileSystem()
       .list(folder)
       .filter((file) => file.endsWith(snapshotSuffix) && isSnapshotName(file.slice(0, -snapshotSuffix.length)))
-      .map((file) => join(folder, file))
-      .filter((path) => fileSystem().status(path).isFile() && isClusterFile(path))
-      .map((path) => ({
-        name: path.slice(folder.length + 1, -snapshotSuffix.length),
-        path,
-        size: fileSystem().status(path).size,
-      }))
+      .flatMap((file) => unlessMissing(() => snapshotIn(folder, file)) ?? [])
       .sort((one, other) => compareTexts(one.name, other.name)),
   );
+}
+
+function snapshotIn(folder: string, file: string): Snapshot | undefined {
+  const path = join(folder, file);
+  const status = fileSystem().status(path);
+  if (!status.isFile() || !isClusterFile(path)) return undefined;
+  return { name: file.slice(0, -snapshotSuffix.length), path, size: status.size };
 }
 
 /**

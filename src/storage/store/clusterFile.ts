@@ -1,8 +1,9 @@
 import { dataView, toText } from '../../base/bytes';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { journalSuffixes } from '../../host/files/ownership';
+import { unlessMissing } from '../../host/files/unlessMissing';
 import { fileSystem } from '../../host/host';
-import type { OpenFile, SystemError } from '../../host/interfaces/files';
+import type { OpenFile } from '../../host/interfaces/files';
 import { applicationId } from './fileLayout';
 
 /** The byte offsets of the application id and of the schema version (user_version) in SQLite's file header. */
@@ -82,13 +83,10 @@ export function journalsOf(path: string): readonly string[] {
 function journalExists(path: string): boolean {
   const entry = fileSystem().entryIfExists(path);
   if (!entry) return false;
-  try {
-    if (entry.isFile() && isJournal(path)) return true;
-  } catch (error) {
-    // Another process has just closed the cluster's file.
-    if ((error as SystemError).code === 'ENOENT') return false;
-    throw error;
-  }
+  const startsLikeJournal = unlessMissing(() => entry.isFile() && isJournal(path));
+  // Another process has just closed the cluster's file.
+  if (startsLikeJournal === undefined) return false;
+  if (startsLikeJournal) return true;
   throw new ClusterFileError([
     '{0} has the name of a SQLite journal, but other content. Move it away, then try again',
     path,

@@ -1,6 +1,7 @@
 import { closeSync, constants, openSync, readdirSync, realpathSync, renameSync, rmdirSync, unlinkSync } from 'node:fs';
 import { join, toNamespacedPath } from 'node:path';
 import { unlessFailed } from '../../../base/unlessFailed';
+import { unlessMissing } from '../../files/unlessMissing';
 import type { FileLock, FileSystem, SystemError } from '../../interfaces/files';
 import { nodeFiles } from '../nodeFiles';
 import { sleepSync } from '../runningProcess';
@@ -64,14 +65,6 @@ function removeTree(path: string): void {
     for (const name of readdirSync(path)) removeTree(join(path, name));
     rmdirSync(path);
   });
-}
-
-function unlessMissing(remove: () => void): void {
-  try {
-    remove();
-  } catch (error) {
-    if ((error as SystemError).code !== 'ENOENT') throw error;
-  }
 }
 
 function isOpen(path: string): boolean {
