@@ -88,3 +88,13 @@ test.each([
     expect((await console.run('kafka-lab produce orders a')).exitCode).toBe(1);
   },
 );
+
+test('a cut between two brokers without a replica counts, because one of them can become the controller', async () => {
+  await createOrders(console, { init: '--profile 3.9-zk --brokers 8 --seed 1', replicas: '1:4:5' });
+  await lab('fault cut 2 8');
+  expect(cellFor(console, 'crash', 'stop').failureCount).toBe(1);
+  await lab('broker kill 1', 'clock advance 5m');
+  expect(await lab('status')).toContain('Controller: broker 8');
+  const { err } = await console.run('kafka-console-producer --bootstrap-server localhost:9093 --topic orders', 'a\n');
+  expect(err).toContain('Expiring 1 record(s) for orders-0');
+});

@@ -101,7 +101,8 @@ export class ShapeSurvey {
 
   /**
    * A spare broker stands only for those with the same links. One that is cut from a replica can become a controller
-   * that this replica does not hear. One that is cut from the controller misleads its clients.
+   * that this replica does not hear. One that is cut from the controller misleads its clients. A cut between two
+   * other brokers does the same as soon as one of them is the controller, so its ends count as a pair.
    */
   private brokersWithOtherCuts(replicas: readonly number[], spare: readonly number[]): readonly number[] {
     const { reader, unusualBrokerIds, fixedControllerId } = this.condition;
@@ -109,9 +110,15 @@ export class ShapeSurvey {
     const peers = [...replicas, ...spare.filter((id) => id === fixedControllerId)];
     const cutsOf = (id: number) => peers.flatMap((peer) => [reader.isCut(id, peer), reader.isCut(peer, id)]);
     const kindOf = (id: number): string => `${cutsOf(id)} ${this.places.rackOf(id)}`;
-    const ids = [...spare, ...unusualBrokerIds.filter((id) => !replicas.includes(id) && cutsOf(id).includes(true))];
-    const kinds = ids.map(kindOf);
-    return ids.filter((_, index) => index >= spare.length && kinds.indexOf(kinds[index]!) === index);
+    const others = unusualBrokerIds.filter((id) => !peers.includes(id));
+    const cutEndsOf = (id: number): readonly (readonly number[])[] =>
+      cutsOf(id).includes(true)
+        ? [[id]]
+        : others.filter((other) => reader.isCut(id, other) || reader.isCut(other, id)).map((other) => [id, other]);
+    const candidates = [...spare.map((id) => [id]), ...others.flatMap(cutEndsOf)];
+    const kinds = candidates.map((ids) => ids.map(kindOf).join(' and '));
+    const firstOfKinds = candidates.filter((_, index) => kinds.indexOf(kinds[index]!) === index);
+    return [...new Set(firstOfKinds.flat())].filter((id) => !spare.includes(id));
   }
 
   private membersOf(
