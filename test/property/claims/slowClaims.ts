@@ -56,6 +56,8 @@ export async function judgeRisks({ expect, skip }: Hearing, copy: Probe): Promis
     kinds,
   });
   if (!(await copy.confirmsWrite())) return skip('writes fail although every replica runs');
+  // No repair brings back ZooKeeper's data. Without it, a broker's stop waits and moves no leader.
+  if ((await copy.json('status')).zooKeeperFailure) return skip('no broker can stop cleanly without ZooKeeper');
   const stopsWrites = (id: number) =>
     copy.withCopy(async (stopped) => {
       await stopped.run(`kafka-lab broker stop ${id}`);
