@@ -119,6 +119,8 @@ export const oldEffects = {
   producerAsksOneBroker: '1.6.0',
   /** kafka-consumer-groups of 2.8 fails at once for a partition without a leader, so no time passes. */
   groupToolAwaitsNoLeader: '1.6.0',
+  /** A deleted topic has no loss if its leader had returned without the records, and no election followed. */
+  deletionHidesLossByLeader: '1.6.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

@@ -47,7 +47,7 @@ export class DecidingLogs {
     const log = this.logs.find((each) => descendsFrom(each, batch));
     if (!log || descendsFrom(this.undisputed, batch)) return log;
     const losses = this.past.losses();
-    if (this.hasOldRule ? losses.provenLoss(batch) : losses.isGivenUp(batch)) return undefined;
+    if (this.hasOldRule ? losses.isLostByOldRule(batch) : losses.isGivenUp(batch)) return undefined;
     // A follower's high watermark commits nothing that its leader lacks.
     return this.isLeaderActive ? { ...log, highWatermark: 0 } : log;
   }

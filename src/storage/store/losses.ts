@@ -37,6 +37,7 @@ interface DestroyedLog {
   readonly otherLogs: readonly ReplicaLog[];
   /** See `PartitionHistory`. */
   readonly lastServed: ServedLogs | undefined;
+  readonly wasLeader: boolean;
   /** The history offset of the first later change of a log while this log's broker was the working leader. */
   ledAgainAt?: number;
 }
@@ -88,6 +89,35 @@ interface PartitionHistory {
   lastServed: ServedLogs | undefined;
 }
 
+/** The history offset of an event that has not happened. */
+const never = Number.POSITIVE_INFINITY;
+
+/** The events that may have lost a batch. */
+interface Suspects {
+  readonly copies: readonly DestroyedLog[];
+  /** The one of `copies` after which no replica had the batch. */
+  readonly lastCopy: DestroyedLog | undefined;
+  /** A leader can return without its copy and stay the leader. Its followers then truncate without an election. */
+  readonly leadersCopy: DestroyedLog | undefined;
+  /** The first election of a leader without the batch. */
+  readonly election: Election | undefined;
+}
+
+function suspectsOf({ destroyed, elections }: PartitionHistory, batch: BatchPlace): Suspects {
+  const copies = destroyed.filter((each) => removedBatch(each, batch));
+  // If a later leader has the batch, an earlier loss was only temporary.
+  const lastWithBatch = elections.findLastIndex(({ log }) => descendsFrom(log, batch));
+  const keptUntil = elections[lastWithBatch]?.event.record ?? -1;
+  return {
+    copies,
+    lastCopy: copies.find(({ otherLogs }) => !otherLogs.some((log) => descendsFrom(log, batch))),
+    leadersCopy: copies.find(({ event, wasLeader }) => wasLeader && event.record > keptUntil),
+    election: elections
+      .slice(lastWithBatch + 1)
+      .find(({ event, leaderEpoch }) => event.record > batch.record || leaderEpoch > batch.leaderEpoch),
+  };
+}
+
 /**
  * Follows the history of a topic, and finds what caused the loss of its records. The field `record` of a batch or a
  * LossEvent is an offset in the cluster's history, so it shows which of them came first.
@@ -113,7 +143,7 @@ export class LossCauses {
     const history = this.partitions.get(batch.partition);
     if (!history) return false;
     if (![...this.logs.of(history.id).values()].some((log) => descendsFrom(log, batch))) return true;
-    return lacksBatch(history.lastServed ?? this.servedLogs(history, Number.POSITIVE_INFINITY), batch);
+    return lacksBatch(history.lastServed ?? this.servedLogs(history, never), batch);
   }
 
   /** @param undone a change of this moment that does not count yet */
@@ -128,37 +158,30 @@ export class LossCauses {
     else history.lastServed ??= this.servedLogs(history, offset);
   }
 
-  /** Why no possible leader has this batch. */
-  causeOf(batch: BatchPlace): LossEvent | undefined {
+  /** Whether a leader was elected without this batch, or its last copy was destroyed. Only old effects ask this. */
+  isLostByOldRule(batch: BatchPlace): boolean {
     const history = this.partitions.get(batch.partition);
-    const last = history?.destroyed.findLast((each) => removedBatch(each, batch));
-    return this.provenLoss(batch) ?? (last ? withOtherCopies(last, history!, batch) : history?.lastLeaderFailure);
+    if (!history) return false;
+    const { election, lastCopy } = suspectsOf(history, batch);
+    return election !== undefined || lastCopy !== undefined;
   }
 
-  /** The event after which no leader had this batch, or which destroyed its last copy: the earlier of the two. */
-  provenLoss(batch: BatchPlace): LossEvent | undefined {
+  /** Why no possible leader has this batch: the earliest event that decided it. */
+  causeOf(batch: BatchPlace): LossEvent | undefined {
     const history = this.partitions.get(batch.partition);
-    const { elections = [], destroyed = [] } = history ?? {};
-    const copies = destroyed.filter((each) => removedBatch(each, batch));
-    const lastCopy = copies.find(({ otherLogs }) => !otherLogs.some((log) => descendsFrom(log, batch)));
-    // If a later leader has the batch, an earlier loss was only temporary.
-    const lastWithBatch = elections.findLastIndex(({ log }) => descendsFrom(log, batch));
-    const election = elections
-      .slice(lastWithBatch + 1)
-      .find(({ event, leaderEpoch }) => event.record > batch.record || leaderEpoch > batch.leaderEpoch);
+    if (!history) return undefined;
+    const { copies, lastCopy, election, leadersCopy } = suspectsOf(history, batch);
+    const [lastCopyAt, electionAt] = [lastCopy?.event.record ?? never, election?.event.record ?? never];
+    if (leadersCopy && (leadersCopy.ledAgainAt ?? never) <= Math.min(lastCopyAt, electionAt)) return leadersCopy.event;
     // The election of a dead broker decides nothing, so the last copy could still have saved the batch.
     const wasUndecided = lastCopy?.lastServed !== undefined && !lacksBatch(lastCopy.lastServed, batch);
-    if (!election || wasUndecided || (lastCopy && lastCopy.event.record <= election.event.record))
-      return lastCopy && withOtherCopies(lastCopy, history!, batch);
+    if (!election || wasUndecided || lastCopyAt <= electionAt) {
+      const last = lastCopy ?? copies.at(-1);
+      return last ? withOtherCopies(last, history, batch) : history.lastLeaderFailure;
+    }
     const { event, leader } = election;
     if (event.record < batch.record)
       return { ...event, what: ['{0}, while the old leader still accepted writes', event.what] };
-    // A leader can return with an empty disk and stay the leader. Its followers then truncate without an election.
-    const keptUntil = elections[lastWithBatch]?.event.record ?? -1;
-    const oldLeadersDisk = copies.find(
-      (copy) => copy.event.record > keptUntil && copy.ledAgainAt !== undefined && copy.ledAgainAt < event.record,
-    );
-    if (oldLeadersDisk) return oldLeadersDisk.event;
     const leadersDisk = copies.findLast(
       (copy) => copy.by === 'disk' && copy.log.broker === leader && copy.event.record < event.record,
     );
@@ -209,8 +232,11 @@ export class LossCauses {
     const otherLogs = [...this.logs.of(change).values(), ...later.map(({ before }) => before!)];
     const history = this.partitions.get(change.partitionId);
     const { before, after: rest } = change;
-    history?.destroyed.push({ event, by, log: before!, rest, otherLogs, lastServed: history.lastServed });
-    if (history?.state.leader === change.broker) history.lastServed ??= this.servedLogs(history, event.record, change);
+    if (!history) return;
+    this.noteLogChange(change.partitionId, event.record);
+    const wasLeader = history.state.leader === change.broker;
+    history.destroyed.push({ event, by, log: before!, rest, otherLogs, lastServed: history.lastServed, wasLeader });
+    if (wasLeader) history.lastServed ??= this.servedLogs(history, event.record, change);
   }
 
   private changePartition(

@@ -150,6 +150,7 @@ export function* lossesOfDeletedTopics(view: StateView): Iterable<DeletedTopicLo
         (SELECT record FROM batch WHERE topic = key LIMIT 1)) AS topicId
       FROM (SELECT DISTINCT topic AS key FROM batch EXCEPT SELECT key FROM topic)`)
     .all() as Pick<Topic, 'key' | 'topicId'>[];
+  const hasOldRule = hasOldEffect(view, 'deletionHidesLossByLeader');
   for (const { key, topicId } of topics) {
     const losses = new LossCauses();
     const acknowledged = new Set<string>();
@@ -177,7 +178,8 @@ export function* lossesOfDeletedTopics(view: StateView): Iterable<DeletedTopicLo
     let lost = 0;
     for (const batch of isInternalTopic(name) ? [] : ledgerBatches(view, { key })) {
       if (batch.control !== 'none') continue;
-      const loss = (isFinal(view, losses, batch) ? losses.provenLoss(batch) : undefined) ?? lostCommitOf(batch);
+      const isMissing = isFinal(view, losses, batch) && (!hasOldRule || losses.isLostByOldRule(batch));
+      const loss = isMissing ? losses.causeOf(batch) : lostCommitOf(batch);
       if (!loss) continue;
       const isAcknowledged = acknowledged.has(`${batch.partition} ${batch.leaderEpoch} ${batch.baseOffset}`);
       const count = lostCount(view, key, { ...batch, isAcknowledged }, past.removals());
