@@ -410,8 +410,8 @@ describe('the folders of src', () => {
     expect(offenders(({ path }) => !isIn(path, ['host', 'site', 'features/web/page']), /\bperformance\./)).toEqual([]);
   });
 
-  test('code for Windows avoids rmSync and cpSync, which fail there for paths with Korean letters', () => {
-    expect(offenders(({ path }) => isIn(path, ['host/node/windows', 'host/repair']), /\b(?:rm|cp)Sync\b/)).toEqual([]);
+  test('no code uses rmSync or cpSync, which have faults in some versions of Node (see host/node/removal)', () => {
+    expect(offenders(() => true, /\b(?:rm|cp)Sync\b/)).toEqual([]);
   });
 
   test('only store contains SQL', () => {

@@ -1,20 +1,11 @@
 import { execFileSync, spawn } from 'node:child_process';
-import {
-  closeSync,
-  constants,
-  mkdirSync,
-  openSync,
-  rmdirSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-  writeSync,
-} from 'node:fs';
+import { closeSync, constants, mkdirSync, openSync, rmdirSync, statSync, writeFileSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileFingerprint } from '../files/fileFingerprint';
 import { whyUntrusted } from '../files/ownership';
 import type { CompletionRequest } from '../interfaces/processes';
+import { removeIfExists } from './removal';
 import { isRunning, processIdentity } from './runningProcess';
 
 // A companion is a background process that answers the Tab completion requests of one shell. Starting Node for each
@@ -124,7 +115,7 @@ function hasReader(folder: string): boolean {
 function removeFolder(folder: string): void {
   if (folder === '') return; // With an empty path, files of the working directory would be deleted.
   try {
-    for (const name of ['answer', 'asked', 'answered']) rmSync(join(folder, name), { force: true });
+    for (const name of ['answer', 'asked', 'answered']) removeIfExists(join(folder, name));
     rmdirSync(folder);
   } catch {
     // The folder is already gone, or has files that are not ours.

@@ -1,5 +1,6 @@
 import { release } from 'node:os';
 import type { FileSystem, OpenFile } from '../interfaces/files';
+import { removeIfExists, removeTree } from './removal';
 
 const fs = process.getBuiltinModule('node:fs');
 const writeFlags = { replace: 'w', append: 'a', fail: 'wx' } as const;
@@ -26,13 +27,13 @@ export const nodeFiles: FileSystem = {
   rename: (from, to) => fs.renameSync(from, to),
   placeNew,
   remove: (path) => fs.unlinkSync(path),
-  removeIfExists: (path) => fs.rmSync(path, { force: true }),
+  removeIfExists,
 
   list: (folder, options) => fs.readdirSync(folder, { ...options, encoding: 'utf8' }),
   makeFolder: (path, options) => void fs.mkdirSync(path, options),
   makeUniqueFolder: (prefix) => fs.mkdtempSync(prefix),
   removeEmptyFolder: (path) => fs.rmdirSync(path),
-  removeTree: (path) => fs.rmSync(path, { recursive: true, force: true }),
+  removeTree,
   watch: (folder, onChange, onError) => {
     // On macOS, Node watches a folder with FSEvents. That may report a write only when the writer closes the file,
     // and a producer keeps its journal open.

@@ -14,7 +14,9 @@ import {
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { PhraseError } from '../../base/text/phrase';
+import { unlessFailed } from '../../base/unlessFailed';
 import { addonName, runsVersion13 } from '../loader/addonFile';
+import { removeTree } from '../node/removal';
 import { isRunning, processIdentity, sleepSync } from '../node/runningProcess';
 
 const lockPollMs = 200;
@@ -58,9 +60,7 @@ function downloadOrCompile(source: AddonSource, target: string): void {
     npm(library, ['run', 'build-release'], log);
     if (!copyIfLoads(compiled, target)) throw new PhraseError(['the compiled file does not load (see {0})', log]);
   }
-  // On Windows, rmSync of Node 23 and 24 fails for paths with letters outside ASCII. The asynchronous form works.
-  const removal = "require('node:fs/promises').rm(process.argv[1], { recursive: true, force: true })";
-  spawnSync(process.execPath, ['-e', removal, folder]);
+  unlessFailed(() => removeTree(folder));
 }
 
 /** Runs npm with this process's Node, so that the addon is built for that Node. */

@@ -7,7 +7,6 @@ import {
   readdirSync,
   readFileSync,
   readlinkSync,
-  rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
@@ -16,6 +15,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { cli } from '../../../src/cli/cli';
 import type { CliContext } from '../../../src/features/command/context';
+import { removeIfExists, removeTree } from '../../../src/host/node/removal';
 import { hasFish, hasZsh } from '../../machine';
 import { isRoot, projectFolder } from '../../process/sandbox';
 
@@ -27,7 +27,7 @@ beforeEach(() => {
   mkdirSync(home);
 });
 afterEach(() => {
-  rmSync(folder, { recursive: true, force: true });
+  removeTree(folder);
 });
 
 /**
@@ -60,7 +60,7 @@ describe('the folder with links to the commands', () => {
     writeFileSync(join(home, 'path', 'thesis.txt'), 'hi');
     expect((await env()).exitCode).toBe(0);
     expect(readFileSync(join(home, 'path', 'thesis.txt'), 'utf8')).toBe('hi');
-    rmSync(join(home, 'path', 'kafka-topics'));
+    removeIfExists(join(home, 'path', 'kafka-topics'));
     writeFileSync(join(home, 'path', 'kafka-topics'), 'hi');
     expect((await env()).exitCode).toBe(1);
     expect(readFileSync(join(home, 'path', 'kafka-topics'), 'utf8')).toBe('hi');
@@ -71,7 +71,7 @@ describe('the folder with links to the commands', () => {
     symlinkSync('/elsewhere/bin/kafka-lab.cjs', join(home, 'path', 'kafka-topics'));
     expect((await env()).exitCode).toBe(0);
     expect(readlinkSync(join(home, 'path', 'kafka-topics'))).toBe('/dev/null/kafka-lab/bin/kafka-lab.cjs');
-    for (const name of readdirSync(join(home, 'path'))) rmSync(join(home, 'path', name));
+    for (const name of readdirSync(join(home, 'path'))) removeIfExists(join(home, 'path', name));
     symlinkSync('/opt/kafka/bin/kafka-topics.sh', join(home, 'path', 'kafka-topics.sh'));
     const { exitCode, text } = await env();
     expect(exitCode).toBe(1);

@@ -40,6 +40,17 @@ describe.each(storages)('the files of %s', (_, create) => {
     expect(files.makeUniqueFolder(`${folder}/x-`)).toMatch(/\/x-\w{6}$/);
   });
 
+  test('remove a link without a target, and never the target of a link', async () => {
+    const { files, folder } = await create();
+    for (const name of ['kept', 'tree/주문']) files.makeFolder(`${folder}/${name}`, { recursive: true });
+    files.write(`${folder}/kept/a`, '');
+    files.makeLink('../kept', `${folder}/tree/link`);
+    for (const name of ['lock', 'other-lock', 'tree/주문/lock']) files.makeLink('missing', `${folder}/${name}`);
+    for (const name of ['lock', 'missing']) files.removeIfExists(`${folder}/${name}`);
+    for (const name of ['other-lock', 'tree', 'missing']) files.removeTree(`${folder}/${name}`);
+    expect(files.list(folder, { recursive: true })).toEqual(['kept', 'kept/a']);
+  });
+
   test('report a change in a watched folder', async () => {
     const { files, folder } = await create();
     files.write(`${folder}/a`, '');

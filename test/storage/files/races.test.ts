@@ -1,9 +1,10 @@
-import { existsSync, readdirSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, readlinkSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { tryToLock } from '../../../src/host/files/processLock';
 import { replaceText } from '../../../src/host/files/wholeText';
 import { currentHost, useHost } from '../../../src/host/host';
+import { removeIfExists } from '../../../src/host/node/removal';
 import { processIdentity } from '../../../src/host/node/runningProcess';
 import { installClusterFile } from '../../../src/storage/files/createCluster';
 import { saveSnapshot, snapshotsOf } from '../../../src/storage/files/snapshots';
@@ -53,11 +54,11 @@ test('a cluster is created while the draft of another command disappears', () =>
   const otherDraft = join(sandbox.home, `.new-${endedId}`);
   interruptEverywhere({
     prepare() {
-      rmSync(sandbox.file);
+      removeIfExists(sandbox.file);
       writeFileSync(otherDraft, bytes);
     },
     command: () => installClusterFile(sandbox.file, (draft) => writeFileSync(draft, bytes), /* mayReplace */ false),
-    otherCommand: () => rmSync(otherDraft, { force: true }),
+    otherCommand: () => removeIfExists(otherDraft),
     check: () => expect(readdirSync(sandbox.home)).toEqual(['cluster.db']),
   });
 });
@@ -67,7 +68,7 @@ test('the snapshots are listed while another command deletes one', () => {
   interruptEverywhere({
     prepare: () => saveSnapshot(sandbox.file, 'deleted', Date.now),
     command: () => snapshotsOf(sandbox.file).map(({ name }) => name),
-    otherCommand: () => rmSync(snapshotPathOf(sandbox.file, 'deleted')),
+    otherCommand: () => removeIfExists(snapshotPathOf(sandbox.file, 'deleted')),
     check: (names) => expect(names).toContain('kept'),
   });
 });
@@ -99,7 +100,7 @@ test('a waiting command leaves a lock that has just passed from an ended command
   const third = processIdentity(process.ppid);
   symlinkSync(processIdentity(endedId), path);
   const isRunning = (identity) => {
-    rmSync(path);
+    removeIfExists(path);
     symlinkSync(third, path);
     return host.processes.isRunning(identity);
   };

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync, writeSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, symlinkSync, writeFileSync, writeSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -10,6 +10,7 @@ import type { Environment } from '../../interfaces/processes';
 import type { ShellTools, StubCall } from '../../interfaces/shell';
 import { runWithState } from '../../process/commandState';
 import { containerFilesVariable, dockerNames } from '../../process/dockerNames';
+import { removeIfExists, removeTree } from '../removal';
 import { DockerGuard } from './dockerGuard';
 import { stubScript, ToolStub } from './toolStub';
 
@@ -51,7 +52,7 @@ export async function withToolServer<T>(tools: ShellTools, action: (server: Tool
     // Node cannot exit while a thread reads the pipe. The process exits early if its terminal is closed.
     const leave = () => {
       writeSync(calls.fd, 'end\n');
-      rmSync(folder, { recursive: true, force: true });
+      removeTree(folder);
     };
     process.once('exit', leave);
     try {
@@ -65,7 +66,7 @@ export async function withToolServer<T>(tools: ShellTools, action: (server: Tool
       await calls.close();
     }
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    removeTree(folder);
   }
 }
 
@@ -115,8 +116,8 @@ async function answer(folder: string, pid: string, tools: ShellTools, docker: Do
   } finally {
     restore();
     // The next command of the script starts when the stub ends, and must find the server free.
-    for (const name of readdirSync(callFolder)) rmSync(join(callFolder, name));
-    rmSync(join(folder, 'busy'));
+    for (const name of readdirSync(callFolder)) removeIfExists(join(callFolder, name));
+    removeIfExists(join(folder, 'busy'));
     if (runsHere) stub.exit(exitCode);
     else stub.startRealTool();
   }

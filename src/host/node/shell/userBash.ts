@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, fstatSync, mkdirSync, readdirSync, readlinkSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, fstatSync, mkdirSync, readdirSync, readlinkSync, statSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { isAbsolute, join, relative } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
@@ -9,6 +9,7 @@ import { shellQuote } from '../../../base/text/shell';
 import { unlessFailed } from '../../../base/unlessFailed';
 import type { PromptShell, Script, ShellTools } from '../../interfaces/shell';
 import { signalExitCodes } from '../../process/exitCodes';
+import { removeTree } from '../removal';
 import { noticeCompose, replaceEnvironment, type ToolServer, withToolServer } from './toolServer';
 
 // The bash code in this file must work in bash 3.2, which macOS has.
@@ -187,7 +188,7 @@ export class PromptBash implements PromptShell {
       process.env.PATH = pathWith(server);
       const ignore = () => undefined;
       const leave = (signal: NodeJS.Signals) => {
-        rmSync(server.folder, { recursive: true, force: true });
+        removeTree(server.folder);
         process.kill(process.pid, signal);
       };
       process.on('SIGINT', ignore).once('SIGHUP', leave).once('SIGTERM', leave);

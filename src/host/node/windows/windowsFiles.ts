@@ -1,7 +1,6 @@
-import { closeSync, constants, openSync, readdirSync, realpathSync, renameSync, rmdirSync, unlinkSync } from 'node:fs';
-import { join, toNamespacedPath } from 'node:path';
+import { closeSync, constants, openSync, realpathSync, renameSync } from 'node:fs';
+import { toNamespacedPath } from 'node:path';
 import { unlessFailed } from '../../../base/unlessFailed';
-import { unlessMissing } from '../../files/unlessMissing';
 import type { FileLock, FileSystem, SystemError } from '../../interfaces/files';
 import { nodeFiles } from '../nodeFiles';
 import { sleepSync } from '../runningProcess';
@@ -19,9 +18,6 @@ export const windowsFiles: FileSystem = withWindowsRules(
   {
     ...nodeFiles,
     rename,
-    // In some versions of Node 23 and 24, rmSync removes nothing if the path has letters such as Korean ones.
-    removeIfExists: (path) => unlessMissing(() => unlinkSync(path)),
-    removeTree,
     tryToLock,
     // Only the native function expands short names such as C:\Users\RUNNER~1, which TEMP often contains.
     // It fails on some RAM disks and virtual drives.
@@ -57,14 +53,6 @@ function rename(from: string, to: string): void {
     if ((error as SystemError).code === 'EPERM' && isOpen(to)) Object.assign(error as Error, { code: 'EBUSY' });
     throw error;
   }
-}
-
-function removeTree(path: string): void {
-  unlessMissing(() => {
-    if (!nodeFiles.entryIfExists(path)?.isDirectory()) return unlinkSync(path);
-    for (const name of readdirSync(path)) removeTree(join(path, name));
-    rmdirSync(path);
-  });
 }
 
 function isOpen(path: string): boolean {
