@@ -183,7 +183,7 @@ test(
       expect(isDone ? allowed.slice(-1) : allowed, command).toContain(after);
       if (!wasKilled) continue;
       // Besides the cluster and SQLite's journal files, a kill may leave only a temporary file (.new-N).
-      expect(files().filter((name) => !/^(?:cluster\.db(?:-wal|-shm)?|\.new-\d+)$/.test(name))).toEqual([]);
+      expect(files().filter((name) => !/^(?:cluster\.db(?:-wal|-shm)?|\.new-\w+)$/.test(name))).toEqual([]);
       if (after === undefined) expect(sandbox.run('kafka-lab status').stderr).toContain('There is no cluster here');
       else if (killed % killsPerCheck === 0) verify();
       // Bytes 18 and 19 of a SQLite file are 2 if the database is in WAL mode.

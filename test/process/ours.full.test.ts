@@ -15,6 +15,7 @@ import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { expectRefusal } from './refusal';
 import { canRunWithoutRights, isRoot, projectFolder, Sandbox } from './sandbox';
+import { shellWriterId } from './writerId';
 
 // Tests which files kafka-lab may delete or replace, and which users' clusters it agrees to use.
 // `sandbox.home` is KAFKA_LAB_HOME, and `sandbox.file` is the cluster.db in it. Commands run in `sandbox.folder`.
@@ -268,8 +269,8 @@ describe('files of a killed init', () => {
   );
 
   test("do not include a user's file that has the name of init's temporary file", () => {
-    const answer = sandbox.shell('mkdir home; echo hi > home/.new-$$; exec kafka-lab init');
-    expectRefusal(answer, /\.new-\d+ already exists\. Move it away/);
+    const answer = sandbox.shell(`mkdir home; echo hi > home/.new-${shellWriterId()}; exec kafka-lab init`);
+    expectRefusal(answer, /\.new-\w+ already exists\. Move it away/);
     const [name] = readdirSync(sandbox.home);
     expect(readFileSync(join(sandbox.home, name!), 'utf8')).toBe('hi\n');
   });

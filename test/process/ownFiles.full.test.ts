@@ -12,6 +12,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { expectRefusal } from './refusal';
 import { isRoot, projectFolder, Sandbox } from './sandbox';
+import { shellWriterId } from './writerId';
 
 // kafka-lab writes files beside a cluster, and output files that the user names. These tests check that it never
 // destroys a file of another program or user. kafka-lab first writes a file's new content to NAME.new, so some tests
@@ -62,7 +63,7 @@ test('a link in the place of our file is replaced, and its target is kept', () =
   writeFileSync(precious, 'hi');
   // A draft's name has the process id. With exec, the command gets that of the shell.
   const runWithLink = (name, words) =>
-    sandbox.shell(`ln -s "$PWD/precious" home/${name}.kafka-lab-new-$$ && exec kafka-lab lab ${words}`);
+    sandbox.shell(`ln -s "$PWD/precious" home/${name}.kafka-lab-new-${shellWriterId()} && exec kafka-lab lab ${words}`);
   expect(runWithLink('labs/a-topic/progress.json', 'solution').exitCode).toBe(0);
   expect(runWithLink('active-lab', 'start 2').exitCode).toBe(0);
   expect(sandbox.shell('find home -type l').stdout).toBe('');

@@ -85,6 +85,7 @@ export class Box {
     return {
       ...(outer.workWhileOthersBlock && { workWhileOthersBlock: outer.workWhileOthersBlock }),
       ownId: outer.ownId,
+      namespace: outer.namespace,
       exists: outer.exists,
       isRunning: outer.isRunning,
       get ownCommand() {

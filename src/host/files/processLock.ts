@@ -2,6 +2,13 @@ import { unlessFailed } from '../../base/unlessFailed';
 import { currentHost, fileSystem } from '../host';
 import type { FileLock, SystemError } from '../interfaces/files';
 import { currentCommand } from '../process/commandState';
+import { wallClock } from '../process/wallClock';
+import { isUnseenWriter, ownWriterId } from './writerId';
+
+/** A command holds a lock only briefly. After this time, a lock of another container counts as abandoned. */
+const maxUnseenMs = 30_000;
+/** A lock's link has the owner's identity, this text, and the owner's id as a writer. */
+const separator = ' by ';
 
 /**
  * Takes a lock that ends with its process, also if the process is killed.
@@ -15,20 +22,38 @@ export function tryToLock(path: string): FileLock | undefined {
   const release = (): void => files.removeIfExists(path);
   try {
     // A link gets its content in the same step as its name.
-    files.makeLink(currentCommand().identity, path);
+    files.makeLink(currentCommand().identity + separator + ownWriterId(), path);
     return { release };
   } catch (error) {
     if ((error as SystemError).code !== 'EEXIST') throw error;
-    if (isAbandoned(path)) release();
+    if (isAbandoned(path)) removeAbandoned(path);
     return undefined;
   }
+}
+
+/** Only one waiter at a time may check and remove a lock. Otherwise it could remove one that another has just taken. */
+function removeAbandoned(link: string): void {
+  const removal = tryToLock(`${link}.removal`);
+  if (!removal) return;
+  try {
+    if (isAbandoned(link)) fileSystem().removeIfExists(link);
+  } finally {
+    removal.release();
+  }
+}
+
+function mayStillRun(owner: string, link: string): boolean {
+  const [identity = '', writerId = ''] = owner.split(separator);
+  if (!isUnseenWriter(writerId)) return currentHost().processes.isRunning(identity, /* orSuspended */ true);
+  const entry = fileSystem().entryIfExists(link);
+  return !entry || wallClock() - entry.mtimeMs < maxUnseenMs;
 }
 
 function isAbandoned(link: string): boolean {
   // The link is gone if the owner has just released the lock.
   const readOwner = (): string | undefined => unlessFailed(() => fileSystem().readLink(link));
   const owner = readOwner();
-  if (owner === undefined || currentHost().processes.isRunning(owner)) return false;
+  if (owner === undefined || mayStillRun(owner, link)) return false;
   // The owner may have released the lock before it ended, and a third command may hold it by now.
   return readOwner() === owner;
 }

@@ -4,6 +4,7 @@ import type { SystemError } from '../interfaces/files';
 import { basename, join } from '../paths';
 import { currentCommand } from '../process/commandState';
 import { ClusterFileError, DiskFullError, NoClusterError } from './fileErrors';
+import { hasWriterEnded, ownWriterId, writerIdPattern } from './writerId';
 
 /**
  * Runs an action with a temporary folder, which is deleted afterwards. It is also deleted if the user ends the process.
@@ -24,7 +25,7 @@ export async function inScratchFolder<T>(
     ? processes.beforeSignalEnd(() => folder && removeScratchFolder(folder))
     : async () => undefined;
   try {
-    folder = makeScratchFolder(`${purpose}-${processes.ownId}`);
+    folder = makeScratchFolder(`${purpose}-${ownWriterId()}`);
   } catch (error) {
     await releaseSignals();
     throw error;
@@ -44,9 +45,11 @@ export async function inScratchFolder<T>(
   }
 }
 
+const folderPattern = (purpose: string): RegExp => new RegExp(`^kafka-lab-${purpose}-(${writerIdPattern})-\\w{6}$`);
+
 /** Whether a lab's commands run in this folder. With --shell they could see the user's folders above it. */
 export function isLabScratchFolder(folder: string): boolean {
-  return /^kafka-lab-run-\d+-\w{6}$/.test(basename(folder));
+  return folderPattern('run').test(basename(folder));
 }
 
 /** On Windows, another program may keep a file open. Then the folder stays, and the next such command deletes it. */
@@ -72,15 +75,16 @@ function isDiskFull(error: unknown, folder: string): boolean {
 
 /** Deletes this user's folders whose process was killed before it could delete them. */
 function removeAbandonedFolders(purpose: string): void {
-  const pattern = new RegExp(`^kafka-lab-${purpose}-(\\d+)-\\w{6}$`);
+  const pattern = folderPattern(purpose);
   // The temporary folder may not be readable, or another command has just deleted the same folder.
   unlessFailed(() => {
     for (const name of fileSystem().list(currentHost().user.tempFolder)) {
-      const pid = pattern.exec(name)?.[1];
-      if (pid === undefined || currentHost().processes.exists(Number(pid))) continue;
+      const writerId = pattern.exec(name)?.[1];
+      if (writerId === undefined) continue;
       const path = join(currentHost().user.tempFolder, name);
       const stats = fileSystem().entryIfExists(path);
-      if (stats?.isDirectory() && stats.uid === (currentHost().user.id ?? 0)) fileSystem().removeTree(path);
+      if (!stats?.isDirectory() || stats.uid !== (currentHost().user.id ?? 0)) continue;
+      if (hasWriterEnded(writerId, stats.mtimeMs)) fileSystem().removeTree(path);
     }
   });
 }

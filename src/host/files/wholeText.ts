@@ -3,11 +3,12 @@ import { LimitReached } from '../../base/jvm/limit';
 import type { Phrase } from '../../base/text/phrase';
 import { TranslatedCommandError } from '../../base/text/translatedCommandError';
 import { useAndClose } from '../../base/useAndClose';
-import { currentHost, fileSystem } from '../host';
+import { fileSystem } from '../host';
 import type { SystemError } from '../interfaces/files';
 import type { CommandState } from '../interfaces/processes';
 import { basename, dirname } from '../paths';
 import { currentCommand, pathToOpen } from '../process/commandState';
+import { hasWriterEnded, ownWriterId } from './writerId';
 
 const pieceBytes = 1 << 16;
 
@@ -90,7 +91,7 @@ const draftMark = '.kafka-lab-new-';
  */
 export function replaceText(path: string, text: string): void {
   // Each process has its own draft, because two commands can replace one file at the same time.
-  const draft = path + draftMark + currentHost().processes.ownId;
+  const draft = path + draftMark + ownWriterId();
   removeAbandonedDraftsOf(path);
   try {
     fileSystem().write(draft, text, { mode: 0o644, ifExists: 'fail' });
@@ -103,12 +104,13 @@ export function replaceText(path: string, text: string): void {
 }
 
 function removeAbandonedDraftsOf(path: string): void {
-  const { processes } = currentHost();
   const start = basename(path) + draftMark;
   for (const name of fileSystem().list(dirname(path))) {
     if (!name.startsWith(start)) continue;
-    const id = Number(name.slice(start.length));
+    const id = name.slice(start.length);
+    const draft = path + draftMark + id;
+    const entry = fileSystem().entryIfExists(draft);
     // This process may have got the id of a killed one.
-    if (id === processes.ownId || !processes.exists(id)) fileSystem().removeIfExists(path + draftMark + id);
+    if (entry && (id === ownWriterId() || hasWriterEnded(id, entry.mtimeMs))) fileSystem().removeIfExists(draft);
   }
 }

@@ -39,8 +39,10 @@ export interface CommandState {
 
 /** The process in which commands run, and the other processes that may use the same files. */
 export interface Processes {
-  /** No other running process has this number. */
+  /** No other running process in the same `namespace` has this number. */
   readonly ownId: number;
+  /** Linux's number for the namespace of process ids. `exists` and `isRunning` see no process outside it. */
+  readonly namespace?: string | undefined;
   exists(id: number): boolean;
   /** Whether the command with this `identity` runs. A suspended one counts only with `orSuspended`. */
   isRunning(identity: string, orSuspended?: boolean): boolean;

@@ -11,11 +11,19 @@ import { ensureCompanion, runCompanion } from './companion';
 import { nodeAlgorithms } from './nodeAlgorithms';
 import { nodeFiles } from './nodeFiles';
 import { captureProgram, onSuddenEnd, runProgram } from './programs';
-import { forgetProcessStates, isRunning, processExists, processIdentity, sleepSync } from './runningProcess';
+import {
+  forgetProcessStates,
+  isRunning,
+  processExists,
+  processIdentity,
+  processNamespace,
+  sleepSync,
+} from './runningProcess';
 import { LabBash } from './shell/labBash';
 import { isOpenInBash, PromptBash, runBashScript } from './shell/userBash';
 import { unixShell, windowsShell } from './shell/withoutBash';
 import { beforeSignalEnd, forgetInterrupt, sleepUntilSignal } from './signals';
+import { keepingSqliteLocks, keepLocksOf } from './sqliteLocks';
 import { nodeTerminal } from './terminal/nodeTerminal';
 import { closeAllConnections, rememberConnection } from './windows/openConnections';
 import { nameForSqlite, windowsFiles } from './windows/windowsFiles';
@@ -31,7 +39,7 @@ export function nodeHost(packageFolder: string): Host {
   return {
     isInstalled: true,
     packageFolder,
-    files: isWindows ? windowsFiles : nodeFiles,
+    files: isWindows ? windowsFiles : keepingSqliteLocks(nodeFiles),
     paths: process.getBuiltinModule('node:path'),
     databases,
     processes,
@@ -75,6 +83,7 @@ const databases: Databases = {
   open: (path, { timeoutMs = 5000, isReadOnly = false } = {}) => {
     const connection = new Database(nameInSql(path), { fileMustExist: true, timeout: timeoutMs, readonly: isReadOnly });
     if (isWindows) rememberConnection(connection);
+    else keepLocksOf(connection, path);
     return connection;
   },
   inMemory: (file, options) =>
@@ -107,6 +116,9 @@ let innerCommands: AsyncLocalStorage<CommandState> | undefined;
 
 const processes: Processes = {
   ownId: process.pid,
+  get namespace() {
+    return processNamespace();
+  },
   exists: (id) => processExists(id),
   isRunning: (identity, orSuspended) => (isWindows ? isRunningOnWindows(identity) : isRunning(identity, orSuspended)),
   ownCommand,

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, readlinkSync } from 'node:fs';
 import { unlessFailed } from '../../base/unlessFailed';
 
 /** A text that identifies a process, for `isRunning`. The process id alone may be reused. */
@@ -47,6 +47,11 @@ function readProcessStat(pid: number): { readonly state: string; readonly startT
   // and the start time is field 22 (here index 19).
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return { state: fields[0]!, startTime: fields[19]! };
+}
+
+/** See `Processes.namespace`. */
+export function processNamespace(): string | undefined {
+  return unlessFailed(() => /\d+/.exec(readlinkSync('/proc/self/ns/pid'))?.[0]);
 }
 
 export function processExists(pid: number): boolean {

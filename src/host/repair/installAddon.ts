@@ -105,7 +105,12 @@ function tryLock(lock: string): boolean {
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    if (isAbandoned(lock)) removeLock(lock);
+    // Only one waiter at a time may check and remove the lock, as in host/files/processLock.
+    const removal = `${lock}.removal`;
+    if (isAbandoned(lock) && tryLock(removal)) {
+      if (isAbandoned(lock)) removeLock(lock);
+      removeLock(removal);
+    }
     return false;
   }
 }

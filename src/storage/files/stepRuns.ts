@@ -1,10 +1,15 @@
 import { jsonValueOf } from '../../base/schemas';
+import { unlessFailed } from '../../base/unlessFailed';
 import { withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
+import { tryToLock } from '../../host/files/processLock';
 import { replaceText } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
+import type { FileLock } from '../../host/interfaces/files';
 import type { CommandState } from '../../host/interfaces/processes';
 import { join } from '../../host/paths';
+import { pollUntil } from '../../host/process/pollUntil';
+import { wallClock } from '../../host/process/wallClock';
 import { clusterFileIn, labFolder } from '../locations/clusterPaths';
 
 // A command that only reads leaves nothing in the cluster. So a lab's folder has a list of the commands that the
@@ -55,14 +60,36 @@ export function stepRunsIn(folder: string): readonly StepRun[] | undefined {
 export function resetStepRuns(folder: string): void {
   const path = fileIn(folder);
   if (fileSystem().exists(path) && !stepRunsIn(folder)) return;
-  withFileErrors(path, 'written', () => replaceText(path, '[]'));
+  withFileErrors(path, 'written', () => whileLocked(path, () => replaceText(path, '[]')));
 }
 
 /** Adds a run if the lab collects them. A full list begins again, because half of it could show only a failure. */
 export function addStepRun(home: string, labId: string, run: StepRun): void {
   const folder = labFolder(home, labId);
-  const runs = stepRunsIn(folder);
-  if (!runs) return;
+  if (!stepRunsIn(folder)) return;
   requireTrusted(clusterFileIn(folder), home);
-  replaceText(fileIn(folder), JSON.stringify(runs.length >= maxRuns ? [] : [...runs, run]));
+  whileLocked(fileIn(folder), () => {
+    const runs = stepRunsIn(folder);
+    if (runs) replaceText(fileIn(folder), JSON.stringify(runs.length >= maxRuns ? [] : [...runs, run]));
+  });
+}
+
+const lockWaitMs = 3000;
+
+/**
+ * The commands of a pipe end at the same time, and each changes the list. Without the lock, `change` runs anyway: a
+ * suspended command or a folder without symbolic links must not stop the lab.
+ */
+function whileLocked(path: string, change: () => void): void {
+  let lock: FileLock | undefined;
+  const tryToTake = (): boolean => {
+    lock = tryToLock(`${path}.lock`);
+    return lock !== undefined;
+  };
+  unlessFailed(() => pollUntil(tryToTake, lockWaitMs, wallClock));
+  try {
+    change();
+  } finally {
+    lock?.release();
+  }
 }

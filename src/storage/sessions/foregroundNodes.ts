@@ -1,8 +1,10 @@
 import { unlessFailed } from '../../base/unlessFailed';
 import { useAndClose } from '../../base/useAndClose';
+import { isUnseenWriter, ownWriterId, writerIdPattern } from '../../host/files/writerId';
 import { currentHost, fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
 import { currentCommand } from '../../host/process/commandState';
+import { wallClock } from '../../host/process/wallClock';
 import { killNode, pauseNode, resumeNode } from '../../sim/cluster/nodes';
 import { processAfter, setZooKeeperProcess } from '../../sim/cluster/zookeeper/process';
 import { projectOf } from '../../sim/model/containers';
@@ -45,7 +47,7 @@ export function lastStartOf(view: ClusterView, id: ServerId): string {
 const [aliveEnding, frozenEnding] = ['.alive', '.frozen'];
 
 const ownFile = (clusterPath: string, id: ServerId): string =>
-  join(folderOf(clusterPath), `${id}-${currentHost().processes.ownId}.json`);
+  join(folderOf(clusterPath), `${id}-${ownWriterId()}.json`);
 
 /** Ties a node to the current command's process. Returns a function that unties it. */
 export function tieToProcess(clusterPath: string, node: ForegroundNode): () => void {
@@ -110,17 +112,25 @@ function signalServer(turn: Turn, id: ServerId, signal: keyof typeof nodeSignals
 
 type Tie = ForegroundNode & { readonly identity: string; readonly file: string; readonly aliveMs: number };
 
+const tieName = new RegExp(`^(?:\\d+|zookeeper)-(${writerIdPattern})\\.json$`);
+
+/** A script in another container counts as running until it has given no sign of life for this time. */
+const maxSilenceMs = 10_000;
+
 /** The script that was stopped first comes first, because the cluster's clock cannot go back. */
 function tiesIn(folder: string): readonly Tie[] {
   if (!fileSystem().exists(folder)) return [];
   const names = unlessFailed(() => fileSystem().list(folder)) ?? [];
   const ties = names.flatMap((name) => {
     const file = join(folder, name);
-    const tie = /^(?:\d+|zookeeper)-\d+\.json$/.test(name)
-      ? unlessFailed(() => JSON.parse(fileSystem().readText(file)) as Tie)
-      : undefined;
+    const writerId = tieName.exec(name)?.[1];
+    if (writerId === undefined) return [];
+    const tie = unlessFailed(() => JSON.parse(fileSystem().readText(file)) as Tie);
     if (typeof tie?.identity !== 'string') return [];
-    return { ...tie, file, aliveMs: Math.ceil(fileSystem().statusIfExists(file + aliveEnding)?.mtimeMs ?? 0) };
+    const aliveMs = Math.ceil(fileSystem().statusIfExists(file + aliveEnding)?.mtimeMs ?? 0);
+    const lastSignMs = aliveMs || (fileSystem().statusIfExists(file)?.mtimeMs ?? 0);
+    if (isUnseenWriter(writerId) && wallClock() - lastSignMs < maxSilenceMs) return [];
+    return { ...tie, file, aliveMs };
   });
   return ties.sort((one, other) => one.aliveMs - other.aliveMs);
 }

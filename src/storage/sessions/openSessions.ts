@@ -133,10 +133,7 @@ export function followForegroundScripts(path: string, output: Output): void {
   });
 }
 
-/**
- * These checks open and close the file, so they must not run while a session is open. When a process closes any handle
- * of a file, the operating system releases all locks that the process has on that file.
- */
+/** The first open session has already passed these checks. */
 function checkFile(path: string, command: CommandState): void {
   if ([...openFiles.values()].some((each) => each.path === path || each.command === command)) return;
   requireTrusted(path, homeOf(path));
