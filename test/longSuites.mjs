@@ -58,6 +58,11 @@ const suites = {
     argv: node('install/run.mjs'),
     needs: [['git'], ['micromamba'], ['c++']],
   },
+  nodes: {
+    description: 'each main feature on old and new releases of each line of Node',
+    argv: node('install/nodes.mjs'),
+    needs: [['micromamba'], ['c++']],
+  },
   clients: {
     description: 'real clients, Streams and Connect while brokers fail',
     preparation: ['bash', 'test/features/wire/installClients.sh'],
@@ -78,8 +83,8 @@ const suites = {
 };
 
 /**
- * The lanes of a round run side by side, because each of their suites uses about one core. `windows` builds `dist`
- * again, so it may run only beside `install`, which has its own copy.
+ * The lanes of a round run side by side, because each of their suites uses about one core. `windows` and `nodes` build
+ * `dist` again, so they may run only beside `install`, which has its own copy.
  */
 const rounds = [
   [['drills', 'clients', 'stress', 'page']],
@@ -87,7 +92,7 @@ const rounds = [
     ['fuzz', 'site', 'releases'],
     ['firefox', 'learner'],
   ],
-  [['install'], ['windows', 'real-labs']],
+  [['install'], ['windows', 'nodes', 'real-labs']],
 ];
 
 const isInstalled = (program) => process.env.PATH.split(delimiter).some((folder) => existsSync(join(folder, program)));
@@ -133,6 +138,11 @@ function versionOfCode() {
 const hasPassed = (result) => result?.startsWith('passed') === true;
 const [selected, ...moreArguments] = process.argv.slice(2);
 
+// The weekly workflow makes a job for each of these names.
+if (selected === '--names') {
+  console.log(JSON.stringify(Object.keys(suites)));
+  process.exit(0);
+}
 if (selected !== undefined && !Object.hasOwn(suites, selected)) {
   console.log('npm run test:long [-- NAME [ARGUMENT...]]\n');
   for (const [name, { description }] of Object.entries(suites)) console.log(lineOf(name, description));

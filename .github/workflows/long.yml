@@ -7,11 +7,20 @@ on:
 permissions:
   contents: read
 jobs:
+  list:
+    runs-on: ubuntu-latest
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v5
+      - id: list
+        run: echo "names=$(node test/longSuites.mjs --names)" >> "$GITHUB_OUTPUT"
   suite:
+    needs: list
     strategy:
       fail-fast: false
       matrix:
-        name: [stress, drills, releases, fuzz, page, site, firefox, install, clients, windows, real-labs]
+        name: ${{ fromJSON(needs.list.outputs.names) }}
     runs-on: ubuntu-latest
     timeout-minutes: 300
     defaults:

@@ -1,4 +1,4 @@
-// The versions of Node and the package managers that the suite `install` tries. They are installed on first use.
+// The versions of Node and the package managers that the suites `install` and `nodes` try, installed on first use.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { homedir } from 'node:os';

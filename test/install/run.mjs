@@ -9,6 +9,7 @@ import { join, resolve } from 'node:path';
 import { checkImports, checkRepair, checkSnapshotTest, checkStory } from './checks.mjs';
 import { Computer } from './computer.mjs';
 import { managers } from './programs.mjs';
+import { runCases } from './runCases.mjs';
 
 const maxInstallSeconds = 30;
 /** 22.17 is conda-forge's oldest Node that runs better-sqlite3 13. */
@@ -90,22 +91,7 @@ for (const node of ['20', '24']) {
 
 const pattern = process.argv[2];
 const selected = [...cases].filter(([name]) => (pattern ? new RegExp(pattern).test(name) : !furtherCases.has(name)));
-let [passed, failed] = [0, 0];
-for (const [index, [caseName, run]] of selected.entries()) {
-  const name = `${index + 1} of ${selected.length}: ${caseName}`;
-  try {
-    const seconds = run();
-    console.log(`ok      ${name}${seconds === undefined ? '' : ` (installed in ${seconds.toFixed(1)} s)`}`);
-    passed++;
-  } catch (error) {
-    console.log(`FAILED  ${name}\n${error.message.replace(/^/gm, '        ')}`);
-    failed++;
-  }
-}
-if (failed === 0) rmSync(work, { recursive: true });
-else console.log(`The files of the failed cases are in ${work}`);
-console.log(`${passed} passed, ${failed} failed`);
-process.exitCode = failed === 0 && passed > 0 ? 0 : 1;
+runCases(selected, work);
 
 function addCase(way, options, test) {
   cases.set(`node ${options.node}, ${options.manager}, ${way}`, () => {
