@@ -73,6 +73,9 @@ export function checkApi(computer) {
 /** `kafka-lab env` must replace its links, which have no target after a move. */
 export function checkMovedInstallation(computer) {
   const { run } = learnerOn(computer, 'move');
+  // This file keeps the links out of the package, where they would move with it.
+  const inPackage = `'${computer.project}/node_modules/kafka-lab/dist/path'`;
+  run(`rm -rf ${inPackage}`, `touch ${inPackage}`);
   run('kafka-lab init --quiet', 'kafka-lab env', `mv '${computer.project}' moved`);
   const output = run(
     'eval "$(moved/node_modules/.bin/kafka-lab env)"',
