@@ -14,27 +14,52 @@ const namedClasses: Readonly<Record<string, string>> = {
   punct: '\\p{P}\\p{S}',
   space: '\\s',
   upper: '\\p{Lu}',
+  word: '\\p{L}0-9_',
   xdigit: '0-9A-Fa-f',
 };
 
-const bracket = String.raw`\[[!^]?\]?(?:\[:\w+:\]|[^\]])*\]`;
-const patternToken = new RegExp(String.raw`\\.|${bracket}|[@?*+]\([^()]*\)|.`, 'gsu');
-const regexToken = new RegExp(String.raw`\\.|${bracket}|\{\d+,?\d*\}|.`, 'gsu');
+const patternToken = /\\.|\[(?:[!^]|(?![!^]))(?:\]|(?!\]))(?:\[:\w+:\]|\\.|[^\]\\])*\]|[@?*+!]\(|./gsu;
+const regexToken = /\\.|\[\^?\]?(?:\[:\w+:\]|[^\]])*\]|\{\d+,?\d*\}|./gsu;
 
-/** The pattern, or the extended regular expression, that matches exactly this text. */
-export const escapePattern = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+/** The regular expression that matches exactly this text. */
+export const escapeRegex = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+
+/** The pattern that matches exactly this text, also between brackets. */
+export const quotePattern = (text: string): string => text.replace(/[\\^*+?()[\]|!@-]/g, '\\$&');
 
 /** The source of a regular expression with the flags "su" that matches what a pattern matches. */
 export function patternSource(pattern: string): string {
-  return pattern.replace(patternToken, (token) => {
-    if (token === '*') return '.*';
-    if (token === '?') return '.';
-    if (token.length > 1 && token[0] === '\\') return escapePattern(token.slice(1));
-    if (token.length > 2 && token[0] === '[') return classSource(token.replace(/^\[!/, '[^'));
-    if (token[1] !== '(') return escapePattern(token);
-    const choices = token.slice(2, -1).split('|').map(patternSource);
-    return `(?:${choices.join('|')})${token[0] === '@' ? '' : token[0]}`;
-  });
+  const tokens: string[] = pattern.match(patternToken) ?? [];
+  /** @param isBackwards the text is part of a lookbehind, which is matched from its end */
+  const convert = (ends: readonly string[], isBackwards: boolean): string => {
+    let source = '';
+    while (tokens.length > 0 && !ends.includes(tokens[0]!)) {
+      const token = tokens.shift()!;
+      if (!/^[^\\]\($/.test(token)) source += tokenSource(token);
+      else if (tokens.includes(')')) source += convertGroup(token[0]!, isBackwards);
+      else source += [...token].map(tokenSource).join('');
+    }
+    return source;
+  };
+  const convertGroup = (sign: string, isBackwards: boolean): string => {
+    const mark = `rest${tokens.length}`;
+    const choices: string[] = [];
+    do choices.push(convert(['|', ')'], isBackwards !== (sign === '!')));
+    while (tokens.shift() === '|');
+    const group = `(?:${choices.join('|')})`;
+    if (sign !== '!') return sign === '@' ? group : group + sign;
+    // `!(...)` marks a position by the text after it, takes any text, and checks that the group does not span it.
+    const [setMark, atMark] = [`(?=(?<${mark}>.*))`, `(?=\\k<${mark}>$)`];
+    return isBackwards ? `(?!${group}${atMark}).*${setMark}` : `${setMark}.*(?<!${atMark}${group})`;
+  };
+  return convert([], false);
+}
+
+function tokenSource(token: string): string {
+  if (token === '*') return '.*';
+  if (token === '?') return '.';
+  if (token.length > 2 && token[0] === '[') return classSource(token.replace(/^\[!/, '[^'));
+  return escapeRegex(token.length > 1 && token[0] === '\\' ? token.slice(1) : token);
 }
 
 function classSource(token: string): string {
@@ -47,20 +72,21 @@ function classSource(token: string): string {
 }
 
 /** A regular expression that matches the same whole texts as a pattern. */
-export const patternRegex = (pattern: string): RegExp => new RegExp(`^(?:${patternSource(pattern)})$`, 'su');
+export const patternRegex = (pattern: string, { ignoresCase = false } = {}): RegExp =>
+  new RegExp(`^(?:${patternSource(pattern)})$`, ignoresCase ? 'isu' : 'su');
 
 /** Converts an extended regular expression of POSIX. @throws SyntaxError */
-export function extendedRegex(expression: string): RegExp {
+export function extendedRegex(expression: string, { ignoresCase = false } = {}): RegExp {
   const source = expression.replace(regexToken, (token) => {
     if (token.length > 2 && token[0] === '[') return classSource(token);
-    if (token[0] === '\\') return /[wWsSbB1-9]/.test(token) ? token : escapePattern(token.slice(1));
+    if (token[0] === '\\') return /[wWsSbB1-9]/.test(token) ? token : escapeRegex(token.slice(1));
     return /^[{}\]]$/.test(token) ? `\\${token}` : token;
   });
-  return new RegExp(source, 'su');
+  return new RegExp(source, ignoresCase ? 'isu' : 'su');
 }
 
 /** Whether a pattern can match more than one text. */
-export const hasWildcard = (pattern: string): boolean => /[*?]|\[.+\]|[@+]\(/.test(pattern.replace(/\\./gs, '_'));
+export const hasWildcard = (pattern: string): boolean => /[*?]|\[.+\]|[@+!]\(/.test(pattern.replace(/\\./gs, '_'));
 
 /**
  * The sorted paths that a pattern may stand for. A name without a wildcard is kept even if it does not exist.

@@ -9,6 +9,7 @@ import { posixPaths } from '../../host/memory/posixPaths';
 import { currentCommand, runWithState } from '../../host/process/commandState';
 import { dockerNames } from '../../host/process/dockerNames';
 import { Collector } from '../../host/shell/channels';
+import { optionsInFirstLine } from '../../host/shell/commands/scripts';
 import { ShellSession } from '../../host/shell/shellSession';
 import { Output } from '../../host/terminal/output';
 import { capturingStreams, type Streams } from '../../host/terminal/streams';
@@ -69,10 +70,12 @@ export async function runTestScript(cluster: ScriptCluster, text: string, option
       clock,
     },
   });
-  const shebangOptions = /^#!\S+ +(-\w+)/.exec(text)?.slice(1) ?? [];
   const exitCode = await runWithState({ ...cluster.stateWith({}), sleep: time.sleepOfShell }, async () => {
-    await session.run(shellText(['set', '--', ...args.map(String)]), streams);
-    for (const option of shebangOptions) await session.run(`set ${option}`, streams);
+    const failure = await session.run(
+      shellText(['set', ...optionsInFirstLine(text), '--', ...args.map(String)]),
+      streams,
+    );
+    if (failure !== 0) return failure;
     return session.runScript('script', text, streams);
   });
   output.flush();

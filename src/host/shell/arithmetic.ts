@@ -1,5 +1,14 @@
-import { FatalError } from './errors';
-import { isVariableName, type Variables } from './variables';
+import type { Context } from './context';
+import { ArithmeticError, FatalError, LineError } from './errors';
+import { noteAssignment, specialValue } from './specialVariables';
+import { isVariableName } from './variables';
+
+/** A variable, or an element of an array. */
+export interface Place {
+  readonly name: string;
+  /** The expanded text between the brackets. */
+  readonly subscript?: string | undefined;
+}
 
 type Operation = (left: bigint, right: bigint) => bigint | boolean;
 
@@ -24,8 +33,14 @@ const levels: readonly Readonly<Record<string, Operation>>[] = [
 ];
 const operations = new Map(levels.flatMap((level) => Object.entries(level)));
 
-const tokenPattern =
-  /[A-Za-z_]\w*(?:\[(?:[^[\]]|\[[^\]]*\])*\])?|\d[\w#]*|\+\+|--|\*\*|&&|\|\||(?:<<|>>|[-+*/%&|^<>=!])=?|\S/g;
+const placeToken = String.raw`[A-Za-z_]\w*(?:\[(?:\\.|[^[\]\\]|\[(?:[^[\]]|\[[^\]]*\])*\])*\])?`;
+/** Two signs are one token only beside a variable, and not in `1--2`. */
+const stepToken = String.raw`(?<=(?:\b[A-Za-z_]\w*|\])\s*)(?:\+\+|--)|(?:\+\+|--)(?=\s*[A-Za-z_])`;
+const tokenPattern = new RegExp(
+  String.raw`${placeToken}|\d[\w#@]*|${stepToken}|\*\*|&&|\|\||(?:<<|>>|[-+*/%&|^<>=!])=?|\S`,
+  'g',
+);
+const allDigits = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_';
 const assignmentOperator = /^(?:<<|>>|[-+*/%&|^])?=$/;
 const maxNesting = 100;
 
@@ -38,22 +53,42 @@ function power(base: bigint, exponent: bigint): bigint {
 }
 
 /** The value of an expression without `$`, in 64 bits. @throws FatalError */
-export function calculate(variables: Variables, expression: string, nesting = 0): bigint {
+export function calculate(context: Context, expression: string, nesting = 0): bigint {
   if (/^[1-9]\d*$/.test(expression)) return wrap(BigInt(expression));
-  return new Calculation(variables, expression.trim(), nesting).result();
+  return new Calculation(context, expression.trim(), nesting).result();
 }
 
-/** The key of an array's element. @param subscript the expanded text between the brackets */
-export function keyOf(variables: Variables, name: string, subscript: string, nesting = 0): string {
-  if (variables.find(name)?.kind === 'associative') return subscript;
-  const index = Number(calculate(variables, subscript, nesting));
-  return String(index < 0 ? variables.nextIndex(name) + index : index);
+/** The key under which a place is stored. Undefined for an empty key, and for an index before the first element. */
+export function keyOf(context: Context, { name, subscript }: Place, nesting = 0): string | undefined {
+  const { variables } = context.state;
+  if (subscript === undefined) return '0';
+  if (variables.find(name)?.kind === 'associative') return subscript || undefined;
+  const given = calculate(context, subscript, nesting);
+  const index = given < 0n ? variables.nextIndex(name) + given : given;
+  return index < 0n ? undefined : String(index);
+}
+
+/** Assigns a text, as the variable's attributes demand. Returns the stored value. @throws LineError */
+export function store(context: Context, place: Place, text: string, { append = false } = {}): string {
+  const { variables, options } = context.state;
+  const { name, subscript } = place;
+  const key = keyOf(context, place);
+  if (key === undefined) throw new LineError(`${name}[${subscript}]: bad array subscript`);
+  const before = append ? (variables.get(name, key) ?? '') : '';
+  const variable = variables.change(name);
+  let value = variable.isInteger ? String(wrap(calculate(context, before) + calculate(context, text))) : before + text;
+  if (variable.isLowerCase) value = value.toLowerCase();
+  if (variable.isUpperCase) value = value.toUpperCase();
+  variables.set(name, value, subscript === undefined ? undefined : key);
+  if (options.has('allexport')) variable.isExported = true;
+  noteAssignment(context, name, value);
+  return value;
 }
 
 /** Splits "a[1]" into its name and its subscript. */
-export function splitSubscript(text: string): readonly [name: string, subscript: string | undefined] {
-  const [, name = text, subscript] = /^(\w+)\[(.*)\]$/s.exec(text) ?? [];
-  return [name, subscript];
+export function splitSubscript(text: string): Place {
+  const [, name = text, subscript] = /^(\w+)\[(.+)\]$/s.exec(text) ?? [];
+  return { name, subscript };
 }
 
 class Calculation {
@@ -62,7 +97,7 @@ class Calculation {
   private skipDepth = 0;
 
   constructor(
-    private readonly variables: Variables,
+    private readonly context: Context,
     private readonly expression: string,
     private readonly nesting: number,
   ) {
@@ -77,7 +112,7 @@ class Calculation {
   }
 
   private fail(reason: string): never {
-    throw new FatalError(`${this.expression}: ${reason}`);
+    throw new ArithmeticError(`${this.expression}: ${reason}`);
   }
 
   private take(token: string): boolean {
@@ -96,14 +131,15 @@ class Calculation {
     const [place = '', operator = ''] = this.tokens;
     if (!isPlace(place) || !assignmentOperator.test(operator)) return this.choice();
     this.tokens.splice(0, 2);
-    const right = this.assignment();
-    return this.store(place, operator === '=' ? right : this.apply(operator.slice(0, -1), this.load(place), right));
+    const target = this.locate(place);
+    if (operator === '=') return this.store(target, this.assignment());
+    return this.store(target, this.apply(operator.slice(0, -1), this.load(target), this.assignment()));
   }
 
   private choice(): bigint {
     const condition = this.binary(0);
     if (!this.take('?')) return condition;
-    const ifTrue = this.skipIf(condition === 0n, () => this.assignment());
+    const ifTrue = this.skipIf(condition === 0n, () => this.list());
     if (!this.take(':')) this.fail("`:' expected for conditional expression");
     const ifFalse = this.skipIf(condition !== 0n, () => this.assignment());
     return condition === 0n ? ifFalse : ifTrue;
@@ -118,8 +154,6 @@ class Calculation {
       const right = this.skipIf(isDecided, () => this.binary(operator === '**' ? level : level + 1));
       value = this.apply(operator, value, right);
     }
-    // In `1--2`, the two signs are no decrement.
-    if (Object.hasOwn(levels[level]!, '-') && this.take('--')) return wrap(value + this.binary(level));
     return value;
   }
 
@@ -131,7 +165,7 @@ class Calculation {
     if (token === '!') return wrap(this.unary() === 0n);
     if (token === '++' || token === '--') {
       if (!isPlace(this.tokens[0] ?? '')) return this.unary();
-      const place = this.tokens.shift()!;
+      const place = this.locate(this.tokens.shift()!);
       return this.store(place, this.apply(token[0]!, this.load(place), 1n));
     }
     if (token === '(') {
@@ -140,19 +174,21 @@ class Calculation {
     }
     if (/^\d/.test(token)) return this.number(token);
     if (!isPlace(token)) this.fail('syntax error: operand expected');
-    const value = this.load(token);
-    if (this.take('++')) this.store(token, wrap(value + 1n));
-    else if (this.take('--')) this.store(token, wrap(value - 1n));
+    const place = this.locate(token);
+    const value = this.load(place);
+    if (this.take('++')) this.store(place, wrap(value + 1n));
+    else if (this.take('--')) this.store(place, wrap(value - 1n));
     return value;
   }
 
   private number(token: string): bigint {
-    const [, prefix = '', digits = ''] = /^(\d+#|0x|0(?=.))?(.*)$/i.exec(token)!;
+    const [, prefix = '', digits = ''] = /^([1-9]\d*#|0x|0(?=.))?(.*)$/i.exec(token)!;
     const base = Number.parseInt(prefix, 10) || { '': 10, '0': 8 }[prefix] || 16;
+    if (base < 2 || base > allDigits.length) this.fail('invalid arithmetic base');
     let value = 0n;
     for (const digit of digits) {
-      const digitValue = Number.parseInt(digit, base);
-      if (Number.isNaN(digitValue)) this.fail('value too great for base');
+      const digitValue = allDigits.indexOf(base <= 36 ? digit.toLowerCase() : digit);
+      if (digitValue < 0 || digitValue >= base) this.fail('value too great for base');
       value = value * BigInt(base) + BigInt(digitValue);
     }
     return wrap(value);
@@ -172,22 +208,32 @@ class Calculation {
     return wrap(operations.get(operator)!(left, right));
   }
 
-  private locate(place: string): readonly [name: string, key: string | undefined] {
-    const [name, subscript] = splitSubscript(place);
-    return [name, subscript && keyOf(this.variables, name, subscript, this.nesting + 1)];
+  /** Calculates the subscript once, because it may have an effect, as in `a[i++] += 1`. */
+  private locate(token: string): Place {
+    const { name, subscript: typed } = splitSubscript(token);
+    if (typed === undefined || this.skipDepth > 0) return { name };
+    const subscript = typed.replace(/\\(.)|['"]/gs, '$1');
+    return {
+      name,
+      subscript: keyOf(this.context, { name, subscript }, this.nesting + 1) ?? this.fail('bad array subscript'),
+    };
   }
 
-  private load(place: string): bigint {
+  private load({ name, subscript }: Place): bigint {
     if (this.skipDepth > 0) return 0n;
-    return calculate(this.variables, this.variables.get(...this.locate(place)) ?? '', this.nesting + 1);
+    const { variables, options } = this.context.state;
+    const text = specialValue(this.context, name) ?? variables.get(name, subscript);
+    if (text === undefined && options.has('nounset') && !variables.find(name)?.isAssigned)
+      throw new FatalError(`${name}: unbound variable`);
+    return calculate(this.context, text ?? '', this.nesting + 1);
   }
 
-  private store(place: string, value: bigint): bigint {
+  private store(place: Place, value: bigint): bigint {
     if (this.skipDepth > 0) return value;
-    const [name, key] = this.locate(place);
-    this.variables.set(name, String(value), key);
+    if (this.context.state.variables.find(place.name)?.isReadOnly) this.fail('readonly variable');
+    store(this.context, place, String(value));
     return value;
   }
 }
 
-const isPlace = (token: string): boolean => isVariableName(splitSubscript(token)[0]);
+const isPlace = (token: string): boolean => isVariableName(splitSubscript(token).name);

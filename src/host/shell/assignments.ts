@@ -1,70 +1,69 @@
-import { calculate, keyOf, splitSubscript } from './arithmetic';
+import { unlessThrown } from '../../base/unlessFailed';
+import { keyOf, type Place, splitSubscript, store } from './arithmetic';
 import type { Context } from './context';
-import { expandSource, expandText, expandWords } from './expansion';
-import type { ShellState } from './shellState';
-import type { Assignment, Word, WordPart } from './syntax';
+import { CommandError, LineError, WrongSyntax } from './errors';
+import { type Element, expandElements, expandSubscript, expandText } from './expansion';
+import { parameterNamed } from './parameters';
+import type { Assignment } from './syntax';
+import { isVariableName } from './variables';
 
-/** Sets a variable or an element such as a[1], whose subscript is expanded. */
-export function assignText(state: ShellState, place: string, text: string, { append = false } = {}): void {
-  const { variables } = state;
-  const [name, subscript] = splitSubscript(place);
-  const key = subscript === undefined ? undefined : keyOf(variables, name, subscript);
-  const before = append ? (variables.get(name, key) ?? '') : '';
-  const variable = variables.change(name);
-  const value = variable.isInteger ? String(calculate(variables, before) + calculate(variables, text)) : before + text;
-  variables.set(name, value, key);
-  if (state.options.has('allexport')) variable.isExported = true;
-  if (name === 'SECONDS') state.startMs = performance.now() - (Number(value) || 0) * 1000;
+/** The variable or element that a command's argument names, such as `a[$key]`. Undefined if it names none. */
+export async function placeNamed(context: Context, text: string): Promise<Place | undefined> {
+  const place = splitSubscript(text);
+  if (!isVariableName(place.name)) return undefined;
+  if (place.subscript === undefined) return place;
+  // A key that is already expanded may have a single quote or bracket.
+  const parameter = unlessThrown(WrongSyntax, () => parameterNamed(context, text));
+  return parameter ? { name: place.name, subscript: await expandSubscript(context, parameter.subscript) } : place;
+}
+
+/** Like `placeNamed`. @throws CommandError */
+export async function requirePlace(context: Context, text: string, exitCode = 1): Promise<Place> {
+  const place = await placeNamed(context, text);
+  if (!place) throw new CommandError(`\`${text}': not a valid identifier`, exitCode);
+  return place;
 }
 
 /** Runs `name=value` or `name=(...)`. */
-export async function assign(context: Context, { name: place, value, array, append }: Assignment): Promise<void> {
-  const [name, subscript] = splitSubscript(place);
-  if (array) return assignArray(context, name, array, append);
-  const text = value ? await expandText(context, value) : '';
-  const expandedPlace = subscript === undefined ? name : `${name}[${await expandSource(context, subscript)}]`;
-  assignText(context.state, expandedPlace, text, { append });
+export async function assign(context: Context, { name, subscript, value, append }: Assignment): Promise<void> {
+  const [first] = value;
+  if (first?.type !== 'Array') {
+    const text = await expandText(context, value, 'value');
+    store(context, { name, subscript: await expandSubscript(context, subscript) }, text, { append });
+  } else if (subscript) throw new LineError(`${name}: cannot assign list to array member`);
+  else assignArray(context, name, await expandElements(context, first.elements), { append });
 }
 
-async function assignArray(context: Context, name: string, words: readonly Word[], append: boolean): Promise<void> {
+export function assignArray(
+  context: Context,
+  name: string,
+  elements: readonly Element[],
+  { append }: { append: boolean },
+): void {
   const { variables } = context.state;
-  const values = new Map(append ? variables.entries(name) : []);
-  let index = append ? variables.nextIndex(name) : 0;
-  for (const word of words) {
-    const [first] = word.parts;
-    const mayHaveKey = first?.type === 'Glob' && first.pattern.startsWith('[');
-    const [, subscript, value = ''] = (mayHaveKey && /^\[(.*?)\]=(.*)$/s.exec(await expandText(context, word))) || [];
-    if (subscript === undefined) {
-      for (const field of await expandWords(context, [word])) values.set(String(index++), field);
-      continue;
-    }
-    const key = keyOf(variables, name, await expandSource(context, subscript));
-    values.set(key, value);
-    index = Number(key) + 1;
-  }
   const variable = variables.change(name);
-  variable.values = values;
-  if (variable.kind === 'text') variable.kind = 'indexed';
+  variable.isAssigned = true;
+  if (!append) variable.values = new Map();
+  if (variable.kind === 'associative') {
+    for (const { subscript, value, ...how } of withKeys(elements)) {
+      if (subscript === undefined)
+        throw new LineError(`${name}: ${value}: must use subscript when assigning associative array`);
+      store(context, { name, subscript }, value, how);
+    }
+    return;
+  }
+  variable.kind = 'indexed';
+  let next = variables.nextIndex(name);
+  for (const { subscript, value, ...how } of elements) {
+    const key = subscript === undefined ? String(next) : (keyOf(context, { name, subscript }) ?? subscript);
+    store(context, { name, subscript: key }, value, how);
+    next = BigInt(key) + 1n;
+  }
 }
 
-/** The assignment in an argument such as `a=(1 2)` of `declare`, which the parser leaves as one word. */
-export function arrayArgument({ parts }: Word): Assignment | undefined {
-  const [first, ...others] = parts;
-  const [, name, plus, start = ''] = (first?.type === 'Literal' && /^(\w+)(\+?)=\((.*)$/s.exec(first.value)) || [];
-  if (name === undefined) return undefined;
-  const content: WordPart[] = [{ type: 'Literal', value: start }, ...others];
-  const words: WordPart[][] = [[]];
-  for (const part of content) {
-    if (part.type !== 'Literal') {
-      words.at(-1)!.push(part);
-      continue;
-    }
-    const text = part === content.at(-1) ? part.value.replace(/\)$/, '') : part.value;
-    for (const [index, value] of text.split(/\s+/).entries()) {
-      if (index > 0) words.push([]);
-      if (value !== '') words.at(-1)!.push({ type: 'Literal', value });
-    }
-  }
-  const array = words.filter((word) => word.length > 0).map((word): Word => ({ type: 'Word', parts: word }));
-  return { type: 'Assignment', name, value: null, array, append: plus === '+' };
+/** An associative array may be written as `(key value key value)`. */
+function withKeys(elements: readonly Element[]): readonly Element[] {
+  if (elements[0]?.subscript !== undefined) return elements;
+  const keys = elements.filter((_, index) => index % 2 === 0);
+  return keys.map((key, index) => ({ subscript: key.value, value: elements[2 * index + 1]?.value ?? '' }));
 }

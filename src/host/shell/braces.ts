@@ -1,40 +1,68 @@
 import { FatalError } from './errors';
-import type { PartOf, WordPart } from './syntax';
+import { addPart, literal, type Word, type WordPart } from './syntax';
 
-type Range = Extract<PartOf<'BraceExpansion'>['items'][number], { type: 'Range' }>;
+/** A part of a word. Unquoted text is a string, in which each brace and each comma is a token of its own. */
+type Token = string | WordPart;
 
 const maxWords = 1_000_000;
 
 /** The words that `{a,b}` and `{1..3}` in a word stand for. @throws FatalError if they would fill the memory */
-export function expandBraces(parts: readonly WordPart[]): WordPart[][] {
-  let words: WordPart[][] = [[]];
-  for (const part of parts) {
-    const choices = part.type === 'BraceExpansion' ? choicesOf(part) : [[part]];
-    requireRoom(words.length * choices.length);
-    words = words.flatMap((start) => choices.map((choice) => [...start, ...choice]));
+export function expandBraces(word: Word): Word[] {
+  if (!word.some((part) => part.type === 'Literal' && part.value.includes('{'))) return [word];
+  const tokens = word.flatMap((part): Token[] =>
+    part.type === 'Literal' ? part.value.match(/[{,}]|[^{,}]+/g)! : [part],
+  );
+  return expand(tokens).map((each) => {
+    const parts: WordPart[] = [];
+    for (const token of each) addPart(parts, typeof token === 'string' ? literal(token) : token);
+    return parts;
+  });
+}
+
+function expand(tokens: readonly Token[]): (readonly Token[])[] {
+  for (let start = tokens.indexOf('{'); start >= 0; start = tokens.indexOf('{', start + 1)) {
+    const group = groupAt(tokens, start);
+    if (!group) continue;
+    const choices = group.items.length > 1 ? group.items.flatMap(expand) : rangeOf(group.items[0]!);
+    if (!choices) continue;
+    const endings = expand(tokens.slice(group.end + 1));
+    requireRoom(choices.length * endings.length);
+    return choices.flatMap((choice) => endings.map((ending) => [...tokens.slice(0, start), ...choice, ...ending]));
   }
-  return words;
+  return [tokens];
+}
+
+/** What is between the commas of the brace at `start`, and the index of its closing brace. */
+function groupAt(tokens: readonly Token[], start: number): { items: Token[][]; end: number } | undefined {
+  const items: Token[][] = [[]];
+  let depth = 0;
+  for (let end = start + 1; end < tokens.length; end++) {
+    const token = tokens[end]!;
+    if (token === '}' && depth === 0) return { items, end };
+    depth += Number(token === '{') - Number(token === '}');
+    if (token === ',' && depth === 0) items.push([]);
+    else items.at(-1)!.push(token);
+  }
+  return undefined;
 }
 
 function requireRoom(wordCount: number): void {
   if (wordCount > maxWords) throw new FatalError(`brace expansion: more than ${maxWords} words`);
 }
 
-function choicesOf({ items }: PartOf<'BraceExpansion'>): WordPart[][] {
-  return items.flatMap((item): WordPart[][] =>
-    item.type === 'Word' ? expandBraces(item.word.parts) : rangeOf(item).map((value) => [{ type: 'Literal', value }]),
-  );
-}
-
-function rangeOf({ start, end, step = 1, startStr = '', endStr = '' }: Range): string[] {
-  const [first = 0, last = 0] = [start, end].map((each) => (typeof each === 'string' ? each.charCodeAt(0) : each));
-  const distance = (Math.abs(step) || 1) * (first <= last ? 1 : -1);
+function rangeOf([text, ...others]: readonly Token[]): Token[][] | undefined {
+  const range = /^(?:[-+]?\d+\.\.[-+]?\d+|[a-z]\.\.[a-z])(?:\.\.[-+]?\d+)?$/i;
+  if (typeof text !== 'string' || others.length > 0 || !range.test(text)) return undefined;
+  const [start = '', end = '', step = '1'] = text.split('..');
+  const hasLetters = /[a-z]/i.test(start);
+  const [first = 0, last = 0] = [start, end].map((each) => (hasLetters ? each.charCodeAt(0) : Number(each)));
+  const distance = (Math.abs(Number(step)) || 1) * (first <= last ? 1 : -1);
   const length = Math.floor((last - first) / distance) + 1;
   requireRoom(length);
-  const width = /^-?0\d/.test(startStr) || /^-?0\d/.test(endStr) ? Math.max(startStr.length, endStr.length) : 0;
+  const width = /^-?0\d/.test(start) || /^-?0\d/.test(end) ? Math.max(start.length, end.length) : 0;
   return Array.from({ length }, (_, index) => {
     const value = first + index * distance;
-    if (typeof start === 'string') return String.fromCharCode(value);
-    return value < 0 ? `-${String(-value).padStart(width - 1, '0')}` : String(value).padStart(width, '0');
+    if (hasLetters) return [String.fromCharCode(value)];
+    return [value < 0 ? `-${String(-value).padStart(width - 1, '0')}` : String(value).padStart(width, '0')];
   });
 }

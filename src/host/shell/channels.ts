@@ -3,7 +3,7 @@ import { succeeds } from '../../base/unlessFailed';
 import { maxInputBytes } from '../files/wholeText';
 import type { FileSystem } from '../interfaces/files';
 import type { InputChunk, Streams } from '../terminal/streams';
-import { FatalError, onFile } from './errors';
+import { FatalError, onFile, Unsupported } from './errors';
 
 /** Where a command reads. */
 export interface Source {
@@ -31,6 +31,13 @@ export interface Channel {
 
 /** The open file descriptors by number. */
 export type Channels = Map<number, Channel>;
+
+export function freeDescriptor(channels: Channels, lowest: number): number {
+  return channels.has(lowest) ? freeDescriptor(channels, lowest + 1) : lowest;
+}
+
+export const writesTo = (channels: Channels, sink: Sink): boolean =>
+  [...channels.values()].some((each) => each.sink === sink);
 
 /** Small, so that `yes | sed ... | head -1` does little useless work. */
 const pipeBytes = 1 << 13;
@@ -85,11 +92,11 @@ export class Collector implements Sink {
   size = 0;
   private readonly chunks: Uint8Array[] = [];
 
-  /** @throws FatalError if an endless command would fill the memory */
+  /** @throws Unsupported if an endless command would fill the memory */
   write(bytes: Uint8Array): void {
     this.size += bytes.length;
     if (this.size > maxCollectedMegabytes * 2 ** 20) {
-      throw new FatalError(`this shell cannot keep more than ${maxCollectedMegabytes} MB of text in memory`);
+      throw new Unsupported(`more than ${maxCollectedMegabytes} MB of text in memory`);
     }
     this.chunks.push(bytes);
   }

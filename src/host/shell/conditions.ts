@@ -1,14 +1,17 @@
-import { escapePattern, extendedRegex, patternRegex } from '../../base/patterns';
+import { escapeRegex, extendedRegex, patternRegex } from '../../base/patterns';
 import { succeeds, unlessFailed } from '../../base/unlessFailed';
 import type { FileStatus } from '../interfaces/files';
-import { calculate } from './arithmetic';
-import { isTerminal } from './channels';
-import type { Command, Context } from './context';
-import { CommandError, usageExitCode } from './errors';
+import { calculate, keyOf } from './arithmetic';
+import { placeNamed } from './assignments';
+import { isTerminal, Pipe } from './channels';
+import { type Command, type Context, complain } from './context';
+import { ArithmeticError, CommandError, Unsupported, usageExitCode } from './errors';
 import { expandText, piecesOf } from './expansion';
 import { patternOf } from './fields';
+import { deviceOf } from './redirections';
 import { hostPath } from './shellPaths';
-import type { Condition } from './syntax';
+import { specialValue } from './specialVariables';
+import { binaryOperator, type Condition, unaryOperator } from './syntax';
 import { VisibleFiles } from './visibleFiles';
 
 /** Undefined if the file does not exist or cannot be examined. */
@@ -23,37 +26,77 @@ function statusOf(context: Context, name: string, { followsLink = true } = {}): 
 }
 
 function hasAccess(context: Context, name: string, access: 'read' | 'write'): boolean {
+  if (isDevice(context, name)) return true;
   return succeeds(() => context.state.system.files.requireAccess(hostPath(context.state, name), access)) && name !== '';
 }
 
-type UnaryTest = (context: Context, operand: string) => boolean | undefined;
+/** Whether the path is that of a tool or of one of the shell's programs, which need no file. */
+const isOwnProgram = (context: Context, path: string): boolean =>
+  /^(?:\/usr)?\/bin\/[^/]+$/.test(path) && context.runner.pathOf(context, path) !== undefined;
 
+const isDevice = ({ channels }: Context, name: string): boolean =>
+  unlessFailed(() => deviceOf(channels, name)) !== undefined;
+
+async function isSet(context: Context, text: string): Promise<boolean> {
+  const { variables } = context.state;
+  if (/^\w+$/.test(text) && specialValue(context, text) !== undefined) return true;
+  const place = await placeNamed(context, text);
+  const variable = place && variables.find(place.name);
+  if (!place || !variable) return false;
+  if (variable.kind !== 'associative' && /^[@*]$/.test(place.subscript ?? '')) return variable.values.size > 0;
+  return variable.values.has(keyOf(context, place) ?? '');
+}
+
+type UnaryTest = (context: Context, operand: string) => Promise<boolean> | boolean | undefined;
+
+const exists: UnaryTest = (context, name) => isDevice(context, name) || statusOf(context, name) !== undefined;
+const hasModeBit =
+  (bits: number): UnaryTest =>
+  (context, name) =>
+    ((statusOf(context, name)?.mode ?? 0) & bits) !== 0;
+const hasFileType =
+  (type: number): UnaryTest =>
+  (context, name) =>
+    ((statusOf(context, name)?.mode ?? 0) & 0o170000) === type;
 const isLink: UnaryTest = (context, name) => statusOf(context, name, { followsLink: false })?.isSymbolicLink();
 
 const unaryTests: ReadonlyMap<string, UnaryTest> = new Map<string, UnaryTest>([
   ['-z', (_, text) => text === ''],
   ['-n', (_, text) => text !== ''],
-  ['-e', (context, name) => name === '/dev/null' || statusOf(context, name) !== undefined],
+  ['-e', exists],
+  ['-a', exists],
+  ['-b', hasFileType(0o060000)],
+  ['-c', (context, name) => /^\/dev\/(?:null|zero|u?random)$/.test(name) || hasFileType(0o020000)(context, name)],
+  [
+    '-p',
+    (context, name) =>
+      name === '/dev/stdin' ? context.channels.get(0)?.source instanceof Pipe : hasFileType(0o010000)(context, name),
+  ],
+  ['-S', hasFileType(0o140000)],
+  ['-k', hasModeBit(0o1000)],
+  ['-g', hasModeBit(0o2000)],
+  ['-u', hasModeBit(0o4000)],
   ['-f', (context, name) => statusOf(context, name)?.isFile()],
   ['-d', (context, name) => statusOf(context, name)?.isDirectory()],
   ['-s', (context, name) => (statusOf(context, name)?.size ?? 0) > 0],
   ['-r', (context, name) => hasAccess(context, name, 'read')],
   ['-w', (context, name) => hasAccess(context, name, 'write')],
-  ['-x', (context, name) => ((statusOf(context, name)?.mode ?? 0) & 0o111) !== 0],
+  ['-x', hasModeBit(0o111)],
   ['-L', isLink],
   ['-h', isLink],
   ['-t', ({ channels }, descriptor) => isTerminal(channels.get(Number(descriptor)))],
-  ['-v', ({ state }, name) => state.variables.get(name) !== undefined],
+  ['-v', isSet],
+  ['-R', ({ state }, name) => state.variables.findOwn(name)?.isReference],
   ['-o', ({ state }, name) => state.options.has(name)],
 ]);
 
-function testUnary(context: Context, operator: string, operand: string): boolean {
+async function testUnary(context: Context, operator: string, operand: string): Promise<boolean> {
+  if (!unaryOperator.test(operator)) throw new CommandError(`${operator}: unary operator expected`, usageExitCode);
+  if (/[aefrsx]/.test(operator) && isOwnProgram(context, operand)) return true;
   const test = unaryTests.get(operator);
-  if (!test) throw new CommandError(`${operator}: unary operator expected`, usageExitCode);
-  return test(context, operand) ?? false;
+  if (!test && statusOf(context, operand)) throw new Unsupported(`the test ${operator}`);
+  return (await test?.(context, operand)) ?? false;
 }
-
-const binaryOperator = /^(?:==?|!=|<|>|-(?:eq|ne|lt|le|gt|ge|nt|ot|ef))$/;
 
 function testBinary(context: Context, words: readonly string[], toNumber: (text: string) => bigint): boolean {
   const [left = '', operator = '', right = ''] = words;
@@ -75,35 +118,38 @@ function testBinary(context: Context, words: readonly string[], toNumber: (text:
 /** Evaluates the expression in `[[ ... ]]`. @throws CommandError */
 export async function isTrue(context: Context, condition: Condition): Promise<boolean> {
   switch (condition.type) {
-    case 'CondWord':
-      return (await expandText(context, condition.word)) !== '';
-    case 'CondNot':
+    case 'Not':
       return !(await isTrue(context, condition.operand));
-    case 'CondGroup':
-      return isTrue(context, condition.expression);
-    case 'CondAnd':
+    case '&&':
       return (await isTrue(context, condition.left)) && isTrue(context, condition.right);
-    case 'CondOr':
+    case '||':
       return (await isTrue(context, condition.left)) || isTrue(context, condition.right);
-    case 'CondUnary':
+    case 'Unary':
       return testUnary(context, condition.operator, await expandText(context, condition.operand));
-    case 'CondBinary':
+    case 'Binary':
       return compare(context, condition);
   }
 }
 
-async function compare(context: Context, condition: Extract<Condition, { type: 'CondBinary' }>): Promise<boolean> {
+async function compare(context: Context, condition: Extract<Condition, { type: 'Binary' }>): Promise<boolean> {
   const { operator } = condition;
-  const { variables } = context.state;
+  const { variables, options } = context.state;
+  const ignoresCase = options.has('nocasematch');
   const left = await expandText(context, condition.left);
   if (!operator.includes('=')) {
     const right = await expandText(context, condition.right);
-    return testBinary(context, [left, operator, right], (text) => calculate(variables, text));
+    try {
+      return testBinary(context, [left, operator, right], (text) => calculate(context, text));
+    } catch (error) {
+      if (!(error instanceof ArithmeticError)) throw error;
+      complain(context, `[[: ${error.message}`);
+      return false;
+    }
   }
-  const pieces = await piecesOf(context, condition.right.parts);
-  if (operator !== '=~') return patternRegex(patternOf(pieces)).test(left) !== (operator === '!=');
-  const expression = pieces.map(({ kind, text }) => (kind === 'quoted' ? escapePattern(text) : text)).join('');
-  const groups = regexOf(expression).exec(left) ?? [];
+  const pieces = await piecesOf(context, condition.right);
+  if (operator !== '=~') return patternRegex(patternOf(pieces), { ignoresCase }).test(left) !== (operator === '!=');
+  const expression = pieces.map(({ kind, text }) => (kind === 'quoted' ? escapeRegex(text) : text)).join('');
+  const groups = regexOf(expression, { ignoresCase }).exec(left) ?? [];
   variables.setList(
     'BASH_REMATCH',
     Array.from(groups, (group) => group ?? ''),
@@ -111,9 +157,9 @@ async function compare(context: Context, condition: Extract<Condition, { type: '
   return groups.length > 0;
 }
 
-function regexOf(expression: string): RegExp {
+function regexOf(expression: string, how: { ignoresCase: boolean }): RegExp {
   try {
-    return extendedRegex(expression);
+    return extendedRegex(expression, how);
   } catch {
     throw new CommandError(`${expression}: invalid regular expression`, usageExitCode);
   }
@@ -124,37 +170,55 @@ function integerOf(text: string): bigint {
   return BigInt(text);
 }
 
-function testWords(context: Context, words: readonly string[]): boolean {
-  const [first = '', second = ''] = words;
-  if (words.length <= 1) return first !== '';
-  if (words.length === 3 && binaryOperator.test(second)) return testBinary(context, words, integerOf);
-  for (const connective of ['-o', '-a']) {
-    const at = indexOutsideParentheses(words, connective);
-    if (at === undefined) continue;
-    const results = [words.slice(0, at), words.slice(at + 1)].map((side) => testWords(context, side));
-    return connective === '-o' ? results.includes(true) : !results.includes(false);
-  }
-  if (first === '!') return !testWords(context, words.slice(1));
-  if (words.length === 2) return testUnary(context, first, second);
-  if (first === '(' && words.at(-1) === ')') return testWords(context, words.slice(1, -1));
-  const reason = words.length === 3 ? `${second}: binary operator expected` : 'too many arguments';
-  throw new CommandError(reason, usageExitCode);
+/** Up to four words, their number decides which of them are operators. */
+async function testWords(context: Context, words: readonly string[]): Promise<boolean> {
+  const [first = '', second = '', third = ''] = words;
+  const { length } = words;
+  if (length <= 1) return first !== '';
+  if (length === 3 && binaryOperator.test(second)) return testBinary(context, words, integerOf);
+  if (length === 3 && second === '-a') return first !== '' && third !== '';
+  if (length === 3 && second === '-o') return first !== '' || third !== '';
+  if (length <= 4 && first === '!') return !(await testWords(context, words.slice(1)));
+  if (length === 2) return testUnary(context, first, second);
+  if (length <= 4 && first === '(' && words.at(-1) === ')') return testWords(context, words.slice(1, -1));
+  if (length === 3) throw new CommandError(`${second}: binary operator expected`, usageExitCode);
+  const rest = [...words];
+  const result = await takeExpression(context, rest);
+  if (rest.length > 0) throw new CommandError('too many arguments', usageExitCode);
+  return result;
 }
 
-function indexOutsideParentheses(words: readonly string[], wanted: string): number | undefined {
-  let depth = 0;
-  for (const [index, word] of words.entries()) {
-    if (word === wanted && depth === 0 && index > 0 && index < words.length - 1) return index;
-    depth += Number(word === '(') - Number(word === ')');
+/** Evaluates terms that are joined by -a and -o, and removes their words. */
+async function takeExpression(context: Context, words: string[]): Promise<boolean> {
+  let result = await takeTerm(context, words);
+  while (words[0] === '-a' || words[0] === '-o') {
+    if (words.shift() === '-o') return (await takeExpression(context, words)) || result;
+    result = (await takeTerm(context, words)) && result;
   }
-  return undefined;
+  return result;
 }
+
+async function takeTerm(context: Context, words: string[]): Promise<boolean> {
+  const first = words.shift();
+  if (first === undefined) throw new CommandError('argument expected', usageExitCode);
+  if (first === '!') return !(await takeTerm(context, words));
+  if (first === '(') {
+    const result = await takeExpression(context, words);
+    if (words.shift() !== ')') throw new CommandError("`)' expected", usageExitCode);
+    return result;
+  }
+  if (words.length >= 2 && binaryOperator.test(words[0]!))
+    return testBinary(context, [first, ...words.splice(0, 2)], integerOf);
+  return words.length > 0 && unaryOperator.test(first) ? testUnary(context, first, words.shift()!) : first !== '';
+}
+
+const test: Command = async (context, args) => ((await testWords(context, args)) ? 0 : 1);
 
 /** The builtins `test` and `[`. */
 export const testBuiltins: Readonly<Record<string, Command>> = {
-  test: (context, args) => (testWords(context, args) ? 0 : 1),
+  test,
   '[': (context, args) => {
     if (args.at(-1) !== ']') throw new CommandError("missing `]'", usageExitCode);
-    return testWords(context, args.slice(0, -1)) ? 0 : 1;
+    return test(context, args.slice(0, -1));
   },
 };

@@ -48,8 +48,13 @@ export interface Session {
   readonly programs: ComputerPrograms | undefined;
   /** Has the streams of the running line, or of the last one. */
   readonly own: { readonly streams: Streams };
-  /** All jobs that run, also those of subshells. */
-  readonly jobTasks: Set<Task>;
+  /** All jobs that run, also those of subshells, with their descriptors. */
+  readonly jobTasks: Map<Task, Channels>;
+  /** The folders of the first PATH. The tools and the shell's programs stand in for their files. */
+  readonly systemFolders: readonly string[];
+  /** Ends the script, or the typed line, with all its subshells. No redirection hides the message, and no trap runs. */
+  stop(message: string): void;
+  isStopped: boolean;
 }
 
 /** Lets a command such as `eval` or `xargs` run other commands. */
@@ -58,8 +63,9 @@ export interface Runner {
   runCommand(context: Context, command: CommandNode): Promise<number>;
   /** Runs a command whose words are expanded. It is no function and no alias. */
   runWords(context: Context, words: readonly string[]): Promise<number>;
-  /** What `runWords` would run for this name; undefined if there is no such command. */
-  kindOf(context: Context, name: string): 'builtin' | 'file' | undefined;
+  isBuiltin(name: string): boolean;
+  /** The shell's path of the program that a name stands for; undefined if there is none. */
+  pathOf(context: Context, name: string): string | undefined;
 }
 
 /** Where a command runs. */
@@ -80,7 +86,14 @@ export interface Context {
   readonly loopDepth: number;
   /** The number of functions and scripts around the command. */
   readonly callDepth: number;
-  readonly activeAliases?: readonly string[];
+  /** The trap that runs, with `$?` at its start. */
+  readonly trap?: { readonly name: string; readonly exitCode: number };
+  /** This command's redirections are never undone, because it is `exec` or the only command of a job. */
+  readonly keepsRedirectionsOf?: CommandNode | undefined;
+  /** A command around this one has redirections, so descriptors outside `channels` may be open. */
+  readonly isRedirected?: boolean;
+  /** The arguments of a declaration that were typed as `name=(...)`, without quotes. */
+  readonly arrayArguments?: readonly string[];
 }
 
 /** A builtin, or a program that the shell contains. Returns its exit code. @throws CommandError */
@@ -117,10 +130,14 @@ export function printError({ channels }: Context, text: string): void {
   if (text !== '') unlessFailed(() => channels.get(2)?.sink?.write(toBytes(text)));
 }
 
+/** How a message of the shell begins. */
+export function placeInScript({ calls, scriptName }: ShellState, line: number): string {
+  return scriptName === undefined ? 'bash' : `${calls[0]?.file ?? scriptName}: line ${line}`;
+}
+
 /** Prints a message of the shell itself. */
-export function complain(context: Context, message: string): void {
-  const { scriptName, line } = context.state;
-  printError(context, `${scriptName === undefined ? 'bash' : `${scriptName}: line ${line}`}: ${message}\n`);
+export function complain(context: Context, message: string, line = context.state.line): void {
+  printError(context, `${placeInScript(context.state, line)}: ${message}\n`);
 }
 
 /** @throws CommandError if the descriptor is not open for reading */

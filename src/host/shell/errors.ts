@@ -26,6 +26,28 @@ export class FatalError extends Error {
   }
 }
 
+/** An error that ends the running line with its loops and functions. A script goes on, but a subshell does not. */
+export class LineError extends FatalError {}
+
+/** It only fails `((...))`, `[[...]]` and `let`. Elsewhere it ends the line. */
+export class ArithmeticError extends LineError {}
+
+export class WrongSyntax extends FatalError {
+  constructor(
+    message: string,
+    readonly line: number,
+  ) {
+    super(message, usageExitCode);
+  }
+}
+
+/** A part of bash that this shell lacks. It ends the whole script, because any later result could be wrong. */
+export class Unsupported extends FatalError {
+  constructor(feature: string) {
+    super(`${feature}: not supported by this shell`, usageExitCode);
+  }
+}
+
 /** A signal ends the running shell or subshell. */
 export class Signalled {
   constructor(readonly exitCode: number) {}

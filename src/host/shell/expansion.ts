@@ -1,119 +1,126 @@
-import { toText } from '../../base/bytes';
+import { shellQuote } from '../../base/text/shell';
 import { calculate } from './arithmetic';
 import { expandBraces } from './braces';
-import { Collector } from './channels';
 import type { Context } from './context';
-import { FatalError } from './errors';
+import { LineError, WrongSyntax } from './errors';
 import { fieldsOf, type Piece, textOf } from './fields';
-import { expandParameter, refreshVariables } from './parameters';
-import { parse } from './parse';
-import { scratchFile } from './scratchFiles';
-import { shellPath } from './shellPaths';
-import { runToEnd, subshellOf } from './subshell';
-import type { SimpleCommand, Statement, Word, WordPart } from './syntax';
+import { expandParameter } from './parameters';
+import { parse, scannerOf } from './parse';
+import { readHereText } from './parser/words';
+import { substituteCommand, substituteProcess } from './substitutions';
+import type { ArrayElement, Word, WordPart } from './syntax';
+import { expandTildes } from './tildes';
+
+/** An element of `name=(...)` after its expansion. */
+export interface Element {
+  readonly subscript?: string | undefined;
+  readonly append?: boolean;
+  readonly value: string;
+}
+
+/** Whether a word begins like `name=` or `name[subscript]=`. */
+export function looksLikeAssignment(word: Word): boolean {
+  const shape = word.map((part) => (part.type === 'Literal' ? part.value : '"')).join('');
+  return /^[A-Za-z_]\w*(?:\[.*\])?\+?=/.test(shape);
+}
 
 /** The arguments that words stand for. @throws FatalError, as all functions of this file */
 export async function expandWords(context: Context, words: readonly Word[], matchesOnDisks = true): Promise<string[]> {
   const fields: string[][] = [];
-  for (const word of words) {
-    for (const parts of expandBraces(word.parts))
-      fields.push(fieldsOf(context, await piecesOf(context, parts), matchesOnDisks));
+  for (const word of context.state.options.has('braceexpand') ? words.flatMap(expandBraces) : words) {
+    const parts = expandTildes(context.state, word, looksLikeAssignment(word) ? 'assignment' : 'word');
+    fields.push(fieldsOf(context, await expandParts(context, parts, false), matchesOnDisks));
   }
   return fields.flat();
 }
 
-/** Expands a word without splitting it and without matching file names, as in an assignment. */
-export async function expandText(context: Context, word: Word): Promise<string> {
-  return textOf(await piecesOf(context, word.parts));
+/** Expands a word without splitting it and without matching file names. `kind` says where tildes count. */
+export async function expandText(
+  context: Context,
+  word: Word,
+  kind: Parameters<typeof expandTildes>[2] = 'word',
+): Promise<string> {
+  return textOf(await expandParts(context, expandTildes(context.state, word, kind), false));
+}
+
+/** Expands a word, and keeps what was quoted. */
+export function piecesOf(context: Context, word: Word, isQuoted = false): Promise<Piece[]> {
+  return expandParts(context, isQuoted ? word : expandTildes(context.state, word, 'word'), isQuoted);
+}
+
+export async function expandSubscript(context: Context, subscript: Word | undefined): Promise<string | undefined> {
+  return subscript && textOf(await expandParts(context, subscript, true));
+}
+
+/** Expands a text as the lines of a here-document. */
+export async function expandHereText(context: Context, text: string): Promise<string> {
+  try {
+    return textOf(await expandParts(context, readHereText(scannerOf(context, text)), true));
+  } catch (error) {
+    throw error instanceof WrongSyntax ? new LineError(error.message) : error;
+  }
 }
 
 /** The value of the text in `$((...))`. */
-export async function expandArithmetic(context: Context, expression: string): Promise<bigint> {
-  const expanded = await expandSource(context, expression);
-  refreshVariables(context.state, expanded);
-  return calculate(context.state.variables, expanded.replaceAll('"', ''));
+export async function expandArithmetic(context: Context, expression: Word): Promise<bigint> {
+  let text = '';
+  let openBrackets = 0;
+  for (const part of expression) {
+    const expanded = textOf(await expandPart(context, part, true));
+    if (part.type === 'Literal') openBrackets += expanded.split('[').length - expanded.split(']').length;
+    // The key in `counts[$key]` may have any character.
+    text += part.type !== 'Literal' && openBrackets > 0 ? expanded.replace(/[[\]\\'"$]/g, '\\$&') : expanded;
+  }
+  return calculate(context, text);
 }
 
-/** Expands a text that the parser has left as it was typed: arithmetic, or the subscript of an array. */
-export async function expandSource(context: Context, source: string): Promise<string> {
-  const [, quote, text = source] = /^(["'])([^"']*)\1$/.exec(source) ?? [];
-  if (quote === "'" || !/[$`]/.test(text)) return text;
-  const [statement] = await parse(`: <<END_OF_SOURCE\n${text}\nEND_OF_SOURCE`);
-  const { target } = (statement!.pipelines[0]!.commands[0] as SimpleCommand).redirections[0]!;
-  return (await expandText(context, target.type === 'HereDoc' ? target.content : target)).slice(0, -1);
+export async function expandElements(context: Context, elements: readonly ArrayElement[]): Promise<Element[]> {
+  const expanded: Element[] = [];
+  for (const { subscript, append, value } of elements) {
+    if (subscript) {
+      const key = await expandSubscript(context, subscript);
+      expanded.push({ subscript: key, append, value: await expandText(context, value, 'value') });
+    } else for (const field of await expandWords(context, [value])) expanded.push({ value: field });
+  }
+  return expanded;
 }
 
-/** Expands the parts of a word, and keeps what was quoted. */
-export async function piecesOf(context: Context, parts: readonly WordPart[], isQuoted = false): Promise<Piece[]> {
+async function expandParts(context: Context, parts: Word, isQuoted: boolean): Promise<Piece[]> {
   const pieces: Piece[][] = [];
   for (const part of parts) pieces.push(await expandPart(context, part, isQuoted));
   return pieces.flat();
 }
 
 async function expandPart(context: Context, part: WordPart, isQuoted: boolean): Promise<Piece[]> {
-  const { state } = context;
   const as = (kind: Piece['kind'], text: string): Piece[] => [{ kind: isQuoted ? 'quoted' : kind, text }];
   switch (part.type) {
     case 'Literal':
       return as('literal', part.value);
-    case 'SingleQuoted':
-    case 'Escaped':
+    case 'Quoted':
       return as('quoted', part.value);
     case 'DoubleQuoted':
-      return part.parts.length === 0 ? as('quoted', '') : piecesOf(context, part.parts, true);
-    case 'Glob':
-      return as('wildcard', part.pattern);
-    case 'TildeExpansion': {
-      const home = shellPath(state.system, state.variables.get('HOME') ?? state.system.user.homeFolder);
-      return as('quoted', part.user === null && !isQuoted ? home : `~${part.user ?? ''}`);
-    }
-    case 'BraceExpansion': {
-      // Braces are not expanded here, so they are put together again.
-      const items: string[] = [];
-      for (const item of part.items) {
-        items.push(item.type === 'Word' ? await expandText(context, item.word) : `${item.start}..${item.end}`);
-      }
-      return as('literal', `{${items.join(',')}}`);
-    }
-    case 'ArithmeticExpansion':
-      return as('expanded', String(await expandArithmetic(context, part.expression.originalText ?? '')));
-    case 'CommandSubstitution': {
-      const text = toText(await outputOf(context, part.body.statements)).replaceAll('\0', '');
-      let end = text.length;
-      while (text[end - 1] === '\n') end--;
-      return as('expanded', text.slice(0, end));
-    }
+      return part.parts.length === 0 ? as('quoted', '') : expandParts(context, part.parts, true);
+    case 'Arithmetic':
+      return as('expanded', String(await expandArithmetic(context, part.expression)));
+    case 'CommandSubstitution':
+      return as('expanded', await substituteCommand(context, () => part.body));
+    case 'Backquoted':
+      return as('expanded', await substituteCommand(context, () => parse(context, part.text)));
     case 'ProcessSubstitution':
-      if (part.direction === 'output') throw new FatalError('>(...): not supported by this shell');
-      return as('quoted', scratchFile(context, await outputOf(context, part.body.statements)));
-    case 'ParameterExpansion':
-      return expandParameter(state, part, isQuoted, {
-        pieces: (word) => piecesOf(context, word.parts),
-        source: (text) => expandSource(context, text),
+      return as('quoted', await substituteProcess(context, part.direction, part.body));
+    case 'Array':
+      // A command such as `declare` gets the elements as one word, and reads them again.
+      return as('quoted', `(${(await expandElements(context, part.elements)).map(sourceOf).join(' ')})`);
+    case 'BadSubstitution':
+      throw new LineError(`${part.source}: bad substitution`);
+    case 'Parameter':
+      return expandParameter(context, part, isQuoted, {
+        pieces: (word, isInQuotes) => piecesOf(context, word, isInQuotes),
         number: (expression) => expandArithmetic(context, expression),
       });
   }
 }
 
-/** Runs commands in a subshell, and returns their standard output. */
-async function outputOf(context: Context, statements: readonly Statement[]): Promise<Uint8Array> {
-  const sink = new Collector();
-  const subshell = subshellOf(context);
-  subshell.channels.set(1, { sink });
-  subshell.state.options.delete('errexit');
-  const exitCode = await runToEnd(subshell, () => context.runner.runStatements(subshell, withCatForFile(statements)));
-  context.task.throwIfSignalled();
-  context.state.exitCode = exitCode;
-  context.state.substitutionExitCode = exitCode;
-  return sink.bytes();
-}
-
-/** `$(<file)` means `$(cat <file)`. */
-function withCatForFile(statements: readonly Statement[]): readonly Statement[] {
-  const [statement] = statements;
-  const pipeline = statement?.pipelines[0];
-  const command = pipeline?.commands[0];
-  if (command?.type !== 'SimpleCommand' || command.name || command.redirections[0]?.operator !== '<') return statements;
-  const name: Word = { type: 'Word', parts: [{ type: 'SingleQuoted', value: 'cat' }] };
-  return statements.with(0, { ...statement!, pipelines: [{ ...pipeline!, commands: [{ ...command, name }] }] });
+function sourceOf({ subscript, append, value }: Element): string {
+  return (subscript === undefined ? '' : `[${shellQuote(subscript)}]${append ? '+' : ''}=`) + shellQuote(value);
 }

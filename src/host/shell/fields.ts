@@ -1,26 +1,27 @@
-import { escapePattern } from '../../base/patterns';
+import { quotePattern } from '../../base/patterns';
 import type { Context } from './context';
+import { LineError } from './errors';
 import { matchingPaths } from './matchingPaths';
 import type { ShellState } from './shellState';
 
 /** A part of an expanded word. */
 export interface Piece {
   /**
-   * 'quoted' and 'literal' are used as they are, but 'literal' is special in a regular expression. 'wildcard' is a
-   * pattern. 'expanded' is split, and is a pattern. 'boundary' separates the elements of "$@".
+   * 'quoted' is used as it is. 'literal' is a pattern. 'expanded' is split, and is a pattern.
+   * 'boundary' separates the elements of "$@".
    */
-  readonly kind: 'quoted' | 'literal' | 'wildcard' | 'expanded' | 'boundary';
+  readonly kind: 'quoted' | 'literal' | 'expanded' | 'boundary';
   readonly text: string;
 }
 
 /** The joined text of the pieces, without their kinds. */
 export const textOf = (pieces: readonly Piece[]): string => pieces.map(({ text }) => text).join('');
 
-const isPattern = ({ kind }: Piece): boolean => kind === 'wildcard' || kind === 'expanded';
+const isPattern = ({ kind }: Piece): boolean => kind === 'literal' || kind === 'expanded';
 
 /** The pieces as a pattern, in which quoted characters are not special. */
 export function patternOf(pieces: readonly Piece[]): string {
-  return pieces.map((piece) => (isPattern(piece) ? piece.text : escapePattern(piece.text))).join('');
+  return pieces.map((piece) => (isPattern(piece) ? piece.text : quotePattern(piece.text))).join('');
 }
 
 /** The sources of regular expressions for IFS: its white space, and one whole separator between two fields. */
@@ -35,8 +36,10 @@ export function separatorsOf({ variables }: ShellState): { readonly blank: strin
 export function fieldsOf(context: Context, pieces: readonly Piece[], matchesOnDisks: boolean): string[] {
   const { state } = context;
   return split(state, pieces).flatMap((field) => {
-    const mayMatch = field.some(isPattern) && !state.options.has('noglob');
+    const mayMatch =
+      field.some((piece) => isPattern(piece) && /[*?[(]/.test(piece.text)) && !state.options.has('noglob');
     const paths = mayMatch ? matchingPaths(context, patternOf(field), matchesOnDisks) : undefined;
+    if (paths?.length === 0 && state.options.has('failglob')) throw new LineError(`no match: ${textOf(field)}`);
     return paths && (paths.length > 0 || state.options.has('nullglob')) ? paths : [textOf(field)];
   });
 }

@@ -1,36 +1,54 @@
 import { patternRegex } from '../../base/patterns';
-import { Pipe } from './channels';
+import { store } from './arithmetic';
+import { Pipe, writesTo } from './channels';
+import { isBuiltin, pathOf, runWords } from './commandSearch';
 import { isTrue } from './conditions';
 import { type Context, complain, printError, type Runner } from './context';
-import { CommandError, FatalError, Leave, LoopJump, usageExitCode } from './errors';
+import { ArithmeticError, CommandError, Leave, LoopJump, Unsupported } from './errors';
 import { expandArithmetic, expandText, expandWords, piecesOf } from './expansion';
 import { patternOf } from './fields';
 import { startJob } from './jobs';
-import { redirect } from './redirections';
+import { withRedirections } from './redirections';
 import { withScratchFiles } from './scratchFiles';
-import { kindOf, runSimpleCommand, runWords } from './simpleCommand';
-import { runToEnd, runTrap, subshellOf } from './subshell';
-import type { CommandNode, CommandOf, Pipeline, Statement } from './syntax';
+import type { OutputReader } from './shellState';
+import { runSimpleCommand } from './simpleCommand';
+import { closeReader, hasWriters, runToEnd, runTrap, subshellOf, waitForWriters } from './subshell';
+import {
+  type CommandNode,
+  type CommandOf,
+  type Compound,
+  onlyCommandOf,
+  type Pipeline,
+  type Statement,
+  type Word,
+} from './syntax';
+import { isVariableName } from './variables';
 
-/** Runs the syntax tree of just-bash. */
-export const interpreter: Runner = { runStatements, runCommand, runWords, kindOf };
+/** Runs a syntax tree. */
+export const interpreter: Runner = { runStatements, runCommand, runWords, isBuiltin, pathOf };
 
 async function runStatements(context: Context, statements: readonly Statement[]): Promise<number> {
   let exitCode = 0;
   for (const statement of statements) {
     await context.task.takeBreak();
-    if (statement.deferredError) throw new FatalError(statement.deferredError.message, usageExitCode);
-    if (statement.background) startJob(context, statement.sourceText ?? '', (job) => runStatement(job, statement));
-    exitCode = statement.background ? 0 : await runStatement(context, statement);
+    if (context.state.options.has('noexec')) break;
+    if (statement.isJob) startJob(context, statement.source, (job) => runJob(job, statement));
+    exitCode = statement.isJob ? 0 : await runStatement(context, statement);
     context.state.exitCode = exitCode;
   }
   return exitCode;
 }
 
+/** In `$(command >file &)`, the job must give up its pipe, or the substitution would wait for it. */
+function runJob(job: Context, statement: Statement): Promise<number> {
+  const command = onlyCommandOf([statement]);
+  return command ? runCommand({ ...job, keepsRedirectionsOf: command }, command) : runStatement(job, statement);
+}
+
 const tested = (context: Context): Context => ({ ...context, isTested: true });
 
 /** The commands whose own failure counts for `set -e`. The others fail only through the commands inside them. */
-const failingCommands: readonly string[] = ['SimpleCommand', 'Subshell', 'ArithmeticCommand', 'ConditionalCommand'];
+const failingCommands: readonly string[] = ['Simple', 'Subshell', 'Arithmetic', 'Conditional'];
 
 /** Runs pipelines that are joined by && and ||. */
 async function runStatement(context: Context, { pipelines, operators }: Statement): Promise<number> {
@@ -38,15 +56,21 @@ async function runStatement(context: Context, { pipelines, operators }: Statemen
   for (const [index, pipeline] of pipelines.entries()) {
     if (operators[index - 1] === (state.exitCode === 0 ? '||' : '&&')) continue;
     context.task.throwIfSignalled();
-    const isTested = context.isTested || pipeline.negated || index < pipelines.length - 1;
+    const isTested = context.isTested || pipeline.isNegated || index < pipelines.length - 1;
+    const hadErrorTrap = state.traps.has('ERR');
     state.exitCode = await runPipeline(isTested ? tested(context) : context, pipeline);
-    const { commands } = pipeline;
-    if (state.exitCode === 0 || isTested) continue;
-    if (commands.length === 1 && !failingCommands.includes(commands[0]!.type)) continue;
-    if (!context.isInFunction || state.options.has('errtrace')) await runTrap(context, 'ERR');
-    if (state.options.has('errexit')) throw new Leave('shell', state.exitCode);
+    if (state.exitCode !== 0 && !isTested && failsByItself(pipeline)) await reactToFailure(context, { hadErrorTrap });
   }
   return state.exitCode;
+}
+
+const failsByItself = ({ commands }: Pipeline): boolean =>
+  commands.length > 1 || failingCommands.includes(commands[0]!.type);
+
+/** A trap that the failed function itself has set does not run again for its call. */
+async function reactToFailure(context: Context, { hadErrorTrap = true } = {}): Promise<void> {
+  if (hadErrorTrap) await runTrap(context, 'ERR');
+  if (context.state.options.has('errexit')) throw new Leave('shell', context.state.exitCode);
 }
 
 async function runPipeline(context: Context, pipeline: Pipeline): Promise<number> {
@@ -54,88 +78,156 @@ async function runPipeline(context: Context, pipeline: Pipeline): Promise<number
   const { commands } = pipeline;
   const startMs = performance.now();
   const exitCodes = commands.length > 1 ? await runPiped(context, pipeline) : [await runCommand(context, commands[0]!)];
-  variables.setList('PIPESTATUS', exitCodes.map(String));
-  if (pipeline.timed) {
+  if (failsByItself(pipeline)) variables.setList('PIPESTATUS', exitCodes.map(String));
+  if (pipeline.isTimed) {
     const ms = performance.now() - startMs;
     printError(context, `\nreal\t${Math.floor(ms / 60_000)}m${((ms % 60_000) / 1000).toFixed(3)}s\n`);
   }
   const exitCode = exitCodes.findLast((each) => each !== 0 || !options.has('pipefail')) ?? 0;
-  return pipeline.negated ? Number(exitCode === 0) : exitCode;
+  return pipeline.isNegated ? Number(exitCode === 0) : exitCode;
 }
 
 /** Runs each command in its own task, and returns their exit codes. */
-async function runPiped(context: Context, { commands, pipeStderr }: Pipeline): Promise<number[]> {
+async function runPiped(context: Context, { commands }: Pipeline): Promise<number[]> {
   const pipes = commands.slice(1).map(() => new Pipe());
-  const tasks = commands.map((command, index) => {
-    const [source, sink] = [pipes[index - 1], pipes[index]];
-    const subshell = subshellOf(context);
-    if (source) subshell.channels.set(0, { source });
-    if (sink) for (const descriptor of pipeStderr?.[index] ? [1, 2] : [1]) subshell.channels.set(descriptor, { sink });
-    return context.task.startChild(async (task) => {
-      const exitCode = await runToEnd({ ...subshell, task }, (own) => runCommand(own, command));
-      if (source) source.isReaderGone = true;
-      if (sink) sink.isWriterDone = true;
-      return exitCode;
+  const inOwnShell = context.state.options.has('lastpipe') ? commands.at(-1) : undefined;
+  const tasks = commands
+    .filter((command) => command !== inOwnShell)
+    .map((command, index) => {
+      const [source, sink] = [pipes[index - 1], pipes[index]];
+      const subshell = subshellOf(context);
+      if (source) subshell.channels.set(0, { source });
+      if (sink) subshell.channels.set(1, { sink });
+      return context.task.startChild(async (task) => {
+        const exitCode = await runToEnd({ ...subshell, task }, (own) => runCommand(own, command));
+        if (source) source.isReaderGone = true;
+        if (sink) {
+          await waitForWriters({ ...subshell, task }, sink);
+          sink.isWriterDone = true;
+        }
+        return exitCode;
+      });
     });
-  });
   const exitCodes: number[] = [];
-  for (const task of tasks) exitCodes.push(await context.task.join(task));
+  noteCommand(context, commands.at(-1)!);
+  try {
+    const channels = new Map(context.channels).set(0, { source: pipes.at(-1)! });
+    if (inOwnShell) exitCodes[tasks.length] = await runCommand({ ...context, channels }, inOwnShell);
+  } finally {
+    if (inOwnShell) pipes.at(-1)!.isReaderGone = true;
+    for (const [index, task] of tasks.entries()) exitCodes[index] = await context.task.join(task);
+  }
   return exitCodes;
 }
 
+/** Sets `$LINENO` and `$BASH_COMMAND`. */
+function noteCommand({ state, trap }: Context, { type, line, source }: CommandNode): void {
+  state.line = line;
+  if (!trap && failingCommands.includes(type)) state.commandSource = source;
+}
+
 function runCommand(outer: Context, command: CommandNode): Promise<number> {
+  const { state } = outer;
+  const earlierReaders = [...state.outputReaders];
+  noteCommand(outer, command);
   return withScratchFiles(outer, async (context) => {
     try {
-      if (command.type === 'SimpleCommand') return await runSimpleCommand(context, command);
-      if (command.type !== 'FunctionDef') {
-        return await runCompound({ ...context, channels: await redirect(context, command.redirections) }, command);
-      }
-      context.state.functions.set(command.name, command);
-      return 0;
+      if (command.type === 'Simple') return await runSimpleCommand(context, command);
+      const exitCode = await withRedirections(context, command, (redirected) =>
+        runCompound(redirected, command).catch((error: unknown) => exitCodeOfFailure(redirected, error)),
+      );
+      if (exitCode !== undefined) return exitCode;
+      state.exitCode = 1;
+      if (!context.isTested && !failingCommands.includes(command.type)) await reactToFailure(context);
+      return 1;
     } catch (error) {
-      if (!(error instanceof CommandError)) throw error;
-      complain(context, error.message);
-      return error.exitCode;
+      return exitCodeOfFailure(context, error);
+    } finally {
+      if (state.outputReaders.length > 0) await closeUnusedReaders(context, earlierReaders);
     }
   });
 }
 
-async function runCompound(context: Context, command: CommandOf<'FunctionDef'>['body']): Promise<number> {
+function exitCodeOfFailure(context: Context, error: unknown): number {
+  if (!(error instanceof CommandError)) throw error;
+  complain(context, error.message);
+  return error.exitCode;
+}
+
+/** Ends each `>(...)` to which nothing can write after this command. */
+async function closeUnusedReaders(context: Context, earlierReaders: readonly OutputReader[]): Promise<void> {
+  const { state, channels } = context;
+  for (const reader of state.outputReaders.toReversed()) {
+    if (!earlierReaders.includes(reader)) channels.delete(reader.descriptor);
+    else if (context.isRedirected) continue;
+    if (!writesTo(channels, reader.pipe) && !hasWriters(context, reader.pipe)) await closeReader(context, reader);
+  }
+}
+
+/** The value of `((...))`. @throws CommandError */
+function calculated(context: Context, expression: Word): Promise<bigint> {
+  return expandArithmetic(context, expression).catch((error: unknown) => {
+    throw error instanceof ArithmeticError ? new CommandError(`((: ${error.message}`) : error;
+  });
+}
+
+async function runCompound(context: Context, command: Compound & CommandNode): Promise<number> {
+  const { state } = context;
   switch (command.type) {
+    case 'Unsupported':
+      throw new Unsupported(command.keyword);
+    case 'Function': {
+      const { name, body } = command;
+      if (/[$'"\\]/.test(name)) throw new CommandError(`\`${name}': not a valid identifier`);
+      state.functions.set(name, { name, body, file: state.calls[0]?.file ?? state.scriptName ?? 'main' });
+      return 0;
+    }
     case 'Group':
       return runStatements(context, command.body);
     case 'Subshell':
-      return runToEnd(subshellOf(context), (subshell) => runStatements(subshell, command.body));
+      // A job is a subshell already.
+      if (context.keepsRedirectionsOf === command)
+        return runStatements({ ...context, keepsRedirectionsOf: onlyCommandOf(command.body) }, command.body);
+      return runToEnd(subshellOf(context, { loopDepth: 0 }), (subshell) => runStatements(subshell, command.body));
     case 'If':
       for (const { condition, body } of command.clauses) {
         if ((await runStatements(tested(context), condition)) === 0) return runStatements(context, body);
       }
-      return runStatements(context, command.elseBody ?? []);
+      return runStatements(context, command.elseBody);
     case 'While':
     case 'Until':
       return runLoop(context, command.body, async (loop) => {
         const hasSucceeded = (await runStatements(tested(loop), command.condition)) === 0;
         return hasSucceeded === (command.type === 'While');
       });
-    case 'For': {
-      const values = command.words ? await expandWords(context, command.words) : context.state.parameters;
+    case 'For':
+      return runFor(context, command);
+    case 'CountingFor':
       return runLoop(context, command.body, async (_, round) => {
-        if (round < values.length) context.state.variables.set(command.variable, values[round]!);
-        return round < values.length;
-      });
-    }
-    case 'CStyleFor':
-      return runLoop(context, command.body, async (_, round) => {
-        await expandArithmetic(context, (round === 0 ? command.init : command.update)?.originalText ?? '');
-        return (await expandArithmetic(context, command.condition?.originalText?.trim() || '1')) !== 0n;
+        state.line = command.line;
+        await calculated(context, round === 0 ? command.init : command.update);
+        return command.condition.length === 0 || (await calculated(context, command.condition)) !== 0n;
       });
     case 'Case':
       return runCase(context, command);
-    case 'ArithmeticCommand':
-      return Number((await expandArithmetic(context, command.expression.originalText ?? '')) === 0n);
-    case 'ConditionalCommand':
-      return Number(!(await isTrue(context, command.expression)));
+    case 'Arithmetic':
+      return Number((await calculated(context, command.expression)) === 0n);
+    case 'Conditional':
+      return Number(!(await isTrue(context, command.condition)));
   }
+}
+
+async function runFor(context: Context, { variable: name, words, body }: CommandOf<'For'>): Promise<number> {
+  const { variables, parameters } = context.state;
+  if (!isVariableName(name)) throw new CommandError(`\`${name}': not a valid identifier`);
+  const values = words ? await expandWords(context, words) : parameters;
+  return runLoop(context, body, async (_, round) => {
+    const [value, variable] = [values[round], variables.findOwn(name)];
+    if (value === undefined) return false;
+    if (variable?.isReference) variable.values.set('0', value);
+    else store(context, { name }, value);
+    return true;
+  });
 }
 
 /** @param beginRound prepares a round, and returns false if the loop ends */
@@ -163,10 +255,12 @@ async function runLoop(
 async function runCase(context: Context, { word, items }: CommandOf<'Case'>): Promise<number> {
   const text = await expandText(context, word);
   let exitCode = 0;
+  const ignoresCase = context.state.options.has('nocasematch');
   let fallsThrough = false;
   for (const { patterns, body, terminator } of items) {
     let isMatch = fallsThrough;
-    for (const { parts } of patterns) isMatch ||= patternRegex(patternOf(await piecesOf(context, parts))).test(text);
+    for (const pattern of patterns)
+      isMatch ||= patternRegex(patternOf(await piecesOf(context, pattern)), { ignoresCase }).test(text);
     if (!isMatch) continue;
     exitCode = await runStatements(context, body);
     if (terminator === ';;') break;

@@ -1,8 +1,9 @@
 import { currentCommand } from '../process/commandState';
-import { signalExitCodes } from '../process/exitCodes';
+import { notFoundExitCode, signalExitCodes } from '../process/exitCodes';
 import { nullChannel, OwnInput, OwnOutput } from './channels';
+import { parseOptions } from './commands/options';
 import { type Command, type Context, printError, printLines } from './context';
-import { CommandError, usageExitCode } from './errors';
+import { CommandError, Unsupported, usageExitCode } from './errors';
 import type { Job, ShellState } from './shellState';
 import { runToEnd, subshellOf } from './subshell';
 import { Scheduler, type Task } from './tasks';
@@ -27,16 +28,21 @@ export function startJob(context: Context, text: string, action: (context: Conte
     session.jobTasks.delete(task);
     return exitCode;
   });
-  session.jobTasks.add(task);
+  session.jobTasks.set(task, subshell.channels);
   startProcess?.(async () => {
     host = currentCommand();
     await scheduler.runUntilEnd(task, host.sleep);
     await scheduler.runRest(host.sleep);
   });
   const number = (shownJobs(state).at(-1)?.number ?? 0) + 1;
-  const job = { number, id: ++lastJobId, text: text.replace(/\s*&$/, ''), task };
+  const job = { number, id: ++lastJobId, text, task, subshellDepth: state.subshellDepth };
   state.jobs.push(job);
   if (state.isInteractive) printError(context, `[${number}] ${job.id}\n`);
+}
+
+/** Gives the command of `<(...)` or `>(...)` an id for `wait $!`. */
+export function addHiddenJob({ state }: Context, task: Task): void {
+  state.jobs.push({ number: 0, id: ++lastJobId, text: '', task, subshellDepth: state.subshellDepth, isReported: true });
 }
 
 const hasEnded = ({ exitCode }: Task): boolean => exitCode !== undefined;
@@ -68,12 +74,29 @@ async function waitFor({ task }: Context, job: Job): Promise<number> {
   return job.task.exitCode!;
 }
 
-const wait: Command = async (context, names) => {
-  if (names.length === 0) for (const job of context.state.jobs) await waitFor(context, job);
+/** `wait -n` */
+async function waitForFirst(context: Context, names: readonly string[]): Promise<number> {
+  const { state, task } = context;
+  const jobs = shownJobs(state).filter(
+    (job) => names.length === 0 || names.some((name) => jobNamed(state, name) === job),
+  );
+  if (jobs.length === 0) return notFoundExitCode;
+  const findEnded = () => jobs.find((job) => hasEnded(job.task));
+  await task.waitUntil(() => findEnded() !== undefined);
+  return waitFor(context, findEnded()!);
+}
+
+const wait: Command = async (context, args) => {
+  const { options, operands: names } = parseOptions(args, 'fnp:');
+  if (options.has('p')) throw new Unsupported('wait -p');
+  if (options.has('n')) return waitForFirst(context, names);
+  // A subshell lists its parent's jobs, but cannot wait for them.
+  const ownJobs = shownJobs(context.state).filter(({ subshellDepth }) => subshellDepth === context.state.subshellDepth);
+  if (names.length === 0) for (const job of ownJobs) await waitFor(context, job);
   let exitCode = 0;
   for (const name of names) {
     const job = jobNamed(context.state, name);
-    if (!job) throw new CommandError(`pid ${name} is not a child of this shell`, 127);
+    if (!job) throw new CommandError(`pid ${name} is not a child of this shell`, notFoundExitCode);
     exitCode = await waitFor(context, job);
   }
   return exitCode;
@@ -97,20 +120,25 @@ const fg: Command = async (context, [name = '%']) => {
 
 const exitCodesBySignal: Readonly<Record<string, number>> = { ...signalExitCodes, SIGQUIT: 131, SIGKILL: 137 };
 
-/** The exit code for a signal such as TERM, SIGINT or 9. @throws CommandError */
+/** The exit code for a signal such as TERM, SIGINT or 9. @throws Unsupported */
 export function exitCodeOfSignal(signal: string): number {
   const exitCode = exitCodesBySignal[`SIG${signal.toUpperCase().replace(/^SIG/, '')}`] ?? 128 + Number(signal);
   if (Object.values(exitCodesBySignal).includes(exitCode)) return exitCode;
-  throw new CommandError(`${signal}: this shell has only the signals HUP, INT, QUIT, KILL and TERM`);
+  throw new Unsupported(`the signal ${signal}`);
 }
 
 const kill: Command = ({ state }, args) => {
   const names = [...args];
   let signal = 'TERM';
-  if (names[0] === '-s') signal = names.splice(0, 2)[1] ?? '';
+  if (names[0] === '-s' || names[0] === '-n') signal = names.splice(0, 2)[1] ?? '';
   else if (names[0]?.startsWith('-')) signal = names.shift()!.slice(1);
+  if (/^l$/i.test(signal)) throw new Unsupported('kill -l');
   if (names.length === 0) throw new CommandError('usage: kill [-s signal | -signal] pid | %job ...', usageExitCode);
   for (const name of names) {
+    if (name === String(state.system.processes.ownId)) {
+      if (signal === '0') continue;
+      throw new Unsupported('a signal to the shell itself');
+    }
     const job = jobNamed(state, name);
     if (!job || hasEnded(job.task)) {
       throw new CommandError(name.startsWith('%') ? `${name}: no such job` : `(${name}) - No such process`);
@@ -125,6 +153,15 @@ export const jobBuiltins: Readonly<Record<string, Command>> = {
   fg,
   kill,
   wait,
-  jobs: (context, [option]) =>
-    printLines(context, shownJobs(context.state).map(option === '-p' ? ({ id }) => String(id) : report)),
+  jobs: (context, args) => {
+    const { options } = parseOptions(args, 'lpr');
+    const jobs = shownJobs(context.state).filter(({ task }) => !options.has('r') || !hasEnded(task));
+    return printLines(context, jobs.map(options.has('p') ? ({ id }) => String(id) : report));
+  },
+  disown: ({ state }, args) => {
+    const { options, operands } = parseOptions(args, 'ah');
+    const named = (operands.length > 0 ? operands : ['%']).map((name) => jobNamed(state, name));
+    for (const job of options.has('a') ? state.jobs : named) if (job && !options.has('h')) job.isReported = true;
+    return 0;
+  },
 };

@@ -1,9 +1,8 @@
-import type { Bash, Command, createCommandContext } from 'just-bash/browser';
-import { FatalError, usageExitCode } from './errors';
-import type { Statement } from './syntax';
+import type { Command, createCommandContext } from 'just-bash/browser';
 
-// The shell uses two parts of just-bash: its parser, and programs such as find and diff. Its interpreter is not used,
-// because that passes whole texts from one command to the next, so nothing could be printed while a command runs.
+// The shell uses programs of just-bash, such as find and diff. Its interpreter passes whole texts from one command to the
+// next, so nothing could be printed while a command runs. Its parser misreads some words without an error, and loses the
+// lines inside `$(...)`.
 
 /** The programs that the shell takes from just-bash. The build leaves all others out (scripts/build/patches.mjs). */
 export const utilityNames: readonly string[] = (
@@ -12,8 +11,6 @@ export const utilityNames: readonly string[] = (
 ).split(' ');
 
 interface JustBash {
-  /** @throws FatalError */
-  parse(text: string): Promise<readonly Statement[]>;
   program(name: string): Command;
   readonly createCommandContext: typeof createCommandContext;
 }
@@ -36,25 +33,5 @@ async function load(): Promise<JustBash> {
   const bash = new Bash({ defenseInDepth: false });
   // `exec` would run a program without telling whether its output is text or bytes, so the private table is used.
   const { commands } = bash as unknown as { commands: ReadonlyMap<string, Command> };
-  return { parse: parserOf(bash), program: (name) => commands.get(name)!, createCommandContext };
-}
-
-/** `Bash.transform` would change the spaces in the text. So a plugin takes the tree, and leaves nothing to execute. */
-function parserOf(bash: Bash): JustBash['parse'] {
-  bash.registerTransformPlugin({
-    name: 'take-statements',
-    transform: ({ ast }) => ({ ast: { ...ast, statements: [] }, metadata: { statements: ast.statements } }),
-  });
-  return async (text) => {
-    const { metadata, stderr } = await bash.exec(text, { rawScript: true });
-    if (stderr !== '') throw new FatalError(syntaxMessage(stderr), usageExitCode);
-    return (metadata?.statements as Statement[] | undefined) ?? [];
-  };
-}
-
-/** A message of the parser in the words of bash. */
-function syntaxMessage(stderr: string): string {
-  const message = stderr.trim().replace(/^bash: (?:syntax error: )?(?:Parse error at \d+:\d+: |line \d+: )?/, '');
-  if (message.endsWith('got EOF')) return 'syntax error: unexpected end of file';
-  return /syntax error|unexpected EOF/.test(message) ? message : `syntax error: ${message}`;
+  return { program: (name) => commands.get(name)!, createCommandContext };
 }

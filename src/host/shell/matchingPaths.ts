@@ -1,6 +1,7 @@
 import { candidatePaths, hasWildcard } from '../../base/patterns';
 import { unlessFailed } from '../../base/unlessFailed';
 import type { Context } from './context';
+import { Unsupported } from './errors';
 import { hostPath } from './shellPaths';
 import { VisibleFiles } from './visibleFiles';
 
@@ -8,6 +9,9 @@ import { VisibleFiles } from './visibleFiles';
 export function matchingPaths(context: Context, pattern: string, matchesOnDisks: boolean): string[] | undefined {
   if (!hasWildcard(pattern)) return undefined;
   const { state } = context;
+  if (state.options.has('globstar') && /(?:^|\/)\*\*(?:\/|$)/.test(pattern)) throw new Unsupported('** with globstar');
+  if (state.options.has('nocaseglob')) throw new Unsupported('a pattern with nocaseglob');
+  if (state.variables.get('GLOBIGNORE')) throw new Unsupported('a pattern with GLOBIGNORE');
   const files = matchesOnDisks ? new VisibleFiles(context) : state.system.files;
   const namesIn = (path: string) => unlessFailed(() => files.list(hostPath(state, path))) ?? [];
   return candidatePaths(pattern, namesIn, state.options.has('dotglob')).filter((path) => {

@@ -1,175 +1,176 @@
-import { patternRegex, patternSource } from '../../base/patterns';
-import { shellQuote } from '../../base/text/shell';
-import { unseededRandom } from '../process/commandState';
-import { keyOf, splitSubscript } from './arithmetic';
-import { FatalError } from './errors';
-import { type Piece, patternOf, textOf } from './fields';
-import type { ShellState } from './shellState';
-import type { PartOf, Word } from './syntax';
+import { keyOf, store } from './arithmetic';
+import { type Context, complain } from './context';
+import { FatalError, LineError } from './errors';
+import { asBytes, asCharacters } from './escapes';
+import { type Piece, textOf } from './fields';
+import { scannerOf } from './parse';
+import { readParameter } from './parser/words';
+import { countsBytes, type ShellState } from './shellState';
+import { specialValue } from './specialVariables';
+import { literalOf, type Parameter, type Word } from './syntax';
+import { changeOf } from './textChanges';
+import { attributesOf, isVariableName } from './variables';
 
-type Operation = NonNullable<PartOf<'ParameterExpansion'>['operation']>;
-
-/** Expands the words and texts inside `${...}`. */
+/** Expands the words inside `${...}`. */
 export interface InnerExpansion {
-  pieces(word: Word): Promise<Piece[]>;
-  /** Expands the source of a subscript. */
-  source(text: string): Promise<string>;
-  number(expression: string): Promise<bigint>;
+  pieces(word: Word, isQuoted?: boolean): Promise<Piece[]>;
+  number(expression: Word): Promise<bigint>;
 }
-
-/** The letters of `set` and `$-`. */
-export const optionsByLetter: Readonly<Record<string, string>> = {
-  a: 'allexport',
-  C: 'noclobber',
-  e: 'errexit',
-  E: 'errtrace',
-  f: 'noglob',
-  u: 'nounset',
-  x: 'xtrace',
-};
 
 /** What a parameter stands for. An unset parameter has no values. */
 interface Value {
   readonly values: readonly string[];
   /** The sign that asked for all elements. */
-  readonly list?: string;
+  readonly list?: string | undefined;
+  /** The expanded subscript of one element. */
+  readonly subscript?: string;
 }
 
-const computed: ReadonlyMap<string, (state: ShellState) => string | number | undefined> = new Map(
-  Object.entries({
-    '?': (state) => state.exitCode,
-    '#': (state) => state.parameters.length,
-    '!': (state) => state.jobs.at(-1)?.id,
-    '-': (state) =>
-      Object.keys(optionsByLetter)
-        .filter((letter) => state.options.has(optionsByLetter[letter]!))
-        .join(''),
-    $: (state) => state.system.processes.ownId,
-    0: (state) => state.scriptName ?? 'bash',
-    EPOCHSECONDS: () => Math.floor(Date.now() / 1000),
-    LINENO: (state) => state.line,
-  } satisfies Record<string, (state: ShellState) => string | number | undefined>),
-);
+const isListSign = (text: string | undefined): boolean => text === '@' || text === '*';
 
-/** Gives RANDOM and SECONDS their next values, because arithmetic reads them like other variables. */
-export function refreshVariables({ variables, startMs }: ShellState, text: string): void {
-  if (text.includes('RANDOM')) variables.set('RANDOM', String(unseededRandom(32_768)));
-  if (text.includes('SECONDS')) variables.set('SECONDS', String(Math.floor((performance.now() - startMs) / 1000)));
+/** Reads a text such as `name` or `name[$key]`. Undefined if it names no parameter. */
+export function parameterNamed(context: Context, text: string): Parameter | undefined {
+  const scanner = scannerOf(context, text);
+  const parameter = readParameter(scanner);
+  return scanner.next === '' && !parameter?.prefix && !parameter?.operator ? parameter : undefined;
 }
 
 /** Expands `$name` or `${...}`. @throws FatalError */
 export async function expandParameter(
-  state: ShellState,
-  { parameter, operation }: PartOf<'ParameterExpansion'>,
+  context: Context,
+  parameter: Parameter,
   isQuoted: boolean,
   inner: InnerExpansion,
 ): Promise<Piece[]> {
+  const { state } = context;
+  const { prefix, name, operator = '', operands } = parameter;
   const toPieces = (value: Value) => piecesOf(state, value, isQuoted);
-  if (operation?.type === 'ArrayKeys' || operation?.type === 'VarNamePrefix') {
-    const values =
-      operation.type === 'ArrayKeys'
-        ? state.variables.entries(operation.array).map(([key]) => key)
-        : state.variables.names().filter((name) => name.startsWith(operation.prefix));
-    return toPieces({ values, list: operation.star ? '*' : '@' });
+  const names = prefix === '!' && namesFor(state, parameter);
+  if (names) return toPieces(names);
+  const value = await lookUp(context, parameter, inner);
+  if (prefix === '!') {
+    const target = targetOf(context, name, value);
+    return expandParameter(context, { ...target, operator, operands }, isQuoted, inner);
   }
-  const value = await lookUp(state, parameter, inner);
-  if (operation?.type === 'Indirection') {
-    const named = { parameter: value.values[0] ?? '', operation: operation.innerOp ?? null };
-    return expandParameter(state, { type: 'ParameterExpansion', ...named }, isQuoted, inner);
-  }
-  if (operation && 'checkEmpty' in operation) {
-    const isMissing = value.values.length === 0 || (operation.checkEmpty && value.values.join(' ') === '');
-    if (isMissing === (operation.type === 'UseAlternative')) return toPieces(value);
-    const pieces = operation.word ? await inner.pieces(operation.word) : [];
-    if (operation.type === 'ErrorIfUnset') {
-      const reason = operation.checkEmpty ? 'parameter null or not set' : 'parameter not set';
-      throw new FatalError(`${parameter}: ${textOf(pieces) || reason}`);
+  const shownName = value.subscript === undefined ? name : `${name}[${value.subscript}]`;
+  if (/[-=?+]/.test(operator)) {
+    const isEmpty = (isQuoted ? textOf(toPieces(value)) : value.values.join(' ')) === '';
+    const isMissing = value.values.length === 0 || (operator.startsWith(':') && isEmpty);
+    if (isMissing === operator.endsWith('+')) return toPieces(value);
+    const pieces = await inner.pieces(operands[0]!, isQuoted);
+    if (operator.endsWith('?')) {
+      const reason = operator === ':?' ? 'parameter null or not set' : 'parameter not set';
+      throw new FatalError(`${shownName}: ${textOf(pieces) || reason}`);
     }
-    if (operation.type === 'AssignDefault') state.variables.set(parameter, textOf(pieces));
-    return [...toPieces({ values: [] }), ...pieces.map((piece) => asPartOfValue(piece, isQuoted))];
+    if (!operator.endsWith('=')) return [...toPieces({ values: [] }), ...pieces.map(asPartOfValue)];
+    if (!isVariableName(name) || value.list) throw new LineError(`$${name}: cannot assign in this way`);
+    return toPieces({ values: [store(context, { name, subscript: value.subscript }, textOf(pieces))] });
   }
-  if (value.values.length === 0 && !value.list && state.options.has('nounset')) {
-    throw new FatalError(`${/^\d/.test(parameter) ? '$' : ''}${parameter}: unbound variable`);
+  const countsElements = prefix === '#' && parameter.subscript !== undefined;
+  const isUnbound = countsElements ? !state.variables.find(name)?.isAssigned : value.values.length === 0 && !value.list;
+  if (isUnbound && state.options.has('nounset')) {
+    throw new FatalError(`${isVariableName(name) ? '' : '$'}${shownName}: unbound variable`);
   }
-  return toPieces(operation ? await changed(value, parameter, operation, inner) : value);
+  return toPieces(prefix || operator ? await changed(state, value, parameter, inner) : value);
 }
 
-function asPartOfValue({ kind, text }: Piece, isQuoted: boolean): Piece {
-  if (kind === 'boundary' || kind === 'quoted') return { kind, text };
-  return { kind: isQuoted ? 'quoted' : 'expanded', text };
+/** The names or keys for which a parameter with `!` asks. Undefined if its value names another parameter. */
+function namesFor({ variables }: ShellState, { name, subscript, operator }: Parameter): Value | undefined {
+  if (isListSign(operator) && !subscript) {
+    const values = variables.names().filter((each) => each.startsWith(name) && variables.find(each)?.isAssigned);
+    return { values, list: operator };
+  }
+  if (operator) return undefined;
+  const list = literalOf(subscript);
+  if (isListSign(list)) return { values: variables.entries(name).map(([key]) => key), list };
+  return variables.resolve(name) === name ? undefined : { values: [variables.resolve(name)] };
 }
 
-async function lookUp(state: ShellState, parameter: string, inner: InnerExpansion): Promise<Value> {
-  const { variables, parameters } = state;
-  const single = (value: string | number | undefined) => ({ values: value === undefined ? [] : [String(value)] });
-  const [name, subscript] = splitSubscript(parameter);
-  refreshVariables(state, name);
-  if (name === '@' || name === '*') return { values: parameters, list: name };
-  if (computed.has(name)) return single(computed.get(name)!(state));
-  if (/^\d+$/.test(name)) return single(parameters[Number(name) - 1]);
-  if (subscript === undefined) return single(variables.get(name));
-  if (subscript === '@' || subscript === '*') {
-    return { values: variables.entries(name).map(([, value]) => value), list: subscript };
+/** The parameter for `${!name}`. */
+function targetOf(context: Context, name: string, { values }: Value): Parameter {
+  if (values.length === 0) {
+    if (isVariableName(name) && !context.state.variables.find(name))
+      throw new LineError(`${name}: invalid indirect expansion`);
+    // No variable has this name, so it is unset.
+    return { type: 'Parameter', name: `!${name}`, operands: [] };
   }
-  return single(variables.get(name, keyOf(variables, name, await inner.source(subscript))));
+  const target = parameterNamed(context, values.join(' '));
+  if (!target) throw new LineError(`${values.join(' ')}: invalid variable name`);
+  return target;
+}
+
+const asPartOfValue = ({ kind, text }: Piece): Piece => ({ kind: kind === 'literal' ? 'expanded' : kind, text });
+
+async function lookUp(context: Context, parameter: Parameter, inner: InnerExpansion): Promise<Value> {
+  const { variables, parameters } = context.state;
+  const { name } = parameter;
+  const valuesOf = (value: string | undefined) => (value === undefined ? [] : [value]);
+  if (isListSign(name)) return { values: parameters, list: name };
+  const special = specialValue(context, name);
+  if (special !== undefined || !parameter.subscript) return { values: valuesOf(special ?? variables.get(name)) };
+  const list = literalOf(parameter.subscript);
+  if (isListSign(list)) return { values: variables.entries(name).map(([, value]) => value), list };
+  const subscript = textOf(await inner.pieces(parameter.subscript, true));
+  const key = keyOf(context, { name, subscript });
+  if (key === undefined) complain(context, `${name}: bad array subscript`);
+  return { values: valuesOf(key && variables.get(name, key)), subscript };
 }
 
 function piecesOf({ variables }: ShellState, { values, list }: Value, isQuoted: boolean): Piece[] {
   const kind = isQuoted ? 'quoted' : 'expanded';
-  if (!list || (list === '*' && isQuoted))
-    return [{ kind, text: values.join((variables.get('IFS') ?? ' ').charAt(0)) }];
-  const boundary: Piece = { kind: 'boundary', text: ' ' };
+  const [separator = ''] = list === '*' ? (variables.get('IFS') ?? ' ') : ' ';
+  if (!list || (list === '*' && isQuoted)) return [{ kind, text: values.join(separator) }];
+  const boundary: Piece = { kind: 'boundary', text: separator };
   return values.flatMap((text): Piece[] => [boundary, { kind, text }]).slice(1);
 }
 
-async function changed(value: Value, parameter: string, operation: Operation, inner: InnerExpansion): Promise<Value> {
-  const { values, list } = value;
-  const characters = () => [...(values[0] ?? '')];
-  if (operation.type === 'Length') return { values: [String(list ? values.length : characters().length)] };
-  if (operation.type !== 'Substring') return { ...value, values: values.map(await changeOf(operation, inner)) };
-  const offset = Number(await inner.number(operation.offset.originalText ?? ''));
-  const length = operation.length ? Number(await inner.number(operation.length.originalText ?? '')) : undefined;
-  const slice = (all: readonly string[]) => (offset < -all.length ? [] : all.slice(offset).slice(0, length));
-  if (!list) return { values: [slice(characters()).join('')] };
-  return { list, values: slice(parameter === list ? ['bash', ...values] : values) };
+async function changed(
+  state: ShellState,
+  { values, list }: Value,
+  parameter: Parameter,
+  inner: InnerExpansion,
+): Promise<Value> {
+  const { prefix, name, operator = '', operands } = parameter;
+  const inUnits = countsBytes(state) ? asBytes : (text: string) => text;
+  const characters = () => [...inUnits(values[0] ?? '')];
+  if (prefix === '#') return { values: [String(list ? values.length : characters().length)] };
+  if (operator === '@a')
+    return { list, values: (list ? values : ['']).map(() => attributesOf(state.variables.find(name))) };
+  if (operator === ':') {
+    const offset = await inner.number(operands[0]!);
+    const length = operands[1] && Number(await inner.number(operands[1]));
+    const isArray = list !== undefined && state.variables.find(name)?.kind !== 'text';
+    const rest = isArray ? elementsFrom(state, name, values, offset) : from(characters(), offset);
+    if (length !== undefined && rest.length > 0 && length < (isArray ? 0 : -rest.length)) {
+      throw new LineError(`${length}: substring expression < 0`);
+    }
+    return isArray
+      ? { list, values: rest.slice(0, length) }
+      : { values: [asCharacters(rest.slice(0, length).join(''))] };
+  }
+  const expanded: Piece[][] = [];
+  for (const word of operands)
+    expanded.push((await inner.pieces(word)).map(({ kind, text }) => ({ kind, text: inUnits(text) })));
+  const change = changeOf(operator, expanded, state.options);
+  return { list, values: values.map((text) => asCharacters(change(inUnits(text)))) };
 }
 
-/** An operation that changes each value by itself. */
-async function changeOf(operation: Operation, inner: InnerExpansion): Promise<(text: string) => string> {
-  switch (operation.type) {
-    case 'PatternRemoval': {
-      const regex = patternRegex(patternOf(await inner.pieces(operation.pattern)));
-      return (text) => withoutMatch(text, regex, operation);
-    }
-    case 'PatternReplacement': {
-      const { anchor, all } = operation;
-      const source = patternSource(patternOf(await inner.pieces(operation.pattern)));
-      const replacement = operation.replacement ? textOf(await inner.pieces(operation.replacement)) : '';
-      const anchored = `${anchor === 'start' ? '^' : ''}(?:${source})${anchor === 'end' ? '$' : ''}`;
-      const regex = new RegExp(anchored, all ? 'gsu' : 'su');
-      return (text) => text.replace(regex, (match) => (match === '' && !anchor ? '' : replacement));
-    }
-    case 'CaseModification': {
-      const change = (text: string) => (operation.direction === 'upper' ? text.toUpperCase() : text.toLowerCase());
-      const regex = patternRegex(operation.pattern ? patternOf(await inner.pieces(operation.pattern)) || '?' : '?');
-      return (text) => text.replace(operation.all ? /./gsu : /./su, (each) => (regex.test(each) ? change(each) : each));
-    }
-    case 'Transform':
-      if (operation.operator === 'Q') return shellQuote;
-      if (operation.operator === 'U') return (text) => text.toUpperCase();
-      if (operation.operator === 'L') return (text) => text.toLowerCase();
-      throw new FatalError(`@${operation.operator}: not supported by this shell`);
-    default:
-      throw new FatalError('bad substitution');
-  }
-}
+const from = (all: readonly string[], offset: bigint): string[] =>
+  offset < -all.length ? [] : all.slice(Number(offset));
 
-function withoutMatch(text: string, regex: RegExp, { side, greedy }: { side: string; greedy: boolean }): string {
-  for (let step = 0; step <= text.length; step++) {
-    const length = greedy ? text.length - step : step;
-    const cut = side === 'prefix' ? length : text.length - length;
-    const [before, after] = [text.slice(0, cut), text.slice(cut)];
-    if (regex.test(side === 'prefix' ? before : after)) return side === 'prefix' ? after : before;
-  }
-  return text;
+/** The elements for `${name[@]:offset}`. In an array with gaps, the offset is an index. */
+function elementsFrom(
+  { variables, scriptName }: ShellState,
+  name: string,
+  values: readonly string[],
+  offset: bigint,
+): string[] {
+  if (isListSign(name)) return from([scriptName ?? 'bash', ...values], offset);
+  // bash counts the elements of an associative array from 1.
+  if (variables.find(name)?.kind === 'associative') return from(values, offset > 0n ? offset - 1n : offset);
+  const first = offset < 0n ? variables.nextIndex(name) + offset : offset;
+  return variables
+    .entries(name)
+    .filter(([key]) => first >= 0n && BigInt(key) >= first)
+    .map(([, value]) => value);
 }

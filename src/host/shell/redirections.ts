@@ -1,47 +1,100 @@
-import { toBytes } from '../../base/bytes';
 import { unseededRandom } from '../process/commandState';
-import { type Channel, type Channels, endlessSource, fileSink, nullChannel, sourceOf } from './channels';
-import type { Context } from './context';
-import { CommandError, onFile } from './errors';
-import { expandText, expandWords } from './expansion';
+import {
+  type Channel,
+  type Channels,
+  endlessSource,
+  fileSink,
+  freeDescriptor,
+  nullChannel,
+  sourceOf,
+} from './channels';
+import { type Context, complain } from './context';
+import { CommandError, LineError, onFile, Unsupported } from './errors';
+import { encoded } from './escapes';
+import { expandHereText, expandText, expandWords } from './expansion';
 import { hostPath } from './shellPaths';
-import type { Redirection } from './syntax';
+import type { CommandNode, Redirection } from './syntax';
 import { VisibleFiles } from './visibleFiles';
 
-/** The descriptors of a command with these redirections. @throws CommandError */
-export async function redirect(context: Context, redirections: readonly Redirection[]): Promise<Channels> {
-  if (redirections.length === 0) return context.channels;
-  const channels = new Map(context.channels);
-  for (const redirection of redirections) await applyRedirection({ ...context, channels }, redirection);
-  return channels;
+/** Runs an action with a command's redirections. If one fails, it prints the reason and returns undefined. */
+export async function withRedirections(
+  outer: Context,
+  command: CommandNode,
+  action: (context: Context) => Promise<number>,
+): Promise<number | undefined> {
+  if (command.redirections.length === 0) return action(outer);
+  const isKept = outer.keepsRedirectionsOf === command;
+  const context = isKept ? outer : { ...outer, channels: new Map(outer.channels), isRedirected: true };
+  const temporary: number[] = [];
+  try {
+    for (const redirection of command.redirections) temporary.push(...(await redirect(context, redirection)));
+  } catch (error) {
+    if (!(error instanceof CommandError || error instanceof LineError)) throw error;
+    complain(context, error.message);
+    return undefined;
+  }
+  try {
+    return await action(context);
+  } finally {
+    // What an `exec` inside the command has done to other descriptors stays.
+    for (const descriptor of [...outer.channels.keys(), ...context.channels.keys()]) {
+      if (!temporary.includes(descriptor)) setChannel(outer.channels, descriptor, context.channels.get(descriptor));
+    }
+  }
 }
 
-async function applyRedirection(context: Context, { fd, fdVariable, operator, target }: Redirection): Promise<void> {
+function setChannel(channels: Channels, descriptor: number, channel: Channel | undefined): void {
+  if (channel) channels.set(descriptor, channel);
+  else channels.delete(descriptor);
+}
+
+/** Returns the descriptors that it changes only for its command. */
+async function redirect(context: Context, redirection: Redirection): Promise<number[]> {
   const { channels, state } = context;
-  if (operator === '<>' || fdVariable !== undefined) {
-    throw new CommandError(`${fdVariable ? `{${fdVariable}}` : ''}${operator}: not supported by this shell`);
+  const { operator, descriptor = operator.startsWith('<') ? 0 : 1 } = redirection;
+  const target = await targetOf(context, redirection);
+  const isCopy = operator.endsWith('&') && /^(?:\d+-?|-)$/.test(target);
+  const channel = isCopy ? copyChannel(channels, target) : openChannel(context, operator, target);
+  if (typeof descriptor === 'string') {
+    const number = channel ? freeDescriptor(channels, 10) : Number(state.variables.get(descriptor));
+    setChannel(channels, number, channel);
+    if (channel) state.variables.set(descriptor, String(number));
+    return [];
   }
-  const descriptor = fd ?? (operator.startsWith('<') ? 0 : 1);
-  const useText = (text: string) => void channels.set(descriptor, { source: sourceOf(toBytes(text)) });
-  if (target.type === 'HereDoc') {
-    const text = await expandText(context, target.content);
-    return useText(target.stripTabs ? text.replace(/^\t+/gm, '') : text);
-  }
-  if (operator === '<<<') return useText(`${await expandText(context, target)}\n`);
+  const descriptors = operator.includes('&') && !isCopy ? [descriptor, 2] : [descriptor];
+  for (const each of descriptors) setChannel(channels, each, channel);
+  return descriptors;
+}
+
+/** The name of the file, or the text of a here-document. */
+async function targetOf(context: Context, { operator, target, hereDocument }: Redirection): Promise<string> {
+  if (hereDocument) return hereDocument.isQuoted ? hereDocument.text : expandHereText(context, hereDocument.text);
+  if (operator === '<<<') return `${await expandText(context, target)}\n`;
   const [name, ...others] = await expandWords(context, [target]);
   if (name === undefined || others.length > 0) throw new CommandError('ambiguous redirect');
-  if (operator.endsWith('&') && name === '-') channels.delete(descriptor);
-  else if (operator.endsWith('&') && /^\d+$/.test(name)) channels.set(descriptor, channelAt(channels, Number(name)));
-  else if (operator.startsWith('<')) channels.set(descriptor, openToRead(context, name));
-  else {
-    const isProtected = operator === '>' && state.options.has('noclobber');
-    if (isProtected && !deviceOf(channels, name) && state.system.files.exists(hostPath(state, name))) {
-      throw new CommandError(`${name}: cannot overwrite existing file`);
-    }
-    const channel = openToWrite(context, name, { append: operator.endsWith('>>') });
-    channels.set(descriptor, channel);
-    if (operator.includes('&')) channels.set(2, channel);
+  return name;
+}
+
+/** The channel for `>&2`, for `>&2-`, which also closes 2, or none for `>&-`. */
+function copyChannel(channels: Channels, target: string): Channel | undefined {
+  if (target === '-') return undefined;
+  const descriptor = Number.parseInt(target, 10);
+  const channel = channelAt(channels, descriptor);
+  if (target.endsWith('-')) channels.delete(descriptor);
+  return channel;
+}
+
+function openChannel(context: Context, operator: string, target: string): Channel {
+  const { channels, state } = context;
+  if (operator.startsWith('<<')) return { source: sourceOf(encoded(target)) };
+  if (/^\/dev\/(?:tcp|udp)\//.test(target)) throw new Unsupported(target);
+  if (operator === '<>') throw new Unsupported('<>');
+  if (operator.startsWith('<')) return openToRead(context, target);
+  const isProtected = (operator === '>' || operator === '&>') && state.options.has('noclobber');
+  if (isProtected && !deviceOf(channels, target) && state.system.files.exists(hostPath(state, target))) {
+    throw new CommandError(`${target}: cannot overwrite existing file`);
   }
+  return openToWrite(context, target, { append: operator.endsWith('>>') });
 }
 
 function channelAt(channels: Channels, descriptor: number): Channel {

@@ -4,20 +4,22 @@ import { currentCommand } from '../process/commandState';
 import { signalExitCodes } from '../process/exitCodes';
 import type { Streams } from '../terminal/streams';
 import { type Channels, OwnInput, OwnOutput } from './channels';
+import { ownCommandNames } from './commandSearch';
 import type { Context, Session, StartProcess } from './context';
-import { Leave } from './errors';
+import { Leave, usageExitCode } from './errors';
 import { interpreter } from './interpreter';
 import { reportEndedJobs } from './jobs';
 import { runText } from './parse';
-import { shellPath } from './shellPaths';
-import { newState, type ShellState } from './shellState';
-import { ownCommandNames } from './simpleCommand';
+import { hostPath, searchFolders, shellPath } from './shellPaths';
+import { beginScript, newState, type ShellState } from './shellState';
 import { exitCodeAfter, runToEnd } from './subshell';
 import { Scheduler, type Sleep, type Task } from './tasks';
 
-// The shell without bash needs only a `ShellSystem`. It borrows the parser and some programs from just-bash. The text
+// The shell without bash needs only a `ShellSystem`. It borrows some programs from just-bash. The text
 // programs (sed, awk, grep) are ours, because those of just-bash give wrong results without an error. Each paragraph in
 // test/host/shell/scripts must print the same in this shell and in bash.
+
+const realBashAdvice = '. A test gets the real bash with cluster.env, and a lab with --shell';
 
 export interface SessionOptions {
   readonly system: ShellSystem;
@@ -39,12 +41,17 @@ export class ShellSession {
   hasExited = false;
   private readonly state: ShellState;
   private readonly scheduler = new Scheduler();
-  private readonly jobTasks = new Set<Task>();
+  private readonly jobTasks = new Map<Task, Channels>();
   private readonly channels: Channels = new Map();
+  private readonly systemFolders: readonly string[];
+  /** Whether something that the shell lacks has ended a line or the script. */
+  private isStopped = false;
   private input: OwnInput | undefined;
 
   constructor(private readonly options: SessionOptions) {
     this.state = newState(options.system, options.folder, options.environment);
+    const folders = ['/usr/bin', '/bin', ...searchFolders(options.system, options.environment.PATH ?? '')];
+    this.systemFolders = folders.map((folder) => hostPath(this.state, folder));
     this.state.isInteractive = options.isInteractive ?? true;
     if (this.state.isInteractive) this.state.options.add('expand_aliases');
   }
@@ -98,6 +105,7 @@ export class ShellSession {
         if (this.hasExited) await runToEnd(context, () => Promise.reject(error));
         else this.state.exitCode = exitCodeAfter(context, error);
       }
+      if (context.session.isStopped) this.state.exitCode = usageExitCode;
       if (this.state.isInteractive) reportEndedJobs(context);
       return this.state.exitCode;
     });
@@ -106,22 +114,41 @@ export class ShellSession {
   /** Runs a whole script. Its jobs cannot outlive this process, so it also waits for them. */
   async runScript(name: string, text: string, streams: Streams): Promise<number> {
     const { sleep } = currentCommand();
-    this.state.scriptName = name;
+    beginScript(this.state, name);
     const exitCode = await this.runInTask(streams, sleep, (context) => runToEnd(context, () => runText(context, text)));
     await this.scheduler.runRest(sleep);
-    return exitCode;
+    return this.isStopped ? usageExitCode : exitCode;
   }
 
   /** Tells the jobs to end. */
   close(): void {
-    for (const task of this.jobTasks) task.kill(signalExitCodes.SIGHUP);
+    for (const task of this.jobTasks.keys()) task.kill(signalExitCodes.SIGHUP);
   }
 
   private runInTask(streams: Streams, sleep: Sleep, action: (context: Context) => Promise<number>): Promise<number> {
-    const { state, channels, scheduler, jobTasks } = this;
+    const { state, channels, scheduler, jobTasks, systemFolders } = this;
     const input = this.connect(streams);
     const { tools, startProcess, programs, extraPrograms = new Map() } = this.options;
-    const session: Session = { tools, startProcess, programs, extraPrograms, jobTasks, own: input };
+    const stop = (message: string) => {
+      if (session.isStopped) return;
+      session.isStopped = true;
+      this.isStopped = true;
+      input.streams.output.write(2, `${message}${state.isInteractive ? '' : realBashAdvice}\n`);
+      input.streams.output.flush();
+      main.kill(signalExitCodes.SIGTERM);
+      if (!state.isInteractive) this.close();
+    };
+    const session: Session = {
+      tools,
+      startProcess,
+      programs,
+      extraPrograms,
+      jobTasks,
+      systemFolders,
+      own: input,
+      stop,
+      isStopped: false,
+    };
     const shared = { state, channels, session, process: currentCommand(), runner: interpreter };
     const main = scheduler.start((task) => action({ ...shared, task, scratchFiles: [], loopDepth: 0, callDepth: 0 }));
     return scheduler.runUntilEnd(main, sleep);

@@ -1,7 +1,9 @@
 import type { Environment } from '../interfaces/processes';
 import type { ShellSystem } from '../interfaces/shell';
+import type { Pipe } from './channels';
+import { defaultOptions } from './shellOptions';
 import { shellPath } from './shellPaths';
-import type { CommandOf } from './syntax';
+import type { CommandNode } from './syntax';
 import type { Task } from './tasks';
 import { Variables } from './variables';
 
@@ -13,8 +15,33 @@ export interface Job {
   readonly id: number;
   readonly text: string;
   readonly task: Task;
+  /** That of the shell that has started it. */
+  readonly subshellDepth: number;
   /** The user knows that the job has ended. */
   isReported?: true;
+}
+
+export interface ShellFunction {
+  readonly name: string;
+  readonly file: string;
+  readonly body: CommandNode;
+}
+
+/** A running function, sourced file or script. */
+export interface Call {
+  readonly name: string;
+  /** The file that has its code. */
+  readonly file: string;
+  /** The caller's line. */
+  readonly line: number;
+}
+
+/** The command in `>(...)`. */
+export interface OutputReader {
+  readonly pipe: Pipe;
+  readonly task: Task;
+  /** The number in /dev/fd/63. */
+  readonly descriptor: number;
 }
 
 /** What one command leaves for the next one. */
@@ -24,14 +51,26 @@ export interface ShellState {
   /** The host's path of the working directory. */
   folder: string;
   readonly variables: Variables;
-  readonly functions: Map<string, CommandOf<'FunctionDef'>>;
+  readonly functions: Map<string, ShellFunction>;
   readonly exportedFunctions: Set<string>;
   readonly aliases: Map<string, string>;
   /** The long names of `set -o`, and the names of `shopt`. */
   readonly options: Set<string>;
-  /** Commands by the name of a signal without SIG, or by EXIT or ERR. */
+  /** Commands by the name of a signal without SIG, or by EXIT, ERR or RETURN. */
   readonly traps: Map<string, string>;
+  /** A subshell lists these, until it changes a trap. They do not run in it. */
+  parentTraps?: ReadonlyMap<string, string> | undefined;
   readonly jobs: Job[];
+  outputReaders: OutputReader[];
+  /** The innermost is first. Change it with `showCalls`. */
+  calls: readonly Call[];
+  /** The host's paths that `popd` returns to. */
+  pushedFolders: readonly string[];
+  readonly subshellDepth: number;
+  /** `$BASH_COMMAND` */
+  commandSource: string;
+  /** `$_` */
+  lastArgument: string;
   /** `$1` and the following. */
   parameters: readonly string[];
   /** `$?` */
@@ -55,6 +94,21 @@ export function newState(system: ShellSystem, folder: string, environment: Envir
   variables.export('PWD', shellPath(system, folder));
   variables.set('IFS', ' \t\n');
   variables.set('OPTIND', '1');
+  variables.set('BASH_VERSION', '5.2.0(1)-release');
+  variables.setList('BASH_VERSINFO', ['5', '2', '0', '1', 'release']);
+  const userId = system.user.name === 'root' ? '0' : '1000';
+  const defaults = {
+    BASH: '/bin/bash',
+    SHELL: '/bin/bash',
+    OSTYPE: 'linux-gnu',
+    HOSTNAME: 'localhost',
+    PS4: '+ ',
+    PPID: '1',
+    UID: userId,
+    EUID: userId,
+  };
+  for (const [name, value] of Object.entries(defaults)) if (!variables.find(name)) variables.set(name, value);
+  for (const name of ['PPID', 'UID', 'EUID', 'SHELLOPTS', 'BASHOPTS']) variables.change(name).isReadOnly = true;
   return {
     system,
     folder,
@@ -62,9 +116,15 @@ export function newState(system: ShellSystem, folder: string, environment: Envir
     functions: new Map(),
     exportedFunctions: new Set(),
     aliases: new Map(),
-    options: new Set(),
+    options: new Set(defaultOptions),
     traps: new Map(),
     jobs: [],
+    outputReaders: [],
+    calls: [],
+    pushedFolders: [],
+    subshellDepth: 0,
+    commandSource: '',
+    lastArgument: '',
     parameters: [],
     exitCode: 0,
     substitutionExitCode: 0,
@@ -76,6 +136,34 @@ export function newState(system: ShellSystem, folder: string, environment: Envir
   };
 }
 
+/** Sets the running calls, and the arrays that show them. */
+export function showCalls(state: ShellState, calls: readonly Call[]): void {
+  const { variables } = state;
+  state.calls = calls;
+  const isInFunction = calls.some(({ name, line }) => name !== 'source' && line > 0);
+  variables.setList('FUNCNAME', isInFunction ? calls.map(({ name }) => name) : []);
+  variables.setList(
+    'BASH_SOURCE',
+    calls.map(({ file }) => file),
+  );
+  variables.setList(
+    'BASH_LINENO',
+    calls.map(({ line }) => String(line)),
+  );
+}
+
+/** Makes a new shell that of a script file. */
+export function beginScript(state: ShellState, file: string): void {
+  state.scriptName = file;
+  showCalls(state, [{ name: 'main', file, line: 0 }]);
+}
+
+/** Whether the locale makes each byte a character. */
+export function countsBytes({ variables }: ShellState): boolean {
+  const locale = variables.get('LC_ALL') || variables.get('LC_CTYPE') || variables.get('LANG');
+  return locale === 'C' || locale === 'POSIX';
+}
+
 /** The state of a subshell. Its changes do not reach the parent. */
 export function copyState(state: ShellState): ShellState {
   return {
@@ -85,8 +173,11 @@ export function copyState(state: ShellState): ShellState {
     exportedFunctions: new Set(state.exportedFunctions),
     aliases: new Map(state.aliases),
     options: new Set(state.options),
-    traps: new Map(),
+    traps: new Map([...state.traps].filter(([name]) => name === 'ERR' && state.options.has('errtrace'))),
+    parentTraps: state.parentTraps ?? state.traps,
     jobs: [...state.jobs],
+    outputReaders: [],
+    subshellDepth: state.subshellDepth + 1,
     isInteractive: false,
   };
 }

@@ -1,8 +1,9 @@
 import { signalExitCodes } from '../process/exitCodes';
-import { type Context, complain } from './context';
-import { CommandError, FatalError, Leave, LoopJump, Signalled } from './errors';
+import { type Sink, writesTo } from './channels';
+import { type Context, complain, placeInScript } from './context';
+import { CommandError, FatalError, Leave, LoopJump, Signalled, Unsupported } from './errors';
 import { runText } from './parse';
-import { copyState } from './shellState';
+import { copyState, type OutputReader } from './shellState';
 
 export function subshellOf(context: Context, changes: Partial<Context> = {}): Context {
   return { ...context, state: copyState(context.state), channels: new Map(context.channels), ...changes };
@@ -10,9 +11,15 @@ export function subshellOf(context: Context, changes: Partial<Context> = {}): Co
 
 /** Runs the whole life of a shell or subshell, with its traps. Returns its exit code, and never throws. */
 export async function runToEnd(context: Context, action: (context: Context) => Promise<number>): Promise<number> {
-  const { state, task } = context;
+  const { state, session } = context;
   state.exitCode = await action(context).catch((error: unknown) => exitCodeAfter(context, error));
-  if (state.traps.size === 0) return state.exitCode;
+  if (state.traps.size > 0 && !session.isStopped) await runLastTraps(context);
+  for (const reader of state.outputReaders.toReversed()) await closeReader(context, reader);
+  return state.exitCode;
+}
+
+async function runLastTraps(context: Context): Promise<void> {
+  const { state, task } = context;
   // The commands of a trap could not run in a task that has a signal.
   const { signal } = task;
   task.signal = undefined;
@@ -23,23 +30,47 @@ export async function runToEnd(context: Context, action: (context: Context) => P
     });
   }
   task.signal ??= signal;
-  return state.exitCode;
+}
+
+/** Whether another job that runs can still write to a sink. */
+export function hasWriters({ session, task }: Context, sink: Sink): boolean {
+  return [...session.jobTasks].some(([job, channels]) => job !== task && writesTo(channels, sink));
+}
+
+/** A pipe ends only after the jobs that have inherited it. A signal ends this wait. */
+export async function waitForWriters(context: Context, sink: Sink): Promise<void> {
+  const { task } = context;
+  const isOver = () => task.signal !== undefined || sink.isReaderGone === true || !hasWriters(context, sink);
+  if (!isOver()) await task.scheduler.wait(isOver, Number.POSITIVE_INFINITY);
+}
+
+/** Ends the input of a `>(...)`. Unlike bash, it waits for the command, so that the order of the output is fixed. */
+export async function closeReader(context: Context, reader: OutputReader): Promise<void> {
+  const { state, task } = context;
+  await waitForWriters(context, reader.pipe);
+  reader.pipe.isWriterDone = true;
+  await task.join(reader.task);
+  state.outputReaders = state.outputReaders.filter((each) => each !== reader);
 }
 
 /** Runs the command of a trap, if there is one. It does not change `$?`. */
 export async function runTrap(context: Context, name: string): Promise<void> {
   const { state } = context;
-  const { exitCode } = state;
+  const { exitCode, line, variables } = state;
   const command = state.traps.get(name);
-  if (command === undefined) return;
-  await runText({ ...context, isTested: true }, command);
-  state.exitCode = exitCode;
+  if (command === undefined || context.trap?.name === name) return;
+  const pipeStatus = variables.entries('PIPESTATUS').map(([, value]) => value);
+  await runText({ ...context, isTested: false, trap: { name, exitCode } }, command, name === 'EXIT' ? 1 : line);
+  Object.assign(state, { exitCode, line });
+  variables.setList('PIPESTATUS', pipeStatus);
 }
 
 /** Prints the error that has ended a shell or a typed line, and returns the exit code. */
 export function exitCodeAfter(context: Context, error: unknown): number {
   if (error instanceof Leave || error instanceof Signalled) return error.exitCode;
   if (error instanceof LoopJump) return 0;
-  complain(context, error instanceof Error ? error.message : String(error));
+  const { state, session } = context;
+  if (error instanceof Unsupported) session.stop(`${placeInScript(state, state.line)}: ${error.message}`);
+  else complain(context, error instanceof Error ? error.message : String(error));
   return error instanceof FatalError || error instanceof CommandError ? error.exitCode : 1;
 }

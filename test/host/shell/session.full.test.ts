@@ -7,7 +7,6 @@ import { currentHost, useHost } from '../../../src/host/host';
 import { ShellEndedError, type StubCall } from '../../../src/host/interfaces/shell';
 import { portableShell } from '../../../src/host/portableShell';
 import { currentCommand, innerCommandState, runWithState } from '../../../src/host/process/commandState';
-import { parsePlainScript } from '../../../src/host/shell/plainScript';
 import { hostPath, rootedPath, searchFolders, shellPath } from '../../../src/host/shell/shellPaths';
 import type { Streams } from '../../../src/host/terminal/streams';
 import { newFolder, TestSession } from './testSession';
@@ -58,8 +57,7 @@ test.each([
   ["printf '값\\n' | ./show.bat $HOME_NONE", ' undefined true 값\n'],
   ['show > f <<END\nline\nEND', ''],
   ["echo a > f && show 'x' < f | cat", 'x undefined false a\n'],
-])('runs %j without the parser of just-bash', async (line, output) => {
-  expect(parsePlainScript(line)).toBeDefined();
+])('gives a tool the words, variables and input of %j', async (line, output) => {
   const shell = new TestSession({ tools: fakeTools() });
   shell.isTerminal = true;
   expect(await shell.run(line)).toEqual({ output, exitCode: 0 });
@@ -146,7 +144,7 @@ test.each([
   ['for i in 1; do', 'bash: syntax error: unexpected end of file\n', 2],
   ['echo a; fi', "bash: syntax error near unexpected token `fi'\n", 2],
   ['f() { f; }; f', 'bash: f: maximum function nesting level exceeded (500)\n', 1],
-  ['echo >(cat)', 'bash: >(...): not supported by this shell\n', 1],
+  ['echo $(cat <> f); echo b', 'bash: <>: not supported by this shell\n', 2],
   ['kill 1', 'bash: kill: (1) - No such process\n', 1],
 ])('refuses %s', async (line, output, exitCode) => {
   expect(await new TestSession().run(line)).toEqual({ output, exitCode });

@@ -1,70 +1,55 @@
-import { toBytes, toText } from '../../../base/bytes';
-import { shellText } from '../../../base/text/shell';
-import { assignText } from '../assignments';
+import { store } from '../arithmetic';
+import { requirePlace } from '../assignments';
 import { clockOf } from '../clock';
 import { type Command, type Context, complain, print } from '../context';
-import { CommandError, usageExitCode } from '../errors';
+import { CommandError, Unsupported, usageExitCode } from '../errors';
+import {
+  asBytes,
+  asCharacters,
+  beforeZeroByte,
+  encoded,
+  hexEscapes,
+  quotedText,
+  unescaped,
+  unescapedWithQuotes,
+} from '../escapes';
 import { dateText, timeZoneOf } from '../text/dateText';
 import { floatText, integerText, padded, radixes } from '../text/numberFormats';
+import { parseOptions } from './options';
 
-// An escape such as \xff gives a byte that is no text. So this file works with strings that have one character for
-// each byte.
-
-const asBytes = (text: string): string => toText(toBytes(text), 'latin1');
-
-const letterEscapes: Readonly<Record<string, string>> = {
-  a: '\u0007',
-  b: '\b',
-  e: '\u001b',
-  E: '\u001b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-  v: '\v',
-  '\\': '\\',
-};
-const hexEscapes = 'x[0-9a-fA-F]{1,2}|u[0-9a-fA-F]{1,4}|U[0-9a-fA-F]{1,8}';
-const echoEscape = new RegExp(String.raw`\\(?:0[0-7]{0,3}|${hexEscapes}|.)`, 'gs');
+const echoEscape = new RegExp(String.raw`\\(?:0[0-7]{0,3}|${hexEscapes}|[^1-7])`, 'gs');
+/** For %b, an octal escape needs no zero at its start. */
+const argumentEscape = new RegExp(String.raw`\\[1-7][0-7]{0,2}|${echoEscape.source}`, 'gs');
 const formatToken = new RegExp(
   String.raw`\\(?:[0-7]{1,3}|${hexEscapes}|[^%])|%([-+ #0']*)(\*|\d*)(?:\.(\*|\d*))?[hlL]*(\(.*?\)T|.?)|[^\\%]+|.`,
   'gs',
 );
 
-function unescaped(sequence: string): string {
-  const [, letter = '', ...rest] = sequence;
-  if (/[0-7]/.test(letter)) return String.fromCharCode(Number.parseInt(sequence.slice(1), 8) & 0xff);
-  if (rest.length === 0) return letterEscapes[letter] ?? sequence;
-  const code = Number.parseInt(rest.join(''), 16);
-  return letter === 'x' ? String.fromCharCode(code) : asBytes(String.fromCodePoint(Math.min(code, 0x10ffff)));
-}
-
 /** Replaces the escapes of `echo -e`. The escape \c ends all output. */
-function withEscapes(text: string): { readonly text: string; readonly isCut: boolean } {
-  const cut = [...text.matchAll(echoEscape)].find(([sequence]) => sequence === '\\c')?.index;
-  return { text: text.slice(0, cut).replace(echoEscape, unescaped), isCut: cut !== undefined };
+function withEscapes(text: string, escapes: RegExp): { readonly text: string; readonly isCut: boolean } {
+  const cut = [...text.matchAll(escapes)].find(([sequence]) => sequence === '\\c')?.index;
+  return { text: text.slice(0, cut).replace(escapes, unescaped), isCut: cut !== undefined };
 }
 
 const echo: Command = async (context, args) => {
   const words = [...args];
-  let letters = '';
+  let letters = context.state.options.has('xpg_echo') ? 'e' : '';
   while (/^-[neE]+$/.test(words[0] ?? '')) letters += words.shift();
   const line = words.join(' ') + (letters.includes('n') ? '' : '\n');
   const hasEscapes = letters.lastIndexOf('e') > letters.lastIndexOf('E');
-  await print(context, hasEscapes ? toBytes(withEscapes(asBytes(line)).text, 'latin1') : line);
+  await print(context, encoded(hasEscapes ? withEscapes(line, echoEscape).text : line));
   return 0;
 };
 
 const printf: Command = async (context, args) => {
-  const words = [...args];
-  const variable = words[0] === '-v' ? words.splice(0, 2)[1] : undefined;
-  if (words[0] === '--') words.shift();
-  const format = words.shift();
+  const { options, operands } = parseOptions(args, 'v:');
+  const [format, ...words] = operands;
   if (format === undefined) throw new CommandError('usage: printf [-v var] format [arguments]', usageExitCode);
   const formatter = new Formatter(context, words);
-  const bytes = toBytes(formatter.format(asBytes(format)), 'latin1');
-  if (variable === undefined) await print(context, bytes);
-  else assignText(context.state, variable, toText(bytes));
+  const text = formatter.format(format);
+  const variable = options.get('v');
+  if (variable === undefined) await print(context, encoded(text));
+  else store(context, await requirePlace(context, variable, usageExitCode), beforeZeroByte(asCharacters(text)));
   return formatter.exitCode;
 };
 
@@ -86,7 +71,7 @@ class Formatter {
       for (const token of tokens) {
         const [source] = token;
         if (source[0] === '%') text += source === '%%' ? '%' : this.convert(token);
-        else text += source[0] === '\\' ? unescaped(source).replace(/^\\(["'?])/, '$1') : source;
+        else text += source[0] === '\\' ? unescapedWithQuotes(source) : source;
         if (this.isCut) return text;
       }
     } while (this.usedCount > 0 && this.usedCount < this.args.length);
@@ -107,16 +92,27 @@ class Formatter {
     if (letter === 'c') return pad(asBytes(this.next()).charAt(0));
     if (letter === 'q') return pad(asBytes(quoted(this.next())));
     if (letter === 'b') {
-      const { text, isCut } = withEscapes(asBytes(this.next()));
+      const { text, isCut } = withEscapes(asBytes(this.next()), argumentEscape);
       this.isCut = isCut;
       return pad(text.slice(0, precision));
     }
-    if (Object.hasOwn(radixes, letter)) return integerText(BigInt.asIntN(64, this.integer()), conversion);
+    if (Object.hasOwn(radixes, letter)) return integerText(this.inRange(this.integer(), letter), conversion);
     if (/^[eEfFgG]$/.test(letter)) return floatText(this.float(), conversion);
+    if (/^[aAnQ]$/.test(letter)) throw new Unsupported(`printf %${letter}`);
     if (!letter.endsWith(')T')) throw new CommandError(`\`${letter}': invalid format character`);
     const seconds = this.usedCount < this.args.length ? Number(this.integer()) : -1;
     const timeMs = seconds < 0 ? clockOf(this.context).nowMs : seconds * 1000;
-    return pad(dateText(letter.slice(1, -2) || '%X', timeMs, timeZoneOf(this.context)));
+    return pad(dateText(letter.slice(1, -2) || '%X', timeMs, timeZoneOf(this.context)).slice(0, precision));
+  }
+
+  /** A number that does not fit into 64 bits becomes the nearest one that does. */
+  private inRange(value: bigint, letter: string): bigint {
+    const isSigned = letter === 'd' || letter === 'i';
+    const max = 2n ** (isSigned ? 63n : 64n) - 1n;
+    const min = isSigned ? -max - 1n : -max;
+    if (value >= min && value <= max) return BigInt.asIntN(64, value);
+    complain(this.context, `printf: warning: ${value}: Numerical result out of range`);
+    return BigInt.asIntN(64, isSigned && value < min ? min : max);
   }
 
   private float(): number {
@@ -133,7 +129,7 @@ class Formatter {
 
   private integer(): bigint {
     const word = this.next();
-    if (/^['"]/.test(word)) return BigInt(word.codePointAt(1) ?? 0);
+    if (/^['"]/.test(word)) return BigInt(/^.\p{Cs}/u.test(word) ? encoded(word)[1]! : (word.codePointAt(1) ?? 0));
     const [start, sign, digits = '0'] = /^\s*([-+]?)(0x[\da-f]+|0[0-7]*|\d+)?/i.exec(word)!;
     if (start !== word) this.refuse(word);
     return BigInt(digits.replace(/^0(?=\d)/, '0o')) * (sign === '-' ? -1n : 1n);
@@ -141,9 +137,7 @@ class Formatter {
 }
 
 function quoted(word: string): string {
-  return word === '' || /\p{Cc}/u.test(word)
-    ? shellText([word])
-    : word.replace(/[ !"$&'()*,;<>?[\\\]^`{|}]|^[#~]/g, '\\$&');
+  return word === '' ? "''" : quotedText(word, (text) => text.replace(/[ !"$&'()*,;<>?[\\\]^`{|}]|^[#~]/g, '\\$&'));
 }
 
 /** `echo` and `printf`. */

@@ -1,11 +1,11 @@
-import { toBytes, toText } from '../../../base/bytes';
-import { assignText } from '../assignments';
+import { store } from '../arithmetic';
+import { assignArray, requirePlace } from '../assignments';
 import { Collector, isTerminal, type Source } from '../channels';
-import { type Command, type Context, inputOf, printError, readAll } from '../context';
-import { CommandError } from '../errors';
+import { type Command, type Context, inputOf, printError } from '../context';
+import { CommandError, Unsupported } from '../errors';
+import { beforeZeroByte, decoded, encoded } from '../escapes';
 import { separatorsOf } from '../fields';
 import type { ShellState } from '../shellState';
-import { isVariableName } from '../variables';
 import { durationMs, parseOptions, wholeNumber } from './options';
 
 /** The exit code of `read -t` after its time limit. */
@@ -16,38 +16,66 @@ interface Line {
   readonly exitCode: number;
 }
 
+interface Limits {
+  readonly delimiter: number | undefined;
+  /** Otherwise a backslash escapes the next character, and is not counted. */
+  readonly isRaw: boolean;
+  readonly maxLength?: number | undefined;
+  readonly untilMs?: number;
+}
+
+const [backslash, lineFeed] = [0x5c, 0x0a];
+
+/** Returns a function that gets the bytes of a line, and says whether one is its delimiter or its last byte. */
+function lineEndFinder({ delimiter, isRaw, maxLength }: Limits): (byte: number) => 'delimiter' | 'last' | undefined {
+  let [length, missingBytes, isEscaped] = [0, 0, false];
+  return (byte) => {
+    if (byte === delimiter && !isEscaped) return 'delimiter';
+    const isDropped = byte === 0 || (isEscaped && byte === lineFeed);
+    isEscaped = !isEscaped && !isRaw && byte === backslash;
+    // In UTF-8, the number of ones at the start of a byte says how long its character is.
+    const leadingOnes = Math.clz32(~(byte << 24));
+    missingBytes = Math.max(0, leadingOnes === 1 ? missingBytes - 1 : leadingOnes - 1);
+    if (!isEscaped && !isDropped && missingBytes === 0) length++;
+    return length === maxLength ? 'last' : undefined;
+  };
+}
+
 /** Reads up to the delimiter, or `maxLength` characters. The rest stays for the next command. */
-async function readLine(
-  { task }: Context,
-  source: Source,
-  { delimiter, maxLength, untilMs }: { delimiter: number; maxLength: number | undefined; untilMs: number },
-): Promise<Line> {
+async function readLine({ task }: Context, source: Source, limits: Limits): Promise<Line> {
+  const { maxLength, untilMs = Number.POSITIVE_INFINITY } = limits;
   const line = new Collector();
-  const text = () => toText(line.bytes());
+  const result = (exitCode: number) => ({ text: decoded(line.bytes()), exitCode });
+  const findEnd = lineEndFinder(limits);
+  if (maxLength === 0) return result(0);
   for (;;) {
+    await task.takeBreak();
     await task.waitUntil(() => source.isReady(), untilMs - performance.now());
     const chunk = source.take();
-    if (chunk === 'end' || chunk === 'nothing')
-      return { text: text(), exitCode: chunk === 'end' ? 1 : timedOutExitCode };
-    const end = chunk.indexOf(delimiter);
-    line.write(end < 0 ? chunk : chunk.subarray(0, end));
-    const characters = maxLength === undefined ? [] : [...text()];
-    if (maxLength !== undefined && characters.length >= maxLength) {
-      if (end >= 0) source.putBack(chunk.subarray(end));
-      source.putBack(toBytes(characters.slice(maxLength).join('')));
-      return { text: characters.slice(0, maxLength).join(''), exitCode: 0 };
+    if (chunk === 'end' || chunk === 'nothing') return result(chunk === 'end' ? 1 : timedOutExitCode);
+    for (let index = 0; index < chunk.length; index++) {
+      const end = findEnd(chunk[index]!);
+      if (!end) continue;
+      line.write(chunk.subarray(0, end === 'last' ? index + 1 : index));
+      source.putBack(chunk.subarray(index + 1));
+      return result(0);
     }
-    if (end < 0) continue;
-    source.putBack(chunk.subarray(end + 1));
-    return { text: text(), exitCode: 0 };
+    line.write(chunk);
   }
 }
+
+function countOf(text: string | undefined): number | undefined {
+  if (text !== undefined && !/^\d+$/.test(text)) throw new CommandError(`${text}: invalid number`);
+  return text === undefined ? undefined : Number(text);
+}
+
+const delimiterOf = (options: ReadonlyMap<string, string>): number => encoded(options.get('d') ?? '\n')[0] ?? 0;
 
 /** Splits a line into at most `count` fields. The last one gets the rest of the line. */
 function splitLine(state: ShellState, line: string, count: number, isRaw: boolean): string[] {
   const { blank, separator } = separatorsOf(state);
-  const character = isRaw ? '.' : '\\\\.|.';
-  const nextField = new RegExp(`^((?:(?!${separator})(?:${character}))*)(?:${separator}|$)`, 'su');
+  const character = `${isRaw ? '' : '\\\\.|'}(?!${separator}).`;
+  const nextField = new RegExp(`^((?:${character})*)(?:${separator}|$)`, 'su');
   const fields: string[] = [];
   let rest = line.replace(new RegExp(`^${blank}+`, 'u'), '');
   while (rest !== '') {
@@ -61,39 +89,50 @@ function splitLine(state: ShellState, line: string, count: number, isRaw: boolea
 
 const read: Command = async (context, args) => {
   const { state, channels } = context;
-  const { options, operands: names } = parseOptions(args, 'a:d:en:p:rst:u:');
-  const wrongName = names.find((name) => !isVariableName(name));
-  if (wrongName !== undefined) throw new CommandError(`\`${wrongName}': not a valid identifier`);
+  const { options, operands: names } = parseOptions(args, 'a:d:ei:n:N:p:rst:u:');
   const descriptor = wholeNumber(options.get('u') ?? '0');
   const source = inputOf(context, descriptor);
   if (isTerminal(channels.get(descriptor))) printError(context, options.get('p') ?? '');
-  const limits = {
-    delimiter: toBytes(options.get('d') ?? '\n')[0] ?? 0,
-    maxLength: options.has('n') ? wholeNumber(options.get('n')!) : undefined,
-    untilMs: performance.now() + durationMs(options.get('t') ?? 'inf'),
-  };
+  const limitMs = durationMs(options.get('t') ?? 'inf');
+  if (limitMs === 0) return Number(!source.isReady());
   const isRaw = options.has('r');
-  let line = await readLine(context, source, limits);
-  while (!isRaw && line.exitCode === 0 && /(?<!\\)(?:\\\\)*\\$/.test(line.text)) {
-    const next = await readLine(context, source, limits);
-    line = { text: line.text.slice(0, -1) + next.text, exitCode: next.exitCode };
-  }
-  const unescaped = (text: string) => (isRaw ? text : text.replace(/\\(.)/gs, '$1'));
-  const fields = (count: number) => splitLine(state, line.text, count, isRaw).map(unescaped);
-  if (options.has('a')) state.variables.setList(options.get('a')!, fields(Number.POSITIVE_INFINITY));
-  else if (names.length === 0) assignText(state, 'REPLY', unescaped(line.text));
+  const { text, exitCode } = await readLine(context, source, {
+    isRaw,
+    delimiter: options.has('N') ? undefined : delimiterOf(options),
+    maxLength: countOf(options.get('N') ?? options.get('n')),
+    untilMs: performance.now() + limitMs,
+  });
+  const line = (isRaw ? text : text.replace(/\\\n|(\\.)/gs, '$1')).replaceAll('\0', '');
+  const array = options.get('a');
+  const count = array === undefined ? names.length : Number.POSITIVE_INFINITY;
+  const fields = count === 0 || options.has('N') ? [line] : splitLine(state, line, count, isRaw);
+  const values = fields.map((field) => (isRaw ? field : field.replace(/\\(.?)/gs, '$1')));
+  if (array !== undefined) state.variables.setList((await requirePlace(context, array)).name, values);
   else {
-    const values = fields(names.length);
-    for (const [index, name] of names.entries()) assignText(state, name, values[index] ?? '');
+    for (const name of count === 0 ? ['REPLY'] : names)
+      store(context, await requirePlace(context, name), values.shift() ?? '');
   }
-  return line.exitCode;
+  return exitCode;
 };
 
 const mapfile: Command = async (context, args) => {
-  const { options, operands } = parseOptions(args, 't');
-  const lines = toText(await readAll(context)).match(/[^\n]*\n|[^\n]+/g) ?? [];
-  const values = options.has('t') ? lines.map((line) => line.replace(/\n$/, '')) : lines;
-  context.state.variables.setList(operands[0] ?? 'MAPFILE', values);
+  const { options, operands } = parseOptions(args, 'C:c:d:n:O:s:tu:');
+  if (options.has('C')) throw new Unsupported('mapfile -C');
+  const { name } = await requirePlace(context, operands[0] ?? 'MAPFILE');
+  const [maxCount = 0, origin = 0, skipped = 0, descriptor = 0] = ['n', 'O', 's', 'u'].map((letter) =>
+    countOf(options.get(letter)),
+  );
+  const source = inputOf(context, descriptor);
+  const delimiter = delimiterOf(options);
+  const ending = options.has('t') ? '' : String.fromCharCode(delimiter);
+  const lines: string[] = [];
+  while (maxCount === 0 || lines.length < skipped + maxCount) {
+    const { text, exitCode } = await readLine(context, source, { delimiter, isRaw: true });
+    if (exitCode === 0 || text !== '') lines.push(beforeZeroByte(exitCode === 0 ? text + ending : text));
+    if (exitCode !== 0) break;
+  }
+  const elements = lines.slice(skipped).map((value, index) => ({ subscript: String(origin + index), value }));
+  assignArray(context, name, elements, { append: options.has('O') });
   return 0;
 };
 

@@ -4,14 +4,16 @@ import { unlessFailed } from '../../../base/unlessFailed';
 import { useAndClose } from '../../../base/useAndClose';
 import type { FileSystem } from '../../interfaces/files';
 import { cannotExecuteExitCode, notFoundExitCode } from '../../process/exitCodes';
+import { runCall } from '../calls';
 import { isTerminal, readWholeFile } from '../channels';
 import { type Command, type Context, calledContext, readAll } from '../context';
-import { CommandError, Leave, onFile, usageExitCode } from '../errors';
+import { CommandError, onFile, Unsupported, usageExitCode } from '../errors';
 import { runText } from '../parse';
 import { deviceOf } from '../redirections';
 import { hasFolder, hostPath, searchFolders } from '../shellPaths';
-import { newState, type ShellState } from '../shellState';
+import { beginScript, newState, type ShellState } from '../shellState';
 import { runToEnd } from '../subshell';
+import { parseOptions } from './options';
 import { applyOptions } from './settings';
 
 const bashLine = /^#!.*\b(?:ba|da)?sh\b/;
@@ -22,7 +24,7 @@ export function findScript(state: ShellState, name: string): string | undefined 
   if (hasFolder(system, name)) return system.files.exists(hostPath(state, name)) ? name : undefined;
   return searchFolders(system, variables.get('PATH') ?? '')
     .map((each) => `${each}/${name}`)
-    .find((path) => isScript(system.files, hostPath(state, path)));
+    .find((path) => system.files.exists(hostPath(state, path)) && isScript(system.files, hostPath(state, path)));
 }
 
 export function isScript(files: FileSystem, path: string): boolean {
@@ -65,61 +67,59 @@ export async function runScriptFile(context: Context, name: string, args: readon
     const reason = files.status(path).isDirectory() ? 'Is a directory' : 'this shell runs only scripts for bash';
     throw new CommandError(`${name}: ${reason}`, cannotExecuteExitCode);
   }
-  const options = /^#!\S+ +(-\w+)/.exec(await readScript(context, name))?.slice(1) ?? [];
-  return bash(context, [...options, '--', name, ...args]);
+  return bash(context, [...optionsInFirstLine(await readScript(context, name)), '--', name, ...args]);
+}
+
+/** The shell has no files for its start. */
+const startFileOption = /^(?:--login|--noprofile|--norc|-l)$/;
+
+/** The arguments for `set` in a line such as `#!/usr/bin/env -S bash -eo pipefail`. */
+export function optionsInFirstLine(script: string): string[] {
+  const words = /^#!.*?\b(?:ba|da)?sh[ \t]+(.*)/.exec(script)?.[1]?.match(/[^\s'"]+/g) ?? [];
+  return words.filter((word) => !startFileOption.test(word) && !/^--?$/.test(word));
 }
 
 async function bash(caller: Context, args: readonly string[]): Promise<number> {
   const context = newShell(caller, 'bash');
   const { state } = context;
-  const commandAt = args.findIndex((word, index) => /^-\w*c\w*$/.test(word) && args.slice(0, index).every(isOption));
-  const words = applyOptions(state, withoutLetterC(args, commandAt));
-  const [first, ...rest] = words[0] === '--' ? words.slice(1) : words;
+  const given = [...args];
+  while (startFileOption.test(given[0] ?? '')) given.shift();
+  if (/^--(?:version|help|posix|rcfile|restricted|verbose)$/.test(given[0] ?? ''))
+    throw new Unsupported(`bash ${given[0]}`);
+  const own: string[] = [];
+  const words = applyOptions(state, given, (letter) => 'cils'.includes(letter) && own.push(letter) > 0);
+  if (own.includes('i')) throw new Unsupported('bash -i');
+  if (/^--?$/.test(words[0] ?? '')) words.shift();
+  const first = own.includes('s') ? undefined : words.shift();
   let text: string;
-  if (commandAt >= 0) {
+  if (own.includes('c')) {
     if (first === undefined) throw new CommandError('-c: option requires an argument', usageExitCode);
     text = first;
-    state.scriptName = rest.shift() ?? 'bash';
-  } else if (first === undefined && isTerminal(caller.channels.get(0))) {
-    throw new CommandError('this shell cannot start a second prompt. Name a script, or use -c', usageExitCode);
-  } else {
-    if (
-      first !== undefined &&
-      !deviceOf(caller.channels, first) &&
-      !state.system.files.exists(hostPath(state, first))
-    ) {
+    state.scriptName = words.shift() ?? 'bash';
+  } else if (first !== undefined) {
+    if (!deviceOf(caller.channels, first) && !state.system.files.exists(hostPath(state, first))) {
       throw new CommandError(`${first}: No such file or directory`, notFoundExitCode);
     }
-    text = await readScript(caller, first ?? '/dev/stdin');
-    state.scriptName = first ?? 'bash';
+    text = await readScript(caller, first);
+    beginScript(state, first);
+  } else if (isTerminal(caller.channels.get(0))) {
+    throw new CommandError('this shell cannot start a second prompt. Name a script, or use -c', usageExitCode);
+  } else {
+    text = await readScript(caller, '/dev/stdin');
+    state.scriptName = 'bash';
   }
-  state.parameters = rest;
+  state.parameters = words;
   return runToEnd(context, () => runText(context, text));
 }
 
-const isOption = (word: string): boolean => word.startsWith('-') || word === 'pipefail';
-
-function withoutLetterC(args: readonly string[], index: number): string[] {
-  if (index < 0) return [...args];
-  const others = args[index]!.replace('c', '');
-  return others === '-' ? args.toSpliced(index, 1) : args.with(index, others);
-}
-
 /** The builtin `source`. */
-export const source: Command = async (caller, [name, ...args]) => {
+export const source: Command = async (caller, words) => {
+  const [name, ...args] = parseOptions(words, '').operands;
   if (name === undefined) throw new CommandError('filename argument required', usageExitCode);
-  const { state } = caller;
-  const { parameters } = state;
-  const text = await readScript(caller, name);
-  if (args.length > 0) state.parameters = args;
-  try {
-    return await runText({ ...calledContext(caller, name), isSourced: true }, text);
-  } catch (error) {
-    if (error instanceof Leave && error.what === 'function') return error.exitCode;
-    throw error;
-  } finally {
-    if (args.length > 0) state.parameters = parameters;
-  }
+  const file = (caller.state.options.has('sourcepath') && findScript(caller.state, name)) || name;
+  const text = await readScript(caller, file);
+  const run = (context: Context) => runText({ ...context, isSourced: true }, text);
+  return runCall(caller, { name: 'source', file }, args.length > 0 ? args : undefined, run);
 };
 
 /** `bash` and `sh`. */

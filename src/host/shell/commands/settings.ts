@@ -1,72 +1,97 @@
-import { shellQuote, shellText } from '../../../base/text/shell';
-import { keyOf, splitSubscript } from '../arithmetic';
-import { type Command, printError, printLines } from '../context';
-import { CommandError, usageExitCode } from '../errors';
-import { optionsByLetter } from '../parameters';
+import { shellQuote } from '../../../base/text/shell';
+import { keyOf } from '../arithmetic';
+import { placeNamed } from '../assignments';
+import { type Command, type Context, printError, printLines } from '../context';
+import { CommandError, LineError, usageExitCode } from '../errors';
+import { optionNames, optionsByLetter, requireOption, switchOption } from '../shellOptions';
 import type { ShellState } from '../shellState';
+import { isVariableName } from '../variables';
+import { assignmentLines } from './declarations';
 import { parseOptions, wholeNumber } from './options';
 
-const setOptions: readonly string[] = [...Object.values(optionsByLetter), 'pipefail'];
-const shoptOptions: readonly string[] = ['dotglob', 'expand_aliases', 'extglob', 'nullglob'];
-
-function switchOption({ options }: ShellState, name: string, isOn: boolean): void {
-  if (isOn) options.add(name);
-  else options.delete(name);
-}
-
-/** Applies options such as `-euo pipefail`, and returns the words after them. @throws CommandError */
-export function applyOptions(state: ShellState, args: readonly string[]): string[] {
+/**
+ * Applies options such as `-euo pipefail`, and returns the words after them. @throws CommandError
+ * @param takeOwn returns true for a letter that the caller handles
+ */
+export function applyOptions(
+  state: ShellState,
+  args: readonly string[],
+  takeOwn?: (letter: string) => boolean,
+): string[] {
   const words = [...args];
-  while (/^[-+][^-]/.test(words[0] ?? '')) {
+  while (/^(?:-[^-]|\+)/.test(words[0] ?? '')) {
     const [sign, ...letters] = words.shift()!;
-    for (const letter of letters) {
-      const name = (letter === 'o' ? words.shift() : optionsByLetter[letter]) ?? sign + letter;
-      if (!setOptions.includes(name)) throw new CommandError(`${name}: not supported by this shell`, usageExitCode);
-      switchOption(state, name, sign === '-');
+    for (const letter of letters.filter((each) => !takeOwn?.(each))) {
+      const name = (/o/i.test(letter) ? words.shift() : optionsByLetter[letter]) ?? sign + letter;
+      switchOption(state.options, letter === 'O' ? 'shopt' : 'set', name, sign === '-');
     }
   }
+  if (/^--./.test(words[0] ?? '')) throw new CommandError(`${words[0]}: invalid option`, usageExitCode);
   return words;
 }
 
-const describeOptions = ({ options }: ShellState, names: readonly string[]): string[] =>
-  names.map((name) => `${name.padEnd(15)}\t${options.has(name) ? 'on' : 'off'}`);
-
 const set: Command = (context, args) => {
   const { state } = context;
-  const describe = (name: string) => `${name}=${shellText([state.variables.get(name) ?? ''])}`;
-  if (args.length === 0) return printLines(context, state.variables.names().map(describe));
-  if (args.join() === '-o') return printLines(context, describeOptions(state, setOptions));
+  if (args.length === 0) return printLines(context, assignmentLines(state.variables));
+  if (args.join() === '-o') return shopt(context, ['-o']);
+  if (args.join() === '+o') return shopt(context, ['-op']);
   const words = applyOptions(state, args);
-  if (words.length > 0) state.parameters = words[0] === '--' ? words.slice(1) : words;
+  if (words[0] === '-') for (const name of ['xtrace', 'verbose']) state.options.delete(name);
+  if (words.length > 0 && words.join() !== '-') state.parameters = /^--?$/.test(words[0]!) ? words.slice(1) : words;
   return 0;
 };
 
-const shopt: Command = (context, args) => {
-  const { options, operands } = parseOptions(args, 'su');
-  if (operands.length === 0) return printLines(context, describeOptions(context.state, shoptOptions));
-  for (const name of operands) {
-    if (!shoptOptions.includes(name)) throw new CommandError(`${name}: not supported by this shell`);
-    if (options.size > 0) switchOption(context.state, name, options.has('s'));
+const shopt: Command = async (context, args) => {
+  const { options, operands } = parseOptions(args, 'opqsu');
+  const command = options.has('o') ? 'set' : 'shopt';
+  const isOn = (name: string) => context.state.options.has(name);
+  const hasSwitch = options.has('s') || options.has('u');
+  if (hasSwitch && operands.length > 0) {
+    for (const name of operands) switchOption(context.state.options, command, name, options.has('s'));
+    return 0;
   }
-  return options.size > 0 ? 0 : printLines(context, describeOptions(context.state, operands));
+  for (const name of operands) requireOption(command, name);
+  const describe = (name: string) => {
+    if (!options.has('p')) return `${name.padEnd(15)}\t${isOn(name) ? 'on' : 'off'}`;
+    const [on, off] = command === 'set' ? ['-o', '+o'] : ['-s', '-u'];
+    return `${command} ${isOn(name) ? on : off} ${name}`;
+  };
+  const all = optionNames[command].filter((name) => !hasSwitch || isOn(name) === options.has('s'));
+  if (!options.has('q')) await printLines(context, (operands.length > 0 ? operands : all).map(describe));
+  return Number(!operands.every(isOn));
 };
 
-const unset: Command = ({ state: { variables, functions } }, args) => {
-  const { options, operands } = parseOptions(args, 'fv');
+const unset: Command = async (context, args) => {
+  const { variables, functions } = context.state;
+  const { options, operands } = parseOptions(args, 'fnv');
   for (const operand of operands) {
-    const [name, subscript] = splitSubscript(operand);
-    const variable = options.has('f') ? undefined : variables.find(name);
-    if (variable?.isReadOnly) throw new CommandError(`${name}: cannot unset: readonly variable`);
-    if (subscript !== undefined) variable?.values.delete(keyOf(variables, name, subscript));
-    else if (variable) variables.unset(name);
-    else if (!options.has('v')) functions.delete(name);
+    const place = options.has('f') ? undefined : await placeNamed(context, operand);
+    if (!place && options.has('v')) throw new CommandError(`\`${operand}': not a valid identifier`);
+    if (place && variables.findOwn(place.name)) {
+      unsetVariable(context, options.has('n') ? place.name : variables.resolve(place.name), place.subscript);
+    } else if (!options.has('v')) functions.delete(operand);
   }
   return 0;
 };
+
+function unsetVariable(context: Context, name: string, subscript: string | undefined): void {
+  const { variables } = context.state;
+  const variable = variables.findOwn(name);
+  if (variable?.isReadOnly) throw new CommandError(`${name}: cannot unset: readonly variable`);
+  if (subscript === undefined) variables.unset(name);
+  else if (variable?.kind === 'indexed' && /^[@*]$/.test(subscript)) variable.values.clear();
+  else {
+    const key = keyOf(context, { name, subscript });
+    if (key === undefined) throw new CommandError(`[${subscript}]: bad array subscript`);
+    if (variable?.kind === 'text' && key !== '0') throw new CommandError(`${name}: not an array variable`);
+    variable?.values.delete(key);
+  }
+}
 
 const alias: Command = async (context, args) => {
   const { aliases } = context.state;
-  for (const word of args.length > 0 ? args : [...aliases.keys()].sort()) {
+  const { operands } = parseOptions(args, 'p');
+  for (const word of operands.length > 0 ? operands : [...aliases.keys()].sort()) {
     const [name = '', text] = word.split(/=(.*)/s);
     if (text !== undefined) aliases.set(name, text);
     else if (aliases.has(name)) await printLines(context, [`alias ${name}=${shellQuote(aliases.get(name)!)}`]);
@@ -75,14 +100,17 @@ const alias: Command = async (context, args) => {
   return 0;
 };
 
-const unalias: Command = ({ state: { aliases } }, names) => {
-  for (const name of names[0] === '-a' ? [...aliases.keys()] : names) {
+const unalias: Command = ({ state: { aliases } }, args) => {
+  if (args.length === 0) throw new CommandError('usage: unalias [-a] name [name ...]', usageExitCode);
+  const { options, operands } = parseOptions(args, 'a');
+  for (const name of options.has('a') ? [...aliases.keys()] : operands) {
     if (!aliases.delete(name)) throw new CommandError(`${name}: not found`);
   }
   return 0;
 };
 
-const shift: Command = ({ state }, [text = '1']) => {
+const shift: Command = ({ state }, [text = '1', ...others]) => {
+  if (others.length > 0) throw new LineError('shift: too many arguments');
   const count = wholeNumber(text);
   if (count < 0 || count > state.parameters.length) return 1;
   state.parameters = state.parameters.slice(count);
@@ -93,12 +121,13 @@ const getopts: Command = (context, [letters = '', name = '', ...given]) => {
   const { state } = context;
   const { variables } = state;
   const words = given.length > 0 ? given : state.parameters;
-  let index = Number(variables.get('OPTIND')) || 1;
+  let index = Math.min(Math.max(Number(variables.get('OPTIND')) || 1, 1), words.length + 1);
   const finish = (result: string, exitCode: number, value?: string) => {
     variables.set('OPTIND', String(index));
-    variables.set(name, result);
     if (value === undefined) variables.unset('OPTARG');
     else variables.set('OPTARG', value);
+    if (!isVariableName(name)) throw new CommandError(`\`${name}': not a valid identifier`);
+    variables.set(name, result);
     return exitCode;
   };
   const word = words[index - 1] ?? '';
