@@ -99,8 +99,8 @@ function withoutPipes({ state }: Context, name: string, args: readonly string[])
 }
 
 /**
- * The user's own script for a command. It wins against a tool or a program with its name, if it is called by its path or
- * if its folder was put at the front of PATH. The scripts of a Kafka installation never do: they would start Java.
+ * The user's own script for a command. It wins against a tool or a program with its name, if it is called by its path
+ * or if its folder was put at the front of PATH. The scripts of a Kafka installation never do: they would start Java.
  */
 function usersScript({ state, session }: Context, name: string): string | undefined {
   const { system, variables } = state;

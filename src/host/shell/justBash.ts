@@ -1,8 +1,8 @@
 import type { Command, createCommandContext } from 'just-bash/browser';
 
-// The shell uses programs of just-bash, such as find and diff. Its interpreter passes whole texts from one command to the
-// next, so nothing could be printed while a command runs. Its parser misreads some words without an error, and loses the
-// lines inside `$(...)`.
+// The shell uses programs of just-bash, such as find and diff. Its interpreter passes whole texts from one command to
+// the next, so nothing could be printed while a command runs. Its parser misreads some words without an error, and
+// loses the lines inside `$(...)`.
 
 /** The programs that the shell takes from just-bash. The build leaves all others out (scripts/build/patches.mjs). */
 export const utilityNames: readonly string[] = (

@@ -36,20 +36,22 @@ export const optionNames = {
     compat40 compat41 compat42 compat43 compat44 direxpand dirspell dotglob execfail expand_aliases extdebug extglob
     extquote failglob globasciiranges globskipdots globstar gnu_errfmt histappend histreedit histverify hostcomplete
     huponexit inherit_errexit interactive_comments lastpipe lithist localvar_inherit localvar_unset login_shell
-    nocaseglob nocasematch nullglob patsub_replacement progcomp promptvars shift_verbose sourcepath varredir_close xpg_echo`),
+    nocaseglob nocasematch nullglob patsub_replacement progcomp promptvars shift_verbose sourcepath
+    varredir_close xpg_echo`),
 } as const;
 
 export const defaultOptions: readonly string[] = namesIn(`braceexpand hashall interactive-comments checkwinsize cmdhist
-  extquote globasciiranges globskipdots hostcomplete interactive_comments patsub_replacement progcomp promptvars sourcepath`);
+  extquote globasciiranges globskipdots hostcomplete interactive_comments patsub_replacement progcomp promptvars
+  sourcepath`);
 
 /** These would change what a script does, and the shell has only their default. */
-const fixedOptions =
-  /^(?:keyword|onecmd|physical|cdable_vars|compat\d+|execfail|extdebug|extquote|globskipdots|localvar_\w+|varredir_close)$/;
+const fixedOptions = namesIn(`keyword onecmd physical cdable_vars execfail extdebug extquote globskipdots
+  localvar_inherit localvar_unset varredir_close compat31 compat32 compat40 compat41 compat42 compat43 compat44`);
 
 /** @throws CommandError if bash has no such option, Unsupported */
 export function switchOption(options: Set<string>, command: 'set' | 'shopt', name: string, isOn: boolean): void {
   requireOption(command, name);
-  if (fixedOptions.test(name) && isOn !== options.has(name)) throw new Unsupported(`the option ${name}`);
+  if (fixedOptions.includes(name) && isOn !== options.has(name)) throw new Unsupported(`the option ${name}`);
   if (isOn) options.add(name);
   else options.delete(name);
   if (name === 'posix' && isOn) options.add('inherit_errexit').add('expand_aliases');

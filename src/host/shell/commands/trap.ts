@@ -5,8 +5,8 @@ import { parseOptions } from './options';
 
 /** The signals of Linux. The index is the number. */
 const signals: readonly string[] = (
-  'EXIT HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG ' +
-  'XCPU XFSZ VTALRM PROF WINCH IO PWR SYS'
+  'EXIT HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU ' +
+  'URG XCPU XFSZ VTALRM PROF WINCH IO PWR SYS'
 ).split(' ');
 const events: readonly string[] = [...signals, 'DEBUG', 'ERR', 'RETURN'];
 
