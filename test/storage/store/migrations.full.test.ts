@@ -42,6 +42,8 @@ const oldFiles = [
   [13, 'version13-1.5.0.zookeeper'],
   [13, 'version13-1.6.0.kraft'],
   [13, 'version13-1.6.0.zookeeper'],
+  [14, 'version14.kraft'],
+  [14, 'version14.zookeeper'],
 ] as const;
 
 /** Replaces the wording of earlier releases by today's. All values must still be the same. */
