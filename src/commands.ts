@@ -106,23 +106,28 @@ const maxCallOutput = 50_000_000;
  */
 export function answerCall(call: ToolCall): Promise<ToolResult> {
   const { environment: inherited, ownsProcess } = currentCommand();
-  const environment = { ...inherited, KAFKA_LAB_HOME: call.home, KAFKA_LAB_FROM: call.from };
-  return runCaptured(innerCommandState({ folder: call.folder, environment, ownsProcess }), call, maxCallOutput);
+  const { folder, home, from, inScript } = call;
+  const environment = { ...(inScript?.environment ?? inherited), KAFKA_LAB_HOME: home, KAFKA_LAB_FROM: from };
+  const state = innerCommandState({ folder, environment, ownsProcess });
+  if (inScript) Object.assign(state, { sleep: inScript.sleep, script: inScript.script });
+  return runCaptured(state, call, maxCallOutput);
 }
 
 /** Runs a command with its own state, and collects its output. After `maxLength` characters, its pipe breaks. */
 export async function runCaptured(
   state: CommandState,
-  { name, argv, input, language, shownColumns, noteFailure, noteProblem }: Omit<ToolCall, 'folder' | 'home' | 'from'>,
+  call: Omit<ToolCall, 'folder' | 'home' | 'from'>,
   maxLength = Number.POSITIVE_INFINITY,
 ): Promise<ToolResult> {
+  const { name, argv, input, inScript, language, shownColumns, noteFailure, noteProblem } = call;
   const texts: { stream: 1 | 2; text: string }[] = [];
   let length = 0;
-  const streams = capturingStreams(input, (stream, text) => {
+  const captured = capturingStreams(input, (stream, text) => {
     length += text.length;
     if (length > maxLength) throw Object.assign(new Error('Broken pipe'), { code: 'EPIPE' });
     texts.push({ stream, text });
   });
+  const streams = inScript?.streams ?? captured;
   const exitCode = await runWithState(state, () => runCommand(name, argv, { ...streams, language, shownColumns }));
   streams.output.flush();
   if (state.toolFailure) noteFailure?.(state.toolFailure);

@@ -203,7 +203,7 @@ async function runTool(
     set waitsInRealTime(waitsInRealTime) {
       session.waitsInRealTime = waitsInRealTime;
     },
-    isClockManual: session.clock().mode === 'manual',
+    isClockManual: session.clock().mode !== 'live',
     canWaitInRealTime: !currentCommand().isInner,
     beginPacing: (needsEvenRate) => session.beginPacing(context.canWaitInRealTime, needsEvenRate),
     groupWrites: (isOn) => session.useSlices(isOn),

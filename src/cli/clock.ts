@@ -8,6 +8,12 @@ import { maxDurationMs, parseDuration } from '../sim/model/time';
 import { formatOption, invalidValue } from './arguments';
 import { example } from './help';
 
+const modeDescriptions = {
+  manual: 'stop the clock; it then moves only when a command moves it',
+  script: 'like manual, but sleep in a script moves the clock at once, and date shows it',
+  live: 'let the clock follow the wall clock',
+} as const;
+
 /** `kafka-lab clock` and `kafka-lab settle`: show and move the simulated time. */
 export function addClockCommand(program: Command, context: CliContext): void {
   const clock = program
@@ -16,7 +22,7 @@ export function addClockCommand(program: Command, context: CliContext): void {
     .addHelpText('after', example('kafka-lab clock advance 22s'));
   clock
     .command('show')
-    .description('show the time, and whether the clock is live or manual')
+    .description('show the time, and whether the clock is live, manual or script')
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab clock show'))
     .action((options: FormatOption) => showClock(context, options));
@@ -34,14 +40,10 @@ export function addClockCommand(program: Command, context: CliContext): void {
       example('kafka-lab replication stepwise', 'kafka-lab clock step', 'kafka-lab replication show orders-0'),
     )
     .action(() => fetchOnce(context));
-  for (const mode of ['manual', 'live'] as const) {
+  for (const mode of ['manual', 'script', 'live'] as const) {
     clock
       .command(mode)
-      .description(
-        mode === 'manual'
-          ? 'stop the clock; it then moves only when a command moves it'
-          : 'let the clock follow the wall clock',
-      )
+      .description(modeDescriptions[mode])
       .addHelpText('after', example(`kafka-lab clock ${mode}`))
       .action(() => chooseClockMode(context, mode));
   }

@@ -8,6 +8,7 @@ import { type InitOptions, initCluster } from '../features/setup/init';
 import { maxBrokers, maxControllers } from '../sim/cluster/newNodes';
 import { isHostName } from '../sim/model/hostNames';
 import { maxNodeId } from '../sim/model/nodeIds';
+import { clockModes } from '../sim/model/time';
 import { invalidValue, keyValue, wholeNumber } from './arguments';
 import { example } from './help';
 
@@ -56,10 +57,10 @@ export function addInitCommand(program: Command, context: CliContext): void {
     .option('--dynamic-quorum', 'KRaft: you can add and remove voters (kraft.version 1, KIP-853)')
     .option('--seed <n>', 'make the output repeatable; the clock is then manual and starts at a fixed time', seedNumber)
     .addOption(
-      new Option('--clock <mode>', 'live follows the wall clock; manual moves only when a command moves it').choices([
-        'live',
-        'manual',
-      ]),
+      new Option(
+        '--clock <mode>',
+        'live follows the wall clock; manual moves only when a command moves it; script also moves with sleep',
+      ).choices(clockModes),
     )
     .option(
       '--time-zone <zone>',

@@ -1,6 +1,7 @@
 import { type Command, Option } from 'commander';
 import type { CliContext } from '../features/command/context';
 import { type ServeOptions, serveCluster } from '../features/serve/serve';
+import { clockModes } from '../sim/model/time';
 import { portNumber } from './arguments';
 import { example } from './help';
 
@@ -18,7 +19,7 @@ export function addServeCommand(program: Command, context: CliContext): void {
         '--clock <mode>',
         "the clock's mode; with manual, timeouts expire only when you run kafka-lab clock advance",
       )
-        .choices(['live', 'manual'])
+        .choices(clockModes)
         .default('live'),
     )
     .addOption(new Option('--log <what>', 'print a line for every request').choices(['requests']))

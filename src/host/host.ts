@@ -3,7 +3,7 @@ import type { Databases } from './interfaces/databases';
 import type { FileSystem, Paths } from './interfaces/files';
 import type { Need } from './interfaces/needs';
 import type { CommandState, Processes, Programs, User } from './interfaces/processes';
-import type { Shell } from './interfaces/shell';
+import type { RepeatableSystem, Shell } from './interfaces/shell';
 import type { Terminal } from './interfaces/terminal';
 
 // host/node implements the Host with Node, host/browser for the site, and host/box for another person's commands.
@@ -11,7 +11,7 @@ import type { Terminal } from './interfaces/terminal';
 // see only a part of it, the `Platform`. A test or script that imports src loads test/useNodeHost.ts first.
 
 /** Everything that kafka-lab needs from the system on which it runs. Sockets come from host/node/sockets. */
-export interface Host extends Platform {
+export interface Host extends Platform, RepeatableSystem {
   /** False in a browser, which has no sockets, no other programs and no shell of the user. */
   readonly isInstalled: boolean;
   /** The folder with package.json and fixtures. */
@@ -32,7 +32,7 @@ export interface Host extends Platform {
 
 const boxedCommands = new WeakMap<CommandState, Host>();
 
-/** Only a box calls this, for each command that starts in it. */
+/** A box or a simulated computer calls this for each command that starts in it. */
 export function confineTo(command: CommandState, host: Host): void {
   boxedCommands.set(command, host);
 }

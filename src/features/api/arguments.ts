@@ -21,6 +21,7 @@ import { type Message, PhraseError } from '../../base/text/phrase';
 import { splitShellWords } from '../../base/text/typedWords';
 import { dockerNames } from '../../host/process/dockerNames';
 import { toolNames } from '../../kafka/tools/registry';
+import { clockModes } from '../../sim/model/time';
 import type { ClusterOptions, RunOptions, ServeOptions, ShellOptions } from './types';
 
 // Callers in JavaScript have no type checks, so this file checks what they pass to the API.
@@ -38,7 +39,7 @@ const count: OptionType = ['number', union([word, bigint(), nan()])];
 const texts: OptionType = ['string | string[]', union([string(), array(string())])];
 const flag: OptionType = ['true | false', boolean()];
 const language = oneOf('en', 'ko');
-const clock = oneOf('live', 'manual');
+const clock = oneOf(...clockModes);
 
 /** The options of `createCluster`. */
 export const clusterOptionTypes: OptionTypes<ClusterOptions> = {

@@ -1,5 +1,6 @@
 import { translatorFor } from '../../base/text/language';
 import { PhraseError, phraseOf, verbatim } from '../../base/text/phrase';
+import type { SimulatedComputer } from '../../host/box/computer';
 import { makeScratchFolder } from '../../host/files/scratchFolder';
 import { currentHost, fileSystem } from '../../host/host';
 import type { CommandState, Environment } from '../../host/interfaces/processes';
@@ -27,8 +28,8 @@ import {
 import { ClusterPorts } from './clusterPorts';
 import { commandError } from './commandError';
 import { ProgramEnvironment, type ProgramSupport } from './programEnvironment';
-import { ScriptFiles } from './scriptFiles';
-import { runTestScript, type ScriptCluster, scriptText } from './testScript';
+import { readInRun, testComputer } from './testComputer';
+import { runTestScript, scriptText } from './testScript';
 import type { Cluster, ClusterOptions, Language, RunOptions, RunResult, ServeOptions, ShellOptions } from './types';
 
 /** Reports a problem that does not make a call fail. */
@@ -87,7 +88,7 @@ class TestCluster implements ClusterMethods {
   private ports: ClusterPorts | undefined;
   /** Once it exists, other processes may replace the cluster's file. So the file is not kept open between calls. */
   private programs: ProgramEnvironment | undefined;
-  private scriptFiles: ScriptFiles | undefined;
+  private computer: SimulatedComputer | undefined;
   private isRunning = false;
   /** Resolves when all calls so far have ended. */
   private queue: Promise<unknown> = Promise.resolve();
@@ -194,7 +195,8 @@ class TestCluster implements ClusterMethods {
   }
 
   private async runNow(given: CommandState, call: Call & { input: Uint8Array; language: string }): Promise<RunResult> {
-    const state = this.scriptFiles ? { ...given, readFile: this.scriptFiles.readInRun } : given;
+    const { computer } = this;
+    const state = computer ? { ...given, readFile: (path: string) => readInRun(computer, path) } : given;
     if (!this.prepareFile(call) && !this.programs) useKeptFile(state, this.keptFile);
     const { texts, exitCode } = await this.support.runCaptured(state, call);
     await this.ports?.update();
@@ -205,18 +207,16 @@ class TestCluster implements ClusterMethods {
   private async shellNow(text: string, options: ShellOptions): Promise<RunResult> {
     // The tools of a pipeline run at the same time, so they cannot share a connection.
     this.keptFile.close();
-    this.scriptFiles ??= new ScriptFiles(this.folder);
-    const cluster: ScriptCluster = {
-      files: this.scriptFiles,
-      stateWith: (environment) => this.stateIn({ folder: this.folder, environment }, environment.KAFKA_LAB_FROM),
-      runTool: async (state, call, streams) => {
-        this.prepareFile(call);
-        const exitCode = await runWithState(state, () => this.support.runAsProgram(call.name, call.argv, streams));
-        await this.ports?.update();
-        return exitCode;
-      },
+    this.computer ??= testComputer(this.folder);
+    const { processes } = currentHost();
+    const outside = this.stateIn({ folder: this.folder, environment: {} }, undefined);
+    const runCall = async (call: Call, streams: Streams) => {
+      processes.runWithState(outside, () => this.prepareFile(call));
+      const exitCode = await this.support.runAsProgram(call.name, call.argv, streams);
+      await processes.runWithState(outside, () => this.ports?.update());
+      return exitCode;
     };
-    return this.withoutFolder(await runTestScript(cluster, text, options));
+    return this.computer.run(() => runTestScript(runCall, text, options));
   }
 
   /** Closes the cluster's file if the call needs it for itself, and returns whether it does. */
@@ -233,9 +233,7 @@ class TestCluster implements ClusterMethods {
 
   /** The temporary folder has another name in every run. */
   private withoutFolder({ stdout, stderr, exitCode }: RunResult): RunResult {
-    const root = this.scriptFiles?.root;
-    const shown = (text: string) =>
-      (root ? text.replaceAll(root, '') : text).replaceAll(this.folder + currentHost().paths.sep, '');
+    const shown = (text: string) => text.replaceAll(this.folder + currentHost().paths.sep, '');
     return { stdout: shown(stdout), stderr: shown(stderr), exitCode };
   }
 

@@ -1,40 +1,33 @@
+import { setImmediate, setTimeout } from 'node:timers/promises';
 import { toBytes, toText } from '../../base/bytes';
 import { translatorFor } from '../../base/text/language';
 import { PhraseError } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import { decodedText, isWindowsText } from '../../base/text/textEncoding';
+import { currentHost } from '../../host/host';
 import type { CommandState } from '../../host/interfaces/processes';
 import type { ShellDisks, StubCall } from '../../host/interfaces/shell';
-import { posixPaths } from '../../host/memory/posixPaths';
 import { currentCommand, runWithState } from '../../host/process/commandState';
-import { dockerNames } from '../../host/process/dockerNames';
+import { signalExitCodes } from '../../host/process/exitCodes';
+import { stopwatchMs } from '../../host/process/wallClock';
 import { Collector } from '../../host/shell/channels';
 import { optionsInFirstLine } from '../../host/shell/commands/scripts';
 import { ShellSession } from '../../host/shell/shellSession';
 import { Output } from '../../host/terminal/output';
 import { capturingStreams, type Streams } from '../../host/terminal/streams';
 import { toolNames } from '../../kafka/tools/registry';
-import { shellClock } from '../command/shellClock';
+import { shellClocks } from '../command/shellClock';
 import { shellDisks } from '../command/shellDisks';
 import { type Call, needsProcess } from './arguments';
-import { type ScriptFiles, scriptUser } from './scriptFiles';
-import { ScriptTime } from './scriptTime';
+import { clusterVariables } from './testComputer';
 import type { RunResult, ShellOptions } from './types';
 
 const defaultTimeoutMs = 30_000;
-const fixedVariables = { HOME: scriptUser.homeFolder, USER: scriptUser.name, PATH: '/usr/bin:/bin', LANG: 'C.UTF-8' };
-/** These commands of kafka-lab open files by themselves. In others, a path is data or is on a simulated disk. */
-const fileCommands = ['export', 'import', 'init', 'lab', 'log', 'timeline'];
-/** The paths in these commands of docker are those of a container. */
-const containerCommands = ['exec', 'run'];
+/** The longest real wait, after which the time limit is checked again, ms. */
+const realPauseMs = 50;
 
-/** What a script needs from its cluster. */
-export interface ScriptCluster {
-  readonly files: ScriptFiles;
-  /** The state of a command that uses the cluster, with these further variables. */
-  stateWith(variables: CommandState['environment']): CommandState;
-  runTool(state: CommandState, call: Call, streams: Streams): Promise<number>;
-}
+/** Runs kafka-lab or one of Kafka's tools as the current command. */
+type RunCall = (call: Call, streams: Streams) => Promise<number>;
 
 /** The text of a script from any editor. */
 export function scriptText(script: string | Uint8Array): string {
@@ -43,34 +36,38 @@ export function scriptText(script: string | Uint8Array): string {
 }
 
 /** Runs the script of `cluster.shell` in a new shell. @throws PhraseError if it does not end in time */
-export async function runTestScript(cluster: ScriptCluster, text: string, options: ShellOptions): Promise<RunResult> {
+export async function runTestScript(runCall: RunCall, text: string, options: ShellOptions): Promise<RunResult> {
   const { input = '', language = 'en', args = [], env = {}, timeoutMs = defaultTimeoutMs } = options;
   const printed = { 1: new Collector(), 2: new Collector() };
   const output = new Output((stream, bytes) => printed[stream].write(new Uint8Array(bytes)));
   const streams = { ...capturingStreams(Buffer.from(input), () => undefined), output, language };
-  const inCluster = <T>(action: () => T) => runWithState(cluster.stateWith({}), action);
-  const clock = () => inCluster(() => shellClock(output));
-  const time = new ScriptTime(() => clock()?.nowMs, timeoutMs);
+  const endMs = stopwatchMs() + timeoutMs;
+  let hasReachedLimit = false;
+  const sleep: CommandState['sleep'] = async (ms) => {
+    hasReachedLimit ||= stopwatchMs() >= endMs;
+    await (ms > 0 ? setTimeout(Math.min(ms, realPauseMs)) : setImmediate());
+    return hasReachedLimit ? signalExitCodes.SIGTERM : undefined;
+  };
   const variables = Object.entries(env).flatMap(([name, value]) => (value === undefined ? [] : [[name, `${value}`]]));
-  const { system } = cluster.files;
+  const system = currentHost();
   // A script may remove them, so each script creates them.
-  for (const folder of [scriptUser.homeFolder, scriptUser.tempFolder])
+  for (const folder of [system.user.homeFolder, system.user.tempFolder])
     system.files.makeFolder(folder, { recursive: true });
   const session = new ShellSession({
     system,
-    folder: scriptUser.homeFolder,
-    environment: { ...fixedVariables, ...Object.fromEntries(variables) },
+    folder: system.user.homeFolder,
+    environment: { ...currentCommand().environment, ...Object.fromEntries(variables) },
     isInteractive: false,
-    extraPrograms: time.programs,
+    simulatesTime: true,
     tools: {
       names: ['kafka-lab', ...toolNames],
-      run: (call, toolStreams) => runTool(cluster, time, call, toolStreams),
+      run: (call, toolStreams) => runTool(runCall, call, toolStreams),
       simulatesDocker: () => true,
-      disks: () => disksOf(shellDisks(output), inCluster),
-      clock,
+      disks: () => disksOf(shellDisks(output)),
+      clock: () => inCluster(() => shellClocks.test(output)),
     },
   });
-  const exitCode = await runWithState({ ...cluster.stateWith({}), sleep: time.sleepOfShell }, async () => {
+  const exitCode = await runWithState({ ...currentCommand(), ownsProcess: false, sleep }, async () => {
     const failure = await session.run(
       shellText(['set', ...optionsInFirstLine(text), '--', ...args.map(String)]),
       streams,
@@ -79,48 +76,29 @@ export async function runTestScript(cluster: ScriptCluster, text: string, option
     return session.runScript('script', text, streams);
   });
   output.flush();
-  if (time.hasReachedLimit)
+  if (hasReachedLimit)
     throw new PhraseError(['The script did not end within {0} ms. If it needs longer, set timeoutMs', `${timeoutMs}`]);
   return { stdout: toText(printed[1].bytes()), stderr: toText(printed[2].bytes()), exitCode };
 }
 
-async function runTool(cluster: ScriptCluster, time: ScriptTime, call: StubCall, streams: Streams): Promise<number> {
-  const { files } = cluster;
+async function runTool(runCall: RunCall, call: StubCall, streams: Streams): Promise<number> {
   if (needsProcess(call)) {
     const refusal = ['kafka-lab {0} needs a process of its own. Start it with cluster.env', call.argv[0]!] as const;
     streams.output.printMessage(translatorFor(streams.language)(refusal));
     return 1;
   }
-  const state: CommandState = {
-    ...cluster.stateWith(call.environment),
-    folder: files.realPath(call.folder),
-    readFile: files.readInScript,
-    sleep: time.sleepOfTool(currentCommand().sleep),
-  };
-  const opensFiles =
-    call.name === 'kafka-lab'
-      ? call.argv.some((word) => fileCommands.includes(word))
-      : dockerNames.includes(call.name) && !call.argv.some((word) => containerCommands.includes(word));
-  const withRealPath = (word: string) => {
-    const [, option = '', path] = /^(--[\w-]+=)?((?:\/|\.\.\/).*)/s.exec(word) ?? [];
-    return path === undefined ? word : option + files.realPath(posixPaths.resolve(call.folder, path));
-  };
-  const takeInput = () => {
-    const chunk = streams.takeInput();
-    if (typeof chunk !== 'string') time.noteProgress();
-    return chunk;
-  };
-  time.noteProgress();
-  const argv = opensFiles ? call.argv.map(withRealPath) : call.argv;
-  return cluster
-    .runTool(state, { name: call.name, argv }, { ...streams, takeInput })
-    .finally(() => time.noteProgress());
+  return inCluster(() => runCall(call, streams));
 }
 
-/** The shell asks with its own variables, which do not name the cluster. */
-function disksOf(disks: ShellDisks, inCluster: <T>(action: () => T) => T): ShellDisks {
+/** The shell's own variables do not name the cluster. */
+function inCluster<T>(action: () => T): T {
+  const command = currentCommand();
+  return runWithState({ ...command, environment: { ...command.environment, ...clusterVariables } }, action);
+}
+
+function disksOf(disks: ShellDisks): ShellDisks {
   return {
-    dirs: () => ({ paths: inCluster(disks.dirs)?.paths ?? [], relativeTo: scriptUser.homeFolder }),
+    dirs: () => ({ paths: inCluster(disks.dirs)?.paths ?? [], relativeTo: currentHost().user.homeFolder }),
     status: (path) => inCluster(() => disks.status(path)),
     list: (path) => inCluster(() => disks.list(path)),
     read: (path) => inCluster(() => disks.read(path)),

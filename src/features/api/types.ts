@@ -25,8 +25,11 @@ export interface ClusterOptions {
   readonly combined?: boolean;
   /** KRaft: voters can be added and removed. */
   readonly dynamicQuorum?: boolean;
-  /** A live clock follows the wall clock. A manual clock moves only when a command moves it. */
-  readonly clock?: 'live' | 'manual';
+  /**
+   * A live clock follows the wall clock. A manual clock moves only when a command moves it. A script clock is a manual
+   * one that `sleep` moves and `date` shows, also in a real bash with `env`.
+   */
+  readonly clock?: 'live' | 'manual' | 'script';
   /** The time zone of the output, such as 'Asia/Seoul'. Default: UTC with a seed, else your own. */
   readonly timeZone?: string;
   /** Further names for this computer, as in /etc/hosts. The simulated tools and brokers resolve them. */
@@ -81,7 +84,7 @@ export interface CommandError extends Error, RunResult {
 
 export interface ServeOptions {
   /** The clock's mode from now on. Default: 'live', because a real client needs its timeouts to expire. */
-  readonly clock?: 'live' | 'manual';
+  readonly clock?: 'live' | 'manual' | 'script';
 }
 
 /** The method for `await using`. It is left out if the user's TypeScript settings have no `Symbol.asyncDispose`. */

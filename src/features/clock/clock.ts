@@ -1,6 +1,7 @@
 import { printEnvelope } from '../../base/text/envelope';
 import { timeText } from '../../base/text/timeText';
 import { currentCommand } from '../../host/process/commandState';
+import type { ClockMode } from '../../storage/sessions/clock';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { passTime } from '../../storage/sessions/passTime';
 import type { CliContext } from '../command/context';
@@ -16,18 +17,18 @@ const maxWriterSteps = 150;
 /** The longest wait for a producer after a step, in ms of real time. */
 const maxWriterWaitMs = 5000;
 
+const clockTexts = {
+  live: '{0} (live: it follows the wall clock)',
+  manual: '{0} (manual: it stands still between commands)',
+  script: '{0} (script: it stands still, and sleep in a script moves it)',
+} as const;
+
 /** `kafka-lab clock show` */
 export function showClock(context: CliContext, options: FormatOption): void {
   const session = context.open();
   const { mode, nowMs } = session.read((view) => ({ mode: session.clock().mode, nowMs: view.nowMs }));
   if (options.format === 'json') printEnvelope(context.print, 'clock', { mode, nowMs });
-  else
-    context.out(
-      localized(context, [
-        mode === 'manual' ? '{0} (manual: it stands still between commands)' : '{0} (live: it follows the wall clock)',
-        timeText(nowMs),
-      ]),
-    );
+  else context.out(localized(context, [clockTexts[mode], timeText(nowMs)]));
   const distance = clockDistanceHint(session.clock());
   if (distance) printHintLine(context.streams, localized(context, distance));
 }
@@ -35,7 +36,7 @@ export function showClock(context: CliContext, options: FormatOption): void {
 /** `kafka-lab clock advance` */
 export async function advanceClock(context: CliContext, ms: number): Promise<void> {
   const session = context.open();
-  const hasWriters = session.clock().mode === 'manual' && Number.isFinite(session.waitingWriters.workedMs);
+  const hasWriters = session.clock().mode !== 'live' && Number.isFinite(session.waitingWriters.workedMs);
   const movesInSteps = hasWriters && !currentCommand().isInner && session.beginPauses();
   const leftMs = movesInSteps ? await stepWhileWritersWait(context, session, ms) : ms;
   if (leftMs !== undefined) passTime(session, leftMs, context.wallClock);
@@ -63,7 +64,7 @@ async function stepWhileWritersWait(
   return leftMs();
 }
 
-/** `kafka-lab clock manual` and `clock live` */
-export function chooseClockMode(context: CliContext, mode: 'manual' | 'live'): void {
+/** `kafka-lab clock manual`, `clock script` and `clock live` */
+export function chooseClockMode(context: CliContext, mode: ClockMode): void {
   context.open().setClockMode(mode);
 }

@@ -164,6 +164,6 @@ export class ToolWatcher {
 /** Whether a broker is down, but the cluster cannot notice it, because the clock stands still. */
 function waitsForClock(session: ClusterSession): boolean {
   return (
-    session.clock().mode === 'manual' && session.view.nodes().some((node) => isBroker(node) && isDownWithSession(node))
+    session.clock().mode !== 'live' && session.view.nodes().some((node) => isBroker(node) && isDownWithSession(node))
   );
 }

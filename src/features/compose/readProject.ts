@@ -3,6 +3,7 @@ import type { ProfileId } from '../../base/profiles/profile';
 import { defaultProfileId, nearestProfile, profiles } from '../../base/profiles/profiles';
 import type { Message } from '../../base/text/phrase';
 import { reportFileRead } from '../../host/files/wholeText';
+import { isInBox } from '../../host/host';
 import { basename, dirname } from '../../host/paths';
 import { absolutePath } from '../../host/process/commandState';
 import { atLine } from '../../sim/model/composeFile';
@@ -61,7 +62,7 @@ function translate(source: ComposeFiles, options: ReadOptions): ReadProject {
     variables.get('COMPOSE_PROJECT_NAME') || inFile(files, () => textOf(root.map?.get('name'), 'name')) || options.name;
   let freePort = firstFreePort;
   const facts: ProjectFacts = {
-    name: projectName(ownName ?? basename(dirname(absolutePath(files.file)))),
+    name: projectName(ownName ?? folderName(dirname(absolutePath(files.file)))),
     services,
     latestRelease: options.profile && releaseOf(profiles[options.profile].kafkaVersion),
     readFile,
@@ -203,4 +204,9 @@ function profileFor(nodes: readonly KafkaNode[], notes: Message[]): ProfileId {
 
 function usesSecurity({ properties }: KafkaProgram): boolean {
   return parseListeners(properties.listeners ?? '').some(({ name }) => /SSL|SASL/.test(protocolOf(properties, name)));
+}
+
+/** A lab's containers have the same names with and without --shell, where its folder is called `work`. */
+function folderName(folder: string): string {
+  return isInBox() && folder === '/lab' ? 'work' : basename(folder);
 }

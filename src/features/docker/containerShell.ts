@@ -2,7 +2,7 @@ import type { Message } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import { currentHost } from '../../host/host';
 import type { CommandState, Environment } from '../../host/interfaces/processes';
-import type { ShellClock, ShellDisks } from '../../host/interfaces/shell';
+import type { ShellDisks } from '../../host/interfaces/shell';
 import type { Completer } from '../../host/interfaces/terminal';
 import { posixPaths } from '../../host/memory/posixPaths';
 import { currentCommand, runWithState } from '../../host/process/commandState';
@@ -18,7 +18,7 @@ import { type Container, signalCodes } from '../../sim/model/containers';
 import type { CliContext } from '../command/context';
 import { printHintLine } from '../command/hint';
 import { localized } from '../command/language';
-import { shellClock } from '../command/shellClock';
+import { shellClocks } from '../command/shellClock';
 import { shellDisks } from '../command/shellDisks';
 import type { DockerCall } from './call';
 import { ContainerFiles } from './containerFiles';
@@ -211,12 +211,6 @@ export class ContainerShell {
     };
   }
 
-  /** A container has no kafka-lab, so its `sleep` cannot move the clock. */
-  private clock(): ShellClock | undefined {
-    const clock = runWithState(this.outer, () => shellClock(this.context.streams.output));
-    return clock && { nowMs: clock.nowMs, timeZone: clock.timeZone };
-  }
-
   private get removalAdvice(): string {
     const command = `kafka-lab fault lose-disk ${this.container.nodeId}`;
     return this.localized(["a container cannot remove Kafka's files. Outside of it, use: {0}", command]);
@@ -229,16 +223,17 @@ export class ContainerShell {
 
   private newSession(): ShellSession {
     const user = { id: undefined, name: this.user, homeFolder: this.home, tempFolder: '/tmp' };
+    const { processes, generators } = currentHost();
     return new ShellSession({
       ...this.start,
-      system: { files: this.files.files, paths: posixPaths, user, processes: currentHost().processes },
+      system: { files: this.files.files, paths: posixPaths, user, processes, generators },
       extraPrograms: containerPrograms(this.container, (message) => this.localized(message)),
       tools: {
         names: [],
         find: (command, place) => this.findTool(command, place),
         run: (call, streams) => this.runTool(call.name, call.argv, call, streams, currentCommand().sleep),
         disks: () => this.disks,
-        clock: () => this.clock(),
+        clock: () => runWithState(this.outer, () => shellClocks.container(this.context.streams.output)),
       },
     });
   }

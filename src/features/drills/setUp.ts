@@ -53,7 +53,7 @@ export async function setUp(
     ...incidents.map((each) => filled(each.file.drill.config, each.values)),
   );
   const cluster = { id: 'drill', brokers: first.file.drill.brokers, controllers: 3, combined: false, seed, config };
-  createLabCluster(clusterFileIn(folder), cluster, profile, host.wallClock);
+  createLabCluster(clusterFileIn(folder), { ...cluster, clock: 'manual' }, profile, host.wallClock);
   const services = [serviceOf(first), second ? serviceOf(second) : healthyService(first.values)];
   // The order must not show which topic is affected.
   services.sort((one, other) => compareTexts(one.values.topic!, other.values.topic!));

@@ -102,7 +102,7 @@ function mayBlameAddress({ lines }: ToolRun, errors: readonly IndexedEntry[]): b
 }
 
 function isClockManual(): boolean {
-  return openSessions().at(-1)?.clock().mode === 'manual';
+  return (openSessions().at(-1)?.clock().mode ?? 'live') !== 'live';
 }
 
 /** Fills in the first hint for which all facts are known. */

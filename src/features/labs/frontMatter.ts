@@ -74,6 +74,11 @@ export const labFields: Fields<FrontMatter> = {
   combined: field(['true or false'], (value) => (typeof value === 'boolean' ? value : undefined), false),
   reasons: field(['true or false'], (value) => (typeof value === 'boolean' ? value : undefined), true),
   seed: field(['a whole number'], wholeNumber(0, Number.MAX_SAFE_INTEGER), 7),
+  clock: field(
+    ['{0} or {1}', 'manual', 'script'],
+    (value) => (value === 'manual' || value === 'script' ? value : undefined),
+    'manual',
+  ),
   config: field(['a map of configurations and values'], configMap, {}),
   variants: field(['a list of commands, or a list of such lists'], variantList, [[]]),
   // The lab that comes before this one in the list of labs.

@@ -19,6 +19,8 @@ export interface FrontMatter {
   /** Whether a failed check says why it fails. False if the learner must find the cause. */
   readonly reasons: boolean;
   readonly seed: number;
+  /** With 'script', `sleep` moves the cluster's clock. */
+  readonly clock: 'manual' | 'script';
   /** Lines of every broker's server.properties. */
   readonly config: Readonly<Record<string, string>>;
   /** Commands that prepare the cluster before the first step, one list for each variant of the lab; at least one. */

@@ -5,16 +5,16 @@ import { createCluster } from '../../storage/files/createCluster';
 import { seededStartMs } from '../../storage/sessions/clock';
 import type { FrontMatter } from './lab';
 
-type ClusterField = 'id' | 'brokers' | 'controllers' | 'combined' | 'seed' | 'config';
+type ClusterField = 'id' | 'brokers' | 'controllers' | 'combined' | 'seed' | 'clock' | 'config';
 
 /**
- * Creates the cluster of a lab, without running the lab's set-up. The cluster has a fixed seed and a manual clock.
+ * Creates the cluster of a lab, without running the lab's set-up. The cluster has a fixed seed.
  * @param path of the cluster's file. An existing cluster there is replaced
  * @throws ClusterFileError if the cluster cannot be created
  */
 export function createLabCluster(
   path: string,
-  { id, brokers, controllers, combined, seed, config }: Pick<FrontMatter, ClusterField>,
+  { id, brokers, controllers, combined, seed, clock, config }: Pick<FrontMatter, ClusterField>,
   profileId: ProfileId,
   wallClock: () => number,
 ): void {
@@ -28,7 +28,7 @@ export function createLabCluster(
     controllers: isCombined || defaultControllers === 0 ? 0 : (controllers ?? defaultControllers),
     combined: isCombined,
     seed: BigInt(seed),
-    clock: 'manual',
+    clock,
     timeZone: 'UTC',
     startMs: seededStartMs,
     brokerConfigs: config,

@@ -95,7 +95,7 @@ export async function runSetup(
     const earlierFiles = sandbox.files();
     if (!sandbox.allowsShell) sandbox.copyClusterFrom(folder.cluster);
     try {
-      for (const command of [`export KAFKA_LAB_HOME=${shellQuote(home)}`, ...commands]) {
+      for (const command of [`export KAFKA_LAB_HOME=${shellQuote(sandbox.pathInside(home))}`, ...commands]) {
         const { output, exitCode } = await sandbox.run(command);
         if (exitCode !== 0 && !mayFail)
           throw new LabError(['The lab cannot be prepared: {0}', `${command}: ${output.trim()}`]);

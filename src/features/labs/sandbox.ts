@@ -1,24 +1,28 @@
 import { toBytes } from '../../base/bytes';
 import type { ProfileId } from '../../base/profiles/profile';
 import { spellingsOf } from '../../base/text/commandNames';
+import { unlessFailed } from '../../base/unlessFailed';
 import { Box } from '../../host/box/box';
+import { SimulatedComputer } from '../../host/box/computer';
 import { inScratchFolder } from '../../host/files/scratchFolder';
 import { currentHost, fileSystem } from '../../host/host';
 import type { LabShell, LabTool, ToolCall, ToolResult } from '../../host/interfaces/shell';
+import { ShellEndedError, ShellTimeoutError } from '../../host/interfaces/shell';
 import { dirname, join } from '../../host/paths';
 import { dockerNames } from '../../host/process/dockerNames';
 import { toolNames } from '../../kafka/tools/registry';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { type NamedFiles, plainFilesIn } from '../../storage/files/preparedFiles';
-import { saveCluster } from '../../storage/files/savedClusters';
+import { restoreCluster, saveCluster } from '../../storage/files/savedClusters';
 import { clusterFileIn, homeFolderName, isPartOfCluster } from '../../storage/locations/clusterPaths';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { closeSessions } from '../../storage/sessions/openSessions';
+import { shellClocks } from '../command/shellClock';
 import { parseDirectCall } from './directCall';
 import type { FrontMatter } from './lab';
 import { createLabCluster } from './labCluster';
 import { withLineEnd } from './runBlocks';
-import { withRefusal } from './shellRefusal';
+import { UnfinishedRun, withRefusal } from './shellRefusal';
 
 /** What a sandbox needs from its process. */
 export interface SandboxHost {
@@ -51,10 +55,11 @@ const stdinTools: ReadonlySet<string> = new Set([
 export const readsInput = (name: string): boolean => stdinTools.has(name);
 const commands = new Map(['kafka-lab', ...toolNames].map((name) => [name, { readsInput: readsInput(name) }] as const));
 
-/** Output shows this path instead of the scratch folder's path, so that the output is the same in each run. */
+/** The working directory of the lab's computer. */
 const shownFolder = '/lab';
+const shownLentHome = '/mnt/cluster';
 
-/** Replaces the scratch folder's path in an output. The rest of such a path gets slashes, also on Windows. */
+/** With --shell, commands see the real scratch folder. This replaces its path in an output, with slashes on Windows. */
 export function withShownFolder(output: string, folder: string): string {
   const { sep } = currentHost().paths;
   const hide = (text: string, separator: string) => {
@@ -76,7 +81,8 @@ export class Sandbox {
   /** What went wrong in the latest call of a tool. */
   lastProblem: string | undefined;
   private readonly workFolder: string;
-  private readonly box: Box | undefined;
+  /** Undefined with --shell. */
+  private readonly boxed: { readonly box: Box; readonly computer: SimulatedComputer } | undefined;
 
   private constructor(
     private readonly folder: string,
@@ -87,11 +93,20 @@ export class Sandbox {
     this.cluster = clusterFileIn(join(this.workFolder, homeFolderName));
     fileSystem().makeFolder(this.workFolder, { mode: 0o700 });
     const lent = lentHome === undefined ? undefined : { path: lentHome, includes: isPartOfCluster };
-    this.box = host.allowsShell ? undefined : new Box(folder, lent);
+    if (host.allowsShell) return;
+    const box = new Box(folder, lent);
+    const mounts = { '/': folder, [shownFolder]: this.workFolder, ...(lent && { [shownLentHome]: lent.path }) };
+    const environment = { ...box.environment, HOME: shownFolder };
+    this.boxed = { box, computer: box.run(() => new SimulatedComputer({ home: shownFolder, mounts }, environment)) };
   }
 
   get allowsShell(): boolean {
-    return this.box === undefined;
+    return this.boxed === undefined;
+  }
+
+  /** The path at which the lab's commands find a real folder. */
+  pathInside(real: string): string {
+    return this.boxed?.computer.mounts.shown(real) ?? real;
   }
 
   private readonly runCall = (call: ToolCall): Promise<ToolResult> =>
@@ -110,16 +125,27 @@ export class Sandbox {
       new Map([...commands, ...dockerNames.map((name) => [name, docker] as const)]),
       this.runCall,
       shell.startsPrograms ? this.createToolLinks() : '',
+      undefined,
+      shellClocks.lab,
     );
     return this.startedShell;
   }
 
   /** All commands of the lab run through this method. @throws ShellRefusal */
   private async confined<T>(command: string, action: () => Promise<T>): Promise<T> {
-    const { box } = this;
-    if (!box) return action();
+    if (!this.boxed) return action();
+    const { box, computer } = this.boxed;
     closeSessions();
-    return withRefusal(box, command, action);
+    return withRefusal(box, command, () => computer.run(action));
+  }
+
+  private async closeShell(): Promise<void> {
+    const close = () => this.startedShell?.close();
+    await (this.boxed ? this.boxed.computer.run(close) : close());
+  }
+
+  private get hasManualClock(): boolean {
+    return unlessFailed(() => this.host.withCluster(this.cluster, (session) => session.clock().mode)) === 'manual';
   }
 
   /** Creates a folder with symlinks to the tools, because programs such as `timeout` can only start executables. */
@@ -141,7 +167,7 @@ export class Sandbox {
       try {
         return await action(sandbox);
       } finally {
-        sandbox.startedShell?.close();
+        await sandbox.closeShell();
       }
     });
   }
@@ -161,8 +187,13 @@ export class Sandbox {
    * @throws ShellEndedError, ShellRefusal
    */
   async run(command: string): Promise<{ readonly output: string; readonly exitCode: number }> {
-    const { output, exitCode } = await this.confined(command, () => this.shell.run(command));
-    return { output: withLineEnd(withShownFolder(output, this.folder)), exitCode };
+    try {
+      const { output, exitCode } = await this.confined(command, () => this.shell.run(command));
+      return { output: withLineEnd(this.boxed ? output : withShownFolder(output, this.folder)), exitCode };
+    } catch (error) {
+      if (!(error instanceof ShellEndedError)) throw error;
+      throw new UnfinishedRun(command, error.phrase, error instanceof ShellTimeoutError && this.hasManualClock);
+    }
   }
 
   /**
@@ -173,7 +204,7 @@ export class Sandbox {
     // A shell may have another folder by now, or a function with a tool's name.
     const call = this.startedShell && !this.allowsShell ? undefined : parseDirectCall(command);
     if (!call) return void (await this.run(command));
-    const folder = this.workFolder;
+    const folder = this.pathInside(this.workFolder);
     await this.confined(command, async () => {
       if ('file' in call) fileSystem().write(join(folder, call.file), call.text);
       else await this.runCall({ ...call, folder, home: '', input: toBytes(call.input) });
@@ -197,12 +228,16 @@ export class Sandbox {
   }
 
   /**
-   * Copies the cluster's file, and returns a function that restores the copy. A plain file copy is safe, because no
-   * transaction is open between commands.
+   * Copies the cluster's file, and returns a function that restores the copy. A plain file copy is faster, and it is
+   * safe unless a job has the file open.
    */
   checkpoint(fileName: string): () => void {
     const copy = join(this.folder, fileName);
-    fileSystem().copy(this.cluster, copy);
-    return () => fileSystem().copy(copy, this.cluster);
+    if (this.startedShell?.hasJobs) saveCluster(this.cluster, copy);
+    else fileSystem().copy(this.cluster, copy);
+    return () => {
+      if (this.startedShell?.hasJobs) restoreCluster(copy, this.cluster);
+      else fileSystem().copy(copy, this.cluster);
+    };
   }
 }

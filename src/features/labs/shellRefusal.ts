@@ -1,6 +1,7 @@
 import { type Message, PhraseError } from '../../base/text/phrase';
 import { type Box, needPhrase } from '../../host/box/box';
 import type { Need } from '../../host/interfaces/needs';
+import { ShellEndedError } from '../../host/interfaces/shell';
 
 /** A command of a lab without --shell has needed the computer. */
 export class ShellRefusal extends PhraseError {
@@ -22,6 +23,26 @@ export class ShellRefusal extends PhraseError {
       command,
       adviceFor(need),
     ];
+  }
+}
+
+const clockAdvice: Message = [
+  'The clock is manual, so sleep does not move it. Add "clock: script" to the front matter, or --clock script to init',
+];
+
+/** A command of a lab has ended its shell, or has reached the time limit. */
+export class UnfinishedRun extends ShellEndedError {
+  constructor(
+    private readonly command: string,
+    problem: Message,
+    mayWaitForClock: boolean,
+  ) {
+    super(mayWaitForClock ? ['{0}. {1}', problem, clockAdvice] : problem);
+  }
+
+  /** The message with the place of the command in a lab's file. */
+  at(file: string, text: string): Message {
+    return ['{0}: {1}', `${file}:${lineOf(this.command, text)}`, this.phrase];
   }
 }
 

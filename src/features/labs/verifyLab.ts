@@ -112,9 +112,10 @@ class LabRun {
    */
   private async triggerHints(step: Step, restoreStart: () => void): Promise<void> {
     const { sandbox } = this;
+    const pendingHints = step.hints.filter((hint) => hint.condition && !this.triggeredHints.has(hint));
+    if (pendingHints.length === 0) return;
     const restoreEnd = sandbox.checkpoint('end');
-    for (const hint of step.hints) {
-      if (!hint.condition || this.triggeredHints.has(hint)) continue;
+    for (const hint of pendingHints) {
       restoreStart();
       await this.runWithoutComparing(hint.triggerCommands, step.line);
       const result = sandbox.read((view) => evaluateCheck(view, hint.condition!));

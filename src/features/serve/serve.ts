@@ -3,6 +3,7 @@ import { Addresses } from '../../sim/model/addresses';
 import { endpointText, hostKind } from '../../sim/model/listeners';
 import { isBroker } from '../../sim/model/liveness';
 import type { ClusterView } from '../../sim/model/turn';
+import type { ClockMode } from '../../storage/sessions/clock';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { closeSessions, followForegroundScripts, openSessions } from '../../storage/sessions/openSessions';
 import { type CliContext, CliRefusal, causeOf } from '../command/context';
@@ -18,7 +19,7 @@ export interface ServeOptions {
   readonly readOnly?: true;
   readonly advertise?: string;
   readonly portOffset: number;
-  readonly clock: 'live' | 'manual';
+  readonly clock: ClockMode;
   readonly log?: 'requests';
   readonly metrics?: number;
 }

@@ -26,7 +26,7 @@ const allowed: Readonly<Record<string, readonly string[] | 'without subcommands'
   controller: ['start', 'stop', 'kill', 'add'],
   zookeeper: ['start', 'stop', 'kill'],
   fault: Object.keys(allowedFaults),
-  clock: ['advance', 'step', 'manual', 'live'],
+  clock: ['advance', 'step', 'manual', 'script', 'live'],
   migrate: ['next', 'rollback'],
   replication: ['stepwise', 'settled'],
   produce: 'without subcommands',

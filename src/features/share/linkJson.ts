@@ -27,7 +27,7 @@ import { maxBrokers, maxControllers } from '../../sim/cluster/newNodes';
 import { parseClientLocation } from '../../sim/model/addresses';
 import { isHostName } from '../../sim/model/hostNames';
 import { maxNodeId } from '../../sim/model/nodeIds';
-import { lastInstantMs } from '../../sim/model/time';
+import { clockModes, lastInstantMs } from '../../sim/model/time';
 import { isLabId } from '../../storage/locations/clusterPaths';
 import type { Stretch } from '../../storage/sessions/stretches';
 import { CliRefusal } from '../command/context';
@@ -74,7 +74,7 @@ const planSchema = object({
   controllers: wholeNumber(0, maxControllers),
   combined: boolean(),
   dynamicQuorum: optional(boolean()),
-  clock: picklist(['live', 'manual']),
+  clock: picklist(clockModes),
   timeZone: optional(pipe(string(), check(isTimeZone))),
   hostNames: optional(array(pipe(string(), check(isHostName)))),
   startMs: instant,

@@ -5,7 +5,7 @@ import type { ShellTools } from '../../host/interfaces/shell';
 import { dockerNames } from '../../host/process/dockerNames';
 import { toolNames } from '../../kafka/tools/registry';
 import type { CliContext } from '../command/context';
-import { shellClock } from '../command/shellClock';
+import { shellClocks } from '../command/shellClock';
 import { shellDisks } from '../command/shellDisks';
 import { clusterKind } from '../docker/clusterKind';
 import { commandNames, linkFolder } from '../path/links';
@@ -87,7 +87,6 @@ export function shellTools(context: CliContext): PromptTools {
       return expectsCompose;
     },
     disks: shellDisks,
-    // With bash, the computer's own `date` and `sleep` run. So only the page can use the cluster's clock.
-    ...(!currentHost().isInstalled && { clock: shellClock }),
+    clock: currentHost().isInstalled ? shellClocks.user : shellClocks.page,
   };
 }

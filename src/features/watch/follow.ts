@@ -87,7 +87,7 @@ class WatchedCluster {
 
   /** Whole seconds that a live clock has moved since the last read. 0 while the past is shown (`position` is set). */
   get elapsedSeconds(): number {
-    if (typeof this.data === 'string' || this.data.position || this.data.overview.clockMode === 'manual') return 0;
+    if (typeof this.data === 'string' || this.data.position || this.data.overview.clockMode !== 'live') return 0;
     return Math.floor((this.context.wallClock() - this.lastReadMs) / secondMs);
   }
 

@@ -47,7 +47,7 @@ export function readScreenData(
     byName, // Sorts by name instead of the worst partitions first.
     maxPartitions: scrollOffset + rows,
   });
-  const dueAtMs = position || overview.clockMode === 'manual' ? undefined : dueEvents(view)[0]?.atMs;
+  const dueAtMs = position || overview.clockMode !== 'live' ? undefined : dueEvents(view)[0]?.atMs;
   return {
     overview: {
       ...overview,

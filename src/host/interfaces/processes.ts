@@ -21,6 +21,8 @@ export interface CommandState {
   readonly readFile?: (path: string) => Uint8Array;
   /** Lets the command sleep again after Ctrl-C, because it has a prompt of its own. */
   readonly forgetInterrupt?: (() => void) | undefined;
+  /** Set for a tool of a script whose `sleep` takes no real time. */
+  readonly script?: ScriptWaits | undefined;
   /** Limits a command of a link or a hand-in. Commands that run inside it share the budget. */
   readonly workBudget?: WorkBudget | undefined;
   /** The file in which a migration has kept the old cluster. The command reports it at its end. */
@@ -35,6 +37,14 @@ export interface CommandState {
    * the command must end, for example after Ctrl-C.
    */
   readonly sleep: (ms: number, shouldWake?: () => boolean) => Promise<number | undefined>;
+}
+
+/** Lets a tool wait like a `sleep` of its script, so that it does not move the clock past the script's other parts. */
+export interface ScriptWaits {
+  /** Lets the other parts work until they wait. Returns whether one of them waits for a time. */
+  hasOtherSleepers(): Promise<boolean>;
+  /** Returns when no other part can work before the end of this cluster time. The tool then moves the clock. */
+  readonly sleep: CommandState['sleep'];
 }
 
 /** The process in which commands run, and the other processes that may use the same files. */

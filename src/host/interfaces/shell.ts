@@ -4,10 +4,27 @@ import type { Output } from '../terminal/output';
 import type { Streams } from '../terminal/streams';
 import type { FileSystem, Paths } from './files';
 import type { Need } from './needs';
-import type { Processes, ProgramResult, User } from './processes';
+import type { CommandState, Processes, ProgramResult, User } from './processes';
+
+/** Returns a whole number from 0 to `bound` - 1. */
+export type Random = (bound: number) => number;
+
+/** What a script sees of a file instead of the real time and the permissions that the user's umask gives. */
+export interface FileFacts {
+  readonly mtimeMs: number;
+  readonly mode: number | undefined;
+}
+
+/** What a system keeps for all its shells, so that their output is the same in each run. */
+export interface RepeatableSystem {
+  /** The generators of `$RANDOM`, `mktemp` and the like, by the seed of the cluster. */
+  readonly generators?: Map<string, Random> | undefined;
+  /** By the path without symbolic links. */
+  readonly fileFacts?: Map<string, FileFacts>;
+}
 
 /** All that a shell without bash sees of the system on which it runs: the `Host`, or a simulated container. */
-export interface ShellSystem {
+export interface ShellSystem extends RepeatableSystem {
   readonly files: FileSystem;
   readonly paths: Paths;
   readonly user: User;
@@ -31,6 +48,8 @@ export interface ToolCall {
   readonly argv: readonly string[];
   /** All of standard input. */
   readonly input: Uint8Array;
+  /** The tool runs beside the other parts of its script. It uses these streams instead of `input` and the result. */
+  readonly inScript?: Pick<CommandState, 'environment' | 'sleep' | 'script'> & { readonly streams: Streams };
   /** The language of kafka-lab's own output; English if it is not set. */
   readonly language?: string;
   /** The width for kafka-lab's own output; no limit if it is not set. */
@@ -52,12 +71,21 @@ export interface ShellResult {
 /** The shell ended before its command did, because of `exit` or the time limit. */
 export class ShellEndedError extends PhraseError {}
 
+/** A command has reached its time limit. */
+export class ShellTimeoutError extends ShellEndedError {
+  constructor(command: string, timeoutMs: number) {
+    super(['This command did not finish within {0} s: {1}', timeoutMs / 1000, command]);
+  }
+}
+
 /** The shell of a lab. Functions, variables and the working directory remain from one command to the next. */
 export interface LabShell {
   /** Runs one command, of one line or more. @throws ShellEndedError */
   run(command: string): Promise<ShellResult>;
   /** Ends the shell with everything that it has started. */
-  close(): void;
+  close(): void | Promise<void>;
+  /** Whether jobs of `&` run in this process. They may have the cluster's file open. */
+  readonly hasJobs?: boolean;
 }
 
 /** A command that the user's shell has asked for. */
@@ -90,7 +118,12 @@ export interface ShellClock {
   readonly nowMs: number;
   /** It applies if the variable TZ is not set. Default: the computer's. */
   readonly timeZone?: string | undefined;
-  /** The words of the command that moves the clock. A clock that moves by itself has none. */
+  /** The cluster's seed. */
+  readonly seed?: string | undefined;
+  readonly isLive?: boolean;
+  /** A `sleep` that moves the clock still takes up to this real time, so that a user can follow a loop. */
+  readonly realWaitMs?: number;
+  /** The words of the command that moves the clock. Undefined if `sleep` does not move it. */
   readonly advance?: (ms: number) => readonly string[];
 }
 
@@ -151,6 +184,7 @@ export interface Shell {
    * @param linksFolder a folder for PATH with links to these commands, for programs that the shell starts. It is
    * used only with `startsPrograms`
    * @param timeoutMs time limit of a command, real time
+   * @param clock that of a simulated cluster. Without it, the shell waits in real time
    */
   startForLab(
     folder: string,
@@ -158,6 +192,7 @@ export interface Shell {
     runTool: (call: ToolCall) => Promise<ToolResult>,
     linksFolder: string,
     timeoutMs?: number,
+    clock?: ShellTools['clock'],
   ): LabShell;
   /** Runs the user's script, and returns its exit code. */
   runScript(script: Script, tools: ShellTools): Promise<number>;

@@ -34,8 +34,7 @@ function hasAccess(context: Context, name: string, access: 'read' | 'write'): bo
 const isOwnProgram = (context: Context, path: string): boolean =>
   /^(?:\/usr)?\/bin\/[^/]+$/.test(path) && context.runner.pathOf(context, path) !== undefined;
 
-const isDevice = ({ channels }: Context, name: string): boolean =>
-  unlessFailed(() => deviceOf(channels, name)) !== undefined;
+const isDevice = (context: Context, name: string): boolean => unlessFailed(() => deviceOf(context, name)) !== undefined;
 
 async function isSet(context: Context, text: string): Promise<boolean> {
   const { variables } = context.state;

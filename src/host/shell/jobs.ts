@@ -8,8 +8,6 @@ import type { Job, ShellState } from './shellState';
 import { runToEnd, subshellOf } from './subshell';
 import { Scheduler, type Task } from './tasks';
 
-let lastJobId = 1000;
-
 /** Starts a command with `&`. */
 export function startJob(context: Context, text: string, action: (context: Context) => Promise<number>): void {
   const { state, session } = context;
@@ -35,14 +33,21 @@ export function startJob(context: Context, text: string, action: (context: Conte
     await scheduler.runRest(host.sleep);
   });
   const number = (shownJobs(state).at(-1)?.number ?? 0) + 1;
-  const job = { number, id: ++lastJobId, text, task, subshellDepth: state.subshellDepth };
+  const job = { number, id: state.system.newJobId(), text, task, subshellDepth: state.subshellDepth };
   state.jobs.push(job);
   if (state.isInteractive) printError(context, `[${number}] ${job.id}\n`);
 }
 
 /** Gives the command of `<(...)` or `>(...)` an id for `wait $!`. */
 export function addHiddenJob({ state }: Context, task: Task): void {
-  state.jobs.push({ number: 0, id: ++lastJobId, text: '', task, subshellDepth: state.subshellDepth, isReported: true });
+  state.jobs.push({
+    number: 0,
+    id: state.system.newJobId(),
+    text: '',
+    task,
+    subshellDepth: state.subshellDepth,
+    isReported: true,
+  });
 }
 
 const hasEnded = ({ exitCode }: Task): boolean => exitCode !== undefined;

@@ -5,6 +5,8 @@ import {
   ShellEndedError,
   type ShellResult,
   type ShellSystem,
+  ShellTimeoutError,
+  type ShellTools,
   type StubCall,
   type ToolCall,
   type ToolResult,
@@ -32,15 +34,18 @@ export class PortableLabShell implements LabShell {
     private readonly tools: ReadonlyMap<string, { readonly readsInput: boolean }>,
     private readonly runTool: (call: ToolCall) => Promise<ToolResult>,
     private readonly timeoutMs = defaultTimeoutMs,
+    clock?: ShellTools['clock'],
   ) {
-    const work = system.paths.join(folder, 'work');
+    const isSimulatedComputer = system.fileFacts !== undefined;
+    const work = isSimulatedComputer ? system.user.homeFolder : system.paths.join(folder, 'work');
     system.files.makeFolder(work, { recursive: true, mode: 0o700 });
     const { KAFKA_LAB_HOME: _home, KAFKA_LAB_FROM: _from, ...inherited } = this.caller.environment;
     this.session = new ShellSession({
       system,
       folder: work,
       environment: { ...inherited, HOME: work, TZ: 'UTC', LC_ALL: 'C.UTF-8' },
-      tools: { names: [...tools.keys()], run: (call, streams) => this.answer(call, streams) },
+      tools: { names: [...tools.keys()], run: (call, streams) => this.answer(call, streams), ...(clock && { clock }) },
+      simulatesTime: clock !== undefined,
       isInteractive: false,
     });
   }
@@ -48,22 +53,30 @@ export class PortableLabShell implements LabShell {
   async run(command: string): Promise<ShellResult> {
     if (this.hasEnded) throw new ShellEndedError(['The shell has already ended, so it cannot run: {0}', command]);
     this.caller = currentCommand();
+    this.session.time.unmovedSleepMs = 0;
     const printed = new Collector();
     const output = new Output((_, bytes) => printed.write(new Uint8Array(bytes)));
     const streams = { ...capturingStreams(new Uint8Array(), () => undefined), output };
     const exitCode = await this.session.run(command, streams, this.sleepUntil(performance.now() + this.timeoutMs));
-    if (!this.hasEnded && !this.session.hasExited) return { output: toText(printed.bytes()), exitCode };
-    this.close();
-    throw new ShellEndedError([
-      'This command ended the shell, or did not finish within {0} s: {1}',
-      this.timeoutMs / 1000,
-      command,
-    ]);
+    const isLate = this.hasEnded || this.hasSleptTooLong;
+    if (!isLate && !this.session.hasExited) return { output: toText(printed.bytes()), exitCode };
+    await this.close();
+    if (isLate) throw new ShellTimeoutError(command, this.timeoutMs);
+    throw new ShellEndedError(['This command ended the shell: {0}', command]);
   }
 
-  close(): void {
+  close(): Promise<void> {
     this.hasEnded = true;
-    this.session.close();
+    return this.session.killJobs();
+  }
+
+  get hasJobs(): boolean {
+    return this.session.hasJobs;
+  }
+
+  /** A `sleep` that does not move the clock takes no real time, but it counts for the time limit as in bash. */
+  private get hasSleptTooLong(): boolean {
+    return this.session.time.unmovedSleepMs >= this.timeoutMs;
   }
 
   /** The caller may be an inner command, which cannot sleep. So the process itself sleeps. */
@@ -74,17 +87,24 @@ export class PortableLabShell implements LabShell {
       const signal = await (remainingMs > 0
         ? processes.ownCommand.sleep(remainingMs, shouldWake)
         : processes.handleSignals());
-      this.hasEnded ||= typeof signal === 'number' || performance.now() >= limitMs;
+      this.hasEnded ||= typeof signal === 'number' || performance.now() >= limitMs || this.hasSleptTooLong;
       return this.hasEnded ? signalExitCodes.SIGTERM : undefined;
     };
   }
 
   private async answer({ name, argv, folder, environment }: StubCall, streams: Streams): Promise<number> {
     const { KAFKA_LAB_HOME: home = '', KAFKA_LAB_FROM: from = '' } = environment;
+    const words = { folder, home, from, name, argv };
+    // Labs with a manual clock have output from a pipeline whose tools run one after the other.
+    if (this.session.time.isSimulated && (this.hasJobs || this.session.clock.advance)) {
+      const { sleep, script } = currentCommand();
+      const call = { ...words, input: new Uint8Array(), inScript: { environment, sleep, script, streams } };
+      return (await runWithState(this.caller, () => this.runTool(call))).exitCode;
+    }
     const namesInput = name === 'kafka-lab' && (argv.includes('-') || argv[0] === 'shell');
     const readsInput = namesInput || this.tools.get(name)?.readsInput;
     if (readsInput) await streams.waitForInput?.('readInput');
-    const call = { folder, home, from, name, argv, input: readsInput ? streams.readInput() : new Uint8Array() };
+    const call = { ...words, input: readsInput ? streams.readInput() : new Uint8Array() };
     const { texts, exitCode } = await runWithState(this.caller, () => this.runTool(call));
     for (const { stream, text } of texts) streams.output.write(stream, text);
     return exitCode;

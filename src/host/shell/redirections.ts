@@ -1,4 +1,3 @@
-import { unseededRandom } from '../process/commandState';
 import {
   type Channel,
   type Channels,
@@ -12,6 +11,7 @@ import { type Context, complain } from './context';
 import { CommandError, LineError, onFile, Unsupported } from './errors';
 import { encoded } from './escapes';
 import { expandHereText, expandText, expandWords } from './expansion';
+import { randomOf } from './random';
 import { hostPath } from './shellPaths';
 import type { CommandNode, Redirection } from './syntax';
 import { VisibleFiles } from './visibleFiles';
@@ -91,7 +91,7 @@ function openChannel(context: Context, operator: string, target: string): Channe
   if (operator === '<>') throw new Unsupported('<>');
   if (operator.startsWith('<')) return openToRead(context, target);
   const isProtected = (operator === '>' || operator === '&>') && state.options.has('noclobber');
-  if (isProtected && !deviceOf(channels, target) && state.system.files.exists(hostPath(state, target))) {
+  if (isProtected && !deviceOf({ channels, state }, target) && state.system.files.exists(hostPath(state, target))) {
     throw new CommandError(`${target}: cannot overwrite existing file`);
   }
   return openToWrite(context, target, { append: operator.endsWith('>>') });
@@ -106,10 +106,13 @@ function channelAt(channels: Channels, descriptor: number): Channel {
 const standardDevices: readonly string[] = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
 
 /** The channel for a name such as /dev/null. Browsers and Windows have no such files. */
-export function deviceOf(channels: Channels, name: string): Channel | undefined {
+export function deviceOf({ channels, state }: Pick<Context, 'channels' | 'state'>, name: string): Channel | undefined {
   if (name === '/dev/null') return nullChannel;
   if (name === '/dev/zero') return { source: endlessSource(() => 0) };
-  if (name === '/dev/urandom' || name === '/dev/random') return { source: endlessSource(() => unseededRandom(256)) };
+  if (name === '/dev/urandom' || name === '/dev/random') {
+    const random = randomOf(state);
+    return { source: endlessSource(() => random(256)) };
+  }
   if (standardDevices.includes(name)) return channelAt(channels, standardDevices.indexOf(name));
   return /^\/dev\/fd\/\d+$/.test(name) ? channelAt(channels, Number(name.slice('/dev/fd/'.length))) : undefined;
 }
@@ -118,12 +121,12 @@ export function deviceOf(channels: Channels, name: string): Channel | undefined 
 export function openToRead(context: Context, name: string): Channel {
   const { channels, state } = context;
   const readFile = () => new VisibleFiles(context).read(hostPath(state, name));
-  return deviceOf(channels, name) ?? { source: sourceOf(onFile(name, readFile)) };
+  return deviceOf({ channels, state }, name) ?? { source: sourceOf(onFile(name, readFile)) };
 }
 
 /** @throws CommandError */
 export function openToWrite({ channels, state }: Context, name: string, { append }: { append: boolean }): Channel {
-  const device = deviceOf(channels, name);
+  const device = deviceOf({ channels, state }, name);
   if (device) return device;
   const path = hostPath(state, name);
   onFile(name, () => state.system.files.write(path, '', append ? { ifExists: 'append' } : {}));

@@ -1,5 +1,5 @@
 import type { Environment } from '../interfaces/processes';
-import type { ShellSystem } from '../interfaces/shell';
+import type { ShellClock, ShellSystem } from '../interfaces/shell';
 import { currentCommand } from '../process/commandState';
 import { signalExitCodes } from '../process/exitCodes';
 import type { Streams } from '../terminal/streams';
@@ -8,10 +8,12 @@ import { ownCommandNames } from './commandSearch';
 import type { Context, Session, StartProcess } from './context';
 import { Leave, usageExitCode } from './errors';
 import { interpreter } from './interpreter';
-import { reportEndedJobs } from './jobs';
+import { exitCodeOfSignal, reportEndedJobs } from './jobs';
 import { runText } from './parse';
+import { repeatableFiles } from './repeatableFiles';
 import { hostPath, searchFolders, shellPath } from './shellPaths';
-import { beginScript, newState, type ShellState } from './shellState';
+import { beginScript, newState, type SessionSystem, type ShellState } from './shellState';
+import { ShellTime } from './shellTime';
 import { exitCodeAfter, runToEnd } from './subshell';
 import { Scheduler, type Sleep, type Task } from './tasks';
 
@@ -33,14 +35,20 @@ export interface SessionOptions {
   readonly programs?: Session['programs'];
   /** Whether a user types the lines. Then aliases work, and jobs are reported. Default: true. */
   readonly isInteractive?: boolean;
+  /** No wait takes real time, and jobs run in the same order on every computer. */
+  readonly simulatesTime?: boolean;
 }
+
+/** `$$` in a shell that simulates time. Jobs get the following numbers in every shell. */
+const firstProcessId = 1000;
 
 /** A shell with the language of bash. Its folder, variables, functions, aliases and options stay from line to line. */
 export class ShellSession {
   /** Whether the last line ended the shell, with `exit` or because of `set -e`. Further lines still work. */
   hasExited = false;
+  readonly time: ShellTime;
   private readonly state: ShellState;
-  private readonly scheduler = new Scheduler();
+  private readonly scheduler: Scheduler;
   private readonly jobTasks = new Map<Task, Channels>();
   private readonly channels: Channels = new Map();
   private readonly systemFolders: readonly string[];
@@ -49,7 +57,10 @@ export class ShellSession {
   private input: OwnInput | undefined;
 
   constructor(private readonly options: SessionOptions) {
-    this.state = newState(options.system, options.folder, options.environment);
+    const { tools, simulatesTime = false } = options;
+    this.scheduler = new Scheduler(simulatesTime);
+    this.time = new ShellTime(() => this.input && tools.clock?.(this.input.streams.output), simulatesTime);
+    this.state = newState(this.ownSystem(), options.folder, options.environment);
     const folders = ['/usr/bin', '/bin', ...searchFolders(options.system, options.environment.PATH ?? '')];
     this.systemFolders = folders.map((folder) => hostPath(this.state, folder));
     this.state.isInteractive = options.isInteractive ?? true;
@@ -78,6 +89,14 @@ export class ShellSession {
 
   set exitCode(exitCode: number) {
     this.state.exitCode = exitCode;
+  }
+
+  get hasJobs(): boolean {
+    return this.jobTasks.size > 0;
+  }
+
+  get clock(): ShellClock {
+    return this.time.clock(this.state);
   }
 
   exportVariable(name: string, value: string): void {
@@ -125,9 +144,36 @@ export class ShellSession {
     for (const task of this.jobTasks.keys()) task.kill(signalExitCodes.SIGHUP);
   }
 
+  /** Kills the jobs that run only while a line does, and waits until their tools have closed their files. */
+  async killJobs(): Promise<void> {
+    const signal = exitCodeOfSignal('KILL');
+    for (const task of this.jobTasks.keys()) task.kill(signal);
+    await this.scheduler.runRest(async () => signal);
+  }
+
+  private ownSystem(): SessionSystem {
+    const { system } = this.options;
+    const { files, paths, user, generators, fileFacts } = system;
+    let lastJobId = firstProcessId;
+    return {
+      files: fileFacts ? repeatableFiles(files, fileFacts, () => this.clock.nowMs) : files,
+      paths,
+      user,
+      generators,
+      ...(fileFacts && { fileFacts }),
+      ...(system.noteRefusal && { noteRefusal: system.noteRefusal }),
+      processes: this.time.isSimulated ? { ownId: firstProcessId } : system.processes,
+      time: this.time,
+      newJobId: () => ++lastJobId,
+    };
+  }
+
   private runInTask(streams: Streams, sleep: Sleep, action: (context: Context) => Promise<number>): Promise<number> {
     const { state, channels, scheduler, jobTasks, systemFolders } = this;
+    const isFirstLine = !this.input;
     const input = this.connect(streams);
+    this.time.forgetClock();
+    if (isFirstLine && this.time.isSimulated) state.startMs = this.time.elapsedMs(state);
     const { tools, startProcess, programs, extraPrograms = new Map() } = this.options;
     const stop = (message: string) => {
       if (session.isStopped) return;

@@ -3,6 +3,7 @@ import type { ShellSystem } from '../interfaces/shell';
 import type { Pipe } from './channels';
 import { defaultOptions } from './shellOptions';
 import { shellPath } from './shellPaths';
+import type { ShellTime } from './shellTime';
 import type { CommandNode } from './syntax';
 import type { Task } from './tasks';
 import { Variables } from './variables';
@@ -44,10 +45,17 @@ export interface OutputReader {
   readonly descriptor: number;
 }
 
+/** The system as one session sees it. */
+export interface SessionSystem extends ShellSystem {
+  readonly time: ShellTime;
+  /** The next value of `$!`. */
+  newJobId(): number;
+}
+
 /** What one command leaves for the next one. */
 export interface ShellState {
   /** The shell's only way to files. Its subshells and scripts have the same one. */
-  readonly system: ShellSystem;
+  readonly system: SessionSystem;
   /** The host's path of the working directory. */
   folder: string;
   readonly variables: Variables;
@@ -84,12 +92,12 @@ export interface ShellState {
   isInteractive: boolean;
   /** How many letters `getopts` has read of a word such as -ab. */
   optionLetters: number;
-  /** When SECONDS was 0. */
+  /** The value of `ShellTime.elapsedMs` at which SECONDS was 0. */
   startMs: number;
 }
 
 /** The state of a shell that has just started. */
-export function newState(system: ShellSystem, folder: string, environment: Environment): ShellState {
+export function newState(system: SessionSystem, folder: string, environment: Environment): ShellState {
   const variables = Variables.fromEnvironment(environment);
   variables.export('PWD', shellPath(system, folder));
   variables.set('IFS', ' \t\n');
@@ -132,7 +140,7 @@ export function newState(system: ShellSystem, folder: string, environment: Envir
     line: 1,
     isInteractive: false,
     optionLetters: 0,
-    startMs: performance.now(),
+    startMs: 0,
   };
 }
 

@@ -1,6 +1,6 @@
-import { unseededRandom } from '../process/commandState';
 import type { Context } from './context';
 import { Unsupported } from './errors';
+import { randomOf } from './random';
 import { optionNames, optionsByLetter } from './shellOptions';
 
 type Compute = (context: Context) => string | number | undefined;
@@ -25,10 +25,10 @@ const computed: ReadonlyMap<string, Compute> = new Map(
       if (state.subshellDepth > 0) throw new Unsupported('$BASHPID in a subshell');
       return state.system.processes.ownId;
     },
-    EPOCHSECONDS: () => Math.floor(Date.now() / 1000),
+    EPOCHSECONDS: ({ state }) => Math.floor(state.system.time.clock(state).nowMs / 1000),
     LINENO: ({ state }) => state.line,
-    RANDOM: () => unseededRandom(32_768),
-    SECONDS: ({ state }) => Math.floor((performance.now() - state.startMs) / 1000),
+    RANDOM: ({ state }) => randomOf(state)(32_768),
+    SECONDS: ({ state }) => Math.floor((state.system.time.elapsedMs(state) - state.startMs) / 1000),
     SHELLOPTS: ({ state }) => optionNames.set.filter((name) => state.options.has(name)).join(':'),
   }),
 );
@@ -47,5 +47,5 @@ export function specialValue(context: Context, name: string): string | undefined
 /** An assignment to some variables changes the shell. */
 export function noteAssignment({ state }: Context, name: string, value: string): void {
   if (name === 'OPTIND') state.optionLetters = 0;
-  if (name === 'SECONDS') state.startMs = performance.now() - (Number(value) || 0) * 1000;
+  if (name === 'SECONDS') state.startMs = state.system.time.elapsedMs(state) - (Number(value) || 0) * 1000;
 }

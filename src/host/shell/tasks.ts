@@ -1,6 +1,7 @@
 import type { CommandState } from '../interfaces/processes';
 import { currentCommand, runWithState } from '../process/commandState';
 import { FatalError, Signalled } from './errors';
+import { Timers } from './timers';
 
 // The parts of a pipeline run at the same time, as *tasks* inside one process of the host. Only one task runs at a
 // time, and it gives way only in the waits of this file. So the order of their work is repeatable, and a host without
@@ -15,6 +16,8 @@ const longestSleepMs = 3_600_000;
 /** A host reports one Ctrl-C again and again. So a `trap` gets this long before the signal reaches it too, ms. */
 const cleanUpMs = 2000;
 const maxTasks = 500;
+/** In a repeatable script, a task that never waits gives way after this many commands or lines. */
+const stepsPerTurn = 1000;
 
 interface Wait {
   readonly condition: () => boolean;
@@ -28,10 +31,14 @@ interface Wait {
 
 /** Runs tasks one after the other. */
 export class Scheduler {
+  readonly timers = new Timers();
   private readonly tasks = new Set<Task>();
   private readonly waits: Wait[] = [];
   private endTurn: () => void = () => undefined;
   private sliceEndMs = 0;
+
+  /** @param isRepeatable the speed of the computer must not change the order of the tasks */
+  constructor(readonly isRepeatable = false) {}
 
   /** Creates a task. It begins when the running task gives way. The action must not throw. */
   start(action: (task: Task) => Promise<number>): Task {
@@ -71,7 +78,10 @@ export class Scheduler {
   private async run(isDone: () => boolean, sleep: Sleep, onSignal: (signal: number) => void): Promise<void> {
     let signalledMs = Number.NEGATIVE_INFINITY;
     this.sliceEndMs = performance.now() + sliceMs;
+    let busySinceMs = performance.now();
     while (!isDone()) {
+      while (!this.waits.some(isOver) && this.timers.step()) busySinceMs = performance.now();
+      if (this.timers.endOverdue(performance.now() - busySinceMs)) busySinceMs = performance.now();
       if (this.isSliceOver || !this.waits.some(isOver)) {
         const signal = await this.waitForHost(sleep);
         if (signal !== undefined && performance.now() > signalledMs + cleanUpMs) {
@@ -96,6 +106,14 @@ export class Scheduler {
       const resume = () => (wait.failure ? reject(wait.failure.error) : resolve());
       const wait: Wait = { condition, untilMs: performance.now() + ms, resume, ...(command && { command }) };
       this.waits.push(wait);
+      this.endTurn();
+    });
+  }
+
+  /** Gives the host a turn, and then continues the running task. */
+  letHostRun(): Promise<void> {
+    return new Promise((resume) => {
+      this.waits.unshift({ condition: () => true, untilMs: 0, resume });
       this.endTurn();
     });
   }
@@ -137,6 +155,7 @@ export class Task {
   exitCode: number | undefined;
   signal: number | undefined;
   private readonly children = new Set<Task>();
+  private steps = 0;
 
   constructor(readonly scheduler: Scheduler) {}
 
@@ -169,7 +188,10 @@ export class Task {
 
   /** Lets the host and the other tasks run if this one has worked for long. @throws Signalled */
   async takeBreak(): Promise<void> {
-    if (this.scheduler.isSliceOver) await this.scheduler.wait(() => true, 0);
+    const { scheduler } = this;
+    const isTurnOver = scheduler.isRepeatable ? ++this.steps % stepsPerTurn === 0 : scheduler.isSliceOver;
+    if (isTurnOver) await scheduler.wait(() => true, 0);
+    else if (scheduler.isSliceOver) await scheduler.letHostRun();
     this.throwIfSignalled();
   }
 

@@ -9,6 +9,7 @@ import { type Context, readAll } from './context';
 import { brokenPipeExitCode } from './errors';
 import { scratchFile } from './scratchFiles';
 import { shellPath, toolArgument } from './shellPaths';
+import { waitsOfTool } from './toolWaits';
 import { VisibleFiles } from './visibleFiles';
 
 /** The tool that a command calls, also with a folder and with .sh, .bat or .cmd; undefined if it calls none. */
@@ -44,16 +45,22 @@ export async function runTool(context: Context, name: string, args: readonly str
   const command: CommandState = {
     ...context.process,
     ...place,
-    sleep: sleepOf(context, [name, ...args]),
+    ...waitsOfTool(context, sleepOf(context, [name, ...args])),
     forgetInterrupt,
   };
   const streams = streamsOf(context);
   const kind = channels.get(1)?.sink instanceof Pipe ? 'pipe' : 'file';
   const call = { name, argv, ...place, umask: 0o022, output: streams.isTerminal(1) ? 'terminal' : kind } as const;
+  const { time } = context.state.system;
+  task.scheduler.timers.noteProgress();
   try {
     return await runWithState(command, () => session.tools.run(call, streams));
   } finally {
     streams.output.flush();
+    task.scheduler.timers.noteProgress();
+    time.forgetClock();
+    // The script's time follows a new cluster from its start.
+    if (time.isSimulated && name === 'kafka-lab' && args[0] === 'init') time.scriptMs(context.state);
   }
 }
 
@@ -89,7 +96,11 @@ function streamsOf(context: Context): Streams {
     ...inherited,
     ...(isAlone && progress && { progress }),
     ...(source instanceof OwnInput ? { readInput: () => source.readAll() } : wholeInputOf(context)),
-    takeInput: () => source.take(),
+    takeInput: () => {
+      const chunk = source.take();
+      if (typeof chunk !== 'string') context.task.scheduler.timers.noteProgress();
+      return chunk;
+    },
     output: isAlone ? inherited.output : outputTo(channels),
     isTerminal: (stream) => isTerminal(channels.get(stream)),
   };

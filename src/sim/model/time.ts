@@ -18,3 +18,6 @@ export function parseDuration(text: string): number | undefined {
  * the clock. With 'each-second' it writes a second's records at once, and then moves the clock.
  */
 export type Pacing = 'real-time' | 'cluster-time' | 'each-second';
+
+/** The values of `--clock`. */
+export const clockModes = ['live', 'manual', 'script'] as const;

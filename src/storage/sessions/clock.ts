@@ -1,10 +1,10 @@
-import { lastInstantMs } from '../../sim/model/time';
+import { clockModes, lastInstantMs } from '../../sim/model/time';
 
 /**
  * In the mode 'live', cluster time follows real time between commands. In the mode 'manual', it moves only if the user
- * moves it or if a command waits.
+ * moves it or if a command waits. 'script' is a manual clock that a script's `sleep` moves too.
  */
-export type ClockMode = 'live' | 'manual';
+export type ClockMode = (typeof clockModes)[number];
 
 export interface ClockState {
   readonly mode: ClockMode;
@@ -22,15 +22,15 @@ export const seededStartMs = Date.UTC(2026, 0, 1);
  * at `lastInstantMs`, the end of the year 9999.
  */
 export function clusterTimeMs(clock: ClockState, wallMs: number): number {
-  if (clock.mode === 'manual') return clock.nowMs;
+  if (clock.mode !== 'live') return clock.nowMs;
   return Math.min(lastInstantMs, clock.nowMs + Math.max(0, wallMs - clock.wallMs));
 }
 
 /** The clock from the file's `meta` table; undefined if it is invalid. */
 export function readClock(meta: (name: string) => string | undefined): ClockState | undefined {
-  const mode = meta('clockMode');
+  const mode = meta('clockMode') as ClockMode;
   const [nowMs, wallMs] = [meta('nowMs'), meta('wallMs')].map((text) => (text?.trim() ? Number(text) : Number.NaN));
-  if ((mode !== 'live' && mode !== 'manual') || !isInstant(nowMs!) || !Number.isInteger(wallMs)) return undefined;
+  if (!clockModes.includes(mode) || !isInstant(nowMs!) || !Number.isInteger(wallMs)) return undefined;
   return { mode, nowMs: nowMs!, wallMs: wallMs! };
 }
 

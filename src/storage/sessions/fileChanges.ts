@@ -32,7 +32,7 @@ export class FileChanges {
     if (version === this.checkedVersion) return false;
     this.checkedVersion = version;
     const lastOffset = view.past.lastOffset();
-    const isLive = view.meta('clockMode') !== 'manual';
+    const isLive = view.meta('clockMode') === 'live';
     // 'wallMs' is the real time at which the cluster time was 'nowMs'. So for a live clock, `aheadMs` is how far the
     // clock is ahead of real time. For a manual clock, `aheadMs` is the cluster time itself. In both cases it changes
     // only if a command moves the clock.

@@ -174,7 +174,7 @@ test('with --shell a file can call tools from other programs, and can end its sh
   expect(run(`${pipeline}; kafka-get-offsets ${topic} | grep -q :1$`)).toMatchObject({ stderr: '', exitCode: 0 });
   expect(run('exit 3')).toMatchObject({
     exitCode: 1,
-    stderr: expect.stringMatching(/^This command ended the shell.*exit 3\n$/),
+    stderr: expect.stringMatching(/\.md:\d+: This command ended the shell.*exit 3\n$/),
   });
   writeFileSync(file, '# Nothing to run\n');
   expect(sandbox.run(`kafka-lab lab run ${file}`).stderr).toMatch(/has no console block/);

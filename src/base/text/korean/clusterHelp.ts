@@ -106,8 +106,10 @@ export const clusterHelpSentences = {
 
   // clock, settle, migrate and serve.
   "show the cluster's clock, move it, or stop it": '클러스터의 시계를 보거나, 진행하거나, 멈춥니다',
-  'show the time, and whether the clock is live or manual':
-    '현재 시각과 시계 모드를 보여 줍니다. 모드는 실시간(live) 또는 수동(manual)입니다',
+  'show the time, and whether the clock is live, manual or script':
+    '현재 시각과 시계 모드를 보여 줍니다. 모드는 실시간(live), 수동(manual), 스크립트(script) 중 하나입니다',
+  'like manual, but sleep in a script moves the clock at once, and date shows it':
+    '수동(manual)과 같지만, 스크립트의 sleep이 시계를 즉시 진행하고 date가 그 시각을 보여 줍니다',
   'move the clock forward; everything that is due in that time happens':
     '시계를 진행합니다. 그동안 예정된 일이 모두 일어납니다',
   '500ms, 22s, 5m, 2h or 30d': '진행할 시간(예: 500ms, 22s, 5m, 2h, 30d)',

@@ -81,6 +81,8 @@ export const recordSentences = {
   '{0}. It learned the high watermark {1}': '{0}. 하이 워터마크 {1}{을/를} 전달받음',
 
   // The clock.
+  '{0} (script: it stands still, and sleep in a script moves it)':
+    '{0}, 스크립트(script): 멈춰 있으며 스크립트의 sleep으로 진행',
   '{0} (manual: it stands still between commands)': '{0}, 수동(manual): 명령으로 진행할 때까지 멈춰 있음',
   "The cluster's clock is {0} ahead of this computer's, and so are the timestamps of new records.":
     '클러스터 시계가 이 컴퓨터보다 {0} 빠릅니다. 새 레코드의 타임스탬프도 그만큼 빠릅니다.',

@@ -3,7 +3,7 @@ import { confirm } from '../../command/ask';
 import { type CliContext, CliRefusal } from '../../command/context';
 import { localized } from '../../command/language';
 import { isBundledLab } from '../labCatalog';
-import { ShellRefusal } from '../shellRefusal';
+import { ShellRefusal, UnfinishedRun } from '../shellRefusal';
 import { readLabText } from './labText';
 
 /** The user's consent to run the commands of another author's file. */
@@ -40,6 +40,7 @@ export async function requireConsent(
 /** Adds the file and the line to the refusal of one of its commands. @throws CliRefusal */
 export function namingLineIn<T>(file: string, work: Promise<T>): Promise<T> {
   return work.catch((error: unknown) => {
-    throw error instanceof ShellRefusal ? new CliRefusal(error.at(file, readLabText(file))) : error;
+    const hasCommand = error instanceof ShellRefusal || error instanceof UnfinishedRun;
+    throw hasCommand ? new CliRefusal(error.at(file, readLabText(file))) : error;
   });
 }

@@ -41,7 +41,7 @@ export class RealShell implements CommandRunner {
       try {
         return await action(new RealShell(shell, addresses));
       } finally {
-        shell.close();
+        await shell.close();
       }
     });
   }
@@ -78,7 +78,7 @@ function startInBox(folder: string, home: KafkaHome, answer: Answer): LabShell {
   const shell = box.run(() => currentHost().shell.startForLab(folder, tools, runTool, '', commandTimeoutMs));
   return {
     run: (command) => withRefusal(box, command, () => shell.run(command)),
-    close: () => shell.close(),
+    close: () => box.run(() => shell.close()),
   };
 }
 

@@ -139,7 +139,8 @@ function Cluster(props: ClusterPictureProps & { readonly present: Scene }) {
   const { answer, act, close } = useButtonAnswer(present, runAction);
   // The buttons change the present, so the past has none.
   const onAction = runAction && !isPast ? act : undefined;
-  const clockMode = isLive && !isPast ? present.clockMode : 'past';
+  const presentMode = present.clockMode === 'live' ? 'live' : 'manual';
+  const clockMode = isLive && !isPast ? presentMode : 'past';
   const isClockRunning = clockMode === 'live' && !position;
   // A stale leader that the learner has seen before the question is no secret.
   const hidesStaleLeaders = useMemo(() => isQuestionOpen && !present.staleLeaders?.length, [isQuestionOpen]);

@@ -11,6 +11,8 @@ import {
   type LabTool,
   ShellEndedError,
   type ShellResult,
+  ShellTimeoutError,
+  type ShellTools,
   type ToolCall,
   type ToolResult,
 } from '../../interfaces/shell';
@@ -42,6 +44,7 @@ export class LabBash implements LabShell {
     private readonly runTool: (call: ToolCall) => Promise<ToolResult>,
     linksFolder: string,
     private readonly timeoutMs = defaultTimeoutMs,
+    _clock?: ShellTools['clock'],
   ) {
     this.callsFolder = join(folder, '.calls');
     const work = join(folder, 'work');
@@ -75,18 +78,18 @@ export class LabBash implements LabShell {
 
   async run(command: string): Promise<ShellResult> {
     if (this.hasExited) throw new ShellEndedError(['The shell has already ended, so it cannot run: {0}', command]);
-    const timer = setTimeout(() => this.close(), this.timeoutMs);
+    let isLate = false;
+    const timer = setTimeout(() => {
+      isLate = true;
+      this.close();
+    }, this.timeoutMs);
     const exitCode = await new Promise<number | undefined>((resolve) => {
       this.onEnd = resolve;
       (this.bash.stdio[4] as Writable).write(`${command}\0`);
     });
     clearTimeout(timer);
-    if (exitCode === undefined)
-      throw new ShellEndedError([
-        'This command ended the shell, or did not finish within {0} s: {1}',
-        this.timeoutMs / 1000,
-        command,
-      ]);
+    if (isLate) throw new ShellTimeoutError(command, this.timeoutMs);
+    if (exitCode === undefined) throw new ShellEndedError(['This command ended the shell: {0}', command]);
     return { output: readFileSync(join(this.callsFolder, 'output'), 'utf8'), exitCode };
   }
 

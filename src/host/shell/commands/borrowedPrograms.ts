@@ -8,6 +8,7 @@ import { justBash, utilityNames } from '../justBash';
 import { runText } from '../parse';
 import { rootedPath } from '../shellPaths';
 import { runToEnd, subshellOf } from '../subshell';
+import { fileDates } from './fileDates';
 import { filters } from './filters';
 import { callOf, type Outcome } from './gnu';
 import { programFiles } from './programFiles';
@@ -100,7 +101,7 @@ async function execute(
   };
   const environment = variables.environment();
   const programContext = createCommandContext({
-    fs: programFiles(context, readInput),
+    fs: programFiles(context, readInput, fileDates(context, args.includes('-mtime'))),
     cwd: rootedPath(system, folder),
     env: new Map(Object.entries(environment)),
     exportedEnv: environment,

@@ -1,5 +1,6 @@
+import { interruptedExitCode } from '../../process/exitCodes';
 import { isTerminal } from '../channels';
-import { clockOf } from '../clock';
+import { sleepFor, waitAtMost } from '../clock';
 import { type Command, type Context, print, printLines } from '../context';
 import { CommandError, usageExitCode } from '../errors';
 import { exitCodeOfSignal } from '../jobs';
@@ -9,7 +10,6 @@ import { durationMs, parseOptions } from './options';
 
 /** The exit codes of GNU's `timeout`. */
 const timeoutExitCodes = { timedOut: 124, wrongUse: 125 } as const;
-const longestRealWaitMs = 1000;
 const clearScreen = '\u001b[H\u001b[2J';
 
 /** Runs a command as a program would start it. So it cannot change the shell. */
@@ -26,7 +26,7 @@ const timeout: Command = async (context, args) => {
   const signal = exitCodeOfSignal(options.get('s') ?? 'TERM');
   const child = context.task.startChild((task) => launch(subshellOf(context, { task }), words));
   // A signal reaches the child too, so this wait need not react to it.
-  await context.task.scheduler.wait(() => child.exitCode !== undefined, limitMs);
+  await waitAtMost(context, limitMs, () => child.exitCode !== undefined);
   const isLate = child.exitCode === undefined;
   if (isLate) child.kill(signal);
   const exitCode = await context.task.join(child);
@@ -58,18 +58,12 @@ const printenv: Command = async (context, names) => {
   return Number(values.length < names.length);
 };
 
-/** A clock that stands still is moved. A short real wait remains, so that the user can follow a loop. */
 const sleep: Command = async (context, times) => {
   if (times.length === 0) throw new CommandError('missing operand');
   const ms = times.reduce((sum, time) => sum + durationMs(time), 0);
-  const start = clockOf(context);
-  const movesClock = start.advance !== undefined && Number.isFinite(ms);
-  await context.task.waitUntil(() => false, movesClock ? Math.min(ms, longestRealWaitMs) : ms);
-  if (!movesClock) return 0;
-  // Another command may have moved the clock meanwhile.
-  const { nowMs, advance } = clockOf(context);
-  const restMs = Math.round(Math.min(ms, start.nowMs + ms - nowMs));
-  return advance && restMs > 0 ? context.runner.runWords(context, advance(restMs)) : 0;
+  await sleepFor(context, ms);
+  // An endless wait ends as after Ctrl-C if nothing else can happen.
+  return Number.isFinite(ms) ? 0 : interruptedExitCode;
 };
 
 const watch: Command = async (context, args) => {
@@ -82,7 +76,8 @@ const watch: Command = async (context, args) => {
     if (isTerminal(context.channels.get(1))) await context.runner.runWords(context, ['clear', '-x']);
     await print(context, title);
     await runToEnd(subshellOf(context), (subshell) => runText(subshell, text));
-    await context.task.waitUntil(() => false, intervalMs);
+    await waitAtMost(context, intervalMs, () => context.task.signal !== undefined);
+    context.task.throwIfSignalled();
   }
 };
 

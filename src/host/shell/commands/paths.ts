@@ -1,6 +1,6 @@
-import { unseededRandom } from '../../process/commandState';
 import { type Command, printLines } from '../context';
 import { CommandError, onFile } from '../errors';
+import { randomOf } from '../random';
 import { hostPath, shellPath, toolArgument } from '../shellPaths';
 import { VisibleFiles } from '../visibleFiles';
 import { parseOptions } from './options';
@@ -42,16 +42,25 @@ const realpath: Command = (context, args) => {
   return printLines(context, parseOptions(args, '').operands.map(resolve));
 };
 
+const maxNameTries = 10_000;
+
 const mktemp: Command = (context, args) => {
   const { system, variables } = context.state;
   const { options, operands } = parseOptions(args, 'dp:qtu', { directory: 'd', tmpdir: 'p' });
   const [template = 'tmp.XXXXXXXXXX'] = operands;
   if (!template.includes('XXX')) throw new CommandError(`too few X's in template '${template}'`);
-  const randomLetters = (marks: string) => marks.replace(/X/g, () => unseededRandom(36).toString(36));
-  const name = template.replace(/X{3,}(?=[^X]*$)/, randomLetters);
+  const random = randomOf(context.state);
+  const randomLetters = (marks: string) => marks.replace(/X/g, () => random(36).toString(36));
   const isInTemp = operands.length === 0 || options.has('t') || options.has('p');
   const temp = options.get('p') || variables.get('TMPDIR') || system.user.tempFolder;
-  const shown = toolArgument(system, isInTemp ? `${shellPath(system, temp)}/${name}` : name);
+  const newPath = () => {
+    const name = template.replace(/X{3,}(?=[^X]*$)/, randomLetters);
+    return toolArgument(system, isInTemp ? `${shellPath(system, temp)}/${name}` : name);
+  };
+  let shown = newPath();
+  // An earlier visit of the page may have used the same seed.
+  for (let tries = 1; tries < maxNameTries && system.files.exists(hostPath(context.state, shown)); tries++)
+    shown = newPath();
   onFile(shown, () => {
     if (options.has('u')) return;
     if (options.has('d')) system.files.makeFolder(hostPath(context.state, shown), { mode: 0o700 });

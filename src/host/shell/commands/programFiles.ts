@@ -25,11 +25,11 @@ function encodingOf(option: EncodingOption): 'latin1' | 'utf8' {
   return name === 'binary' || name === 'latin1' ? 'latin1' : 'utf8';
 }
 
-function statOf(status: FileStatus): FsStat {
+function statOf(status: FileStatus, dateOf: (timeMs: number) => Date): FsStat {
   const { mode, size, mtimeMs, dev, ino } = status;
   const kind = { isFile: status.isFile(), isDirectory: status.isDirectory(), isSymbolicLink: status.isSymbolicLink() };
   // A simulated file has no inode. `find` would take equal numbers for the same file.
-  return { ...kind, mode: mode & 0o7777, size, mtime: new Date(mtimeMs), ...(ino !== 0 && { dev, ino }) };
+  return { ...kind, mode: mode & 0o7777, size, mtime: dateOf(mtimeMs), ...(ino !== 0 && { dev, ino }) };
 }
 
 function copyTree(system: ShellSystem, visible: VisibleFiles, from: string, to: string): void {
@@ -52,7 +52,11 @@ function copyTree(system: ShellSystem, visible: VisibleFiles, from: string, to: 
  * The host's files and the simulated disks, as the programs of just-bash use them.
  * @param readInput gives the content of /dev/stdin
  */
-export function programFiles(context: Context, readInput: () => Uint8Array): IFileSystem {
+export function programFiles(
+  context: Context,
+  readInput: () => Uint8Array,
+  dateOf: (timeMs: number) => Date,
+): IFileSystem {
   const { system, folder } = context.state;
   const visible = new VisibleFiles(context);
   const { files } = system;
@@ -74,8 +78,8 @@ export function programFiles(context: Context, readInput: () => Uint8Array): IFi
     writeFile: async (path, content, option) => write(path, content, option, false),
     appendFile: async (path, content, option) => write(path, content, option, true),
     exists: async (path) => isDevice(path) || visible.exists(at(path)),
-    stat: async (path) => (isDevice(path) ? deviceStatus : statOf(visible.status(at(path)))),
-    lstat: async (path) => (isDevice(path) ? deviceStatus : statOf(entry(path))),
+    stat: async (path) => (isDevice(path) ? deviceStatus : statOf(visible.status(at(path)), dateOf)),
+    lstat: async (path) => (isDevice(path) ? deviceStatus : statOf(entry(path), dateOf)),
     mkdir: async (path, options) => files.makeFolder(at(path), options?.recursive ? { recursive: true } : {}),
     readdir: async (path) => visible.list(at(path)).toSorted(),
     rm: async (path, options) => {

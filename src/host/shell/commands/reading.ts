@@ -1,6 +1,7 @@
 import { store } from '../arithmetic';
 import { assignArray, requirePlace } from '../assignments';
 import { Collector, isTerminal, type Source } from '../channels';
+import { countdown, waitAtMost } from '../clock';
 import { type Command, type Context, inputOf, printError } from '../context';
 import { CommandError, Unsupported } from '../errors';
 import { beforeZeroByte, decoded, encoded } from '../escapes';
@@ -21,7 +22,7 @@ interface Limits {
   /** Otherwise a backslash escapes the next character, and is not counted. */
   readonly isRaw: boolean;
   readonly maxLength?: number | undefined;
-  readonly untilMs?: number;
+  readonly leftMs?: () => number;
 }
 
 const [backslash, lineFeed] = [0x5c, 0x0a];
@@ -42,15 +43,17 @@ function lineEndFinder({ delimiter, isRaw, maxLength }: Limits): (byte: number) 
 }
 
 /** Reads up to the delimiter, or `maxLength` characters. The rest stays for the next command. */
-async function readLine({ task }: Context, source: Source, limits: Limits): Promise<Line> {
-  const { maxLength, untilMs = Number.POSITIVE_INFINITY } = limits;
+async function readLine(context: Context, source: Source, limits: Limits): Promise<Line> {
+  const { task } = context;
+  const { maxLength, leftMs = () => Number.POSITIVE_INFINITY } = limits;
   const line = new Collector();
   const result = (exitCode: number) => ({ text: decoded(line.bytes()), exitCode });
   const findEnd = lineEndFinder(limits);
   if (maxLength === 0) return result(0);
   for (;;) {
     await task.takeBreak();
-    await task.waitUntil(() => source.isReady(), untilMs - performance.now());
+    await waitAtMost(context, leftMs(), () => source.isReady() || task.signal !== undefined);
+    task.throwIfSignalled();
     const chunk = source.take();
     if (chunk === 'end' || chunk === 'nothing') return result(chunk === 'end' ? 1 : timedOutExitCode);
     for (let index = 0; index < chunk.length; index++) {
@@ -100,7 +103,7 @@ const read: Command = async (context, args) => {
     isRaw,
     delimiter: options.has('N') ? undefined : delimiterOf(options),
     maxLength: countOf(options.get('N') ?? options.get('n')),
-    untilMs: performance.now() + limitMs,
+    leftMs: countdown(context, limitMs),
   });
   const line = (isRaw ? text : text.replace(/\\\n|(\\.)/gs, '$1')).replaceAll('\0', '');
   const array = options.get('a');

@@ -37,7 +37,7 @@ const isScriptText = (text: string): boolean => !text.includes('\0') && (!text.s
 
 /** Windows writes byte order marks, UTF-16 and CR LF. */
 async function readScript(context: Context, name: string): Promise<string> {
-  const device = deviceOf(context.channels, name);
+  const device = deviceOf(context, name);
   const bytes = device
     ? await readAll({ ...context, channels: new Map([[0, device]]) })
     : onFile(name, () => readWholeFile(context.state.system.files, hostPath(context.state, name)));
@@ -48,6 +48,7 @@ async function readScript(context: Context, name: string): Promise<string> {
 function newShell(caller: Context, name: string): Context {
   const { system, folder, variables, functions, exportedFunctions } = caller.state;
   const state = newState(system, folder, variables.environment());
+  state.startMs = system.time.elapsedMs(state);
   for (const [each, definition] of functions) {
     if (!exportedFunctions.has(each)) continue;
     state.functions.set(each, definition);
@@ -97,7 +98,7 @@ async function bash(caller: Context, args: readonly string[]): Promise<number> {
     text = first;
     state.scriptName = words.shift() ?? 'bash';
   } else if (first !== undefined) {
-    if (!deviceOf(caller.channels, first) && !state.system.files.exists(hostPath(state, first))) {
+    if (!deviceOf(caller, first) && !state.system.files.exists(hostPath(state, first))) {
       throw new CommandError(`${first}: No such file or directory`, notFoundExitCode);
     }
     text = await readScript(caller, first);

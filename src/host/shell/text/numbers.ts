@@ -1,7 +1,7 @@
-import { unseededRandom } from '../../process/commandState';
 import { parseGnuOptions, parseOptions, wholeNumber } from '../commands/options';
 import type { Command } from '../context';
 import { CommandError } from '../errors';
+import { randomOf } from '../random';
 import { Printer, readNamed, textOf } from './lines';
 import { floatText } from './numberFormats';
 
@@ -78,10 +78,11 @@ export const shuf: Command = async (context, args) => {
   const wanted = options.has('n') ? wholeNumber(options.get('n')!) : Number.POSITIVE_INFINITY;
   if (wanted < 0) throw new CommandError(`invalid line count: '${wanted}'`);
   if (isRepeating && size === 0 && wanted > 0) throw new CommandError('no lines to repeat');
+  const random = randomOf(context.state);
   const moved = new Map<number, number>();
   const printer = new Printer(context);
   for (let done = 0; done < (isRepeating ? wanted : Math.min(wanted, size)); done++) {
-    const place = isRepeating ? unseededRandom(size) : done + unseededRandom(size - done);
+    const place = isRepeating ? random(size) : done + random(size - done);
     const index = moved.get(place) ?? place;
     if (!isRepeating) moved.set(place, moved.get(done) ?? done);
     await printer.write(

@@ -1,9 +1,10 @@
 import { toBytes, toText } from '../../../base/bytes';
-import { unseededRandom } from '../../process/commandState';
 import { parseGnuOptions } from '../commands/options';
 import { type Command, print } from '../context';
 import { CommandError, usageExitCode } from '../errors';
+import { randomOf } from '../random';
 import { openToWrite } from '../redirections';
+import type { ShellState } from '../shellState';
 import { monthNames } from './dateText';
 import { orInput, readNamed } from './lines';
 
@@ -48,12 +49,14 @@ function numberOf(text: string, letters: string): number | bigint {
 const versionOf = (text: string): string =>
   text.replace(/(\d+)|[^a-z]/gi, (other, digits) => digits?.padStart(30, '0') ?? `~${other}`);
 
-function comparisonOf(letters: string): Comparison {
+function comparisonOf(state: ShellState, letters: string): Comparison {
   if (/[ngh]/.test(letters)) return by((text) => numberOf(text, letters));
   if (letters.includes('M'))
     return by((text) => monthNames.findIndex((name) => new RegExp(`^\\s*${name.slice(0, 3)}`, 'i').test(text)));
-  const ranks = new Map<string, number>();
-  if (letters.includes('R')) return by((text) => ranks.get(text) ?? ranks.set(text, unseededRandom(2 ** 48)).get(text));
+  if (letters.includes('R')) {
+    const [ranks, random] = [new Map<string, number>(), randomOf(state)];
+    return by((text) => ranks.get(text) ?? ranks.set(text, random(2 ** 48)).get(text));
+  }
   return by((text) => {
     const kept = letters.includes('d') ? text.replace(/[^a-z\d \t]/gi, '') : text;
     const cased = letters.includes('f') ? kept.replace(/[a-z]+/g, (word) => word.toUpperCase()) : kept;
@@ -62,7 +65,12 @@ function comparisonOf(letters: string): Comparison {
 }
 
 /** The comparison for a key such as 2,2nr. Without a separator, a field begins with the blanks before it. */
-function keyComparison(key: string, separator: string | undefined, globalLetters: string): Comparison {
+function keyComparison(
+  state: ShellState,
+  key: string,
+  separator: string | undefined,
+  globalLetters: string,
+): Comparison {
   const match = /^([1-9]\d*)(?:\.([1-9]\d*))?([bdfghMnRrV]*)(?:,(\d+)(?:\.(\d+))?([bdfghMnRrV]*))?$/.exec(key);
   if (!match) throw new CommandError(`invalid field specification '${key}'`, usageExitCode);
   const [, start, character = '1', startLetters = '', end, endCharacter, endLetters = ''] = match;
@@ -78,7 +86,7 @@ function keyComparison(key: string, separator: string | undefined, globalLetters
       Number(endCharacter) > 0 ? startOf(Number(end)) + Number(endCharacter) : lengthOf(Number(end ?? fields.length));
     return line.slice(startOf(Number(start)) + Number(character) - 1, to);
   };
-  const compare = comparisonOf(letters);
+  const compare = comparisonOf(state, letters);
   const sign = letters.includes('r') ? -1 : 1;
   if (key === '1' && !letters.includes('b')) return (first, second) => sign * compare(first, second);
   return (first, second) => sign * compare(keyOf(first), keyOf(second));
@@ -91,8 +99,11 @@ export const sort: Command = async (context, args) => {
   if (separator !== undefined && toBytes(separator).length !== 1)
     throw new CommandError(`multi-character tab '${separator}'`, usageExitCode);
   const letters = [...options.keys()].join('');
-  const comparisons = (options.has('k') ? valuesOf('k') : ['1']).map((key) => keyComparison(key, separator, letters));
-  if (!/[su]/.test(letters)) comparisons.push(keyComparison('1', undefined, options.has('r') ? 'r' : ''));
+  const comparisons = (options.has('k') ? valuesOf('k') : ['1']).map((key) =>
+    keyComparison(context.state, key, separator, letters),
+  );
+  if (!/[su]/.test(letters))
+    comparisons.push(keyComparison(context.state, '1', undefined, options.has('r') ? 'r' : ''));
   const compare: Comparison = (first, second) => comparisons.reduce((order, each) => order || each(first, second), 0);
   let text = '';
   for (const name of orInput(operands))

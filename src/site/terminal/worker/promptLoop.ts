@@ -1,7 +1,7 @@
 import { translatorFor } from '../../../base/text/language';
 import { phraseOf } from '../../../base/text/phrase';
 import { cliContext, runAsProgram } from '../../../commands';
-import { shellClock } from '../../../features/command/shellClock';
+import { shellClocks } from '../../../features/command/shellClock';
 import { shellDisks } from '../../../features/command/shellDisks';
 import { clusterKind } from '../../../features/docker/clusterKind';
 import { commandNames } from '../../../features/path/links';
@@ -11,6 +11,7 @@ import { withLongCommands } from '../../../features/shell/shortWords';
 import { homeFolder } from '../../../host/browser/browserHost';
 import { ProcessInterrupted, type ProcessPlace, runProcess } from '../../../host/browser/scheduler';
 import { currentHost, fileSystem } from '../../../host/host';
+import type { Random } from '../../../host/interfaces/shell';
 import { interruptedExitCode, notFoundExitCode } from '../../../host/process/exitCodes';
 import { ShellSession } from '../../../host/shell/shellSession';
 import type { Streams } from '../../../host/terminal/streams';
@@ -22,6 +23,9 @@ import type { PageLink } from './pageLink';
 import { pagePrograms, unknownCommandAdvice } from './pagePrograms';
 import { PageTerminal } from './pageTerminal';
 import { TypedInput, terminalStreams } from './terminalStreams';
+
+/** The terminals of a tab share them, so that two do not get the same random names. */
+const generators = new Map<string, Random>();
 
 /** A command that waits after this time keeps its terminal for longer, ms. */
 const longCommandMs = 1000;
@@ -40,14 +44,14 @@ export class PromptLoop {
   ) {
     this.terminal = new PageTerminal(link);
     this.session = new ShellSession({
-      system: currentHost(),
+      system: { ...currentHost(), generators },
       folder,
       environment: { HOME: homeFolder, TERM: 'xterm-256color', ...siteVariables, ...environment },
       tools: {
         names: commandNames,
         run: ({ name, argv }, streams) => runAsProgram(name, argv, streams),
         disks: shellDisks,
-        clock: shellClock,
+        clock: shellClocks.page,
         simulatesDocker: (output) => clusterKind(output) === 'compose',
       },
       extraPrograms: pagePrograms(link),

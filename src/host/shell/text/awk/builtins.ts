@@ -1,6 +1,6 @@
-import { unseededRandom } from '../../../process/commandState';
 import { clockOf } from '../../clock';
 import type { Context } from '../../context';
+import { randomOf } from '../../random';
 import { dateText } from '../dateText';
 import type { Pattern } from '../patterns';
 import type { Memory } from './memory';
@@ -131,7 +131,7 @@ const builtins: Readonly<Record<string, readonly [min: number, max: number, Buil
     onValues((awk, format, ...values) => formatted(awk.memory.text(format), values)),
   ],
   sqrt: [1, 1, onNumbers(Math.sqrt)],
-  srand: [0, 1, onValues((awk, seed = unseededRandom(2 ** 31)) => awk.random.restart(numberOf(seed)))],
+  srand: [0, 1, onValues((awk, seed = randomOf(awk.context.state)(2 ** 31)) => awk.random.restart(numberOf(seed)))],
   strftime: [0, 2, strftime],
   sub: [2, 3, substitution(false)],
   substr: [2, 3, substr],

@@ -1,0 +1,72 @@
+import { confineTo, currentHost, type Host } from '../host';
+import type { Environment, Processes } from '../interfaces/processes';
+import type { Shell } from '../interfaces/shell';
+import { posixPaths } from '../memory/posixPaths';
+import { portableShell } from '../portableShell';
+import { currentCommand, innerCommandState } from '../process/commandState';
+import { mountedDatabases, mountedFiles } from './mountedFiles';
+import { type Layout, Mounts } from './mounts';
+
+/**
+ * The *simulated computer* of labs and of `cluster.shell`: a `Host` whose paths, user and random numbers are the same
+ * on every system. It protects nothing. A computer that is created in a box reaches only what that box does.
+ */
+export class SimulatedComputer {
+  readonly mounts: Mounts;
+  private readonly host: Host;
+
+  constructor(
+    private readonly layout: Layout,
+    private readonly environment: Environment,
+  ) {
+    const outer = currentHost();
+    let shell: Shell | undefined;
+    this.mounts = new Mounts(outer, layout);
+    this.host = {
+      isInstalled: outer.isInstalled,
+      packageFolder: this.mounts.packageFolder,
+      paths: posixPaths,
+      files: mountedFiles(outer, this.mounts),
+      databases: mountedDatabases(outer, this.mounts),
+      processes: this.ownProcesses(outer.processes),
+      user: { id: undefined, name: 'learner', homeFolder: layout.home, tempFolder: '/tmp' },
+      generators: new Map(),
+      fileFacts: new Map(),
+      ...(outer.noteRefusal && { noteRefusal: outer.noteRefusal }),
+      ...(outer.requireComputer && { requireComputer: outer.requireComputer }),
+      get programs() {
+        return outer.programs;
+      },
+      get algorithms() {
+        return outer.algorithms;
+      },
+      get terminal() {
+        return outer.terminal;
+      },
+      get shell() {
+        shell ??= portableShell();
+        return shell;
+      },
+    };
+  }
+
+  /** The computer also applies to the action's promises and timers, and to every command that it starts. */
+  run<T>(action: () => T): T {
+    const { ownsProcess } = currentCommand();
+    const state = innerCommandState({ folder: this.layout.home, environment: this.environment, ownsProcess });
+    return this.host.processes.runWithState(state, action);
+  }
+
+  private ownProcesses(outer: Processes): Processes {
+    const own: Partial<Processes> = {
+      runWithState: (state, action) =>
+        outer.runWithState(state, () => {
+          confineTo(state, this.host);
+          return action();
+        }),
+      beforeSignalEnd: (cleanUp) => outer.beforeSignalEnd(() => this.run(cleanUp)),
+    };
+    // A copy would freeze the getters.
+    return Object.assign(Object.create(outer), own);
+  }
+}
