@@ -15,6 +15,8 @@ const plainName = /^(?!\.\.?$)[^\\/:]+$/;
 /** No other user may change a file of the box. The owner can always remove it. */
 const allowedModeBits = 0o755;
 const ownerModeBits = 0o700;
+/** The lent folder outlives the box, so it gets no program. */
+const lentFileModeBits = 0o644;
 
 /** The files of a box. For a question such as `exists`, a file outside does not exist. Any other use is refused. */
 export class ConfinedFiles implements FileSystem {
@@ -67,7 +69,11 @@ export class ConfinedFiles implements FileSystem {
   readText = (path: string): string => this.files.readText(this.readable(path));
   write = (path: string, content: Uint8Array | string, options?: WriteOptions): void =>
     this.files.write(this.writable(path), content, options);
-  copy = (from: string, to: string): void => this.files.copy(this.readable(from), this.writable(to));
+  copy = (from: string, to: string): void => {
+    // A copy would bring its permissions.
+    if (this.areaOf(to) === 'lent') this.write(to, this.read(from));
+    else this.files.copy(this.readable(from), this.writable(to));
+  };
   rename = (from: string, to: string): void => this.files.rename(...this.movable(from, to));
   placeNew = (draft: string, path: string): void => this.files.placeNew(...this.movable(draft, path));
   remove = (path: string): void => this.files.remove(this.removable(path));
@@ -80,7 +86,8 @@ export class ConfinedFiles implements FileSystem {
       write: (bytes, position) => file.write(bytes, position),
       setMode: (bits) => {
         const isFolder = this.files.status(this.writable(path)).isDirectory();
-        file.setMode((bits & allowedModeBits) | (isFolder ? ownerModeBits : 0));
+        const allowedBits = isFolder || this.areaOf(path) === 'own' ? allowedModeBits : lentFileModeBits;
+        file.setMode((bits & allowedBits) | (isFolder ? ownerModeBits : 0));
       },
       sync: () => file.sync(),
       close: () => file.close(),

@@ -4,7 +4,7 @@ import { Command } from 'commander';
 import { vi } from 'vitest';
 import { cli } from '../../../src/cli/cli';
 import type { CliContext } from '../../../src/features/command/context';
-import { ownCommandNames } from '../../../src/host/shell/simpleCommand';
+import { ownCommandNames } from '../../../src/host/shell/commandSearch';
 import { toolNames } from '../../../src/kafka/tools/registry';
 import { recordedCommands } from '../../kafka/parsing/recordings';
 import { projectFolder, Sandbox } from '../../process/sandbox';

@@ -30,6 +30,8 @@ function allowedPaths({ root, desk, temp, labFolder }: Computer): readonly (read
     // A Node with shared libraries searches its own folders for them, and newer ones ask for the kernel's version.
     rule('look', ...['../lib', '../../lib'].map((folder) => tree(join(process.execPath, folder)))),
     rule('read', '/proc/version_signature'),
+    // The names of temporary files have the namespace of the process id.
+    rule('look', '/proc/self/ns/pid'),
     rule('change', '/dev/null'),
     // The package and its code cache.
     rule('read', ...['bin', 'dist', 'fixtures', 'package.json'].map((name) => tree(join(packageFolder, name)))),
