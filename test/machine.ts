@@ -9,6 +9,9 @@ const versionOf = (program: string, option = '--version'): string =>
 /** Whether `script` of util-linux exists. It runs a command in a new terminal. */
 export const hasScript = versionOf('script').includes('util-linux');
 
+/** Our own shell follows this version where versions differ, as in the order of an associative array. */
+export const hasBash52 = versionOf('bash').includes('version 5.2.');
+
 /** Whether bash is version 4 or newer, and the text programs are GNU's. Others have different options and output. */
 export const hasGnuShell =
   /version (?![0-3]\.)/.test(versionOf('bash').split('\n')[0]!) &&

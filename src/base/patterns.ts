@@ -19,7 +19,6 @@ const namedClasses: Readonly<Record<string, string>> = {
 };
 
 const patternToken = /\\.|\[(?:[!^]|(?![!^]))(?:\]|(?!\]))(?:\[:\w+:\]|\\.|[^\]\\])*\]|[@?*+!]\(|./gsu;
-const regexToken = /\\.|\[\^?\]?(?:\[:\w+:\]|[^\]])*\]|\{\d+,?\d*\}|./gsu;
 
 /** The regular expression that matches exactly this text. */
 export const escapeRegex = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
@@ -74,16 +73,6 @@ function classSource(token: string): string {
 /** A regular expression that matches the same whole texts as a pattern. */
 export const patternRegex = (pattern: string, { ignoresCase = false } = {}): RegExp =>
   new RegExp(`^(?:${patternSource(pattern)})$`, ignoresCase ? 'isu' : 'su');
-
-/** Converts an extended regular expression of POSIX. @throws SyntaxError */
-export function extendedRegex(expression: string, { ignoresCase = false } = {}): RegExp {
-  const source = expression.replace(regexToken, (token) => {
-    if (token.length > 2 && token[0] === '[') return classSource(token);
-    if (token[0] === '\\') return /[wWsSbB1-9]/.test(token) ? token : escapeRegex(token.slice(1));
-    return /^[{}\]]$/.test(token) ? `\\${token}` : token;
-  });
-  return new RegExp(source, ignoresCase ? 'isu' : 'su');
-}
 
 /** Whether a pattern can match more than one text. */
 export const hasWildcard = (pattern: string): boolean => /[*?]|\[.+\]|[@+!]\(/.test(pattern.replace(/\\./gs, '_'));

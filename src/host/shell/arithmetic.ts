@@ -1,4 +1,4 @@
-import type { Context } from './context';
+import { type Context, complain } from './context';
 import { ArithmeticError, FatalError, LineError } from './errors';
 import { noteAssignment, specialValue } from './specialVariables';
 import { isVariableName } from './variables';
@@ -42,7 +42,7 @@ const tokenPattern = new RegExp(
 );
 const allDigits = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_';
 const assignmentOperator = /^(?:<<|>>|[-+*/%&|^])?=$/;
-const maxNesting = 100;
+const maxNesting = 200;
 
 const wrap = (value: bigint | boolean): bigint => BigInt.asIntN(64, BigInt(value));
 
@@ -213,10 +213,9 @@ class Calculation {
     const { name, subscript: typed } = splitSubscript(token);
     if (typed === undefined || this.skipDepth > 0) return { name };
     const subscript = typed.replace(/\\(.)|['"]/gs, '$1');
-    return {
-      name,
-      subscript: keyOf(this.context, { name, subscript }, this.nesting + 1) ?? this.fail('bad array subscript'),
-    };
+    const key = keyOf(this.context, { name, subscript }, this.nesting + 1);
+    if (key === undefined) complain(this.context, `${name}: bad array subscript`);
+    return { name, subscript: key ?? subscript };
   }
 
   private load({ name, subscript }: Place): bigint {

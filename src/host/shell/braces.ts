@@ -1,4 +1,4 @@
-import { FatalError } from './errors';
+import { FatalError, Unsupported } from './errors';
 import { addPart, literal, type Word, type WordPart } from './syntax';
 
 /** A part of a word. Unquoted text is a string, in which each brace and each comma is a token of its own. */
@@ -12,11 +12,22 @@ export function expandBraces(word: Word): Word[] {
   const tokens = word.flatMap((part): Token[] =>
     part.type === 'Literal' ? part.value.match(/[{,}]|[^{,}]+/g)! : [part],
   );
-  return expand(tokens).map((each) => {
-    const parts: WordPart[] = [];
-    for (const token of each) addPart(parts, typeof token === 'string' ? literal(token) : token);
-    return parts;
-  });
+  return expand(tokens).map(wordOf);
+}
+
+function wordOf(tokens: readonly Token[]): Word {
+  const parts: WordPart[] = [];
+  for (const token of tokens) {
+    const last = parts.at(-1);
+    if (typeof token !== 'string') parts.push(token);
+    else if (last?.type === 'Parameter' && last.isBare) {
+      // bash expands braces first, so `$host{1,2}` means `$host1 $host2`.
+      const [, letters = '', rest] = /^(\w*)(.*)$/s.exec(token)!;
+      parts[parts.length - 1] = { ...last, name: last.name + letters };
+      if (rest) parts.push(literal(rest));
+    } else addPart(parts, literal(token));
+  }
+  return parts;
 }
 
 function expand(tokens: readonly Token[]): (readonly Token[])[] {
@@ -62,6 +73,8 @@ function rangeOf([text, ...others]: readonly Token[]): Token[][] | undefined {
   const width = /^-?0\d/.test(start) || /^-?0\d/.test(end) ? Math.max(start.length, end.length) : 0;
   return Array.from({ length }, (_, index) => {
     const value = first + index * distance;
+    // Between Z and a are a backslash and a backquote, which bash would go on to expand.
+    if (hasLetters && '\\`'.includes(String.fromCharCode(value))) throw new Unsupported(`{${text}}`);
     if (hasLetters) return [String.fromCharCode(value)];
     return [value < 0 ? `-${String(-value).padStart(width - 1, '0')}` : String(value).padStart(width, '0')];
   });

@@ -19,7 +19,7 @@ import { settingBuiltins } from './commands/settings';
 import { streamingPrograms } from './commands/streaming';
 import { testBuiltins } from './conditions';
 import { type Command, type Context, complain, printError } from './context';
-import { CommandError, Unsupported } from './errors';
+import { brokenPipeExitCode, CommandError, Signalled, Unsupported } from './errors';
 import { encoded } from './escapes';
 import { jobBuiltins } from './jobs';
 import { hasFolder, hostPath, searchFolders, shellPath } from './shellPaths';
@@ -61,27 +61,28 @@ const programs: ReadonlyMap<string, Command> = new Map(
 export const ownCommandNames: readonly string[] = [...builtins.keys(), ...programs.keys()];
 
 /** See `Runner`. */
-export async function runWords(context: Context, [name = '', ...given]: readonly string[]): Promise<number> {
+export async function runWords(context: Context, [name = '', ...args]: readonly string[]): Promise<number> {
   const ownScript = isBuiltin(name) ? undefined : usersScript(context, name);
-  if (ownScript !== undefined) return runScriptFile(context, ownScript, given);
+  if (ownScript !== undefined) return runScriptFile(context, ownScript, args);
   const ownName = withoutSystemFolder(context, name);
   const extra = context.session.extraPrograms.get(ownName);
   const builtin = builtins.get(ownName) ?? (extra ? undefined : missingBuiltins.get(name));
-  // Only builtins know raw bytes.
-  const args = builtin ? given : given.map((word) => toText(encoded(word)));
   const tool = toolNamed(context, name);
-  if (tool !== undefined) return runTool(context, tool, withoutPipes(context, name, args));
+  if (tool !== undefined) return runTool(context, tool, outsideArguments(context, name, args));
   const command = extra ?? builtin ?? programs.get(ownName);
   try {
     if (command) return await command(context, args);
     const program = computerProgram(context, name);
-    if (program) return await program(context, withoutPipes(context, name, args));
+    if (program) return await program(context, outsideArguments(context, name, args));
     const script = findScript(context.state, name);
     if (script === undefined) context.state.system.noteRefusal?.({ kind: 'program', name });
     if (script === undefined && !hasFolder(context.state.system, name))
       throw new CommandError(`${name}: command not found`, notFoundExitCode);
     return await runScriptFile(context, script ?? name, args);
   } catch (error) {
+    // A closed pipe ends only the program. In a loop or a function it also ends the shell, which might never stop.
+    const isBrokenPipe = error instanceof Signalled && error.exitCode === brokenPipeExitCode;
+    if (isBrokenPipe && !builtin && context.loopDepth === 0 && !context.isInFunction) return brokenPipeExitCode;
     if (!(error instanceof CommandError)) throw error;
     if (command && !builtin) printError(context, `${ownName}: ${error.message}\n`);
     else complain(context, builtin ? `${ownName}: ${error.message}` : error.message);
@@ -89,13 +90,13 @@ export async function runWords(context: Context, [name = '', ...given]: readonly
   }
 }
 
-/** A program outside the shell cannot open the path that `>(...)` stands for. */
-function withoutPipes({ state }: Context, name: string, args: readonly string[]): readonly string[] {
+/** A program outside the shell knows no raw bytes, and cannot open the path that `>(...)` stands for. */
+function outsideArguments({ state }: Context, name: string, args: readonly string[]): readonly string[] {
   const hasPipe = state.outputReaders.some(({ descriptor }) =>
     args.some((word) => word.endsWith(`/dev/fd/${descriptor}`)),
   );
   if (hasPipe) throw new Unsupported(`>(...) as an argument of ${name}`);
-  return args;
+  return args.map((word) => toText(encoded(word)));
 }
 
 /**
@@ -114,6 +115,8 @@ function usersScript({ state, session }: Context, name: string): string | undefi
   return candidates.find((candidate) => {
     const path = hostPath(state, candidate);
     if (isSystemFolder(paths.dirname(path)) || !files.exists(path) || !isScript(files, path)) return false;
+    const isExecutable = paths.sep === '\\' || (files.status(path).mode & 0o111) !== 0;
+    if (candidate !== name && !isExecutable) return false;
     const folder = paths.dirname(files.realPath(path));
     const isInstalled = installationMarks.some((mark) => files.exists(paths.join(folder, mark)));
     return !isInstalled && !/\.(?:bat|cmd)$/i.test(path);

@@ -1,4 +1,4 @@
-import { escapeRegex, extendedRegex, patternRegex } from '../../base/patterns';
+import { escapeRegex, patternRegex } from '../../base/patterns';
 import { succeeds, unlessFailed } from '../../base/unlessFailed';
 import type { FileStatus } from '../interfaces/files';
 import { calculate, keyOf } from './arithmetic';
@@ -7,11 +7,12 @@ import { isTerminal, Pipe } from './channels';
 import { type Command, type Context, complain } from './context';
 import { ArithmeticError, CommandError, Unsupported, usageExitCode } from './errors';
 import { expandText, piecesOf } from './expansion';
-import { patternOf } from './fields';
+import { type Piece, patternOf } from './fields';
 import { deviceOf } from './redirections';
 import { hostPath } from './shellPaths';
 import { specialValue } from './specialVariables';
 import { binaryOperator, type Condition, unaryOperator } from './syntax';
+import { bracketExpression, Pattern, translatePattern } from './text/patterns';
 import { VisibleFiles } from './visibleFiles';
 
 /** Undefined if the file does not exist or cannot be examined. */
@@ -147,8 +148,7 @@ async function compare(context: Context, condition: Extract<Condition, { type: '
   }
   const pieces = await piecesOf(context, condition.right);
   if (operator !== '=~') return patternRegex(patternOf(pieces), { ignoresCase }).test(left) !== (operator === '!=');
-  const expression = pieces.map(({ kind, text }) => (kind === 'quoted' ? escapeRegex(text) : text)).join('');
-  const groups = regexOf(expression, { ignoresCase }).exec(left) ?? [];
+  const groups = regexOf(pieces, { ignoresCase }).matches(left).next().value ?? [];
   variables.setList(
     'BASH_REMATCH',
     Array.from(groups, (group) => group ?? ''),
@@ -156,12 +156,19 @@ async function compare(context: Context, condition: Extract<Condition, { type: '
   return groups.length > 0;
 }
 
-function regexOf(expression: string, how: { ignoresCase: boolean }): RegExp {
-  try {
-    return extendedRegex(expression, how);
-  } catch {
-    throw new CommandError(`${expression}: invalid regular expression`, usageExitCode);
+const escapeOrBrackets = new RegExp(String.raw`\\.|${bracketExpression}`, 'gs');
+
+function regexOf(pieces: readonly Piece[], { ignoresCase }: { ignoresCase: boolean }): Pattern {
+  let expression = '';
+  for (const { kind, text } of pieces) {
+    const isInBrackets = expression.replace(escapeOrBrackets, '').includes('[');
+    expression += kind === 'quoted' && !isInBrackets ? escapeRegex(text) : text;
   }
+  const compile = () => new Pattern(translatePattern(expression, { program: 'grep', isExtended: true }), ignoresCase ? 'iu' : 'u');
+  // Unlike grep, bash refuses a repetition of nothing.
+  const pattern = /^[*+?{]/.test(expression) ? undefined : unlessFailed(compile);
+  if (!pattern) throw new CommandError(`${expression}: invalid regular expression`, usageExitCode);
+  return pattern;
 }
 
 function integerOf(text: string): bigint {

@@ -52,7 +52,7 @@ function split(state: ShellState, pieces: readonly Piece[]): Piece[][] {
     field = [];
   };
   for (const piece of pieces) {
-    if (piece.kind === 'boundary') endField(false);
+    if (piece.kind === 'boundary') endField(/^[^ \t\n]/.test(state.variables.get('IFS') ?? ''));
     else if (piece.kind !== 'expanded') field.push(piece);
     else {
       for (const [index, text] of piece.text.split(new RegExp(`(${separatorsOf(state).separator})`, 'u')).entries()) {

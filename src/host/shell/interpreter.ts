@@ -12,7 +12,7 @@ import { withRedirections } from './redirections';
 import { withScratchFiles } from './scratchFiles';
 import type { OutputReader } from './shellState';
 import { runSimpleCommand } from './simpleCommand';
-import { closeReader, hasWriters, runToEnd, runTrap, subshellOf, waitForWriters } from './subshell';
+import { closeReader, handleSignals, hasWriters, runToEnd, runTrap, subshellOf, waitForWriters } from './subshell';
 import {
   type CommandNode,
   type CommandOf,
@@ -56,10 +56,12 @@ async function runStatement(context: Context, { pipelines, operators }: Statemen
   for (const [index, pipeline] of pipelines.entries()) {
     if (operators[index - 1] === (state.exitCode === 0 ? '||' : '&&')) continue;
     context.task.throwIfSignalled();
-    const isTested = context.isTested || pipeline.isNegated || index < pipelines.length - 1;
+    const isTested = context.isTested || (pipeline.isNegated && state.options.has('errexit')) || index < pipelines.length - 1;
     const hadErrorTrap = state.traps.has('ERR');
     state.exitCode = await runPipeline(isTested ? tested(context) : context, pipeline);
-    if (state.exitCode !== 0 && !isTested && failsByItself(pipeline)) await reactToFailure(context, { hadErrorTrap });
+    await handleSignals(context);
+    const hasFailed = state.exitCode !== 0 && !isTested && !pipeline.isNegated;
+    if (hasFailed && failsByItself(pipeline)) await reactToFailure(context, { hadErrorTrap });
   }
   return state.exitCode;
 }
@@ -79,12 +81,19 @@ async function runPipeline(context: Context, pipeline: Pipeline): Promise<number
   const startMs = performance.now();
   const exitCodes = commands.length > 1 ? await runPiped(context, pipeline) : [await runCommand(context, commands[0]!)];
   if (failsByItself(pipeline)) variables.setList('PIPESTATUS', exitCodes.map(String));
-  if (pipeline.isTimed) {
-    const ms = performance.now() - startMs;
-    printError(context, `\nreal\t${Math.floor(ms / 60_000)}m${((ms % 60_000) / 1000).toFixed(3)}s\n`);
-  }
+  if (pipeline.isTimed) printError(context, timeText(performance.now() - startMs, variables.get('TIMEFORMAT')));
   const exitCode = exitCodes.findLast((each) => each !== 0 || !options.has('pipefail')) ?? 0;
   return pipeline.isNegated ? Number(exitCode === 0) : exitCode;
+}
+
+/** What `time` prints. The shell measures only the real time. */
+function timeText(ms: number, format = '\nreal\t%3lR'): string {
+  if (/%\d?l?[USP]/.test(format)) throw new Unsupported('processor time in TIMEFORMAT');
+  const duration = (_: string, decimals = '3', long = '') => {
+    const seconds = ((long ? ms % 60_000 : ms) / 1000).toFixed(Number(decimals));
+    return long ? `${Math.floor(ms / 60_000)}m${seconds}s` : seconds;
+  };
+  return format && `${format.replace(/%(\d)?(l)?R/g, duration)}\n`;
 }
 
 /** Runs each command in its own task, and returns their exit codes. */

@@ -1,11 +1,12 @@
 import { currentCommand } from '../process/commandState';
-import { notFoundExitCode, signalExitCodes } from '../process/exitCodes';
+import { notFoundExitCode } from '../process/exitCodes';
 import { nullChannel, OwnInput, OwnOutput } from './channels';
 import { parseOptions } from './commands/options';
 import { type Command, type Context, printError, printLines } from './context';
 import { CommandError, Unsupported, usageExitCode } from './errors';
 import type { Job, ShellState } from './shellState';
-import { runToEnd, subshellOf } from './subshell';
+import { exitCodeFor, signalNamed } from './signals';
+import { runToEnd, shellsIn, subshellOf } from './subshell';
 import { Scheduler, type Task } from './tasks';
 
 /** Starts a command with `&`. */
@@ -73,8 +74,10 @@ function jobNamed(state: ShellState, name: string): Job | undefined {
   return shownJobs(state).find((job) => name === `%${job.number}`) ?? state.jobs.find(({ id }) => name === String(id));
 }
 
-async function waitFor({ task }: Context, job: Job): Promise<number> {
-  await task.waitUntil(() => hasEnded(job.task));
+/** A signal with a trap ends the wait. */
+async function waitFor({ task, state: { pendingSignals } }: Context, job: Job): Promise<number> {
+  await task.waitUntil(() => hasEnded(job.task) || pendingSignals.length > 0);
+  if (pendingSignals.length > 0) return exitCodeFor(pendingSignals[0]!);
   job.isReported = true;
   return job.task.exitCode!;
 }
@@ -123,13 +126,19 @@ const fg: Command = async (context, [name = '%']) => {
   }
 };
 
-const exitCodesBySignal: Readonly<Record<string, number>> = { ...signalExitCodes, SIGQUIT: 131, SIGKILL: 137 };
-
-/** The exit code for a signal such as TERM, SIGINT or 9. @throws Unsupported */
+/** The exit code for a signal such as TERM, SIGINT or 9. @throws CommandError, Unsupported if it ends no process */
 export function exitCodeOfSignal(signal: string): number {
-  const exitCode = exitCodesBySignal[`SIG${signal.toUpperCase().replace(/^SIG/, '')}`] ?? 128 + Number(signal);
-  if (Object.values(exitCodesBySignal).includes(exitCode)) return exitCode;
-  throw new Unsupported(`the signal ${signal}`);
+  const name = signalNamed(signal);
+  if (exitCodeFor(name) > exitCodeFor('TERM')) throw new Unsupported(`the signal ${name}`);
+  return exitCodeFor(name);
+}
+
+function signalJob({ task }: Job, signal: string): void {
+  const shells = shellsIn(task);
+  if (signal === 'KILL') for (const { traps } of shells) traps.clear();
+  const catcher = shells.find(({ traps }) => traps.has(signal));
+  if (catcher) catcher.pendingSignals.push(signal);
+  else task.kill(exitCodeOfSignal(signal));
 }
 
 const kill: Command = ({ state }, args) => {
@@ -141,14 +150,14 @@ const kill: Command = ({ state }, args) => {
   if (names.length === 0) throw new CommandError('usage: kill [-s signal | -signal] pid | %job ...', usageExitCode);
   for (const name of names) {
     if (name === String(state.system.processes.ownId)) {
-      if (signal === '0') continue;
-      throw new Unsupported('a signal to the shell itself');
+      if (signal !== '0') (state.mainShell ?? state).pendingSignals.push(signalNamed(signal));
+      continue;
     }
     const job = jobNamed(state, name);
     if (!job || hasEnded(job.task)) {
       throw new CommandError(name.startsWith('%') ? `${name}: no such job` : `(${name}) - No such process`);
     }
-    if (signal !== '0') job.task.kill(exitCodeOfSignal(signal));
+    if (signal !== '0') signalJob(job, signalNamed(signal));
   }
   return 0;
 };

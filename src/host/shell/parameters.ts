@@ -46,6 +46,10 @@ export async function expandParameter(
   const { prefix, name, operator = '', operands } = parameter;
   const toPieces = (value: Value) => piecesOf(state, value, isQuoted);
   const names = prefix === '!' && namesFor(state, parameter);
+  // With an empty IFS, bash joins these also without quotes.
+  if (names && names.list === '*' && !isQuoted && state.variables.get('IFS') === '') {
+    return toPieces({ values: [names.values.join(parameter.subscript ? ' ' : '')] });
+  }
   if (names) return toPieces(names);
   const value = await lookUp(context, parameter, inner);
   if (prefix === '!') {
@@ -69,7 +73,8 @@ export async function expandParameter(
   const countsElements = prefix === '#' && parameter.subscript !== undefined;
   const isUnbound = countsElements ? !state.variables.find(name)?.isAssigned : value.values.length === 0 && !value.list;
   if (isUnbound && state.options.has('nounset')) {
-    throw new FatalError(`${isVariableName(name) ? '' : '$'}${shownName}: unbound variable`);
+    const message = `${isVariableName(name) ? '' : '$'}${shownName}: unbound variable`;
+    throw countsElements ? new LineError(message) : new FatalError(message);
   }
   return toPieces(prefix || operator ? await changed(state, value, parameter, inner) : value);
 }

@@ -69,6 +69,10 @@ export interface ShellState {
   /** A subshell lists these, until it changes a trap. They do not run in it. */
   parentTraps?: ReadonlyMap<string, string> | undefined;
   readonly jobs: Job[];
+  /** The signals from `kill`. They take effect after the running command. */
+  readonly pendingSignals: string[];
+  /** In a subshell, the shell that `$$` stands for. */
+  readonly mainShell?: ShellState;
   outputReaders: OutputReader[];
   /** The innermost is first. Change it with `showCalls`. */
   calls: readonly Call[];
@@ -111,6 +115,7 @@ export function newState(system: SessionSystem, folder: string, environment: Env
     OSTYPE: 'linux-gnu',
     HOSTNAME: 'localhost',
     PS4: '+ ',
+    SHLVL: '1',
     PPID: '1',
     UID: userId,
     EUID: userId,
@@ -127,6 +132,7 @@ export function newState(system: SessionSystem, folder: string, environment: Env
     options: new Set(defaultOptions),
     traps: new Map(),
     jobs: [],
+    pendingSignals: [],
     outputReaders: [],
     calls: [],
     pushedFolders: [],
@@ -184,6 +190,8 @@ export function copyState(state: ShellState): ShellState {
     traps: new Map([...state.traps].filter(([name]) => name === 'ERR' && state.options.has('errtrace'))),
     parentTraps: state.parentTraps ?? state.traps,
     jobs: [...state.jobs],
+    pendingSignals: [],
+    mainShell: state.mainShell ?? state,
     outputReaders: [],
     subshellDepth: state.subshellDepth + 1,
     isInteractive: false,

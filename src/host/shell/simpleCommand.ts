@@ -6,8 +6,12 @@ import { type Context, complain, printError } from './context';
 import { expandHereText, expandText, expandWords, looksLikeAssignment } from './expansion';
 import { withRedirections } from './redirections';
 import { type Assignment, type CommandOf, declarationNames, literalOf, type Word } from './syntax';
+import { handleSignals } from './subshell';
+import { FatalError, Unsupported } from './errors';
 import { toolNamed } from './toolCommand';
 import type { Variable } from './variables';
+
+const specialBuiltin = /^(?:[:.]|break|continue|eval|exit|export|readonly|return|set|shift|source|trap|unset)$/;
 
 /** Runs a command with its assignments and redirections. */
 export async function runSimpleCommand(context: Context, command: CommandOf<'Simple'>): Promise<number> {
@@ -16,10 +20,14 @@ export async function runSimpleCommand(context: Context, command: CommandOf<'Sim
   state.substitutionExitCode = 0;
   const { words, arrayArguments } = await expandCommand(context, command.words);
   const [name, ...args] = words;
+  await handleSignals(context);
   if (name === undefined) {
     for (const assignment of assignments) await assignAndTrace(context, assignment);
     state.lastArgument = '';
     return (await withRedirections(context, command, async () => state.substitutionExitCode)) ?? 1;
+  }
+  if (state.options.has('posix') && specialBuiltin.test(name) && (assignments.length > 0 || state.functions.has(name))) {
+    throw new Unsupported(`the rules of set -o posix for ${name}`);
   }
   const own = await variablesForCommand(context, assignments);
   await trace(context, () => shellText(words));
@@ -59,10 +67,13 @@ async function trace(context: Context, describe: () => string): Promise<void> {
   const { state } = context;
   if (!state.options.has('xtrace')) return;
   // The commands in PS4 are not traced, and do not change `$?`.
-  const prefix = await expandHereText(
-    { ...context, state: { ...state, options: new Set() } },
-    state.variables.get('PS4') ?? '',
-  );
+  const untraced = { ...context, state: { ...state, options: new Set<string>() } };
+  const template = state.variables.get('PS4') ?? '';
+  const prefix = await expandHereText(untraced, template).catch((error: unknown) => {
+    if (!(error instanceof FatalError)) throw error;
+    complain(context, error.message);
+    return template;
+  });
   printError(context, `${prefix}${describe()}\n`);
 }
 

@@ -1,9 +1,15 @@
-import { signalExitCodes } from '../process/exitCodes';
 import { type Sink, writesTo } from './channels';
 import { type Context, complain, placeInScript } from './context';
 import { CommandError, FatalError, Leave, LoopJump, Signalled, Unsupported } from './errors';
 import { runText } from './parse';
-import { copyState, type OutputReader } from './shellState';
+import { copyState, type OutputReader, type ShellState } from './shellState';
+import { exitCodeFor, signalNames } from './signals';
+import type { Task } from './tasks';
+
+const shellsByTask = new WeakMap<Task, readonly ShellState[]>();
+
+/** The shells and subshells that run in a task, the outermost first. */
+export const shellsIn = (task: Task): readonly ShellState[] => shellsByTask.get(task) ?? [];
 
 export function subshellOf(context: Context, changes: Partial<Context> = {}): Context {
   return { ...context, state: copyState(context.state), channels: new Map(context.channels), ...changes };
@@ -11,8 +17,10 @@ export function subshellOf(context: Context, changes: Partial<Context> = {}): Co
 
 /** Runs the whole life of a shell or subshell, with its traps. Returns its exit code, and never throws. */
 export async function runToEnd(context: Context, action: (context: Context) => Promise<number>): Promise<number> {
-  const { state, session } = context;
+  const { state, session, task } = context;
+  shellsByTask.set(task, [...shellsIn(task), state]);
   state.exitCode = await action(context).catch((error: unknown) => exitCodeAfter(context, error));
+  shellsByTask.set(task, shellsIn(task).slice(0, -1));
   if (state.traps.size > 0 && !session.isStopped) await runLastTraps(context);
   for (const reader of state.outputReaders.toReversed()) await closeReader(context, reader);
   return state.exitCode;
@@ -23,8 +31,7 @@ async function runLastTraps(context: Context): Promise<void> {
   // The commands of a trap could not run in a task that has a signal.
   const { signal } = task;
   task.signal = undefined;
-  const signalName = Object.entries(signalExitCodes).find(([, exitCode]) => exitCode === signal)?.[0];
-  for (const name of [signalName?.slice('SIG'.length) ?? '', 'EXIT']) {
+  for (const name of [signalNames.find((each) => exitCodeFor(each) === signal) ?? '', 'EXIT']) {
     await runTrap(context, name).catch((error: unknown) => {
       state.exitCode = exitCodeAfter(context, error);
     });
@@ -63,6 +70,16 @@ export async function runTrap(context: Context, name: string): Promise<void> {
   await runText({ ...context, isTested: false, trap: { name, exitCode } }, command, name === 'EXIT' ? 1 : line);
   Object.assign(state, { exitCode, line });
   variables.setList('PIPESTATUS', pipeStatus);
+}
+
+/** Runs the traps for the signals from `kill`. @throws Signalled if a signal has none */
+export async function handleSignals(context: Context): Promise<void> {
+  const { pendingSignals, traps } = context.state;
+  for (const name of pendingSignals.splice(0)) {
+    if (name === 'KILL') traps.clear();
+    if (!traps.has(name)) throw new Signalled(exitCodeFor(name));
+    await runTrap(context, name);
+  }
 }
 
 /** Prints the error that has ended a shell or a typed line, and returns the exit code. */

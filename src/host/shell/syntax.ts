@@ -23,6 +23,8 @@ export interface Parameter {
   /** `#` asks for the length, and `!` for keys, names or the parameter that this one names. */
   readonly prefix?: string | undefined;
   readonly name: string;
+  /** `$name` without braces. */
+  readonly isBare?: boolean;
   readonly subscript?: Word | undefined;
   /** Such as `:-`, `//` or `@Q`. */
   readonly operator?: string | undefined;

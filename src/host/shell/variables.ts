@@ -66,11 +66,11 @@ export class Variables {
     return new Variables(this.scopes.slice(0, 1));
   }
 
-  /** The name at the end of a chain of references. */
+  /** The name at the end of a chain of references. A circle gives '', which no variable has. */
   resolve(name: string, followed = 0): string {
     const variable = this.findOwn(name);
-    const target = variable?.isReference && variable.values.get('0');
-    if (followed > maxReferences) throw new LineError(`${name}: circular name reference`);
+    const target = variable?.isReference && variable.kind === 'text' && variable.values.get('0');
+    if (followed > maxReferences) return '';
     return target ? this.resolve(target, followed + 1) : name;
   }
 
@@ -104,6 +104,7 @@ export class Variables {
 
   /** Returns a variable in order to change it. A new one is global. @throws LineError */
   change(name: string): Variable {
+    if (name !== '' && this.resolve(name) === '') throw new LineError(`${name}: circular name reference`);
     const variable = this.find(name) ?? addVariable(this.scopes[0]!, this.resolve(name));
     if (variable.isReadOnly) throw new LineError(`${name}: readonly variable`);
     return variable;
@@ -148,6 +149,8 @@ export class Variables {
     const [hidden, hiddenKind] = [this.findOwn(name), this.scopeOf(name)?.kind];
     if (hidden?.isReadOnly && hiddenKind === 'global') throw new CommandError(`${name}: readonly variable`);
     const values = new Map(hiddenKind === 'command' ? hidden?.values : []);
+    // In `name=value function`, the local variable takes the place of the given one.
+    this.scopes[this.scopes.indexOf(this.functionScope!) - 1]!.variables.delete(name);
     return Object.assign(addVariable(this.functionScope!, name), { values, isExported: hidden?.isExported ?? false });
   }
 

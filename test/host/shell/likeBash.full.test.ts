@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { needsMoreInput } from '../../../src/host/shell/needsMoreInput';
-import { hasGnuShell } from '../../machine';
+import { hasBash52, hasGnuShell } from '../../machine';
 import { newFolder, TestSession } from './testSession';
 
 // Each paragraph of a file in `scripts` runs in bash and in the portable shell, and both must print the same bytes.
@@ -26,7 +26,7 @@ function inBash(script: string): { output: string; exitCode: number | null } {
   return { output: readable(stdout, cwd).replace(/\bbash: line \d+:/g, 'bash:'), exitCode: status };
 }
 
-describe.runIf(hasGnuShell).each(['language', 'programs'])('%s', (name) => {
+describe.runIf(hasGnuShell).each(['language', 'programs', ...(hasBash52 ? ['operators'] : [])])('%s', (name) => {
   test.each(scriptsOf(name))('%s', async (script) => {
     const folder = newFolder();
     const shell = new TestSession({ folder, isInteractive: false });

@@ -63,7 +63,8 @@ async function declare(context: Context, operand: string, declaration: Declarati
   const isAboutReference = (added + removed).includes('n');
   const variable = variables.declare(name, { isLocal, isAboutReference });
   if (variable.isReadOnly && (sign || removed.includes('r'))) throw new CommandError(`${name}: readonly variable`);
-  if (added.includes('n') && sign) requireReferable(name, value);
+  const referred = sign ? value : variable.values.get('0');
+  if (added.includes('n') && referred !== undefined) requireReferable(name, referred);
   if (sign || !onlyMarks(command)) changeKind(name, variable, added);
   for (const [letter, flag] of Object.entries(flagsByLetter)) {
     if (letter !== 'r' && (added + removed).includes(letter)) variable[flag] = added.includes(letter);

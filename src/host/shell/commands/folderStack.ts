@@ -1,12 +1,13 @@
 import { type Command, type Context, printLines } from '../context';
-import { CommandError, Unsupported } from '../errors';
+import { CommandError, Unsupported, usageExitCode } from '../errors';
 import { shellPath } from '../shellPaths';
 import { parseOptions } from './options';
 
 const dirs: Command = (context, args) => {
   const { state } = context;
   const { options, operands } = parseOptions(args, 'clpv');
-  if (operands.length > 0) throw new Unsupported(`dirs ${operands[0]}`);
+  if (operands[0]?.startsWith('+')) throw new Unsupported(`dirs ${operands[0]}`);
+  if (operands.length > 0) throw new CommandError(`${operands[0]}: invalid option`, usageExitCode);
   if (options.has('c')) {
     state.pushedFolders = [];
     return 0;

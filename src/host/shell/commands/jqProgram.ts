@@ -3,6 +3,7 @@ import { readPackageFile } from '../../files/packageFile';
 import type { SystemError } from '../../interfaces/files';
 import { Collector } from '../channels';
 import { CommandError, usageExitCode } from '../errors';
+import { withinTimeLimit } from '../timeLimit';
 
 // The package jq-wasm has the real jq as WebAssembly. Its own way to call jq trims the output, and has no files and no
 // environment. So this file replaces the system calls for those, and keeps the package's calls for memory and dates.
@@ -222,6 +223,6 @@ export async function runJq(call: JqCall): Promise<JqOutcome> {
       use(instance as never, program);
     },
   });
-  const exitCode = running.main();
+  const exitCode = withinTimeLimit(() => running.main());
   return { output: running.sinks[1].bytes(), errors: running.sinks[2].bytes(), exitCode };
 }

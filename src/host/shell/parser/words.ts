@@ -94,8 +94,9 @@ function readAfterDollar(scanner: Scanner, quoting: Quoting): WordPart | undefin
     scanner.close('}', start);
     return { type: 'BadSubstitution', source: `$${scanner.sourceFrom(start)}` };
   }
-  const name = scanner.take(variableName) ?? scanner.take(/[\d@*#?$!-]/y);
-  return name === undefined ? undefined : { type: 'Parameter', name, operands: [] };
+  const variable = scanner.take(variableName);
+  const name = variable ?? scanner.take(/[\d@*#?$!-]/y);
+  return name === undefined ? undefined : { type: 'Parameter', name, isBare: variable !== undefined, operands: [] };
 }
 
 /** Reads what is between the braces of `${...}`. */

@@ -1,6 +1,7 @@
 import { parseGnuOptions } from '../commands/options';
 import type { Command } from '../context';
 import { CommandError } from '../errors';
+import { withinTimeLimit } from '../timeLimit';
 import { LineReader, Printer } from './lines';
 
 /** The number `digits` / 10^`scale`. */
@@ -166,7 +167,7 @@ export const bc: Command = async (context, args) => {
     for (let line = await reader.next(); line !== undefined; line = await reader.next()) {
       for (const statement of line.replace(/\/\*.*?\*\/|#.*/g, '').split(';')) {
         if (statement.trim() === 'quit') return 0;
-        await printer.write(calculator.run(statement));
+        await printer.write(withinTimeLimit(() => calculator.run(statement)));
         await printer.flush();
       }
     }

@@ -65,6 +65,7 @@ export function floatText(value: number, conversion: Conversion): string {
   if (Number.isFinite(value)) {
     if (kind === 'g') digits = shortest(size, precision || 1, flags.includes('#'));
     else digits = (kind === 'e' ? exponential : fixed)(size, precision);
+    if (flags.includes('#')) digits = digits.replace(/^\d+(?=e|$)/, '$&.');
     digits = digits.padStart(zeroWidth(conversion, sign), '0');
   }
   return padded(sign + (kind === letter ? digits : digits.toUpperCase()), conversion);

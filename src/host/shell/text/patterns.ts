@@ -1,4 +1,5 @@
 import { CommandError, usageExitCode } from '../errors';
+import { withinTimeLimit } from '../timeLimit';
 
 /** The kinds of regular expressions. In those of grep, \t and \n are only letters. */
 export interface Dialect {
@@ -135,6 +136,8 @@ function translateEscape(character: string, { program, isExtended }: Dialect): s
 
 export class Pattern {
   readonly expression: RegExp;
+  /** A repeated group, as in (a+)+, can take exponential time. A time limit for all patterns would be slow. */
+  private readonly mayRunAway: boolean;
   /** By the place before which they cannot end. */
   private readonly longerExpressions = new Map<number, RegExp>();
 
@@ -148,6 +151,7 @@ export class Pattern {
     flags = 'u',
     private readonly prefersLongest = source.includes('|'),
   ) {
+    this.mayRunAway = /\)[*+{]/.test(source.replace(/\(\?:[^()|]*\)/g, 'x'));
     try {
       this.expression = new RegExp(source, `gs${flags}`);
     } catch (error) {
@@ -157,7 +161,11 @@ export class Pattern {
 
   test(text: string): boolean {
     this.expression.lastIndex = 0;
-    return this.expression.test(text);
+    return this.search(this.expression, text) !== null;
+  }
+
+  private search(expression: RegExp, text: string): RegExpExecArray | null {
+    return this.mayRunAway ? withinTimeLimit(() => expression.exec(text)) : expression.exec(text);
   }
 
   /** The matches from left to right. As in POSIX, an empty one cannot follow another match directly. */
@@ -165,7 +173,7 @@ export class Pattern {
     let lastEnd = -1;
     for (let from = 0; from <= text.length; ) {
       this.expression.lastIndex = from;
-      const first = this.expression.exec(text);
+      const first = this.search(this.expression, text);
       if (!first) return;
       const match = this.prefersLongest ? this.longest(first, text) : first;
       const end = match.index + match[0].length;
@@ -192,7 +200,7 @@ export class Pattern {
       this.longerExpressions.get(minEnd) ?? new RegExp(`(?:${source})(?<=.{${minEnd}})`, flags.replace('g', 'y'));
     this.longerExpressions.set(minEnd, expression);
     expression.lastIndex = match.index;
-    const longer = expression.exec(text);
+    const longer = this.search(expression, text);
     return longer ? this.longest(longer, text) : match;
   }
 }
