@@ -70,5 +70,7 @@ async function withOwnErrors<T>(action: () => Promise<T>): Promise<T> {
 
 /** The new error also has a better stack trace, which leads to the caller's line. */
 function ownError(error: Error): Error {
-  return error.name === 'CommandError' ? new CommandError(error.message, error as Failure) : new Error(error.message);
+  if (error.name === 'CommandError') return new CommandError(error.message, error as Failure);
+  const { stdout, stderr } = error as Partial<Failure>;
+  return Object.assign(new Error(error.message), stdout !== undefined && { stdout, stderr });
 }

@@ -1,15 +1,10 @@
-import { setImmediate, setTimeout } from 'node:timers/promises';
 import { toBytes, toText } from '../../base/bytes';
 import { translatorFor } from '../../base/text/language';
-import { PhraseError } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import { decodedText, isWindowsText } from '../../base/text/textEncoding';
 import { currentHost } from '../../host/host';
-import type { CommandState } from '../../host/interfaces/processes';
 import type { ShellDisks, StubCall } from '../../host/interfaces/shell';
 import { currentCommand, runWithState } from '../../host/process/commandState';
-import { signalExitCodes } from '../../host/process/exitCodes';
-import { stopwatchMs } from '../../host/process/wallClock';
 import { Collector } from '../../host/shell/channels';
 import { optionsInFirstLine } from '../../host/shell/commands/scripts';
 import { ShellSession } from '../../host/shell/shellSession';
@@ -19,12 +14,13 @@ import { toolNames } from '../../kafka/tools/registry';
 import { shellClocks } from '../command/shellClock';
 import { shellDisks } from '../command/shellDisks';
 import { type Call, needsProcess } from './arguments';
+import { ScriptLimit } from './scriptLimit';
 import { clusterVariables } from './testComputer';
 import type { RunResult, ShellOptions } from './types';
 
 const defaultTimeoutMs = 30_000;
-/** The longest real wait, after which the time limit is checked again, ms. */
-const realPauseMs = 50;
+/** The message of a timeout shows this much of the end of each stream. */
+const shownLength = 2000;
 
 /** Runs kafka-lab or one of Kafka's tools as the current command. */
 type RunCall = (call: Call, streams: Streams) => Promise<number>;
@@ -35,19 +31,14 @@ export function scriptText(script: string | Uint8Array): string {
   return isWindowsText(bytes) ? decodedText(bytes) : toText(bytes);
 }
 
-/** Runs the script of `cluster.shell` in a new shell. @throws PhraseError if it does not end in time */
+/** Runs the script of `cluster.shell` in a new shell. @throws Error with the output so far, if it does not end in time */
 export async function runTestScript(runCall: RunCall, text: string, options: ShellOptions): Promise<RunResult> {
   const { input = '', language = 'en', args = [], env = {}, timeoutMs = defaultTimeoutMs } = options;
   const printed = { 1: new Collector(), 2: new Collector() };
   const output = new Output((stream, bytes) => printed[stream].write(new Uint8Array(bytes)));
   const streams = { ...capturingStreams(Buffer.from(input), () => undefined), output, language };
-  const endMs = stopwatchMs() + timeoutMs;
-  let hasReachedLimit = false;
-  const sleep: CommandState['sleep'] = async (ms) => {
-    hasReachedLimit ||= stopwatchMs() >= endMs;
-    await (ms > 0 ? setTimeout(Math.min(ms, realPauseMs)) : setImmediate());
-    return hasReachedLimit ? signalExitCodes.SIGTERM : undefined;
-  };
+  const limit = new ScriptLimit(timeoutMs);
+  const { sleep, runWithinLimit } = limit;
   const variables = Object.entries(env).flatMap(([name, value]) => (value === undefined ? [] : [[name, `${value}`]]));
   const system = currentHost();
   // A script may remove them, so each script creates them.
@@ -67,7 +58,7 @@ export async function runTestScript(runCall: RunCall, text: string, options: She
       clock: () => inCluster(() => shellClocks.test(output)),
     },
   });
-  const exitCode = await runWithState({ ...currentCommand(), ownsProcess: false, sleep }, async () => {
+  const exitCode = await runWithState({ ...currentCommand(), ownsProcess: false, sleep, runWithinLimit }, async () => {
     const failure = await session.run(
       shellText(['set', ...optionsInFirstLine(text), '--', ...args.map(String)]),
       streams,
@@ -76,9 +67,14 @@ export async function runTestScript(runCall: RunCall, text: string, options: She
     return session.runScript('script', text, streams);
   });
   output.flush();
-  if (hasReachedLimit)
-    throw new PhraseError(['The script did not end within {0} ms. If it needs longer, set timeoutMs', `${timeoutMs}`]);
-  return { stdout: toText(printed[1].bytes()), stderr: toText(printed[2].bytes()), exitCode };
+  const texts = { stdout: toText(printed[1].bytes()), stderr: toText(printed[2].bytes()) };
+  if (!limit.isReached) return { ...texts, exitCode };
+  const reason = translatorFor(language)([
+    'The script did not end within {0} ms. If it needs longer, set timeoutMs',
+    `${timeoutMs}`,
+  ]);
+  const ends = Object.values(texts).map((each) => each.slice(-shownLength).trimEnd());
+  throw Object.assign(new Error([reason, ...ends].filter((each) => each !== '').join('\n')), texts);
 }
 
 async function runTool(runCall: RunCall, call: StubCall, streams: Streams): Promise<number> {

@@ -23,6 +23,8 @@ export interface CommandState {
   readonly forgetInterrupt?: (() => void) | undefined;
   /** Set for a tool of a script whose `sleep` takes no real time. */
   readonly script?: ScriptWaits | undefined;
+  /** Set for a test's script. It runs a calculation, and breaks it off at the script's time limit. */
+  readonly runWithinLimit?: <T>(calculate: () => T) => T;
   /** Limits a command of a link or a hand-in. Commands that run inside it share the budget. */
   readonly workBudget?: WorkBudget | undefined;
   /** The file in which a migration has kept the old cluster. The command reports it at its end. */

@@ -20,8 +20,8 @@ import { streamingPrograms } from './commands/streaming';
 import { testBuiltins } from './conditions';
 import { type Command, type Context, complain, printError } from './context';
 import { brokenPipeExitCode, CommandError, Signalled, Unsupported } from './errors';
-import { encoded } from './escapes';
 import { jobBuiltins } from './jobs';
+import { bytesOf } from './rawBytes';
 import { hasFolder, hostPath, searchFolders, shellPath } from './shellPaths';
 import { textPrograms } from './text/programs';
 import { runTool, toolNamed } from './toolCommand';
@@ -96,7 +96,7 @@ function outsideArguments({ state }: Context, name: string, args: readonly strin
     args.some((word) => word.endsWith(`/dev/fd/${descriptor}`)),
   );
   if (hasPipe) throw new Unsupported(`>(...) as an argument of ${name}`);
-  return args.map((word) => toText(encoded(word)));
+  return args.map((word) => toText(bytesOf(word)));
 }
 
 /**

@@ -164,7 +164,8 @@ function regexOf(pieces: readonly Piece[], { ignoresCase }: { ignoresCase: boole
     const isInBrackets = expression.replace(escapeOrBrackets, '').includes('[');
     expression += kind === 'quoted' && !isInBrackets ? escapeRegex(text) : text;
   }
-  const compile = () => new Pattern(translatePattern(expression, { program: 'grep', isExtended: true }), ignoresCase ? 'iu' : 'u');
+  const compile = () =>
+    new Pattern(translatePattern(expression, { program: 'grep', isExtended: true }), ignoresCase ? 'iu' : 'u');
   // Unlike grep, bash refuses a repetition of nothing.
   const pattern = /^[*+?{]/.test(expression) ? undefined : unlessFailed(compile);
   if (!pattern) throw new CommandError(`${expression}: invalid regular expression`, usageExitCode);

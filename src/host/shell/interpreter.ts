@@ -56,7 +56,8 @@ async function runStatement(context: Context, { pipelines, operators }: Statemen
   for (const [index, pipeline] of pipelines.entries()) {
     if (operators[index - 1] === (state.exitCode === 0 ? '||' : '&&')) continue;
     context.task.throwIfSignalled();
-    const isTested = context.isTested || (pipeline.isNegated && state.options.has('errexit')) || index < pipelines.length - 1;
+    const isTested =
+      context.isTested || (pipeline.isNegated && state.options.has('errexit')) || index < pipelines.length - 1;
     const hadErrorTrap = state.traps.has('ERR');
     state.exitCode = await runPipeline(isTested ? tested(context) : context, pipeline);
     await handleSignals(context);

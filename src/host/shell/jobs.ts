@@ -4,7 +4,7 @@ import { nullChannel, OwnInput, OwnOutput } from './channels';
 import { parseOptions } from './commands/options';
 import { type Command, type Context, printError, printLines } from './context';
 import { CommandError, Unsupported, usageExitCode } from './errors';
-import type { Job, ShellState } from './shellState';
+import { type Job, processIdOf, type ShellState } from './shellState';
 import { exitCodeFor, signalNamed } from './signals';
 import { runToEnd, shellsIn, subshellOf } from './subshell';
 import { Scheduler, type Task } from './tasks';
@@ -34,7 +34,7 @@ export function startJob(context: Context, text: string, action: (context: Conte
     await scheduler.runRest(host.sleep);
   });
   const number = (shownJobs(state).at(-1)?.number ?? 0) + 1;
-  const job = { number, id: state.system.newJobId(), text, task, subshellDepth: state.subshellDepth };
+  const job = { number, id: processIdOf(subshell.state), text, task, subshellDepth: state.subshellDepth };
   state.jobs.push(job);
   if (state.isInteractive) printError(context, `[${number}] ${job.id}\n`);
 }

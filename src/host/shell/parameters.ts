@@ -1,10 +1,10 @@
 import { keyOf, store } from './arithmetic';
 import { type Context, complain } from './context';
 import { FatalError, LineError } from './errors';
-import { asBytes, asCharacters } from './escapes';
 import { type Piece, textOf } from './fields';
 import { scannerOf } from './parse';
 import { readParameter } from './parser/words';
+import { asBytes, asCharacters } from './rawBytes';
 import { countsBytes, type ShellState } from './shellState';
 import { specialValue } from './specialVariables';
 import { literalOf, type Parameter, type Word } from './syntax';

@@ -9,9 +9,9 @@ import {
 } from './channels';
 import { type Context, complain } from './context';
 import { CommandError, LineError, onFile, Unsupported } from './errors';
-import { encoded } from './escapes';
 import { expandHereText, expandText, expandWords } from './expansion';
 import { randomOf } from './random';
+import { bytesOf } from './rawBytes';
 import { hostPath } from './shellPaths';
 import type { CommandNode, Redirection } from './syntax';
 import { VisibleFiles } from './visibleFiles';
@@ -86,7 +86,7 @@ function copyChannel(channels: Channels, target: string): Channel | undefined {
 
 function openChannel(context: Context, operator: string, target: string): Channel {
   const { channels, state } = context;
-  if (operator.startsWith('<<')) return { source: sourceOf(encoded(target)) };
+  if (operator.startsWith('<<')) return { source: sourceOf(bytesOf(target)) };
   if (/^\/dev\/(?:tcp|udp)\//.test(target)) throw new Unsupported(target);
   if (operator === '<>') throw new Unsupported('<>');
   if (operator.startsWith('<')) return openToRead(context, target);

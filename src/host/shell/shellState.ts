@@ -79,6 +79,10 @@ export interface ShellState {
   /** The host's paths that `popd` returns to. */
   pushedFolders: readonly string[];
   readonly subshellDepth: number;
+  /** A subshell gets it at the first use. See `processIdOf`. */
+  processId?: number | undefined;
+  /** Set by an assignment to RANDOM. */
+  randomSeed?: number | undefined;
   /** `$BASH_COMMAND` */
   commandSource: string;
   /** `$_` */
@@ -172,6 +176,12 @@ export function beginScript(state: ShellState, file: string): void {
   showCalls(state, [{ name: 'main', file, line: 0 }]);
 }
 
+/** `$BASHPID`, and for a job also `$!`. */
+export function processIdOf(state: ShellState): number {
+  state.processId ??= state.mainShell ? state.system.newJobId() : state.system.processes.ownId;
+  return state.processId;
+}
+
 /** Whether the locale makes each byte a character. */
 export function countsBytes({ variables }: ShellState): boolean {
   const locale = variables.get('LC_ALL') || variables.get('LC_CTYPE') || variables.get('LANG');
@@ -191,6 +201,8 @@ export function copyState(state: ShellState): ShellState {
     parentTraps: state.parentTraps ?? state.traps,
     jobs: [...state.jobs],
     pendingSignals: [],
+    processId: undefined,
+    randomSeed: undefined,
     mainShell: state.mainShell ?? state,
     outputReaders: [],
     subshellDepth: state.subshellDepth + 1,

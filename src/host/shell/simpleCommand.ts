@@ -3,11 +3,11 @@ import { assign } from './assignments';
 import { callFunction } from './calls';
 import { runWords } from './commandSearch';
 import { type Context, complain, printError } from './context';
+import { FatalError, Unsupported } from './errors';
 import { expandHereText, expandText, expandWords, looksLikeAssignment } from './expansion';
 import { withRedirections } from './redirections';
-import { type Assignment, type CommandOf, declarationNames, literalOf, type Word } from './syntax';
 import { handleSignals } from './subshell';
-import { FatalError, Unsupported } from './errors';
+import { type Assignment, type CommandOf, declarationNames, literalOf, type Word } from './syntax';
 import { toolNamed } from './toolCommand';
 import type { Variable } from './variables';
 
@@ -26,7 +26,11 @@ export async function runSimpleCommand(context: Context, command: CommandOf<'Sim
     state.lastArgument = '';
     return (await withRedirections(context, command, async () => state.substitutionExitCode)) ?? 1;
   }
-  if (state.options.has('posix') && specialBuiltin.test(name) && (assignments.length > 0 || state.functions.has(name))) {
+  if (
+    state.options.has('posix') &&
+    specialBuiltin.test(name) &&
+    (assignments.length > 0 || state.functions.has(name))
+  ) {
     throw new Unsupported(`the rules of set -o posix for ${name}`);
   }
   const own = await variablesForCommand(context, assignments);

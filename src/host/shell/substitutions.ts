@@ -1,7 +1,7 @@
 import { Collector, freeDescriptor, Pipe, type Sink } from './channels';
 import type { Context } from './context';
-import { decoded } from './escapes';
 import { addHiddenJob } from './jobs';
+import { textOf } from './rawBytes';
 import { scratchFile } from './scratchFiles';
 import { runToEnd, subshellOf, waitForWriters } from './subshell';
 import { literal, onlyCommandOf, type Statements } from './syntax';
@@ -15,7 +15,7 @@ export async function substituteCommand(context: Context, readBody: () => Statem
   state.exitCode = await runInto(sink, subshell, readBody);
   state.substitutionExitCode = state.exitCode;
   context.task.throwIfSignalled();
-  const text = decoded(sink.bytes()).replaceAll('\0', '');
+  const text = textOf(sink.bytes()).replaceAll('\0', '');
   let end = text.length;
   while (text[end - 1] === '\n') end--;
   return text.slice(0, end);

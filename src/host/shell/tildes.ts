@@ -14,8 +14,8 @@ const afterColon = /(?<=:)(~[^/:]*)/;
 export function expandTildes(state: ShellState, word: Word, kind: keyof typeof tildePlaces): Word {
   return word.flatMap((part, index): WordPart[] => {
     if (part.type === 'Parameter' && kind !== 'word' && /[-+]/.test(part.operator ?? '')) {
-return [{ ...part, operands: part.operands.map((operand) => expandTildes(state, operand, 'value')) }];
-}
+      return [{ ...part, operands: part.operands.map((operand) => expandTildes(state, operand, 'value')) }];
+    }
     if (part.type !== 'Literal' || !part.value.includes('~') || (index > 0 && kind === 'word')) return [part];
     const texts = part.value.split(index === 0 ? tildePlaces[kind] : afterColon);
     return texts.map((text, position) => {

@@ -41,6 +41,8 @@ const env: Command = (context, args) => {
   const words = [...operands];
   while (words[0]?.includes('=')) {
     const [name = '', value = ''] = words.shift()!.split(/=(.*)/s);
+    // The variable may be read-only in the shell, as UID is.
+    variables.unset(name);
     variables.export(name, value);
   }
   return words.length > 0 ? launch(subshell, words) : printenv(subshell, []);

@@ -3,16 +3,8 @@ import { requirePlace } from '../assignments';
 import { clockOf } from '../clock';
 import { type Command, type Context, complain, print } from '../context';
 import { CommandError, Unsupported, usageExitCode } from '../errors';
-import {
-  asBytes,
-  asCharacters,
-  beforeZeroByte,
-  encoded,
-  hexEscapes,
-  quotedText,
-  unescaped,
-  unescapedWithQuotes,
-} from '../escapes';
+import { beforeZeroByte, hexEscapes, quotedText, unescaped, unescapedWithQuotes } from '../escapes';
+import { asBytes, asCharacters, bytesOf } from '../rawBytes';
 import { dateText, timeZoneOf } from '../text/dateText';
 import { floatText, integerText, padded, radixes } from '../text/numberFormats';
 import { parseOptions } from './options';
@@ -37,7 +29,7 @@ const echo: Command = async (context, args) => {
   while (/^-[neE]+$/.test(words[0] ?? '')) letters += words.shift();
   const line = words.join(' ') + (letters.includes('n') ? '' : '\n');
   const hasEscapes = letters.lastIndexOf('e') > letters.lastIndexOf('E');
-  await print(context, encoded(hasEscapes ? withEscapes(line, echoEscape).text : line));
+  await print(context, bytesOf(hasEscapes ? withEscapes(line, echoEscape).text : line));
   return 0;
 };
 
@@ -48,7 +40,7 @@ const printf: Command = async (context, args) => {
   const formatter = new Formatter(context, words);
   const text = formatter.format(format);
   const variable = options.get('v');
-  if (variable === undefined) await print(context, encoded(text));
+  if (variable === undefined) await print(context, bytesOf(text));
   else store(context, await requirePlace(context, variable, usageExitCode), beforeZeroByte(asCharacters(text)));
   return formatter.exitCode;
 };
@@ -129,7 +121,7 @@ class Formatter {
 
   private integer(): bigint {
     const word = this.next();
-    if (/^['"]/.test(word)) return BigInt(/^.\p{Cs}/u.test(word) ? encoded(word)[1]! : (word.codePointAt(1) ?? 0));
+    if (/^['"]/.test(word)) return BigInt(/^.\p{Cs}/u.test(word) ? bytesOf(word)[1]! : (word.codePointAt(1) ?? 0));
     const [start, sign, digits = '0'] = /^\s*([-+]?)(0x[\da-f]+|0[0-7]*|\d+)?/i.exec(word)!;
     if (start !== word) this.refuse(word);
     return BigInt(digits.replace(/^0(?=\d)/, '0o')) * (sign === '-' ? -1n : 1n);

@@ -4,8 +4,9 @@ import { Collector, isTerminal, type Source } from '../channels';
 import { countdown, waitAtMost } from '../clock';
 import { type Command, type Context, inputOf, printError } from '../context';
 import { CommandError, Unsupported } from '../errors';
-import { beforeZeroByte, decoded, encoded } from '../escapes';
+import { beforeZeroByte } from '../escapes';
 import { separatorsOf } from '../fields';
+import { bytesOf, textOf } from '../rawBytes';
 import type { ShellState } from '../shellState';
 import { durationMs, parseOptions, wholeNumber } from './options';
 
@@ -47,7 +48,7 @@ async function readLine(context: Context, source: Source, limits: Limits): Promi
   const { task } = context;
   const { maxLength, leftMs = () => Number.POSITIVE_INFINITY } = limits;
   const line = new Collector();
-  const result = (exitCode: number) => ({ text: decoded(line.bytes()), exitCode });
+  const result = (exitCode: number) => ({ text: textOf(line.bytes()), exitCode });
   const findEnd = lineEndFinder(limits);
   if (maxLength === 0) return result(0);
   for (;;) {
@@ -72,7 +73,7 @@ function countOf(text: string | undefined): number | undefined {
   return text === undefined ? undefined : Number(text);
 }
 
-const delimiterOf = (options: ReadonlyMap<string, string>): number => encoded(options.get('d') ?? '\n')[0] ?? 0;
+const delimiterOf = (options: ReadonlyMap<string, string>): number => bytesOf(options.get('d') ?? '\n')[0] ?? 0;
 
 /** Splits a line into at most `count` fields. The last one gets the rest of the line. */
 function splitLine(state: ShellState, line: string, count: number, isRaw: boolean): string[] {

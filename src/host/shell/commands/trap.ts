@@ -1,8 +1,8 @@
 import { shellQuote } from '../../../base/text/shell';
 import { type Command, printLines } from '../context';
 import { Unsupported, usageExitCode } from '../errors';
-import { parseOptions } from './options';
 import { signalNamed, signalNames, trapNames } from '../signals';
+import { parseOptions } from './options';
 
 export const trap: Command = (context, args) => {
   const { state } = context;

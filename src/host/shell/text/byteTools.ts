@@ -2,7 +2,8 @@ import { concatBytes, toBytes, toText } from '../../../base/bytes';
 import { parseGnuOptions, parseOptions, wholeNumber } from '../commands/options';
 import { type Command, print, printLines } from '../context';
 import { CommandError } from '../errors';
-import { bytesOf, chunksNamed, escapeLetters, forEachFile, orInput, readNamed } from './lines';
+import { bytesOf } from '../rawBytes';
+import { chunksNamed, escapeLetters, forEachFile, orInput, readNamed } from './lines';
 import { characterClass, escapedCharacter } from './patterns';
 
 // These programs do not wait for the end of a line, so they also work on /dev/urandom.

@@ -1,9 +1,10 @@
 import { type Arguments, parseGnuOptions, wholeNumber } from '../commands/options';
 import { type Command, type Context, printError } from '../context';
 import { CommandError, onFile, usageExitCode } from '../errors';
+import { bytesOf, textOf } from '../rawBytes';
 import { hostPath } from '../shellPaths';
 import { VisibleFiles } from '../visibleFiles';
-import { bytesOf, LineReader, orInput, Printer, readNamed, textOf } from './lines';
+import { LineReader, orInput, Printer, readNamed } from './lines';
 import { afterNoWord, beforeNoWord, characterClass, literal, Pattern, translatePattern } from './patterns';
 
 const longNames = {

@@ -1,7 +1,8 @@
 import { parseGnuOptions, wholeNumber } from '../commands/options';
 import { type Command, printLines } from '../context';
 import { CommandError } from '../errors';
-import { bytesOf, forEachFile, LineReader, orInput, Printer, readNamed, textOf } from './lines';
+import { bytesOf, textOf } from '../rawBytes';
+import { forEachFile, LineReader, orInput, Printer, readNamed } from './lines';
 
 /** Whether an index is in a list such as 1,3-5. @throws CommandError */
 function selectionOf(list: string): (index: number) => boolean {

@@ -1,31 +1,9 @@
-import { concatBytes, toBytes, toText } from '../../../base/bytes';
+import { concatBytes, toText } from '../../../base/bytes';
 import { Collector, type Source } from '../channels';
 import { type Context, chunksOf, inputOf, print, printError } from '../context';
 import { CommandError } from '../errors';
+import { bytesOf, textOf } from '../rawBytes';
 import { openToRead } from '../redirections';
-
-// The text programs keep a byte that is no UTF-8 as a lone surrogate, so that they can print it unchanged.
-
-const firstByteSurrogate = 0xdc00;
-const utf8OrByte =
-  /((?:[\xc2-\xdf]|\xe0(?=[\xa0-\xbf]).|[\xe1-\xef][\x80-\xbf]|[\xf0-\xf4][\x80-\xbf]{2})[\x80-\xbf])|[\x80-\xff]/g;
-
-/** The text for any bytes. `bytesOf` gives them back. */
-export function textOf(bytes: Uint8Array): string {
-  const text = toText(bytes);
-  if (!text.includes('\ufffd')) return text;
-  const escaped = (byte: string) => String.fromCharCode(firstByteSurrogate + byte.charCodeAt(0));
-  return toText(bytes, 'latin1').replace(utf8OrByte, (all, sequence) => {
-    const character = toText(toBytes(all, 'latin1'));
-    return sequence && toBytes(character).length === all.length ? character : all.replace(/./gs, escaped);
-  });
-}
-
-/** The bytes of a text from `textOf`. */
-export function bytesOf(text: string): Uint8Array {
-  const byteOf = (surrogate: string) => Uint8Array.of(surrogate.charCodeAt(0) - firstByteSurrogate);
-  return concatBytes(text.split(/(\p{Cs})/u).map((part, index) => (index % 2 === 1 ? byteOf(part) : toBytes(part))));
-}
 
 /** The name - stands for standard input. @throws CommandError */
 export function sourceNamed(context: Context, name: string): Source {

@@ -2,7 +2,8 @@ import { parseGnuOptions, parseOptions, wholeNumber } from '../commands/options'
 import type { Command } from '../context';
 import { CommandError } from '../errors';
 import { randomOf } from '../random';
-import { Printer, readNamed, textOf } from './lines';
+import { textOf } from '../rawBytes';
+import { Printer, readNamed } from './lines';
 import { floatText } from './numberFormats';
 
 const decimalsOf = (word: string): number => word.split('.')[1]?.length ?? 0;

@@ -3,8 +3,9 @@ import { Collector, type Sink } from '../channels';
 import { parseGnuOptions } from '../commands/options';
 import { type Command, type Context, printError } from '../context';
 import { CommandError, usageExitCode } from '../errors';
+import { bytesOf, textOf } from '../rawBytes';
 import { openToWrite } from '../redirections';
-import { bytesOf, escapeLetters, LineReader, orInput, Printer, readNamed, textOf } from './lines';
+import { escapeLetters, LineReader, orInput, Printer, readNamed } from './lines';
 import { Pattern } from './patterns';
 import { type Address, type Instruction, parseSedScript } from './sedScript';
 

@@ -3,7 +3,8 @@ import { displayWidth } from '../../../base/text/columns';
 import { parseGnuOptions } from '../commands/options';
 import { type Command, type Context, print } from '../context';
 import { CommandError, usageExitCode } from '../errors';
-import { bytesOf, forEachFile, orInput, readNamed, textOf } from './lines';
+import { bytesOf, textOf } from '../rawBytes';
+import { forEachFile, orInput, readNamed } from './lines';
 import { literal } from './patterns';
 
 /** The lines with their line ends. */

@@ -1,6 +1,7 @@
 import { parseOptions } from '../../commands/options';
 import type { Command } from '../../context';
-import { readNamed, textOf } from '../lines';
+import { textOf } from '../../rawBytes';
+import { readNamed } from '../lines';
 import { Interpreter } from './interpreter';
 import { parseAwk } from './parser';
 import { assignWord } from './streams';
