@@ -8,6 +8,19 @@ import { Signalled } from '../../host/shell/errors';
 /** The longest real wait, after which the time limit is checked again, ms. */
 const realPauseMs = 50;
 const longestTimeoutMs = 2 ** 31 - 1;
+/** The message of a timeout shows this much of the end of each stream. */
+const shownLength = 2000;
+
+export class ScriptTimeout extends Error {
+  constructor(
+    reason: string,
+    readonly stdout: string,
+    readonly stderr: string,
+  ) {
+    const ends = [stdout, stderr].map((text) => text.slice(-shownLength).trimEnd());
+    super([reason, ...ends].filter((text) => text !== '').join('\n'));
+  }
+}
 
 const callOfCalculate = new Script('calculate()');
 

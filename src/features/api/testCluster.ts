@@ -28,6 +28,7 @@ import {
 import { ClusterPorts } from './clusterPorts';
 import { commandError } from './commandError';
 import { ProgramEnvironment, type ProgramSupport } from './programEnvironment';
+import { ScriptTimeout } from './scriptLimit';
 import { readInRun, testComputer } from './testComputer';
 import { runTestScript, scriptText } from './testScript';
 import type { Cluster, ClusterOptions, Language, RunOptions, RunResult, ServeOptions, ShellOptions } from './types';
@@ -263,5 +264,6 @@ async function withTranslatedErrors<T>(language: string | undefined, action: () 
 }
 
 function translated(error: unknown, language: string | undefined): Error {
+  if (error instanceof ScriptTimeout) return error;
   return new Error(translatorFor(language)(phraseOf(error)));
 }

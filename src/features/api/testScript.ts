@@ -14,13 +14,11 @@ import { toolNames } from '../../kafka/tools/registry';
 import { shellClocks } from '../command/shellClock';
 import { shellDisks } from '../command/shellDisks';
 import { type Call, needsProcess } from './arguments';
-import { ScriptLimit } from './scriptLimit';
+import { ScriptLimit, ScriptTimeout } from './scriptLimit';
 import { clusterVariables } from './testComputer';
 import type { RunResult, ShellOptions } from './types';
 
 const defaultTimeoutMs = 30_000;
-/** The message of a timeout shows this much of the end of each stream. */
-const shownLength = 2000;
 
 /** Runs kafka-lab or one of Kafka's tools as the current command. */
 type RunCall = (call: Call, streams: Streams) => Promise<number>;
@@ -31,7 +29,7 @@ export function scriptText(script: string | Uint8Array): string {
   return isWindowsText(bytes) ? decodedText(bytes) : toText(bytes);
 }
 
-/** Runs the script of `cluster.shell` in a new shell. @throws Error with the output so far, if it does not end in time */
+/** Runs the script of `cluster.shell` in a new shell. @throws ScriptTimeout */
 export async function runTestScript(runCall: RunCall, text: string, options: ShellOptions): Promise<RunResult> {
   const { input = '', language = 'en', args = [], env = {}, timeoutMs = defaultTimeoutMs } = options;
   const printed = { 1: new Collector(), 2: new Collector() };
@@ -73,8 +71,7 @@ export async function runTestScript(runCall: RunCall, text: string, options: She
     'The script did not end within {0} ms. If it needs longer, set timeoutMs',
     `${timeoutMs}`,
   ]);
-  const ends = Object.values(texts).map((each) => each.slice(-shownLength).trimEnd());
-  throw Object.assign(new Error([reason, ...ends].filter((each) => each !== '').join('\n')), texts);
+  throw new ScriptTimeout(reason, texts.stdout, texts.stderr);
 }
 
 async function runTool(runCall: RunCall, call: StubCall, streams: Streams): Promise<number> {

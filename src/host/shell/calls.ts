@@ -1,5 +1,5 @@
-import { type Context, calledContext } from './context';
-import { Leave } from './errors';
+import { type Context, calledContext, placeInScript } from './context';
+import { FatalError, Leave } from './errors';
 import { type Call, type ShellFunction, showCalls } from './shellState';
 import { runTrap } from './subshell';
 
@@ -21,6 +21,7 @@ export async function runCall(
   try {
     const exitCode = await run(context).catch((error: unknown) => {
       if (error instanceof Leave && error.what === 'function') return error.exitCode;
+      if (error instanceof FatalError) error.place ??= placeInScript(state, state.line);
       throw error;
     });
     await runTrap(context, 'RETURN');

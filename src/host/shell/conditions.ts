@@ -1,4 +1,4 @@
-import { escapeRegex, patternRegex } from '../../base/patterns';
+import { escapeRegex } from '../../base/patterns';
 import { succeeds, unlessFailed } from '../../base/unlessFailed';
 import type { FileStatus } from '../interfaces/files';
 import { calculate, keyOf } from './arithmetic';
@@ -7,7 +7,7 @@ import { isTerminal, Pipe } from './channels';
 import { type Command, type Context, complain } from './context';
 import { ArithmeticError, CommandError, Unsupported, usageExitCode } from './errors';
 import { expandText, piecesOf } from './expansion';
-import { type Piece, patternOf } from './fields';
+import { matchesPattern, type Piece } from './fields';
 import { deviceOf } from './redirections';
 import { hostPath } from './shellPaths';
 import { specialValue } from './specialVariables';
@@ -134,7 +134,6 @@ export async function isTrue(context: Context, condition: Condition): Promise<bo
 async function compare(context: Context, condition: Extract<Condition, { type: 'Binary' }>): Promise<boolean> {
   const { operator } = condition;
   const { variables, options } = context.state;
-  const ignoresCase = options.has('nocasematch');
   const left = await expandText(context, condition.left);
   if (!operator.includes('=')) {
     const right = await expandText(context, condition.right);
@@ -147,8 +146,11 @@ async function compare(context: Context, condition: Extract<Condition, { type: '
     }
   }
   const pieces = await piecesOf(context, condition.right);
-  if (operator !== '=~') return patternRegex(patternOf(pieces), { ignoresCase }).test(left) !== (operator === '!=');
-  const groups = regexOf(pieces, { ignoresCase }).matches(left).next().value ?? [];
+  if (operator !== '=~') return matchesPattern(context.state, pieces, left) !== (operator === '!=');
+  const groups =
+    regexOf(pieces, { ignoresCase: options.has('nocasematch') })
+      .matches(left)
+      .next().value ?? [];
   variables.setList(
     'BASH_REMATCH',
     Array.from(groups, (group) => group ?? ''),

@@ -135,6 +135,12 @@ export function placeInScript({ calls, scriptName }: ShellState, line: number): 
   return scriptName === undefined ? 'bash' : `${calls[0]?.file ?? scriptName}: line ${line}`;
 }
 
+/** The message of an error, with the place where it has happened. */
+export function errorText({ state }: Context, error: unknown): string {
+  const place = (error instanceof FatalError && error.place) || placeInScript(state, state.line);
+  return `${place}: ${error instanceof Error ? error.message : error}`;
+}
+
 /** Prints a message of the shell itself. */
 export function complain(context: Context, message: string, line = context.state.line): void {
   printError(context, `${placeInScript(context.state, line)}: ${message}\n`);

@@ -18,6 +18,9 @@ export class CommandError extends Error {
 
 /** An error that ends the typed line or the script, such as an unset variable with `set -u`. */
 export class FatalError extends Error {
+  /** Its file and line, once it has left the function in which it happened. */
+  place?: string;
+
   constructor(
     message: string,
     readonly exitCode = 1,

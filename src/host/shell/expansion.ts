@@ -18,6 +18,9 @@ export interface Element {
   readonly value: string;
 }
 
+/** The expansion of more words, as in `{1..999999}`, can be interrupted. */
+const manyWords = 1000;
+
 /** Whether a word begins like `name=` or `name[subscript]=`. */
 export function looksLikeAssignment(word: Word): boolean {
   const shape = word.map((part) => (part.type === 'Literal' ? part.value : '"')).join('');
@@ -28,6 +31,7 @@ export function looksLikeAssignment(word: Word): boolean {
 export async function expandWords(context: Context, words: readonly Word[], matchesOnDisks = true): Promise<string[]> {
   const fields: string[][] = [];
   for (const word of context.state.options.has('braceexpand') ? words.flatMap(expandBraces) : words) {
+    if (fields.length > manyWords) await context.task.takeBreak();
     const parts = expandTildes(context.state, word, looksLikeAssignment(word) ? 'assignment' : 'word');
     fields.push(fieldsOf(context, await expandParts(context, parts, false), matchesOnDisks));
   }

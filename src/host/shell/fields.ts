@@ -1,8 +1,9 @@
-import { quotePattern } from '../../base/patterns';
+import { patternRegex, quotePattern } from '../../base/patterns';
 import type { Context } from './context';
 import { LineError } from './errors';
 import { matchingPaths } from './matchingPaths';
 import type { ShellState } from './shellState';
+import { whileMatching } from './timeLimit';
 
 /** A part of an expanded word. */
 export interface Piece {
@@ -22,6 +23,14 @@ const isPattern = ({ kind }: Piece): boolean => kind === 'literal' || kind === '
 /** The pieces as a pattern, in which quoted characters are not special. */
 export function patternOf(pieces: readonly Piece[]): string {
   return pieces.map((piece) => (isPattern(piece) ? piece.text : quotePattern(piece.text))).join('');
+}
+
+/** Whether a text matches a pattern of `case` or `[[ ... ]]`. */
+export function matchesPattern({ options }: ShellState, pieces: readonly Piece[], text: string): boolean {
+  const pattern = patternOf(pieces);
+  return whileMatching(pattern, text, () =>
+    patternRegex(pattern, { ignoresCase: options.has('nocasematch') }).test(text),
+  );
 }
 
 /** The sources of regular expressions for IFS: its white space, and one whole separator between two fields. */

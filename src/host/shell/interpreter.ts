@@ -1,4 +1,3 @@
-import { patternRegex } from '../../base/patterns';
 import { store } from './arithmetic';
 import { Pipe, writesTo } from './channels';
 import { isBuiltin, pathOf, runWords } from './commandSearch';
@@ -6,7 +5,7 @@ import { isTrue } from './conditions';
 import { type Context, complain, printError, type Runner } from './context';
 import { ArithmeticError, CommandError, Leave, LoopJump, Unsupported } from './errors';
 import { expandArithmetic, expandText, expandWords, piecesOf } from './expansion';
-import { patternOf } from './fields';
+import { matchesPattern } from './fields';
 import { startJob } from './jobs';
 import { withRedirections } from './redirections';
 import { withScratchFiles } from './scratchFiles';
@@ -265,12 +264,10 @@ async function runLoop(
 async function runCase(context: Context, { word, items }: CommandOf<'Case'>): Promise<number> {
   const text = await expandText(context, word);
   let exitCode = 0;
-  const ignoresCase = context.state.options.has('nocasematch');
   let fallsThrough = false;
   for (const { patterns, body, terminator } of items) {
     let isMatch = fallsThrough;
-    for (const pattern of patterns)
-      isMatch ||= patternRegex(patternOf(await piecesOf(context, pattern)), { ignoresCase }).test(text);
+    for (const pattern of patterns) isMatch ||= matchesPattern(context.state, await piecesOf(context, pattern), text);
     if (!isMatch) continue;
     exitCode = await runStatements(context, body);
     if (terminator === ';;') break;

@@ -9,6 +9,7 @@ import { countsBytes, type ShellState } from './shellState';
 import { specialValue } from './specialVariables';
 import { literalOf, type Parameter, type Word } from './syntax';
 import { changeOf } from './textChanges';
+import { whileMatching } from './timeLimit';
 import { attributesOf, isVariableName } from './variables';
 
 /** Expands the words inside `${...}`. */
@@ -157,7 +158,11 @@ async function changed(
   for (const word of operands)
     expanded.push((await inner.pieces(word)).map(({ kind, text }) => ({ kind, text: inUnits(text) })));
   const change = changeOf(operator, expanded, state.options);
-  return { list, values: values.map((text) => asCharacters(change(inUnits(text)))) };
+  const pattern = textOf(expanded[0] ?? []);
+  return {
+    list,
+    values: values.map((text) => asCharacters(whileMatching(pattern, text, () => change(inUnits(text))))),
+  };
 }
 
 const from = (all: readonly string[], offset: bigint): string[] =>

@@ -1,4 +1,4 @@
-import { type Context, complain, printError } from './context';
+import { type Context, complain, errorText, printError } from './context';
 import { ArithmeticError, LineError, WrongSyntax } from './errors';
 import { readLine, readStatements } from './parser/commands';
 import { Scanner } from './parser/scanner';
@@ -39,7 +39,7 @@ export async function runText(context: Context, text: string, firstLine = 1): Pr
       }
       if (!(error instanceof LineError) || state.subshellDepth > 0 || state.options.has('posix')) throw error;
       if (state.options.has('errexit') && !(error instanceof ArithmeticError)) throw error;
-      complain(context, error.message);
+      printError(context, `${errorText(context, error)}\n`);
       exitCode = error.exitCode;
       state.exitCode = exitCode;
     }

@@ -1,5 +1,5 @@
 import { type Sink, writesTo } from './channels';
-import { type Context, complain, placeInScript } from './context';
+import { type Context, errorText, printError } from './context';
 import { CommandError, FatalError, Leave, LoopJump, Signalled, Unsupported } from './errors';
 import { runText } from './parse';
 import { copyState, type OutputReader, type ShellState } from './shellState';
@@ -86,8 +86,7 @@ export async function handleSignals(context: Context): Promise<void> {
 export function exitCodeAfter(context: Context, error: unknown): number {
   if (error instanceof Leave || error instanceof Signalled) return error.exitCode;
   if (error instanceof LoopJump) return 0;
-  const { state, session } = context;
-  if (error instanceof Unsupported) session.stop(`${placeInScript(state, state.line)}: ${error.message}`);
-  else complain(context, error instanceof Error ? error.message : String(error));
+  if (error instanceof Unsupported) context.session.stop(errorText(context, error));
+  else printError(context, `${errorText(context, error)}\n`);
   return error instanceof FatalError || error instanceof CommandError ? error.exitCode : 1;
 }

@@ -1,10 +1,11 @@
 import { createRequire } from 'node:module';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { Cluster } from '../../../src/features/api/types';
 
 const { createCluster } = createRequire(import.meta.url)('kafka-lab');
 
 const topics = 'kafka-topics --bootstrap-server localhost:9092';
-let cluster;
+let cluster: Cluster;
 beforeAll(async () => {
   cluster = await createCluster({ seed: 7 });
   await cluster.shell(`${topics} --create --topic pay --replica-assignment 1:2:3; kafka-lab broker stop 3`);
@@ -40,7 +41,7 @@ test.each([
 });
 
 describe('a missing part of bash ends the whole script', () => {
-  const refusal = /^(?:script|bash): line \d: .*: not supported by this shell\. .*cluster\.env.*--shell\n$/;
+  const refusal = /^script: line \d: .*: not supported by this shell\. .*cluster\.env.*--shell\n$/;
 
   test.each([
     'x=$(gap 2>/dev/null)',
@@ -79,6 +80,7 @@ test.each([
   'x=$(while :; do echo y; done)',
   `echo ${'a'.repeat(60)} | grep -E '(a+)+b'`,
   `[[ ${'a'.repeat(60)} =~ (a+)+b ]]`,
+  `[[ ${'a'.repeat(60)} == +(+(a))b ]]`,
   "trap '' TERM; while :; do :; done",
 ])('timeoutMs ends %s, and the error has the output so far', async (line) => {
   const error = await cluster.shell(`echo out; echo err >&2; ${line}`, { timeoutMs: 500 }).catch((thrown) => thrown);
