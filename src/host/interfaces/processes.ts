@@ -23,6 +23,8 @@ export interface CommandState {
   readonly forgetInterrupt?: (() => void) | undefined;
   /** Set for a tool of a script whose `sleep` takes no real time. */
   readonly script?: ScriptWaits | undefined;
+  /** Set for a tool of a script in the shell without bash. It ends that script with a message. */
+  readonly stopScript?: (message: string) => void;
   /** Set for a test's script. It runs a calculation, and breaks it off at the script's time limit. */
   readonly runWithinLimit?: <T>(calculate: () => T) => T;
   /** Limits a command of a link or a hand-in. Commands that run inside it share the budget. */

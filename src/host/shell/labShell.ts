@@ -59,8 +59,10 @@ export class PortableLabShell implements LabShell {
     const streams = { ...capturingStreams(new Uint8Array(), () => undefined), output };
     const exitCode = await this.session.run(command, streams, this.sleepUntil(performance.now() + this.timeoutMs));
     const isLate = this.hasEnded || this.hasSleptTooLong;
-    if (!isLate && !this.session.hasExited) return { output: toText(printed.bytes()), exitCode };
+    const { refusal } = this.session;
+    if (!isLate && !refusal && !this.session.hasExited) return { output: toText(printed.bytes()), exitCode };
     await this.close();
+    if (refusal) throw new ShellEndedError(['{0}: {1}', command, refusal.replace(/^bash: /, '')]);
     if (isLate) throw new ShellTimeoutError(command, this.timeoutMs);
     throw new ShellEndedError(['This command ended the shell: {0}', command]);
   }

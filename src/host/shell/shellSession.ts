@@ -47,13 +47,13 @@ export class ShellSession {
   /** Whether the last line ended the shell, with `exit` or because of `set -e`. Further lines still work. */
   hasExited = false;
   readonly time: ShellTime;
+  /** The message, if a part of bash that the shell lacks has ended a line or the script. */
+  refusal: string | undefined;
   private readonly state: ShellState;
   private readonly scheduler: Scheduler;
   private readonly jobTasks = new Map<Task, Channels>();
   private readonly channels: Channels = new Map();
   private readonly systemFolders: readonly string[];
-  /** Whether something that the shell lacks has ended a line or the script. */
-  private isStopped = false;
   private input: OwnInput | undefined;
 
   constructor(private readonly options: SessionOptions) {
@@ -136,7 +136,7 @@ export class ShellSession {
     beginScript(this.state, name);
     const exitCode = await this.runInTask(streams, sleep, (context) => runToEnd(context, () => runText(context, text)));
     await this.scheduler.runRest(sleep);
-    return this.isStopped ? usageExitCode : exitCode;
+    return this.refusal ? usageExitCode : exitCode;
   }
 
   /** Tells the jobs to end. */
@@ -175,11 +175,14 @@ export class ShellSession {
     this.time.forgetClock();
     if (isFirstLine && this.time.isSimulated) state.startMs = this.time.elapsedMs(state);
     const { tools, startProcess, programs, extraPrograms = new Map() } = this.options;
-    const stop = (message: string) => {
+    const caller = currentCommand();
+    const stopScript = (message: string) => {
       if (session.isStopped) return;
       session.isStopped = true;
-      this.isStopped = true;
-      input.streams.output.write(2, `${message}${state.isInteractive ? '' : realBashAdvice}\n`);
+      this.refusal = message;
+      // The shell of a container also ends the script that has called docker.
+      if (state.isInteractive && caller.stopScript) caller.stopScript(message);
+      else input.streams.output.write(2, `${message}\n`);
       input.streams.output.flush();
       main.kill(signalExitCodes.SIGTERM);
       if (!state.isInteractive) this.close();
@@ -192,10 +195,16 @@ export class ShellSession {
       jobTasks,
       systemFolders,
       own: input,
-      stop,
+      stop: (message) => stopScript(state.isInteractive ? message : message + realBashAdvice),
       isStopped: false,
     };
-    const shared = { state, channels, session, process: currentCommand(), runner: interpreter };
+    const shared = {
+      state,
+      channels,
+      session,
+      process: state.isInteractive ? caller : { ...caller, stopScript },
+      runner: interpreter,
+    };
     const main = scheduler.start((task) => action({ ...shared, task, scratchFiles: [], loopDepth: 0, callDepth: 0 }));
     return scheduler.runUntilEnd(main, sleep);
   }

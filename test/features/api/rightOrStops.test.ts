@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { Cluster } from '../../../src/features/api/types';
 
 const { createCluster } = createRequire(import.meta.url)('kafka-lab');
@@ -69,6 +69,15 @@ describe('a missing part of bash ends the whole script', () => {
       expect(await cluster.shell(`${line}\necho healthy`)).toEqual(expected);
     },
   );
+
+  test('also in a container', async () => {
+    const own = await createCluster({ seed: 7 });
+    onTestFinished(own.close);
+    const result = await own.shell(`echo 'services: { kafka: { image: "apache/kafka:3.9.0" } }' > compose.yaml
+      kafka-lab init --force --compose compose.yaml >/dev/null 2>&1
+      x=$(docker compose exec kafka bash -c 'coproc cat' 2>/dev/null); echo healthy`);
+    expect(result).toEqual({ stdout: '', stderr: 'bash: line 1: coproc: not supported by this shell\n', exitCode: 2 });
+  });
 
   test('also in a job after the last line', async () => {
     expect(await cluster.shell('{ sleep 1; coproc cat; } &')).toMatchObject({ exitCode: 2 });

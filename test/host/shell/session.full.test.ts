@@ -198,7 +198,7 @@ describe('as the shell of the host', () => {
     );
   });
 
-  test.each(['exit', 'while :; do :; done'])('ends the shell of a lab after %s', async (command) => {
+  test.each(['exit', 'x=$(coproc cat)', 'while :; do :; done'])('ends the shell of a lab after %s', async (command) => {
     const shell = portableShell().startForLab(newFolder(), new Map(), answerCall, '', 50);
     await expect(shell.run(command)).rejects.toThrow(ShellEndedError);
     await expect(shell.run('true')).rejects.toThrow(/already ended/);
