@@ -13,6 +13,7 @@ import { type CliContext, CliRefusal, causeOf } from '../command/context';
 import { localized } from '../command/language';
 import { needsShellNote, usesWindowsShell } from '../command/shownCommands';
 import { suggestedServer } from '../command/suggestedServer';
+import { failedStartNotes } from './processes';
 
 export interface AddOptions {
   readonly rack?: string;
@@ -42,7 +43,8 @@ export function addNewBroker(context: CliContext, { rack, properties, wait }: Ad
       `${host}:${port}`,
     ]),
   );
-  for (const note of zooKeeperNotes(session.view)) context.err(localized(context, note));
+  for (const note of session.read((view) => [...failedStartNotes(view, [id]), ...zooKeeperNotes(view)]))
+    context.err(localized(context, note));
 }
 
 /** `kafka-lab broker remove` */

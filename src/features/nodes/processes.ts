@@ -47,16 +47,22 @@ export function startNodes(context: CliContext, role: Role, ids: readonly number
     changeNodes(session, causeOf(context), role, ids, (turn, node) => startWithConfigs(turn, node, brokerConfig));
   else changeNodes(session, causeOf(context), role, ids, options.asDuplicate ? startDuplicate : startNode);
   if (options.wait) waitForJoin(session, ids);
-  for (const id of ids) {
-    const diskProblem = session.read((view) => fullDiskProblem(view, view.node(id)!));
-    if (diskProblem !== undefined)
-      context.err(localized(context, ['broker {0} started, but its first write failed: {1}', id, diskProblem]));
-    else if (session.read((view) => view.node(id)!.process === 'stopped'))
-      context.err(localized(context, ['broker {0} could not register in time, so its process has exited', id]));
-  }
+  for (const note of session.read((view) => failedStartNotes(view, ids))) context.err(localized(context, note));
   for (const note of session.read(zooKeeperNotes)) context.err(localized(context, note));
   const waiting = session.read((view) => missingMajority(view, role));
   if (waiting) context.err(localized(context, waiting));
+}
+
+/** Names the nodes that were started, but do not work. */
+export function failedStartNotes(view: ClusterView, ids: readonly number[]): readonly Message[] {
+  const notes: Message[] = [];
+  for (const id of ids) {
+    const diskProblem = fullDiskProblem(view, view.node(id)!);
+    if (diskProblem !== undefined) notes.push(['broker {0} started, but its first write failed: {1}', id, diskProblem]);
+    else if (view.node(id)!.process === 'stopped')
+      notes.push(['broker {0} could not register in time, so its process has exited', id]);
+  }
+  return notes;
 }
 
 /** Says why the shutdown of these nodes takes long. */

@@ -1,11 +1,14 @@
 import type { Tool, ToolContext } from '../tool';
-import { mainClasses } from './versions';
+import { deprecatedClasses, mainClasses } from './versions';
 
 /** Options of kafka-run-class.sh, which come before the class name. An option with a value takes two words. */
 const wordCountOfScriptOption: ReadonlyMap<string, number> = new Map([
   ['-name', 2],
   ['-loggc', 1],
 ]);
+
+const deprecationWarning =
+  "WARNING: The 'kafka.tools' package is deprecated and will change to 'org.apache.kafka.tools' in the next major release.";
 
 /** The demo programs in Kafka's libs folder. */
 const streamsDemo =
@@ -28,12 +31,14 @@ export function runClass(findTool: (name: string, context: ToolContext) => Promi
       context.err(`${mainClass} is not simulated: it needs Kafka Streams`);
       return 1;
     }
-    const classes = mainClasses[context.profile.toolVersion];
+    const deprecated = deprecatedClasses[context.profile.toolVersion];
+    const classes = { ...mainClasses[context.profile.toolVersion], ...deprecated };
     if (!Object.hasOwn(classes, mainClass)) {
       context.err(`Error: Could not find or load main class ${mainClass}`);
       context.err(`Caused by: java.lang.ClassNotFoundException: ${mainClass}`);
       return 1;
     }
+    if (Object.hasOwn(deprecated, mainClass)) context.out(deprecationWarning);
     const found = findTool(classes[mainClass]!, context);
     // The tool gets the same context, but only the arguments after the class name.
     if (typeof found !== 'string')

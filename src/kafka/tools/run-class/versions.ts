@@ -62,6 +62,19 @@ const withoutZooKeeper: Classes = {
   'org.apache.kafka.tools.streams.StreamsGroupCommand': 'kafka-streams-groups',
 };
 
+/** Old names that still run a moved class, after a warning. */
+export const deprecatedClasses = byRelease<Classes>({
+  '2.8': {},
+  '3.9': {
+    'kafka.admin.FeatureCommand': 'kafka-features',
+    'kafka.tools.ClusterTool': 'kafka-cluster',
+    'kafka.tools.EndToEndLatency': 'kafka-e2e-latency',
+    'kafka.tools.JmxTool': 'kafka-jmx',
+    'kafka.tools.StreamsResetter': 'kafka-streams-application-reset',
+  },
+  '4.0': {},
+});
+
 /** The main classes by release, as the scripts in Kafka's bin folder name them. */
 export const mainClasses = byRelease<Classes>({
   '2.8': {
