@@ -121,6 +121,12 @@ export const oldEffects = {
   groupToolAwaitsNoLeader: '1.6.0',
   /** A deleted topic has no loss if its leader had returned without the records, and no election followed. */
   deletionHidesLossByLeader: '1.6.0',
+  /** A throttled broker gets all its missing records at one time, which it calculates from the present rate. */
+  throttleIsOneDeadline: '1.7.0',
+  /** Without ZooKeeper, a request waits before any check, also if it needs no znode. */
+  everyChangeAwaitsZooKeeper: '1.7.0',
+  /** `kafka-configs --zookeeper` does not check a broker's settings. */
+  zooKeeperToolStoresAnyBrokerSetting: '1.7.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

@@ -27,8 +27,8 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
   },
   {
     what: 'the call that times out without ZooKeeper, which depends on the broker that is asked for the settings',
-    in: ['2.8-zk/zookeeper-down'],
-    command: /quick\.properties --describe/,
+    in: ['2.8-zk/zookeeper-down', '3.9-zk/answers-from-memory'],
+    command: /quick\.properties --describe|^kafka-topics.* q --describe/,
   },
   {
     what: 'the JMX port, which only some recordings give to their brokers',

@@ -229,7 +229,7 @@ export class AdminClient {
   }
 
   /** Whether the client must itself reach the broker that is the controller. */
-  get talksToController(): boolean {
+  private get talksToController(): boolean {
     const { profile, hasOldEffect } = this.environment;
     if (this.usesControllers || brokersForwardToController(profile.id)) return false;
     return !hasOldEffect?.('messagesShareLinks');
@@ -311,6 +311,15 @@ export class AdminClient {
     if (sent.state === 'disconnected') return undefined;
     if (sent.value === undefined) throw new CallFailed(this.timedOut('fetchMetadata', 'noNodeTimeout'));
     return sent.value;
+  }
+
+  /**
+   * A connection answers its calls in order. So this call to the controller times out too, if it waits behind an
+   * unanswered describeConfigs. Undefined if that went to another broker.
+   */
+  timedOutBehindConfigs(callName: string): JavaException | undefined {
+    const sharesConnection = this.talksToController && this.versions.asksControllerForConfigs;
+    return sharesConnection ? this.timedOut(callName, 'unansweredTimeout') : undefined;
   }
 
   /** The exception of a call that has reached its time limit (Call.handleTimeoutFailure). */

@@ -53,6 +53,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
       dnsLookupValues: ['default', 'use_all_dns_ips', 'resolve_canonical_bootstrap_servers_only'],
     },
     validatesBootstrapList: false,
+    asksControllerForConfigs: false,
     logsPartitionErrors: false,
     retriesLeaderLookup: false,
     retriesIfBrokerLeft: false,
@@ -117,6 +118,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
   '3.4': { warnsOfUncheckedConfigs: true },
   '3.9': {
     adminClient: adminClient39,
+    asksControllerForConfigs: true,
     logsPartitionErrors: true,
     retriesLeaderLookup: true,
     reportsRecordErrors: true,

@@ -16,7 +16,7 @@ import { type Answer, type BrokerConnection, DelayedAnswer, type Outcome, type R
 import { handlerOf } from './handlers';
 import type { ClusterHost } from './host';
 import { SentBatches } from './sentBatches';
-import { waitIfNoZooKeeper } from './zooKeeperRequests';
+import { changeWithoutZooKeeper, readWithoutZooKeeper } from './zooKeeperRequests';
 
 /**
  * The client's address as brokers see it. The client runs on this computer (`here`), in the network of the brokers'
@@ -65,27 +65,30 @@ export class Brokers {
     const retry = () => this.answer(connection, header, request, extract);
     const call: RequestContext<A> = { connection, header, sentBatches: this.sentBatches };
     const received = { host: this.host, cause: this.cause, connection, header, request, extract, retry };
-    const waitForZooKeeper = (view: ClusterView): Answer<T> | undefined => {
-      const broker = view.node(connection.nodeId);
-      if (broker?.sessionCutSinceMs === undefined) return undefined;
-      return waitIfNoZooKeeper(view, broker, received);
-    };
+    const isCutOff = (view: ClusterView): boolean => view.node(connection.nodeId)?.sessionCutSinceMs !== undefined;
     const waitForController = (view: ClusterView): Answer<T> | undefined => {
       if (handler.answeredBy === 'receiving-node-read-only' || handler.answeredBy === 'receiving-node')
         return undefined;
       return waitIfNoController(view, handler, received);
     };
-    const answerIfBlocked = (view: ClusterView): Answer<T> | undefined =>
-      answerIfUnreachable(view, connection, retry) ?? waitForZooKeeper(view) ?? waitForController(view);
-    if (handler.answeredBy === 'receiving-node-read-only' || handler.answeredBy === 'last-controller-read-only')
-      return this.host.read(
-        (view) => answerIfBlocked(view) ?? this.toAnswer(connection, handler.answer(view, request, call), extract),
-      );
+    if (handler.answeredBy === 'receiving-node-read-only' || handler.answeredBy === 'last-controller-read-only') {
+      return this.host.read((view) => {
+        const answer = () =>
+          waitForController(view) ?? this.toAnswer(connection, handler.answer(view, request, call), extract);
+        const withoutZooKeeper = () => (isCutOff(view) ? readWithoutZooKeeper(view, received, answer) : undefined);
+        return answerIfUnreachable(view, connection, retry) ?? withoutZooKeeper() ?? answer();
+      });
+    }
     return this.host.change(this.cause, (turn) => {
       const onUnread = handler.answeredBy === 'receiving-node' ? handler.onUnreadRequest : undefined;
       const reason = onUnread && whyUnread(turn, connection);
       if (reason) onUnread(turn, request, call, reason);
-      return answerIfBlocked(turn) ?? this.toAnswer(connection, handler.answer(turn, request, call), extract);
+      const handle = () => handler.answer(turn, request, call);
+      const answer = () => this.toAnswer(connection, handle(), extract);
+      const mayNeedZnode = handler.answeredBy === 'controller' && handler.changesMetadata && isCutOff(turn);
+      const withoutZooKeeper = () =>
+        mayNeedZnode ? changeWithoutZooKeeper(turn, received, handle, answer) : undefined;
+      return answerIfUnreachable(turn, connection, retry) ?? withoutZooKeeper() ?? waitForController(turn) ?? answer();
     });
   }
 

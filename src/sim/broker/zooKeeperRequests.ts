@@ -1,43 +1,96 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import type { ApiName, Request } from '../../base/protocol/messages';
 import { keepForZooKeeper } from '../cluster/forwardedRequests';
-import type { ClusterNode } from '../model/cluster';
 import { hasProcess } from '../model/liveness';
-import type { ClusterView } from '../model/turn';
+import type { ClusterView, Turn } from '../model/turn';
+import { unlessZnodeIsRead } from '../model/znodeUse';
 import { withoutZooKeeperSinceMs } from '../model/zooKeeperState';
 import { type Answer, neverAnswered } from './handler';
 import type { ReceivedRequest } from './receivedRequest';
 
-/** The requests for which the receiving broker reads or writes znodes. It answers all others from its memory. */
-const znodeUses: Readonly<Partial<Record<ApiName, 'read' | 'write'>>> = {
-  DescribeConfigs: 'read',
-  DescribeClientQuotas: 'read',
-  DescribeUserScramCredentials: 'read',
-  CreateTopics: 'write',
-  CreatePartitions: 'write',
-  DeleteTopics: 'write',
-  ElectLeaders: 'write',
-  AlterPartitionReassignments: 'write',
-  AlterConfigs: 'write',
-  IncrementalAlterConfigs: 'write',
-  AlterClientQuotas: 'write',
-  AlterUserScramCredentials: 'write',
-  CreateAcls: 'write',
-  DeleteAcls: 'write',
-  ListPartitionReassignments: 'read',
-};
+// A broker without ZooKeeper answers all that it can from its memory. It waits when it comes to a znode, without a time
+// limit (KafkaZkClient.retryRequestsUntilConnected).
+
+type ZnodeUse = 'read' | 'write';
+
+function lacksZooKeeper(view: ClusterView, brokerId: number, use: ZnodeUse): boolean {
+  if (view.controller.quorum.brokersUseKraft || view.node(brokerId)?.sessionCutSinceMs === undefined) return false;
+  // A real tool reads from a random broker. Here it has the luck to find one with a link to ZooKeeper.
+  if (use === 'read' && withoutZooKeeperSinceMs(view) === undefined) return false;
+  return !hasOldEffect(view, 'messagesShareLinks');
+}
+
+/** Answers a request that only reads, or lets it wait. Undefined if the broker has ZooKeeper. */
+export function readWithoutZooKeeper<A extends ApiName, T>(
+  view: ClusterView,
+  received: ReceivedRequest<A, T>,
+  answer: () => Answer<T>,
+): Answer<T> | undefined {
+  if (!lacksZooKeeper(view, received.connection.nodeId, 'read')) return undefined;
+  const fromMemory = waitsForControllerThread(view, received.header.apiKey)
+    ? undefined
+    : unlessZnodeIsRead(view, answer);
+  return fromMemory ?? waitForZooKeeper(view, received, 'read');
+}
+
+/**
+ * Answers a request for a change if it needs no znode, and lets it wait otherwise. Undefined if ZooKeeper is no obstacle.
+ * @param handle runs the request's handler. A trial with it shows whether it reads a znode, or changes anything
+ */
+export function changeWithoutZooKeeper<A extends ApiName, T>(
+  turn: Turn,
+  received: ReceivedRequest<A, T>,
+  handle: () => void,
+  answer: () => Answer<T>,
+): Answer<T> | undefined {
+  const { apiKey } = received.header;
+  if (!lacksZooKeeper(turn, received.connection.nodeId, 'write') || changesOnlyLoggers(apiKey, received.request))
+    return undefined;
+  if (hasOldEffect(turn, 'everyChangeAwaitsZooKeeper'))
+    return ['UpdateFeatures', 'UnregisterBroker'].includes(apiKey)
+      ? undefined
+      : waitForZooKeeper(turn, received, 'write');
+  const changesNothing = (): boolean => {
+    const firstOffset = turn.nextOffset();
+    handle();
+    return turn.nextOffset() === firstOffset;
+  };
+  const isFromMemory =
+    !waitsForControllerThread(turn, apiKey) && turn.dryRun(() => unlessZnodeIsRead(turn, changesNothing));
+  return isFromMemory ? answer() : waitForZooKeeper(turn, received, 'write');
+}
+
+/** The levels of its loggers are the only settings that a broker keeps in memory alone. */
+function changesOnlyLoggers(apiKey: ApiName, request: Request<ApiName>): boolean {
+  if (apiKey !== 'IncrementalAlterConfigs') return false;
+  return (request as Request<typeof apiKey>).resources.every(({ resourceType }) => resourceType === 'broker-logger');
+}
+
+/** The controller has one thread for these requests, so one that waits for ZooKeeper blocks the next. */
+const controllerThreadApis: readonly ApiName[] = [
+  'ElectLeaders',
+  'AlterPartitionReassignments',
+  'ListPartitionReassignments',
+];
+
+function waitsForControllerThread(view: ClusterView, apiKey: ApiName): boolean {
+  if (!controllerThreadApis.includes(apiKey)) return false;
+  const { brokerEpoch } = view.node(view.activeController().id) ?? {};
+  return view
+    .forwardedRequests()
+    .some((each) => each.brokerEpoch === brokerEpoch && controllerThreadApis.includes(each.apiKey));
+}
 
 /** The broker does not notice that its client has timed out, so it still makes a change when ZooKeeper returns. */
-export function waitIfNoZooKeeper<A extends ApiName, T>(
+function waitForZooKeeper<A extends ApiName, T>(
   view: ClusterView,
-  broker: ClusterNode,
-  { host, cause, header, request, retry }: ReceivedRequest<A, T>,
-): Answer<T> | undefined {
+  { host, cause, connection, header, request, retry }: ReceivedRequest<A, T>,
+  use: ZnodeUse,
+): Answer<T> {
   const { apiKey, apiVersion, deadlineMs } = header;
-  const use = blockedZnodeUse(view, broker.id, apiKey, request);
-  if (!use) return undefined;
+  const broker = view.node(connection.nodeId)!;
   const isReady = (later: ClusterView): boolean =>
-    !blockedZnodeUse(later, broker.id, apiKey, request) || !hasProcess(later.node(broker.id)!);
+    !lacksZooKeeper(later, broker.id, use) || !hasProcess(later.node(broker.id)!);
   const abandon = (): void => {
     if (use === 'write') host.change(cause, (turn) => keepForZooKeeper(turn, broker, { apiKey, apiVersion, request }));
   };
@@ -47,38 +100,4 @@ export function waitIfNoZooKeeper<A extends ApiName, T>(
     return neverAnswered;
   };
   return { kind: 'waiting', isReady, untilMs: deadlineMs, waitsFor: 'cluster', resume, abandon };
-}
-
-/**
- * What a broker waits to do in ZooKeeper, without a time limit (KafkaZkClient.retryRequestsUntilConnected). Undefined
- * if it can answer the request now.
- */
-function blockedZnodeUse(
-  view: ClusterView,
-  brokerId: number,
-  apiKey: ApiName,
-  request: Request<ApiName>,
-): 'read' | 'write' | undefined {
-  const use = znodeUses[apiKey];
-  if (!use || view.controller.quorum.brokersUseKraft || view.node(brokerId)?.sessionCutSinceMs === undefined)
-    return undefined;
-  if (hasOldEffect(view, 'messagesShareLinks') || answersFromMemory(view, apiKey, request)) return undefined;
-  // A real tool reads from a random broker. Here it has the luck to find one with a link to ZooKeeper.
-  return use === 'read' && withoutZooKeeperSinceMs(view) === undefined ? undefined : use;
-}
-
-/** The controller has one thread for these requests, so one that waits for ZooKeeper blocks the next. */
-const controllerThreadWrites: readonly ApiName[] = ['ElectLeaders', 'AlterPartitionReassignments'];
-
-/** A broker remembers its own settings and its loggers, and the controller the reassignments. */
-function answersFromMemory(view: ClusterView, apiKey: ApiName, request: Request<ApiName>): boolean {
-  if (apiKey === 'ListPartitionReassignments') {
-    const { brokerEpoch } = view.node(view.activeController().id) ?? {};
-    return !view
-      .forwardedRequests()
-      .some((each) => each.brokerEpoch === brokerEpoch && controllerThreadWrites.includes(each.apiKey));
-  }
-  if (apiKey !== 'DescribeConfigs' && apiKey !== 'IncrementalAlterConfigs') return false;
-  const types = apiKey === 'DescribeConfigs' ? ['broker', 'broker-logger'] : ['broker-logger'];
-  return (request as Request<typeof apiKey>).resources.every(({ resourceType }) => types.includes(resourceType));
 }

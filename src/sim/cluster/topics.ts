@@ -5,6 +5,7 @@ import { controllerProfile } from '../model/controllerProfile';
 import { controllerSetting } from '../model/effectiveConfig';
 import { collides, hasCollisionChars, topicNameProblem } from '../model/topicNames';
 import type { Assignments, ClusterView, CreationCheck, Turn } from '../model/turn';
+import { readZnode } from '../model/znodeUse';
 
 /** A topic as a client requests it. Missing counts default to the cluster's configuration. */
 export interface NewTopic {
@@ -98,6 +99,7 @@ function invalidNameError(view: ClusterView, name: string): Failure | undefined 
 
 /** Returns an error if another topic's name differs only in "." and "_", because their metric names would collide. */
 function nameCollisionError(view: ClusterView, name: string): Failure | undefined {
+  readZnode(view);
   const others = hasCollisionChars(name) ? view.topics().filter((topic) => collides(topic.name, name)) : [];
   if (others.length === 0) return undefined;
   const otherNames = others.map((topic) => topic.name).join(', ');

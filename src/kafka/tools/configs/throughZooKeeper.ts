@@ -7,6 +7,7 @@ import { configCatalog } from '../../../base/profiles/configs/configCatalog';
 import { ipQuotaRows, userAndClientQuotaRows } from '../../../base/profiles/configs/quotaConfigs';
 import { checkTopicConfigs } from '../../../sim/cluster/configs/checkTopicConfigs';
 import { invalidConfiguration } from '../../../sim/cluster/configs/configFailure';
+import { checkNamesAndTypes, isPasswordSetting } from '../../../sim/cluster/configs/validateBrokerConfigs';
 import type { NewPassword } from '../../clients/admin/scramCredentials';
 import { configException } from '../../clients/exceptions';
 import { ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
@@ -59,9 +60,10 @@ function describe(context: ToolContext, admin: ZooKeeperAdmin, entity: Entity): 
 }
 
 function alter(context: ToolContext, admin: ZooKeeperAdmin, entity: Entity, options: ConfigsOptions): void {
-  const added = configsToAdd(context, options);
+  const given = configsToAdd(context, options);
   const deleted = options.deleteConfig;
-  requireAllowedThroughZooKeeper(context, admin, entity, added, deleted);
+  requireAllowedThroughZooKeeper(context, admin, entity, given, deleted);
+  const added = entity[0]!.type === 'brokers' ? checkedBrokerConfigs(context, given, entity[0]!.name) : given;
   const passwords = entity[0]!.type === 'users' ? parseZooKeeperPasswords(added) : [];
   const configs = new Map(configsOf(admin, entity));
   const unknown = deleted.filter((name) => !configs.has(name));
@@ -70,6 +72,33 @@ function alter(context: ToolContext, admin: ZooKeeperAdmin, entity: Entity, opti
   for (const name of deleted) configs.delete(name);
   writeConfigs(context, admin, entity, configs, deleted, passwords);
   context.out(`Completed updating config for entity: ${titleOf(entity)}.`);
+}
+
+/**
+ * The settings that the tool stores for a broker (ConfigCommand.preProcessBrokerConfigs). It uses those of the password
+ * encoder only itself.
+ * @throws Thrown
+ */
+function checkedBrokerConfigs(
+  context: ToolContext,
+  given: ReadonlyMap<string, string>,
+  brokerName: string | undefined,
+): ReadonlyMap<string, string> {
+  if (context.environment.hasOldEffect?.('zooKeeperToolStoresAnyBrokerSetting')) return given;
+  const catalog = configCatalog(context.profile.id);
+  const stored = new Map([...given].filter(([name]) => !name.startsWith('password.encoder.')));
+  const failure = checkNamesAndTypes(catalog, stored, Boolean(brokerName));
+  if (failure) throw new Thrown(failure);
+  const passwords = javaPropertiesOrder([...stored.keys()]).filter((name) => isPasswordSetting(catalog, name));
+  if (passwords.length === 0 || given.has('password.encoder.secret')) return stored;
+  throw new Thrown(
+    illegalArgument(
+      'requirement failed: password.encoder.secret must be specified to update ' +
+        `${scalaSetText(scalaSetOrder(passwords, javaStringHash))}. Other password encoder configs like cipher ` +
+        'algorithm and iterations may also be specified to override the default encoding parameters. Password ' +
+        'encoder configs will not be persisted in ZooKeeper.',
+    ),
+  );
 }
 
 /** Refuses changes that must go through the brokers. @throws Thrown */

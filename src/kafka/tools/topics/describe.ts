@@ -14,7 +14,6 @@ import { toolsVersions } from '../versions';
 import type { TopicsOptions } from './options';
 import { matchesPartitionFilter, partitionLine, replicationFactorOf, showsWholeTopics, topicLine } from './render';
 import { describedNames, selectedTopicId } from './selection';
-import { versions } from './versions';
 
 /**
  * Runs --describe. It reads and prints one topic after the other, so that not all topics are in memory at once.
@@ -44,17 +43,14 @@ function withoutElr(topic: TopicDescription): TopicDescription {
   return { ...topic, partitions: topic.partitions.map((each) => ({ ...each, elr: null, lastKnownElr: null })) };
 }
 
-function readConfigs(
-  { admin, context: { profile } }: Session,
-  names: readonly string[],
-): readonly ReturnType<typeof shownConfigs>[] {
+function readConfigs({ admin }: Session, names: readonly string[]): readonly ReturnType<typeof shownConfigs>[] {
   const resources = names.map((name) => ({ resourceType: 'topic' as const, resourceName: name }));
   try {
     return describeConfigs(admin, resources, (results) => Array.from(results, shownConfigs));
   } catch (error) {
-    const blocksController = admin.talksToController && versions[profile.toolVersion].asksControllerForConfigs;
-    if (!(error instanceof CallFailed) || !blocksController) throw error;
-    throw wrappedFailure(admin.timedOut('listPartitionReassignments', 'unansweredTimeout'));
+    // The real tool sends both calls at once, and first waits for the reassignments.
+    const earlier = error instanceof CallFailed && admin.timedOutBehindConfigs('listPartitionReassignments');
+    throw earlier ? wrappedFailure(earlier) : error;
   }
 }
 

@@ -85,11 +85,6 @@ export interface TopicsVersion {
   readonly logger: string;
   /** --describe has columns for eligible leader replicas (KIP-966), even if none are known. */
   readonly hasElrColumns: boolean;
-  /**
-   * --describe asks a random broker for the settings. If that is the controller and it does not answer, the question
-   * about reassignments waits behind it, and the tool reports that call. The value follows each release's recording.
-   */
-  readonly asksControllerForConfigs: boolean;
   /** A missing topic's name in error messages. 3.9 prints it as an Optional. */
   readonly missingTopicText: (name: string) => string;
   /** Formats a partition's brokers in the error about different replication factors. */
@@ -106,7 +101,6 @@ export const versions = factsByRelease<TopicsVersion>({
     ignoresEmptyTopic: false,
     logger: 'kafka.admin.TopicCommand$',
     hasElrColumns: false,
-    asksControllerForConfigs: false,
     missingTopicText: (name) => name,
     // Scala prints an array as its type and a hash, which is random in the real tool. The constants below have no
     // meaning. They only give a repeatable number with seven hexadecimal digits.
@@ -119,7 +113,6 @@ export const versions = factsByRelease<TopicsVersion>({
     ignoresEmptyTopic: true,
     logger: 'org.apache.kafka.tools.TopicCommand',
     hasElrColumns: true,
-    asksControllerForConfigs: true,
     missingTopicText: (name) => `Optional[${name}]`,
     brokerListText: (brokers) => `[${brokers.join(', ')}]`,
   },

@@ -22,6 +22,7 @@ import { controllerProfile } from '../../model/controllerProfile';
 import { storedConfigs } from '../../model/storedConfigs';
 import { topicNameProblem } from '../../model/topicNames';
 import type { ClusterView, Turn } from '../../model/turn';
+import { readZnode } from '../../model/znodeUse';
 import type { BrokerConnection, Handler } from '../handler';
 
 /** The new values by configuration name. Null removes a configuration. */
@@ -122,6 +123,7 @@ function alterIncrementally(
   const duplicates = duplicatesIn(names);
   if (duplicates.size > 0 && options.listener === 'broker')
     return duplicateKeysRefusal(catalogOf(turn), [...duplicates]);
+  readZnode(turn);
   return alter(turn, resource, incrementalChanges(turn, resource, configs), options);
 }
 
@@ -146,6 +148,7 @@ function newValue(view: ClusterView, { type, name: resource }: ConfigResource, c
 function alter(turn: Turn, resource: ConfigResource, changes: Changes, options: AlterOptions): Failure {
   const error = validateChanges(turn, resource, changes, options.listener);
   if (error || options.validateOnly) return error ?? noError;
+  readZnode(turn);
   const { type: resourceType, name: resourceName } = resource;
   const isUnchecked = resourceType === 'broker' && options.listener === 'controller';
   const unusedValues = isUnchecked ? unusedBrokerConfigs(turn, resourceName, changes) : undefined;

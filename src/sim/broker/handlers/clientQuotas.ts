@@ -4,26 +4,30 @@ import type { ComponentData, EntityData } from '../../../base/protocol/messages/
 import { validateQuotas } from '../../cluster/configs/validateQuotas';
 import { catalogOf } from '../../cluster/nodeConfigs';
 import type { QuotaEntity } from '../../model/users';
+import { readZnode } from '../../model/znodeUse';
 import type { Handler } from '../handler';
 
 /** DescribeClientQuotas: the quotas of matching entities. With `strict`, an entity must have only the listed types. */
 export const describeClientQuotasHandler: Handler<'DescribeClientQuotas'> = {
   answeredBy: 'receiving-node-read-only', // The node that receives the request answers it, and changes nothing.
-  answer: (view, { components, strict }) => ({
-    errorCode: 'NONE',
-    errorMessage: null,
-    entries: view.controller.users
-      .quotas(
-        view,
-        (entity) =>
-          (!strict || Object.keys(entity).length === components.length) &&
-          components.every((component) => matches(entity, component)),
-      )
-      .map(({ entity, values }) => ({
-        entity: Object.entries(entity).map(([entityType, entityName]) => ({ entityType, entityName })),
-        values: values.map(([key, value]) => ({ key, value })),
-      })),
-  }),
+  answer: (view, { components, strict }) => {
+    readZnode(view);
+    return {
+      errorCode: 'NONE',
+      errorMessage: null,
+      entries: view.controller.users
+        .quotas(
+          view,
+          (entity) =>
+            (!strict || Object.keys(entity).length === components.length) &&
+            components.every((component) => matches(entity, component)),
+        )
+        .map(({ entity, values }) => ({
+          entity: Object.entries(entity).map(([entityType, entityName]) => ({ entityType, entityName })),
+          values: values.map(([key, value]) => ({ key, value })),
+        })),
+    };
+  },
 };
 
 /** An entity maps each of its types, such as "user", to a name. The name null stands for the type's default entity. */
@@ -39,6 +43,7 @@ export const alterClientQuotasHandler: Handler<'AlterClientQuotas'> = {
   errorResponse: (_view, { entries }, failed) => ({ entries: entries.map(({ entity }) => ({ entity, ...failed })) }),
   answer: (turn, { entries, validateOnly }) => ({
     entries: entries.map(({ entity, ops }) => {
+      readZnode(turn);
       const changes = new Map(ops.map(({ key, value, remove }) => [key, remove ? null : value]));
       if (changes.size < ops.length && catalogOf(turn).rules.refusesRepeatedQuotas) {
         const parts = Object.entries(entityOf(entity)).map(([type, name]) => `${type}=${name}`);

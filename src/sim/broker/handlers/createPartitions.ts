@@ -4,6 +4,7 @@ import type { CreatePartitionsTopic } from '../../../base/protocol/messages/topi
 import { createPartitions } from '../../cluster/topics';
 import { controllerProfile } from '../../model/controllerProfile';
 import type { Turn } from '../../model/turn';
+import { readZnode } from '../../model/znodeUse';
 import { waitsForLeaders } from '../delayedCreatePartitions';
 import type { Handler } from '../handler';
 
@@ -13,6 +14,7 @@ export const createPartitionsHandler: Handler<'CreatePartitions'> = {
   changesMetadata: true,
   errorResponse: (_view, { topics }, failed) => ({ results: topics.map(({ name }) => ({ name, ...failed })) }),
   answer(turn, { topics, validateOnly }) {
+    readZnode(turn);
     const topicControl = turn.controller.topics;
     if (addsTooMany(turn, topics)) {
       const refusal = failure('POLICY_VIOLATION', 'Excessively large number of additional partitions per request.');

@@ -1,6 +1,7 @@
 import { compareTexts } from '../../../base/compareTexts';
 import { javaStringHash } from '../../../base/jvm/hashOrder';
 import { scalaMutableOrder } from '../../../base/jvm/scalaOrder';
+import { hasOldEffect } from '../../../base/oldEffects';
 import { loggerLevels } from '../../../base/profiles/brokerLoggers';
 import { type Failure, failure, isFailure, noError } from '../../../base/protocol/errors';
 import type { ConfigResourceType, ConfigSource } from '../../../base/protocol/fields';
@@ -14,6 +15,7 @@ import { brokerConfigState, catalogOf, firstLiveBroker } from '../../cluster/nod
 import type { RecordType } from '../../model/records';
 import { topicNameProblem } from '../../model/topicNames';
 import type { ClusterView } from '../../model/turn';
+import { readZnode } from '../../model/znodeUse';
 import type { Handler } from '../handler';
 
 type ConfigDescription = Omit<DescribedConfig, 'source'> & { readonly source: ConfigSource };
@@ -23,8 +25,21 @@ type Describer = (name: string) => readonly ConfigDescription[] | Failure;
 /** DescribeConfigs. Resources are read one by one, when the iterator reaches them. */
 export const describeConfigsHandler: Handler<'DescribeConfigs'> = {
   answeredBy: 'receiving-node-read-only', // The node that receives the request answers it and changes nothing.
-  answer: (view, { resources }) => ({ results: describe(view, resources) }),
+  answer: (view, { resources }) => {
+    if (resources.some((resource) => hasZnode(view, resource))) readZnode(view);
+    return { results: describe(view, resources) };
+  },
 };
+
+/** A broker remembers its own settings, its loggers, and which topics exist. */
+function hasZnode(view: ClusterView, { resourceType, resourceName }: DescribeConfigsResource): boolean {
+  if (view.controller.quorum.brokersUseKraft || resourceType === 'broker' || resourceType === 'broker-logger')
+    return false;
+  return (
+    (resourceType === 'topic' && view.topic(resourceName) !== undefined) ||
+    hasOldEffect(view, 'everyChangeAwaitsZooKeeper')
+  );
+}
 
 function* describe(view: ClusterView, resources: readonly DescribeConfigsResource[]): Iterable<DescribeConfigsResult> {
   const describers: Partial<Record<ConfigResourceType, Describer>> = {};

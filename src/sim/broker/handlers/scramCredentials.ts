@@ -2,12 +2,14 @@ import { type Failure, failure, noError } from '../../../base/protocol/errors';
 import type { ScramCredentialDeletion, ScramCredentialUpsertion } from '../../../base/protocol/messages/security';
 import { credentialOf, maxIterations, minIterations } from '../../cluster/scram';
 import type { ClusterView } from '../../model/turn';
+import { readZnode } from '../../model/znodeUse';
 import type { Handler } from '../handler';
 
 /** DescribeUserScramCredentials: the mechanisms of each user, without secrets. */
 export const describeUserScramCredentialsHandler: Handler<'DescribeUserScramCredentials'> = {
   answeredBy: 'receiving-node-read-only',
   answer: (view, { users }) => {
+    readZnode(view);
     const credentials = view.scramCredentials();
     const { userOrder, mechanisms } = view.controller.users; // ZooKeeper mode and KRaft order the response differently.
     const requestedUsers = (users ?? []).map(({ name }) => name);

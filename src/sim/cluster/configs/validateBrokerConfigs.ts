@@ -117,7 +117,7 @@ function brokerRefusal(
 /**
  * `DynamicBrokerConfig.validateConfigs`. Unknown names are accepted, because plugins may have their own configurations.
  */
-function checkNamesAndTypes(
+export function checkNamesAndTypes(
   catalog: ConfigCatalog,
   proposed: ConfigTexts,
   isPerBroker: boolean,
@@ -189,6 +189,11 @@ function hasForbiddenDuplicates({ name, validator }: ConfigDefinition, text: str
   return new Set(items).size < items.length;
 }
 
+/** `DynamicBrokerConfig.isPasswordConfig`. The name may have a listener's prefix. */
+export function isPasswordSetting({ dynamicBroker, broker }: ConfigCatalog, name: string): boolean {
+  return dynamicBroker.names.some((each) => name.endsWith(each) && broker.get(each)?.type === 'PASSWORD');
+}
+
 /**
  * Brokers with ZooKeeper encrypt dynamic passwords, and need a secret for that
  * (`DynamicBrokerConfig.toPersistentProps`).
@@ -199,9 +204,7 @@ function passwordError(
   { brokerId, state }: BrokerConfigChange,
 ): Failure | undefined {
   if (!catalog.rules.encryptsPasswords) return undefined;
-  const passwords = catalog.dynamicBroker.names.filter((name) => catalog.broker.get(name)?.type === 'PASSWORD');
-  const isPassword = (name: string): boolean => passwords.some((password) => name.endsWith(password));
-  if (![...proposed.keys()].some(isPassword)) return undefined;
+  if (![...proposed.keys()].some((name) => isPasswordSetting(catalog, name))) return undefined;
   // This error comes from the code that stores the change, so it has the same format as an error for a topic.
   const refuse = (message: string): Failure =>
     toResponseError(

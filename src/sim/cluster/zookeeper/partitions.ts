@@ -4,6 +4,7 @@ import { failure } from '../../../base/protocol/errors';
 import { isBeingReassigned, type Partition } from '../../model/cluster';
 import { controllerSetting } from '../../model/effectiveConfig';
 import type { PartitionControl } from '../../model/turn';
+import { readZnode } from '../../model/znodeUse';
 import { isElectionNeeded } from '../../rules/election';
 import { changeByZooKeeperLeader } from '../../rules/partitionChange';
 import { newPartitions } from '../newPartitions';
@@ -46,6 +47,7 @@ export const zooKeeperPartitions: PartitionControl = {
     const { messages } = turn.profile;
     const { topic, partition: partitionId } = partition;
     if (!isElectionNeeded(partition, type, stateWriter.onlineIn(partition))) return failure('ELECTION_NOT_NEEDED');
+    readZnode(turn);
     if (type === 'preferred') {
       if (stateWriter.electPreferred(partition)) return undefined;
       return failure('PREFERRED_LEADER_NOT_AVAILABLE', messages.preferredLeaderUnavailable(topic, partitionId));
