@@ -6,6 +6,7 @@ const benchmarks = {
   load: { file: 'bench/load.mjs', description: 'watches a writer with a live clock for ten minutes' },
   labs: { file: 'bench/labs.mjs', description: 'measures lab check, lab hint and the prompt of a lab' },
   failure: { file: 'bench/failure.mjs', description: 'measures the pause of a writer whose leader fails' },
+  moves: { file: 'bench/moves.mjs', description: 'measures a jump of the clock while 1,000 partitions move' },
   producer: { file: 'bench/producer.ts', description: 'measures the load tool, also against a fetched Kafka' },
   scale: { file: 'bench/scale.ts', description: 'measures every command with 100,000 partitions' },
   tolerance: { file: 'bench/tolerance.ts', description: 'measures the search for accidents' },

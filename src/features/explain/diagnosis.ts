@@ -19,6 +19,8 @@ export interface Diagnosis extends Pick<Symptom, 'kind' | 'subject'> {
   readonly sentences: readonly Phrase[];
   /** The cluster time (ms) at which it ends without a command. Null if it lasts, and missing without a trial. */
   readonly endsAtMs?: number | null;
+  /** What running producers add to the causes. */
+  readonly lastsBecause?: readonly Phrase[];
   readonly causes: readonly Cause[];
   /** The safe ones come first. A partition without a leader has more fixes in its `waysOut`, with their prices. */
   readonly repairs: readonly Repair[];
@@ -38,15 +40,28 @@ export async function diagnose(
   });
 }
 
-function withoutTrials({ symptom: { kind, subject }, sentences, likelySuspects }: SymptomCase): Diagnosis {
-  return { kind, subject, sentences, causes: likelySuspects.map(asPossibleCause), repairs: [] };
+function withoutTrials({
+  symptom: { kind, subject },
+  sentences,
+  lastsBecause,
+  likelySuspects,
+}: SymptomCase): Diagnosis {
+  return {
+    kind,
+    subject,
+    sentences,
+    ...(lastsBecause.length > 0 && { lastsBecause }),
+    causes: likelySuspects.map(asPossibleCause),
+    repairs: [],
+  };
 }
 
 async function byTrials(runTrial: RunTrial, known: SymptomCase): Promise<Diagnosis> {
   const trials = new SymptomTrials(runTrial, known);
-  const endsAtMs = (await trials.endAfter([]))?.atMs ?? null;
+  const ownEndMs = (await trials.endAfter([]))?.atMs ?? null;
+  const endsAtMs = known.lastsBecause.length > 0 ? null : ownEndMs;
   const lasts = endsAtMs === null;
-  const proved = await provedCauses(trials, known, endsAtMs ?? Infinity);
+  const proved = await provedCauses(trials, known, ownEndMs ?? Infinity);
   const possible = lasts ? known.likelySuspects : known.awaitedSuspects;
   return {
     ...withoutTrials(known),

@@ -8,9 +8,13 @@ import { planFile } from './repairs';
 const indent = 2;
 
 /** Prints the causes, the end and the repairs. */
-export function printDiagnosis(printer: ExplainPrinter, { kind, causes, endsAtMs, repairs }: Diagnosis): void {
+export function printDiagnosis(
+  printer: ExplainPrinter,
+  { kind, causes, endsAtMs, lastsBecause = [], repairs }: Diagnosis,
+): void {
   for (const { text, isProved } of causes)
     printer.printText([isProved ? 'Cause, proved on a copy: {0}.' : 'Possible cause, not proved: {0}.', text], indent);
+  for (const reason of lastsBecause) printer.printText(reason, indent);
   // The page of a partition says when its next leader comes, and at which price.
   if (endsAtMs && kind !== 'no-leader') printer.printText(['It ends by itself at {0}.', timeText(endsAtMs)], indent);
   else if (!endsAtMs && causes.length === 0 && kind !== 'group-offset')

@@ -1,5 +1,6 @@
 import type { Phrase } from '../../base/text/phrase';
-import { hasActiveLeader } from '../../sim/log/replication';
+import { effectiveMinIsr, hasActiveLeader } from '../../sim/log/replication';
+import type { Partition } from '../../sim/model/cluster';
 import { knowledgeOf } from '../../sim/model/knowledge';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { type WrongAddress, wrongAddresses } from '../../sim/story/reachability';
@@ -7,13 +8,15 @@ import { clientPlace } from '../../storage/sessions/clientPlace';
 import { hangingFollowers } from '../command/obstacles';
 import { type Repair, repairsBesidesRestoring } from './repairs';
 import { type Suspect, suspectsFor } from './suspects';
-import type { Symptom } from './symptoms';
+import { endlessCopies, type Symptom } from './symptoms';
 import { allowsTrials } from './trials';
 
 /** All that a diagnosis needs from the cluster itself. It is read first, because a trial closes the cluster. */
 export interface SymptomCase {
   readonly symptom: Symptom;
   readonly sentences: readonly Phrase[];
+  /** Why the symptom lasts, although it may end on a copy, which has no producers. */
+  readonly lastsBecause: readonly Phrase[];
   readonly suspects: readonly Suspect[];
   /** The possible causes, if no trial proves one. */
   readonly likelySuspects: readonly Suspect[];
@@ -50,6 +53,7 @@ export function caseOf(view: StoredCluster, symptom: Symptom): SymptomCase {
   return {
     symptom,
     sentences: symptom.factsIn(view),
+    lastsBecause: partition && waitsForFollower(view, symptom.kind, partition) ? endlessCopies(view, partition) : [],
     suspects,
     likelySuspects,
     awaitedSuspects: likelySuspects.filter((suspect) => concerns(suspect, awaitedIds)),
@@ -59,6 +63,11 @@ export function caseOf(view: StoredCluster, symptom: Symptom): SymptomCase {
     hasRecords: !knowledgeOf(view),
     canTry: allowsTrials(view) && suspects.length <= maxSuspects,
   };
+}
+
+function waitsForFollower(view: StoredCluster, kind: Symptom['kind'], partition: Partition): boolean {
+  if (kind === 'no-writes') return partition.isr.length < effectiveMinIsr(view, partition);
+  return kind === 'waiting-move' || kind === 'small-isr';
 }
 
 const concerns = ({ nodes }: Suspect, ids: readonly number[]): boolean => nodes.some((id) => ids.includes(id));

@@ -2,6 +2,7 @@ import { coordinatorPartition } from '../../base/jvm/murmur2';
 import { partitionText } from '../../base/protocol/topicPartition';
 import { countPhrase, nodePhrase, type Phrase } from '../../base/text/phrase';
 import { effectiveMinIsr, hasActiveLeader } from '../../sim/log/replication';
+import { writesAboveThrottle } from '../../sim/log/throttledCopies';
 import { noLeader, type Partition } from '../../sim/model/cluster';
 import { findPartition } from '../../sim/model/findPartition';
 import { isBroker, registeredBrokerIds, servingBrokerIds } from '../../sim/model/liveness';
@@ -110,6 +111,20 @@ export function killedCandidates(view: StoredCluster, partition: Partition): rea
   return [...partition.isr, ...partition.elr]
     .filter((id) => view.node(id)?.process === 'killed')
     .map((id) => [sentence, nodeProblem(view, id)!, brokersPhrase(stopped)]);
+}
+
+/** The throttled replicas that the producers leave behind. A trial cannot see that, because a copy has no producers. */
+export function endlessCopies(view: StoredCluster, partition: Partition): readonly Phrase[] {
+  const notes: Phrase[] = [];
+  for (const id of partition.replicas) {
+    const isCopying = !partition.isr.includes(id) && typeof view.node(id)?.throttledSinceMs === 'number';
+    const rates = isCopying && writesAboveThrottle(view, partition, id);
+    if (!rates) continue;
+    const sentence =
+      'Producers write {1} bytes per second, but the throttle lets broker {0} copy only {2}. As long as they do, it never catches up.';
+    notes.push([sentence, id, rates.writeRate, rates.copyRate]);
+  }
+  return notes;
 }
 
 export type PartitionSymptomKind = keyof typeof partitionFacts;

@@ -6,7 +6,8 @@ import { fileSystem } from '../../host/host';
 import type { ToolResult } from '../../host/interfaces/shell';
 import { join } from '../../host/paths';
 import { parseReassignments, type ZnodeReassignment } from '../../sim/cluster/zookeeper/reassignmentZnode';
-import { missingBytes } from '../../sim/log/replicationThrottle';
+import { missingBytes } from '../../sim/log/partialCopy';
+import { copyDurationMs, type ThrottledReplica } from '../../sim/log/transfers';
 import { Addresses } from '../../sim/model/addresses';
 import { noLeader, type Partition } from '../../sim/model/cluster';
 import { minInsyncReplicas } from '../../sim/model/effectiveConfig';
@@ -26,7 +27,7 @@ import { withTemporaryCopy } from './temporaryCopy';
 import { type Follower, listsThrottledReplicas, slowestFollower, throttleRisks } from './throttles';
 import { type Judgement, judge, quorumLagUnknowns, type Unknown, unknownsOf } from './verdict';
 
-// kafka-reassign-partitions executes the plan on a temporary copy. Only the duration is estimated, with a formula.
+// kafka-reassign-partitions executes the plan on a temporary copy. The rule of throttles gives its duration.
 
 /** The bytes that a broker sends as a leader, and receives as a follower. */
 interface Traffic {
@@ -57,7 +58,7 @@ export interface Reassignment {
   readonly isComplete: boolean;
   /** Bytes/s; null without a throttle. */
   readonly throttle: number | null;
-  /** The time that the busiest broker needs; null without a throttle, or if the plan never completes. */
+  /** The time until the last replica has its copy; null without a throttle, or if the plan never completes. */
   readonly durationMs: number | null;
   /** The busiest broker comes first. Running reassignments count too, because they share the throttle. */
   readonly brokers: readonly Traffic[];
@@ -84,9 +85,9 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     const { folder } = copy;
     const planFile = join(folder, 'plan.json');
     fileSystem().write(planFile, plan);
-    const { server, plannedMoves, brokers, knowledge, faults, unknowns } = copy.use((session) => {
+    const { server, plannedMoves, brokers, copyMs, knowledge, faults, unknowns } = copy.use((session) => {
       return session.read((view) => {
-        const traffic = planTraffic(view, parseReassignments(toText(plan)));
+        const traffic = planTraffic(view, parseReassignments(toText(plan)), throttle);
         const ids = new Set(traffic.plannedMoves.flatMap(({ target, before }) => [...target.replicas, before.leader]));
         // --throttle replaces the rates that the brokers have now.
         const keepsThrottles = !throttle && listsThrottledReplicas(view);
@@ -112,7 +113,7 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
         '--reassignment-json-file',
         planFile,
         // Setting a throttle can fail, so it is tested too. The tool gets the highest possible rate, to avoid
-        // simulating hours of fetching. The duration at the user's rate is calculated below.
+        // simulating hours of fetching. The duration at the user's rate is `copyMs`.
         ...(throttle ? ['--throttle', String(Number.MAX_SAFE_INTEGER)] : []),
         ...(additional ? ['--additional'] : []),
       ],
@@ -131,8 +132,7 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
       return session.read((view) => plannedMoves.map((move) => moveOf(view, move)));
     });
     const isComplete = partitions.every((move) => move.isComplete);
-    const busiestBytes = brokers[0] ? loadOf(brokers[0]) : 0;
-    const durationMs = isComplete && throttle ? Math.round((busiestBytes / throttle) * 1000) : null;
+    const durationMs = isComplete ? copyMs : null;
     const judgement = judgePlan(!isComplete || partitions.some(isWeakened), faults, unknowns, wrongLogDirs, knowledge);
     return { isComplete, throttle, durationMs, brokers, partitions, wrongLogDirs, judgement };
   });
@@ -240,8 +240,9 @@ function loadOf({ sentBytes, receivedBytes }: Traffic): number {
   return Math.max(sentBytes, receivedBytes);
 }
 
-/** Computes the bytes that each move and each broker must copy, before the plan is executed. */
-function planTraffic(view: ClusterView, targets: readonly ZnodeReassignment[]) {
+/** Computes the bytes that each move and each broker must copy, and the time for that, before the plan is executed. */
+function planTraffic(view: ClusterView, targets: readonly ZnodeReassignment[], rate: number | null) {
+  const throttled: ThrottledReplica[] = [];
   const traffic = new Map<number, Traffic>();
   const serving = servingBrokerIds(view);
   const trafficOf = (broker: number) =>
@@ -254,6 +255,12 @@ function planTraffic(view: ClusterView, targets: readonly ZnodeReassignment[]) {
       trafficOf(partition.leader).sentBytes += bytes;
       trafficOf(id).receivedBytes += bytes;
       sum += bytes;
+      if (!rate) continue;
+      const quotas = [
+        { side: 'follower', broker: id, rate },
+        { side: 'leader', broker: partition.leader, rate },
+      ] as const;
+      throttled.push({ partition, follower: id, quotas, missingBytes: bytes });
     }
     return sum;
   };
@@ -266,6 +273,7 @@ function planTraffic(view: ClusterView, targets: readonly ZnodeReassignment[]) {
     if (!planned.has(partitionText(running))) addTraffic(running, running.addingReplicas);
   return {
     plannedMoves,
+    copyMs: rate ? copyDurationMs(view, throttled) : null,
     brokers: [...traffic.values()].sort((one, other) => loadOf(other) - loadOf(one) || one.broker - other.broker),
   };
 }

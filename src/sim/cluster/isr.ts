@@ -19,11 +19,12 @@ import { commonEndOffset } from '../rules/lineage';
 /**
  * A broker has fetched everything from its leaders, so each leader adds it to the ISR
  * (kafka.cluster.Partition.maybeExpandIsr). Leaders that are down or cannot reach the controller change nothing.
+ * @param only limits the check to these partitions, in whose ISR the broker is not
  */
-export function joinIsrs(turn: Turn, brokerId: number): void {
+export function joinIsrs(turn: Turn, brokerId: number, only?: readonly Partition[]): void {
   const writeIsr = turn.controller.partitions.isrWriter(turn);
   const connectedBrokers = linkedBrokerIds(turn);
-  for (const pageOfPartitions of turn.partitionsOnBroker(brokerId, 'out-of-sync')) {
+  for (const pageOfPartitions of only ? [only] : turn.partitionsOnBroker(brokerId, 'out-of-sync')) {
     for (const partition of pageOfPartitions) {
       if (partition.leader === noLeader || partition.leader === brokerId || !connectedBrokers.has(partition.leader))
         continue;

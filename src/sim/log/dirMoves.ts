@@ -7,7 +7,8 @@ import { emptyLog } from '../model/log';
 import type { AssignReplicasToDirsRecord } from '../model/records';
 import type { FutureReplica } from '../model/replicaDirs';
 import type { ClusterView, Turn } from '../model/turn';
-import { allowedBurstBytes, dynamicRate, pauseMs } from './replicationThrottle';
+import { allowedBurstBytes, pauseMs } from '../rules/throttle';
+import { dynamicRate } from './replicationThrottle';
 import { batchPositions, bytesOfLog } from './segments';
 
 /*

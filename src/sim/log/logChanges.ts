@@ -1,5 +1,5 @@
 import type { Partition } from '../model/cluster';
-import { emptyLog, type ReplicaLog } from '../model/log';
+import { emptyLog, originalBytes, type ReplicaLog } from '../model/log';
 import type { RecordOf } from '../model/records';
 import type { Turn } from '../model/turn';
 import { truncationBetween } from '../rules/truncation';
@@ -39,6 +39,7 @@ export function sameLog(a: ReplicaLog, b: ReplicaLog): boolean {
     a.startOffset === b.startOffset &&
     a.firstSegment === b.firstSegment &&
     a.cleaned?.cleaning === b.cleaned?.cleaning &&
+    originalBytes(a) === originalBytes(b) &&
     a.lineage.length === b.lineage.length &&
     a.lineage.every(
       ({ epoch, startOffset }, index) =>

@@ -106,9 +106,19 @@ export function activeSegment(
 }
 
 /** The size of a log's segments. If the cluster was copied from a real one, the real log's size is added. */
-export function bytesOfLog(view: ClusterView, { topicKey, partition }: PartitionKey, log: ReplicaLog): number {
-  let bytes = originalBytes(log);
-  for (const range of epochRanges(log, log.firstSegment))
+export function bytesOfLog(view: ClusterView, key: PartitionKey, log: ReplicaLog): number {
+  return originalBytes(log) + bytesFrom(view, key, log, log.firstSegment);
+}
+
+/** The size of a log's stored batches that begin at this offset or later. */
+export function bytesFrom(
+  view: ClusterView,
+  { topicKey, partition }: PartitionKey,
+  log: ReplicaLog,
+  offset: number,
+): number {
+  let bytes = 0;
+  for (const range of epochRanges(log, offset))
     bytes += view.bytesOf({ topicKey, partition, cleaning: log.cleaned?.cleaning, ...range });
   return bytes;
 }

@@ -146,5 +146,7 @@ export function emptyLog(broker: number): ReplicaLog {
  * offsets were deleted, and while the log ends before the end of the real log.
  */
 export function originalBytes({ original, firstSegment, endOffset }: ReplicaLog): number {
-  return original && firstSegment < original.endOffset && original.endOffset <= endOffset ? original.bytes : 0;
+  if (!original || endOffset < original.endOffset) return 0;
+  // If the real offsets are unknown, a log has only one. A follower then has bytes while its log still ends at 0.
+  return firstSegment < Math.max(original.endOffset, 1) ? original.bytes : 0;
 }

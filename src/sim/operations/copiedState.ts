@@ -1,4 +1,6 @@
-import { throttledFetchMs } from '../log/replicationThrottle';
+import { hasOldEffect } from '../../base/oldEffects';
+import { throttledFetchMs } from '../log/throttleDeadline';
+import { fetchThrottled, hasThrottledCopy } from '../log/throttledCopies';
 import type { Partition } from '../model/cluster';
 import { isBroker } from '../model/liveness';
 import type { ReplicaLog } from '../model/log';
@@ -63,7 +65,10 @@ export function markDirFailed(turn: Turn, broker: number, dir: string): void {
 
 /** Starts the broker's next throttled fetch, if it has a throttle and something to copy. */
 export function startThrottledFetch(turn: Turn, brokerId: number): void {
-  if (throttledFetchMs(turn, brokerId)) turn.emit({ type: 'ThrottledFetchRecord', brokerId, sinceMs: turn.nowMs });
+  const hasDeadline = hasOldEffect(turn, 'throttleIsOneDeadline');
+  if (!(hasDeadline ? throttledFetchMs(turn, brokerId) : hasThrottledCopy(turn, brokerId))) return;
+  turn.emit({ type: 'ThrottledFetchRecord', brokerId, sinceMs: turn.nowMs });
+  if (!hasDeadline) fetchThrottled(turn, brokerId, { hasJustFetched: true });
 }
 
 /** How long ago (ms) dead brokers sent their last heartbeat. Their sessions have expired. */

@@ -7,11 +7,10 @@ import { deleteEphemerals } from '../cluster/zookeeper/znodeChanges';
 import { groupEvents } from '../coordinators/groupDeadlines';
 import { transactionEvents } from '../coordinators/transactionEvents';
 import { copyReplicas, nextCopyMs } from '../log/dirMoves';
-import { replicate } from '../log/replication';
-import { throttledFetchMs } from '../log/replicationThrottle';
 import { controllerProfile } from '../model/controllerProfile';
 import { controllerSetting, decidingController } from '../model/effectiveConfig';
 import { canCatchUp, isBroker } from '../model/liveness';
+import { type QuotaUsage, quotaUsageOf } from '../model/quotaUsage';
 import type { ClusterView, DueEvent } from '../model/turn';
 import { isZooKeeperEmptied } from '../model/zooKeeperState';
 import { runScheduledAction } from '../operations/schedule';
@@ -20,6 +19,7 @@ import { faultEvents } from './faultEvents';
 import { firstFetches } from './firstFetches';
 import { controllerWaitEvents, startTimeouts } from './lifecycleEvents';
 import { logTaskEvents } from './logTasks';
+import { beginThrottledFetches, throttledFetch } from './throttledFetches';
 import { nextTickMs } from './ticks';
 
 /**
@@ -98,6 +98,7 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
   const { controller } = view;
   // Leaders send ISR changes to the controller (KIP-497), in ZooKeeper clusters too.
   const canChangeIsrs = controller.isAvailable(view);
+  let quotaUsage: QuotaUsage | undefined;
   for (const node of view.nodes()) {
     if (!isBroker(node)) continue;
     const expiryMs = nextExpiryMs(view, node);
@@ -139,10 +140,8 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
         },
         run: (turn) => registerBroker(turn, turn.node(node.id)!),
       };
-    if (!canCatchUp(node) || !canChangeIsrs) continue;
     // The broker catches up on partitions where it is outside the ISR, except throttled ones.
-    // In the records below, `sinceMs: null` means that the catch-up or the throttled fetch has ended.
-    if (node.catchUpSinceMs !== null) {
+    if (node.catchUpSinceMs !== null && canCatchUp(node) && canChangeIsrs) {
       const atMs = Math.max(node.catchUpSinceMs, view.nowMs);
       yield {
         atMs,
@@ -150,24 +149,13 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
         run: (turn) => {
           turn.emit({ type: 'BrokerCatchUpRecord', brokerId: node.id, sinceMs: null });
           joinIsrs(turn, node.id);
-          if (node.throttledSinceMs === null && throttledFetchMs(turn, node.id) !== null)
-            turn.emit({ type: 'ThrottledFetchRecord', brokerId: node.id, sinceMs: turn.nowMs });
+          if (node.throttledSinceMs === null) beginThrottledFetches(turn, node.id);
         },
       };
     }
-    // The throttled part of the catch-up ends after `throttledFetchMs`.
-    if (node.throttledSinceMs !== null) {
-      yield {
-        atMs: Math.max(node.throttledSinceMs + (throttledFetchMs(view, node.id) ?? 0), view.nowMs),
-        cause: { kind: 'due', rule: 'caught-up', throttled: true, ...causeBroker(node.id) },
-        run: (turn) => {
-          turn.emit({ type: 'ThrottledFetchRecord', brokerId: node.id, sinceMs: null });
-          for (const partition of turn.partitionsWithLogsOn(node.id))
-            if (!partition.isr.includes(node.id)) replicate(turn, partition, node.id);
-          joinIsrs(turn, node.id);
-        },
-      };
-    }
+    if (node.throttledSinceMs === null) continue;
+    quotaUsage ??= quotaUsageOf(view);
+    yield* throttledFetch(view, node, quotaUsage);
   }
 }
 

@@ -20,6 +20,16 @@ type Change = 'leader' | 'isr' | 'other';
 /** Above this number of changes, listing all logs once is faster than reading the logs of each changed partition. */
 const listAllLogsThreshold = 5000;
 
+const typesThatAffectCopies: ReadonlySet<ClusterRecord['type']> = new Set([
+  ...(['PartitionChangeRecord', 'RemoveTopicRecord', 'ConfigRecord', 'FaultRecord', 'NodeProcessRecord'] as const),
+  ...([
+    'RegisterBrokerRecord',
+    'UnregisterBrokerRecord',
+    'BrokerRegistrationChangeRecord',
+    'ControllerChangeRecord',
+  ] as const),
+]);
+
 interface ChangedLog {
   readonly topicId: string;
   readonly partitionId: number;
@@ -51,10 +61,13 @@ export class PendingBrokerWork {
    * leader, or for an ISR change that its leader could not make.
    */
   private isLinkRepaired = false;
+  /** A record may have changed what throttled followers copy, or how fast. */
+  affectsThrottledCopies = false;
 
   /** @param before the partition's state before the record, if the record changes a partition */
   note(record: ClusterRecord, before?: Partition): void {
     readRecord(PendingBrokerWork.readers, record, this, before);
+    this.affectsThrottledCopies ||= typesThatAffectCopies.has(record.type);
   }
 
   private static readonly readers: RecordReaders<[PendingBrokerWork, Partition | undefined], void> = {

@@ -2,6 +2,7 @@ import { hasOldEffect } from '../../base/oldEffects';
 import { recordImbalance } from '../../sim/cluster/leaderImbalance';
 import type { Cause } from '../../sim/model/causes';
 import type { Partition } from '../../sim/model/cluster';
+import { wakeThrottledBrokers } from '../../sim/model/quotaUsage';
 import type { ClusterRecord } from '../../sim/model/records';
 import type { Appender, ClusterStore } from '../../sim/model/store';
 import { lastInstantMs } from '../../sim/model/time';
@@ -82,6 +83,7 @@ export class TransactionWriter {
     const setMeta: Turn['setMeta'] = (name, value) => {
       if (view.meta(name) === value) return;
       this.store.setMeta(name, value);
+      this.nextDueMs = undefined;
       hasSetMeta = true;
     };
     const runAndRollBack = <R>(trialAction: () => R): R => {
@@ -113,6 +115,7 @@ export class TransactionWriter {
     const result = action(turn);
     brokerWork.settle(turn);
     startCatchUps(turn);
+    if (brokerWork.affectsThrottledCopies && !isThrottledFetch(cause)) wakeThrottledBrokers(turn);
     // Record the start or end of a leader imbalance (some partition is not led by its preferred replica).
     if (this.emittedCount > 0) recordImbalance(turn);
     appender.finishCause();
@@ -188,8 +191,9 @@ export class TransactionWriter {
       this.turn(event.cause, run);
       // A member's heartbeat gives no other event work. Otherwise a long wait would have one before every tick.
       const isMemberHeartbeat = event.cause.rule === 'members-silent' && run !== event.run;
-      if (this.emittedCount === before) noOpCauses.add(JSON.stringify(event.cause));
-      else if (!isMemberHeartbeat) noOpCauses.clear();
+      const hasEmitted = this.emittedCount > before;
+      if (hasEmitted && !isMemberHeartbeat) noOpCauses.clear();
+      if (!hasEmitted && !isThrottledFetch(event.cause)) noOpCauses.add(JSON.stringify(event.cause));
     };
     for (;;) {
       const due = dueEvents(this.view, limitMs);
@@ -223,4 +227,9 @@ export class TransactionWriter {
   get randomState(): string {
     return this.random.toText();
   }
+}
+
+/** Such a timer plans its own next time, also if no whole batch has arrived. */
+function isThrottledFetch(cause: Cause): boolean {
+  return cause.kind === 'due' && cause.rule === 'caught-up' && cause.throttled;
 }

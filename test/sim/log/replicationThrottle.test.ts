@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { kafka43kraft } from '../../../src/base/profiles/kafka43kraft';
-import { throttledFetchMs, throttledFetchRate } from '../../../src/sim/log/replicationThrottle';
+import { throttledFetchRate } from '../../../src/sim/log/replicationThrottle';
+import { throttledFetchMs } from '../../../src/sim/log/throttleDeadline';
 import type { Partition } from '../../../src/sim/model/cluster';
 import type { ClusterView } from '../../../src/sim/model/turn';
 
@@ -62,7 +63,7 @@ test("the rate applies to the replicas in the topic's list while they are out of
   expect(throttledFetchRate(throttledView(0, 70), { ...partition, partition: 2 }, 3)).toBeUndefined();
 });
 
-test('the first fetch is not throttled, the following ones are', () => {
+test('in a replay of 1.7.0, the first fetch is not throttled, the following ones are', () => {
   expect(throttledFetchMs(throttledView(0, 1000), 3)).toBeNull();
   expect(throttledFetchMs(throttledView(mb, 1000), 3)).toBe(0);
   // Two more fetches of 1 MB follow the first. Each waits 11 s, which is the length of Kafka's quota window.

@@ -1,0 +1,54 @@
+import type { Transfer } from '../rules/throttle';
+import type { ClusterView, Turn } from './turn';
+
+// Real brokers measure the use of their replication quotas in memory. It is no decision, so the history lacks it.
+
+const quotaUsageMeta = 'quotaUsage';
+
+export interface RunningTransfer extends Transfer {
+  /** The result of `transferName`. */
+  readonly name: string;
+  readonly follower: number;
+  readonly replicaCount: number;
+  /** The replicas take turns. This is the index of the next one. */
+  readonly nextReplica: number;
+  /** When the transfer began or last got a higher rate, ms. */
+  readonly startMs: number;
+}
+
+export interface QuotaUsage {
+  /** The credit of the transfers is counted up to this cluster time (ms), and up to this offset of the history. */
+  readonly countedMs: number;
+  readonly countedOffset: number;
+  /** Producers have used the quotas, or given the transfers more to copy, in the last counted period. */
+  readonly hasWrites: boolean;
+  readonly transfers: readonly RunningTransfer[];
+  /** The time (ms) of each throttled broker's next fetch, by its id. Null if it cannot fetch. */
+  readonly nextFetchMs: Readonly<Record<number, number | null>>;
+}
+
+/** Undefined if no throttled broker has fetched yet. */
+export function quotaUsageOf(view: ClusterView): QuotaUsage | undefined {
+  const text = view.meta(quotaUsageMeta);
+  return text === undefined ? undefined : (JSON.parse(text) as QuotaUsage);
+}
+
+/** The brokers that have a throttled replica to copy. */
+export function throttledBrokerIds(view: ClusterView): readonly number[] {
+  return view
+    .nodes()
+    .filter(({ throttledSinceMs }) => throttledSinceMs !== null)
+    .map(({ id }) => id);
+}
+
+export function storeQuotaUsage(turn: Turn, usage: QuotaUsage): void {
+  turn.setMeta(quotaUsageMeta, throttledBrokerIds(turn).length === 0 ? undefined : JSON.stringify(usage));
+}
+
+/** Lets the throttled brokers fetch now, so that a change of the cluster applies from now on, and not to the past. */
+export function wakeThrottledBrokers(turn: Turn): void {
+  const usage = quotaUsageOf(turn);
+  if (!usage) return;
+  const ids = throttledBrokerIds(turn).filter((id) => id in usage.nextFetchMs);
+  storeQuotaUsage(turn, { ...usage, nextFetchMs: Object.fromEntries(ids.map((id) => [id, turn.nowMs])) });
+}

@@ -1,0 +1,50 @@
+import { hasOldEffect } from '../../base/oldEffects';
+import { joinIsrs } from '../cluster/isr';
+import { replicate } from '../log/replication';
+import { throttledFetchMs } from '../log/throttleDeadline';
+import { fetchThrottled, hasThrottledCopy } from '../log/throttledCopies';
+import type { ClusterNode } from '../model/cluster';
+import { canCatchUp } from '../model/liveness';
+import type { QuotaUsage } from '../model/quotaUsage';
+import type { ClusterView, DueEvent, Turn } from '../model/turn';
+import { causeBroker } from './eventCauses';
+
+/** Marks a broker as throttled if a throttle keeps one of its replicas from catching up at once. */
+export function beginThrottledFetches(turn: Turn, brokerId: number): void {
+  const isThrottled = hasOldEffect(turn, 'throttleIsOneDeadline')
+    ? throttledFetchMs(turn, brokerId) !== null
+    : hasThrottledCopy(turn, brokerId);
+  if (isThrottled) turn.emit({ type: 'ThrottledFetchRecord', brokerId, sinceMs: turn.nowMs });
+}
+
+/** The next fetch of a throttled broker. Its replicas that have caught up then join the ISR. */
+export function* throttledFetch(
+  view: ClusterView,
+  node: ClusterNode,
+  usage: QuotaUsage | undefined,
+): Iterable<DueEvent> {
+  const { id } = node;
+  const cause = { kind: 'due', rule: 'caught-up', throttled: true, ...causeBroker(id) } as const;
+  const canJoin = canCatchUp(node) && view.controller.isAvailable(view);
+  if (hasOldEffect(view, 'throttleIsOneDeadline')) {
+    if (!canJoin) return;
+    const atMs = Math.max(node.throttledSinceMs! + (throttledFetchMs(view, id) ?? 0), view.nowMs);
+    yield { atMs, cause, run: (turn) => fetchEverything(turn, id) };
+    return;
+  }
+  const plannedMs = usage?.nextFetchMs[id];
+  if (plannedMs === null) return;
+  const run = (turn: Turn): void => {
+    const partitions = fetchThrottled(turn, id);
+    if (canJoin) joinIsrs(turn, id, partitions);
+    else if (partitions.length > 0) turn.brokersToCatchUp.add(id);
+  };
+  yield { atMs: Math.max(plannedMs ?? 0, view.nowMs), cause, run };
+}
+
+function fetchEverything(turn: Turn, brokerId: number): void {
+  turn.emit({ type: 'ThrottledFetchRecord', brokerId, sinceMs: null });
+  for (const partition of turn.partitionsWithLogsOn(brokerId))
+    if (!partition.isr.includes(brokerId)) replicate(turn, partition, brokerId);
+  joinIsrs(turn, brokerId);
+}
