@@ -1,7 +1,7 @@
 // Measures `clock advance 1h` while 1,000 partitions move. With KAFKA_LAB_RELEASE, that built checkout runs in turn.
 import { builtCommands } from './builtCommands.mjs';
 
-const rounds = 5;
+const rounds = 3;
 const server = '--bootstrap-server localhost:9092';
 const partitions = Array.from({ length: 1000 }, (_, partition) => ({ topic: 'big', partition, replicas: [1, 2, 3] }));
 const clusters = [
@@ -14,7 +14,8 @@ for (const { run, write } of clusters) {
   run('kafka-lab init --seed 7 --broker-config replica.fetch.response.max.bytes=10000');
   run(`kafka-topics ${server} --create --topic big --partitions 1000 --replication-factor 2`);
   run(
-    `kafka-producer-perf-test ${server} --topic big --num-records 3000 --record-size 10000 --throughput -1 --command-property partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner`,
+    `kafka-producer-perf-test ${server} --topic big --num-records 3000 --record-size 10000 --throughput -1 ` +
+      '--command-property partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner',
   );
   write('plan.json', JSON.stringify({ version: 1, partitions }));
   run('kafka-lab snapshot save before');

@@ -120,8 +120,7 @@ export function endlessCopies(view: StoredCluster, partition: Partition): readon
     const isCopying = !partition.isr.includes(id) && typeof view.node(id)?.throttledSinceMs === 'number';
     const rates = isCopying && writesAboveThrottle(view, partition, id);
     if (!rates) continue;
-    const sentence =
-      'Producers write {1} bytes per second, but the throttle lets broker {0} copy only {2}. As long as they do, it never catches up.';
+    const sentence = 'While producers write {1} bytes/s and the throttle allows only {2}, broker {0} never catches up.';
     notes.push([sentence, id, rates.writeRate, rates.copyRate]);
   }
   return notes;

@@ -19,7 +19,10 @@ export interface ClientVersion {
   readonly adminClient: AdminClientDefinitions;
   /** A bootstrap list must have no empty entry, and a repeated entry causes a warning (KIP-1161). */
   readonly validatesBootstrapList: boolean;
-  /** The random broker that the admin client asks for a topic's settings is the controller, as in the release's recording. */
+  /**
+   * The random broker that the admin client asks for a topic's settings is the controller, as in the release's
+   * recording.
+   */
   readonly asksControllerForConfigs: boolean;
   /** The admin client also logs an unexpected error for a partition (AdminApiHandler, since 3.x). */
   readonly logsPartitionErrors: boolean;

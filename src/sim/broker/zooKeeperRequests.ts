@@ -34,7 +34,8 @@ export function readWithoutZooKeeper<A extends ApiName, T>(
 }
 
 /**
- * Answers a request for a change if it needs no znode, and lets it wait otherwise. Undefined if ZooKeeper is no obstacle.
+ * Answers a request for a change if it needs no znode, and lets it wait otherwise. Undefined if ZooKeeper is no
+ * obstacle.
  * @param handle runs the request's handler. A trial with it shows whether it reads a znode, or changes anything
  */
 export function changeWithoutZooKeeper<A extends ApiName, T>(

@@ -1,8 +1,9 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import { type NumberSetting, settingIn } from '../../base/profiles/settingValues';
 import type { Partition } from '../model/cluster';
+import type { Quota } from '../model/quotaUsage';
 import type { ClusterView } from '../model/turn';
-import { lowestRate, type Quota } from '../rules/throttle';
+import { lowestRate } from '../rules/throttle';
 
 // The settings of replication throttles.
 

@@ -62,16 +62,11 @@ export function fetchThrottled(turn: Turn, follower: number, { hasJustFetched = 
     const earlier = isFirstFetch ? undefined : usage.transfers.find((each) => each.name === name);
     const queue = rotated(replicas, earlier?.nextReplica ?? 0);
     const fresh = transferOf(turn, queue, 0);
-    const firstCredit = hasJustFetched
-      ? -fresh.fetchBytes
-      : progressWithin([fresh], uncountedMs / groups.size).bytes.get(fresh)!;
-    const creditBytes = earlier?.creditBytes ?? firstCredit;
+    const creditBytes = earlier?.creditBytes ?? progressWithin([fresh], uncountedMs / groups.size).bytes.get(fresh)!;
     const isStart = !earlier || lowestRate(fresh.quotas) > lowestRate(earlier.quotas);
-    const { rest, fetched, bytes } = fetchInTurns(
-      turn,
-      queue,
-      hasJustFetched ? 0 : allowedBytes({ ...fresh, creditBytes }, isStart),
-    );
+    const mustWait = isStart ? hasJustFetched : earlier.startMs === turn.nowMs;
+    const maxBytes = mustWait ? 0 : allowedBytes({ ...fresh, creditBytes }, isStart);
+    const { rest, fetched, bytes } = fetchInTurns(turn, queue, maxBytes);
     const unfinished = new Set(rest.map(({ partition }) => partition));
     for (const { partition } of replicas) if (!unfinished.has(partition)) waiting.delete(partition);
     for (const partition of fetched) grown.add(partition);
@@ -129,8 +124,8 @@ function withEarnedCredit(turn: Turn): QuotaUsage {
 }
 
 /**
- * The replicas of one transfer fetch one after the other, until `maxBytes` are used. The caller writes the logs of those
- * that get all their missing bytes.
+ * The replicas of one transfer fetch one after the other, until `maxBytes` are used. The caller writes the logs of
+ * those that get all their missing bytes.
  * @returns the unfinished replicas with the next one first, the partitions that got a part, and the used bytes
  */
 function fetchInTurns(
@@ -184,8 +179,8 @@ function planNextFetches(turn: Turn, usage: QuotaUsage): void {
 }
 
 /**
- * Compares the recent writes with a throttled replica's share of its quotas, both in bytes/s and for all partitions that
- * the follower copies from this leader. Undefined if the copy is faster than the writes.
+ * Compares the recent writes with a throttled replica's share of its quotas, both in bytes/s and for all partitions
+ * that the follower copies from this leader. Undefined if the copy is faster than the writes.
  */
 export function writesAboveThrottle(
   view: ClusterView,

@@ -1,9 +1,10 @@
 import { groupBy } from '../../base/protocol/perTopic';
 import type { Partition } from '../model/cluster';
 import { brokerSetting } from '../model/effectiveConfig';
+import type { Quota, Transfer } from '../model/quotaUsage';
 import type { AppendRecord } from '../model/records';
 import type { ClusterView } from '../model/turn';
-import { type InSyncTraffic, progressWithin, type Quota, quotaName, type Transfer } from '../rules/throttle';
+import { type InSyncTraffic, progressWithin, quotaName } from '../rules/throttle';
 import { nextBatchBytes } from './partialCopy';
 import { partitionKey } from './pastLogs';
 import { isFetchingFrom } from './replication';

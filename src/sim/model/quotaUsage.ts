@@ -1,9 +1,26 @@
-import type { Transfer } from '../rules/throttle';
 import type { ClusterView, Turn } from './turn';
 
 // Real brokers measure the use of their replication quotas in memory. It is no decision, so the history lacks it.
 
 const quotaUsageMeta = 'quotaUsage';
+
+/** A broker has one quota for what it sends as a leader, and one for what it receives as a follower. */
+export interface Quota {
+  readonly side: 'leader' | 'follower';
+  readonly broker: number;
+  /** Bytes/s. */
+  readonly rate: number;
+}
+
+/** The partitions that one follower copies from one leader, under the same quotas. */
+export interface Transfer {
+  readonly quotas: readonly Quota[];
+  readonly missingBytes: number;
+  /** The size of the next fetch. */
+  readonly fetchBytes: number;
+  /** The bytes that the quotas have allowed so far, less those that were fetched. Negative right after a fetch. */
+  readonly creditBytes: number;
+}
 
 export interface RunningTransfer extends Transfer {
   /** The result of `transferName`. */

@@ -1,29 +1,13 @@
 /** How followers outside the ISR share the rates of replication throttles (kafka.server.ReplicationQuotaManager). */
 
+import type { Quota, Transfer } from '../model/quotaUsage';
+
 /**
  * Kafka measures a rate as an average over a time window (SimpleRate), which grows from `minWindowMs` to `maxWindowMs`.
  * These are the defaults: replication.quota.window.size.seconds is 1, and replication.quota.window.num is 11.
  */
 export const minWindowMs = 1000;
 export const maxWindowMs = 11_000;
-
-/** A broker has one quota for what it sends as a leader, and one for what it receives as a follower. */
-export interface Quota {
-  readonly side: 'leader' | 'follower';
-  readonly broker: number;
-  /** Bytes/s. */
-  readonly rate: number;
-}
-
-/** The partitions that one follower copies from one leader, under the same quotas. */
-export interface Transfer {
-  readonly quotas: readonly Quota[];
-  readonly missingBytes: number;
-  /** The size of the next fetch. */
-  readonly fetchBytes: number;
-  /** The bytes that the quotas have allowed so far, less those that were fetched. Negative right after a fetch. */
-  readonly creditBytes: number;
-}
 
 /** The bytes/s that followers in the ISR use, by `quotaName`. They never wait, but their bytes count for a quota. */
 export type InSyncTraffic = ReadonlyMap<string, number>;
@@ -50,8 +34,8 @@ export function pauseMs(bytes: number, rate: number): number {
 }
 
 /**
- * How many bytes a follower fetches now. Kafka checks a quota before a fetch, not during it. So a copy is up to one fetch
- * ahead of its rate, and a small one ends at once. A larger one ends after about its size divided by its rate.
+ * How many bytes a follower fetches now. Kafka checks a quota before a fetch, not during it. So a copy is up to one
+ * fetch ahead of its rate, and a small one ends at once. A larger one ends after about its size divided by its rate.
  * @param isStart the transfer has just begun, or its rate was just raised
  */
 export function allowedBytes(transfer: Transfer, isStart: boolean): number {

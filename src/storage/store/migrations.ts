@@ -77,7 +77,7 @@ const migrations: Readonly<Record<number, Migration>> = {
   12: markRecordsAsSaved,
   // Version 14 has the same tables. Earlier releases cannot read its faults and actions of ZooKeeper.
   13: () => undefined,
-  // Version 15 has the same tables. Earlier releases know neither its script clock nor its progress of throttled copies.
+  // Version 15 has the same tables. Earlier releases know neither its script clock nor its throttled copies.
   14: () => undefined,
 };
 

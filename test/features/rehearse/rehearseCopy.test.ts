@@ -79,7 +79,7 @@ describe.each(['2.8-zk', '4.3-kraft'])('on a copy in %s', (profile) => {
     expect(rehearse('reassign plan.json').stderr).toContain('Use --additional');
     expect(rehearsalJson('reassign plan.json --additional --throttle 100000000').durationMs).toBe(30_000);
     // The restarts wait until broker 2 has copied the missing 3 GB. At 10 MB/s that takes about 300 s.
-    expect(rehearsalJson('restart').waitedMs).toBe(299_000);
+    expect(rehearsalJson('restart').waitedMs).toBe(300_000);
     sandbox.run('kafka-lab clock advance 290s');
     expect(sandbox.run(`kafka-reassign-partitions ${server} --list`).stdout).toContain('adding: 2');
     sandbox.run('kafka-lab clock advance 10s');

@@ -230,3 +230,9 @@ describe('containers', () => {
     await user.ok('docker compose down -v', 'docker compose up -d', createTopic);
   });
 });
+
+test('broker add says that its broker has exited', async () => {
+  const user = new User();
+  await user.ok('kafka-lab init --seed 7 --profile 3.9-zk', 'kafka-lab zookeeper stop');
+  expect(await textOf(user, 'kafka-lab broker add')).toContain('broker 4 could not register in time');
+});

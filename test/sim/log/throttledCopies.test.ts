@@ -84,7 +84,9 @@ test('one jump of the clock writes the same history as many small ones', async (
 test('an unclean election of a half-copied replica keeps that half', async () => {
   const lab = await clusterWith40Batches();
   await lab.ok(move('1,2'), pass('19s'), 'kafka-lab broker kill 1', pass('1m'));
-  await lab.ok(`kafka-leader-election ${server.replace('9092', '9093')} --election-type unclean --topic big --partition 0`);
+  await lab.ok(
+    `kafka-leader-election ${server.replace('9092', '9093')} --election-type unclean --topic big --partition 0`,
+  );
   expect(await lab.ok(`kafka-get-offsets ${server.replace('9092', '9093')} --topic big`)).toBe('big:0:20\n');
   await lab.ok('kafka-lab assert records␠big␠lost␠20', 'kafka-lab verify');
 });

@@ -1,11 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-  allowedBytes,
-  pauseBetweenFetchesMs,
-  progressWithin,
-  sharedRates,
-  type Transfer,
-} from '../../../src/sim/rules/throttle';
+import type { Transfer } from '../../../src/sim/model/quotaUsage';
+import { allowedBytes, pauseBetweenFetchesMs, progressWithin, sharedRates } from '../../../src/sim/rules/throttle';
 
 const mb = 1_000_000;
 

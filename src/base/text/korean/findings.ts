@@ -25,7 +25,7 @@ export const findingSentences = {
   // Replicas and groups.
   'broker {0} runs, but a throttle limits how fast it copies the missing {1} bytes ({2} on broker {3})':
     '브로커 {0}{은/는} 실행 중이지만 스로틀(브로커 {3}의 {2}) 때문에 남은 {1}바이트를 천천히 복제하는 중',
-  'Producers write {1} bytes per second, but the throttle lets broker {0} copy only {2}. As long as they do, it never catches up.':
+  'While producers write {1} bytes/s and the throttle allows only {2}, broker {0} never catches up.':
     '프로듀서는 초당 {1}바이트를 쓰는데, 브로커 {0}{은/는} 스로틀 때문에 초당 {2}바이트만 복제합니다. 이 상태가 계속되면 따라잡지 못합니다.',
   'Group {0} had consumed {1} up to offset {2}. The last of these records were lost, but it is unknown in which loss.':
     '{0} 그룹은 {1}에서 오프셋 {2}까지 읽었습니다. 이미 읽은 레코드의 끝부분이 유실되었지만, 어느 유실 때인지는 알 수 없습니다.',

@@ -8,7 +8,8 @@ const wordCountOfScriptOption: ReadonlyMap<string, number> = new Map([
 ]);
 
 const deprecationWarning =
-  "WARNING: The 'kafka.tools' package is deprecated and will change to 'org.apache.kafka.tools' in the next major release.";
+  "WARNING: The 'kafka.tools' package is deprecated and will change to 'org.apache.kafka.tools' in the " +
+  'next major release.';
 
 /** The demo programs in Kafka's libs folder. */
 const streamsDemo =
