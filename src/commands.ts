@@ -5,12 +5,14 @@ import { flushBeforeWait, pause, terminalColumns, wholeInput } from './features/
 import type { CliContext } from './features/command/context';
 import { reportOldFile } from './features/command/oldFileHint';
 import { reportFailure } from './features/command/reportFailure';
+import { bashScriptAround } from './features/command/scriptSleep';
 import { currentHost } from './host/host';
 import type { CommandState } from './host/interfaces/processes';
 import type { ToolCall, ToolResult } from './host/interfaces/shell';
 import type { Pager } from './host/interfaces/terminal';
 import { currentCommand, innerCommandState, runWithState } from './host/process/commandState';
 import { clusterKindCommand, dockerNames } from './host/process/dockerNames';
+import { mayChangeClockMode, scriptClockCommand } from './host/process/scriptClock';
 import { capturingStreams, type Streams } from './host/terminal/streams';
 import { toolNames } from './kafka/tools/registry';
 import { runCli } from './runCli';
@@ -148,6 +150,10 @@ export async function runCommand(name: string, argv: readonly string[], streams:
       const { runDockerProgram } = await import('./features/docker/programs');
       return await runDockerProgram(name, argv, streams, (own, ownWords) => cliContext(own, streams, ownWords));
     }
+    if (!isTool && argv[0] === scriptClockCommand) {
+      const { runClockProgram } = await import('./features/clock/scriptClock');
+      return await runClockProgram(argv.slice(1), streams, (own) => runCommand(name, own, streams));
+    }
     if (isDrillRunning()) {
       if (isTool) streams = { ...streams, hidesHints: true };
       const { runInDrill } = await import('./features/drills/learnerCommand');
@@ -169,6 +175,7 @@ export async function runCommand(name: string, argv: readonly string[], streams:
     return reportFailure(error, streams, english);
   } finally {
     closeSessions();
+    if (!isTool && mayChangeClockMode.test(argv[0] ?? '')) bashScriptAround()?.forgetClockMode();
     if (![undefined, keptEarlier].includes(currentCommand().keptOldFile)) reportOldFile(streams);
   }
 }

@@ -5,6 +5,7 @@ import { type Api, createTestCluster } from './features/api/testCluster';
 import { withCommasRestored } from './features/path/powerShellLists';
 import { useHost } from './host/host';
 import { nodeHost } from './host/node/nodeHost';
+import { writeClockPrograms } from './host/node/shell/clockPrograms';
 import { DockerGuard } from './host/node/shell/dockerGuard';
 import { processStreams } from './host/node/terminal/processStreams';
 import { clusterHomeOfTool } from './storage/locations/kafkaHome';
@@ -37,6 +38,7 @@ export function loadApi(): Api {
   useHost(nodeHost(dirname(__dirname)));
   const programs: ProgramSupport = {
     nodePath: process.execPath,
+    writeClockPrograms: (pathFolder, launcher) => writeClockPrograms(pathFolder, launcher, { runsTools: false }),
     guardDocker: (...settings) => new DockerGuard(...settings),
   };
   return {

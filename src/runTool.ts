@@ -10,6 +10,7 @@ import { LabOutput } from './features/command/labOutput';
 import { localized } from './features/command/language';
 import { readRecorder } from './features/command/lastRead';
 import { reportFailure } from './features/command/reportFailure';
+import { scriptSleep, scriptWithSleepers } from './features/command/scriptSleep';
 import { type ToolRun, type ToolUse, ToolWatcher } from './features/command/toolWatcher';
 import { hintAtSimulation, mayConfuseWithRealKafka } from './features/path/realToolHints';
 import { NoClusterError } from './host/files/fileErrors';
@@ -42,6 +43,9 @@ const speedNotice = ['The speed figures come from a simulation, and say nothing 
 
 /** The options with a time that the user may have taken from `date`. */
 const absoluteTime = /(?:^| )--(?:to-datetime|time)[ =]\d/;
+
+/** The calls whose waits may take long. */
+const waitingCall = /^kafka-console-consumer .*--timeout-ms|^kafka-consumer-perf-test | --throughput[ =][0.]*[1-9]/s;
 
 /** Runs one of Kafka's tools, such as kafka-topics. On a terminal, a hint follows if the user is stuck. */
 export async function runToolWithHint(
@@ -115,6 +119,7 @@ async function runTool(
   const tool = await tools[name]?.();
   if (tool && mayConfuseWithRealKafka(streams)) await hintAtSimulation(name, () => openContext(streams));
   if (tool?.runsWithoutCluster?.(argv) && !pathExists(currentPaths.path)) return runBeforeInit(tool, argv, streams);
+  const script = waitingCall.test([name, ...argv].join(' ')) ? await scriptWithSleepers(streams) : undefined;
   const clusterPath = currentPaths.path;
   const session = openSession(clusterPath, output, [name, ...argv]);
   watcher?.noteCluster(session);
@@ -205,6 +210,8 @@ async function runTool(
     },
     isClockManual: session.clock().mode !== 'live',
     canWaitInRealTime: !currentCommand().isInner,
+    joinScript: () =>
+      (script || isReplayed()) && session.beginPauses() ? scriptSleep(session, streams, script) : undefined,
     beginPacing: (needsEvenRate) => session.beginPacing(context.canWaitInRealTime, needsEvenRate),
     groupWrites: (isOn) => session.useSlices(isOn),
     noteWaitingRecords: (areWaiting) => session.waitingWriters.noteOwn(areWaiting),
@@ -247,5 +254,8 @@ async function runTool(
       return line;
     },
   };
-  return withProgress(streams, english, async () => tool(context)).finally(() => labOutput?.endFolding());
+  return withProgress(streams, english, async () => tool(context)).finally(() => {
+    script?.end?.();
+    labOutput?.endFolding();
+  });
 }

@@ -11,8 +11,8 @@ function clockText(time: Date): string {
 }
 
 /** The time of a log line, log4j's `[%d]` as Kafka's tools configure it: "[2026-11-21 12:09:09,005]". */
-export function logTime(timeMs: number): string {
-  const time = localTime(timeMs);
+export function logTime(timeMs: number, zone?: string): string {
+  const time = localTime(timeMs, zone);
   const day = `${time.getUTCFullYear()}-${pad(time.getUTCMonth() + 1)}-${pad(time.getUTCDate())}`;
   return `[${day} ${clockText(time)},${pad(time.getUTCMilliseconds(), 3)}]`;
 }

@@ -1,10 +1,10 @@
 import { logTime } from '../jvm/dates';
 import { zoneName } from '../jvm/timeZone';
 
-/** Formats a cluster's time (ms since the epoch) in the time zone of the command: "2026-01-01 00:00:09,000 UTC". */
-export function timeText(timeMs: number): string {
+/** Formats a cluster's time (ms since the epoch), by default in the command's zone: "2026-01-01 00:00:09,000 UTC". */
+export function timeText(timeMs: number, zone?: string): string {
   // `slice` removes the square brackets around log4j's time.
-  return `${logTime(timeMs).slice(1, -1)} ${zoneName(timeMs)}`;
+  return `${logTime(timeMs, zone).slice(1, -1)} ${zoneName(timeMs, zone)}`;
 }
 
 /** Returns `timeText` with a cache for the last time, because many events often have the same time. */

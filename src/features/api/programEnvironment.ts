@@ -15,6 +15,7 @@ import { writeScriptsOf } from '../path/windowsScripts';
 export interface ProgramSupport {
   /** The path of the Node that runs the test. The PATH may have another one, or none. */
   readonly nodePath: string;
+  readonly writeClockPrograms: (pathFolder: string, launcher: string) => void;
   readonly guardDocker: (folder: string, pathFolder: string, launcher: string) => DockerOnPath;
 }
 
@@ -57,6 +58,7 @@ export class ProgramEnvironment {
         `'${delimiter}'`,
       ]);
     }
+    support.writeClockPrograms(join(folder, 'sh'), join(folder, 'sh', 'kafka-lab'));
     const commands = ['kafka-lab', ...toolNames];
     if (usesScripts()) {
       this.writeForWindows(commands);
@@ -73,6 +75,11 @@ export class ProgramEnvironment {
   simulateDocker(): void {
     if (this.guard) this.guard.noteCompose();
     else this.writeForWindows(dockerNames);
+  }
+
+  /** The test may have given the cluster another clock. */
+  forgetClockMode(): void {
+    currentHost().processes.scriptOnPath?.(join(this.folder, 'sh'))?.forgetClockMode();
   }
 
   /** The variables that a program needs in addition to the caller's. */

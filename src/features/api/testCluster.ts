@@ -13,6 +13,7 @@ import type { Streams } from '../../host/terminal/streams';
 import { homeFolderName } from '../../storage/locations/clusterPaths';
 import { useKeptFile } from '../../storage/sessions/openSessions';
 import { KeptFile } from '../../storage/store/sqliteStore';
+import { shellClocks } from '../command/shellClock';
 import { clusterKind } from '../docker/clusterKind';
 import {
   type Call,
@@ -140,7 +141,8 @@ class TestCluster implements ClusterMethods {
       const folder = join(this.folder, 'commands');
       this.programs ??= new ProgramEnvironment(folder, this.support.programs, variables, this.ownVariables);
       if (!this.isRunning) this.prepareForPrograms();
-      return this.programs.addedTo(callers);
+      const TZ = runWithState(this.commandState(), () => shellClocks.user(new Output(() => undefined)))?.timeZone;
+      return { ...this.programs.addedTo(callers), ...(TZ && { TZ }) };
     } catch (error) {
       throw translated(error, this.language);
     }
@@ -191,6 +193,7 @@ class TestCluster implements ClusterMethods {
   private prepareForPrograms(): void {
     if (!this.programs) return;
     this.keptFile.close();
+    this.programs.forgetClockMode();
     const kind = runWithState(this.commandState(), () => clusterKind(new Output(() => undefined)));
     if (kind === 'compose') this.programs.simulateDocker();
   }

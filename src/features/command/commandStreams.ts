@@ -8,10 +8,15 @@ import { currentRecorder } from '../../storage/sessions/openSessions';
  * Flushes the output and sleeps for `ms`, or until `isWoken` returns true. Returns an exit code if a signal ends the
  * sleep. The sleep starts before the flush, because a program that reads the output may send a signal immediately.
  */
-export async function pause(streams: Streams, ms: number, isWoken?: () => boolean): Promise<number | undefined> {
+export async function pause(
+  streams: Streams,
+  ms: number,
+  isWoken?: () => boolean,
+  sleep = currentCommand().sleep,
+): Promise<number | undefined> {
   const recorder = currentRecorder();
   if (ms > 0) recorder?.beginWait();
-  const sleeping = currentCommand().sleep(ms, isWoken);
+  const sleeping = sleep(ms, isWoken);
   flushBeforeWait(streams);
   const exitCode = await sleeping;
   if (exitCode !== undefined) {

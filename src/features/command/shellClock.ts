@@ -6,6 +6,8 @@ import { clockModes } from '../../sim/model/time';
 import { currentPaths } from '../../storage/locations/clusterPaths';
 import { type ClockMode, seededStartMs } from '../../storage/sessions/clock';
 import { withSession } from '../../storage/sessions/openSessions';
+import { firstBytes, headerBytes, versionIn } from '../../storage/store/clusterFile';
+import { schemaVersion } from '../../storage/store/fileLayout';
 
 const advance = (ms: number): string[] => ['kafka-lab', 'clock', 'advance', `${ms}ms`];
 
@@ -22,6 +24,8 @@ export const shellClocks = {
     return clock && { ...clock, realWaitMs: pageWaitMs };
   },
   user: (output) => {
+    // `date` must not migrate the file of an earlier release.
+    if (unlessFailed(() => versionIn(firstBytes(currentPaths.path, headerBytes))) !== schemaVersion) return undefined;
     const clock = clusterClock(output, ['script']);
     return clock?.advance ? clock : undefined;
   },

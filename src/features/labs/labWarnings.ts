@@ -1,4 +1,3 @@
-import { diffChars } from 'diff';
 import { type Message, PhraseError } from '../../base/text/phrase';
 import type { Finding } from './finding';
 import { splitFrontMatter } from './frontMatter';
@@ -7,6 +6,7 @@ import { findShortcuts } from './keyCommands';
 import { type FrontMatter, type Lab, scenariosOf } from './lab';
 import { fenceOf, markdownBlocksOf } from './markdown';
 import { findDeadEnds } from './mistakes';
+import { differentLetters } from './nearestCommand';
 import { isReservedId, ownId } from './ownId';
 import { Sandbox, type SandboxHost } from './sandbox';
 import { missingAtPrompt } from './setupUse';
@@ -82,12 +82,9 @@ function skippedBlocks({ text }: LintedLab): readonly Finding[] {
 /** The block of the lab format whose name differs from this word by a typing mistake at most. */
 function nearestFence(word: string): string | undefined {
   const names = ['console', 'check', 'setup', 'answer', 'when'];
-  const differences = (name: string) =>
-    diffChars(word.toLowerCase(), name).reduce(
-      (sum, { added, removed, value }) => sum + (added || removed ? value.length : 0),
-      0,
-    );
-  return names.find((name) => Math.abs(word.length - name.length) <= 2 && differences(name) <= 2);
+  return names.find(
+    (name) => Math.abs(word.length - name.length) <= 2 && differentLetters(word.toLowerCase(), name) <= 2,
+  );
 }
 
 function wordsBeforeTheirLab({ lab, builtInLabs, neighbours }: LintedLab): readonly Finding[] {

@@ -92,18 +92,25 @@ export function differencesOf(
   { block, outputs }: BlockOutput,
   normalize: (command: string, expected: string, actual: string) => readonly [string, string] = (_, ...both) => both,
 ): readonly Difference[] {
-  // The line number of the next command. The first command follows the line that opens the code block.
-  let line = block.line + 1;
+  const commandLines = commandLinesOf(block);
   return block.entries.flatMap(({ command, expectedOutput }, index) => {
-    const commandLine = line;
-    line += command.split('\n').length + expectedOutput.split('\n').length - 1;
     const [expected, actual] = normalize(command, expectedOutput, outputs[index]!).map(trimLineEnds) as [
       string,
       string,
     ];
     if (expected === withOnlyCausesOf(expected, actual)) return [];
-    const difference = { line: commandLine, command, lines: differingLines(expected, actual) };
+    const difference = { line: commandLines[index]!, command, lines: differingLines(expected, actual) };
     return [printsTeachingText(command, expected) ? { ...difference, isTeachingText: true as const } : difference];
+  });
+}
+
+/** The line number of each command. The first command follows the line that opens the code block. */
+export function commandLinesOf(block: ConsoleBlock): readonly number[] {
+  let next = block.line + 1;
+  return block.entries.map(({ command, expectedOutput }) => {
+    const line = next;
+    next += command.split('\n').length + expectedOutput.split('\n').length - 1;
+    return line;
   });
 }
 
@@ -116,7 +123,7 @@ function withOnlyCausesOf(expected: string, actual: string): string {
     .join('\n');
 }
 
-function differingLines(before: string, after: string): readonly string[] {
+export function differingLines(before: string, after: string): readonly string[] {
   return diffLines(before, after).flatMap((change) =>
     change.value
       .replace(/\n$/, '')

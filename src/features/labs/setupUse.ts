@@ -4,7 +4,7 @@ import { type Lab, scenariosOf } from './lab';
 import { toolsIn } from './literalCommand';
 import { commandsIn, solutionOf } from './solutions';
 
-const writtenFile = /(?:>>?|\btee(?: -a)?) *['"]?(?:\.\/)?([\p{L}\w][\p{L}\w./-]*)/gu;
+const writtenFile = /(?:>>?|\btee(?: -a)?) *['"]?(?:\.\/)?((?:\/tmp\/|\/lab\/)?[\p{L}\w][\p{L}\w./-]*)/gu;
 const assignedVariable = /(?:^|[\s;&|(])([A-Za-z_]\w*)=|\b(?:for|read(?: -r)?) (\w+)/g;
 
 /**

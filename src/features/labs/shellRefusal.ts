@@ -2,6 +2,7 @@ import { type Message, PhraseError } from '../../base/text/phrase';
 import { type Box, needPhrase } from '../../host/box/box';
 import type { Need } from '../../host/interfaces/needs';
 import { ShellEndedError } from '../../host/interfaces/shell';
+import { nearestCommand } from './nearestCommand';
 
 /** A command of a lab without --shell has needed the computer. */
 export class ShellRefusal extends PhraseError {
@@ -54,7 +55,10 @@ export function withRefusal<T>(box: Box, command: string, run: () => Promise<T>)
   });
 }
 
-function adviceFor({ kind }: Need): Message {
+function adviceFor(need: Need): Message {
+  const { kind } = need;
+  const meant = kind === 'program' ? nearestCommand(need.name) : undefined;
+  if (meant !== undefined) return ['Did you mean {0}?', meant];
   return kind === 'read' || kind === 'write'
     ? ["Keep the lab's files in its working directory. Or, if you trust the lab, add --shell"]
     : ['If you trust the lab, add --shell'];

@@ -1,7 +1,11 @@
 import type { Message } from '../../base/text/phrase';
+import { normalizedText } from '../../base/text/textEncoding';
+import { unlessFailed } from '../../base/unlessFailed';
+import { readFileFromDisk } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
 import { basename, dirname, join } from '../../host/paths';
 import { pathToOpen } from '../../host/process/commandState';
+import { readFrontMatter, splitFrontMatter } from './frontMatter';
 import { consoleGroupsOf, type Lab, type Part, type Problem, type Question, questionsOf, type Step } from './lab';
 
 /** The file name of a translation contains its language: `04-a-broker-stops.ko.md` beside `04-a-broker-stops.md`. */
@@ -27,7 +31,18 @@ export function translationsOf(path: string): readonly string[] {
     .list(pathToOpen(dirname(path)))
     .filter((name) => name.startsWith(prefix) && originalOf(name) === basename(path))
     .filter((name) => languageOf(name) !== undefined)
-    .map((name) => join(dirname(path), name));
+    .map((name) => join(dirname(path), name))
+    .filter((each) => !isLinkToOtherFile(each));
+}
+
+/** A lab may come with a link to one of the user's files, which must be neither copied nor rewritten. */
+function isLinkToOtherFile(translation: string): boolean {
+  const files = fileSystem();
+  if (!files.entryIfExists(pathToOpen(translation))?.isSymbolicLink()) return false;
+  const idOf = (path: string) =>
+    unlessFailed(() => readFrontMatter(splitFrontMatter(normalizedText(readFileFromDisk(path))).yaml ?? '').front?.id);
+  const id = idOf(translation);
+  return id === undefined || id !== idOf(originalOf(translation));
 }
 
 /**

@@ -12,16 +12,22 @@ import {
   type Step,
   scenariosOf,
 } from './lab';
-import { differencesOf, runBlock, showsOutputOfVariant } from './runBlocks';
+import { commandLinesOf, differencesOf, differingLines, runBlock, showsOutputOfVariant } from './runBlocks';
 import { Sandbox, type SandboxHost } from './sandbox';
+import { unfinishedCommandProblem } from './unfinishedCommand';
 
 /** They get the path of the cluster's file after each step, so that tests can examine these clusters. */
 export const stepListeners = new Set<(step: { readonly path: string; readonly step: number }) => void>();
 
-/** One run of a lab. `transcript` has the output of all commands and the cluster's history. */
+/** One run of a lab. `transcript` has the output of each command, and then each record of the cluster's history. */
 interface RunResult {
   readonly findings: readonly Finding[];
-  readonly transcript: string;
+  readonly transcript: readonly TranscriptEntry[];
+}
+
+interface TranscriptEntry {
+  readonly line: number;
+  readonly text: string;
 }
 
 /**
@@ -44,12 +50,23 @@ export async function verifyLab(host: SandboxHost, lab: Lab): Promise<readonly F
     findings.push(...inScenario(lab, scenario, first.findings));
     if (first.findings.some(({ isTeachingText }) => !isTeachingText)) continue;
     const second = await run();
-    if (second.transcript !== first.transcript) {
-      const message: Message = ['{0}: two runs give different output or records', scenarioName(lab, scenario)];
-      findings.push({ line: 1, message, lines: [] });
-    }
+    const difference = firstDifference(first.transcript, second.transcript);
+    const message: Message = ['{0}: two runs give different output or records', scenarioName(lab, scenario)];
+    if (difference) findings.push({ ...difference, message });
   }
   return findings;
+}
+
+/** Later differences usually follow from the first one. */
+function firstDifference(
+  first: readonly TranscriptEntry[],
+  second: readonly TranscriptEntry[],
+): Pick<Finding, 'line' | 'lines'> | undefined {
+  for (const [at, { line }] of (first.length > second.length ? first : second).entries()) {
+    const [one = '', other = ''] = [first[at]?.text, second[at]?.text];
+    if (one !== other) return { line, lines: differingLines(one, other) };
+  }
+  return undefined;
 }
 
 /** Begins the message of each finding with the profile and the variant. */
@@ -63,7 +80,7 @@ function scenarioName({ frontMatter }: Lab, { profile, variant }: Scenario): Phr
 
 class LabRun {
   private readonly findings: Finding[] = [];
-  private readonly printed: string[] = [];
+  private readonly printed: TranscriptEntry[] = [];
   private readonly triggeredHints = new Set<Hint>();
 
   constructor(
@@ -79,8 +96,10 @@ class LabRun {
     for (const block of blocksIn(lab.intro, this.scenario)) await this.checkBlock(block, []);
     for (const step of lab.steps) await this.runStep(step);
     for (const block of blocksIn(lab.closing, this.scenario)) await this.checkBlock(block, []);
-    const records = sandbox.read((view) => Array.from(view.past.records(), (entry) => JSON.stringify(entry)));
-    return { findings: this.findings, transcript: [...this.printed, ...records].join('\n') };
+    const records = sandbox.read((view) =>
+      Array.from(view.past.records(), (entry) => ({ line: 1, text: JSON.stringify(entry) })),
+    );
+    return { findings: this.findings, transcript: [...this.printed, ...records] };
   }
 
   private async runStep(step: Step): Promise<void> {
@@ -131,11 +150,13 @@ class LabRun {
 
   private async checkBlock(block: ConsoleBlock, hints: readonly Hint[]): Promise<void> {
     const output = await runBlock(this.sandbox, block, () => this.trackHints(hints));
-    this.printed.push(...output.outputs);
+    for (const [at, line] of commandLinesOf(block).entries()) {
+      this.printed.push({ line, text: `$ ${block.entries[at]!.command}\n${output.outputs[at]}` });
+    }
     // A block without a variant's label shows the output of the first variant. Other variants skip the comparison.
     if (!showsOutputOfVariant(this.scenario, block)) return;
     for (const { command, ...difference } of differencesOf(output))
-      this.findings.push({ ...difference, message: verbatim(`$ ${command}`) });
+      this.findings.push({ ...difference, message: unfinishedCommandProblem(command) ?? verbatim(`$ ${command}`) });
   }
 
   private trackHints(hints: readonly Hint[]): void {
@@ -149,7 +170,7 @@ class LabRun {
   private async runWithoutComparing(commands: readonly string[], line: number): Promise<void> {
     for (const command of commands) {
       const { output, exitCode } = await this.sandbox.run(command);
-      this.printed.push(output);
+      this.printed.push({ line, text: `$ ${command}\n${output}` });
       if (exitCode !== 0) this.report(line, ['exit code {0} of: {1}', exitCode, command], output.trimEnd().split('\n'));
     }
   }

@@ -56,7 +56,7 @@ export async function listSnapshots(context: CliContext, { format }: FormatOptio
   }
   const rows = snapshots.map(({ name, size, moment: summary }) => [
     name,
-    summary ? timeText(summary.nowMs) : translate(['damaged']),
+    summary ? timeText(summary.nowMs, summary.timeZone) : translate(['damaged']),
     summary?.profile ?? '-',
     `${(size / 1e6).toFixed(1)} MB`,
     summary ? shellText(summary.lastCommand) : '-',

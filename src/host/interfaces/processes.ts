@@ -49,6 +49,22 @@ export interface ScriptWaits {
   hasOtherSleepers(): Promise<boolean>;
   /** Returns when no other part can work before the end of this cluster time. The tool then moves the clock. */
   readonly sleep: CommandState['sleep'];
+  /** The tool will not sleep again. */
+  end?(): void;
+}
+
+/** A script in a real bash whose `sleep` and `date` are ours. */
+export interface BashScript {
+  /** The next `sleep` or `date` must ask again whether the cluster has a script clock. */
+  forgetClockMode(): void;
+  /** @param nowMs reads the cluster's time */
+  newSleeper(nowMs: () => number): BashSleeper;
+}
+
+/** This process as a part of a script in a real bash. After a sleep, the others wait until its next one or `end`. */
+export interface BashSleeper extends Required<ScriptWaits> {
+  /** False if this parent process has been killed, or if it no longer belongs to the script. */
+  isInScript(parentId: number): boolean;
 }
 
 /** The process in which commands run, and the other processes that may use the same files. */
@@ -77,6 +93,8 @@ export interface Processes {
   handleSignals(): Promise<void>;
   /** Runs `cleanUp` before a signal such as Ctrl-C ends the process. Returns a function that cancels this. */
   beforeSignalEnd(cleanUp: () => void): () => Promise<void>;
+  /** The script that has given a command this PATH. */
+  scriptOnPath?(path: string): BashScript | undefined;
   /** Replaces what `ps` shows for this process. A text that is longer than the real command line is cut. */
   setCommandLine?(text: string): void;
   /** A hint to collect garbage whenever the heap has grown by this much. */

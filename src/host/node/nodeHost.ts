@@ -19,6 +19,7 @@ import {
   processNamespace,
   sleepSync,
 } from './runningProcess';
+import { scriptOnPath } from './shell/clockPrograms';
 import { LabBash } from './shell/labBash';
 import { isOpenInBash, PromptBash, runBashScript } from './shell/userBash';
 import { unixShell, windowsShell } from './shell/withoutBash';
@@ -135,6 +136,7 @@ const processes: Processes = {
       if (isWindows) closeAllConnections();
       cleanUp();
     }),
+  scriptOnPath: (path) => scriptOnPath(path),
   setCommandLine: (text) => {
     // On Windows, this would rename the console's window.
     if (!isWindows) process.title = text;

@@ -4,7 +4,7 @@ import type { Pacing } from '../../sim/model/time';
 import { exponentialBackoffMs } from '../clients/backoff';
 import { type Properties, readText } from '../clients/configDef';
 import type { ProducerClient } from '../clients/producer/producerClient';
-import type { ToolContext } from './tool';
+import type { ScriptSleep, ToolContext } from './tool';
 
 /** The most that one run of a load tool writes. */
 export const loadLimits = { records: 1_000_000, bytes: 1_000_000_000 } as const;
@@ -24,7 +24,14 @@ export const recordsAtRateZero = 2;
 
 /** Chooses how a tool keeps its rate. The producer's linger.ms shows only at an even rate. */
 export function choosePacing(context: ToolContext, properties: Properties): Pacing {
-  return context.beginPacing(Number(readText(properties, 'linger.ms')) > 0);
+  const isInScript = context.isClockManual && context.joinScript?.() !== undefined;
+  const pacing = context.beginPacing(isInScript || Number(readText(properties, 'linger.ms')) > 0);
+  return isInScript ? 'script-time' : pacing;
+}
+
+/** Whether a signal can end the tool, so that it may plan more records than `loadLimits`. */
+export function canBeStopped(pacing: Pacing | undefined): boolean {
+  return pacing === 'real-time' || pacing === 'script-time';
 }
 
 /** The wait of the pacing 'each-second': writes the records, and moves the clock to the time that `endMs` returns. */
@@ -61,6 +68,7 @@ export class PacedLoad {
     private readonly producer: ProducerClient,
     private readonly recordsPerSecond: number,
     private readonly movesClock: boolean,
+    private readonly sleepInScript: ScriptSleep | undefined,
   ) {}
 
   /** Returns undefined for the pacing 'each-second'. */
@@ -71,7 +79,8 @@ export class PacedLoad {
     pacing: Pacing,
   ): Promise<PacedLoad | undefined> {
     if (pacing === 'each-second') return undefined;
-    const load = new PacedLoad(context, producer, recordsPerSecond, pacing === 'cluster-time');
+    const sleepInScript = pacing === 'script-time' ? context.joinScript?.() : undefined;
+    const load = new PacedLoad(context, producer, recordsPerSecond, pacing !== 'real-time', sleepInScript);
     producer.paceAt(recordsPerSecond);
     context.waitsInRealTime = !load.movesClock;
     if (!load.movesClock) await load.pause(startUpMs);
@@ -89,7 +98,7 @@ export class PacedLoad {
       if (!(await this.flush())) return false;
       throw new LimitReached('The producer has stopped, because one run can write at most 1,000,000 records or 1 GB');
     }
-    if (!this.movesClock) spendWork(workUnitsPer.record + bytes * workUnitsPer.byte);
+    if (!this.movesClock || this.sleepInScript) spendWork(workUnitsPer.record + bytes * workUnitsPer.byte);
     if (!this.movesClock && this.records % recordsPerStopCheck === 0) await this.pause(1);
     await this.waitForRate();
     await this.waitForMetadata(topic);
@@ -168,7 +177,8 @@ export class PacedLoad {
 
   private async pause(ms: number): Promise<void> {
     if (this.protection && this.nowMs + ms >= this.protection.untilMs) this.endProtection();
-    if (this.movesClock) this.context.environment.clock.sleep(Math.ceil(ms));
+    if (this.sleepInScript) this.exitCode ??= await this.sleepInScript(Math.ceil(ms), { endsAtChange: false });
+    else if (this.movesClock) this.context.environment.clock.sleep(Math.ceil(ms));
     else this.exitCode ??= await this.context.pause(ms);
   }
 }

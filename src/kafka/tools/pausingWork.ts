@@ -1,9 +1,11 @@
-import type { ToolContext } from './tool';
+import type { ScriptSleep, ToolContext } from './tool';
 
 /** The arguments of `ToolContext.pause`. */
 export interface Pause {
   readonly ms: number;
   readonly isWoken?: () => boolean;
+  /** It replaces the pause in real time. */
+  readonly sleep?: ScriptSleep;
 }
 
 /** Work that yields its pauses. A `yield` returns an exit code if the user has pressed Ctrl-C. */
@@ -33,8 +35,10 @@ export async function runWithPauses<T>(context: ToolContext, work: PausingWork<T
   try {
     while (!step.done) {
       const paused = step;
-      const { ms, isWoken } = step.value;
-      const exitCode = await context.pause(ms, isWoken && (() => step !== paused || isWoken()));
+      const { ms, isWoken, sleep } = step.value;
+      const exitCode = sleep
+        ? await sleep(ms, { endsAtChange: true })
+        : await context.pause(ms, isWoken && (() => step !== paused || isWoken()));
       if (errors.length > 0) throw errors[0];
       if (!step.done) proceed(exitCode);
     }

@@ -57,6 +57,8 @@ export interface ToolContext {
   readonly isClockManual: boolean;
   /** False in a lab file and in `cluster.run`, where a pause ends the tool. */
   readonly canWaitInRealTime: boolean;
+  /** Returns a sleep if other parts of the tool's script wait for a time. The tool must then wait only with it. */
+  joinScript?(): ScriptSleep | undefined;
   /** A tool with a rate calls this first. */
   beginPacing(needsEvenRate: boolean): Pacing;
   /** While it is on, many writes are faster, but the tool must await nothing. */
@@ -91,3 +93,9 @@ export interface Tool {
   /** Whether this call also runs if no cluster exists. It then gets only a `BareContext`. */
   runsWithoutCluster?: (argv: readonly string[]) => boolean;
 }
+
+/**
+ * Waits for this cluster time like a `sleep` of the tool's script, whose other parts work meanwhile. Returns an exit
+ * code after a signal. With `endsAtChange`, it returns as soon as another command has changed the cluster.
+ */
+export type ScriptSleep = (ms: number, options: { readonly endsAtChange: boolean }) => Promise<number | undefined>;

@@ -16,8 +16,9 @@ export function parseDuration(text: string): number | undefined {
 /**
  * How a tool keeps its rate. With 'real-time' and 'cluster-time' it writes evenly, and in cluster time its waits move
  * the clock. With 'each-second' it writes a second's records at once, and then moves the clock.
+ * 'script-time' is cluster time in which the other parts of a script work during the waits.
  */
-export type Pacing = 'real-time' | 'cluster-time' | 'each-second';
+export type Pacing = 'real-time' | 'cluster-time' | 'script-time' | 'each-second';
 
 /** The values of `--clock`. */
 export const clockModes = ['live', 'manual', 'script'] as const;

@@ -9,6 +9,8 @@ export interface FileSummary {
   readonly profile: string;
   /** Cluster time, ms. */
   readonly nowMs: number;
+  /** Undefined if the cluster shows times in the computer's zone. */
+  readonly timeZone: string | undefined;
   /** The settings with which the cluster was created, as JSON; undefined in a file of an old kafka-lab. */
   readonly planJson: string | undefined;
   /** Identifies the source of a cluster that was imported or copied (`init --like`); undefined for other clusters. */
@@ -34,6 +36,7 @@ export function readFileSummary(path: string): FileSummary {
       return {
         profile: meta('profile') ?? '',
         planJson: meta('made'), // The row 'made' stores how the cluster was made.
+        timeZone: meta('timeZone'),
         origin: meta('origin'),
         nowMs: Number(meta('nowMs')),
         lastCommand: cause?.kind === 'command' ? cause.words : [],

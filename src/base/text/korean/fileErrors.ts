@@ -97,6 +97,11 @@ export const fileErrorSentences = {
   'KAFKA_LAB_FROM must be here, inside or outside, not {0}':
     'KAFKA_LAB_FROM은 here, inside, outside 중 하나여야 합니다(현재 {0})',
   'The shell has already ended, so it cannot run: {0}': '셸이 이미 종료되어 실행할 수 없습니다: {0}',
+  'this command does not end: {0}. {1}': '이 명령이 완성되지 않았습니다: {0}. {1}',
+  'End the here-document with its word alone on a line, without spaces':
+    'here-document의 종료 단어를 공백 없이 한 줄에 단독으로 쓰세요',
+  'Close each quote and loop, and begin each further line with "> "':
+    '따옴표와 반복문을 모두 닫고, 이어지는 줄은 "> "로 시작하세요',
   'This command ended the shell: {0}': '이 명령이 셸을 종료했습니다: {0}',
   'This command did not finish within {0} s: {1}': '이 명령이 {0}초 안에 끝나지 않았습니다: {1}',
   'The clock is manual, so sleep does not move it. Add "clock: script" to the front matter, or --clock script to init':

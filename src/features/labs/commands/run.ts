@@ -12,6 +12,7 @@ import type { Difference } from '../runBlocks';
 import { differencesIn, type RunnableFile, runFile } from '../runFile';
 import { withShell } from '../sandbox';
 import { languageOf, originalOf, translationsOf } from '../translation';
+import { unfinishedCommandProblem } from '../unfinishedCommand';
 import { updatedText, withBlocksOf } from '../update';
 import { type ConsentOptions, namingLineIn, requireConsent } from './consent';
 import { diffAdvice, differenceLine } from './differenceLine';
@@ -40,6 +41,7 @@ export async function run(context: CliContext, file: string, options: RunOptions
   await requireConsent(context, file, commands, options);
   const results = await namingLineIn(file, runFile(withShell(context, options.shell), { text, lab }));
   const allDifferences = differencesIn(results);
+  if (options.update || options.format !== 'json') refuseUnfinishedCommands(file, allDifferences);
   const isStrict = options.strict || isBundledLab(file, context.packageFolder);
   const warnings = allDifferences.filter(({ isTeachingText }) => isTeachingText && !isStrict);
   const differences = allDifferences.filter((each) => !warnings.includes(each));
@@ -67,6 +69,14 @@ export async function run(context: CliContext, file: string, options: RunOptions
       diffAdvice(file),
     ]);
   if (options.update) await update(context, file, text, updatedText(text, groups, results), options);
+}
+
+/** A lab that shows the shell's message about such a command has no difference there, and still passes. */
+function refuseUnfinishedCommands(file: string, differences: readonly Difference[]): void {
+  for (const { command, line } of differences) {
+    const problem = unfinishedCommandProblem(command);
+    if (problem) throw new CliRefusal(['{0}: {1}', `${file}:${line}`, problem]);
+  }
 }
 
 /**

@@ -17,6 +17,8 @@ import {
   type ToolResult,
 } from '../../interfaces/shell';
 import { clusterKindCommand, dockerNames } from '../../process/dockerNames';
+import { mayChangeClockMode } from '../../process/scriptClock';
+import { scriptOnPath, writeClockPrograms } from './clockPrograms';
 import { DockerGuard } from './dockerGuard';
 
 const defaultTimeoutMs = 60_000;
@@ -42,9 +44,9 @@ export class LabBash implements LabShell {
     folder: string,
     tools: ReadonlyMap<string, LabTool>,
     private readonly runTool: (call: ToolCall) => Promise<ToolResult>,
-    linksFolder: string,
+    private readonly linksFolder: string,
     private readonly timeoutMs = defaultTimeoutMs,
-    _clock?: ShellTools['clock'],
+    clock?: ShellTools['clock'],
   ) {
     this.callsFolder = join(folder, '.calls');
     const work = join(folder, 'work');
@@ -54,6 +56,7 @@ export class LabBash implements LabShell {
       ? new DockerGuard(join(folder, '.docker'), linksFolder, join(linksFolder, 'kafka-lab'))
       : undefined;
     guard?.putOnPath();
+    if (clock) writeClockPrograms(linksFolder, join(linksFolder, 'kafka-lab'), { runsTools: true });
     // The shell does not inherit these three environment variables. It inherits the others, unless `env` sets them.
     const { KAFKA_LAB_HOME: _home, KAFKA_LAB_FROM: _from, BASH_ENV: _bashEnv, ...inherited } = process.env;
     this.bash = spawn('bash', ['--norc', '--noprofile', '-c', script(tools, guard)], {
@@ -154,6 +157,7 @@ export class LabBash implements LabShell {
       input,
     });
     if (this.hasExited) return;
+    if (mayChangeClockMode.test(argv[0] ?? '')) scriptOnPath(this.linksFolder)?.forgetClockMode();
     const prints = texts.map(
       ({ stream, text }) => `printf %s ${shellQuote(text.replaceAll('\0', ''))}${stream === 2 ? ' >&2' : ''}\n`,
     );

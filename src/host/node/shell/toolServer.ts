@@ -11,6 +11,7 @@ import type { ShellTools, StubCall } from '../../interfaces/shell';
 import { runWithState } from '../../process/commandState';
 import { containerFilesVariable, dockerNames } from '../../process/dockerNames';
 import { removeIfExists, removeTree } from '../removal';
+import { writeClockPrograms } from './clockPrograms';
 import { DockerGuard } from './dockerGuard';
 import { stubScript, ToolStub } from './toolStub';
 
@@ -84,6 +85,7 @@ function writeStubs(folder: string, tools: ShellTools, toolsFolder: string): { s
   const docker = new DockerGuard(join(folder, 'docker'), stubs, join(toolsFolder, 'kafka-lab'), '../stub');
   writeFileSync(join(folder, 'stub'), stubScript(folder, toolsFolder, docker.programs), { mode: 0o700 });
   for (const name of tools.names) for (const link of [name, `${name}.sh`]) symlinkSync('../stub', join(stubs, link));
+  writeClockPrograms(stubs, join(toolsFolder, 'kafka-lab'), { runsTools: true });
   return { stubs, docker };
 }
 

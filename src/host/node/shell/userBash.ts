@@ -29,12 +29,13 @@ export async function runBashScript(script: Script, tools: ShellTools): Promise<
       BASH_ENV ? `BASH_ENV=${shellQuote(BASH_ENV)}; [ ! -r "$BASH_ENV" ] || . "$BASH_ENV"` : 'unset BASH_ENV',
       ...(usesCompose ? [dockerSetUp(server)] : []),
     ];
+    const TZ = tools.clock?.(tools.streams.output)?.timeZone ?? process.env.TZ;
     const setUpFile = join(server.folder, 'set-up');
     writeFileSync(setUpFile, setUp.join('\n'));
     return waitAndForwardSignals(() =>
       spawn('bash', ['--', file, ...(script.file?.args ?? [])], {
         cwd: folder,
-        env: { ...process.env, PATH: pathWith(server), BASH_ENV: setUpFile },
+        env: { ...process.env, PATH: pathWith(server), BASH_ENV: setUpFile, TZ },
         stdio: [script.file ? 'inherit' : 'ignore', 'inherit', 'inherit'],
       }),
     );

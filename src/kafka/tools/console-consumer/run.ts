@@ -10,6 +10,7 @@ import { skipToGroupTimer } from '../groupTimer';
 import { classLoadingException } from '../namedClass';
 import { printLog } from '../output';
 import { type PausingWork, runWithPauses } from '../pausingWork';
+import { pollInScript } from '../pollInScript';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -97,17 +98,20 @@ function* consume(
   maxMessages: number,
   format: Formatter,
 ): PausingWork<ConsumeResult> {
+  const sleep = timeoutMs ? context.joinScript?.() : undefined;
   let count = 0;
   while (maxMessages === unlimited || count < maxMessages) {
-    let record: ConsumedRecord | undefined;
+    let record: ConsumedRecord | number | undefined;
     try {
       // With a timeout of 0 the tool does not fetch anything.
-      record = timeoutMs === 0 ? undefined : consumer.poll(timeoutMs ?? 0);
+      if (timeoutMs !== 0)
+        record = sleep ? yield* pollInScript(context, consumer, timeoutMs!, sleep) : consumer.poll(timeoutMs ?? 0);
     } catch (error) {
       if (!(error instanceof ConsumerFailure)) throw error;
       logError(context, 'Error processing message, terminating consumer process: ', error.thrown);
       return { count, exitCode: 0 };
     }
+    if (typeof record === 'number') return { count, exitCode: record };
     let exitCode: number | undefined;
     if (record) {
       count++;

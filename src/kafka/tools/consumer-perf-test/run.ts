@@ -17,6 +17,7 @@ import {
 import type { ToolVersion } from '../../parsing/toolVersion';
 import { nullPointerException } from '../javaExceptions';
 import { type PausingWork, runWithPauses } from '../pausingWork';
+import { pollInScript } from '../pollInScript';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -123,10 +124,13 @@ function* readRecords(
 ): PausingWork<number | undefined> {
   const { clock } = context.environment;
   const isLive = context.beginPacing(/* needsEvenRate */ false) === 'real-time';
+  const sleep = context.isClockManual ? context.joinScript?.() : undefined;
   try {
     // With a timeout of 0 no consumer can join its group.
     while (timeoutMs > 0 && progress.recordCount < numRecords) {
-      const record = isLive ? yield* pollInRealTime(context, consumer, timeoutMs) : consumer.poll(timeoutMs);
+      let record: ConsumedRecord | number | undefined;
+      if (sleep) record = yield* pollInScript(context, consumer, timeoutMs, sleep);
+      else record = isLive ? yield* pollInRealTime(context, consumer, timeoutMs) : consumer.poll(timeoutMs);
       if (typeof record === 'number') return record;
       if (!record) break;
       const bytes = (record.key?.length ?? 0) + (record.value?.length ?? 0);

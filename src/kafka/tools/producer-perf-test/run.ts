@@ -10,7 +10,15 @@ import { TransactionalProducer } from '../../clients/producer/transactionalProdu
 import type { ToolVersion } from '../../parsing/toolVersion';
 import { failAsJvmDoes } from '../failures';
 import { printLines } from '../output';
-import { choosePacing, finishSecond, loadLimits, PacedLoad, recordsAtRateZero, waitForSignal } from '../pacedLoad';
+import {
+  canBeStopped,
+  choosePacing,
+  finishSecond,
+  loadLimits,
+  PacedLoad,
+  recordsAtRateZero,
+  waitForSignal,
+} from '../pacedLoad';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -42,7 +50,7 @@ async function runTest(context: ToolContext, options: ProducerPerfTestOptions): 
   const pacing = options.throughput > 0 ? choosePacing(context, options.producerProperties) : undefined;
   const { payloadOf, meanBytes } = readPayloads(context, options);
   // A record larger than the heap needs no limit: the run fails before it writes (see `allocationError`).
-  if (pacing !== 'real-time' && meanBytes <= maxRecordBytesInHeap) checkLimits(options, meanBytes);
+  if (!canBeStopped(pacing) && meanBytes <= maxRecordBytesInHeap) checkLimits(options, meanBytes);
   const properties = new Map(options.producerProperties);
   if (options.transactionDurationMs !== undefined && !properties.has('transactional.id'))
     properties.set('transactional.id', `performance-producer-${context.environment.clock.nowMs}`);

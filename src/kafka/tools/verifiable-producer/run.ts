@@ -9,7 +9,15 @@ import type { ArgparseTool } from '../../parsing/argparseTool';
 import type { Properties } from '../../parsing/keyValues';
 import { failAsJvmDoes } from '../failures';
 import { parseOrShowHelp, readVerifiableClientConfig } from '../optionChecks';
-import { choosePacing, finishSecond, loadLimits, PacedLoad, recordsAtRateZero, waitForSignal } from '../pacedLoad';
+import {
+  canBeStopped,
+  choosePacing,
+  finishSecond,
+  loadLimits,
+  PacedLoad,
+  recordsAtRateZero,
+  waitForSignal,
+} from '../pacedLoad';
 import { runCommand } from '../runCommand';
 import { orThrow } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -76,9 +84,9 @@ async function produce(context: ToolContext, options: VerifiableProducerOptions)
   const maxMessages = stalls ? recordsAtRateZero : options.maxMessages;
   const isEndless = maxMessages < 0 || maxMessages > loadLimits.records;
   const pacing = throughput > 0 || isEndless ? choosePacing(context, options.properties) : undefined;
-  if (isEndless && pacing !== 'real-time')
+  if (isEndless && !canBeStopped(pacing))
     throw new LimitReached('A simulated producer cannot run forever. Set --max-messages to at most 1,000,000.');
-  if (pacing !== 'real-time') spendWork(maxMessages * workUnitsPer.record);
+  if (!canBeStopped(pacing)) spendWork(maxMessages * workUnitsPer.record);
   const { clock } = context.environment;
   const printEvent = (name: string, fields: object = {}) => {
     context.out(JSON.stringify({ timestamp: clock.nowMs, name, ...fields }));

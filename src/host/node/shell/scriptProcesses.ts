@@ -1,0 +1,69 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { unlessFailed } from '../../../base/unlessFailed';
+
+/** The process that has started a script, or whose `cluster.env` the script has. */
+export interface ScriptOwner {
+  readonly id: number;
+  readonly runsTools: boolean;
+}
+
+interface ListedProcess {
+  readonly id: number;
+  readonly parentId: number;
+  /** The first letter of what `ps` shows. */
+  readonly state: string;
+}
+
+/** Whether a process computes, or waits only for the processor or the disk. */
+export const isWorking = ({ state }: ListedProcess): boolean => 'RDU'.includes(state);
+
+/**
+ * The other processes of the script to which this process belongs. Empty on a system that lists no processes.
+ * Undefined if this process no longer descends from the owner.
+ */
+export function otherProcessesOfScript(owner: ScriptOwner): readonly ListedProcess[] | undefined {
+  const all = new Map(allProcesses().map((each) => [each.id, each]));
+  if (!all.has(process.pid)) return [];
+  let root = all.get(process.pid);
+  // A test may run several scripts, and other programs beside them.
+  while (root && (owner.runsTools ? root.id : root.parentId) !== owner.id) {
+    root = root.id > 1 ? all.get(root.parentId) : undefined;
+  }
+  if (!root) return undefined;
+  const found = [root];
+  for (const { id } of found) found.push(...[...all.values()].filter(({ parentId }) => parentId === id));
+  return found.filter(({ id, state }) => id !== process.pid && state !== 'Z').map(withBusiestThread);
+}
+
+/** Linux gives the state of a process's first thread, which may wait for another one. */
+function withBusiestThread(listed: ListedProcess): ListedProcess {
+  const threads = unlessFailed(() => processesIn(`/proc/${listed.id}/task`)) ?? [];
+  return { ...listed, state: (threads.find(isWorking) ?? listed).state };
+}
+
+function allProcesses(): readonly ListedProcess[] {
+  if (process.platform === 'win32') return [];
+  return existsSync('/proc/self/stat') ? processesIn('/proc') : processesFromPs();
+}
+
+function processesIn(folder: string): readonly ListedProcess[] {
+  const found: ListedProcess[] = [];
+  for (const id of readdirSync(folder).map(Number).filter(Number.isInteger)) {
+    const text = unlessFailed(() => readFileSync(`${folder}/${id}/stat`, 'utf8'));
+    // The fields follow the program's name, which may contain anything.
+    const [state, parentId] = text?.slice(text.lastIndexOf(')') + 2).split(' ', 2) ?? [];
+    if (state) found.push({ id, parentId: Number(parentId), state });
+  }
+  return found;
+}
+
+/** For macOS. */
+export function processesFromPs(): readonly ListedProcess[] {
+  const { stdout, pid } = spawnSync('/bin/ps', ['-A', '-o', 'pid=', '-o', 'ppid=', '-o', 'stat='], {
+    encoding: 'utf8',
+  });
+  const rows = [...(stdout ?? '').matchAll(/^ *(\d+) +(\d+) +(\S)/gm)];
+  const found = rows.map(([, id, parentId, state]) => ({ id: Number(id), parentId: Number(parentId), state: state! }));
+  return found.filter(({ id }) => id !== pid);
+}
