@@ -6,6 +6,7 @@ id: ${id}
 title: ${title}
 minutes: 10
 profiles: [4.3-kraft]
+clock: script
 brokers: 3
 seed: 7
 requires: [a-topic]
