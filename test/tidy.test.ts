@@ -118,7 +118,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     ...inSim('model/listeners', 'model/time', 'model/topicNames'),
   ],
 
-  'features/command': [...forCommands, 'kafka/clients/environment', 'kafka/clients/versions'],
+  'features/command': [...forCommands, 'kafka/tools/tool', 'kafka/clients/environment', 'kafka/clients/versions'],
   'features/clock': [...forCommands, 'features/labs/checks', 'features/labs/commands/assert', 'features/overview'],
   'features/compose': forCommands,
   'features/completion/commandLine': [

@@ -6,8 +6,7 @@ import { clockModes } from '../../sim/model/time';
 import { currentPaths } from '../../storage/locations/clusterPaths';
 import { type ClockMode, seededStartMs } from '../../storage/sessions/clock';
 import { withSession } from '../../storage/sessions/openSessions';
-import { firstBytes, headerBytes, versionIn } from '../../storage/store/clusterFile';
-import { schemaVersion } from '../../storage/store/fileLayout';
+import { hasCurrentLayout } from '../../storage/store/clusterFile';
 
 const advance = (ms: number): string[] => ['kafka-lab', 'clock', 'advance', `${ms}ms`];
 
@@ -25,7 +24,7 @@ export const shellClocks = {
   },
   user: (output) => {
     // `date` must not migrate the file of an earlier release.
-    if (unlessFailed(() => versionIn(firstBytes(currentPaths.path, headerBytes))) !== schemaVersion) return undefined;
+    if (!unlessFailed(() => hasCurrentLayout(currentPaths.path))) return undefined;
     const clock = clusterClock(output, ['script']);
     return clock?.advance ? clock : undefined;
   },

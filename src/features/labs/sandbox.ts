@@ -13,10 +13,10 @@ import { dockerNames } from '../../host/process/dockerNames';
 import { toolNames } from '../../kafka/tools/registry';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { type NamedFiles, plainFilesIn } from '../../storage/files/preparedFiles';
-import { restoreCluster, saveCluster } from '../../storage/files/savedClusters';
+import { saveCluster } from '../../storage/files/savedClusters';
 import { clusterFileIn, homeFolderName, isPartOfCluster } from '../../storage/locations/clusterPaths';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
-import { closeSessions } from '../../storage/sessions/openSessions';
+import { closeSessions, closeSessionsOf } from '../../storage/sessions/openSessions';
 import { shellClocks } from '../command/shellClock';
 import { parseDirectCall } from './directCall';
 import type { FrontMatter } from './lab';
@@ -236,8 +236,9 @@ export class Sandbox {
     if (this.startedShell?.hasJobs) saveCluster(this.cluster, copy);
     else fileSystem().copy(this.cluster, copy);
     return () => {
-      if (this.startedShell?.hasJobs) restoreCluster(copy, this.cluster);
-      else fileSystem().copy(copy, this.cluster);
+      this.startedShell?.abandonJobs?.();
+      closeSessionsOf((command, path) => this.boxed?.computer.commands.has(command) ?? path === this.cluster);
+      fileSystem().copy(copy, this.cluster);
     };
   }
 }

@@ -156,7 +156,10 @@ class LabRun {
     // A block without a variant's label shows the output of the first variant. Other variants skip the comparison.
     if (!showsOutputOfVariant(this.scenario, block)) return;
     for (const { command, ...difference } of differencesOf(output))
-      this.findings.push({ ...difference, message: unfinishedCommandProblem(command) ?? verbatim(`$ ${command}`) });
+      this.findings.push({
+        ...difference,
+        message: unfinishedCommandProblem({ command, ...difference }) ?? verbatim(`$ ${command}`),
+      });
   }
 
   private trackHints(hints: readonly Hint[]): void {

@@ -1,5 +1,5 @@
 import { confineTo, currentHost, type Host } from '../host';
-import type { Environment, Processes } from '../interfaces/processes';
+import type { CommandState, Environment, Processes } from '../interfaces/processes';
 import type { Shell } from '../interfaces/shell';
 import { posixPaths } from '../memory/posixPaths';
 import { portableShell } from '../portableShell';
@@ -13,6 +13,8 @@ import { type Layout, Mounts } from './mounts';
  */
 export class SimulatedComputer {
   readonly mounts: Mounts;
+  /** The commands that have run on this computer. */
+  readonly commands = new WeakSet<CommandState>();
   private readonly host: Host;
 
   constructor(
@@ -61,6 +63,7 @@ export class SimulatedComputer {
     const own: Partial<Processes> = {
       runWithState: (state, action) =>
         outer.runWithState(state, () => {
+          this.commands.add(state);
           confineTo(state, this.host);
           return action();
         }),

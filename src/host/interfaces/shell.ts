@@ -86,6 +86,8 @@ export interface LabShell {
   close(): void | Promise<void>;
   /** Whether jobs of `&` run in this process. They may have the cluster's file open. */
   readonly hasJobs?: boolean;
+  /** These jobs do no more work. They end before the next command, and their last output is dropped. */
+  abandonJobs?(): void;
 }
 
 /** A command that the user's shell has asked for. */

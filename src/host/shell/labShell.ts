@@ -27,6 +27,7 @@ export class PortableLabShell implements LabShell {
   /** The command that runs the lab. `runTool` belongs to it. */
   private caller: CommandState = currentCommand();
   private hasEnded = false;
+  private hasAbandonedJobs = false;
 
   constructor(
     private readonly system: ShellSystem & { readonly processes: Processes },
@@ -52,6 +53,8 @@ export class PortableLabShell implements LabShell {
 
   async run(command: string): Promise<ShellResult> {
     if (this.hasEnded) throw new ShellEndedError(['The shell has already ended, so it cannot run: {0}', command]);
+    if (this.hasAbandonedJobs) await this.session.killJobs();
+    this.hasAbandonedJobs = false;
     this.caller = currentCommand();
     this.session.time.unmovedSleepMs = 0;
     const printed = new Collector();
@@ -70,6 +73,10 @@ export class PortableLabShell implements LabShell {
   close(): Promise<void> {
     this.hasEnded = true;
     return this.session.killJobs();
+  }
+
+  abandonJobs(): void {
+    this.hasAbandonedJobs = true;
   }
 
   get hasJobs(): boolean {
@@ -97,7 +104,7 @@ export class PortableLabShell implements LabShell {
   private async answer({ name, argv, folder, environment }: StubCall, streams: Streams): Promise<number> {
     const { KAFKA_LAB_HOME: home = '', KAFKA_LAB_FROM: from = '' } = environment;
     const words = { folder, home, from, name, argv };
-    // Labs with a manual clock have output from a pipeline whose tools run one after the other.
+    // With a manual clock and no jobs, a pipeline's tools run one after the other. Users' labs expect that order.
     if (this.session.time.isSimulated && (this.hasJobs || this.session.clock.advance)) {
       const { sleep, script } = currentCommand();
       const call = { ...words, input: new Uint8Array(), inScript: { environment, sleep, script, streams } };

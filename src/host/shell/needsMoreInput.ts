@@ -32,6 +32,10 @@ function tokensOf(pieces: readonly ShellPiece[]): string[] {
     if (isWordPart && isInWord) tokens.push(tokens.pop() + source);
     else if (isWordPart || isOperator) tokens.push(source);
     isInWord = isWordPart;
+    // The piece for `$((a * (b + c)))` ends before the last bracket.
+    if (/^\$?\(\(/.test(source)) {
+      for (let open = source.split('(').length - source.split(')').length; open > 0; open--) tokens.push('(');
+    }
   }
   return tokens;
 }

@@ -159,6 +159,11 @@ export function closeSessions(): void {
   timeZones.delete(currentCommand());
 }
 
+/** Closes the sessions of commands that are being killed. Their next use of a session throws. */
+export function closeSessionsOf(isKilled: (command: CommandState, path: string) => boolean): void {
+  for (const [session, { command, path }] of openFiles) if (isKilled(command, path)) close(session);
+}
+
 function close(session: ClusterSession): void {
   openFiles.delete(session);
   session.close();

@@ -4,7 +4,7 @@ import { journalSuffixes } from '../../host/files/ownership';
 import { unlessMissing } from '../../host/files/unlessMissing';
 import { fileSystem } from '../../host/host';
 import type { OpenFile } from '../../host/interfaces/files';
-import { applicationId } from './fileLayout';
+import { applicationId, schemaVersion } from './fileLayout';
 
 /** The byte offsets of the application id and of the schema version (user_version) in SQLite's file header. */
 const applicationIdOffset = 68;
@@ -52,6 +52,11 @@ export function requireReplaceableCluster(path: string): void {
 /** Whether the file starts like a cluster's file. */
 export function isClusterFile(path: string): boolean {
   return applicationIdIn(firstBytes(path, headerBytes)) === applicationId;
+}
+
+/** Whether a cluster's file opens without a migration. */
+export function hasCurrentLayout(path: string): boolean {
+  return versionIn(firstBytes(path, headerBytes)) === schemaVersion;
 }
 
 /** The application id in a SQLite header; undefined if the file is not a SQLite database. */

@@ -19,8 +19,8 @@ test.each([
   ['timeout 5 sleep 60; echo $? $SECONDS', '124 5\n'],
   ['sleep 9 | { read -t 4; echo $? $SECONDS; }', '142 4\n'],
   [
-    'sleep 1h; echo a > a; sleep 3d; echo b > b; echo c > c; date -r a +%R; find . -name a -mtime +2; find b -mtime +2; ls -t',
-    '01:00\n./a\nc\nb\na\n',
+    'sleep 1h; echo a > a; sleep 3d; echo b > b; echo c > c; date -r a +%R; find a b -mtime +2; ls -t',
+    '01:00\na\nc\nb\na\n',
   ],
   [
     'echo a > /tmp/a; chmod +x /tmp/a; mv /tmp/a ~/b; stat -c %a "$PWD/b"; ls -l b | grep -o "Jan.*"',

@@ -27,6 +27,7 @@ function writeLab(commands: string, clock = 'manual'): string {
 test.each([
   ['$ for t in a b; do\n  echo $t\ndone', 'begin each further line with "> "'],
   ['$ echo a |\n  grep a', 'begin each further line with "> "'],
+  ['$ [[ -n a\n]]', 'begin each further line'],
   ['$ echo "a\nb', 'Close each quote'],
   ['$ cat > c <<EOF\nacks=all\nEOF ', 'End the here-document'],
 ])('--update refuses %j, and leaves the file alone', (commands, advice) => {
@@ -39,7 +40,8 @@ test.each([
 });
 
 test('a loop that waits for a manual clock gets its line and the option that helps', () => {
-  const loop = `$ kafka-lab broker kill 1\n$ until kafka-topics ${topic} --describe | grep -q 'Leader: 2'; do sleep 9; done`;
+  const hasFailedOver = `kafka-topics ${topic} --describe | grep -q 'Leader: 2'`;
+  const loop = `$ kafka-lab broker kill 1\n$ until ${hasFailedOver}; do sleep 9; done`;
   writeLab(loop);
   expect(lab('run mine.md').stderr).toMatch(/^mine\.md:15: .*The clock is manual.*"clock: script"/);
   writeLab(loop, 'script');

@@ -73,9 +73,9 @@ export async function run(context: CliContext, file: string, options: RunOptions
 
 /** A lab that shows the shell's message about such a command has no difference there, and still passes. */
 function refuseUnfinishedCommands(file: string, differences: readonly Difference[]): void {
-  for (const { command, line } of differences) {
-    const problem = unfinishedCommandProblem(command);
-    if (problem) throw new CliRefusal(['{0}: {1}', `${file}:${line}`, problem]);
+  for (const difference of differences) {
+    const problem = unfinishedCommandProblem(difference);
+    if (problem) throw new CliRefusal(['{0}: {1}', `${file}:${difference.line}`, problem]);
   }
 }
 

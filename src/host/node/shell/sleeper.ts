@@ -9,7 +9,7 @@ import { processExists } from '../runningProcess';
 import { isWorking, otherProcessesOfScript, type ScriptOwner } from './scriptProcesses';
 
 // A real bash follows the rule of our own shell: the clock moves when no part of the script works, and only to the
-// earliest end of a sleep. Each sleeper has an empty file, whose name is that end and its process id.
+// earliest end of a sleep. Each sleeper has an empty file, whose name has the fields of its `Sleep`.
 
 const pollMs = 10;
 /** One list of processes can miss the moment between two commands. */
@@ -19,10 +19,12 @@ const minPatienceMs = 10_000;
 
 interface Sleep {
   readonly untilMs: number;
+  readonly sinceMs: number;
   readonly id: number;
 }
 
-const isBefore = (one: Sleep, other: Sleep): boolean => (one.untilMs - other.untilMs || one.id - other.id) < 0;
+const isBefore = (one: Sleep, other: Sleep): boolean =>
+  (one.untilMs - other.untilMs || one.sinceMs - other.sinceMs || one.id - other.id) < 0;
 
 /** See `BashSleeper`. */
 export class Sleeper implements BashSleeper {
@@ -55,7 +57,7 @@ export class Sleeper implements BashSleeper {
       signal = await currentCommand().sleep(0);
       if (signal === undefined && !shouldWake?.()) return false;
       // Others must wait while the woken tool works.
-      this.announce(this.nowMs());
+      this.announce(0);
       this.sleepsAtTurn = undefined;
       return true;
     });
@@ -68,7 +70,7 @@ export class Sleeper implements BashSleeper {
   }
 
   private async waitForTurn(ms: number, endsEarly: () => Promise<boolean>): Promise<void> {
-    const own = this.announce(this.nowMs() + ms);
+    const own = this.announce(ms);
     const last = { sleeps: '', changedMs: 0, awake: '' };
     for (let quiet = 0; !(await endsEarly()); ) {
       const sleeps = this.otherSleeps();
@@ -91,18 +93,22 @@ export class Sleeper implements BashSleeper {
     }
   }
 
-  private announce(untilMs: number): Sleep {
-    const file = join(this.folder, `${untilMs}_${process.pid}`);
+  private announce(ms: number): Sleep {
+    const sinceMs = this.nowMs();
+    const untilMs = sinceMs + ms;
+    const file = join(this.folder, `${untilMs}_${sinceMs}_${process.pid}`);
     // The folder is gone if the script has ended.
     unlessFailed(() => writeFileSync(file, ''));
     if (file !== this.ownFile) this.end();
     this.ownFile = file;
-    return { untilMs, id: process.pid };
+    return { untilMs, sinceMs, id: process.pid };
   }
 
   private otherSleeps(): readonly Sleep[] {
     const names = unlessFailed(() => readdirSync(this.folder)) ?? [];
-    const sleeps = names.map((name) => name.split('_').map(Number)).map(([untilMs = 0, id = 0]) => ({ untilMs, id }));
+    const sleeps = names
+      .map((name) => name.split('_').map(Number))
+      .map(([untilMs = 0, sinceMs = 0, id = 0]) => ({ untilMs, sinceMs, id }));
     return sleeps.filter(({ id }) => id !== process.pid && processExists(id));
   }
 }
