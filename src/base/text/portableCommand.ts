@@ -1,5 +1,5 @@
 import { withoutScriptEnding } from './commandNames';
-import { type ShellPiece, scanShell, splitShellWords } from './typedWords';
+import { shellTokens, splitShellWords } from './typedWords';
 
 // What bash, cmd and PowerShell read in the same way. The lists allow only what is known to be safe. For example,
 // PowerShell splits an unquoted word at a comma, and splits -a.b and -a:b. It also drops an empty word, and it passes a
@@ -15,29 +15,16 @@ const quotedWord = /^(?!--?$)[\p{L}\p{N} _.,:;=/+@*?()[\]{}#'-]+$/u;
  */
 export function portableCommand(command: string): string | undefined {
   if (splitShellWords(command).needsShell) return undefined;
-  const [first, ...args] = wordsOf(command);
+  const [first, ...args] = shellTokens(command).filter(({ kind }) => kind === 'word');
   // Windows would open a name with .sh as a document.
-  const name = withoutScriptEnding(first?.value ?? '');
+  const name = withoutScriptEnding(first?.text ?? '');
   if (!programName.test(name)) return undefined;
   const words = [name];
-  for (const { value, isQuoted } of args) {
+  for (const { text: value, pieces } of args) {
+    const isQuoted = pieces.some(({ kind }) => kind === 'quoted');
     if (!isQuoted && bareWord.test(value)) words.push(value);
     else if (quotedWord.test(value)) words.push(`"${value}"`);
     else return undefined;
   }
   return words.join(' ');
-}
-
-function wordsOf(command: string): { value: string; isQuoted: boolean }[] {
-  const words: ShellPiece[][] = [[]];
-  for (const piece of scanShell(command)) {
-    if (piece.kind === 'blank') words.push([]);
-    else if (piece.kind !== 'continuation') words.at(-1)!.push(piece);
-  }
-  return words
-    .filter((pieces) => pieces.length > 0)
-    .map((pieces) => ({
-      value: pieces.map(({ value }) => value).join(''),
-      isQuoted: pieces.some(({ kind }) => kind === 'quoted'),
-    }));
 }

@@ -92,6 +92,41 @@ function hereBody(rest: string, start: ShellPiece): ShellPiece {
   return { kind: 'hereBody', source, value: source, isUnfinished: end < 0 };
 }
 
+/** A whole word, or a piece between words. */
+export interface ShellToken {
+  readonly kind: 'word' | ShellPiece['kind'];
+  /** A word without its quotes and backslashes. Other tokens have their source. */
+  readonly text: string;
+  readonly pieces: readonly ShellPiece[];
+}
+
+/** Joins the pieces of each word, and drops the continuations. */
+export function shellTokens(text: string): readonly ShellToken[] {
+  const tokens: { kind: ShellToken['kind']; text: string; pieces: ShellPiece[] }[] = [];
+  for (const piece of scanShell(text)) {
+    if (piece.kind === 'continuation') continue;
+    const last = tokens.at(-1);
+    if (!isWordPart(piece)) tokens.push({ kind: piece.kind, text: piece.source, pieces: [piece] });
+    else if (last?.kind !== 'word') tokens.push({ kind: 'word', text: piece.value, pieces: [piece] });
+    else {
+      last.text += piece.value;
+      last.pieces.push(piece);
+    }
+  }
+  return tokens;
+}
+
+/** The words of each command in a pipe or a list, without the files of redirections. */
+export function simpleCommandsOf(text: string): readonly (readonly string[])[] {
+  const commands: string[][] = [[]];
+  const tokens = shellTokens(text).filter((token) => token.kind !== 'blank' && token.text !== '2>&1');
+  for (const [at, token] of tokens.entries()) {
+    if (token.kind === 'separator') commands.push([]);
+    if (token.kind === 'word' && tokens[at - 1]?.kind !== 'redirection') commands.at(-1)!.push(token.text);
+  }
+  return commands;
+}
+
 /** Whether a command ends in a backslash, or a here-document or a quote is not closed. */
 export function needsMoreLines(command: string): boolean {
   return scanShell(command).some(({ isUnfinished }) => isUnfinished);
@@ -111,15 +146,15 @@ export const isPlainWord = (text: string): boolean => !/[\s\\'"|&;<>()$`*?[\]{}~
 
 /** Splits a text into words at spaces and line ends, with quotes and backslashes as in POSIX shells. */
 export function splitShellWords(line: string): TypedWords {
-  const pieces = scanShell(line).filter(({ kind }) => kind !== 'continuation');
+  const tokens = shellTokens(line);
   const words: string[] = [];
   let isOpen = false;
-  for (const piece of pieces) {
-    const isSpace = piece.kind === 'blank' || piece.source === '\n';
-    if (!isSpace) words.push((isOpen ? words.pop() : '') + (isWordPart(piece) ? piece.value : piece.source));
+  for (const { kind, text } of tokens) {
+    const isSpace = kind === 'blank' || (kind !== 'word' && text === '\n');
+    if (!isSpace) words.push((isOpen ? words.pop() : '') + text);
     isOpen = !isSpace;
   }
-  return { words, isOpen, needsShell: pieces.some(needsShell) };
+  return { words, isOpen, needsShell: tokens.some(({ pieces }) => pieces.some(needsShell)) };
 }
 
 function needsShell({ kind, source, isUnfinished }: ShellPiece): boolean {

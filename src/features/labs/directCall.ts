@@ -1,6 +1,7 @@
 import { withoutScriptEnding } from '../../base/text/commandNames';
+import type { ShellToken } from '../../base/text/typedWords';
 import { toolNames } from '../../kafka/tools/registry';
-import { type Token, tokensOf } from './literalCommand';
+import { tokensOf } from './literalCommand';
 
 /**
  * A command that needs no shell. It calls one of the package's tools with `input` as standard input, or it writes a
@@ -20,7 +21,7 @@ const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '\\': '\\'
 export function parseDirectCall(command: string): DirectCall | undefined {
   const tokens = /<<|\d>(?!&1)/.test(command) ? undefined : tokensOf(command);
   if (!tokens) return undefined;
-  const isWord = ({ kind }: Token) => kind === 'word';
+  const isWord = ({ kind }: ShellToken) => kind === 'word';
   const words = tokens.map(({ text }) => text);
   const operatorIndex = tokens.findIndex((token) => !isWord(token));
   if (operatorIndex < 0) return callOf(words, '');

@@ -1,5 +1,5 @@
 import { withoutScriptEnding } from '../../base/text/commandNames';
-import { type ShellPiece, scanShell } from '../../base/text/typedWords';
+import { type ShellPiece, type ShellToken, shellTokens } from '../../base/text/typedWords';
 import { dockerNames } from '../../host/process/dockerNames';
 import { tools } from '../../kafka/tools/registry';
 
@@ -9,9 +9,6 @@ import { tools } from '../../kafka/tools/registry';
 const plainChar = /^[\w@%+=:,./-]$/;
 /** Commands that only print. */
 const printers = ['echo', 'printf', 'cat', 'true', 'false', 'sleep', 'grep', 'jq', 'wc', 'head', 'tail', 'cut', 'tr'];
-
-/** A part of a command, as a shell reads it. */
-export type Token = { readonly kind: 'word' | 'separator' | 'redirection'; readonly text: string };
 
 /** Names of the simulated tools, such as kafka-topics, that occur anywhere in a command. */
 export function toolsIn(command: string): readonly string[] {
@@ -39,26 +36,12 @@ function leavesShellAlone(name: string): boolean {
 }
 
 /** The words, separators and redirections of a command. Undefined if only a shell can know them. */
-export function tokensOf(text: string): readonly Token[] | undefined {
-  const tokens: Token[] = [];
-  let word: string | undefined;
-  const finishWord = () => {
-    if (word !== undefined) tokens.push({ kind: 'word', text: word });
-    word = undefined;
-  };
-  for (const piece of scanShell(text)) {
-    const { kind, source, value } = piece;
-    if (kind === 'continuation') continue;
-    if (!isLiteral(piece)) return undefined;
-    if (kind === 'quoted' || kind === 'character') {
-      word = (word ?? '') + value;
-      continue;
-    }
-    finishWord();
-    if (kind === 'separator' || (kind === 'redirection' && source !== '2>&1')) tokens.push({ kind, text: source });
-  }
-  finishWord();
-  return tokens;
+export function tokensOf(text: string): readonly ShellToken[] | undefined {
+  const tokens = shellTokens(text);
+  if (!tokens.every(({ pieces }) => pieces.every(isLiteral))) return undefined;
+  return tokens.filter((token) =>
+    token.kind === 'redirection' ? token.text !== '2>&1' : token.kind === 'word' || token.kind === 'separator',
+  );
 }
 
 /** Whether the piece has one of the simple forms whose meaning does not depend on the state of the shell. */

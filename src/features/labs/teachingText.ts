@@ -1,4 +1,4 @@
-import { scanShell } from '../../base/text/typedWords';
+import { simpleCommandsOf } from '../../base/text/typedWords';
 
 const teachingCommands: ReadonlySet<string> = new Set(['explain', 'help', 'tour', 'lab']);
 /** The program's name may follow a folder, or the beginning of a subshell. */
@@ -20,19 +20,4 @@ function isTeachingCall(words: readonly string[]): boolean {
   const args = words.slice(start + 1).map((word) => word.replace(/[)`]+$/, ''));
   const subcommand = args.find((each) => !each.startsWith('-')) ?? '';
   return args.length === 0 || teachingCommands.has(subcommand) || args.includes('--help') || args.includes('-h');
-}
-
-/** The words of each command. Unlike `tokensOf`, it also accepts lines that need the option --shell. */
-function simpleCommandsOf(commandLine: string): readonly (readonly string[])[] {
-  const commands: string[][] = [[]];
-  let word = '';
-  for (const { kind, value } of scanShell(`${commandLine}\n`)) {
-    if (kind === 'quoted' || kind === 'character' || kind === 'escaped') word += value;
-    else if (kind !== 'continuation') {
-      if (word !== '') commands.at(-1)!.push(word);
-      word = '';
-      if (kind === 'separator') commands.push([]);
-    }
-  }
-  return commands;
 }
