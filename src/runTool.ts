@@ -37,8 +37,6 @@ type OpenContext = (streams: Streams) => Promise<CliContext>;
 /** Every byte order mark begins with this byte or a higher one. */
 const lowestMarkByte = 0xef;
 
-const errorLine = /^\[.*?\] ERROR /;
-
 const speedNotice = ['The speed figures come from a simulation, and say nothing about the speed of Kafka.'] as const;
 
 /** The options with a time that the user may have taken from `date`. */
@@ -127,7 +125,6 @@ async function runTool(
   const state = currentCommand();
   const printLine = (stream: 1 | 2, line: string, end = '\n') => {
     session.finishSlice();
-    state.hasLoggedError ||= stream === 2 && errorLine.test(line);
     const text = labOutput ? labOutput.textFor(stream, line) : line;
     if (text === undefined) return;
     watcher?.noteLine(stream, line);
@@ -161,6 +158,9 @@ async function runTool(
     },
     environment: {
       ...cluster.environment,
+      noteError: () => {
+        state.hasLoggedError = true;
+      },
       noteClient: watcher?.noteClient,
       noteRead: watcher && !streams.hidesHints ? readRecorder(session) : undefined,
     },

@@ -14,6 +14,7 @@ export function printLog(
   logger: string,
   thrown?: JavaException,
 ): void {
+  if (level === 'ERROR') context.environment.noteError?.();
   context.err(logLine(context.environment.clock.nowMs, level, message, logger));
   if (thrown) context.err(stackTraceText(thrown));
 }
