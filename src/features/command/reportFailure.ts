@@ -8,6 +8,7 @@ import { InputInterrupted, type Streams } from '../../host/terminal/streams';
 import { withRecentFolders } from '../../storage/locations/userFolder';
 import { failureText } from '../../storage/sessions/failureText';
 import { openSessions } from '../../storage/sessions/openSessions';
+import { withLabAdvice } from './labAdvice';
 
 /** Prints the error that ended a command, and returns the exit code. */
 export function reportFailure(
@@ -26,6 +27,6 @@ export function reportFailure(
     return 1;
   }
   for (const line of failureText(error, openSessions(), currentCommand().environment.KAFKA_LAB_DEBUG !== undefined))
-    output.printMessage(translate(line));
+    output.printMessage(isTerminal(2) ? withLabAdvice(translate(line)) : translate(line));
   return 1;
 }

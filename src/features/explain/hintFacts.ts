@@ -19,6 +19,7 @@ import { allDirsOf } from '../../sim/model/logDirs';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { offsetsTopic } from '../../sim/model/topicNames';
 import { pathExists } from '../../storage/store/clusterFile';
+import { isInLab } from '../command/labAdvice';
 import { usesWindowsShell } from '../command/shownCommands';
 import { suggestedCommand } from '../command/suggestedCommand';
 import type { ToolRun } from '../command/toolWatcher';
@@ -59,6 +60,19 @@ export function fileFacts({ words, unreadFile }: ToolRun, view: StoredCluster | 
   const layout = /etc[\\/]kafka[\\/]/.test(file ?? '') ? ' confluent' : '';
   const command = `kafka-lab init --kafka-home${layout}${profile ? ` --profile ${profile}` : ''}`;
   return view ? { missingFile: file, replaceByKafkaHome: `${command} --force` } : { createKafkaHome: command };
+}
+
+/** A lab stops nodes on purpose, and needs its cluster. So only the lab may advise to change them. */
+export function fittedToLab(facts: Facts, { words }: ToolRun): Facts {
+  if (!isInLab()) return facts;
+  const { startNode, startBrokers, lowerReplicas, zooKeeperReturn, replaceByKafkaHome, ...others } = facts;
+  const ownStart = words[0] === 'zookeeper-server-start' ? 'kafka-lab zookeeper start' : 'kafka-lab broker start ID';
+  return {
+    ...others,
+    labHint: 'kafka-lab lab hint',
+    silentZooKeeper: zooKeeperReturn && 'ZooKeeper',
+    ownStart: replaceByKafkaHome && words[0].endsWith('-server-start') ? ownStart : undefined,
+  };
 }
 
 /** Only the releases before 4.0 have ZooKeeper and the folder config/kraft. */

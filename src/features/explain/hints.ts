@@ -11,7 +11,7 @@ import type { ToolRun } from '../command/toolWatcher';
 import { brokerAddresses, type Facts } from './addressFacts';
 import { type IndexedEntry, readIndex } from './entries';
 import { findingFor } from './findings';
-import { clusterFacts, fileFacts, offsetsTopicFacts } from './hintFacts';
+import { clusterFacts, fileFacts, fittedToLab, offsetsTopicFacts } from './hintFacts';
 import { errorIn } from './lines';
 import { type HelpReader, optionFacts } from './optionFacts';
 
@@ -30,7 +30,7 @@ export async function hintForTool(
   if (context.streams.hidesHints || activeLab(context.home) === drillLabId)
     return view && run.isStuck ? optionHint(context, run, view, errors, readHelp) : undefined;
   const situation = { isClockManual: isClockManual(), mayBlameAddress: mayBlameAddress(run, errors) };
-  const facts = { ...fileFacts(run, view), ...(view && clusterFacts(run, view, situation)) };
+  const facts = fittedToLab({ ...fileFacts(run, view), ...(view && clusterFacts(run, view, situation)) }, run);
   const lines = [...(run.isStuck ? run.lines : []), facts.startFailure ?? ''];
   const found = view && findingHint(context, view, [...errors, ...logs], lines);
   if (found !== undefined) return found;

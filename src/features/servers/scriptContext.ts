@@ -2,6 +2,7 @@ import type { Message } from '../../base/text/phrase';
 import type { CommandCause } from '../../sim/model/causes';
 import type { CliContext } from '../command/context';
 import { printHintLine } from '../command/hint';
+import { withLabAdvice } from '../command/labAdvice';
 import { localized } from '../command/language';
 
 /** The environment of one of Kafka's start and stop scripts. */
@@ -20,7 +21,8 @@ export function printHint({ cli }: ScriptContext, hint: Message): void {
 
 /** Reports something that Kafka would do, but kafka-lab cannot simulate. Returns the exit code. */
 export function refuse({ cli }: ScriptContext, reason: Message): number {
-  cli.err(`kafka-lab: ${localized(cli, reason)}`);
+  const message = `kafka-lab: ${localized(cli, reason)}`;
+  cli.err(cli.streams.isTerminal(2) ? withLabAdvice(message) : message);
   return 1;
 }
 
