@@ -1,9 +1,10 @@
 import type { Message } from '../../base/text/phrase';
-import { hasCommandsAfter } from './endOfStep';
 import type { Finding } from './finding';
 import type { Lab, Scenario, Step } from './lab';
 import type { Sandbox } from './sandbox';
 import { failedCheck, runAll, solutionOf, writesFile } from './solutions';
+import { shapeOfCommand } from './verdict/callShape';
+import { isSameCall } from './verdict/slips';
 
 const waitCommand = /^kafka-lab (?:clock|settle)\b/;
 /** Such a consumer changes the cluster only by joining a group with a random name. */
@@ -62,7 +63,8 @@ async function play(sandbox: Sandbox, step: Step, scenario: Scenario): Promise<P
   let before = readState();
   for (const [index, command] of solution.entries()) {
     await sandbox.runSilently(command);
-    const isCheckedEarly = mustReachEnd && index < solution.length - 1 && !hasCommandsAfter(command, step, scenario);
+    const isLikeLast = isSameCall(shapeOfCommand(command), shapeOfCommand(solution.at(-1)!));
+    const isCheckedEarly = mustReachEnd && index < solution.length - 1 && isLikeLast;
     if (isCheckedEarly && !failedCheck(sandbox, step)) earlyEnd ??= command;
     const after = readState();
     const hasChangedCluster = after.history !== before.history;

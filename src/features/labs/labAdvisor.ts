@@ -23,7 +23,12 @@ const endlessCommand = /\bkafka-lab (?:serve|shell|tour|watch|web)\b/;
 
 const maxReportedTypos = 3;
 
-/** The learner can no longer finish the lab from the present state. `Correction` has a repair, if one was found. */
+type Problems = readonly (string | undefined)[] | undefined;
+
+/** After an error, the prompt and the page need these at each further line of the step. */
+let latestProblems: { readonly stepStart: string; readonly problems: Problems } | undefined;
+
+/** The lab's solutions no longer work from the present state. `Correction` has a repair, if one was found. */
 export interface Stuck extends Partial<Correction> {
   /** The number of the current step. If its checks pass, the number of the first later step whose solution fails. */
   readonly step: number;
@@ -71,8 +76,22 @@ export class LabAdvisor {
     return this.withStepTrial(folder, step, (trial) => trial.helpsToRepeat(command));
   }
 
+  /** Whether the lab can be finished after these commands. True also if they cannot be tried. */
+  async canFinishWith(folder: LabFolder, step: Step, commands: readonly string[]): Promise<boolean> {
+    return (await this.withStepTrial(folder, step, (trial) => trial.finishesWith(commands))) ?? true;
+  }
+
   /** The `problem` of each command of the step's solution; undefined if the solution cannot be tried. */
-  problemsOfSolution(folder: LabFolder, step: Step): Promise<readonly (string | undefined)[] | undefined> {
+  async problemsOfSolution(folder: LabFolder, step: Step): Promise<Problems> {
+    const path = folder.stepStartPath(step.number);
+    const stepStart = `${path} ${fileSystem().changeMark(path)}`;
+    if (latestProblems?.stepStart !== stepStart)
+      latestProblems = { stepStart, problems: await this.findProblems(folder, step) };
+    return latestProblems.problems;
+  }
+
+  private async findProblems(folder: LabFolder, step: Step): Promise<Problems> {
+    if (!folder.hasStepStart(step.number)) return undefined;
     return this.onCopy(folder.stepStartPath(step.number), [step], this.commandsToStartOf(step), async (sandbox) => {
       const problems: (string | undefined)[] = [];
       for (const command of solutionOf(step, this.scenario)) {

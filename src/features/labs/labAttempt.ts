@@ -13,6 +13,7 @@ import { afterReview, cardsOfOldProgress, cardsToKeep, withMissed } from './revi
 import { type SandboxHost, withShell } from './sandbox';
 import { fromEarlierAttempts, hadHelp, maxPointsOf } from './score';
 import { ShellRefusal } from './shellRefusal';
+import { StepCommands } from './verdict/stepCommands';
 
 // A started lab has the folder labs/ID beside the user's cluster. It contains the lab's cluster, a copy of it from the
 // beginning of each step, the lab's text as it was at the start, and the progress. While the file active-lab contains
@@ -123,7 +124,7 @@ export class LabAttempt {
       (result) => (this.lab.frontMatter.reasons ? result : { ...result, reasons: [] }),
     );
     const passesAllChecks = checkResults.every(({ passed }) => passed);
-    const stuck = await this.advisor.findDeadEnd(this.folder, this.step, passesAllChecks);
+    const stuck = await this.findDeadEnd();
     const isDone = passesAllChecks && !stuck;
     // In the progress file, `holds` is whether a check passed, and `says` is its message.
     const checks = checkResults.map((each) => ({ check: each.check, holds: each.passed, says: checkResultText(each) }));
@@ -220,9 +221,15 @@ export class LabAttempt {
     return hint;
   }
 
-  /** Returns the reason and advice if the learner cannot finish the lab from here. */
-  findDeadEnd(): Promise<Stuck | undefined> {
-    return this.advisor.findDeadEnd(this.folder, this.step, this.passesAllChecks);
+  /** Returns advice if the lab's solutions do not work from here, also not in the learner's own order. */
+  async findDeadEnd(): Promise<Stuck | undefined> {
+    const { advisor, folder, step, passesAllChecks } = this;
+    const stuck = await advisor.findDeadEnd(folder, step, passesAllChecks);
+    if (!stuck || passesAllChecks) return stuck;
+    const commands = await StepCommands.of(this);
+    const hasOwnOrder = commands.all.some(({ state }, at) => state === 'worked' && commands.skippedBefore(at));
+    const pending = commands.pending.map(({ text }) => text);
+    return hasOwnOrder && (await advisor.canFinishWith(folder, step, pending)) ? undefined : stuck;
   }
 
   get passesAllChecks(): boolean {

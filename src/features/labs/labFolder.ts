@@ -54,7 +54,7 @@ export class LabFolder {
    * @throws ClusterFileError if another user may have written the lab's files, or may change them
    */
   constructor(
-    home: string,
+    readonly home: string,
     private readonly id: string,
   ) {
     this.path = labFolder(home, id);

@@ -86,6 +86,10 @@ export function clusterFingerprint(view: StoredCluster): string {
 
 const fileRedirection = / >>? ?([\w.][\w.-]*)/;
 
+export function fileWrittenBy(command: string): string | undefined {
+  return fileRedirection.exec(command)?.[1];
+}
+
 /** Whether a command redirects its output into a file, with `>` or `>>`. */
 export function writesFile(command: string): boolean {
   return fileRedirection.test(command);
@@ -93,6 +97,6 @@ export function writesFile(command: string): boolean {
 
 /** Whether a command writes a file that one of the commands in `readers` uses. */
 export function writesFileFor(command: string, readers: readonly string[]): boolean {
-  const file = fileRedirection.exec(command)?.[1];
+  const file = fileWrittenBy(command);
   return file !== undefined && readers.some((reader) => reader.includes(file));
 }

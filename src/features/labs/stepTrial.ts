@@ -64,18 +64,24 @@ export class StepTrial {
    */
   async remainingCommands(): Promise<readonly string[] | undefined> {
     const { sandbox, solution, scenario } = this;
-    const [step, ...later] = this.steps;
+    const [step] = this.steps;
     if (sandboxFingerprint(sandbox) === this.beginning.fingerprint) return solutionOf(step!, scenario);
     const restore = sandbox.checkpoint(/* fileName */ 'now');
     for (let from = solution.length; from >= 0; from--) {
-      await runAll(sandbox, solution.slice(from));
-      const failure =
-        failedCheck(sandbox, step!) ??
-        (await firstUnsolvableStepIn(sandbox, later, (each) => setupAndSolution(each, scenario)));
+      const works = await this.finishesWith(solution.slice(from));
       restore();
-      if (!failure) return this.commandsFrom(from);
+      if (works) return this.commandsFrom(from);
     }
     return undefined;
+  }
+
+  /** Runs the commands. Returns whether the step's checks then pass, and the later solutions work. */
+  async finishesWith(commands: readonly string[]): Promise<boolean> {
+    const { sandbox, scenario } = this;
+    const [step, ...later] = this.steps;
+    await runAll(sandbox, commands);
+    if (failedCheck(sandbox, step!)) return false;
+    return !(await firstUnsolvableStepIn(sandbox, later, (each) => setupAndSolution(each, scenario)));
   }
 
   async helpsToRepeat(command: string): Promise<boolean> {

@@ -27,15 +27,15 @@ export class LabCoach {
     });
   }
 
-  async afterLine(context: CliContext, line: string): Promise<void> {
+  async afterLine(context: CliContext, line: string, exitCode: number): Promise<void> {
     const attempt = activeAttempt(context);
     if (!attempt) return;
     // A command such as `lab reset` has filled the screen with the step's text.
     if (!/^kafka-lab lab\b/.test(line)) await this.drawChanges(context, attempt);
     // The line may have removed or damaged the lab's cluster. The prompt reports that itself.
-    const verdict = await this.judge.judge(attempt, line, this.before).catch(ignoreFailedSearch);
+    const verdict = await this.judge.judge(attempt, line, exitCode, this.before).catch(ignoreFailedSearch);
     if (verdict?.kind === 'done') await context.runAttached('kafka-lab', ['lab', 'check']);
-    if (verdict?.kind === 'wrong') await printRemark(context, attempt, verdict);
+    else if (verdict && verdict.kind !== 'nothing') await printRemark(context, attempt, verdict);
   }
 
   private async drawChanges(context: CliContext, attempt: LabAttempt): Promise<void> {

@@ -11,9 +11,10 @@ const labRows: readonly HelpRow[] = [
   ['kafka-lab lab start 1', ['start the first lab']],
   ['kafka-lab lab', ['show the step again']],
   ['hint', ['get a hint']],
+  ['answer', ['answer the open question']],
   ['check', ['check the step, and say what is missing']],
   ['next', ['go on to the next step']],
-  ['kafka-lab undo', ['take back the last change']],
+  ['undo', ['take back the last change']],
   ['kafka-lab status', ['show the state of the cluster']],
 ];
 

@@ -38,7 +38,7 @@ async function promptLoop(ownHelp: OwnHelp, context: CliContext, bash: PromptShe
   printOtherFolders(context);
   let firstCommand = activeLab(context.home) === undefined ? 'kafka-lab lab start 1' : 'kafka-lab lab';
   if (activeLab(context.home) === drillLabId) firstCommand = 'kafka-lab drill';
-  context.out(localized(context, ['Tab completes. Leave with exit or Ctrl-D. Short words: help, hint, check, next']));
+  context.out(localized(context, ['Tab completes. Short words: help, hint, answer, check, next, undo, exit']));
   context.out(localized(context, ['Start here: {0}', firstCommand]));
   const coach = new LabCoach();
   let exitCode = 0;
@@ -55,7 +55,7 @@ async function promptLoop(ownHelp: OwnHelp, context: CliContext, bash: PromptShe
     if (call && !bash.runsEveryTool && runsAtPrompt(call)) exitCode = await context.runAttached(call.name, call.argv);
     else exitCode = await bash.run(line, exitCode);
     if (exitCode !== 0) hintAtServe(context, line);
-    await coach.afterLine(context, line);
+    await coach.afterLine(context, line, exitCode);
   }
 }
 

@@ -1,16 +1,16 @@
 import { shellText } from '../../base/text/shell';
 import { activeLab } from '../../storage/locations/clusterPaths';
-import { drillLabId, isDrillRunning } from '../../storage/locations/drillFolder';
+import { drillLabId, hasSitting, isDrillRunning } from '../../storage/locations/drillFolder';
 import type { CliContext } from '../command/context';
 import { localized } from '../command/language';
 
 /** The commands that only a prompt has. */
-export const shortWords: readonly string[] = ['check', 'help', 'hint', 'next'];
+export const shortWords: readonly string[] = ['answer', 'check', 'help', 'hint', 'next', 'undo'];
 
 /** A lab's word in the place of a command. It may be the name of a function that the line defines. */
-const labWord = /(?<=^|(?:&&|\|\||;) *)(?:check|hint|next)(?=$|[ ;&|>])(?! *\()/g;
+const labWord = /(?<=^|(?:&&|\|\||;) *)(?:answer|check|hint|next|undo)(?=$|[ ;&|>])(?! *\()/g;
 
-/** Replaces `hint`, `check` and `next` by their commands, in a line that begins with one of them. */
+/** Replaces words such as `hint` by their commands, in a line that begins with one of them. */
 export function withLongCommands(context: CliContext, line: string): string {
   if (line.search(labWord) !== 0) return line;
   // After a quote or a line break, such a word may be data.
@@ -18,6 +18,9 @@ export function withLongCommands(context: CliContext, line: string): string {
 }
 
 function commandFor(context: CliContext, word: string): string {
+  if (word === 'undo') return 'kafka-lab undo';
+  if (word === 'answer' && hasSitting(context.home) && [undefined, drillLabId].includes(activeLab(context.home)))
+    return 'kafka-lab exam answer';
   if (word === 'hint' && activeLab(context.home) === drillLabId) return 'kafka-lab drill hint';
   if (!isDrillRunning()) return `kafka-lab lab ${word}`;
   // `drill finish` cannot be taken back, so no short word runs it.

@@ -52,7 +52,9 @@ export function Guide() {
       {tab === 'Now' && counted !== undefined && <FailureTable key={counted} partition={counted} />}
       {showsLesson && answer?.ok === false && <Problem text={answer.error} />}
       {showsLesson && review && <ReviewView key={page} review={review} />}
-      {showsLesson && !review && lesson && <LessonView key={page} lesson={lesson} isPlaying={lesson !== newest} />}
+      {showsLesson && !review && lesson && (
+        <LessonView key={page} lesson={withNewTicks(lesson, newest)} isPlaying={lesson !== newest} />
+      )}
       {tab === 'Labs' && <LabList onStart={showLesson} />}
       {tab === 'Drills' && <DrillList onStart={showLesson} />}
       <p class="site-unseen" role="status">
@@ -73,6 +75,13 @@ function tellsResult(shown: Lesson | undefined, next: Lesson | undefined): boole
     return next.story.step > shown.story.step;
   if (shown?.kind !== 'lab' || next?.kind !== 'lab') return false;
   return pageOf(shown) === pageOf(next) && next.step.isDone && !shown.step.isDone && shown.step.awaits !== 'answer';
+}
+
+/** A command gets its tick at once, also while the text waits for the picture. */
+function withNewTicks(shown: Lesson, newest: Lesson | undefined): Lesson {
+  if (shown.kind !== 'lab' || newest?.kind !== 'lab' || pageOf(shown) !== pageOf(newest)) return shown;
+  const { ticks, failedCommands } = newest.step;
+  return { ...shown, step: { ...shown.step, ticks, failedCommands } };
 }
 
 function LessonView({ lesson, isPlaying }: { readonly lesson: Lesson; readonly isPlaying: boolean }) {

@@ -1,18 +1,16 @@
 import { isGuess } from '../../features/labs/answers';
 import { withoutBackticksAndFullStop } from '../../features/labs/commands/askLearner';
-import { indexesWithoutSuccess } from '../../features/labs/failedCommand';
 import { blockFor, type Part, type Question, questionsOf } from '../../features/labs/lab';
 import type { LabAttempt } from '../../features/labs/labAttempt';
 import { textIfUsable } from '../../features/labs/labCatalog';
 import { dueCards } from '../../features/labs/review';
 import { outcomeOf } from '../../features/labs/score';
-import { commandsIn } from '../../features/labs/solutions';
-import { stepRunsIn } from '../../storage/files/stepRuns';
+import { StepCommands } from '../../features/labs/verdict/stepCommands';
 import type { LabLesson, QuestionPart, ShownPart, ShownStep } from './lesson';
 import { inlineRichText, richText, visibleText } from './richText';
 
 /** What the guide shows of a started lab. */
-export function labLesson(attempt: LabAttempt, nowMs: number): LabLesson {
+export async function labLesson(attempt: LabAttempt, nowMs: number): Promise<LabLesson> {
   const { lab, progress, step, folder } = attempt;
   const isDone = (number: number) => (progress.steps[number]?.doneMs ?? null) !== null;
   const previous = lab.steps[lab.steps.indexOf(step) - 1];
@@ -26,7 +24,7 @@ export function labLesson(attempt: LabAttempt, nowMs: number): LabLesson {
     intro: shownParts(attempt, lab.intro),
     steps: lab.steps.map(({ number }) => ({ number, isDone: isDone(number) })),
     recap: previous && isDone(previous.number) ? shownParts(attempt, previous.shownWhenDone) : [],
-    step: shownStep(attempt),
+    step: shownStep(attempt, await StepCommands.of(attempt)),
     end: attempt.isFinished ? { parts: shownParts(attempt, lab.closing), outcome: outcomeOf(progress) } : undefined,
     dueQuestions: dueCards(progress, nowMs).length,
   };
@@ -37,15 +35,16 @@ export function needsInstalledTool(path: string): boolean {
   return /^(?:\$ )?kafka-lab serve\b/m.test(textIfUsable(path) ?? '');
 }
 
-function shownStep(attempt: LabAttempt): ShownStep {
+function shownStep(attempt: LabAttempt, commands: StepCommands): ShownStep {
   const { step, stepProgress, unansweredQuestion } = attempt;
   const isDone = stepProgress.doneMs !== null;
   const parts = unansweredQuestion ? step.parts.slice(0, step.parts.indexOf(unansweredQuestion) + 1) : step.parts;
   const solution = step.solution ?? step.parts.filter(({ kind }) => kind === 'console');
-  // In a step with checks, these say whether a command has worked.
-  const runs = step.checks.length > 0 ? [] : (stepRunsIn(attempt.folder.path) ?? []);
-  const failedCommands = indexesWithoutSuccess(commandsIn(parts, attempt.progress), runs);
-  const awaitsCheck = !isDone && (step.checks.length > 0 || step.shownWhenDone.length > 0 || failedCommands.length > 0);
+  const states = commands.all.filter(({ isShown }) => isShown).map(({ state }) => state);
+  const ticks = [...states.keys()].filter((at) => states[at] === 'worked' || states[at] === 'failed');
+  const failedCommands = ticks.filter((at) => states[at] === 'failed');
+  const awaitsCheck =
+    !isDone && (step.checks.length > 0 || step.shownWhenDone.length > 0 || commands.firstFailed !== undefined);
   const afterAnswers = awaitsCheck ? 'check' : 'next';
   return {
     number: step.number,
@@ -56,6 +55,7 @@ function shownStep(attempt: LabAttempt): ShownStep {
     awaits: unansweredQuestion ? 'answer' : afterAnswers,
     isDone,
     failedChecks: stepProgress.failedChecks,
+    ticks,
     failedCommands,
     hints: stepProgress.hints.map((index) => shownParts(attempt, step.hints[index]?.parts ?? [])),
     solution: stepProgress.hasSolution ? shownParts(attempt, solution) : [],

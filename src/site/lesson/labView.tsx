@@ -5,10 +5,9 @@ import { largePane } from '../frame/largePane';
 import { translate } from '../page/preferences';
 import { Folded, HandInForm, RunButton, StepBar } from './commands';
 import { AfterLab } from './course';
-import { commandsIn, useTicks } from './finishedCommands';
 import type { LabLesson, ShownPart, ShownStep } from './lesson';
 import { Parts } from './parts';
-import { StepParts } from './stepParts';
+import { commandsIn, StepParts } from './stepParts';
 
 /** The steps whose conclusion the guide has shown. `lab next` can finish a step and leave it at once. */
 const concludedSteps = new Set<string>();
@@ -17,7 +16,7 @@ const concludedSteps = new Set<string>();
 export function LabView({ lab, isPlaying }: { readonly lab: LabLesson; readonly isPlaying: boolean }) {
   const { step, steps, end } = lab;
   const isFirstStep = step.number === steps[0]!.number;
-  const ticks = useTicks(lab);
+  const { ticks } = step;
   const [hasReadIntro, setReadIntro] = useState(lab.intro.length === 0);
   const [rereadsIntro, setRereadsIntro] = useState(false);
   const [showsSummary, setShowsSummary] = useState(end !== undefined);
@@ -58,7 +57,7 @@ export function LabView({ lab, isPlaying }: { readonly lab: LabLesson; readonly 
         <h3 tabIndex={-1} data-done={step.isDone}>
           {step.number}. {step.title}
         </h3>
-        <StepParts step={step} ticks={ticks} next={next} />
+        <StepParts step={step} next={next} />
         <StepHelp step={step} />
         {actions}
       </div>

@@ -72,7 +72,9 @@ export interface ShownStep {
   readonly awaits: 'answer' | 'check' | 'next';
   readonly isDone: boolean;
   readonly failedChecks: number;
-  /** The positions of the commands that have ended only with an error. A step may expect that. */
+  /** The positions of the commands that the learner has run. */
+  readonly ticks: readonly number[];
+  /** Those of them that have ended only with an error which the step does not expect. */
   readonly failedCommands: readonly number[];
   readonly hints: readonly (readonly ShownPart[])[];
   /** Empty until the learner opens the solution. */

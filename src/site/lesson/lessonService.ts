@@ -56,7 +56,7 @@ export class LessonService {
   }
 
   current(place: Place): Promise<Result<Lesson, Phrase>> {
-    return asCommand(place, (context): Lesson => {
+    return asCommand(place, (context): Lesson | Promise<Lesson> => {
       const { home } = context;
       if (isDrillRunning()) return this.drillLesson(context);
       const id = activeLab(home);

@@ -1,16 +1,19 @@
-import { commandsIn } from './finishedCommands';
-import type { ShownStep } from './lesson';
+import type { ShownPart, ShownStep } from './lesson';
 import { ConsoleEntryView, Parts, WatchSentence } from './parts';
+
+/** The commands of a lab's text, in their order. */
+export function commandsIn(parts: readonly ShownPart[]): readonly string[] {
+  return parts.flatMap((part) => (part.kind === 'console' ? part.entries.map(({ command }) => command) : []));
+}
 
 interface StepPartsProps {
   readonly step: ShownStep;
-  readonly ticks: readonly number[];
   /** The position of the first command that has not run. After the last command, it is the number of commands. */
   readonly next: number;
 }
 
 /** The text of a step. The next command is shown in full, and the others have one line each. */
-export function StepParts({ step: { parts, watch, isDone, failedCommands }, ticks, next }: StepPartsProps) {
+export function StepParts({ step: { parts, watch, isDone, ticks, failedCommands }, next }: StepPartsProps) {
   const watchSentence = watch && !isDone && <WatchSentence text={watch} />;
   return (
     <>

@@ -168,7 +168,16 @@ export const labSentences = {
   'starts the program {0}': '{0} 프로그램을 실행합니다',
   'uses the network': '네트워크를 사용합니다',
   "needs the user's terminal": '사용자의 터미널이 필요합니다',
-  'That was not the command of this step.': '이 단계의 명령이 아닙니다.',
+  'Then see the question: {0}': '그다음 질문 보기: {0}',
+  "The step's explanation assumes these commands, which you did not run:":
+    '이 단계의 설명은 실행하지 않은 다음 명령도 전제로 합니다:',
+  'answer the open question': '질문에 답하기',
+  'Everything that you changed in the cluster during this step is taken back.':
+    '이 단계에서 클러스터에 직접 변경한 내용은 모두 되돌렸습니다.',
+  'The step is not done yet: {0}. Stuck? kafka-lab lab hint':
+    '아직 단계가 끝나지 않았습니다: {0}. 막혔다면: kafka-lab lab hint',
+  'Your way may work too. If you prefer the way of the solution, first run:':
+    '지금 방법으로도 풀 수 있을지 모릅니다. 해답대로 진행하려면 먼저 실행하세요:',
   'The consumer has read no record.': '컨슈머가 레코드를 하나도 읽지 못했습니다.',
   'That command has failed.': '명령이 실패했습니다.',
   "The step's command also has {0}.": '이 단계의 명령에는 {0} 옵션도 있습니다.',

@@ -15,6 +15,8 @@ export interface Aspect<S> {
   label(subject: S, argument: string): Phrase;
   /** The label is a plural, such as "replicas of orders-0". */
   readonly isPlural?: true;
+  /** The number falls only if data is destroyed, so a learner cannot repair a value that is too high. */
+  readonly onlyGrows?: boolean;
   /** Replaces the usual message if the check's pattern is "some" or "none". */
   someOrNoneMessage?(subject: S, value: Value, hasPassed: boolean): Phrase;
   /** What the ids in the value name. The default is brokers. */

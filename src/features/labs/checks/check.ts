@@ -77,6 +77,15 @@ export function evaluateCheck(view: StoredCluster, check: Check): CheckResult {
   );
 }
 
+/** Whether a number that only grows is already too high for the check. */
+export function isBrokenForGood(view: StoredCluster, check: Check): boolean {
+  const { operator, values } = check.pattern;
+  if (!aspectOf(check).onlyGrows || !['is', 'at most', 'none'].includes(operator)) return false;
+  const highest = Math.max(0, ...values.map(Number));
+  const tooHigh: Pattern = { operator: 'at least', values: [String(highest + 1)] };
+  return targetsOf(view, check).some((target) => hasMatchingValue(view, target, tooHigh));
+}
+
 /** Whether the condition of a hint is true. It may have a name that the learner has not created yet. */
 export function isConditionMet(view: StoredCluster, condition: Check): boolean {
   return targetsOf(view, condition).every((target) => hasMatchingValue(view, target, condition.pattern));

@@ -89,6 +89,7 @@ function requireKnownSubject(view: StoredCluster, { name, subjectName }: EventFi
 /** How often an event has happened since the cluster was made. */
 export const eventAspect: Aspect<EventFilter> = {
   kind: 'number',
+  onlyGrows: true,
   label: ({ name, subjectName }) =>
     subjectName === '' ? ['number of events "{0}"', [name]] : ['number of events "{0}" of {1}', [name], subjectName],
   // The message of a check that expects "some" or "none" instead of a number.

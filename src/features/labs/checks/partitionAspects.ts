@@ -165,7 +165,7 @@ export const partitionChecks: SubjectKind<TopicPartition> = {
     removing: simulationOnlyAspect('ids', 'removing replicas', ({ removingReplicas }) => removingReplicas),
     'high-watermark': logAspect('high watermark', 'high watermark', (log) => log.highWatermark),
     'log-start': logAspect('log start offset', 'start', (log) => log.startOffset),
-    'log-end': logAspect('log end offset', 'end', (log) => log.endOffset),
+    'log-end': { ...logAspect('log end offset', 'end', (log) => log.endOffset), onlyGrows: true },
     // Whether the partition has a live leader.
     service: {
       kind: 'state',

@@ -62,6 +62,7 @@ type RecordKind = 'stored' | 'uncommitted' | 'written' | 'acknowledged';
 function countAspect(kind: RecordKind, matches: (record: RecordWithFate) => boolean): Aspect<RecordScope> {
   return {
     kind: 'number',
+    onlyGrows: kind !== 'uncommitted',
     label: (scope) => [`number of ${kind} records{0}`, scopePhrase(scope)],
     read(view, scope) {
       let count = 0;
@@ -141,6 +142,7 @@ export const recordChecks: SubjectKind<RecordScope> = {
     },
     key: {
       kind: 'number',
+      onlyGrows: true,
       argument: 'required',
       label: (scope, key) => ['number of records{0} with the key {1}', scopePhrase(scope), key],
       read: (view, scope, key) => {
@@ -158,6 +160,7 @@ export const recordChecks: SubjectKind<RecordScope> = {
     acknowledged: countAspect('acknowledged', ({ batch }) => batch.isAcknowledged),
     lost: {
       kind: 'number',
+      onlyGrows: true,
       label: (scope) => ['number of lost acknowledged records{0}', scopePhrase(scope)],
       read: (view, scope) => {
         let count = 0;
@@ -168,12 +171,14 @@ export const recordChecks: SubjectKind<RecordScope> = {
     },
     missing: {
       kind: 'number',
+      onlyGrows: true,
       label: (scope) => ['number of missing records{0}', scopePhrase(scope)],
       read: (view, scope) => missingIn(view, scope).count,
       explainFailure: (view, scope) => missingIn(view, scope).reasons,
     },
     duplicated: {
       kind: 'number',
+      onlyGrows: true,
       label: (scope) => ['number of duplicate records{0}', scopePhrase(scope)],
       read: duplicateCount,
     },

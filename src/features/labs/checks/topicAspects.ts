@@ -99,7 +99,7 @@ export const topicChecks: SubjectKind<string> = {
       readFromRealCluster: async (cluster, name) => ((await cluster.partitions(name)) ? 'there' : 'gone'),
       notFoundError: topicNotFound, // Reported if the check fails because the topic does not exist.
     },
-    partitions: countAspect('partitions', () => true),
+    partitions: { ...countAspect('partitions', () => true), onlyGrows: true },
     'replication-factor': {
       kind: 'number',
       label: (name) => ['replication factor of topic {0}', name],

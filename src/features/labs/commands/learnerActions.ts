@@ -15,7 +15,9 @@ import { earlierHint } from '../hints';
 import type { Question } from '../lab';
 import { LabAttempt, type StepResult } from '../labAttempt';
 import { LabError } from '../preparation';
-import { solutionOf, writesFileFor } from '../solutions';
+import { clusterFingerprint, solutionOf, writesFileFor } from '../solutions';
+import { StepCommands } from '../verdict/stepCommands';
+import { mayBeOwnWay } from '../verdict/stepMoment';
 import { answerPlaceholder, askQuestion } from './askLearner';
 import type { ConsentOptions } from './consent';
 import { printLabJson, textOf } from './labJson';
@@ -75,13 +77,16 @@ export function status(
 /** `kafka-lab lab check`: checks the step. @throws CheckFailed if a check fails or the learner is stuck */
 export function check(context: CliContext, { format }: FormatOption): Promise<void> {
   return withActiveLab(context, async ({ attempt, printer }) => {
+    if (mustAskFirst(context, { attempt, printer }, format)) return askFirst(context);
     if (!attempt.unansweredQuestion && (await reportsFailedCommand(context, { attempt, printer }, format))) {
       attempt.countFailedCheck();
       return printer.print('', ['Then: kafka-lab lab check    Or go on without it: kafka-lab lab next']);
     }
+    const leftOut = await leftOutCommands(context, attempt);
     const result = await attempt.check();
     if (format === 'json') printLabJson(context, attempt, result);
     else {
+      if (result.isDone) printer.printLeftOut(leftOut);
       printer.printChecks(result);
       if (result.isDone && !result.isLastStep && !printer.isBesideGuide)
         printer.print('', ['Go on: kafka-lab lab next']);
@@ -93,9 +98,11 @@ export function check(context: CliContext, { format }: FormatOption): Promise<vo
 /** `kafka-lab lab next`: goes on to the next step if this one is done. @throws CheckFailed like `check` */
 export function next(context: CliContext, { format, shell }: FormatOption & ConsentOptions): Promise<void> {
   return withActiveLab(context, async ({ attempt, printer }) => {
+    if (mustAskFirst(context, { attempt, printer }, format)) return askFirst(context);
     const oldStep = attempt.step;
     const hasUnreadText = attempt.stepProgress.doneMs === null && printer.hasTextAfter(oldStep);
     const repeats = attempt.unansweredQuestion ? [] : await failedCommands(context, attempt, format);
+    const leftOut = hasUnreadText ? await leftOutCommands(context, attempt) : [];
     const result = await attempt.next(/* allowShell */ shell === true);
     if (format === 'json') printLabJson(context, attempt, result);
     else {
@@ -111,8 +118,10 @@ export function next(context: CliContext, { format, shell }: FormatOption & Cons
         result.answerResults.length > 0 ||
         hasUnreadText ||
         attempt.step === oldStep
-      )
+      ) {
+        if (result.isDone) printer.printLeftOut(leftOut);
         printer.printChecks(result, oldStep);
+      }
       if (attempt.step !== oldStep) printer.printStep();
     }
     requireDone(result);
@@ -128,10 +137,12 @@ export function skip(context: CliContext, options: FormatOption & ConsentOptions
     const { step } = attempt;
     const wasDone = attempt.stepProgress.doneMs !== null;
     const guesses = gradeGuesses(step, attempt.stepProgress.answers);
+    const takesWorkBack = attempt.readStepStart(clusterFingerprint) !== attempt.read(clusterFingerprint);
     const commands = await attempt.skip(/* allowShell */ shell === true);
     if (format === 'json') return printLabJson(context, attempt);
     if (!wasDone && !keepsOldText(context)) printer.printAnswerResults(guesses);
     printer.print([wasDone ? 'Step {0} is done.' : 'Step {0} is skipped.', step.number]);
+    if (takesWorkBack) printer.print(['Everything that you changed in the cluster during this step is taken back.']);
     // The solution ran in a temporary folder, so the learner does not have the files that it wrote.
     const laterCommands = attempt.lab.steps.flatMap((each) =>
       each.number > step.number ? solutionOf(each, attempt.progress) : [],
@@ -166,7 +177,9 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
     const stuck = await attempt.findDeadEnd();
     const isGoalReached =
       !stuck && !attempt.unansweredQuestion && attempt.step.checks.length > 0 && attempt.passesAllChecks;
-    const nextHint = isGoalReached ? undefined : attempt.hint(/* isStuck */ stuck !== undefined);
+    const nextHint = isGoalReached
+      ? undefined
+      : attempt.hint(/* isStuck */ stuck !== undefined && !mayBeOwnWay(attempt));
     if (format === 'json')
       return printEnvelope(context.print, 'lab-hint', {
         step: attempt.step.number,
@@ -258,6 +271,18 @@ export async function askOpenQuestion(context: CliContext, { attempt, printer }:
   if (question && printer.asksAtOnce) await ask(context, { attempt, printer }, question);
 }
 
+function mustAskFirst(context: CliContext, { attempt, printer }: LabContext, format: FormatOption['format']): boolean {
+  return (
+    attempt.unansweredQuestion !== undefined && context.isInteractive && !printer.isBesideGuide && format !== 'json'
+  );
+}
+
+/** Asks the open question in place of a check. @throws CheckFailed unless the answer finishes the step */
+async function askFirst(context: CliContext): Promise<void> {
+  await answer(context, [], { format: 'text' });
+  if (requireAttempt(context).stepProgress.doneMs === null) throw new CheckFailed();
+}
+
 async function ask(context: CliContext, { attempt, printer }: LabContext, question: Question): Promise<void> {
   await printer.show(question);
   const input = await askQuestion(context, question, printer.translate);
@@ -275,6 +300,12 @@ async function failedCommands(
   format: FormatOption['format'],
 ): Promise<readonly string[]> {
   return format === 'json' || keepsOldText(context) ? [] : commandsToRepeat(attempt);
+}
+
+/** No check can see a command that only reads or fails. But a step's conclusion may speak of its output. */
+async function leftOutCommands(context: CliContext, attempt: LabAttempt): Promise<readonly string[]> {
+  if (keepsOldText(context) || attempt.step.solution || attempt.stepProgress.doneMs !== null) return [];
+  return [...new Set((await StepCommands.of(attempt)).leftOut.map(({ text }) => text))];
 }
 
 async function reportsFailedCommand(

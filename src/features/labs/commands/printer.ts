@@ -10,13 +10,14 @@ import { isBesideGuide } from '../../command/guide';
 import { keepsOldText } from '../../command/oldText';
 import { ShownCommands } from '../../command/shownCommands';
 import { type AnswerResult, isGuess, isRightChoice } from '../answers';
-import { checkResultText } from '../checks/check';
+import { type CheckResult, checkResultText } from '../checks/check';
 import { courseLabs, labAfter, startCommand } from '../course';
 import { blockFor, type ConsoleEntry, type Hint, type Part, type Question, questionsOf, type Step } from '../lab';
 import type { Stuck } from '../labAdvisor';
 import type { LabAttempt, StepResult } from '../labAttempt';
 import { dueCards, type QuestionPlace } from '../review';
 import { outcomeOf, scoreText } from '../score';
+import { mayBeOwnWay } from '../verdict/stepMoment';
 import { answerPlaceholder, withoutBackticksAndFullStop } from './askLearner';
 
 /** Longest line of prose, in columns: wider text is hard to read. */
@@ -188,6 +189,11 @@ export class LabPrinter {
    * command `repair` makes it work again, and `remaining` then finishes the step. `wayBack` returns to a working state.
    */
   printRecovery({ mistake, repair, remaining = [], wayBack }: Stuck): void {
+    if (mayBeOwnWay(this.attempt))
+      return this.printCommands(
+        ['Your way may work too. If you prefer the way of the solution, first run:'],
+        [repair ?? wayBack],
+      );
     if (repair === undefined)
       return this.print(['The solution of this step no longer works from here. Go back with: {0}', wayBack]);
     const isNeededLater = mistake && remaining.findIndex((command) => command.endsWith(mistake)) > 0;
@@ -206,6 +212,14 @@ export class LabPrinter {
     for (const part of hint?.parts ?? []) this.print(...this.linesOf(part));
   }
 
+  printLeftOut(commands: readonly string[]): void {
+    this.printPastCommands(["The step's explanation assumes these commands, which you did not run:"], commands);
+  }
+
+  printUnfinished({ message }: CheckResult): void {
+    this.printSentence(this.translate(['The step is not done yet: {0}. Stuck? kafka-lab lab hint', message]));
+  }
+
   /** Warns about names of topics and settings that the learner may have mistyped. */
   printTypoWarnings(): void {
     this.print(...this.attempt.advisor.typos(this.attempt.folder, this.attempt.step));
@@ -222,7 +236,7 @@ export class LabPrinter {
     else this.printSection(['Solution'], parts);
   }
 
-  /** Prints commands that kafka-lab has run. The learner does not type them. */
+  /** Prints commands that the learner need not type. */
   printPastCommands(title: Phrase, commands: readonly string[]): void {
     if (commands.length === 0) return;
     this.print(title, ...commands.flatMap((command) => bashLines(command, this.columns, this.paint)));

@@ -1,17 +1,16 @@
 import type { CliContext } from '../../command/context';
 import type { LabAttempt } from '../labAttempt';
-import type { Remark } from '../verdict/remarks';
+import type { Verdict } from '../verdict/verdict';
 import { printerFor } from './screenPrinter';
 
-/** Tells the learner at the prompt what a command has done wrong, and how to go on. */
-export async function printRemark(
-  context: CliContext,
-  attempt: LabAttempt,
-  { what, hint, next }: Remark,
-): Promise<void> {
+/** Tells the learner at the prompt what is wrong or missing, and how to go on. */
+export async function printRemark(context: CliContext, attempt: LabAttempt, verdict: Verdict): Promise<void> {
   const printer = await printerFor(context, attempt);
-  printer.printMistake(what, hint);
-  if (next.length > 0) printer.printCommands(['To go on, run:'], next);
-  else printer.print(['Try again. Stuck? kafka-lab lab hint']);
+  if (verdict.kind === 'unfinished') printer.printUnfinished(verdict.failedCheck);
+  if (verdict.kind === 'wrong') {
+    printer.printMistake(verdict.what, verdict.hint);
+    if (verdict.next.length > 0) printer.printCommands(['To go on, run:'], verdict.next);
+    else printer.print(['Try again. Stuck? kafka-lab lab hint']);
+  }
   await printer.show();
 }

@@ -129,16 +129,30 @@ export class ScreenPrinter extends LabPrinter {
     let verb = step.checks.length > 0 || this.hasTextAfter(step) ? 'check' : 'next';
     if (unansweredQuestion) verb = 'answer';
     const command = this.paint.good(`kafka-lab lab ${verb}`);
+    const ending = ['', ...(step === this.attempt.lab.steps[0] ? this.instructions(command) : this.reminder(command))];
+    if (this.toType) this.repeatCommands(this.toType.commands, this.lines.slice(this.toType.line), ending);
+    return this.print(...ending);
+  }
+
+  /** The first step says how a lab works. */
+  private instructions(command: string): readonly string[] {
     const notes: Phrase[] = [['Stuck? kafka-lab lab hint    Sample output: kafka-lab lab status --full']];
     if (this.toType && this.toType.commands.length > 2)
       notes.push(['If the commands scroll away, show them again: kafka-lab lab status']);
-    if (step === this.attempt.lab.steps[0] && canOfferShell()) notes.unshift([shellOffer, 'kafka-lab shell']);
+    if (canOfferShell()) notes.unshift([shellOffer, 'kafka-lab shell']);
     let action: Phrase = ['When you are ready: {0}', command];
-    if (unansweredQuestion) action = ['Type each command that follows a $. Then see the question: {0}', command];
+    if (this.attempt.unansweredQuestion)
+      action = ['Type each command that follows a $. Then see the question: {0}', command];
     else if (this.toType) action = ['Type each command that follows a $. Then: {0}', command];
-    const ending = ['', ...notes.map((note) => this.paint.faint(this.translate(note))), this.translate(action)];
-    if (this.toType) this.repeatCommands(this.toType.commands, this.lines.slice(this.toType.line), ending);
-    return this.print(...ending);
+    return [...notes.map((note) => this.paint.faint(this.translate(note))), this.translate(action)];
+  }
+
+  /** A later step names only the command that goes on. `kafka-lab shell` runs the check by itself. */
+  private reminder(command: string): readonly string[] {
+    const { step, unansweredQuestion } = this.attempt;
+    if (unansweredQuestion) return [this.translate(['Then see the question: {0}', command])];
+    const endsByItself = !canOfferShell() && (step.checks.length > 0 || (this.toType && !step.solution));
+    return endsByItself ? [] : [this.translate(['When you are ready: {0}', command])];
   }
 
   /** Lists the commands again if the text between them is too long, and if that brings all of them on the screen. */

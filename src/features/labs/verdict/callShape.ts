@@ -1,29 +1,38 @@
 import { commandNameIn } from '../../../base/text/commandNames';
-import { scanShell } from '../../../base/text/typedWords';
+import { simpleCommandsOf } from '../../../base/text/typedWords';
 import { toolNames } from '../../../kafka/tools/registry';
+import { fileWrittenBy } from '../solutions';
 
-/** What a call of a tool does, and to what. Two calls can be compared by it, whatever the order of their options. */
+/** What a call does, and to what. It is the same for all spellings of a call, and for all tools that do the same. */
 export interface CallShape {
-  /** Such as "kafka-topics --describe" or "kafka-lab broker stop". */
+  /** Such as "kafka-topics --describe", "kafka-lab broker stop" or "write". */
   readonly action: string;
-  /** The values that say which thing it is about, by their options. The key of plain arguments is ''. */
-  readonly targets: ReadonlyMap<string, string>;
+  /** Undefined if the command calls none of our tools. */
+  readonly tool: string | undefined;
+  /** The things that it is about, by their options. The key of plain arguments is ''. */
+  readonly targets: ReadonlyMap<string, Argument>;
   readonly server: string | undefined;
-  readonly words: readonly string[];
-  readonly options: readonly string[];
+  readonly options: readonly Option[];
+  /** The arguments of no option. */
+  readonly plainWords: readonly string[];
   /** It is there to change the cluster, and not to show something. */
   readonly changes: boolean;
 }
 
-/** A difference between a typed call and the lab's one. */
-export type Slip =
-  | { readonly kind: 'target' | 'server'; readonly typed: string; readonly meant: string }
-  | { readonly kind: 'missing'; readonly option: string };
+interface Argument {
+  readonly value: string;
+  /** As it was typed, with its option or its verb. */
+  readonly text: string;
+}
+
+interface Option extends Argument {
+  readonly name: string;
+}
 
 /** `--verify` removes the throttles of a reassignment. */
 const changingOption = /^--(?:create|delete|alter|execute|verify|cancel|reset-offsets|delete-offsets)$/;
 const showingOption = /^--(?:describe|list|generate|help|version)$/;
-const targetOption = /^--(?:topic|partition|group|entity-name|election-type|id|reassignment-json-file)$/;
+const targetOption = /^--(?:topic|partition|group|entity-name|election-type|id)$/;
 const serverOption = /^--(?:bootstrap-server|broker-list|zookeeper)$/;
 const changingTool = /producer|election|server-st|delete-records| (?:format|unregister|upgrade|downgrade)$/;
 const showingVerb = / (?:list|config|show|status)$/;
@@ -34,43 +43,79 @@ const commandsWithVerb =
 /** The first argument of these commands is a topic or a node. All arguments of the others with a verb are nodes. */
 const commandsWithSubject = /^(?:produce|ledger|log)$/;
 
-/** The shape of the last call of a tool in a command of the shell. */
-export function shapeOfCommand(command: string): CallShape | undefined {
-  const calls: string[][] = [[]];
-  let isInWord = false;
-  let isRedirected = false;
-  for (const { kind, value } of scanShell(command)) {
-    const words = calls.at(-1)!;
-    if (kind === 'continuation') continue;
-    if (kind === 'separator') calls.push([]);
-    if (kind === 'separator' || kind === 'redirection') isRedirected = kind === 'redirection';
-    const isWordPart = kind === 'character' || kind === 'quoted' || kind === 'escaped';
-    if (isWordPart && !isRedirected) words.push(isInWord ? words.pop() + value : value);
-    isInWord = isWordPart;
-  }
-  const isTool = (word: string) => ['kafka-lab', ...toolNames].includes(commandNameIn(word));
+/** Calls with the same effect. */
+const commonActions: ReadonlyMap<string, string> = new Map([
+  ['kafka-lab produce', 'write'],
+  ['kafka-console-producer', 'write'],
+  ['kafka-lab clock advance', 'wait'],
+  ['kafka-lab settle', 'wait'],
+  ['kafka-preferred-replica-election', 'kafka-leader-election'],
+]);
+
+/** A learner may give a file any name. */
+export const isFileName = (word: string): boolean => /\.(?:json|properties|conf|txt|ya?ml)$/.test(word);
+
+const isTool = (word: string): boolean => ['kafka-lab', ...toolNames].includes(commandNameIn(word));
+
+/** The words of a command's last call of a tool. Without such a call, only the file that it writes counts. */
+export function callOf(command: string): readonly string[] {
+  const calls = simpleCommandsOf(command);
   const call = calls.findLast((words) => words.some(isTool));
-  return call && shapeOf(call.slice(call.findIndex(isTool)));
+  if (call) return call.slice(call.findIndex(isTool));
+  const file = fileWrittenBy(command);
+  return file === undefined ? calls.flat() : ['>', file];
 }
+
+export const shapeOfCommand = (command: string): CallShape => shapeOf(callOf(command));
 
 export function shapeOf([typedName = '', ...argv]: readonly string[]): CallShape {
   const name = commandNameIn(typedName);
   const words = argv.flatMap((word) => /^(--[\w.-]+)=(.*)$/s.exec(word)?.slice(1) ?? [word]);
-  const options = words.filter((word) => word.startsWith('--'));
-  const valueOf = (option: string) => words[words.indexOf(option) + 1] ?? '';
-  const targets = new Map(options.filter((each) => targetOption.test(each)).map((each) => [each, valueOf(each)]));
-  const plain = words.filter((word, at) => !word.startsWith('-') && !words[at - 1]?.startsWith('--'));
-  const { verbs, subject } = splitPlainWords(name, plain);
-  if (subject !== '') targets.set('', subject);
-  const actionOptions = options.filter((each) => changingOption.test(each) || showingOption.test(each)).sort();
-  const action = [name, ...verbs, ...actionOptions].join(' ');
+  const options = optionsIn(words);
+  const plainWords = words.filter((word, at) => !word.startsWith('-') && !words[at - 1]?.startsWith('--'));
+  const { verbs, subject } = splitPlainWords(name, plainWords);
+  const targets = new Map<string, Argument>(
+    options.filter((each) => targetOption.test(each.name)).map((each) => [each.name, each]),
+  );
+  if (subject !== '' && !isFileName(subject))
+    targets.set(verbs[0] === 'produce' ? '--topic' : '', { value: subject, text: [...verbs, subject].join(' ') });
+  const actionOptions = options
+    .map((each) => each.name)
+    .filter((each) => changingOption.test(each) || showingOption.test(each));
+  const action = [name, ...verbs, ...actionOptions.sort()].join(' ');
   const changes =
     (changingCommand.test(action) && !showingVerb.test(action)) ||
     changingTool.test(action) ||
-    options.some((each) => changingOption.test(each)) ||
+    actionOptions.some((each) => changingOption.test(each)) ||
     (name.endsWith('-consumer') && targets.has('--group'));
-  const server = options.find((each) => serverOption.test(each));
-  return { action, targets, server: server && valueOf(server), words, options, changes };
+  const tool = isTool(name) ? name : undefined;
+  return {
+    action: commonActions.get(action) ?? action,
+    tool,
+    targets,
+    server: options.find((each) => serverOption.test(each.name))?.value,
+    options,
+    plainWords,
+    changes: changes && tool !== undefined && !actionOptions.includes('--help'),
+  };
+}
+
+/** An option with several spellings gets one name. */
+function optionsIn(words: readonly string[]): readonly Option[] {
+  const isAboutTopic = words.join(' ').includes('--entity-type topics');
+  const options: Option[] = [];
+  for (const [at, name] of words.entries()) {
+    if (!name.startsWith('--') || (isAboutTopic && name === '--entity-type')) continue;
+    const next = words[at + 1] ?? '';
+    const value = next.startsWith('--') ? '' : next;
+    const text = `${name} ${value}`.trim();
+    const acks = /(?:-acks |-property acks=)(.*)/.exec(text)?.[1];
+    if (acks !== undefined) options.push({ name: '--acks', value: acks.replace('-1', 'all'), text });
+    else if (isAboutTopic && name === '--entity-name') options.push({ name: '--topic', value, text });
+    else if (name === '--election-type') options.push({ name, value: value.toLowerCase(), text });
+    else options.push({ name: name.replace(/^--\w+-property$/, '--property'), value, text });
+  }
+  return options;
 }
 
 function splitPlainWords(name: string, plain: readonly string[]): { verbs: readonly string[]; subject: string } {
@@ -80,37 +125,4 @@ function splitPlainWords(name: string, plain: readonly string[]): { verbs: reado
   if (commandsWithSubject.test(command)) return { verbs: [command], subject: rest[0] ?? '' };
   if (!commandsWithVerb.test(command)) return { verbs: [command], subject: '' };
   return { verbs: plain.slice(0, 2), subject: command === 'clock' ? '' : rest.slice(1).join(' ') };
-}
-
-/** A target that the two calls name differently. A call without a target, such as `--describe`, covers all of them. */
-export function otherTarget(typed: CallShape, meant: CallShape): Slip | undefined {
-  for (const [option, value] of meant.targets) {
-    const typedValue = typed.targets.get(option);
-    if (typedValue === undefined || value.includes('$') || covers(typedValue, value, option)) continue;
-    const text = (each: string) => `${option === '' ? meant.action.replace(/^\S+ /, '') : option} ${each}`;
-    return { kind: 'target', typed: text(typedValue), meant: text(value) };
-  }
-  return undefined;
-}
-
-/** A learner may stop several brokers at once, or one after the other. */
-function covers(typed: string, meant: string, option: string): boolean {
-  if (option === '--election-type') return typed.toLowerCase() === meant.toLowerCase();
-  const [typedItems, meantItems] = [typed.split(' '), meant.split(' ')];
-  const includes = (all: readonly string[], some: readonly string[]) => some.every((item) => all.includes(item));
-  return includes(typedItems, meantItems) || includes(meantItems, typedItems);
-}
-
-/** The most likely reason why a typed call did not do what the lab's call does. */
-export function slipOf(typed: CallShape, meant: CallShape): Slip | undefined {
-  const option = meant.options.find((each) => !typed.options.includes(each));
-  const target = otherTarget(typed, meant);
-  if (target) return target;
-  if (typed.server !== undefined && meant.server !== undefined && !sameServer(typed, meant))
-    return { kind: 'server', typed: typed.server, meant: meant.server };
-  return option === undefined ? undefined : { kind: 'missing', option };
-}
-
-export function sameServer(typed: CallShape, meant: CallShape): boolean {
-  return typed.server === meant.server || meant.server?.includes('$') === true;
 }

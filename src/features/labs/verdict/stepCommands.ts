@@ -1,77 +1,74 @@
-import { type StepRun, stepRunsIn } from '../../../storage/files/stepRuns';
+import { storedWords } from '../../../base/secrets/storedWords';
+import { simpleCommandsOf } from '../../../base/text/typedWords';
+import { Addresses } from '../../../sim/model/addresses';
+import { addStepRun, type StepRun, stepRunsIn } from '../../../storage/files/stepRuns';
+import { clientLocation } from '../../../storage/sessions/clientPlace';
 import type { LabAttempt } from '../labAttempt';
 import { commandsIn, solutionOf, writesFileFor } from '../solutions';
-import { type CallShape, otherTarget, sameServer, shapeOf, shapeOfCommand } from './callShape';
+import { type CallShape, callOf, shapeOf, shapeOfCommand } from './callShape';
+import { type CommandState, type Match, matchRuns } from './matchRuns';
+import { isSameCall } from './slips';
 
 /** A command of a step's solution. */
 export interface StepCommand {
   readonly text: string;
-  /** Undefined if it calls no tool. */
-  readonly shape: CallShape | undefined;
+  readonly shape: CallShape;
   /** False for a command of a section "Solution", and for one that an open question hides. */
   readonly isShown: boolean;
+  readonly state: CommandState;
 }
 
-/** Compares what the learner has run in the current step with the step's own commands. */
+/** The commands of the current step, and what the learner has run of them. */
 export class StepCommands {
-  readonly all: readonly StepCommand[];
-  readonly runs: readonly StepRun[];
-  private solutionProblems: Promise<readonly (string | undefined)[] | undefined> | undefined;
+  private constructor(
+    private readonly attempt: LabAttempt,
+    readonly all: readonly StepCommand[],
+    readonly runs: readonly StepRun[],
+    readonly matches: readonly Match[],
+  ) {}
 
-  constructor(private readonly attempt: LabAttempt) {
-    const { step, progress, folder, unansweredQuestion } = attempt;
+  static async of(attempt: LabAttempt): Promise<StepCommands> {
+    const { step, progress, folder, advisor, unansweredQuestion } = attempt;
     const shownParts = unansweredQuestion ? step.parts.slice(0, step.parts.indexOf(unansweredQuestion)) : step.parts;
     const shownCount = commandsIn(shownParts, progress).length;
-    this.all = solutionOf(step, progress).map((text, at) => ({
-      text,
-      shape: shapeOfCommand(text),
-      isShown: at < shownCount,
-    }));
-    this.runs = stepRunsIn(folder.path) ?? [];
+    const texts = solutionOf(step, progress);
+    const shapes = texts.map(shapeOfCommand);
+    const runs = stepRunsIn(folder.path) ?? [];
+    const matchWith = (expectedProblems: readonly (string | undefined)[] | undefined) =>
+      matchRuns(shapes, runs, { expectedProblems, isLiveServer: (list) => isLiveServer(attempt, list) });
+    // The trial of the solution is slow, and matters only after an error.
+    const needsTrial = matchWith(undefined).matches.some(
+      ({ run, hasWorked }) => hasWorked && run.problem !== undefined,
+    );
+    const { states, matches } = matchWith(needsTrial ? await advisor.problemsOfSolution(folder, step) : []);
+    const all = texts.map((text, at) => ({ text, shape: shapes[at]!, isShown: at < shownCount, state: states[at]! }));
+    return new StepCommands(attempt, all, runs, matches);
   }
 
-  /** The commands that a run was probably meant to be, the most similar one first. */
-  meantBy(run: StepRun): readonly StepCommand[] {
-    const typed = shapeOf(run.words);
-    const candidates = this.all.filter(({ shape }) => shape?.action === typed.action);
-    return candidates.sort((one, other) => distance(typed, one.shape!) - distance(typed, other.shape!));
+  /** The commands that have not worked yet. */
+  get pending(): readonly StepCommand[] {
+    return this.all.filter(({ state }) => state !== 'worked');
   }
 
-  /** Whether the run did what the command is there for. Some steps show an error on purpose. */
-  async hasWorked(run: StepRun, command: StepCommand): Promise<boolean> {
-    const [typed, meant] = [shapeOf(run.words), command.shape];
-    if (meant?.action !== typed.action || otherTarget(typed, meant)) return false;
-    if (distance(typed, this.meantBy(run)[0]!.shape!) < distance(typed, meant)) return false;
-    if (run.problem === undefined) return true;
-    const { advisor, folder, step } = this.attempt;
-    this.solutionProblems ??= advisor.problemsOfSolution(folder, step);
-    const problems = await this.solutionProblems;
-    // If the solution cannot be tried, the problem may be the expected one.
-    return !problems || (problems[this.all.indexOf(command)] === run.problem && sameServer(typed, meant));
+  /** The calls in the step's text that the learner has not run in any form. One wait may stand for several. */
+  get leftOut(): readonly StepCommand[] {
+    const done = this.matches.filter(({ hasWorked }) => hasWorked).map(({ position }) => this.all[position]!.shape);
+    const isDone = (shape: CallShape) =>
+      done.some((each) => isSameCall(each, shape) || (each.action === 'wait' && shape.action === 'wait'));
+    return this.pending.filter(({ isShown, shape }) => isShown && shape.tool && !isDone(shape));
   }
 
-  async hasWorkedOnce(command: StepCommand, runs = this.runs): Promise<boolean> {
-    for (const run of runs) if (await this.hasWorked(run, command)) return true;
-    return false;
-  }
-
-  /** The runs since the cluster's last change, with that change. Only they have shown what the step's text explains. */
-  get latestRuns(): readonly StepRun[] {
-    const lastChange = this.runs.findLastIndex(({ words, problem }) => problem === undefined && shapeOf(words).changes);
-    return this.runs.slice(Math.max(0, lastChange));
+  /** The first change before this position that the learner has left out. Another command may have replaced it. */
+  skippedBefore(position: number): StepCommand | undefined {
+    return this.all.slice(0, position).find(({ shape, state }) => shape.changes && state !== 'worked');
   }
 
   /** The first shown command whose result no check can see, and that the learner has tried only without success. */
-  async firstFailed(): Promise<StepCommand | undefined> {
-    const hasChecks = this.attempt.step.checks.length > 0;
-    const lastChange = this.all.findLastIndex(({ shape }) => shape?.changes);
-    for (const [index, command] of this.all.entries()) {
-      if (!command.isShown || (hasChecks && index <= lastChange)) continue;
-      const runs = index > lastChange ? this.latestRuns : this.runs;
-      const wasTried = runs.some((run) => run.problem !== undefined && this.meantBy(run)[0]?.text === command.text);
-      if (wasTried && !(await this.hasWorkedOnce(command, runs))) return command;
-    }
-    return undefined;
+  get firstFailed(): StepCommand | undefined {
+    const lastChecked = this.attempt.step.checks.length > 0 ? this.all.findLastIndex(({ shape }) => shape.changes) : -1;
+    return this.all
+      .slice(lastChecked + 1)
+      .find(({ isShown, state }) => isShown && (state === 'failed' || state === 'mistyped'));
   }
 
   /** The command, after the one that writes its file. */
@@ -86,9 +83,31 @@ export class StepCommands {
   }
 }
 
-/** Another target counts more than all words that only one of the two calls has. */
-function distance(typed: CallShape, meant: CallShape): number {
-  const lacking = (one: CallShape, other: CallShape) =>
-    one.words.filter((word) => word !== one.server && !other.words.includes(word)).length;
-  return (otherTarget(typed, meant) ? 1000 : 0) + lacking(typed, meant) + lacking(meant, typed);
+/** Adds a run of one of the step's commands to the lab's list. */
+export function noteAsRun({ folder, progress }: LabAttempt, command: string, hasFailed = false): void {
+  addStepRun(folder.home, progress.id, { words: storedWords(callOf(command)), hasFailed });
+}
+
+/** A tool notes its own run. This notes a line that is a command of the step, and that has started no such tool. */
+export function noteTypedLine(attempt: LabAttempt, line: string, exitCode: number, earlierRuns: number): void {
+  const typed = shapeOfCommand(line);
+  const runs = stepRunsIn(attempt.folder.path)?.slice(earlierRuns) ?? [];
+  if (runs.some(({ words }) => shapeOf(words).action === typed.action)) return;
+  const command = solutionOf(attempt.step, attempt.progress).find((each) => isSameCall(typed, shapeOfCommand(each)));
+  // In another line, the name of the tool may be only an argument.
+  if (command !== undefined && (typed.tool === undefined || isSameText(line, command)))
+    noteAsRun(attempt, command, exitCode !== 0 && typed.tool !== undefined);
+}
+
+const isSameText = (one: string, other: string): boolean =>
+  simpleCommandsOf(one).join() === simpleCommandsOf(other).join();
+
+function isLiveServer(attempt: LabAttempt, list: string): boolean {
+  return attempt.read((view) =>
+    list.split(',').some((address) => {
+      const [host = '', port] = address.split(':');
+      const { end } = new Addresses(view).route(clientLocation(), { host, port: Number(port) });
+      return typeof end === 'object' && end.node.process === 'running';
+    }),
+  );
 }

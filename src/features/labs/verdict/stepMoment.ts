@@ -1,6 +1,6 @@
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { resetStepRuns, stepRunsIn } from '../../../storage/files/stepRuns';
-import { type CheckResult, evaluateCheck, isConditionMet } from '../checks/check';
+import { type CheckResult, evaluateCheck, isBrokenForGood, isConditionMet } from '../checks/check';
 import type { Hint } from '../lab';
 import type { LabAttempt } from '../labAttempt';
 
@@ -12,6 +12,8 @@ export interface StepMoment {
   readonly position: string;
   readonly runCount: number;
   readonly checks: readonly CheckResult[];
+  /** The checks that no further command can make pass. */
+  readonly brokenChecks: readonly CheckResult[];
   /** The step's hints about a mistake that apply. */
   readonly mistakeHints: readonly Hint[];
 }
@@ -19,18 +21,29 @@ export interface StepMoment {
 export function momentOf(attempt: LabAttempt): StepMoment {
   const { folder, step, progress } = attempt;
   if (!stepRunsIn(folder.path)) resetStepRuns(folder.path);
-  return attempt.read((view) => ({
-    lab: progress.id,
-    step: step.number,
-    position: positionOf(view),
-    runCount: stepRunsIn(folder.path)?.length ?? 0,
-    checks: step.checks.map((check) => evaluateCheck(view, check)),
-    mistakeHints: step.hints.filter(
-      ({ condition, triggerCommands }) => triggerCommands.length > 0 && condition && isConditionMet(view, condition),
-    ),
-  }));
+  return attempt.read((view) => {
+    const checks = step.checks.map((check) => evaluateCheck(view, check));
+    return {
+      lab: progress.id,
+      step: step.number,
+      position: positionOf(view),
+      runCount: stepRunsIn(folder.path)?.length ?? 0,
+      checks,
+      brokenChecks: checks.filter(({ passed }, at) => !passed && isBrokenForGood(view, step.checks[at]!)),
+      mistakeHints: step.hints.filter(
+        ({ condition, triggerCommands }) => triggerCommands.length > 0 && condition && isConditionMet(view, condition),
+      ),
+    };
+  });
 }
 
-export function positionOf(view: StoredCluster): string {
+function positionOf(view: StoredCluster): string {
   return `${view.past.nextOffset()} ${view.nowMs}`;
+}
+
+/** A task has more ways than its solution. Only a broken check or the lab's own hint shows that one is wrong. */
+export function mayBeOwnWay(attempt: LabAttempt): boolean {
+  if (!attempt.step.solution || attempt.passesAllChecks) return false;
+  const { brokenChecks, mistakeHints } = momentOf(attempt);
+  return brokenChecks.length === 0 && mistakeHints.length === 0;
 }

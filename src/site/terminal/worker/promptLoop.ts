@@ -129,7 +129,9 @@ export class PromptLoop {
     if (!isDone) session.exitCode = link.signal.aborted ? interruptedExitCode : 1;
     this.sendPlace();
     link.forgetInterrupt();
-    await this.inProcess(async (streams) => this.coach.afterLine(await cliContext([], streams, []), line));
+    await this.inProcess(async (streams) =>
+      this.coach.afterLine(await cliContext([], streams, []), line, session.exitCode),
+    );
     link.send({ type: 'commandEnd', end: { line, exitCode: session.exitCode } });
     if (session.hasExited) link.send({ type: 'exit' });
     session.hasExited = false;

@@ -1,5 +1,5 @@
 import { answerCall } from '../../../../src/commands';
-import { queryValue } from '../../../../src/features/labs/checks/check';
+import { evaluateCheck, queryValue } from '../../../../src/features/labs/checks/check';
 import { LabAttempt } from '../../../../src/features/labs/labAttempt';
 import { Sandbox } from '../../../../src/features/labs/sandbox';
 import {
@@ -15,12 +15,14 @@ import { Output } from '../../../../src/host/terminal/output';
 import { activeLab } from '../../../../src/storage/locations/clusterPaths';
 import { withSession } from '../../../../src/storage/sessions/openSessions';
 import { projectFolder } from '../../../process/sandbox';
+import { choices, generatedWays, liveServer } from './otherWays';
 import { TypedShell } from './prompt';
 
-// A learner who types slips and harmless commands before each command of a lab. The judge runs the same commands on a
-// cluster of its own. It uses no code of the verdicts, so this file also runs in a checkout of an earlier release.
+// A learner who takes each step of a lab in other right ways, and then types slips and harmless commands before each of
+// its commands. The judge runs the same commands on a cluster of its own. It uses no code of the verdicts, so this file
+// also runs in a checkout of an earlier release.
 
-const host = {
+export const host = {
   runCall: answerCall,
   withCluster: (path, action) => withSession(path, new Output(() => {}), action),
   wallClock: Date.now,
@@ -57,6 +59,7 @@ const slips = [
 const silentMiss = /^(?:kafka-lab fault|kafka-leader-election) /;
 
 export interface Tally {
+  otherWays: number;
   slips: number;
   remarks: number;
   harmless: number;
@@ -65,13 +68,30 @@ export interface Tally {
   readonly falseAlarms: string[];
 }
 
-export const newTally = (): Tally => ({ slips: 0, remarks: 0, harmless: 0, missed: [], falseAlarms: [] });
+export const newTally = (): Tally => ({ otherWays: 0, slips: 0, remarks: 0, harmless: 0, missed: [], falseAlarms: [] });
 
 /** What a learner can see of a command's success. A consumer logs an error also at the end of its --timeout-ms. */
 function troubleOf(command: string, { output, exitCode }): string {
   if (exitCode !== 0) return 'exit';
   if (command.includes('-console-consumer')) return /total of 0 /.test(output) ? 'nothing read' : '';
   return /\] ERROR |^Error: /m.test(output) ? 'error' : '';
+}
+
+/** Returns the commands with their servers, and the number of those that have failed. */
+async function runWay(judge: Sandbox, way: readonly string[]): Promise<{ commands: string[]; troubles: number }> {
+  const commands: string[] = [];
+  let troubles = 0;
+  for (const each of way) {
+    const command = each.replace(liveServer, () => {
+      const live = judge.read((view) =>
+        view.nodes().findLast((node) => node.role !== 'controller' && node.process === 'running'),
+      );
+      return `localhost:${live?.port}`;
+    });
+    commands.push(command);
+    if (troubleOf(command, await judge.run(command)) !== '') troubles++;
+  }
+  return { commands, troubles };
 }
 
 export async function takeLab(id: string, language: string, tally: Tally): Promise<void> {
@@ -92,15 +112,19 @@ export async function takeLab(id: string, language: string, tally: Tally): Promi
     for (const [index, step] of lab.steps.entries()) {
       await runAll(judge, step.setup);
       const solution = solutionOf(step, scenario);
+      const canGoOn = async () =>
+        !failedCheck(judge, step) &&
+        !(await firstUnsolvableStepIn(judge, lab.steps.slice(index + 1), (each) => setupAndSolution(each, scenario)));
       const isSolvable = async (position: number) => {
+        // A task has more ways than its solution. Only an event or a loss that it forbids is surely a mistake.
+        const bans = step.checks.filter(({ text }) => /^happened .* none$|^no record/.test(text));
+        if (step.solution) return judge.read((view) => bans.every((check) => evaluateCheck(view, check).passed));
         const restore = judge.checkpoint('slip');
         for (const wait of [[], ['kafka-lab clock advance 20s']])
           for (const from of new Set([position, position + 1, ...solution.keys(), solution.length])) {
             restore();
             await runAll(judge, [...wait, ...solution.slice(from)]);
-            if (failedCheck(judge, step)) continue;
-            const later = lab.steps.slice(index + 1);
-            if (!(await firstUnsolvableStepIn(judge, later, (each) => setupAndSolution(each, scenario)))) return true;
+            if (await canGoOn()) return true;
           }
         return false;
       };
@@ -135,12 +159,29 @@ export async function takeLab(id: string, language: string, tally: Tally): Promi
         if (hasRemark) tally.falseAlarms.push(`${place(command)}\n${printed}`);
         if (isDone && !mayEnd) tally.missed.push(`${place(command)} has ended the step`);
       };
+      const answer = ({ query }) =>
+        shell.type(`kafka-lab lab answer ${(query && attempt().read((view) => queryValue(view, query))) || 1}`);
+      const tryOtherWays = async () => {
+        const [restoreJudge, restoreLearner] = [judge.checkpoint('before'), shell.checkpoint()];
+        const expected = await runWay(judge, solution);
+        const chosen = (choices[`${id}.${step.number}`] ?? []).map((choose) => choose(solution));
+        for (const way of [...chosen, ...generatedWays(solution)]) {
+          restoreJudge();
+          const { commands, troubles } = await runWay(judge, way);
+          if (!chosen.includes(way) && (troubles !== expected.troubles || !(await canGoOn()))) continue;
+          tally.otherWays++;
+          while (attempt().unansweredQuestion) await answer(attempt().unansweredQuestion);
+          for (const command of commands) await expectSilence(command, true);
+          if (attempt().stepProgress.doneMs === null)
+            tally.missed.push(place(`is not done after ${commands.join('; ')}`));
+          restoreLearner();
+        }
+        restoreJudge();
+      };
+      await tryOtherWays();
       let position = 0;
       for (const part of [...step.parts, ...(step.solution ?? [])]) {
-        if (part.kind === 'question') {
-          const value = part.query && attempt().read((view) => queryValue(view, part.query));
-          await shell.type(`kafka-lab lab answer ${value || 1}`);
-        }
+        if (part.kind === 'question') await answer(part);
         for (const command of commandsIn([part], scenario)) {
           if (attempt().stepProgress.doneMs === null) {
             const look = harmless[tally.harmless++ % harmless.length]!;

@@ -18,13 +18,13 @@ export class TypedShell {
   private giveLine: (line: { line: string } | undefined) => void = () => {};
   private ended: Promise<unknown> = Promise.resolve();
 
-  static async open(): Promise<TypedShell> {
+  static async open(variables = {}): Promise<TypedShell> {
     const shell = new TypedShell();
-    await shell.start();
+    await shell.start(variables);
     return shell;
   }
 
-  private start(): Promise<void> {
+  private start(variables: object): Promise<void> {
     const host = currentHost();
     const ask = () =>
       new Promise((resolve) => {
@@ -47,7 +47,11 @@ export class TypedShell {
     });
     host.files.makeFolder(join(this.folder, 'work'));
     const environment = { XDG_DATA_HOME: this.folder, NO_COLOR: '1', KAFKA_LAB_NO_HINTS: '1', KAFKA_LAB_DEBUG: '1' };
-    const state = innerCommandState({ folder: join(this.folder, 'work'), environment, ownsProcess: false });
+    const state = innerCommandState({
+      folder: join(this.folder, 'work'),
+      environment: { ...environment, ...variables },
+      ownsProcess: false,
+    });
     const captured = capturingStreams(new Uint8Array(), (_, text) => {
       this.printed += text;
     });

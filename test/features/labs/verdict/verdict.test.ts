@@ -1,5 +1,4 @@
-import { describe, expect, test } from 'vitest';
-import { shapeOfCommand, slipOf } from '../../../../src/features/labs/verdict/callShape';
+import { expect, test } from 'vitest';
 import { TypedShell } from './prompt';
 
 const server = '--bootstrap-server localhost:9092';
@@ -78,17 +77,49 @@ test('the records of one command may come one by one, and a command that is too 
     expect(await shell.type(command), command).not.toContain('✗ ');
 });
 
-describe('the slip in a command', () => {
-  test.each([
-    ['kafka-lab broker stop 1', 'kafka-lab broker stop 1 2', undefined],
-    ['kafka-lab ledger', 'kafka-lab ledger orders', undefined],
-    ['kafka-lab produce order a', 'kafka-lab produce orders b', { typed: 'produce order', meant: 'produce orders' }],
-    ['echo a | kafka-console-producer.sh --topic=t >log', 'kafka-console-producer --topic "$T"', undefined],
-    ['kafka-leader-election --election-type UNCLEAN', 'kafka-leader-election --election-type unclean', undefined],
-    ['kafka-topics --create --topic t', 'kafka-topics --create --topic t --partitions 2', { option: '--partitions' }],
-  ])('%s, for %s', (typed, meant, slip) => {
-    const [typedShape, meantShape] = [shapeOfCommand(typed)!, shapeOfCommand(meant)!];
-    expect(typedShape.action).toBe(meantShape.action);
-    expect(slipOf(typedShape, meantShape)).toEqual(slip && expect.objectContaining(slip));
-  });
+test('another verb gets its reason', async () => {
+  const shell = await shellIn(1, 3, 'answer 2');
+  expect(oneLine(await shell.type('kafka-lab broker kill 2'))).toContain(
+    '✗ You typed broker kill 2, but the step needs broker stop 2.',
+  );
+  await shell.type('undo');
+  expect(await shell.type('kafka-lab broker stop 2')).not.toContain('✗ ');
+});
+
+test('a task may leave the way of its solution, until it breaks a check for good', async () => {
+  const shell = await shellIn(36, 1);
+  expect(await shell.type('kafka-lab broker stop 3')).not.toContain('✗ ');
+  expect(await shell.type('check')).not.toMatch(/went wrong|too early/);
+  expect(oneLine(await shell.type('kafka-lab broker stop 2'))).toContain('✗ the event "outage" of orders has happened');
+});
+
+test("a check that fails after the step's last command is named, without a mark", async () => {
+  const shell = await shellIn(4, 1, 'answer 1', 'kafka-lab broker kill 2', 'kafka-lab clock advance 1s');
+  const printed = oneLine(await shell.type(`kafka-topics ${server} --describe --topic payments`));
+  expect(printed).toContain('The step is not done yet: leader of payments-0 is 2');
+  expect(printed).not.toContain('✗ ');
+});
+
+test('next and check ask an open question, skip says what it takes back, and the footer appears once', async () => {
+  const shell = await TypedShell.open();
+  expect(await shell.type('kafka-lab lab start 1')).toContain('Stuck?');
+  expect(await shell.type('kafka-lab lab skip')).not.toMatch(/Stuck\?|taken back/);
+  for (const word of ['next', 'check']) expect(await shell.type(word)).toContain('Before you go on:');
+  expect(await shell.typeAll('kafka-lab broker stop 1', 'kafka-lab lab skip')).toContain('taken back');
+});
+
+test('a conclusion names the commands that the learner has left out', async () => {
+  const shell = await shellIn(1, 3, 'answer 2', 'kafka-lab broker stop 2');
+  expect(oneLine(await shell.type('check'))).toMatch(/did not run: \$ kafka-topics [^$]* Step 3 is done/);
+});
+
+test('general advice leaves the nodes and the cluster to the lab', async () => {
+  const shell = await TypedShell.open({ KAFKA_LAB_NO_HINTS: '' });
+  await shell.typeAll('kafka-lab lab start 44', 'kafka-lab broker stop 3');
+  const list = await shell.type('kafka-topics --bootstrap-server localhost:9094 --list');
+  expect(oneLine(list)).toContain('node 3 does not run. A running one is at');
+  await shell.type('kafka-lab zookeeper stop');
+  expect(oneLine(await shell.type(`kafka-topics ${server} --create --topic a`))).not.toContain('zookeeper start');
+  const start = await shell.type('zookeeper-server-start -daemon config/zookeeper.properties');
+  expect(oneLine(start)).toContain('Use: kafka-lab zookeeper start');
 });
