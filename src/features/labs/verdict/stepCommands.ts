@@ -1,13 +1,28 @@
 import { storedWords } from '../../../base/secrets/storedWords';
 import { simpleCommandsOf } from '../../../base/text/typedWords';
 import { Addresses } from '../../../sim/model/addresses';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import type { Progress } from '../../../storage/files/labProgress';
 import { addStepRun, type StepRun, stepRunsIn } from '../../../storage/files/stepRuns';
 import { clientLocation } from '../../../storage/sessions/clientPlace';
-import type { LabAttempt } from '../labAttempt';
+import type { Lab, Question, Step } from '../lab';
+import type { LabAdvisor } from '../labAdvisor';
+import type { LabFolder } from '../labFolder';
 import { commandsIn, solutionOf, writesFileFor } from '../solutions';
 import { type CallShape, callOf, shapeOf, shapeOfCommand } from './callShape';
 import { type CommandState, type Match, matchRuns } from './matchRuns';
 import { isSameCall } from './slips';
+
+/** The part of a `LabAttempt` that describes its current step. */
+interface CurrentStep {
+  readonly lab: Lab;
+  readonly step: Step;
+  readonly unansweredQuestion: Question | undefined;
+  readonly progress: Progress;
+  readonly folder: LabFolder;
+  readonly advisor: LabAdvisor;
+  read<T>(action: (view: StoredCluster) => T): T;
+}
 
 /** A command of a step's solution. */
 export interface StepCommand {
@@ -21,13 +36,13 @@ export interface StepCommand {
 /** The commands of the current step, and what the learner has run of them. */
 export class StepCommands {
   private constructor(
-    private readonly attempt: LabAttempt,
+    private readonly attempt: CurrentStep,
     readonly all: readonly StepCommand[],
     readonly runs: readonly StepRun[],
     readonly matches: readonly Match[],
   ) {}
 
-  static async of(attempt: LabAttempt): Promise<StepCommands> {
+  static async of(attempt: CurrentStep): Promise<StepCommands> {
     const { step, progress, folder, advisor, unansweredQuestion } = attempt;
     const shownParts = unansweredQuestion ? step.parts.slice(0, step.parts.indexOf(unansweredQuestion)) : step.parts;
     const shownCount = commandsIn(shownParts, progress).length;
@@ -84,12 +99,12 @@ export class StepCommands {
 }
 
 /** Adds a run of one of the step's commands to the lab's list. */
-export function noteAsRun({ folder, progress }: LabAttempt, command: string, hasFailed = false): void {
+export function noteAsRun({ folder, progress }: CurrentStep, command: string, hasFailed = false): void {
   addStepRun(folder.home, progress.id, { words: storedWords(callOf(command)), hasFailed });
 }
 
 /** A tool notes its own run. This notes a line that is a command of the step, and that has started no such tool. */
-export function noteTypedLine(attempt: LabAttempt, line: string, exitCode: number, earlierRuns: number): void {
+export function noteTypedLine(attempt: CurrentStep, line: string, exitCode: number, earlierRuns: number): void {
   const typed = shapeOfCommand(line);
   const runs = stepRunsIn(attempt.folder.path)?.slice(earlierRuns) ?? [];
   if (runs.some(({ words }) => shapeOf(words).action === typed.action)) return;
@@ -102,7 +117,7 @@ export function noteTypedLine(attempt: LabAttempt, line: string, exitCode: numbe
 const isSameText = (one: string, other: string): boolean =>
   simpleCommandsOf(one).join() === simpleCommandsOf(other).join();
 
-function isLiveServer(attempt: LabAttempt, list: string): boolean {
+function isLiveServer(attempt: CurrentStep, list: string): boolean {
   return attempt.read((view) =>
     list.split(',').some((address) => {
       const [host = '', port] = address.split(':');
