@@ -16,7 +16,7 @@ import { LabCoach } from './labCoach';
 import { withOwnHelp } from './promptHelp';
 import { readCommand } from './promptSteps';
 import { ShellHistory } from './shellHistory';
-import { withLongCommands } from './shortWords';
+import { shortWords, withLongCommands } from './shortWords';
 import { type Call, needsOwnProcess, type PromptTools, shellTools, toolCall } from './toolCall';
 
 /** `kafka-lab shell` */
@@ -38,7 +38,8 @@ async function promptLoop(ownHelp: OwnHelp, context: CliContext, bash: PromptShe
   printOtherFolders(context);
   let firstCommand = activeLab(context.home) === undefined ? 'kafka-lab lab start 1' : 'kafka-lab lab';
   if (activeLab(context.home) === drillLabId) firstCommand = 'kafka-lab drill';
-  context.out(localized(context, ['Tab completes. Short words: help, hint, answer, check, next, undo, exit']));
+  context.out(localized(context, ['Tab completes. Leave with exit or Ctrl-D.']));
+  context.out(localized(context, ['Short words: {0}', shortWords.join(', ')]));
   context.out(localized(context, ['Start here: {0}', firstCommand]));
   const coach = new LabCoach();
   let exitCode = 0;

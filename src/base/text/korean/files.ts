@@ -71,8 +71,8 @@ export const fileSentences = {
   // env, shell, tour, and files that commands write.
   '{0} reaches the cluster only while this runs: kafka-lab serve &':
     '{0} 접속은 다음 명령이 실행 중일 때만 됩니다: kafka-lab serve &',
-  'Tab completes. Short words: help, hint, answer, check, next, undo, exit':
-    'Tab은 자동 완성. 짧은 명령: help, hint, answer, check, next, undo, exit',
+  'Tab completes. Leave with exit or Ctrl-D.': 'Tab은 자동 완성, exit이나 Ctrl-D는 종료.',
+  'Short words: {0}': '짧은 명령: {0}',
   'Start here: {0}': '여기서 시작하세요: {0}',
   drill: '훈련',
   'no cluster yet': '클러스터 없음',
