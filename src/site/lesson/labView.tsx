@@ -5,9 +5,9 @@ import { largePane } from '../frame/largePane';
 import { translate } from '../page/preferences';
 import { Folded, HandInForm, RunButton, StepBar } from './commands';
 import { AfterLab } from './course';
-import type { LabLesson, ShownPart, ShownStep } from './lesson';
+import { commandsIn, type LabLesson, type ShownPart, type ShownStep } from './lesson';
 import { Parts } from './parts';
-import { commandsIn, StepParts } from './stepParts';
+import { StepParts } from './stepParts';
 
 /** The steps whose conclusion the guide has shown. `lab next` can finish a step and leave it at once. */
 const concludedSteps = new Set<string>();

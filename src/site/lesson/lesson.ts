@@ -155,3 +155,8 @@ export interface CourseEntry extends Pick<ListedLab, 'state' | 'isActive'> {
   readonly score: number | null;
   readonly startCommand: string;
 }
+
+/** The commands of a lab's text, in their order. */
+export function commandsIn(parts: readonly ShownPart[]): readonly string[] {
+  return parts.flatMap((part) => (part.kind === 'console' ? part.entries.map(({ command }) => command) : []));
+}

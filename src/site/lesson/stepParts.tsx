@@ -1,10 +1,5 @@
-import type { ShownPart, ShownStep } from './lesson';
+import { commandsIn, type ShownStep } from './lesson';
 import { ConsoleEntryView, Parts, WatchSentence } from './parts';
-
-/** The commands of a lab's text, in their order. */
-export function commandsIn(parts: readonly ShownPart[]): readonly string[] {
-  return parts.flatMap((part) => (part.kind === 'console' ? part.entries.map(({ command }) => command) : []));
-}
 
 interface StepPartsProps {
   readonly step: ShownStep;

@@ -37,7 +37,7 @@ export function matchRuns(commands: readonly CallShape[], runs: readonly StepRun
   const matches: Match[] = [];
   for (const run of withoutUndone(runs)) {
     const typed = shapeOf(run.words);
-    const positions = positionsMeantBy(typed, commands, states);
+    const positions = positionsMeantBy(run, typed, commands, states);
     const own = positions.map((position): Match => {
       const isRepeated = states[position] === 'worked';
       return { run, typed, position, isRepeated, ...compare(run, typed, commands[position]!, position, facts) };
@@ -76,6 +76,7 @@ function withoutUndone(runs: readonly StepRun[]): readonly StepRun[] {
 
 /** The most similar command. If the step has it several times, the next one. `broker stop 2 3` can stand for two. */
 function positionsMeantBy(
+  { hasFailed }: StepRun,
   typed: CallShape,
   commands: readonly CallShape[],
   states: readonly CommandState[],
@@ -88,7 +89,10 @@ function positionsMeantBy(
   const nearest = candidates.filter((at) => distance(typed, commands[at]!) === least);
   const pending = nearest.filter((at) => states[at] !== 'worked');
   const lastChange = commands.findLastIndex(({ changes }, at) => changes && states[at] === 'worked');
-  const position = pending.find((at) => at > lastChange) ?? pending[0] ?? nearest.at(-1);
+  // A second `broker stop 3` fails. It was probably meant for the next broker.
+  const nextNode =
+    hasFailed && typed.changes && nodes.length > 0 ? candidates.find((at) => states[at] !== 'worked') : undefined;
+  const position = pending.find((at) => at > lastChange) ?? pending[0] ?? nextNode ?? nearest.at(-1);
   return position === undefined ? [] : [position];
 }
 

@@ -56,3 +56,7 @@ test('an error that the step shows on purpose may come from any live broker', ()
   const stateWith = (server: string) => match([show], [`! ${show.replace('a:1', server)}`], ['exit 1']).states[0];
   expect(['a:1', 'b:2', 'dead:1'].map(stateWith)).toEqual(['worked', 'worked', 'mistyped']);
 });
+
+test('a command that fails for a broker that is done was meant for the next one', () => {
+  expect(match([stop, 'kafka-lab broker stop 2'], [stop, `! ${stop}`]).states).toEqual(['worked', 'mistyped']);
+});
