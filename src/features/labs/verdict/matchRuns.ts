@@ -86,13 +86,13 @@ function positionsMeantBy(
   const covered = candidates.filter((at) => nodes.includes(commands[at]!.targets.get('')?.value ?? ''));
   if (nodes.length > 1 && covered.length > 1) return covered;
   const least = Math.min(...candidates.map((at) => distance(typed, commands[at]!)));
-  const nearest = candidates.filter((at) => distance(typed, commands[at]!) === least);
+  const nearest = candidates.filter((at) => typed.action === 'wait' || distance(typed, commands[at]!) === least);
   const pending = nearest.filter((at) => states[at] !== 'worked');
   const lastChange = commands.findLastIndex(({ changes }, at) => changes && states[at] === 'worked');
-  // A second `broker stop 3` fails. It was probably meant for the next broker.
-  const nextNode =
-    hasFailed && typed.changes && nodes.length > 0 ? candidates.find((at) => states[at] !== 'worked') : undefined;
-  const position = pending.find((at) => at > lastChange) ?? pending[0] ?? nextNode ?? nearest.at(-1);
+  // A failed change was probably meant as one that is still open. That includes a second `broker stop 3`.
+  const mayMeanOther = hasFailed && typed.changes && (least > 0 || nodes.length > 0);
+  const openChange = mayMeanOther ? candidates.find((at) => states[at] !== 'worked') : undefined;
+  const position = pending.find((at) => at > lastChange) ?? pending[0] ?? openChange ?? nearest.at(-1);
   return position === undefined ? [] : [position];
 }
 
