@@ -43,8 +43,10 @@ export class PromptLoop {
     { folder, environment }: TerminalPlace = { folder: homeFolder, environment: {} },
   ) {
     this.terminal = new PageTerminal(link);
+    // The host's other parts, such as its terminal, exist only inside a process.
+    const { files, paths, user, processes } = currentHost();
     this.session = new ShellSession({
-      system: { ...currentHost(), generators },
+      system: { files, paths, user, processes, generators },
       folder,
       environment: { HOME: homeFolder, TERM: 'xterm-256color', ...siteVariables, ...environment },
       tools: {
