@@ -58,3 +58,29 @@ test('a loss does not name an election that has only waited for a controller', a
   expect(await findingsOf({ number: 4, lines, judged: { topic: 't', partition: 0 } }, verdicts)).toEqual([]);
   expect([...verdicts.tested.keys()]).toContain('a loss names the needed events, and no others');
 });
+
+// Release 1.7.0 makes a false claim in each of these clusters.
+test.each([
+  [
+    'the last member of the ISR has lost its disk',
+    '--profile 2.8-zk',
+    '2:3',
+    'produce t a1, broker stop 3, produce t a2, broker kill 2, clock advance 30s, fault lose-disk 2, broker start 3',
+  ],
+  [
+    'the controllers and the only replica are down',
+    '--profile 4.3-kraft',
+    '2',
+    'produce t a1, controller stop 101 102, broker kill 2, clock advance 1m',
+  ],
+  ['the only broker is dead', '--profile 2.8-zk --brokers 1', '1', 'broker kill 1'],
+  ['the follower is cut off from the controller', '--profile 3.9-zk', '2:3', 'fault cut 1 3, clock advance 2m'],
+])('the warnings and forecasts are true if %s', async (_, options, replicas, steps) => {
+  const lines = [
+    `kafka-lab init --seed 7 ${options} --broker-config offsets.topic.num.partitions=1`,
+    `kafka-topics ${servers} --create --topic t --replica-assignment ${replicas}`,
+    `kafka-console-consumer ${servers} --topic t --group g --timeout-ms 5000`,
+    ...steps.split(', ').map((step) => `kafka-lab ${step}`),
+  ];
+  expect(await findingsOf({ number: 4, lines, judged: { topic: 't', partition: 0 } }, new Verdicts())).toEqual([]);
+});

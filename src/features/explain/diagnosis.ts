@@ -1,8 +1,12 @@
+import { byRules } from '../../base/orderedRules';
 import type { Phrase } from '../../base/text/phrase';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import type { CliContext } from '../command/context';
+import { type Damage, damageIn } from './damage';
+import { acknowledgedLosses, lossCount, type NextLeader } from './newLeader';
 import { provedCauses } from './provedCauses';
 import type { Repair } from './repairs';
+import { leaderRepairs, waitForLeader } from './solutions';
 import type { Suspect } from './suspects';
 import { caseOf, type SymptomCase } from './symptomCase';
 import type { Symptom } from './symptoms';
@@ -22,7 +26,9 @@ export interface Diagnosis extends Pick<Symptom, 'kind' | 'subject'> {
   /** What running producers add to the causes. */
   readonly lastsBecause?: readonly Phrase[];
   readonly causes: readonly Cause[];
-  /** The safe ones come first. A partition without a leader has more fixes in its `waysOut`, with their prices. */
+  /** For a partition without a leader: the next one if the user does nothing. Null if none is elected. */
+  readonly next?: NextLeader | null;
+  /** Every page shows them in this order: the one that keeps most records comes first. */
   readonly repairs: readonly Repair[];
 }
 
@@ -32,12 +38,33 @@ export async function diagnose(
   findSymptoms: (view: StoredCluster) => readonly Symptom[],
 ): Promise<readonly Diagnosis[]> {
   const cases = context.open().read((view) => findSymptoms(view).map((symptom) => caseOf(view, symptom)));
-  if (!cases.some(({ canTry }) => canTry)) return cases.map(withoutTrials);
+  if (!cases.some(({ canTry, solutions }) => canTry || solutions)) return cases.map(withoutTrials);
+  const damage = context.open().read(damageIn);
   return withTrials(context, async (runTrial) => {
     const diagnoses: Diagnosis[] = [];
-    for (const each of cases) diagnoses.push(each.canTry ? await byTrials(runTrial, each) : withoutTrials(each));
+    for (const each of cases) {
+      const found = each.canTry ? await byTrials(runTrial, each, damage) : withoutTrials(each);
+      const { repairs, ...next } = await nextLeaders(runTrial, each, damage);
+      diagnoses.push({ ...found, ...next, repairs: [...found.repairs, ...repairs].sort(mostRecordsFirst) });
+    }
     return diagnoses;
   });
+}
+
+const mostRecordsFirst = byRules<Repair>(
+  ({ price, newLeader }) => (price?.lostRecords ?? 0) + (newLeader ? acknowledgedLosses(newLeader) : 0),
+  ({ newLeader }) => (newLeader ? lossCount(newLeader) : 0),
+  ({ isSafe }) => !isSafe,
+);
+
+async function nextLeaders(
+  runTrial: RunTrial,
+  { symptom: { partition }, solutions }: SymptomCase,
+  damage: Damage,
+): Promise<Pick<Diagnosis, 'next' | 'repairs'>> {
+  if (!partition || !solutions) return { repairs: [] };
+  const next = (await runTrial([], (copy) => waitForLeader(copy, partition, solutions.records))) ?? null;
+  return { next, repairs: await leaderRepairs(runTrial, partition, solutions, next, damage) };
 }
 
 function withoutTrials({
@@ -56,8 +83,8 @@ function withoutTrials({
   };
 }
 
-async function byTrials(runTrial: RunTrial, known: SymptomCase): Promise<Diagnosis> {
-  const trials = new SymptomTrials(runTrial, known);
+async function byTrials(runTrial: RunTrial, known: SymptomCase, damage: Damage): Promise<Diagnosis> {
+  const trials = new SymptomTrials(runTrial, known, damage);
   const ownEndMs = (await trials.endAfter([]))?.atMs ?? null;
   const endsAtMs = known.lastsBecause.length > 0 ? null : ownEndMs;
   const lasts = endsAtMs === null;

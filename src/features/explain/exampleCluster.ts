@@ -6,6 +6,8 @@ import { fileSystem } from '../../host/host';
 import { missingToolMessage } from '../../kafka/tools/registry';
 import { effectiveConfigs } from '../../sim/cluster/configs/brokerConfigState';
 import { topicDefaults } from '../../sim/cluster/configs/topicDefaults';
+import { validateAtController } from '../../sim/cluster/configs/validateBrokerConfigs';
+import { isElrEnabled } from '../../sim/cluster/kraft/features';
 import { brokerConfigState } from '../../sim/cluster/nodeConfigs';
 import { Addresses } from '../../sim/model/addresses';
 import type { ClusterNode } from '../../sim/model/cluster';
@@ -19,10 +21,12 @@ import type { CliContext } from '../command/context';
 import { suggestedServer } from '../command/suggestedServer';
 import type { ComposeAdvice } from '../overview/compose/advice';
 import { adviceForMistakes } from './composeFile';
+import type { ConfigFacts } from './configFacts';
 import type { ToolError } from './entries';
 import { type Finding, findingFor } from './findings';
 import { authorIdIn, partitionsIn, peerIn, searchedPart } from './lineSubjects';
 import { relatedEvents } from './relatedEvents';
+import { type SettingLevel, settingLevels } from './settingLevels';
 
 // The example commands of `kafka-lab explain` are written with this topic and this broker address.
 const exampleTopic = 'orders';
@@ -88,6 +92,16 @@ export class ExampleCluster {
       const value = view!.configs('topic', topic.name).get(name);
       return value === undefined ? [] : [[topic.name, value] as const];
     });
+  }
+
+  levelsOf(facts: ConfigFacts): readonly SettingLevel[] {
+    return this.view ? settingLevels(this.view, facts) : [];
+  }
+
+  /** Whether the controller accepts a dynamic value for a single broker. A new cluster has the ELR if it can. */
+  acceptsValueForOneBroker(name: string): boolean {
+    const change = { brokerId: 1, changes: new Map([[name, '1']]), hasElr: !this.view || isElrEnabled(this.view) };
+    return validateAtController(configCatalog(this.profile.id), change) === undefined;
   }
 
   /** A topic's setting gets its value from a setting of the broker, which may have another name and unit. */

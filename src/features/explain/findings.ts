@@ -121,7 +121,11 @@ const searches = {
   placement,
   leader,
   isr: inPartitions('no-leader', 'small-isr'),
-  move: inPartitions('waiting-move'),
+  // A partition that is offline needs a leader before it can move.
+  move: (view, line) =>
+    inPartitions('waiting-move')(view, line).flatMap(({ partition }) =>
+      partitionSymptom(view, [partition!], ['no-leader', 'waiting-move']),
+    ),
   controller,
   'zookeeper-session': (view, line) => (view.controller.quorum.brokersUseKraft ? [] : controller(view, line)),
   disk,

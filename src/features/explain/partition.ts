@@ -3,7 +3,7 @@ import type { Phrase, Translator } from '../../base/text/phrase';
 import { nextExpiryMs } from '../../sim/cluster/nodes';
 import { unsavedRecords } from '../../sim/log/pageCaches';
 import { hasActiveLeader } from '../../sim/log/replication';
-import { noLeader, type Partition } from '../../sim/model/cluster';
+import type { Partition } from '../../sim/model/cluster';
 import { uncleanElectionEnabled } from '../../sim/model/effectiveConfig';
 import { findPartition } from '../../sim/model/findPartition';
 import { type Knowledge, knowledgeOf } from '../../sim/model/knowledge';
@@ -22,19 +22,13 @@ import { type StaleLeader, staleLeaders } from '../overview/staleLeaders';
 import { linkWarnings, unreachableLeader } from './broker';
 import { type Causes, causesOf, copiedOutsideIsr } from './causes';
 import { type Diagnosis, diagnose } from './diagnosis';
+import type { NewLeader, NextLeader } from './newLeader';
 import { addressForElection, electionCommand, leaderCandidates } from './nextLeader';
 import { partitionNotes } from './partitionNotes';
 import { type Retention, retentionOf } from './retention';
-import {
-  completeReplicas,
-  leaderAfter,
-  type NextLeader,
-  planSolutions,
-  type Solution,
-  trySolutions,
-} from './solutions';
+import { completeReplicas, needsNoCommand, waitForLeader } from './solutions';
 import { keyedWrites, killedCandidates, partitionSymptom } from './symptoms';
-import { allowsTrials, withTrials } from './trials';
+import { allowsTrials, type Words, withTrials } from './trials';
 import { type Recovery, tryWaitingWrite, type WriteStatus, writeStatus } from './writes';
 
 // `--format json` prints the field names of the interfaces in this file.
@@ -90,6 +84,12 @@ function diskStatus(view: StoredCluster, partition: Partition): readonly DiskSta
   });
 }
 
+export interface WayOut extends NewLeader {
+  readonly command: Words;
+  /** Commands to run after the first one. */
+  readonly then?: readonly Words[];
+}
+
 /** The explanation of a partition: the causes of its state, its problems, and what happens next. */
 export interface PartitionAnswer extends Causes {
   readonly partition: Partition;
@@ -117,8 +117,8 @@ export interface PartitionAnswer extends Causes {
   readonly notes: readonly Phrase[];
   /** The next leader if the user does nothing. Undefined if that was not tried; null if none is elected. */
   readonly next?: NextLeader | null;
-  /** Commands that give an offline partition a leader again. */
-  readonly waysOut?: readonly Solution[];
+  /** The repairs of `diagnoses` that give an offline partition a leader again. */
+  readonly waysOut?: readonly WayOut[];
   /** The proved causes and the tested repairs of its worst symptom, and of its reassignment. */
   readonly diagnoses: readonly Diagnosis[];
   /** Set if the cluster is a copy of a real one. */
@@ -142,27 +142,18 @@ export async function explainPartition(
     const canMove = worst?.kind !== 'deletion' && worst?.kind !== 'no-leader';
     return [...(worst ? [worst] : []), ...(canMove ? partitionSymptom(view, partitions, ['waiting-move']) : [])];
   });
-  const { answer, solutions, canTry } = context.open().read((view) => {
-    const found = inspectPartition(view, name, translate, diagnoses);
-    const canTry = allowsTrials(view);
-    const needsLeader = found.offline && found.writes.outcome !== 'deleting' && canTry;
-    return { answer: found, solutions: needsLeader && planSolutions(view, found.partition), canTry };
-  });
+  const { answer, canTry } = context
+    .open()
+    .read((view) => ({ answer: inspectPartition(view, name, translate, diagnoses), canTry: allowsTrials(view) }));
   const { partition, preferred, writes } = answer;
   const mayWritesFail = ['refused', 'succeeds-later', 'fails-later', 'may-time-out'].includes(writes.outcome);
-  if (!canTry || !(preferred || solutions || mayWritesFail)) return answer;
+  if (!canTry || !(preferred || mayWritesFail)) return answer;
   return withTrials(context, async (runTrial) => {
     let result = answer;
-    if (solutions) {
-      const next = (await leaderAfter(runTrial, partition, [], solutions.records)) ?? null;
-      const needsNoCommand = partition.leader !== noLeader && next?.lost.length === 0;
-      result = {
-        ...result,
-        next,
-        ...(!needsNoCommand && { waysOut: await trySolutions(runTrial, partition, solutions, next) }),
-      };
-    } else if (preferred) {
-      const next = await leaderAfter(runTrial, partition, [], new Map(), (id) => id === preferred.broker);
+    if (preferred) {
+      const next = await runTrial([], (copy) =>
+        waitForLeader(copy, partition, new Map(), (id) => id === preferred.broker),
+      );
       const isElected = () =>
         runTrial([preferred.election], ({ view }) => findPartition(view, partition)?.leader === preferred.broker);
       const doesElectionFail = preferred.could && preferred.hasController && !(await isElected());
@@ -272,7 +263,20 @@ function inspectPartition(
           election: electionCommand(addressForElection(view, leader), partition, 'PREFERRED'),
         },
       }),
+    ...waysOutIn(diagnoses, partition),
   };
+}
+
+function waysOutIn(diagnoses: readonly Diagnosis[], { leader }: Partition): Pick<PartitionAnswer, 'next' | 'waysOut'> {
+  const { next, repairs = [] } = diagnoses.find(({ kind }) => kind === 'no-leader') ?? {};
+  if (next === undefined) return {};
+  if (needsNoCommand(leader, next)) return { next };
+  const waysOut: WayOut[] = [];
+  for (const { commands, newLeader } of repairs) {
+    const [command, ...then] = commands;
+    if (command && newLeader) waysOut.push({ command, ...(then.length > 0 && { then }), ...newLeader });
+  }
+  return { next, waysOut };
 }
 
 function isThrottled(view: StoredCluster, id: number): boolean {

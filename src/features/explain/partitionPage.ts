@@ -1,34 +1,27 @@
 import { partitionText } from '../../base/protocol/topicPartition';
-import { shortened } from '../../base/text/columns';
-import { countPhrase, joinPhrases, type Phrase } from '../../base/text/phrase';
+import { countPhrase, type Phrase } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import { timeText } from '../../base/text/timeText';
 import { noLeader } from '../../sim/model/cluster';
 import type { FactKind } from '../../sim/model/knowledge';
-import { offsetsTopic } from '../../sim/model/topicNames';
 import { brokersPhrase } from '../../sim/story/basicEvents';
-import { causePhrase } from '../../sim/story/causeText';
 import { copyTexts } from '../../sim/story/knowledgeText';
-import { nameList } from '../overview/effects';
 import { impossibleTopicText } from '../overview/internalTopics';
 import { reassignmentText } from '../overview/reassignments';
 import { staleLeaderTexts } from '../overview/staleLeaders';
 import type { Explanation } from './causes';
 import type { Diagnosis } from './diagnosis';
-import { printDiagnoses, printDiagnosis } from './diagnosisPage';
+import { printCauses, printDiagnoses, printDiagnosis, printRepairs } from './diagnosisPage';
+import { electionCause, lossText, type NextLeader } from './newLeader';
 import type { DiskStatus, OfflineStatus, PartitionAnswer, PreferredReplica } from './partition';
 import type { ExplainPrinter } from './printer';
-import type { NextLeader, RecordAtRisk, Solution } from './solutions';
 import { deletionText } from './topicOrigin';
 
-const maxListedRecords = 3;
-/** Longer values are shortened to this number of characters. */
-const maxValueLength = 24;
 /** The number of spaces before the lines under a heading. */
 const indent = 2;
 
 export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer): void {
-  const { partition, explanations, preferred, offline, waysOut: solutions = [] } = answer;
+  const { partition, explanations, preferred, offline } = answer;
   const { topic, leader, replicas, isr, elr, leaderEpoch } = partition;
   const diagnosisOf = (...kinds: readonly Diagnosis['kind'][]) =>
     answer.diagnoses.filter(({ kind }) => kinds.includes(kind));
@@ -56,7 +49,7 @@ export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer)
   if (answer.reassignment) {
     printer.printHeading(reassignmentText(answer.reassignment));
     for (const reason of answer.reassignment.because) printer.printText(['{0}.', reason], indent);
-    for (const each of diagnosisOf('waiting-move')) printDiagnosis(printer, each);
+    for (const each of diagnosisOf('waiting-move')) printDiagnosis(printer, each, answer.reassignment.because);
   }
   for (const each of diagnosisOf('small-isr')) {
     printer.printHeading(['Why the ISR is not full:']);
@@ -69,9 +62,7 @@ export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer)
         : ['Broker {0} is still listed as the leader, but does not answer:', leader],
     );
     if (answer.writes.outcome === 'deleting') printer.printText(deletionText, indent);
-    // The list of fixes below has the commands that restore a leader.
-    for (const each of diagnosisOf('no-leader'))
-      printDiagnosis(printer, { ...each, repairs: each.repairs.filter(({ kind }) => kind !== 'restore') });
+    for (const each of diagnosisOf('no-leader')) printCauses(printer, each);
     if (answer.writes.outcome !== 'deleting')
       for (const line of offlineLines(answer, offline)) printer.printText(line, indent);
   }
@@ -82,12 +73,7 @@ export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer)
     if (canLead && preferred.hasController && !preferred.doesElectionFail)
       printer.printCommands([shellText(electionCommand)], indent);
   }
-  if (solutions.length > 0) printer.printHeading(['Fixes, tested on a copy of this cluster:']);
-  for (const solution of solutions) {
-    const { command, then: laterCommands } = solution;
-    printer.printCommands([command, ...(laterCommands ?? [])].map(shellText), indent);
-    printer.printText(outcomeText(solution, answer), 2 * indent);
-  }
+  for (const each of diagnosisOf('no-leader')) printRepairs(printer, each, 0);
   for (const line of [...answer.unreachable, ...answer.linkWarnings]) printer.printText(line);
   printer.printHeading([answer.unreachable.length > 0 && !offline ? 'Writes that arrive at the leader:' : 'Writes:']);
   for (const line of writesLines(answer)) printer.printText(line, indent);
@@ -218,52 +204,6 @@ function* nextLeaderTexts(next: NextLeader, { partition }: PartitionAnswer): Ite
     ? ['Broker {0} answers again at {1}.', leader, timeText(atMs)]
     : ['Broker {0} automatically becomes the leader at {1}, {2}.', leader, timeText(atMs), electionCause(next)];
   if (lost.length > 0) yield lossText(lost, partition.topic);
-}
-
-function electionCause({ cause }: NextLeader): Phrase {
-  return cause ? causePhrase(cause) : ['because {0}', ['time passed']];
-}
-
-function outcomeText(
-  { leader, lost, mayLoseRealRecords, hasEarlierLoss }: Solution,
-  { copy, partition }: PartitionAnswer,
-): Phrase {
-  if (mayLoseRealRecords)
-    return [
-      'Broker {0} becomes the leader. This may lose acknowledged records. The copy cannot know how many.',
-      leader,
-    ];
-  if (copy && lost.length === 0)
-    return ['Broker {0} becomes the leader. It has all committed records, unless its disk has lost some.', leader];
-  if (lost.length === 0 && hasEarlierLoss)
-    return ['Broker {0} becomes the leader. Acknowledged records were lost earlier, but no more are lost.', leader];
-  if (lost.length === 0) return ['Broker {0} becomes the leader. No record is lost.', leader];
-  return ['Broker {0} becomes the leader. {1}', leader, lossText(lost, partition.topic)];
-}
-
-function lossText(lost: readonly RecordAtRisk[], topic: string): Phrase {
-  const owners = [...new Set(lost.flatMap(({ owner }) => owner ?? []))];
-  if (owners.length > 0)
-    return [
-      topic === offsetsTopic
-        ? 'These groups lose commits or their state: {0}.'
-        : 'These transactional ids lose their latest state: {0}.',
-      nameList(owners),
-    ];
-  const records = lost
-    .slice(0, maxListedRecords)
-    .map(({ offset, value }): Phrase => ['{0} (offset {1})', valueText(value), offset]);
-  const recordList = joinPhrases(records, '{0}, {1}')!;
-  return [
-    'You lose {0} ({1} acknowledged): {2}.',
-    countPhrase(lost.length, 'record'),
-    lost.filter(({ isAcknowledged }) => isAcknowledged).length,
-    lost.length > maxListedRecords ? ['{0}, and {1} more', recordList, lost.length - maxListedRecords] : recordList,
-  ];
-}
-
-function valueText(value: string | null): string {
-  return value === null ? 'null' : `"${shortened(value, maxValueLength)}"`;
 }
 
 function* writesLines(answer: PartitionAnswer): Iterable<Phrase> {

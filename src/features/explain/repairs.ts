@@ -13,6 +13,8 @@ import { suggestedServer } from '../command/suggestedServer';
 import { creationSettings, fittingSettings } from '../overview/internalTopics';
 import type { OffsetProblem } from '../overview/offsetProblems';
 import { unreachableBroker } from './broker';
+import type { Price } from './damage';
+import type { NewLeader } from './newLeader';
 import { addressForElection } from './nextLeader';
 import { type CommandStep, commandStep, commandsOf, stepsThatStart } from './repairSteps';
 import type { Symptom } from './symptoms';
@@ -29,6 +31,7 @@ export interface Repair {
   /** `restore` and `earlier-id` remove the causes. */
   readonly kind:
     | 'restore'
+    | 'unclean-election'
     | 'earlier-id'
     | 'more-replicas'
     | 'more-brokers'
@@ -42,6 +45,10 @@ export interface Repair {
   readonly plan?: string;
   /** It loses no record, takes no partition offline, and makes no loss more likely. */
   readonly isSafe: boolean;
+  /** What it has cost on a copy, without the records that `newLeader` names. */
+  readonly price?: Price | undefined;
+  /** Set if it gives a partition a leader again. */
+  readonly newLeader?: NewLeader;
 }
 
 /** The repairs that are tried besides the removal of the causes. */

@@ -8,6 +8,7 @@ import { findMeaning, printSetting, type SettingTexts, settingTexts } from './me
 import { NoEffectTable } from './noEffect';
 import type { ExplainPrinter } from './printer';
 import { clientSettingRows, clientSettings, kafkaClassThatReads } from './readers';
+import { printLevels } from './settingLevels';
 import { clusterValue, configRows, valuesInUse } from './termPage';
 
 export interface SettingPage {
@@ -69,13 +70,18 @@ function nodePage(question: Question): (SettingPage & { readonly texts: SettingT
     ? undefined
     : kafkaClassThatReads(readTable(packageFolder, 'settings'), name, profile.id);
   const { effect: _, ...meaningData } = texts;
+  const here = clusterValue(facts, cluster);
+  const levels = here === undefined ? [] : cluster.levelsOf(facts);
   return {
     texts,
     // `here` is the setting's value in the user's cluster.
     data: {
-      config: { ...facts, ...meaningData, here: clusterValue(facts, cluster), ...valuesInUse(facts, cluster), reader },
+      config: { ...facts, ...meaningData, here, ...valuesInUse(facts, cluster), reader, levels },
     },
-    print: (printer) => printSetting(printer, name, texts, configRows(printer, facts, cluster, reader)),
+    print: (printer) => {
+      printSetting(printer, name, texts, configRows(printer, facts, cluster, reader));
+      printLevels(printer, name, levels);
+    },
   };
 }
 

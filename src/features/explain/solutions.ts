@@ -4,43 +4,21 @@ import { findPartition } from '../../sim/model/findPartition';
 import { knowledgeOf } from '../../sim/model/knowledge';
 import type { RecordWithFate } from '../../sim/model/ledger';
 import { isDownWithSession, servingBrokerIds } from '../../sim/model/liveness';
-import type { RecordCause } from '../../sim/model/records';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { zooKeeperReturn } from '../../sim/story/zooKeeperFailure';
-import { type RecordText, recordText } from '../command/recordText';
+import type { ClusterSession } from '../../storage/sessions/clusterSession';
+import { recordText } from '../command/recordText';
 import { suggestedAddress } from '../command/suggestedServer';
 import { causeOfLastElection } from '../labs/checks/reasons';
+import { type Damage, damageIn, isFree, priceOf } from './damage';
+import { acknowledgedLosses, lossCount, type NewLeader, type NextLeader, type RecordAtRisk } from './newLeader';
 import { addressForElection, electionCommand, leaderCandidates, waitLimitMs } from './nextLeader';
 import { commandsOf } from './repairSteps';
-import { brokerRepair, commandsThatStart, downVoters, faultClearing, settleCommand } from './repairs';
+import { brokerRepair, commandsThatStart, downVoters, faultClearing, type Repair, settleCommand } from './repairs';
 import type { RunTrial, Words } from './trials';
 
-/** A record that a new leader may lack. */
-export interface RecordAtRisk extends RecordText {
-  readonly offset: number;
-  readonly isAcknowledged: boolean;
-}
-
-/** The next leader of a partition, and the records that it lacks. */
-export interface NextLeader {
-  readonly leader: number;
-  /** Cluster time, ms. */
-  readonly atMs: number;
-  /** The timer or command that caused the election. */
-  readonly cause: RecordCause | undefined;
-  readonly lost: readonly RecordAtRisk[];
-}
-
-/** Commands that give a partition a leader again, and the records that are lost as a result. */
-export interface Solution extends Pick<NextLeader, 'leader' | 'lost'> {
-  readonly command: Words;
-  /** Commands to run after the first one. */
-  readonly then?: readonly Words[];
-  /** The new leader may lack records of the real cluster. A copy does not have them, so `lost` cannot list them. */
-  readonly mayLoseRealRecords?: true;
-  /** Acknowledged records are already on no disk. `lost` does not list them. */
-  readonly hasEarlierLoss?: true;
-}
+/** A repair that gives a partition a leader again. */
+type Solution = Repair & { readonly newLeader: NewLeader };
 
 /** Everything that can be tried for a partition without a leader. Each attempt is a list of commands. */
 export interface SolutionPlan {
@@ -144,101 +122,106 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
 }
 
 /**
- * Runs commands and then the clock in a copy, until a leader answers that `accepts` returns true for.
+ * Moves the clock of a copy until a leader answers that `accepts` returns true for.
  * @param before the records whose loss is reported
  */
-export function leaderAfter(
-  runTrial: RunTrial,
+export function waitForLeader(
+  session: ClusterSession,
   name: Partition,
-  commands: readonly Words[],
   before: SolutionPlan['records'],
   accepts: (leader: number) => boolean = () => true,
-): Promise<NextLeader | undefined> {
-  return runTrial(commands, (session) => {
-    const hasLeader = () => {
-      const partition = findPartition(session.view, name);
-      return (
-        partition !== undefined &&
-        accepts(partition.leader) &&
-        hasActiveLeader(session.view, partition) &&
-        servingBrokerIds(session.view).has(partition.leader)
-      );
-    };
-    const isLeaderless = () => !hasActiveLeader(session.view, findPartition(session.view, name)!);
-    for (let round = 0; round < name.replicas.length; round++) {
-      if (!session.advanceUntil(hasLeader, waitLimitMs(session.view))) return undefined;
-      const elected = session.read((view) => {
-        const partition = findPartition(view, name)!;
-        const after = before.size > 0 ? recordsOf(view, partition) : undefined;
-        const lost = [...before].filter(([key]) => isGone(after!.get(key)!)).map(([, record]) => record);
-        return { leader: partition.leader, atMs: view.nowMs, cause: causeOfLastElection(view, partition), lost };
-      });
-      if (!session.advanceUntil(isLeaderless, lastingMs)) return elected;
-    }
-    return undefined;
-  });
+): NextLeader | undefined {
+  const hasLeader = () => {
+    const partition = findPartition(session.view, name);
+    return (
+      partition !== undefined &&
+      accepts(partition.leader) &&
+      hasActiveLeader(session.view, partition) &&
+      servingBrokerIds(session.view).has(partition.leader)
+    );
+  };
+  const isLeaderless = () => !hasActiveLeader(session.view, findPartition(session.view, name)!);
+  for (let round = 0; round < name.replicas.length; round++) {
+    if (!session.advanceUntil(hasLeader, waitLimitMs(session.view))) return undefined;
+    const elected = session.read((view) => {
+      const partition = findPartition(view, name)!;
+      const after = before.size > 0 ? recordsOf(view, partition) : undefined;
+      const lost = [...before].filter(([key]) => isGone(after!.get(key)!)).map(([, record]) => record);
+      return { leader: partition.leader, atMs: view.nowMs, cause: causeOfLastElection(view, partition), lost };
+    });
+    if (!session.advanceUntil(isLeaderless, lastingMs)) return elected;
+  }
+  return undefined;
+}
+
+/** Whether the controller replaces a leader that does not answer, and loses no record by that. */
+export function needsNoCommand(leader: number, next: NextLeader | null): boolean {
+  return leader !== noLeader && next?.lost.length === 0;
 }
 
 /**
- * Tries solutions, each in a copy of the cluster. The one that loses the fewest acknowledged records comes first.
+ * The repairs that give a partition a leader again, each tried on a copy of the cluster.
  * @param next what happens without a command. A solution must save records, or bring a leader sooner at the same price
  */
-export async function trySolutions(
+export async function leaderRepairs(
   runTrial: RunTrial,
   partition: Partition,
   { returns, election, votingReplicas, forcedElections, records, hasEarlierLoss, completeInOriginal }: SolutionPlan,
   next: NextLeader | null,
+  damageBefore: Damage,
 ): Promise<readonly Solution[]> {
-  const attempt = async ([command, ...then]: readonly Words[]): Promise<Solution | undefined> => {
-    const outcome = command && (await leaderAfter(runTrial, partition, [command, ...then], records));
+  if (needsNoCommand(partition.leader, next)) return [];
+  const inspect = (copy: ClusterSession) => {
+    const elected = waitForLeader(copy, partition, records);
+    if (!elected) return undefined;
+    copy.advance(waitLimitMs(copy.view));
+    return { ...elected, price: priceOf(damageBefore, copy.read(damageIn), partition) };
+  };
+  const attempt = async (kind: Repair['kind'], commands: readonly Words[]): Promise<Solution | undefined> => {
+    const outcome = commands.length > 0 && (await runTrial(commands, inspect));
     if (!outcome) return undefined;
-    const { leader, lost, atMs } = outcome;
+    const { leader, lost, atMs, price } = outcome;
     const isSooner = next && partition.leader === noLeader && atMs < next.atMs && lost.length === next.lost.length;
     if (next && !isSooner && lost.length >= next.lost.length) return undefined;
-    return {
-      command,
-      ...(then.length > 0 && { then }),
+    const newLeader: NewLeader = {
       leader,
       lost,
       ...(completeInOriginal?.includes(leader) === false && { mayLoseRealRecords: true }),
       ...(hasEarlierLoss && { hasEarlierLoss }),
+      ...(completeInOriginal && { isInCopy: true }),
     };
+    return { kind, commands, isSafe: lost.length === 0 && !completeInOriginal && isFree(price), price, newLeader };
   };
   const returned = new Map<readonly Part[], Solution>();
   for (const { parts, commands } of returns) {
     // More commands must save more records.
     const smaller = [...returned].filter(([others]) => others.every((part) => parts.includes(part)));
     const lossToBeat = Math.min(...smaller.map(([, solution]) => lossOf(solution)));
-    const solution = lossToBeat > 0 ? await attempt(commands) : undefined;
+    const solution = lossToBeat > 0 ? await attempt('restore', commands) : undefined;
     if (solution && lossOf(solution) < lossToBeat) returned.set(parts, solution);
   }
   const found = [...returned.values()];
-  const elected = election && (await attempt(election));
+  const elected = election && (await attempt('unclean-election', election));
   const isQuorum = (parts: readonly Part[]) => parts.every((part) => votingReplicas.includes(part));
   // If the quorum's return elects a leader by itself, the election adds nothing.
   if (elected && ![...returned].some(([parts, each]) => isQuorum(parts) && lossOf(each) <= lossOf(elected)))
     found.push(elected);
   // After a lost disk or a power failure, a replica outside the ISR can have more records than the next leader.
-  const leastLoss = Math.min(...[...found, ...(next ? [next] : [])].map(acknowledgedLosses));
+  const leastLoss = Math.min(
+    ...[...found.map(({ newLeader }) => newLeader), ...(next ? [next] : [])].map(acknowledgedLosses),
+  );
   for (const { attempts } of forcedElections.filter(({ lacks }) => lacks < leastLoss)) {
     for (const commands of attempts) {
-      const solution = await attempt(commands);
-      if (!solution || acknowledgedLosses(solution) >= leastLoss) continue;
+      const solution = await attempt('unclean-election', commands);
+      if (!solution || acknowledgedLosses(solution.newLeader) >= leastLoss) continue;
       found.push(solution);
       break;
     }
   }
-  return found.sort((one, other) => acknowledgedLosses(one) - acknowledgedLosses(other) || lossOf(one) - lossOf(other));
+  return found;
 }
 
-function acknowledgedLosses({ lost }: Pick<Solution, 'lost'>): number {
-  return lost.filter(({ isAcknowledged }) => isAcknowledged).length;
-}
-
-/** The number of lost records. An unknown loss counts as one more. */
-function lossOf({ lost, mayLoseRealRecords }: Solution): number {
-  return lost.length + (mayLoseRealRecords ? 1 : 0);
-}
+const lossOf = ({ newLeader }: Solution): number => lossCount(newLeader);
 
 /** All sets of these parts, the smallest first. */
 function subsetsOf(parts: readonly Part[]): readonly (readonly Part[])[] {

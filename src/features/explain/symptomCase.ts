@@ -3,10 +3,9 @@ import { effectiveMinIsr, hasActiveLeader } from '../../sim/log/replication';
 import type { Partition } from '../../sim/model/cluster';
 import { knowledgeOf } from '../../sim/model/knowledge';
 import type { StoredCluster } from '../../sim/model/storedCluster';
-import { type WrongAddress, wrongAddresses } from '../../sim/story/reachability';
-import { clientPlace } from '../../storage/sessions/clientPlace';
 import { hangingFollowers } from '../command/obstacles';
 import { type Repair, repairsBesidesRestoring } from './repairs';
+import { planSolutions, type SolutionPlan } from './solutions';
 import { type Suspect, suspectsFor } from './suspects';
 import { endlessCopies, type Symptom } from './symptoms';
 import { allowsTrials } from './trials';
@@ -25,18 +24,11 @@ export interface SymptomCase {
   /** The state of the symptom's partition, if it has one. */
   readonly leadership: 'led' | 'leaderless' | undefined;
   readonly otherRepairs: readonly Repair[];
-  readonly damage: Damage;
+  /** What can give the partition a leader again, if that is its symptom and the cluster allows trials. */
+  readonly solutions: SolutionPlan | undefined;
   /** False for a copy of a real cluster, in which no trial can show a loss. */
   readonly hasRecords: boolean;
   readonly canTry: boolean;
-}
-
-/** A safe repair adds to none of these. */
-export interface Damage {
-  readonly lostRecords: number;
-  readonly offlinePartitions: number;
-  /** For the user's clients and for the brokers. */
-  readonly wrongAddresses: readonly WrongAddress[];
 }
 
 /** With more suspects, the trials take too long. */
@@ -59,7 +51,7 @@ export function caseOf(view: StoredCluster, symptom: Symptom): SymptomCase {
     awaitedSuspects: likelySuspects.filter((suspect) => concerns(suspect, awaitedIds)),
     leadership: partition && (hasActiveLeader(view, partition) ? 'led' : 'leaderless'),
     otherRepairs: [...repairsBesidesRestoring(view, symptom)],
-    damage: damageIn(view),
+    solutions: symptom.kind === 'no-leader' && allowsTrials(view) ? planSolutions(view, partition!) : undefined,
     hasRecords: !knowledgeOf(view),
     canTry: allowsTrials(view) && suspects.length <= maxSuspects,
   };
@@ -82,13 +74,4 @@ function nodesOf(
   if (!hasActiveLeader(view, partition)) return { involvedIds: replicas, awaitedIds: [leader] };
   const behind = [...replicas.filter((id) => !isr.includes(id)), ...hangingFollowers(view, partition)];
   return { involvedIds: [leader, ...behind], awaitedIds: behind };
-}
-
-/** Counts in all topics, also in Kafka's own. */
-export function damageIn(view: StoredCluster): Damage {
-  return {
-    lostRecords: [...view.ledger.lostCounts(() => true).values()].reduce((sum, count) => sum + count, 0),
-    offlinePartitions: [...view.partitionsWithoutLeader()].flat().length,
-    wrongAddresses: wrongAddresses(view, clientPlace()),
-  };
 }

@@ -1,9 +1,10 @@
 import { findPartition } from '../../sim/model/findPartition';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
+import { type Damage, damageIn } from './damage';
 import { waitLimitMs } from './nextLeader';
 import { trialStepsOf } from './repairSteps';
 import type { Suspect } from './suspects';
-import { type Damage, damageIn, type SymptomCase } from './symptomCase';
+import type { SymptomCase } from './symptomCase';
 import type { RunTrial, TrialStep } from './trials';
 import { isReadAfterAcks1 } from './writes';
 
@@ -20,6 +21,8 @@ export class SymptomTrials {
   constructor(
     private readonly runTrial: RunTrial,
     private readonly known: SymptomCase,
+    /** The damage of the cluster itself. */
+    readonly damageBefore: Damage,
   ) {}
 
   endAfter(steps: readonly TrialStep[]): Promise<SymptomEnd | undefined> {

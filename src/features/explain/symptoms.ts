@@ -163,8 +163,14 @@ export function partitionSymptom(
 /** What stops groups or transactions. @param key a group's id or a transactional id. The default is any */
 export function coordinatorSymptom(view: StoredCluster, name: string, key?: string): readonly Symptom[] {
   const topic = view.topic(name);
-  const factsIn = (cluster: StoredCluster) => creationProblems(cluster, name);
-  if (!topic) return present(view, { kind: 'no-internal-topic', subject: '', topic: name, factsIn });
+  if (!topic) {
+    // Without a registered broker, no setting is to blame any more. But the clients still fail.
+    const factsIn = (cluster: StoredCluster): readonly Phrase[] =>
+      registeredBrokerIds(cluster).size === 0 ? [outageOf(name)] : creationProblems(cluster, name);
+    return creationProblems(view, name).length > 0
+      ? [{ kind: 'no-internal-topic', subject: '', topic: name, factsIn }]
+      : [];
+  }
   const all = view.partitions(topic);
   const partitions = key === undefined ? all : [all[coordinatorPartition(key, all.length)]!];
   return partitionSymptom(view, partitions, ['no-leader', 'no-writes']);
@@ -203,20 +209,25 @@ export function clusterSymptoms(view: StoredCluster): readonly Symptom[] {
     ...controllerSymptom(view),
     ...partitionSymptom(view, usablePartitions(view)),
     ...partitionSymptom(view, deleting, ['deletion']),
-    ...coordinatorSymptom(view, offsetsTopic),
   ];
-  if (usesTransactions(view)) symptoms.push(...coordinatorSymptom(view, transactionsTopic));
+  if (symptoms.length === 0 || isUsed(view, offsetsTopic)) symptoms.push(...coordinatorSymptom(view, offsetsTopic));
+  if (isUsed(view, transactionsTopic)) symptoms.push(...coordinatorSymptom(view, transactionsTopic));
   if (symptoms.length === 0) symptoms.push(...nodeSymptoms(view).slice(0, 1));
   return [...symptoms, ...offsetSymptom(view, offsetProblems(view))];
 }
 
-/** A producer that could not create the topic has left only its command. */
-function usesTransactions(view: StoredCluster): boolean {
-  if (view.topic(transactionsTopic)) return true;
+/** A client that could not create its coordinator's topic has left only its command. */
+const wordsOfClients = {
+  [offsetsTopic]: /^kafka-.*consumer/,
+  [transactionsTopic]: /transactional[.-]id|^--transaction-duration-ms/,
+} as const;
+
+function isUsed(view: StoredCluster, topic: keyof typeof wordsOfClients): boolean {
+  if (view.topic(topic)) return true;
   return view.past
     .latestCommandLines()
     .flat()
-    .some((word) => /transactional[.-]id|^--transaction-duration-ms/.test(word));
+    .some((word) => wordsOfClients[topic].test(word));
 }
 
 /** One symptom for each node that is absent, or that the user's clients do not reach. */

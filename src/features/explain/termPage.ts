@@ -107,8 +107,9 @@ const scopeTexts = {
 const updateModeTexts = {
   dynamic: 'you can change it without a restart, for all brokers or for one',
   'dynamic-per-broker': 'you can change it without a restart, for one broker at a time',
+  'dynamic-cluster-wide': 'you can change it without a restart, but with the ELR only for all brokers together',
   restart: 'in server.properties; the node reads it when it starts',
-} as const satisfies Readonly<Record<UpdateMode, string>>;
+} as const satisfies Readonly<Record<UpdateMode | 'dynamic-cluster-wide', string>>;
 
 /**
  * The facts about a configuration. The row "Here" shows its value in this cluster.
@@ -137,7 +138,9 @@ export function configRows(
     ...topics.map((each): Phrase => ['{0} for topic {1}', `${topicSetting}=${each.value}`, nameList(each.names)]),
   ];
   for (const text of value === undefined ? [] : here) rows.push({ label: ['Here'], text, isPlainText: true });
-  for (const { scope, change: updateMode, fallsBackTo } of places) {
+  for (const { scope, change, fallsBackTo } of places) {
+    const updateMode =
+      change === 'dynamic' && !cluster.acceptsValueForOneBroker(name) ? 'dynamic-cluster-wide' : change;
     const details: readonly Phrase[] = [
       ...(updateMode ? [[updateModeTexts[updateMode]] as const] : []),
       ...(fallsBackTo !== undefined && fallsBackTo !== name

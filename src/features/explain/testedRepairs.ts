@@ -1,5 +1,5 @@
-import { byRules } from '../../base/orderedRules';
 import { joinPhrases } from '../../base/text/phrase';
+import { type Damage, isFree, priceOf } from './damage';
 import { commandsOf } from './repairSteps';
 import { planFile, type Repair } from './repairs';
 import type { Suspect } from './suspects';
@@ -7,7 +7,7 @@ import type { SymptomCase } from './symptomCase';
 import type { SymptomEnd, SymptomTrials } from './symptomTrials';
 import { type Words, writePlan } from './trials';
 
-/** The repairs that end the symptom on a copy. Those that keep all data come first. */
+/** The repairs that end the symptom on a copy. */
 export async function testedRepairs(
   trials: SymptomTrials,
   known: SymptomCase,
@@ -18,10 +18,10 @@ export async function testedRepairs(
   // If the commands remove only some of the causes, another repair needs them too.
   const preparation = removal ? [] : removingCommands(causes);
   for (const candidate of known.otherRepairs) {
-    const repair = await testOther(trials, known, candidate, preparation);
+    const repair = await testOther(trials, candidate, preparation);
     if (repair) repairs.push(repair);
   }
-  return repairs.sort(byRules(({ isSafe }) => !isSafe));
+  return repairs;
 }
 
 function removingCommands(causes: readonly Suspect[]): readonly Words[] {
@@ -37,36 +37,37 @@ async function testRemoval(
   const text = joinPhrases(causes.map(({ advice }) => advice).filter((advice) => advice !== undefined));
   if (text) {
     const end = await trials.endWithout(causes);
-    return end && { kind: 'earlier-id', text, commands, isSafe: isHarmless(end, known) };
+    return end && { kind: 'earlier-id', text, commands, ...judged(trials, end) };
   }
+  // Another leader may keep more records, so `leaderRepairs` compares the candidates instead.
+  if (known.leadership === 'leaderless' && known.symptom.kind !== 'deletion') return undefined;
   const end = commands.length > 0 ? await trials.endAfter(commands) : undefined;
   if (!end) return undefined;
-  if (causes.some(({ kind }) => kind === 'wrong-address') && locksOthersOut(end, known)) return undefined;
-  // Another leader may keep more records. The page of the partition compares the candidates.
-  const electsLeader = known.leadership === 'leaderless' && known.symptom.kind !== 'deletion';
-  if (electsLeader && (end.damage.lostRecords > 0 || !known.hasRecords)) return undefined;
-  return { kind: 'restore', commands, isSafe: isHarmless(end, known) };
+  if (causes.some(({ kind }) => kind === 'wrong-address') && locksOthersOut(end, trials.damageBefore)) return undefined;
+  return { kind: 'restore', commands, ...judged(trials, end) };
 }
 
 async function testOther(
   trials: SymptomTrials,
-  known: SymptomCase,
   repair: Repair,
   preparation: readonly Words[],
 ): Promise<Repair | undefined> {
   if (repair.kind === 'acks-1') return (await trials.deliversWithAcks1()) ? repair : undefined;
   const commands = [...preparation, ...repair.commands];
   const end = await trials.endAfter(repair.plan ? [writePlan(planFile, repair.plan), ...commands] : commands);
-  return end && { ...repair, commands, isSafe: repair.isSafe && isHarmless(end, known) };
+  if (!end) return undefined;
+  const { isSafe, price } = judged(trials, end);
+  return { ...repair, commands, isSafe: repair.isSafe && isSafe, price };
 }
 
 /** For example, a container that advertises localhost serves this computer, but no longer its followers. */
-function locksOthersOut({ damage: after }: SymptomEnd, { damage: before }: SymptomCase): boolean {
+function locksOthersOut({ damage: after }: SymptomEnd, before: Damage): boolean {
   return after.wrongAddresses.some(
     ({ broker, from }) => !before.wrongAddresses.some((old) => old.broker === broker && old.from === from),
   );
 }
 
-function isHarmless({ damage: after }: SymptomEnd, { damage: before }: SymptomCase): boolean {
-  return after.lostRecords <= before.lostRecords && after.offlinePartitions <= before.offlinePartitions;
+function judged({ damageBefore }: SymptomTrials, { damage }: SymptomEnd): Pick<Repair, 'isSafe' | 'price'> {
+  const price = priceOf(damageBefore, damage);
+  return { isSafe: isFree(price), price };
 }

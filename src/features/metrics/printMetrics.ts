@@ -7,6 +7,7 @@ import { chosenNodes } from '../../sim/operations/operation';
 import { zooKeeperNotes } from '../../sim/story/zooKeeperFailure';
 import { type Canvas, terminalCanvas } from '../command/canvas';
 import type { CliContext } from '../command/context';
+import { keepsOldText } from '../command/oldText';
 import type { FormatOption } from '../command/output';
 import { groupTable } from '../overview/draw';
 import { type GroupOverview, shownGroups } from '../overview/groups';
@@ -25,7 +26,8 @@ export async function printMetrics(
     if (format === 'json') return printEnvelope(context.print, 'metrics', { nodes: metricsOfNodes, groups });
     const outage = zooKeeperNotes(view)[0] ?? ['Controller: none'];
     if (!view.controller.isAvailable(view)) context.out(canvas.paint.bad(canvas.translate(outage)));
-    for (const line of metricsLines(metricsOfNodes, groups, canvas)) context.out(line);
+    const maySayHealthy = view.controller.isAvailable(view) || keepsOldText(context);
+    for (const line of metricsLines(metricsOfNodes, groups, canvas, maySayHealthy)) context.out(line);
   });
 }
 
@@ -34,6 +36,7 @@ function* metricsLines(
   nodes: readonly NodeReadings[],
   groups: readonly GroupOverview[],
   canvas: Canvas,
+  maySayHealthy: boolean,
 ): Iterable<string> {
   const { paint, translate, columns: maxWidth } = canvas;
   const downNodes = nodes.filter(({ metrics }) => metrics.length === 0);
@@ -46,7 +49,7 @@ function* metricsLines(
     yield* tableLines(paint, head.map(translate), () => problems, maxWidth);
     yield '';
   } else if (downNodes.length === 0) {
-    yield paint.good(translate(['All metrics are healthy']));
+    if (maySayHealthy) yield paint.good(translate(['All metrics are healthy']));
     yield '';
   }
   for (const nodeGroup of nodesWithSameMetrics(nodes)) {

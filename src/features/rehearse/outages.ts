@@ -1,7 +1,8 @@
 import { brokerIdList } from '../../base/protocol/fields';
-import { requiredIsrSize } from '../../sim/log/replication';
+import { hasActiveLeader, requiredIsrSize } from '../../sim/log/replication';
 import { noLeader, type Topic } from '../../sim/model/cluster';
 import type { HistoryEntry } from '../../sim/model/history';
+import { isOpenToClients } from '../../sim/model/linkedNodes';
 import { isBroker, isConsideredAlive } from '../../sim/model/liveness';
 import type { PartitionChangeRecord } from '../../sim/model/records';
 import type { StoredCluster } from '../../sim/model/storedCluster';
@@ -74,6 +75,12 @@ interface TrackedPartition {
   hasUncleanElection: boolean;
   readonly withoutLeader: ProblemTimer;
   readonly belowMinIsr: ProblemTimer;
+}
+
+/** The history shows an election, but not that a cut link keeps the news or the clients from the new leader. */
+function isLeaderCutOff(view: StoredCluster, { topic, partition, leader }: TrackedPartition): boolean {
+  const current = view.cuts().length > 0 && view.partitionById(topic.topicId, partition);
+  return current ? !hasActiveLeader(view, current) || !isOpenToClients(view, leader) : false;
 }
 
 /**
@@ -152,6 +159,7 @@ export class OutageTracker {
     for (const state of this.changedPartitions) {
       const { topic, partition, minIsr, isr, nextLeader, hasUncleanElection } = state;
       const lostKey = `${topic.key}-${partition}`;
+      if (nextLeader !== null && isLeaderCutOff(view, state)) state.withoutLeader.update(true, view.nowMs);
       const withoutLeaderMs = state.withoutLeader.ms;
       const belowMinIsrMs = state.belowMinIsr.ms;
       const lost = Math.max(0, (lostNow.get(lostKey) ?? 0) - (this.lostBefore.get(lostKey) ?? 0));

@@ -9,6 +9,7 @@ import { isBroker, isConsideredAlive, servingBrokerIds } from '../../sim/model/l
 import type { ClusterView } from '../../sim/model/turn';
 import { clientPhrases, Reachability } from '../../sim/story/reachability';
 import { clientPlace } from '../../storage/sessions/clientPlace';
+import { confirmsWrites } from '../command/obstacles';
 
 // A risk is a problem that exists before a rehearsal. The rehearsal has no steady traffic and no clients, so it would
 // not notice that a follower is slow, or that clients cannot reach a new leader.
@@ -39,8 +40,11 @@ export function surveyPartitions(view: ClusterView, lostIds: readonly number[] =
       const [replicaIds, isrIds] = [brokerIdList(replicas), brokerIdList(isr)];
       for (const id of replicaIds) (isrIds.includes(id) ? inSyncIds : outOfSyncIds).add(id);
       const hasEnough = isrIds.length >= requiredIsrSize(view, topic.name, leader, replicaIds.length);
-      if (!serving.has(leader) || !hasEnough || !isrIds.every((id) => serving.has(id)))
-        refusing.push(`${topic.name}-${partition}`);
+      const isServed = serving.has(leader) && hasEnough && isrIds.every((id) => serving.has(id));
+      // A broker that is cut off only from the controller still leads and fetches.
+      const takesWrites =
+        isServed || (view.cuts().length > 0 && confirmsWrites(view, view.partition(topic, partition)!));
+      if (!takesWrites) refusing.push(`${topic.name}-${partition}`);
       const holders = [...isrIds, ...brokerIdList(elr)];
       if (holders.length > 0 && holders.every((id) => lostIds.includes(id)))
         onlyCopies.push(`${topic.name}-${partition}`);

@@ -112,6 +112,8 @@ export async function showTolerance(
     ...remarksOf(subject, cells, options, hasCluster),
     groups: groupsToReport(subject, cells),
     controllersText: subject.controllersText,
+    dependencies: subject.dependencies,
+    transactionsHint: subject.transactionsHint,
     acks: options.acks,
     isAboutCluster: !hasSettings,
     hasOwnIds,
@@ -121,7 +123,10 @@ export async function showTolerance(
     isOnTerminal: !keepsOldText(context),
     verdict: verdictOf(table, subject),
     advice: adviser.adviceFor(advised),
-    textWithoutAdvice: adviser.textWithoutAdvice(advised),
+    textWithoutAdvice:
+      options.format === 'json' || keepsOldText(context)
+        ? adviser.textWithoutAdvice(advised)
+        : adviser.terminalTextWithoutAdvice(advised, told),
   };
   if (options.format === 'json') printEnvelope(context.print, 'tolerance', reportData(report));
   else for (const line of reportLines(report, await terminalCanvas(context))) context.out(line);
@@ -135,13 +140,13 @@ export async function showTolerance(
     );
 }
 
-/** Partitions that do not exist yet belong to the answer only if they decide a number. */
-function groupsToReport({ groups, comingGroups }: Subject, cells: readonly Cell[]): Report['groups'] {
+/** The partitions of dependencies belong to the answer only if they decide a number. */
+function groupsToReport({ groups, neededByWrites }: Subject, cells: readonly Cell[]): Report['groups'] {
   const deciding = cells.flatMap(({ goal, weakest }) => (goal === 'read' ? [] : weakest.map(({ group }) => group)));
-  return [...groups, ...comingGroups.filter((group) => deciding.includes(group))];
+  return [...groups, ...neededByWrites.filter((group) => deciding.includes(group))];
 }
 
-/** Partitions that do not exist yet decide a number only if they are weaker than all others. */
+/** The partitions of dependencies decide a number only if they are weaker than all others. */
 export function answerTo(
   searches: Searches,
   subject: Subject,
@@ -151,8 +156,8 @@ export function answerTo(
   const cases = subject.groups.map((group) => ({ group, goal: question.goal }));
   const further =
     question.goal === 'read'
-      ? subject.offsetsGroups.map((group) => ({ group, goal: 'stop' as const }))
-      : subject.comingGroups.map((group) => ({ group, goal: question.goal }));
+      ? subject.neededByReads.map((group) => ({ group, goal: 'stop' as const }))
+      : subject.neededByWrites.map((group) => ({ group, goal: question.goal }));
   const cell = cellOf(searches, [...cases, ...further], question, requiredCount);
   const existing = cell.weakest.filter(({ group }) => subject.groups.includes(group));
   return existing.length > 0 && question.goal !== 'read' ? { ...cell, weakest: existing } : cell;

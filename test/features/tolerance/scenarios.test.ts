@@ -27,12 +27,12 @@ class SurveyPlayer extends ClusterPlayer {
       racks: option('racks'),
       controllerRacks: option('controllerRacks'),
     };
-    const { groups, comingGroups, doubts, notes, controllersText } = this.read((view) =>
+    const { groups, neededByWrites, doubts, notes, controllersText } = this.read((view) =>
       readSubject(view, subject, options),
     );
     if (name === 'doubts') return [...doubts.map(doubtText), ...notes.map(english)];
     const remarks = [...doubts.filter(({ affects }) => !affects).map(({ text }) => text), ...notes];
-    const coming = comingGroups.map(({ shape }) => `coming offsets: ${replicaCount(shape)} replicas`).slice(0, 1);
+    const coming = neededByWrites.map(({ shape }) => `coming offsets: ${replicaCount(shape)} replicas`).slice(0, 1);
     const isNew = english(controllersText) !== this.controllersText;
     this.controllersText = english(controllersText);
     return [...groups.flatMap(groupLines), ...coming, ...remarks.map(english), isNew ? this.controllersText : ''];

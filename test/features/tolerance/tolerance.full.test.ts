@@ -142,6 +142,8 @@ test('two racks survive the failure of one if the controllers are in three racks
 test.runIf(hasScript)('only a terminal gets the verdict, and the reason for the 1 of any', async () => {
   const command = 'kafka-lab tolerance --config min.insync.replicas=2';
   const shown = await sandbox.onTerminal(`stty cols 80 rows 24; ${command} 2> /dev/null`, []);
-  expect(shown).toMatch(/^[^\n]*Survives one broker.*even in a good layout.*Nothing to change/s);
+  expect(shown).toMatch(
+    /^[^\n]*Survives one broker.*even in a good layout.*Nothing to change for one failure\. This accident needs 3/s,
+  );
   expect(sandbox.run(command).stdout).not.toMatch(/Survives|good layout/);
 });

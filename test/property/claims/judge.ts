@@ -1,7 +1,9 @@
 // The judge plays a walk, asks kafka-lab about the cluster, and tries each claim of the answers on a copy.
 // verdicts.ts lists the claims. Each function of the files *Claims.ts tests one of them, or a few that share a trial.
+
 import { judgeEffects, judgeLags, judgeSessions, judgeTexts } from './clusterClaims';
 import { judgeCauses, judgeRepairs, judgeSymptomEnds } from './diagnosisClaims';
+import { judgeClusterPage, judgeRehearsal } from './forecastClaims';
 import type { Hearing } from './hearing';
 import {
   judgeBestFix,
@@ -22,7 +24,7 @@ import { judgeIsrReasons, judgeMove, judgeWrite, judgeWriteRecovery } from './wr
 const clusterJudges = [judgeTexts, judgeSessions, judgeEffects, judgeLags];
 const partitionJudges = [
   ...[judgeNextLeader, judgePreferredElection, judgeFixes, judgeBestFix, judgeCompleteReplica, judgeLeaderReason],
-  ...[judgeCauses, judgeSymptomEnds, judgeRepairs],
+  ...[judgeCauses, judgeSymptomEnds, judgeRepairs, judgeClusterPage, judgeRehearsal],
   ...[judgeWrite, judgeWriteRecovery, judgeMove, judgeIsrReasons],
   ...[judgeDisks, judgeRetention, judgeLossCounts, judgeHolders, judgeCommittedRecords, judgeLossReason],
 ];

@@ -1,6 +1,6 @@
 // Claims about the next leader of a partition, and about the records that it costs.
 import { toText } from '../../../src/base/bytes';
-import type { Solution } from '../../../src/features/explain/solutions';
+import type { WayOut } from '../../../src/features/explain/partition';
 import { noLeader } from '../../../src/sim/model/cluster';
 import { type Hearing, type PartitionHearing, runRepair } from './hearing';
 import type { Fates, Probe } from './probe';
@@ -37,7 +37,7 @@ export async function judgeFixes(hearing: PartitionHearing): Promise<void> {
 }
 
 /** Runs a fix for a partition without a leader, and waits for the promised one. */
-export async function runFix(hearing: Hearing, copy: Probe, solution: Solution): Promise<void> {
+export async function runFix(hearing: Hearing, copy: Probe, solution: WayOut): Promise<void> {
   await runRepair(hearing, copy, [solution.command, ...(solution.then ?? [])]);
   copy.waitForLeader(solution.leader);
   const { leader, answers } = copy.state();
@@ -52,7 +52,7 @@ function valuesAtRisk(fates: Fates): readonly string[] {
 }
 
 /** Once all nodes are back, a consumer must miss exactly the records that the claim names as lost. */
-async function judgePrice({ cluster, expect, skip }: Hearing, copy: Probe, claim: Pick<Solution, 'lost'>) {
+async function judgePrice({ cluster, expect, skip }: Hearing, copy: Probe, claim: Pick<WayOut, 'lost'>) {
   const atRisk = valuesAtRisk(cluster.fates());
   const named = claim.lost.map(({ value }) => value!);
   if (atRisk.length === 0 && named.length === 0) return skip('a new leader has no record to lose');

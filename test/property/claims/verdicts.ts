@@ -29,6 +29,14 @@ export const claimKinds = {
   'a repair ends its symptom': 'common',
   'a safe repair loses no record': 'common',
   'a record with acks=1 reaches the consumers': 'rare',
+  // forecastClaims.ts
+  'a fix can lose records only if it does': 'common',
+  'a failure of the cluster ends by itself': 'rare',
+  'all pages have the same repairs': 'common',
+  'nothing is rehearsed without ZooKeeper': 'rare',
+  'writes already fail or wait': 'common',
+  'a partition is interrupted only temporarily': 'rare',
+  'writes work after a safe rehearsal': 'rare',
   // writeClaims.ts
   'a write succeeds': 'common',
   'a write fails': 'common',

@@ -106,10 +106,13 @@ export const findingSentences = {
   'Possible cause, not proved: {0}.': '가능한 원인(확인되지 않음): {0}',
   'kafka-lab has found no cause.': 'kafka-lab은 원인을 찾지 못했습니다.',
   'A fix that can lose records, tested on a copy: {0}': '사본에서 확인했지만 레코드를 잃을 수 있는 방법: {0}',
+  'A fix that loses no record, tested on a copy: {0}': '사본에서 확인한, 레코드를 잃지 않는 방법: {0}',
+  'Without a command, broker {0} leads from {1} on.': '그대로 두면 {1}부터 브로커 {0}{이/가} 리더입니다.',
+  'But other partitions lose {0}.': '다만 다른 파티션에서 {0}{을/를} 잃습니다.',
+  'The copy has lost {0}.': '사본에서는 {0}{을/를} 잃었습니다.',
+  'It takes {0} offline.': '이 방법을 쓰면 {0}{이/가} 오프라인이 됩니다.',
   'A safe fix, tested on a copy: {0}': '사본에서 확인한 안전한 방법: {0}',
   'Remove the cause.': '원인을 없앱니다.',
-  'The fixes, and what each one loses: kafka-lab explain {0}':
-    '해결 방법과 방법마다 잃는 레코드: kafka-lab explain {0}',
   'What fails now:': '지금 실패하는 것:',
   'kafka-lab finds no cause in this cluster now. It may have ended, or be in the client.':
     '지금 이 클러스터에서는 원인을 찾지 못했습니다. 이미 사라졌거나 클라이언트 쪽 문제일 수 있습니다.',

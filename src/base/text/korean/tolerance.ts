@@ -219,6 +219,16 @@ export const toleranceSentences = {
   '{0} more racks': '랙이 {0}개 더 필요합니다',
   '{0} with the controller role': '컨트롤러를 겸하는 {0}',
   '{0}, plus {1}': '{0}, 그리고 {1}',
+  'The search leaves out that {0} failures are enough if they hit ZooKeeper and one broker.':
+    'ZooKeeper와 브로커 한 대에 장애가 나면 {0}번으로도 멈추지만, 탐색에는 반영하지 않았습니다.',
+  '{0} is not counted, because no transactional write is known.':
+    '확인된 트랜잭션 쓰기가 없어 {0} 토픽은 계산에 넣지 않았습니다.',
+  'one failure': '장애 한 번',
+  '{0} failures ({1})': '장애({1}) {0}번',
+  'Nothing to change for {0}, as far as the search has counted.':
+    '탐색에 반영한 범위에서는 {0}에 대비해 바꿀 것이 없습니다.',
+  'Nothing to change for {0}.': '{0}에 대비해 바꿀 것은 없습니다.',
+  '{0} This accident needs {1}.': '{0} 위 사고는 장애가 {1}번 겹쳐야 납니다.',
   'Nothing to change.': '바꿀 것이 없습니다.',
   'Nothing to change for this question.': '질문한 범위에서는 바꿀 것이 없습니다.',
   'Nothing to change for the failures that the search has counted.': '탐색에 반영한 장애만 보면 바꿀 것이 없습니다.',

@@ -90,17 +90,36 @@ export class Adviser {
 
   /** What to say if there is no advice for these numbers. */
   textWithoutAdvice(asked: readonly Cell[]): Phrase {
-    const { questions, subject } = this;
-    const isEnough = (cell: Cell): boolean => survivedCount(cell) >= questions.wantedCount(cell);
-    if (!asked.every(isEnough) || asked.every((cell) => survivedCount(cell) < 1))
-      return ['The search has found no single change that raises a number.'];
-    // Two failures include the doubt about voters that lose their majority with one.
-    const hasDoubt = subject.doubts.some(({ affects }) =>
-      asked.some(({ kind, goal }) => affects?.(kind, goal, 2) ?? true),
-    );
-    if (hasDoubt || subject.needsRepair || subject.notes.length > 0)
-      return ['Nothing to change for the failures that the search has counted.'];
+    if (!this.areEnough(asked)) return ['The search has found no single change that raises a number.'];
+    if (this.hasDoubt(asked)) return ['Nothing to change for the failures that the search has counted.'];
     return asked.length < this.table.length ? ['Nothing to change for this question.'] : ['Nothing to change.'];
+  }
+
+  /** Also says for how many failures, because "nothing to change" reads like a mistake under the story of a loss. */
+  terminalTextWithoutAdvice(asked: readonly Cell[], told: Cell | undefined): Phrase {
+    if (!this.areEnough(asked)) return this.textWithoutAdvice(asked);
+    const count = Math.max(1, ...asked.map((cell) => this.questions.wantedCount(cell)));
+    const failures: Phrase = count === 1 ? ['one failure'] : ['{0} failures ({1})', count, this.questions.requiredKind];
+    const text: Phrase = [
+      this.hasDoubt(asked)
+        ? 'Nothing to change for {0}, as far as the search has counted.'
+        : 'Nothing to change for {0}.',
+      failures,
+    ];
+    const neededCount = told?.failureCount ?? 0;
+    return neededCount > count ? ['{0} This accident needs {1}.', text, neededCount] : text;
+  }
+
+  private areEnough(asked: readonly Cell[]): boolean {
+    const isEnough = (cell: Cell): boolean => survivedCount(cell) >= this.questions.wantedCount(cell);
+    return asked.every(isEnough) && asked.some((cell) => survivedCount(cell) >= 1);
+  }
+
+  private hasDoubt(asked: readonly Cell[]): boolean {
+    const { doubts, needsRepair, notes } = this.subject;
+    // Two failures include the doubt about voters that lose their majority with one.
+    const isAffected = doubts.some(({ affects }) => asked.some(({ kind, goal }) => affects?.(kind, goal, 2) ?? true));
+    return isAffected || needsRepair || notes.length > 0;
   }
 
   private copyAfter(changes: readonly Change[]): TriedCopy {

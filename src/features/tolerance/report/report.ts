@@ -11,13 +11,14 @@ import type { ProvedCell } from '../script/proofs';
 import { type Naming, namesPhrase, storyOf, storyText } from '../script/story';
 import { fewestOf } from '../search/answer';
 import type { Finding } from '../search/search';
+import type { Subject } from '../survey/subject';
 import type { ShapeGroup } from '../survey/survey';
 import type { AwaitedAcks, FailureKind, Goal } from '../terms';
 import type { Advice } from './advice';
 import { advicePhrase, changePhrase, numberPhrase, pricePhrase } from './adviceText';
 
 /** All that `kafka-lab tolerance` has found. */
-export interface Report {
+export interface Report extends Pick<Subject, 'dependencies' | 'transactionsHint'> {
   readonly groups: readonly ShapeGroup[];
   readonly controllersText: Phrase;
   readonly acks: AwaitedAcks;
@@ -166,6 +167,8 @@ export function* reportLines(report: Report, canvas: Canvas): Iterable<string> {
   yield* sentenceLines(canvas, headingOf(report), report.isOnTerminal ? undefined : paint.heading);
   yield* tableOf(report, canvas);
   yield* sentenceLines(canvas, report.controllersText, paint.faint);
+  if (report.isOnTerminal && report.transactionsHint)
+    yield* sentenceLines(canvas, report.transactionsHint, paint.faint);
   for (const note of [...report.unknowns, ...report.notes]) yield* sentenceLines(canvas, note, paint.warning);
   yield '';
   if (isAboutCluster && groups.length > 1) {
@@ -216,5 +219,9 @@ export function reportData(report: Report): object {
     verdict: english(report.verdict),
     unknowns: report.unknowns.map(english),
     notes: report.notes.map(english),
+    dependencies: report.dependencies.map(({ name, whyNotCounted }) => ({
+      name,
+      whyNotCounted: whyNotCounted ? english(whyNotCounted) : null,
+    })),
   };
 }

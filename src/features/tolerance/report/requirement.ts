@@ -4,6 +4,7 @@ import { CheckFailed, type CliContext } from '../../command/context';
 import { localized } from '../../command/language';
 import type { ProvedCell } from '../script/proofs';
 import { fewestOf } from '../search/answer';
+import { whyNotCounted } from '../survey/dependencies';
 import type { Doubt } from '../survey/doubts';
 import type { Subject } from '../survey/subject';
 import type { FailureKind, Goal } from '../terms';
@@ -64,7 +65,7 @@ export function endCheck(context: CliContext, check: Check): void {
 function warningAboutGroups({ table, subject, kind, requiredCount, breach }: Check): Phrase | undefined {
   const { failureCount = Infinity, weakest } = table.find((cell) => cell.kind === kind && cell.goal === 'read')!;
   const suggestedCount = breach?.cell?.failureCount ?? requiredCount + 1;
-  if (failureCount >= suggestedCount) return breach ? undefined : subject.missingOffsetsText;
+  if (failureCount >= suggestedCount) return breach ? undefined : whyNotCounted(subject.dependencies, offsetsTopic);
   const stopsOnlyCommits = weakest.every(({ answer }) => answer.goal === 'stop');
   const number = stopsOnlyCommits ? `${failureCount} (${offsetsTopic})` : failureCount;
   return ['Failures ({0}) that stop consumer groups: {1}. Check them with --goal read.', kind, number];

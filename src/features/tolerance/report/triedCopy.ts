@@ -1,4 +1,4 @@
-import { offsetsTopic } from '../../../sim/model/topicNames';
+import { offsetsTopic, transactionsTopic } from '../../../sim/model/topicNames';
 import { type Case, type Cell, cellOf, fewestOf, minFailures, Searches } from '../search/answer';
 import type { Finding } from '../search/search';
 import { type Blueprint, type PartitionSet, type SurveyedSets, surveyBlueprint } from '../survey/blueprint';
@@ -57,5 +57,6 @@ export class TriedCopy {
 function casesOf({ groups, sets }: SurveyedSets, goal: Goal): readonly Case[] {
   const { topic, isAsked } = sets[0]!;
   if (goal === 'read' && topic === offsetsTopic) return groups.map((group) => ({ group, goal: 'stop' }));
-  return isAsked ? groups.map((group) => ({ group, goal })) : [];
+  const isNeededByWrites = topic === transactionsTopic && goal !== 'read';
+  return isAsked || isNeededByWrites ? groups.map((group) => ({ group, goal })) : [];
 }

@@ -45,20 +45,11 @@ export function* doubtsAbout(view: ClusterView, places: Places, isAboutAllTopics
       text: ['It assumes that no rack holds a majority of the voters. Give their racks: --controller-racks a,b,c'],
       affects: (kind, _, failureCount) => isRackKind(kind) && failureCount > 0,
     };
-  const { racksSpelledAlike, failuresToLoseMajority: voterCount = 0 } = places;
+  const { racksSpelledAlike } = places;
   if (racksSpelledAlike)
     yield {
       text: ['The racks {0} and {1} differ only in spelling, but count as two.', ...racksSpelledAlike],
       affects: () => true,
-    };
-  if (voterCount > 0)
-    yield {
-      text: [
-        'The search leaves out that {0} failures are enough if they hit the voters and one broker.',
-        voterCount + 1,
-      ],
-      affects: (kind, goal, failureCount) => !isRackKind(kind) && goal !== 'lose' && failureCount > voterCount,
-      isQuiet: true,
     };
 }
 

@@ -1,6 +1,8 @@
 import type { Phrase } from '../../../base/text/phrase';
+import { isZooKeeper } from '../../../sim/cluster/containers/storedProject';
 import { isFollowedByMajority, voters } from '../../../sim/cluster/kraft/quorum';
 import type { ClusterNode } from '../../../sim/model/cluster';
+import { projectOf } from '../../../sim/model/containers';
 import { isLinked } from '../../../sim/model/linkedNodes';
 import { isBroker } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
@@ -73,6 +75,9 @@ export class Places {
 
   /** The failures of separate voters that stop all elections. Undefined without a known number of them. */
   get failuresToLoseMajority(): number | undefined {
+    const containers = this.kraftVoters.length > 0 ? [] : (projectOf(this.view)?.containers.filter(isZooKeeper) ?? []);
+    if (containers.length > 0)
+      return containers.filter(({ state }) => state === 'running').length - Math.floor(containers.length / 2);
     const voterCount = this.kraftVoters.length || this.separateIds.length;
     if (this.combinedIds.length > 0 || voterCount === 0) return undefined;
     if (this.kraftVoters.length === 0) return Math.ceil(voterCount / 2);

@@ -1,4 +1,3 @@
-import type { NumberSetting } from '../../../base/profiles/settingValues';
 import { parsePartitionName } from '../../../base/protocol/topicPartition';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { isBeingReassigned, type Partition } from '../../../sim/model/cluster';
@@ -6,17 +5,17 @@ import { brokerSetting } from '../../../sim/model/effectiveConfig';
 import { findUndeletedPartition } from '../../../sim/model/findPartition';
 import { knowledgeOf } from '../../../sim/model/knowledge';
 import { isBroker } from '../../../sim/model/liveness';
-import { isInternalTopic, offsetsTopic, transactionsTopic } from '../../../sim/model/topicNames';
+import { isInternalTopic, transactionsTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
 import { zooKeeperFailureOf, zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
 import { CliRefusal } from '../../command/context';
-import { replicaCount } from '../model/shape';
 import { namesPhrase } from '../script/story';
 import { maxMembers } from '../search/seenStates';
 import type { AwaitedAcks } from '../terms';
 import type { Blueprint } from './blueprint';
 import { firstTopic } from './comingTopics';
 import { conditionOf } from './condition';
+import { type Dependency, dependenciesOf, whyNotCounted } from './dependencies';
 import { type Doubt, doubtsAbout } from './doubts';
 import { fitsSearch, PartitionReader } from './partitionReader';
 import { type GivenRacks, Places } from './places';
@@ -25,12 +24,12 @@ import type { ShapeGroup } from './survey';
 /** What the user asks about. */
 export interface Subject {
   readonly groups: readonly ShapeGroup[];
-  /** The partitions of `__consumer_offsets`, which every group needs for its commits. */
-  readonly offsetsGroups: readonly ShapeGroup[];
-  /** The same partitions, if the question is about all topics and they do not exist yet. */
-  readonly comingGroups: readonly ShapeGroup[];
-  /** Why `offsetsGroups` is empty. */
-  readonly missingOffsetsText: Phrase | undefined;
+  readonly dependencies: readonly Dependency[];
+  /** The partitions of all dependencies. */
+  readonly neededByWrites: readonly ShapeGroup[];
+  readonly neededByReads: readonly ShapeGroup[];
+  /** What a terminal adds, if other topics have transactions and it is unknown whether this one does. */
+  readonly transactionsHint: Phrase | undefined;
   readonly blueprint: Blueprint;
   /** The cluster has a fault that the blueprint lacks. */
   readonly needsRepair: boolean;
@@ -61,10 +60,8 @@ export function readSubject(view: ClusterView, name: string | undefined, options
     throw new CliRefusal(['The search does not know the rules of a migration. Finish it first: kafka-lab migrate']);
   const places = new Places(view, options);
   const brokers = view.nodes().filter(isBroker);
-  const setting = (key: NumberSetting): number => brokerSetting(view, brokers[0], key);
   const condition = conditionOf(view, places);
   const survey = new PartitionReader(view, options.acks, places, condition);
-  const offsetsSurvey = new PartitionReader(view, -1, places, condition);
   const doubts = [...doubtsAbout(view, places, name === undefined)];
   const notes: Phrase[] = [];
   const votersRack = places.decidingRackWithoutBrokers;
@@ -73,21 +70,10 @@ export function readSubject(view: ClusterView, name: string | undefined, options
   else survey.addComing(name!, options.comingReplicaCount);
 
   const isCopy = knowledgeOf(view) !== undefined;
-  const offsetsCount = setting('offsets.topic.replication.factor');
-  if (view.topic(offsetsTopic)) addPartitions(offsetsSurvey, partitionsNamed(view, offsetsTopic));
-  else if (!isCopy) offsetsSurvey.addComing(offsetsTopic, offsetsCount);
-  let missingOffsetsText: Phrase | undefined;
-  if (offsetsSurvey.groups.length === 0) {
-    missingOffsetsText = isCopy
-      ? ['The copy lacks {0}, so commits are not counted.', offsetsTopic]
-      : ['Groups cannot work now, because {0} needs {1} running brokers.', offsetsTopic, offsetsCount];
-    doubts.push({ text: missingOffsetsText, affects: (_, goal) => goal === 'read' });
-  }
-
   const hasTopic = view.topics().some((topic) => !topic.deleting && !isInternalTopic(topic.name));
   if (name === undefined && !isCopy && !hasTopic) {
     const config = 'default.replication.factor';
-    if (survey.addComing(firstTopic, setting(config)))
+    if (survey.addComing(firstTopic, brokerSetting(view, brokers[0], config)))
       notes.push(['There is no topic yet. {0} stands for the first one that a producer creates.', firstTopic]);
     else
       doubts.push({ text: ['A producer cannot create a topic now, because {0} needs more running brokers.', config] });
@@ -105,24 +91,27 @@ export function readSubject(view: ClusterView, name: string | undefined, options
     if (groups.length === 0) throw new CliRefusal(text);
     doubts.push({ text });
   }
-  if (name === undefined && !isCopy) notes.push(...transactionNotes(view, groups, setting));
-  const offsetsGroups = offsetsSurvey.groups.filter(fitsSearch);
-  const comingGroups = name === undefined && !view.topic(offsetsTopic) ? offsetsGroups : [];
-  const asksAboutOffsets = name === undefined || name === offsetsTopic;
-  const sets = [...survey.sets({ isAsked: true }), ...offsetsSurvey.sets({ isAsked: asksAboutOffsets })];
+  const namedPartitions = name === undefined ? [] : [...partitionsNamed(view, name)];
+  const dependencies = dependenciesOf({ view, places, condition, name, namedPartitions, groups });
+  const neededByWrites = dependencies.flatMap((each) => each.neededByWrites ?? []);
+  const neededByReads = dependencies.flatMap((each) => each.neededByReads ?? []);
+  const sets = [...survey.sets({ isAsked: true }), ...dependencies.flatMap((each) => each.sets ?? [])];
   const { combinedIds, separateIds, hasRacks, racksById } = places;
   const brokerIds = brokers.map(({ id }) => id);
-  const hasTrouble = [...groups, ...offsetsGroups].some(({ shape }) => shape.members.some(({ trouble }) => trouble));
+  const hasTrouble = [...groups, ...neededByWrites, ...neededByReads].some(({ shape }) =>
+    shape.members.some(({ trouble }) => trouble),
+  );
   return {
     groups,
-    offsetsGroups,
-    missingOffsetsText,
-    comingGroups,
+    dependencies,
+    neededByWrites,
+    neededByReads,
+    transactionsHint: view.topic(transactionsTopic) && whyNotCounted(dependencies, transactionsTopic),
     blueprint: { brokerIds, combinedIds, separateIds, hasRacks, racksById, sets },
     needsRepair: hasTrouble || condition.hasClusterTrouble || !brokerIds.every((id) => condition.reader.isServing(id)),
     controllersText: places.votersText,
-    doubts,
-    notes,
+    doubts: [...doubts, ...dependencies.flatMap((each) => each.doubts ?? [])],
+    notes: [...notes, ...dependencies.flatMap((each) => each.notes ?? [])],
   };
 }
 
@@ -147,26 +136,4 @@ function* partitionsNamed(view: ClusterView, name: string | undefined): Iterable
   const partition = partitionName && findUndeletedPartition(view, partitionName);
   if (!partition) throw new CliRefusal(['There is no topic or partition {0}. See: kafka-lab status', name]);
   yield partition;
-}
-
-/** Names a topic for transactions that does not exist yet, if it will take fewer crashes than every other topic. */
-function transactionNotes(
-  view: ClusterView,
-  groups: readonly ShapeGroup[],
-  setting: (name: NumberSetting) => number,
-): readonly Phrase[] {
-  if (view.topic(transactionsTopic)) return [];
-  const crashesToStop = (count: number, minIsr: number): number => count - Math.min(count, minIsr) + 1;
-  const count = setting('transaction.state.log.replication.factor');
-  const crashCount = crashesToStop(count, setting('transaction.state.log.min.isr'));
-  const isStronger = ({ shape }: ShapeGroup): boolean =>
-    crashesToStop(replicaCount(shape), shape.minInsyncReplicas) > crashCount;
-  if (crashCount > 1 || !groups.every(isStronger)) return [];
-  return [
-    [
-      'One crash can stop transactions, because {0} will have {1}.',
-      transactionsTopic,
-      count === 1 ? ['1 replica'] : ['{0} replicas', count],
-    ],
-  ];
 }

@@ -51,7 +51,7 @@ export function validateAtBroker(catalog: ConfigCatalog, change: BrokerConfigCha
 /** The checks of the KRaft controller (`ConfigurationControlManager`). It checks neither names nor types. */
 export function validateAtController(
   catalog: ConfigCatalog,
-  { brokerId, changes, hasElr }: BrokerConfigChange,
+  { brokerId, changes, hasElr }: Omit<BrokerConfigChange, 'state'>,
 ): Failure | undefined {
   return (
     (hasElr && catalog.rules.requiresClusterWideMinIsr ? minInsyncReplicasError(brokerId, changes) : undefined) ??

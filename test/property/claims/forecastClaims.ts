@@ -1,0 +1,103 @@
+// Warnings and forecasts of plain `explain`, of `explain --line` and of `rehearse`. Warnings are read from the text,
+// because that is what the user believes.
+import type { Diagnosis } from '../../../src/features/explain/diagnosis';
+import { type Hearing, type PartitionHearing, runRepair } from './hearing';
+import { servers } from './layouts';
+import type { Probe } from './probe';
+
+const lostCount = (cluster: Probe) =>
+  cluster.read((view) => [...view.ledger.lostCounts(() => true).values()].reduce((sum, count) => sum + count, 0));
+
+export async function judgeClusterPage(hearing: PartitionHearing): Promise<void> {
+  const diagnoses: readonly Diagnosis[] = (await hearing.cluster.json('explain')).diagnoses;
+  await judgeLossWarnings(hearing, diagnoses);
+  for (const diagnosis of diagnoses) await judgeOwnEnd(hearing, diagnosis);
+  await judgeSameRepairs(hearing, diagnoses);
+}
+
+/** Other repairs, such as a lower minimum ISR, only make a loss more likely, which no trial shows. */
+async function judgeLossWarnings(hearing: Hearing, diagnoses: readonly Diagnosis[]): Promise<void> {
+  const { cluster, expect } = hearing;
+  const removals = diagnoses
+    .flatMap(({ repairs }) => repairs)
+    .filter(({ kind, newLeader }) => kind === 'restore' && !newLeader);
+  const page = removals.every(({ isSafe }) => isSafe) ? '' : (await cluster.run('kafka-lab explain')).out;
+  for (const { commands, isSafe } of removals) {
+    const isWarned =
+      !isSafe && new RegExp(`can lose records.*\\n +\\$ ${commands[0]!.slice(0, 3).join(' ')}`).test(page);
+    await cluster.withCopy(async (copy) => {
+      await runRepair(hearing, copy, commands);
+      copy.wait();
+      const loses = lostCount(copy) > lostCount(cluster);
+      expect('a fix can lose records only if it does', loses === isWarned, { commands, isWarned });
+    });
+  }
+}
+
+/** judgeSymptomEnds tests the symptoms of partitions. */
+async function judgeOwnEnd({ cluster, expect }: Hearing, diagnosis: Diagnosis): Promise<void> {
+  const { kind, endsAtMs } = diagnosis;
+  if (!endsAtMs || (kind !== 'no-internal-topic' && kind !== 'no-controller')) return;
+  await cluster.withCopy(async (copy) => {
+    copy.waitUntil(endsAtMs);
+    const isAboutGroups = !JSON.stringify(diagnosis.sentences).includes('Transactions');
+    const [topic, client] = isAboutGroups
+      ? ['__consumer_offsets', `kafka-consumer-groups ${servers} --describe --group probe`]
+      : ['__transaction_state', `kafka-transactions ${servers} describe --transactional-id probe`];
+    if (kind === 'no-internal-topic') await copy.run(client);
+    const isWell = copy.read((view) =>
+      kind === 'no-controller' ? view.controller.isAvailable(view) : view.topic(topic) !== undefined,
+    );
+    expect('a failure of the cluster ends by itself', isWell, diagnosis);
+  });
+}
+
+async function judgeSameRepairs({ cluster, answer, expect }: PartitionHearing, ofCluster: readonly Diagnosis[]) {
+  if (!answer.waysOut) return;
+  const { topic, partition, leader, replicas } = answer.partition;
+  const line = `Topic: ${topic} Partition: ${partition} Leader: ${leader} Replicas: ${replicas}`.replaceAll(' ', '␠');
+  const ofLine: readonly Diagnosis[] = (await cluster.json(`explain --line ${line}`)).diagnoses;
+  const expected = answer.waysOut.map(({ command, then = [] }) => [command, ...then]);
+  for (const { subject, repairs } of [...ofCluster, ...ofLine]) {
+    if (subject !== cluster.name) continue;
+    const offered = repairs.filter(({ kind }) => kind !== 'earlier-id').map(({ commands }) => commands);
+    expect('all pages have the same repairs', JSON.stringify(offered) === JSON.stringify(expected), {
+      offered,
+      expected,
+    });
+  }
+}
+
+/** Rehearses the death of the judged partition's leader, and then lets it happen. */
+export async function judgeRehearsal({ cluster, status, expect, skip }: Hearing): Promise<void> {
+  const { leader, answers, topic, partition } = cluster.state();
+  if (!answers) return;
+  const { out, exitCode } = await cluster.run(`kafka-lab rehearse lose ${leader} --format json`);
+  if (status.zooKeeperFailure) return expect('nothing is rehearsed without ZooKeeper', exitCode !== 0, out);
+  if (exitCode !== 0) return skip('the rehearsal is refused');
+  const refusing = /already fail or wait in [^:]*: ([^"]*)/.exec(out)?.[1]!.split(', ') ?? [];
+  for (const [, name, number] of refusing
+    .map((each) => /^([tu])-(\d+)$/.exec(each))
+    .filter((match) => match !== null)) {
+    await cluster.at(name!, Number(number)).withCopy(async (copy) => {
+      const { isr, answers: hasLeader } = copy.state();
+      const startMs = copy.nowMs;
+      const worksAtOnce =
+        hasLeader &&
+        (await copy.confirmsWrite()) &&
+        copy.nowMs - startMs < 1000 &&
+        copy.state().isr.join() === isr.join();
+      expect('writes already fail or wait', !worksAtOnce, copy.name);
+    });
+  }
+  const { partitions, verdict } = JSON.parse(out).data;
+  const outage = partitions.find((each) => each.topic === topic && each.partition === partition);
+  await cluster.withCopy(async (copy) => {
+    await copy.run(`kafka-lab broker kill ${leader}`);
+    copy.wait();
+    if (!copy.exists) return skip('a deletion has ended after the repair');
+    if (outage?.withoutLeaderMs) expect('a partition is interrupted only temporarily', copy.state().answers, outage);
+    if (verdict === 'safe')
+      expect('writes work after a safe rehearsal', copy.state().answers && (await copy.confirmsWrite()), outage);
+  });
+}
