@@ -16,7 +16,7 @@ import { type RunTrial, withTrials } from './trials';
 
 // Something is a cause only if removing it on a copy removes the symptom. A repair is offered only if it works there.
 
-type Cause = Pick<Suspect, 'kind' | 'nodes' | 'text'> & { readonly isProved: boolean };
+type Cause = Pick<Suspect, 'kind' | 'nodes' | 'text' | 'otherWordings'> & { readonly isProved: boolean };
 
 /** `--format json` prints these fields. */
 export interface Diagnosis extends Pick<Symptom, 'kind' | 'subject'> {
@@ -98,5 +98,11 @@ async function byTrials(runTrial: RunTrial, known: SymptomCase, damage: Damage):
   };
 }
 
-const asProvedCause = ({ kind, nodes, text }: Suspect): Cause => ({ kind, nodes, text, isProved: true });
+const asProvedCause = ({ kind, nodes, text, otherWordings }: Suspect): Cause => ({
+  kind,
+  nodes,
+  text,
+  ...(otherWordings && { otherWordings }),
+  isProved: true,
+});
 const asPossibleCause = ({ kind, nodes, text }: Suspect): Cause => ({ kind, nodes, text, isProved: false });

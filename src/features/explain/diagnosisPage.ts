@@ -32,21 +32,15 @@ export function printCauses(
   { kind, causes, endsAtMs }: Diagnosis,
   linesAbove: readonly Phrase[] = [],
 ): void {
-  for (const { text, isProved } of causes) {
+  const isAbove = (wording: Phrase): boolean =>
+    linesAbove.some((line) => `${english(line)}.`.includes(`${english(wording)}.`));
+  for (const { text, otherWordings = [], isProved } of causes) {
     if (!isProved) printer.printText(['Possible cause, not proved: {0}.', text], indent);
-    else if (!linesAbove.some((line) => contains(line, text)))
+    else if (![text, ...otherWordings].some(isAbove))
       printer.printText(['Cause, proved on a copy: {0}.', text], indent);
   }
   if (!endsAtMs && causes.length === 0 && kind !== 'group-offset')
     printer.printText(['kafka-lab has found no cause.'], indent);
-}
-
-/** Whether a phrase is this one, or has it as one of its values. */
-function contains(phrase: Phrase, part: Phrase): boolean {
-  if (english(phrase) === english(part)) return true;
-  return (
-    Array.isArray(phrase) && phrase.some((value) => Array.isArray(value) && contains(value as unknown as Phrase, part))
-  );
 }
 
 export function printRepairs(printer: ExplainPrinter, diagnosis: Diagnosis, margin: number): void {
@@ -74,10 +68,7 @@ function introductionOf({ text = ['Remove the cause.'], kind, isSafe, price }: R
 
 function* priceTexts({ price, newLeader }: Repair): Iterable<Phrase> {
   if (price?.lostRecords)
-    yield [
-      newLeader ? 'But other partitions lose {0}.' : 'The copy has lost {0}.',
-      countPhrase(price.lostRecords, 'record'),
-    ];
+    yield [newLeader ? 'But other partitions lose {0}.' : 'It loses {0}.', countPhrase(price.lostRecords, 'record')];
   if (price?.offlinePartitions) yield ['It takes {0} offline.', countPhrase(price.offlinePartitions, 'partition')];
 }
 

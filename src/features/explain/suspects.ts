@@ -17,7 +17,7 @@ import { Reachability } from '../../sim/story/reachability';
 import { zooKeeperFailureOf, zooKeeperProblem, zooKeeperReturn } from '../../sim/story/zooKeeperFailure';
 import { clientPlace } from '../../storage/sessions/clientPlace';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
-import { throttleText, unmeetableSizeLimit } from '../command/obstacles';
+import { nodeProblem, throttleText, unmeetableSizeLimit } from '../command/obstacles';
 import { lostMajority } from '../overview/effects';
 import { creationSettings, fittingSettings } from '../overview/internalTopics';
 import { type ReplacedBroker, replacedBrokers } from '../overview/replacedBrokers';
@@ -45,6 +45,8 @@ export interface Suspect {
       );
   readonly nodes: readonly number[];
   readonly text: Phrase;
+  /** How the sentences of a symptom say the same. */
+  readonly otherWordings?: readonly Phrase[] | undefined;
   /** The commands with which a user removes it. Missing if that takes a decision, or an edit of a file. */
   readonly commands?: readonly CommandStep[];
   /** What the user does instead of commands, or besides them. */
@@ -72,7 +74,10 @@ export function suspectsFor(view: StoredCluster, { kind, partition, topic, broke
     ...view.faults().flatMap((fault) => faultSuspect(view, parseFault(fault), absent)),
     ...zooKeeperSuspect(view),
     ...voters.map((node) => nodeSuspect(view, node, stepsThatStart([node]), lostMajority(view).length > 0)),
-    ...absent.map((node) => nodeSuspect(view, node, brokerRepair(view, partition, [node.id]))),
+    ...absent.map((node) => ({
+      ...nodeSuspect(view, node, brokerRepair(view, partition, [node.id])),
+      otherWordings: node.process === 'running' ? undefined : [nodeProblem(view, node.id)!],
+    })),
     ...nodes.filter(isBroker).flatMap((node) => addressSuspect(view, node)),
     ...replaced.map((each) => idSuspect(view, each)),
     ...(partition ? partitionSuspects(view, partition, kind) : []),

@@ -97,6 +97,7 @@ test('a broker that returns on this computer with another id is stopped, and the
   expect(repairs).toEqual([
     {
       kind: 'earlier-id',
+      price: { lostRecords: 0, offlinePartitions: 0 },
       text: 'Give the broker its old id again: broker.id=2',
       commands: [
         ['kafka-lab', 'broker', 'stop', '7'],
@@ -235,8 +236,15 @@ test('problems without a diagnosis are named too', async () => {
   ]);
 });
 
-test('two symptoms with one cause share their repair', async () => {
+test('unused groups and a repeated cause are left out', async () => {
   const page = await lab().init('--profile 3.9-zk', create('1:2'), 'broker stop 2', 'explain');
+  expect(page).toContain('lacks replica 2: broker 2 was stopped by kafka-lab broker stop 2. A safe fix');
+  expect(page).not.toContain('Consumer groups');
+});
+
+test('two symptoms with one cause share their repair', async () => {
+  const consumer = 'kafka-console-consumer --bootstrap-server localhost:9092 --topic t --timeout-ms 5000';
+  const page = await lab().init('--profile 3.9-zk', create('1:2'), 'broker stop 2', consumer, 'explain');
   expect(page).toMatch(/lacks replica 2.* Consumer groups cannot read/);
   expect(page.match(/\$ kafka-lab broker start 2/g)).toHaveLength(1);
 });

@@ -41,7 +41,7 @@ test('with the ELR, the minimum ISR is offered neither for one broker nor for re
     await (await clusterAfter('--profile 4.3-kraft')).ok('kafka-lab explain min.insync.replicas')
   ).replaceAll(/\s+/g, ' ');
   expect(page).toContain('dynamic default of the cluster: 1 (wins)');
-  expect(page).not.toMatch(/or for one|--delete-config/);
+  expect(page).not.toMatch(/or for one|To remove an override/);
 });
 
 test('a level that the broker ignores does not win', async () => {

@@ -39,8 +39,9 @@ test.each([
   const { waysOut = [] } = await data('kafka-lab explain t-0');
   expect(waysOut.map(({ command }) => command.join(' '))).toEqual(fixes);
   const overview = await lab('explain');
-  expect(overview).toContain(`Cause, proved on a copy: ${problem}.`);
-  expect(/A safe fix|The fixes/.test(overview)).toBe(fixes.length > 0);
+  expect(overview).toContain(`What fails now: ${problem}`);
+  expect((await data('kafka-lab explain')).diagnoses[0].causes).toMatchObject([{ text: problem, isProved: true }]);
+  expect(/A safe fix|Fixes, tested/.test(overview)).toBe(fixes.length > 0);
   expect((await run(`kafka-topics ${server} --describe`)).hints.join()).toContain(fixes[0] ?? problem);
   for (const line of ['lose 3', 'restart', 'reassign plan.json'])
     expect(await run(`kafka-lab rehearse ${line}`)).toMatchObject({

@@ -4,6 +4,7 @@ import { Adviser } from '../../../src/features/tolerance/report/advice';
 import { advicePhrase } from '../../../src/features/tolerance/report/adviceText';
 import { Questions } from '../../../src/features/tolerance/report/questions';
 import { verdictOf } from '../../../src/features/tolerance/report/verdict';
+import { whyNotCounted } from '../../../src/features/tolerance/survey/dependencies';
 import { answerTo } from '../../../src/features/tolerance/tolerance';
 import { Console } from '../../property/console';
 import { createOrders, searches, server, subjectOf } from './numbers';
@@ -103,7 +104,7 @@ describe('a remark', () => {
     async (profile) => {
       await createOrders(console, { init: `--profile ${profile}` });
       await console.ok('kafka-lab produce orders tea', 'kafka-lab broker stop 3');
-      const { missingOffsetsText } = subjectOf(console, 'orders');
+      const missingOffsetsText = whyNotCounted(subjectOf(console, 'orders').dependencies, '__consumer_offsets');
       const { out } = await console.run(
         `kafka-console-consumer ${server} --topic orders --group g --from-beginning --timeout-ms 20000`,
       );

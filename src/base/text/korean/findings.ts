@@ -109,7 +109,7 @@ export const findingSentences = {
   'A fix that loses no record, tested on a copy: {0}': '사본에서 확인한, 레코드를 잃지 않는 방법: {0}',
   'Without a command, broker {0} leads from {1} on.': '그대로 두면 {1}부터 브로커 {0}{이/가} 리더입니다.',
   'But other partitions lose {0}.': '다만 다른 파티션에서 {0}{을/를} 잃습니다.',
-  'The copy has lost {0}.': '사본에서는 {0}{을/를} 잃었습니다.',
+  'It loses {0}.': '이 방법을 쓰면 {0}{을/를} 잃습니다.',
   'It takes {0} offline.': '이 방법을 쓰면 {0}{이/가} 오프라인이 됩니다.',
   'A safe fix, tested on a copy: {0}': '사본에서 확인한 안전한 방법: {0}',
   'Remove the cause.': '원인을 없앱니다.',
