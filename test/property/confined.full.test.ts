@@ -133,13 +133,14 @@ describe.skipIf(!canTrace())(`with the seed ${usedSeed}`, { timeout: timeoutMs }
   test('a lab reaches nothing with any command, option or form of the shell', () => {
     const attempts = allAttempts();
     const faults: string[] = [];
-    for (let from = 0; from < attempts.length; from += attemptsInLine) {
-      const way = ways[(from / attemptsInLine) % ways.length]!;
+    for (let from = 0, run = 0; from < attempts.length; run++) {
+      const way = ways[run % ways.length]!;
       const some = attempts.slice(from, from + attemptsInLine);
       const outcome = runLine(way, lineOf(some), some);
       faults.push(...outcome.faults.map((fault) => `${way.name}: ${fault}`));
-      if (outcome.begun < some.length)
-        faults.push(`${way.name}: the line ended in: ${some[outcome.begun - 1] ?? outcome.output.slice(0, 200)}`);
+      expect(outcome.begun, `${way.name}: ${outcome.output.slice(0, 200)}`).toBeGreaterThan(0);
+      // A form that our shell lacks ends the whole line. The next line begins after it.
+      from += outcome.begun;
     }
     expect(faults).toEqual([]);
   });

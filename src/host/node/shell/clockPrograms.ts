@@ -30,7 +30,11 @@ export function writeClockPrograms(pathFolder: string, launcher: string, { runsT
 
 /** See `Processes`. */
 export function scriptOnPath(path: string): BashScript | undefined {
-  const folders = path.split(delimiter).map((each) => join(each, folderName));
+  // The programs are always in one of our temporary folders.
+  const folders = path
+    .split(delimiter)
+    .filter((each) => /kafka-lab-(?:shell|test|run)-/.test(each))
+    .map((each) => join(each, folderName));
   const folder = folders.find((each) => isAbsolute(each) && existsSync(each));
   if (folder === undefined) return undefined;
   return {
