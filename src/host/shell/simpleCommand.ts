@@ -11,7 +11,7 @@ import { type Assignment, type CommandOf, declarationNames, literalOf, type Word
 import { toolNamed } from './toolCommand';
 import type { Variable } from './variables';
 
-const specialBuiltin = /^(?:[:.]|break|continue|eval|exit|export|readonly|return|set|shift|source|trap|unset)$/;
+const specialBuiltin = /^(?:[:.]|break|continue|eval|exit|export|readonly|return|set|shift|source|trap)$/;
 
 /** Runs a command with its assignments and redirections. */
 export async function runSimpleCommand(context: Context, command: CommandOf<'Simple'>): Promise<number> {
