@@ -44,6 +44,7 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.press('Next step');
     expect(await terminal.text()).not.toContain('✓');
     await guide.getByLabel('Your answer').fill('2');
+    expect(await guide.getByText('These fields matter now').isVisible()).toBe(false);
     expect(await guide.textContent()).not.toContain('In a new topic, the first replica leads');
     await page.keyboard.press('Enter');
     await visitor.waitForText(guide, 'In a new topic, the first replica leads');

@@ -150,6 +150,13 @@ describe('a line at the prompt', () => {
     session.read(prompt).dialogue.stop();
     expect(await session.read(prompt).rows()).toEqual(['1$ status', '1$ mine|']);
   });
+
+  test('does not include a command that a click has put there', async () => {
+    const session = new Session().read(prompt);
+    session.dialogue.offer('status', { runs: false });
+    session.dialogue.offer('status', { runs: true });
+    expect(await session.read(prompt).rows()).toEqual(['1$ status', '1$ |']);
+  });
 });
 
 describe('input of a command', () => {

@@ -1,4 +1,5 @@
-import { commandsIn, type ShownStep } from './lesson';
+import { Folded } from './commands';
+import { commandsIn, type ShownPart, type ShownStep } from './lesson';
 import { ConsoleEntryView, Parts, WatchSentence } from './parts';
 
 interface StepPartsProps {
@@ -10,11 +11,24 @@ interface StepPartsProps {
 /** The text of a step. The next command is shown in full, and the others have one line each. */
 export function StepParts({ step: { parts, watch, isDone, ticks, failedCommands }, next }: StepPartsProps) {
   const watchSentence = watch && !isDone && <WatchSentence text={watch} />;
+  // The verdict on a guess comes with the step's end, so it moves to where the learner then reads.
+  const lastCommands = parts.findLastIndex(({ kind }) => kind === 'console');
+  const judgedGuesses: readonly ShownPart[] = parts.filter(
+    ({ kind }, index) => isDone && kind === 'question' && index < lastCommands,
+  );
   return (
     <>
       {parts.map((part, index) => {
-        if (part.kind !== 'console') return <Parts key={index} parts={[part]} />;
+        if (judgedGuesses.includes(part)) return undefined;
         const start = commandsIn(parts.slice(0, index)).length;
+        if (part.kind === 'prose' && !isDone && next < start) {
+          return (
+            <Folded key={index} title={['Read this after the commands above']}>
+              <Parts parts={[part]} />
+            </Folded>
+          );
+        }
+        if (part.kind !== 'console') return <Parts key={index} parts={[part]} />;
         return (
           <div key={index} class="site-step-commands">
             {part.entries.map((entry, offset) => {
@@ -32,6 +46,7 @@ export function StepParts({ step: { parts, watch, isDone, ticks, failedCommands 
         );
       })}
       {next === commandsIn(parts).length && watchSentence}
+      <Parts parts={judgedGuesses} />
     </>
   );
 }

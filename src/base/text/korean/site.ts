@@ -114,6 +114,7 @@ export const siteSentences = {
   'Go back, skip or hand in': '되돌리기, 건너뛰기, 제출',
   'Read the introduction': '실습 소개 보기',
   'Back to the lab': '실습으로 돌아가기',
+  'Read this after the commands above': '위 명령을 실행한 뒤에 읽으세요',
   'Sample output': '출력 예시',
   'This command ended with an error:': '오류로 끝난 명령:',
   'You have run this command:': '실행한 명령:',

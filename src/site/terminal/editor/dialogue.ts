@@ -29,6 +29,8 @@ export class Dialogue {
   private readonly typedLines: string[] = [];
   /** What the user had typed when a prompt was taken away. The next prompt begins with it. */
   private draft = '';
+  /** The last command that a click has put at the prompt. Unless the user changes it, it is no draft. */
+  private clickedCommand = '';
 
   /** @param onChange called after a reading may have begun or ended */
   constructor(
@@ -134,7 +136,9 @@ export class Dialogue {
   private proceed(): void {
     const command = this.kind === 'command' && this.commands.shift();
     if (command && this.open) {
-      if (command.runs) this.draft = this.open.editor.text;
+      const { text } = this.open.editor;
+      if (command.runs) this.draft = text === this.clickedCommand || text === command.text ? '' : text;
+      else this.clickedCommand = command.text;
       this.open.editor.replace(command.text);
       if (command.runs) this.submit(this.open);
     }
