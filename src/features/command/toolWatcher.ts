@@ -13,6 +13,7 @@ export interface ToolRun {
   readonly lines: readonly string[];
   /** The tool has failed, has logged a problem, or waits without a result. */
   readonly isStuck: boolean;
+  readonly hasReadRecords: boolean;
   /** The last file that the tool could not read. */
   readonly unreadFile: string | undefined;
   /** The last failed action of the cluster before the tool began. */
@@ -132,8 +133,16 @@ export class ToolWatcher {
   }
 
   private async printHint(isStuck: boolean, shouldSearch: boolean): Promise<void> {
-    const { words, lines, unreadFile, followsFailure, heldHint } = this;
-    const run = { words, lines, isStuck, unreadFile, followsFailure, earlierFailureId: this.lastFailure?.id ?? 0 };
+    const { words, lines, hasReadRecords, unreadFile, followsFailure, heldHint } = this;
+    const run = {
+      words,
+      lines,
+      isStuck,
+      hasReadRecords,
+      unreadFile,
+      followsFailure,
+      earlierFailureId: this.lastFailure?.id ?? 0,
+    };
     this.lines = [];
     this.hasLoggedProblem = false;
     this.heldHint = undefined;

@@ -54,6 +54,8 @@ export interface DrillTexts {
   readonly happened: string;
   readonly visible: string;
   readonly solution: string;
+  /** What would have prevented the incident. It may be empty. */
+  readonly prevention: string;
   /** A paragraph for each stage. It may be empty. */
   readonly hints: string;
 }

@@ -39,7 +39,7 @@ const sectionNames = {
   happened: ['What happened', '무슨 일이 있었나'],
   visible: ['Where it was visible', '단서는 어디에 있었나', '어디에서 보였나'],
   solution: ['Solution', '해결'],
-  prevention: ['Prevention'],
+  prevention: ['Prevention', '예방'],
   hints: ['Hints', '힌트'],
 } as const;
 
@@ -112,7 +112,13 @@ function textsOf(sections: Readonly<Record<SectionName, Section>>, problems: Pro
     return text;
   };
   const hints = sections.hints.text.trim();
-  return { happened: textOf('happened'), visible: textOf('visible'), solution: textOf('solution'), hints };
+  return {
+    happened: textOf('happened'),
+    visible: textOf('visible'),
+    solution: textOf('solution'),
+    prevention: sections.prevention.text.trim(),
+    hints,
+  };
 }
 
 function readSections(text: string, bodyStart: number, problems: Problem[]): Readonly<Record<SectionName, Section>> {

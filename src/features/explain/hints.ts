@@ -14,6 +14,7 @@ import { findingFor } from './findings';
 import { clusterFacts, fileFacts, fittedToLab, offsetsTopicFacts } from './hintFacts';
 import { errorIn } from './lines';
 import { type HelpReader, optionFacts } from './optionFacts';
+import { unreadRecords } from './usualSlips';
 
 const placeholder = /\{(\w+)\}/g;
 
@@ -45,7 +46,8 @@ export async function hintForTool(
     const hint = firstComplete(hints, { ...facts, ...options });
     if (hint !== undefined) return hint;
   }
-  return undefined;
+  const unread = view && run.isStuck && unreadRecords(run, view);
+  return unread ? localized(context, unread) : undefined;
 }
 
 /** The hint for an option that this release lacks. It says nothing about the cluster, and suggests no other release. */

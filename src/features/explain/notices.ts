@@ -13,6 +13,7 @@ import { localized, userLanguage } from '../command/language';
 import type { ToolUse } from '../command/toolWatcher';
 import { mayBeDenied, mayBeThrottled } from './clientLimits';
 import { inZooKeeper, NoEffectTable, securedListeners, securityProtocolOfListener } from './noEffect';
+import { misspeltSetting } from './usualSlips';
 
 // A notice is one line that says what Kafka would do, and that it does not happen here.
 
@@ -31,6 +32,9 @@ export function noticeForTool(context: CliContext, use: ToolUse): string | undef
   const { words, clients, firstOffset } = use;
   if (words[0] === 'kafka-server-start' || words.includes('kafka.Kafka')) return notice(context, inRunningNodes);
   if (words[0] === 'zookeeper-server-start') return notice(context, inZooKeeper);
+  const profile = openSessions().at(-1)?.view.profile;
+  const slip = profile && misspeltSetting(context.packageFolder, words, profile);
+  if (slip) return localized(context, slip);
   return notice(context, (view, table) => [
     ...clients.flatMap((client) => [...usedBy(client, use, view, table)]),
     ...storedBy(words[0], firstOffset, view, table),

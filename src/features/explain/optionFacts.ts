@@ -1,5 +1,6 @@
 import type { Profile } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
+import { nearestWord } from '../../base/text/nearestWord';
 import { missingToolMessage } from '../../kafka/tools/registry';
 import type { ToolRun } from '../command/toolWatcher';
 import type { Facts } from './addressFacts';
@@ -44,7 +45,9 @@ export async function optionFacts(
     if (needsZooKeeper && !usesZooKeeper(id)) continue;
     if (otherProfile === undefined && (await optionsIn(profiles[id])).has(rejected)) otherProfile = id;
   }
+  const nearest = candidates || otherProfile ? undefined : nearestWord(rejected, current);
   return {
+    nearestOption: nearest && `--${nearest}`,
     option: `--${rejected}`,
     needlessOption: candidates?.length === 0 ? `--${rejected}` : undefined,
     newOption: replacement && `--${replacement.replace('ADDRESSES', addresses)}`,

@@ -1,3 +1,4 @@
+import { differentLetters } from '../../base/text/nearestWord';
 import { type Message, PhraseError } from '../../base/text/phrase';
 import type { Finding } from './finding';
 import { splitFrontMatter } from './frontMatter';
@@ -6,7 +7,6 @@ import { findShortcuts } from './keyCommands';
 import { type FrontMatter, type Lab, scenariosOf } from './lab';
 import { fenceOf, markdownBlocksOf } from './markdown';
 import { findDeadEnds } from './mistakes';
-import { differentLetters } from './nearestCommand';
 import { isReservedId, ownId } from './ownId';
 import { Sandbox, type SandboxHost } from './sandbox';
 import { missingAtPrompt } from './setupUse';

@@ -1,5 +1,5 @@
-import { diffChars } from 'diff';
 import { withoutScriptEnding } from '../../base/text/commandNames';
+import { differentLetters } from '../../base/text/nearestWord';
 import { dockerNames } from '../../host/process/dockerNames';
 import { ownCommandNames } from '../../host/shell/commandSearch';
 import { toolNames } from '../../kafka/tools/registry';
@@ -24,12 +24,4 @@ function allowedDifference(name: string, known: string): number {
   const letters = (word: string) => [...word].sort().join('');
   if (name.length >= 3 && letters(name) === letters(known)) return 2;
   return Math.max(name.length, known.length) >= 4 ? 1 : 0;
-}
-
-/** The number of letters that only one of the words has. */
-export function differentLetters(one: string, other: string): number {
-  return diffChars(one, other).reduce(
-    (sum, { added, removed, value }) => sum + (added || removed ? value.length : 0),
-    0,
-  );
 }

@@ -37,14 +37,14 @@ export function lastEvents(
 
 /** Events as lines. Consecutive events with the same cause show their time and cause once, below the last event. */
 export function* eventLines(events: Iterable<EventOverview>, { paint, translate, columns }: Canvas): Iterable<string> {
-  const wrap = (text: string) => (columns === undefined ? [text] : wrapWords(text, columns - 2));
+  const wrap = (text: string, indent: number) => (columns === undefined ? [text] : wrapWords(text, columns - indent));
   let last: EventOverview | undefined;
   const lastCauseLines = function* () {
-    if (last) for (const line of wrap(`${timeText(last.timeMs)} ${last.why}`)) yield paint.faint(`    ${line}`);
+    if (last) for (const line of wrap(`${timeText(last.timeMs)} ${last.why}`, 4)) yield paint.faint(`    ${line}`);
   };
   for (const event of events) {
     if (event.cause.id !== last?.cause.id) yield* lastCauseLines();
-    for (const [at, line] of wrap(eventText(event, translate)).entries())
+    for (const [at, line] of wrap(eventText(event, translate), 2).entries())
       yield (at === 0 ? '' : '  ') + colourOf(event, paint)(line);
     last = event;
   }

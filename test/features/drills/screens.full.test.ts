@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { displayWidth } from '../../../src/base/text/columns';
+import { heightOf } from '../../../src/features/labs/commands/pages';
 import { hasScript } from '../../machine';
 import { Sandbox } from '../../process/sandbox';
 
@@ -9,7 +10,7 @@ test.runIf(hasScript).each([
   [
     'en',
     /happen again\."[\s\S]*two\scopies[\s\S]*To pass/,
-    /0 of 100.*Not passed:(?:.*Cause:.*Best repair:){2}.*start settings\s+Try again: .* 415 --level 3$/s,
+    /0 of 100.*Not passed:(?:.*Cause:.*Best repair:.*Prevention:){2}.*start settings\s+Try again: .* 415 --level 3$/s,
     'What your commands did',
   ],
   [
@@ -33,6 +34,11 @@ test.runIf(hasScript).each([
     expect(briefing.split('\n')[0]).toContain('"');
     expect(briefing.split('\n').filter((line) => displayWidth(line) > 80)).toEqual([]);
     expect(briefing.split('\n').length, briefing).toBeLessThan(24);
+    for (const command of ['', 'apps']) {
+      const text = await show(command);
+      expect(heightOf(text.split(/\r?\n/), { columns: 80 }), text).toBeLessThan(24);
+    }
+    expect(await show('diagnose disk-full:1 || true')).toContain('full-disk');
     // Without a keyboard, the pages come at once.
     expect(await show('finish --give-up < /dev/null')).toMatch(summary);
     expect(await show('finish --full')).toContain(history);

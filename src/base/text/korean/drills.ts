@@ -158,6 +158,8 @@ export const drillSentences = {
   Meaning: '의미',
   'Name the cause, and the node, topic or group that has it: kafka-lab drill diagnose CAUSE:WHERE':
     '원인과 그 위치(노드, 토픽, 그룹)를 진단하세요: kafka-lab drill diagnose CAUSE:WHERE',
+  'There is no cause {0}. Did you mean {1}?': '{0} 원인은 없습니다. {1} 원인을 쓰려고 했나요?',
+  '**Prevention:** {0}': '**예방:** {0}',
   'There is no cause {0}. See the causes: kafka-lab drill causes':
     '원인 목록에 {0} 항목이 없습니다. 목록 보기: kafka-lab drill causes',
   'The place is missing. Add the node, topic or group: {0}:WHERE':

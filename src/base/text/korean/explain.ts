@@ -50,6 +50,11 @@ export const explainSentences = {
   overridden: '적용 안 됨',
   'wins for other topics': '나머지 토픽에 적용',
   wins: '적용',
+  '{0} is not a setting here. Did you mean {1}?': '여기에는 {0} 설정이 없습니다. {1} 설정을 쓰려고 했나요?',
+  'the group reads only new records of {0}. To read the earlier ones, use a new group and add --from-beginning':
+    '이 그룹은 {0}의 새 레코드만 읽습니다. 이전 레코드를 읽으려면 새 그룹에 --from-beginning 옵션을 붙이세요',
+  'the consumer reads only new records of {0}. To read the earlier ones, add --from-beginning':
+    '컨슈머는 {0}의 새 레코드만 읽습니다. 이전 레코드를 읽으려면 --from-beginning 옵션을 붙이세요',
   'you can change it without a restart, for one broker at a time': '재시작 없이 브로커별로 변경 가능',
   'in server.properties; the node reads it when it starts': 'server.properties, 시작할 때 읽음',
   "if it is not set, the brokers' {0} applies": '설정하지 않으면 브로커의 {0} 적용',

@@ -125,6 +125,8 @@ export function printDebriefing(context: CliContext, printer: DrillOutput, resul
     printer.markdown(filled(drill.texts.solution));
     printer.lines('');
     printer.commands([...drill.solution, ...drill.prevention].map(filled));
+    if (drill.texts.prevention && !keepsOldText(context))
+      printer.markdown(printer.translate(['**Prevention:** {0}', filled(drill.texts.prevention)]));
   }
 
   printer.heading(['What your commands did']);

@@ -11,8 +11,10 @@ import { heightOf } from '../../labs/commands/pages';
 /** Longest line of prose, in columns: wider text is hard to read. */
 const maxColumns = 100;
 
+export const screenRows = 24;
+
 /** Where the text of a drill goes. `DrillPrinter` describes the members. */
-export type DrillOutput = Omit<DrillPrinter, 'columns' | 'linesOf' | 'rowsOf'>;
+export type DrillOutput = Omit<DrillPrinter, 'columns' | 'linesOf' | 'rowsOf' | 'fitsScreen' | 'firstThatFits'>;
 
 /** Prints the texts of drills in one language. */
 export class DrillPrinter {
@@ -54,6 +56,16 @@ export class DrillPrinter {
   /** The rows that these lines take on the terminal, which breaks a long line. */
   rowsOf(lines: readonly string[]): number {
     return heightOf(lines, { columns: this.context.columns || maxColumns });
+  }
+
+  /** The prompt needs the last row. */
+  fitsScreen(lines: readonly string[]): boolean {
+    return this.rowsOf(lines) < screenRows;
+  }
+
+  /** @param pages ever shorter forms of one text. If none fits, the result is the last one */
+  firstThatFits(pages: readonly (readonly string[])[]): readonly string[] {
+    return pages.find((lines) => this.fitsScreen(lines)) ?? pages.at(-1)!;
   }
 
   prose(phrase: Phrase): void {

@@ -1,4 +1,6 @@
+import { cutLine } from '../../../base/text/columns';
 import { printEnvelope } from '../../../base/text/envelope';
+import { nearestWord } from '../../../base/text/nearestWord';
 import type { Message } from '../../../base/text/phrase';
 import { type CliContext, CliRefusal } from '../../command/context';
 import { localized } from '../../command/language';
@@ -32,7 +34,7 @@ export async function diagnose(context: CliContext, words: readonly string[]): P
   const catalog = currentCatalog(context);
   const places = new Places(state.applications, catalog.places());
   const causes = catalog.causes('en').map(({ cause }) => cause);
-  const answers = answersIn(words, causes, places).map(({ word, cause, typed }) => {
+  const answers = answersIn(context, words, causes, places).map(({ word, cause, typed }) => {
     const place = typed === '' ? '' : places.understand(typed);
     if (place === undefined)
       throw new CliRefusal([
@@ -69,7 +71,12 @@ interface Answer {
 }
 
 /** @throws CliRefusal if a word looks like a cause, and is none */
-function answersIn(words: readonly string[], causes: readonly string[], places: Places): readonly Answer[] {
+function answersIn(
+  context: CliContext,
+  words: readonly string[],
+  causes: readonly string[],
+  places: Places,
+): readonly Answer[] {
   const answers: Answer[] = [];
   for (const word of words) {
     const [head = '', ...rest] = word.split(':');
@@ -78,19 +85,27 @@ function answersIn(words: readonly string[], causes: readonly string[], places: 
     const isPartOfPlace = !looksLikeCause || plainPlace(head) === '' || places.understand(word) !== undefined;
     if (causes.includes(head)) answers.push({ word, cause: head, typed: rest.join(':').trim() });
     else if (last && isPartOfPlace) last.typed = `${last.typed} ${word}`.trim();
-    else throw new CliRefusal(['There is no cause {0}. See the causes: kafka-lab drill causes', head]);
+    else throw unknownCause(head, keepsOldText(context) ? undefined : nearestWord(head, causes));
   }
   return answers;
+}
+
+function unknownCause(typed: string, nearest: string | undefined): CliRefusal {
+  return new CliRefusal(
+    nearest === undefined
+      ? ['There is no cause {0}. See the causes: kafka-lab drill causes', typed]
+      : ['There is no cause {0}. Did you mean {1}?', typed, nearest],
+  );
 }
 
 const shortLogLines = 3;
 
 /** The last messages of a log without their stack traces. A message begins with its time in brackets. */
-function shortLog(log: readonly string[]): readonly string[] {
+function shortLog(log: readonly string[], count: number): readonly string[] {
   return log
     .flatMap((entry) => entry.split('\n'))
     .filter((line) => line.startsWith('['))
-    .slice(-shortLogLines);
+    .slice(-count);
 }
 
 /** `kafka-lab drill apps`: the applications with the ends of their logs, or one with its settings and its whole log. */
@@ -113,6 +128,22 @@ export async function showApplications(
     return printEnvelope(context.print, 'drill-apps', data);
   }
   const printer = await DrillPrinter.create(context, record.language);
+  const head = printer.linesOf(() => printStates(printer, applications));
+  if (name === undefined) {
+    const pages = logEnds(printer, applications).map((logs): readonly string[] => [
+      ...head,
+      ...logs,
+      '',
+      printer.translate(['The settings and more of the log: kafka-lab drill apps NAME']),
+    ]);
+    return printer.lines(...(keepsOldText(context) ? pages[0]! : printer.firstThatFits(pages)));
+  }
+  const { settings, log } = applications[0]!;
+  printer.lines(...head, '', ...Object.entries(settings).map((pair) => pair.join('=')));
+  if (log.length > 0) printer.lines('', ['The log of {0}:', applications[0]!.name], ...log);
+}
+
+function printStates(printer: DrillPrinter, applications: readonly Application[]): void {
   const stateText = ({ state }: Application) =>
     (state === 'working' ? printer.paint.good : printer.paint.bad)(printer.translate(statePhrases[state]));
   printer.table(
@@ -121,8 +152,16 @@ export async function showApplications(
   );
   if (applications.some(({ role }) => role === 'consumer'))
     printer.prose(['These consumers assign their partitions themselves, so their groups have no members.']);
-  if (name !== undefined) printer.lines('', ...Object.entries(applications[0]!.settings).map((pair) => pair.join('=')));
-  for (const { name: id, log } of applications.filter((each) => each.log.length > 0))
-    printer.lines('', ['The log of {0}:', id], ...(name === undefined ? shortLog(log) : log));
-  if (name === undefined) printer.lines('', ['The settings and more of the log: kafka-lab drill apps NAME']);
+}
+
+/** The ends of the applications' logs, in ever shorter forms. */
+function logEnds(printer: DrillPrinter, applications: readonly Application[]): readonly (readonly string[])[] {
+  const logging = applications.filter(({ log }) => log.length > 0);
+  const withMessages = (count: number) =>
+    logging.flatMap(({ name, log }) => ['', printer.translate(['The log of {0}:', name]), ...shortLog(log, count)]);
+  const withRows = (rows: number) =>
+    withMessages(1)
+      .filter(Boolean)
+      .map((line) => cutLine(line, rows * printer.columns));
+  return [...[shortLogLines, 2, 1].map(withMessages), ...[3, 2, 1].map(withRows)];
 }

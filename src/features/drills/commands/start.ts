@@ -213,18 +213,24 @@ function printStory(printer: DrillPrinter, { alert, exam }: DrillRecord, briefin
   if (exam === undefined) printer.lines(['A hint costs no points: kafka-lab drill hint']);
 }
 
-/** The alert comes last, so that it stays on a terminal of 24 rows. */
+/** If the alert is long, the lines that matter least give way. */
 function printCommands(printer: DrillPrinter, { alert }: DrillRecord, briefing: Briefing): void {
-  const { profile, bootstrapServers, elapsedMs, levelNote, commands, rules } = briefing;
+  const { profile, bootstrapServers, elapsedMs, levelNote, commands, rules, goal } = briefing;
   const short = (message: Message) => printer.translate(withSentences(message, shortSentences));
-  for (const [command, purpose] of commands) printer.lines(`  ${command.padEnd(38)}${short(purpose)}`);
-  printer.lines(...rules.map((rule) => printer.paint.faint(short(rule))));
-  if (usesWindowsShell()) printer.lines(['In PowerShell, a value with commas needs double quotes: "1,2,3"']);
-  if (elapsedMs > 0) printer.lines(['Time since the alert: {0}', minutesText(elapsedMs)]);
-  printer.lines(`Kafka ${profiles[profile].kafkaVersion}: --bootstrap-server ${bootstrapServers}`, '');
-  if (levelNote) printer.prose(levelNote);
-  printer.markdown(alert);
-  printer.markdown(printer.translate(briefing.goal));
+  const page = (ruleCount: number, hasGoal: boolean) =>
+    printer.linesOf(() => {
+      for (const [command, purpose] of commands) printer.lines(`  ${command.padEnd(38)}${short(purpose)}`);
+      printer.lines(...rules.slice(0, ruleCount).map((rule) => printer.paint.faint(short(rule))));
+      if (usesWindowsShell()) printer.lines(['In PowerShell, a value with commas needs double quotes: "1,2,3"']);
+      if (elapsedMs > 0) printer.lines(['Time since the alert: {0}', minutesText(elapsedMs)]);
+      printer.lines(`Kafka ${profiles[profile].kafkaVersion}: --bootstrap-server ${bootstrapServers}`);
+      if (levelNote) printer.prose(levelNote);
+      printer.markdown(alert);
+      if (hasGoal) printer.markdown(printer.translate(goal));
+    });
+  const pages = [page(rules.length, true), ...rules.map((_, index) => page(rules.length - index, false))];
+  // The title has taken one row.
+  printer.lines(...printer.firstThatFits(pages.map((lines) => ['', ...lines])).slice(1));
 }
 
 /** `kafka-lab drill` without a subcommand: shows the running drill, or the list of drills. */

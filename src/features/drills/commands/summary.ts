@@ -2,10 +2,8 @@ import { ShownCommands } from '../../command/shownCommands';
 import { pagesOf } from '../../labs/commands/pages';
 import type { Result } from '../score';
 import { faultsOf, incidentsOf, printScore, retryCommand, whyNotPassed } from './debriefing';
-import type { DrillPrinter } from './printer';
+import { type DrillPrinter, screenRows } from './printer';
 
-/** The prompt needs the last row. */
-const screenRows = 24;
 const maxFaults = 6;
 
 /** The score, and each cause with its best repair. If one screen is too small, the causes begin a second page. */
@@ -33,6 +31,8 @@ export function summaryPages(printer: DrillPrinter, result: Result, hints: numbe
         if (hasStory) printer.markdown(firstParagraph(filled(drill.texts.happened)));
         printer.markdown(translate(['**Best repair:** {0}', firstParagraph(filled(drill.texts.solution))]));
         printer.commands([...drill.solution, ...drill.prevention].map(filled));
+        if (drill.texts.prevention)
+          printer.markdown(translate(['**Prevention:** {0}', filled(drill.texts.prevention)]));
       }
       printer.lines('', ['The clues, and what your commands did: kafka-lab drill finish --full']);
       printer.lines(['Back to your own cluster: kafka-lab drill quit']);
@@ -41,7 +41,7 @@ export function summaryPages(printer: DrillPrinter, result: Result, hints: numbe
         printer.lines(['The lab that teaches this: kafka-lab lab start {0}', lab]);
       printer.lines(['Try again: {0}', new ShownCommands().text(retryCommand(result))]);
     });
-  const fits = (lines: readonly string[]) => printer.rowsOf(lines) < screenRows;
+  const fits = (lines: readonly string[]) => printer.fitsScreen(lines);
   const [long, short] = [explanation(/* hasStory */ true), explanation(/* hasStory */ false)];
   const onePage = [long, short].map((lines) => [...score, ...lines]).find(fits);
   if (onePage) return [onePage];
