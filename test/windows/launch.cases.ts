@@ -102,6 +102,25 @@ test('createCluster runs commands, restores a snapshot and leaves no files', asy
   assert.deepEqual(readdirSync(computer.environment.TEMP!), []);
 });
 
+test('a script has the same clock and files in cluster.shell, a runbook and kafka-lab shell', async (computer) => {
+  const init = 'kafka-lab init --seed 7 --quiet --force --clock script';
+  const script = 'f=$(mktemp -d)/a; sleep 1h; kafka-lab export "$f" >/dev/null; [ -s "$f" ] && date +%R';
+  const expected = { stdout: '01:00\n', stderr: '', exitCode: 0 };
+  computer.write(
+    'test.cjs',
+    `require(${JSON.stringify(packageFolder)}).createCluster().then(async (cluster) => {
+      const { stdout, stderr } = await cluster.shell(${JSON.stringify(`${init}; ${script}`)});
+      await cluster.close();
+      process.stdout.write(stdout + stderr);
+    });`,
+  );
+  assert.deepEqual(await computer.startProgram(process.execPath, ['test.cjs']).answer, expected);
+  computer.write('job.sh', `${init}; ${script}`);
+  assert.deepEqual(await computer.run('kafka-lab shell job.sh'), expected);
+  computer.write('r.md', `\`\`\`console\n$ ${init}; ${script}; pwd\n01:00\n/lab\n\`\`\`\n`);
+  assert.match(await computer.output('kafka-lab lab run r.md --yes'), /^ok /);
+});
+
 test(
   'PowerShell passes lists and JSON, and completes a topic',
   async (computer) => {
