@@ -1,4 +1,5 @@
 import { durationPhrase } from '../../base/text/durations';
+import { loadPaint } from '../../base/text/paint';
 import { zooKeeperNotes } from '../../sim/story/zooKeeperFailure';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { waitForClients } from '../../storage/sessions/passTime';
@@ -41,7 +42,8 @@ async function printWhatHappened(
   startMs: number,
   firstOffset: number,
 ): Promise<void> {
-  const canvas = await terminalCanvas(context);
+  // Standard error would show colour codes as text.
+  const canvas = { ...(await terminalCanvas(context)), paint: await loadPaint(undefined) };
   const { translate } = canvas;
   const [movedMs, groups] = session.read(
     (view) => [view.nowMs - startMs, view.events.groupedSince(firstOffset, translate)] as const,

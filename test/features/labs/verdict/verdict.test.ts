@@ -123,3 +123,10 @@ test('general advice leaves the nodes and the cluster to the lab', async () => {
   const start = await shell.type('zookeeper-server-start -daemon config/zookeeper.properties');
   expect(oneLine(start)).toContain('Use: kafka-lab zookeeper start');
 });
+
+test('settle in place of a wait prints no colour code as text', async () => {
+  const shell = await TypedShell.open({ KAFKA_LAB_NO_HINTS: '', NO_COLOR: '', TERM: 'xterm' });
+  const printed = await shell.typeAll('kafka-lab lab start 4', 'kafka-lab broker kill 2', 'kafka-lab settle');
+  expect(printed).toContain('clean election');
+  expect(printed).not.toContain('x1b[');
+});
