@@ -20,6 +20,8 @@ const unchecked: Readonly<Record<string, RegExp>> = {
   'connected-then-nothing 1': /--list/,
   // A first check would add a point to the lab's score.
   'high-watermark 4': /clock step/,
+  // They only make the copy slow enough to watch. The conclusion is about its end.
+  'moving-replicas 4': /perf-test|--execute(?!.*--additional)/s,
   // A later command of the step replaces their effect.
   'offsets-and-groups 4': /console-consumer/,
   'uneven-leaders 1': /broker stop [12]/,

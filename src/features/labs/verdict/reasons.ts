@@ -68,6 +68,7 @@ export function differenceFromText({ commands, runs, matches }: JudgedLine): Phr
     otherTarget(typed, command.shape) ?? otherValue(typed, command.shape) ?? missingOption(typed, command.shape);
   if (slip?.kind !== 'target' && commands.skippedBefore(position ?? 0)) return ['That command came too early.'];
   const found = slip ?? otherServer(typed, command.shape);
+  if (found?.kind === 'missing') return ['You left out {0}.', found.option];
   return found && slipPhrase(found);
 }
 

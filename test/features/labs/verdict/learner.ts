@@ -164,11 +164,15 @@ export async function takeLab(id: string, language: string, tally: Tally): Promi
       const tryOtherWays = async () => {
         const [restoreJudge, restoreLearner] = [judge.checkpoint('before'), shell.checkpoint()];
         const expected = await runWay(judge, solution);
+        const solved = sandboxFingerprint(judge);
         const chosen = (choices[`${id}.${step.number}`] ?? []).map((choose) => choose(solution));
         for (const way of [...chosen, ...generatedWays(solution)]) {
           restoreJudge();
           const { commands, troubles } = await runWay(judge, way);
-          if (!chosen.includes(way) && (troubles !== expected.troubles || !(await canGoOn()))) continue;
+          const isRight =
+            chosen.includes(way) ||
+            (troubles === expected.troubles && (sandboxFingerprint(judge) === solved || (await canGoOn())));
+          if (!isRight) continue;
           tally.otherWays++;
           while (attempt().unansweredQuestion) await answer(attempt().unansweredQuestion);
           for (const command of commands) await expectSilence(command, true);
