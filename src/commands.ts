@@ -16,7 +16,7 @@ import { mayChangeClockMode, scriptClockCommand } from './host/process/scriptClo
 import { capturingStreams, type Streams } from './host/terminal/streams';
 import { toolNames } from './kafka/tools/registry';
 import { runCli } from './runCli';
-import { runToolWithHint } from './runTool';
+import { runToolWithHint } from './runToolWithHint';
 import { addStepRun, outcomeOfRun } from './storage/files/stepRuns';
 import { activeLab, clusterHome, currentPaths } from './storage/locations/clusterPaths';
 import { isDrillRunning } from './storage/locations/drillFolder';

@@ -1,97 +1,29 @@
 import { defaultProfileId, profiles } from './base/profiles/profiles';
 import { english } from './base/text/phrase';
-import { clockDistanceHint } from './features/clock/clockDistance';
-import { hintAtByteOrderMark } from './features/command/byteOrderHint';
 import { reachableCluster } from './features/command/commandEnvironment';
-import { flushBeforeWait, pause, terminalColumns, wholeInput, withProgress } from './features/command/commandStreams';
+import { pause, terminalColumns, withProgress } from './features/command/commandStreams';
 import type { CliContext } from './features/command/context';
-import { ignoreFailedSearch, printHintLine, showsHints } from './features/command/hint';
+import { printHintLine } from './features/command/hint';
 import { LabOutput } from './features/command/labOutput';
-import { localized } from './features/command/language';
 import { readRecorder } from './features/command/lastRead';
-import { reportFailure } from './features/command/reportFailure';
 import { scriptSleep, scriptWithSleepers } from './features/command/scriptSleep';
-import { type ToolRun, type ToolUse, ToolWatcher } from './features/command/toolWatcher';
+import { toolInput } from './features/command/toolInput';
+import { toolWaits } from './features/command/toolWaits';
+import type { ToolWatcher } from './features/command/toolWatcher';
 import { hintAtSimulation, mayConfuseWithRealKafka } from './features/path/realToolHints';
-import { NoClusterError } from './host/files/fileErrors';
-import { readTextIfReadable } from './host/files/wholeText';
-import { currentHost } from './host/host';
 import { currentCommand, unseededRandom } from './host/process/commandState';
 import type { Streams } from './host/terminal/streams';
 import { missingToolMessage, runClassHint, tools } from './kafka/tools/registry';
 import type { Tool, ToolContext } from './kafka/tools/tool';
-import { readPreparedText } from './storage/files/preparedFiles';
 import { currentPaths } from './storage/locations/clusterPaths';
-import {
-  currentRecorder,
-  followForegroundScripts,
-  isReplayed,
-  openSession,
-  openSessions,
-} from './storage/sessions/openSessions';
+import { isReplayed, openSession } from './storage/sessions/openSessions';
 import { pathExists } from './storage/store/clusterFile';
 
 /** Creates the context of kafka-lab's own features, which give hints and run servers. */
-type OpenContext = (streams: Streams) => Promise<CliContext>;
-
-/** Every byte order mark begins with this byte or a higher one. */
-const lowestMarkByte = 0xef;
-
-const speedNotice = ['The speed figures come from a simulation, and say nothing about the speed of Kafka.'] as const;
-
-/** The options with a time that the user may have taken from `date`. */
-const absoluteTime = /(?:^| )--(?:to-datetime|time)[ =]\d/;
+export type OpenContext = (streams: Streams) => Promise<CliContext>;
 
 /** The calls whose waits may take long. */
 const waitingCall = /^kafka-console-consumer .*--timeout-ms|^kafka-consumer-perf-test | --throughput[ =][0.]*[1-9]/s;
-
-/** Runs one of Kafka's tools, such as kafka-topics. On a terminal, a hint follows if the user is stuck. */
-export async function runToolWithHint(
-  name: string,
-  argv: readonly string[],
-  streams: Streams,
-  openContext: OpenContext,
-): Promise<number> {
-  // A drill hides the hints about its cluster, but not those about a tool's options.
-  const { hidesHints } = streams;
-  const hintStreams = hidesHints ? { ...streams, hidesHints: false } : streams;
-  if (!showsHints(hintStreams) || isReplayed()) return runTool(name, argv, streams, openContext);
-  const words = [name, ...argv] as const;
-  const findHint = async (run: ToolRun) => {
-    const { hintForTool } = await import('./features/explain/hints');
-    const { helpOf } = await import('./kafka/tools/withoutCluster');
-    const context = await openContext(streams);
-    const hint = await hintForTool(context, run, async (profile, subcommand) =>
-      helpOf(await tools[name]!(), profile, subcommand),
-    );
-    const view = name === 'kafka-topics' && !hidesHints ? openSessions().at(-1)?.view : undefined;
-    const advice = view && (await import('./features/servers/keptDisks')).keptDisksAdvice(view, argv);
-    return advice ? localized(context, advice) : hint;
-  };
-  const findNotice = async (use: ToolUse) =>
-    (await import('./features/explain/notices')).noticeForTool(await openContext(streams), use);
-  const watcher = new ToolWatcher(
-    words,
-    hintStreams,
-    (run) => findHint(run).catch(ignoreFailedSearch),
-    async (use) => (hidesHints ? undefined : findNotice(use).catch(ignoreFailedSearch)),
-  );
-  try {
-    const exitCode = await runTool(name, argv, streams, openContext, watcher);
-    await watcher.atEnd(exitCode, openSessions().at(-1));
-    const clock = exitCode === 0 && absoluteTime.test(argv.join(' ')) ? openSessions().at(-1)?.clock() : undefined;
-    const distance = clock && clockDistanceHint(clock);
-    if (distance) printHintLine(hintStreams, localized(await openContext(streams), distance));
-    if (exitCode === 0 && name.endsWith('-perf-test') && !argv.some((word) => /^(?:-h|--help|--version)$/.test(word)))
-      printHintLine(hintStreams, localized(await openContext(streams), speedNotice));
-    return exitCode;
-  } catch (error) {
-    if (!(error instanceof NoClusterError)) throw error;
-    const exitCode = reportFailure(error, streams, english);
-    await watcher.atEnd(exitCode, undefined);
-    return exitCode;
-  }
-}
 
 /** Without a cluster, a tool has the default profile and no seed. */
 async function runBeforeInit(tool: Tool, argv: readonly string[], { output }: Streams): Promise<number> {
@@ -106,7 +38,8 @@ async function runBeforeInit(tool: Tool, argv: readonly string[], { output }: St
   });
 }
 
-async function runTool(
+/** Opens the cluster, and runs the tool with a `ToolContext` for it. */
+export async function runTool(
   name: string,
   argv: readonly string[],
   streams: Streams,
@@ -144,7 +77,6 @@ async function runTool(
     if (ms > 0 && watcher?.mayHintBeforeWait) await watcher.beforeWait();
     return pause(streams, ms, isWoken);
   };
-  let hasReadInput = false;
   const cluster = reachableCluster(session, [name, ...argv], (line) => printLine(2, line));
   const context: ToolContext = {
     argv,
@@ -181,27 +113,7 @@ async function runTool(
       watcher?.noteRecord();
       output.write(1, bytes);
     },
-    pause: async (ms, isWoken) => {
-      // Other processes may move the clock during the pause. They must know that this process's consumers are alive.
-      session.runningMembers.storeOwnMembers();
-      // For a long-running tool every pause is a wait, even with an interval of 0.
-      const exitCode = await pauseAfterHint(session.waitsInRealTime ? Math.max(1, ms) : ms, isWoken);
-      followForegroundScripts(clusterPath, output);
-      // Every read first runs the expired timers. This empty read runs the timers that expired during the pause.
-      session.read(() => undefined);
-      return exitCode;
-    },
-    workWhileOthersBlock: (work) => {
-      // A command of a link works only in its stretches.
-      if (isReplayed()) return undefined;
-      return currentHost().processes.workWhileOthersBlock?.((blockedMs) => {
-        work(blockedMs);
-        session.runningMembers.storeOwnMembers();
-        currentRecorder()?.beginWait();
-        flushBeforeWait(streams);
-      });
-    },
-    hasChanged: () => session.changes.haveOthersChanged(),
+    ...toolWaits(session, clusterPath, streams, pauseAfterHint),
     get waitsInRealTime() {
       return session.waitsInRealTime;
     },
@@ -215,43 +127,13 @@ async function runTool(
     beginPacing: (needsEvenRate) => session.beginPacing(context.canWaitInRealTime, needsEvenRate),
     groupWrites: (isOn) => session.useSlices(isOn),
     noteWaitingRecords: (areWaiting) => session.waitingWriters.noteOwn(areWaiting),
-    readFile: (path, encoding) => {
-      const text = readTextIfReadable(path, encoding) ?? readPreparedText(path, encoding);
-      if (text === undefined) watcher?.noteUnreadFile(path);
-      if (text && text.charCodeAt(0) >= lowestMarkByte) hintAtByteOrderMark(streams, text, path);
-      return text;
-    },
-    readInput: () => wholeInput(streams),
-    prepareToPoll: async () => streams.waitForInput?.('takeInput'),
-    pollInput: () => {
-      const chunk = streams.takeInput();
-      if (typeof chunk === 'string' || hasReadInput) return chunk;
-      hasReadInput = true;
-      if (chunk[0]! >= lowestMarkByte) hintAtByteOrderMark(streams, chunk);
-      return chunk;
-    },
+    ...toolInput(streams, watcher),
     checkError: () => output.checkError(),
     get isTerminal() {
       return isTerminal(0) && isTerminal(1);
     },
     get columns() {
       return terminalColumns(streams);
-    },
-    readLine: async (prompt, meanwhile) => {
-      if (watcher?.mayHintBeforeWait) await watcher.beforeWait();
-      flushBeforeWait(streams);
-      const run = () => {
-        meanwhile?.run();
-        flushBeforeWait(streams);
-      };
-      const work = meanwhile && { ...meanwhile, run };
-      const recorder = currentRecorder();
-      recorder?.beginWait();
-      const line = await (streams.readLine
-        ? streams.readLine(prompt, work)
-        : currentHost().terminal.readLine(prompt, work));
-      recorder?.noteLine(line);
-      return line;
     },
   };
   return withProgress(streams, english, async () => tool(context)).finally(() => {

@@ -1,0 +1,64 @@
+import { english } from './base/text/phrase';
+import { clockDistanceHint } from './features/clock/clockDistance';
+import { ignoreFailedSearch, printHintLine, showsHints } from './features/command/hint';
+import { localized } from './features/command/language';
+import { reportFailure } from './features/command/reportFailure';
+import { type ToolRun, type ToolUse, ToolWatcher } from './features/command/toolWatcher';
+import { NoClusterError } from './host/files/fileErrors';
+import type { Streams } from './host/terminal/streams';
+import { tools } from './kafka/tools/registry';
+import { type OpenContext, runTool } from './runTool';
+import { isReplayed, openSessions } from './storage/sessions/openSessions';
+
+const speedNotice = ['The speed figures come from a simulation, and say nothing about the speed of Kafka.'] as const;
+
+/** The options with a time that the user may have taken from `date`. */
+const absoluteTime = /(?:^| )--(?:to-datetime|time)[ =]\d/;
+
+/** Runs one of Kafka's tools, such as kafka-topics. On a terminal, a hint follows if the user is stuck. */
+export async function runToolWithHint(
+  name: string,
+  argv: readonly string[],
+  streams: Streams,
+  openContext: OpenContext,
+): Promise<number> {
+  // A drill hides the hints about its cluster, but not those about a tool's options.
+  const { hidesHints } = streams;
+  const hintStreams = hidesHints ? { ...streams, hidesHints: false } : streams;
+  if (!showsHints(hintStreams) || isReplayed()) return runTool(name, argv, streams, openContext);
+  const words = [name, ...argv] as const;
+  const findHint = async (run: ToolRun) => {
+    const { hintForTool } = await import('./features/explain/hints');
+    const { helpOf } = await import('./kafka/tools/withoutCluster');
+    const context = await openContext(streams);
+    const hint = await hintForTool(context, run, async (profile, subcommand) =>
+      helpOf(await tools[name]!(), profile, subcommand),
+    );
+    const view = name === 'kafka-topics' && !hidesHints ? openSessions().at(-1)?.view : undefined;
+    const advice = view && (await import('./features/servers/keptDisks')).keptDisksAdvice(view, argv);
+    return advice ? localized(context, advice) : hint;
+  };
+  const findNotice = async (use: ToolUse) =>
+    (await import('./features/explain/notices')).noticeForTool(await openContext(streams), use);
+  const watcher = new ToolWatcher(
+    words,
+    hintStreams,
+    (run) => findHint(run).catch(ignoreFailedSearch),
+    async (use) => (hidesHints ? undefined : findNotice(use).catch(ignoreFailedSearch)),
+  );
+  try {
+    const exitCode = await runTool(name, argv, streams, openContext, watcher);
+    await watcher.atEnd(exitCode, openSessions().at(-1));
+    const clock = exitCode === 0 && absoluteTime.test(argv.join(' ')) ? openSessions().at(-1)?.clock() : undefined;
+    const distance = clock && clockDistanceHint(clock);
+    if (distance) printHintLine(hintStreams, localized(await openContext(streams), distance));
+    if (exitCode === 0 && name.endsWith('-perf-test') && !argv.some((word) => /^(?:-h|--help|--version)$/.test(word)))
+      printHintLine(hintStreams, localized(await openContext(streams), speedNotice));
+    return exitCode;
+  } catch (error) {
+    if (!(error instanceof NoClusterError)) throw error;
+    const exitCode = reportFailure(error, streams, english);
+    await watcher.atEnd(exitCode, undefined);
+    return exitCode;
+  }
+}
