@@ -1,4 +1,6 @@
+import { array, is, object, optional, string } from 'valibot';
 import { toBytes, toText } from '../../base/bytes';
+import { withValues } from '../../base/schemas';
 import { shellText } from '../../base/text/shell';
 import { toolNames } from '../../kafka/tools/registry';
 import { parseDirectCall } from '../labs/directCall';
@@ -92,10 +94,9 @@ function asksForHelp(argv: readonly string[]): boolean {
 }
 
 export function isMoveList(value: unknown): value is readonly Move[] {
-  const isText = (each: unknown) => typeof each === 'string';
-  const isMove = ({ words, input = '', from = '', files = {} }: Partial<Move>) =>
-    Array.isArray(words) && [...words, input, from, ...Object.values(files ?? [0])].every(isText);
-  return Array.isArray(value) && value.every((each) => typeof each === 'object' && each !== null && isMove(each));
+  const text = optional(string());
+  const move = object({ words: array(string()), input: text, from: text, files: optional(withValues(string())) });
+  return is(array(move), value);
 }
 
 /** The moves of commands as a drill's file writes them. `echo ... > FILE` is no move: later moves get the file. */

@@ -1,5 +1,20 @@
+import {
+  array,
+  boolean,
+  finite,
+  is,
+  literal,
+  nullable,
+  number,
+  object,
+  optional,
+  picklist,
+  pipe,
+  string,
+} from 'valibot';
 import type { ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
+import { withValues } from '../../base/schemas';
 import { unlessFailed } from '../../base/unlessFailed';
 import { withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
@@ -116,68 +131,58 @@ export function readProgress(read: () => string | undefined): Progress | undefin
   return unlessFailed(() => parseProgress(JSON.parse(read() ?? '')));
 }
 
+const finiteNumber = pipe(number(), finite());
+
+const stepSchema = object({
+  startedMs: finiteNumber,
+  doneMs: nullable(finiteNumber),
+  hints: array(finiteNumber),
+  hasSolution: boolean(),
+  resets: finiteNumber,
+  failedChecks: finiteNumber,
+  checks: array(object({ check: string(), holds: boolean(), says: string() })),
+  answers: array(object({ text: string(), isRight: nullable(boolean()), isAfterSolution: optional(boolean()) })),
+  isSkipped: optional(boolean()),
+  isDoneAlone: optional(boolean()),
+});
+
+const cardSchema = object({
+  step: finiteNumber,
+  index: finiteNumber,
+  value: optional(string()),
+  dueMs: finiteNumber,
+  rightInARow: finiteNumber,
+  reviews: finiteNumber,
+});
+
+const outcomeSchema = object({
+  stepsDone: finiteNumber,
+  stepsSkipped: finiteNumber,
+  solutions: finiteNumber,
+  score: nullable(finiteNumber),
+});
+
+const progressSchema = object({
+  version: literal(1),
+  id: string(),
+  title: string(),
+  profile: picklist(Object.keys(profiles)),
+  variant: finiteNumber,
+  language: string(),
+  startedMs: finiteNumber,
+  finishedMs: nullable(finiteNumber),
+  hasFinished: optional(boolean()),
+  maxPoints: optional(finiteNumber),
+  attempt: optional(finiteNumber),
+  earlierOutcome: optional(outcomeSchema),
+  review: optional(array(cardSchema)),
+  step: finiteNumber,
+  steps: withValues(stepSchema),
+});
+
 /** Validates parsed JSON from an untrusted source. Undefined if it is not a valid Progress. */
 export function parseProgress(value: unknown): Progress | undefined {
-  const hasFields = (each: unknown, fields: Readonly<Record<string, (field: unknown) => boolean>>): boolean =>
-    typeof each === 'object' &&
-    each !== null &&
-    Object.entries(fields).every(([name, isValid]) => isValid((each as Record<string, unknown>)[name]));
-  const isNumber = (each: unknown) => typeof each === 'number' && Number.isFinite(each);
-  const isText = (each: unknown) => typeof each === 'string';
-  const isNumberOrNull = (each: unknown) => each === null || isNumber(each);
-  const isList = (isValid: (element: unknown) => boolean) => (each: unknown) =>
-    Array.isArray(each) && each.every(isValid);
-  const isBoolean = (each: unknown) => typeof each === 'boolean';
-  const optional = (isValid: (field: unknown) => boolean) => (each: unknown) => each === undefined || isValid(each);
-  const isAnswer = (each: unknown) =>
-    hasFields(each, {
-      text: isText,
-      isRight: (right) => right === null || isBoolean(right),
-      isAfterSolution: optional(isBoolean),
-    });
-  const isCard = (each: unknown) =>
-    hasFields(each, {
-      step: isNumber,
-      index: isNumber,
-      value: optional(isText),
-      dueMs: isNumber,
-      rightInARow: isNumber,
-      reviews: isNumber,
-    });
-  const isOutcome = (each: unknown) =>
-    hasFields(each, { stepsDone: isNumber, stepsSkipped: isNumber, solutions: isNumber, score: isNumberOrNull });
-  const isCheck = (each: unknown) => hasFields(each, { check: isText, holds: isBoolean, says: isText });
-  const isStep = (each: unknown) =>
-    hasFields(each, {
-      startedMs: isNumber,
-      doneMs: isNumberOrNull,
-      hints: isList(isNumber),
-      hasSolution: isBoolean,
-      resets: isNumber,
-      failedChecks: isNumber,
-      checks: isList(isCheck),
-      answers: isList(isAnswer),
-      isSkipped: optional(isBoolean),
-      isDoneAlone: optional(isBoolean),
-    });
-  const isProgress = hasFields(value, {
-    version: (version) => version === 1,
-    id: isText,
-    title: isText,
-    profile: (id) => isText(id) && Object.hasOwn(profiles, id as string),
-    variant: isNumber,
-    language: isText,
-    startedMs: isNumber,
-    finishedMs: isNumberOrNull,
-    hasFinished: optional(isBoolean),
-    maxPoints: optional(isNumber),
-    attempt: optional(isNumber),
-    earlierOutcome: optional(isOutcome),
-    review: optional(isList(isCard)),
-    step: isNumber,
-    steps: (steps) => typeof steps === 'object' && steps !== null && Object.values(steps).every(isStep),
-  });
-  return isProgress ? (value as Progress) : undefined;
+  return is(progressSchema, value) ? (value as Progress) : undefined;
 }
 
 /**
