@@ -268,5 +268,5 @@ async function withTranslatedErrors<T>(language: string | undefined, action: () 
 
 function translated(error: unknown, language: string | undefined): Error {
   if (error instanceof ScriptTimeout) return error;
-  return new Error(translatorFor(language)(phraseOf(error)));
+  return new Error(translatorFor(language)(phraseOf(error)), { cause: error });
 }

@@ -196,6 +196,12 @@ describe('run', () => {
   ])('refuses %j with the options %j', async (command, options, message) => {
     await expect((await newCluster()).run(command, options)).rejects.toThrow(message);
   });
+
+  test('a translated error keeps its cause', async () => {
+    const error = await (await newCluster({ language: 'ko' })).run('kafka-lab shell').catch((thrown) => thrown);
+    expect(error.message).toMatch(/[가-힣]/);
+    expect(error.cause.message).toContain('needs a process of its own');
+  });
 });
 
 describe('throwOnFailure', () => {
