@@ -1,5 +1,6 @@
 import { unlessFailed } from '../../base/unlessFailed';
-import type { FileStatus, FileSystem, OpenFile, SystemError, WriteOptions } from '../interfaces/files';
+import { unlessMissing } from '../files/unlessMissing';
+import type { FileStatus, FileSystem, OpenFile, WriteOptions } from '../interfaces/files';
 import { type Entry, FileEntry, FolderEntry, LinkEntry } from './entries';
 import { posixPaths } from './posixPaths';
 import { systemError } from './systemError';
@@ -248,12 +249,7 @@ export class MemoryFiles implements FileSystem {
 
   /** The entry at a path, if there is one. `lastLink` applies if the entry itself is a symbolic link. */
   findIfExists(path: string, syscall: string, lastLink: 'follow' | 'keep'): Entry | undefined {
-    try {
-      return this.locate(path, syscall, lastLink).entry;
-    } catch (error) {
-      if ((error as SystemError).code === 'ENOENT') return undefined;
-      throw error;
-    }
+    return unlessMissing(() => this.locate(path, syscall, lastLink).entry);
   }
 
   private entryAt(path: string, syscall: string): Entry {

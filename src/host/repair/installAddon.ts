@@ -16,7 +16,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { PhraseError } from '../../base/text/phrase';
 import { unlessFailed } from '../../base/unlessFailed';
 import { addonName, runsVersion13 } from '../loader/addonFile';
-import { removeTree } from '../node/removal';
+import { removeIfExists, removeTree } from '../node/removal';
 import { isRunning, processIdentity, sleepSync } from '../node/runningProcess';
 
 const lockPollMs = 200;
@@ -35,7 +35,7 @@ export function installAddon(source: AddonSource, target: string): void {
   try {
     if (!loads(target)) downloadOrCompile(source, target);
   } finally {
-    removeLock(lock);
+    removeIfExists(lock);
   }
 }
 
@@ -108,8 +108,8 @@ function tryLock(lock: string): boolean {
     // Only one waiter at a time may check and remove the lock, as in host/files/processLock.
     const removal = `${lock}.removal`;
     if (isAbandoned(lock) && tryLock(removal)) {
-      if (isAbandoned(lock)) removeLock(lock);
-      removeLock(removal);
+      if (isAbandoned(lock)) removeIfExists(lock);
+      removeIfExists(removal);
     }
     return false;
   }
@@ -121,13 +121,5 @@ function isAbandoned(lock: string): boolean {
   } catch {
     // The owner has just removed the lock.
     return false;
-  }
-}
-
-function removeLock(lock: string): void {
-  try {
-    unlinkSync(lock);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
   }
 }

@@ -98,7 +98,7 @@ interface Suspects {
   /** The one of `copies` after which no replica had the batch. */
   readonly lastCopy: DestroyedLog | undefined;
   /** A leader can return without its copy and stay the leader. Its followers then truncate without an election. */
-  readonly leadersCopy: DestroyedLog | undefined;
+  readonly oldLeadersCopy: DestroyedLog | undefined;
   /** The first election of a leader without the batch. */
   readonly election: Election | undefined;
 }
@@ -111,7 +111,7 @@ function suspectsOf({ destroyed, elections }: PartitionHistory, batch: BatchPlac
   return {
     copies,
     lastCopy: copies.find(({ otherLogs }) => !otherLogs.some((log) => descendsFrom(log, batch))),
-    leadersCopy: copies.find(({ event, wasLeader }) => wasLeader && event.record > keptUntil),
+    oldLeadersCopy: copies.find(({ event, wasLeader }) => wasLeader && event.record > keptUntil),
     election: elections
       .slice(lastWithBatch + 1)
       .find(({ event, leaderEpoch }) => event.record > batch.record || leaderEpoch > batch.leaderEpoch),
@@ -170,9 +170,10 @@ export class LossCauses {
   causeOf(batch: BatchPlace): LossEvent | undefined {
     const history = this.partitions.get(batch.partition);
     if (!history) return undefined;
-    const { copies, lastCopy, election, leadersCopy } = suspectsOf(history, batch);
+    const { copies, lastCopy, election, oldLeadersCopy } = suspectsOf(history, batch);
     const [lastCopyAt, electionAt] = [lastCopy?.event.record ?? never, election?.event.record ?? never];
-    if (leadersCopy && (leadersCopy.ledAgainAt ?? never) <= Math.min(lastCopyAt, electionAt)) return leadersCopy.event;
+    if (oldLeadersCopy && (oldLeadersCopy.ledAgainAt ?? never) <= Math.min(lastCopyAt, electionAt))
+      return oldLeadersCopy.event;
     // The election of a dead broker decides nothing, so the last copy could still have saved the batch.
     const wasUndecided = lastCopy?.lastServed !== undefined && !lacksBatch(lastCopy.lastServed, batch);
     if (!election || wasUndecided || lastCopyAt <= electionAt) {
@@ -182,11 +183,11 @@ export class LossCauses {
     const { event, leader } = election;
     if (event.record < batch.record)
       return { ...event, what: ['{0}, while the old leader still accepted writes', event.what] };
-    const leadersDisk = copies.findLast(
+    const electedLeadersDisk = copies.findLast(
       (copy) => copy.by === 'disk' && copy.log.broker === leader && copy.event.record < event.record,
     );
-    if (!leadersDisk) return event;
-    return election.isUnclean ? { ...leadersDisk.event, alsoNeeded: [event] } : leadersDisk.event;
+    if (!electedLeadersDisk) return event;
+    return election.isUnclean ? { ...electedLeadersDisk.event, alsoNeeded: [event] } : electedLeadersDisk.event;
   }
 
   apply({ record, offset, timeMs, cause }: HistoryEntry): void {
