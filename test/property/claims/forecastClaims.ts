@@ -75,7 +75,7 @@ export async function judgeRehearsal({ cluster, status, expect, skip }: Hearing)
   const { out, exitCode } = await cluster.run(`kafka-lab rehearse lose ${leader} --format json`);
   if (status.zooKeeperFailure) return expect('nothing is rehearsed without ZooKeeper', exitCode !== 0, out);
   if (exitCode !== 0) return skip('the rehearsal is refused');
-  const refusing = /already fail or wait in [^:]*: ([^"]*)/.exec(out)?.[1]!.split(', ') ?? [];
+  const refusing = /already fail or wait in [^:]*: ([^"]*)/.exec(out)?.[1]?.split(', ') ?? [];
   for (const [, name, number] of refusing
     .map((each) => /^([tu])-(\d+)$/.exec(each))
     .filter((match) => match !== null)) {
