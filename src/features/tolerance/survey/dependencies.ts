@@ -63,11 +63,11 @@ function readInternalTopic({ view, places, condition }: AskedCluster, name: stri
 
 /** Without a majority of the KRaft controllers or of ZooKeeper's servers, no failed leader is replaced. */
 function voters({ view, places }: AskedCluster): Dependency {
-  const name = view.controller.quorum.brokersUseKraft ? 'controllers' : 'zookeeper';
+  const { brokersUseKraft } = view.controller.quorum;
   const { failuresToLoseMajority: voterCount = 0, combinedIds, votersText } = places;
   const doubt: Doubt = {
     text: [
-      name === 'zookeeper' && places.separateIds.length === 0
+      !brokersUseKraft && places.separateIds.length === 0
         ? 'The search leaves out that {0} failures are enough if they hit ZooKeeper and one broker.'
         : 'The search leaves out that {0} failures are enough if they hit the voters and one broker.',
       voterCount + 1,
@@ -76,7 +76,7 @@ function voters({ view, places }: AskedCluster): Dependency {
     isQuiet: true,
   };
   return {
-    name,
+    name: brokersUseKraft ? 'controllers' : 'zookeeper',
     whyNotCounted: combinedIds.length > 0 ? undefined : votersText,
     doubts: voterCount > 0 ? [doubt] : [],
   };
