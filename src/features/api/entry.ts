@@ -72,5 +72,6 @@ async function withOwnErrors<T>(action: () => Promise<T>): Promise<T> {
 function ownError(error: Error): Error {
   if (error.name === 'CommandError') return new CommandError(error.message, error as Failure);
   const { stdout, stderr } = error as Partial<Failure>;
-  return Object.assign(new Error(error.message), stdout !== undefined && { stdout, stderr });
+  const { message, cause } = error;
+  return Object.assign(new Error(message, cause ? { cause } : {}), stdout !== undefined && { stdout, stderr });
 }
