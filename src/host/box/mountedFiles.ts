@@ -63,7 +63,8 @@ export function mountedFiles({ files, paths }: Host, mounts: Mounts): FileSystem
         else files.makeLink(target, link);
       }),
     readLink: (path) => mounts.shown(reading(path, (real) => files.readLink(real))),
-    realPath: (path) => mounts.shown(reading(path, (real) => files.realPath(real))),
+    realPath: (path) =>
+      mounts.leadsToMount(path) ? path : mounts.shown(reading(path, (real) => files.realPath(real))),
   };
 }
 

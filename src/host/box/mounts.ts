@@ -56,6 +56,11 @@ export class Mounts {
     return usersPath ?? paths.join(mount.real, absolute.slice(mount.shown.length), path.endsWith('/') ? '/' : '');
   }
 
+  /** Whether the path is a folder on the way to a mount. It need not exist. */
+  leadsToMount(path: string): boolean {
+    return path !== '' && this.byShown.some(({ shown }) => shown.startsWith(`${path}/`));
+  }
+
   shown(path: string): string {
     const { sep } = this.outer.paths;
     const mount = this.byReal.find(({ real }) => isIn(path, real, sep));

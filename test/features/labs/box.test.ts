@@ -102,6 +102,13 @@ describe('a started lab', () => {
     expect(lab('next --shell').exitCode).toBe(0);
   });
 
+  test('can use a container in its set-up', () => {
+    const compose = 'services: {k: {image: apache/kafka:4.1.0, container_name: k}}';
+    const setup = [`echo '${compose}' > c.yml`, 'kafka-lab init --force --compose c.yml', 'docker exec k ls /'];
+    writeLab(setup, step(1, stop(1), 'broker 1 stopped'));
+    expect(lab('start mine.md --yes')).toMatchObject({ stderr: '', exitCode: 0 });
+  });
+
   test('has the variables and files of earlier commands in its trials', () => {
     const leader = `$ OLD=$(kafka-topics ${server} --describe | awk '/Leader/ {print $6}')`;
     const steps = [step(1, [leader, '$ kafka-lab broker stop $OLD'], 't-0 leader 3')];
