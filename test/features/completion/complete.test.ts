@@ -70,7 +70,7 @@ describe('Tab offers', () => {
     ['kafka-lab explain pay', ['payments', 'payments-0', 'payments-1']],
     ['kafka-lab explain orders-', ['orders-0', 'orders-1']],
     ['kafka-lab snapshot restore ', ['healthy']],
-    ['kafka-lab init --clock ', ['live', 'manual']],
+    ['kafka-lab init --clock ', ['live', 'manual', 'script']],
     ['no-such-tool --', []],
   ])('%s', async (line, expected) => {
     expect(await offered(line)).toEqual(expected);
