@@ -17,7 +17,7 @@ export interface ClientEnvironment {
   readonly clock: ClientClock;
   readonly random: ClientRandom;
   readonly log: (line: string) => void;
-  /** Is called for each log line with the level ERROR. */
+  /** Is called for each log line with the level ERROR, and for an error that a tool prints without its logger. */
   readonly noteError?: () => void;
   /** Receives the settings of each client that is about to connect. A client of ZooKeeper has none. */
   readonly noteClient?: ((client: StartedClient | 'zookeeper-client') => void) | undefined;

@@ -165,7 +165,10 @@ async function sendRecords(
       }
       const sentMs = clock.ownMs;
       const onCompletion = (thrown: JavaException | undefined) => {
-        if (thrown) context.err(stackTraceText(thrown));
+        if (thrown) {
+          context.environment.noteError?.();
+          context.err(stackTraceText(thrown));
+        }
         if (thrown && !versions[context.profile.toolVersion].countsFailures) return;
         stats.addRecord(payload.length, clock.ownMs - sentMs);
         if (index >= options.warmupRecords) steadyStats?.addRecord(payload.length, clock.ownMs - sentMs);
