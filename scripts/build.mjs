@@ -25,7 +25,7 @@ const [modules, page, clientPaths, shellPaths] = await Promise.all([
   // Compiles the program into the text of one file, from which the loader takes single modules.
   moduleTable('src/host/loader/loader.ts', 'src/main.ts'),
   buildWithUsedSentences(build, {
-    entryPoints: ['src/features/web/page/page.tsx'],
+    entryPoints: ['src/features/views/picture/page/page.tsx'],
     outfile: 'dist/page.js',
     bundle: true,
     minify: true,

@@ -1,11 +1,11 @@
 import { storedWords } from './base/secrets/storedWords';
 import { english } from './base/text/phrase';
 import { ColourCodes } from './base/text/visible';
-import { flushBeforeWait, pause, terminalColumns, wholeInput } from './features/command/commandStreams';
-import type { CliContext } from './features/command/context';
-import { reportOldFile } from './features/command/oldFileHint';
-import { reportFailure } from './features/command/reportFailure';
-import { bashScriptAround } from './features/command/scriptSleep';
+import { flushBeforeWait, pause, terminalColumns, wholeInput } from './features/common/command/commandStreams';
+import type { CliContext } from './features/common/command/context';
+import { reportOldFile } from './features/common/command/oldFileHint';
+import { reportFailure } from './features/common/command/reportFailure';
+import { bashScriptAround } from './features/common/command/scriptSleep';
 import { currentHost } from './host/host';
 import type { CommandState } from './host/interfaces/processes';
 import type { ToolCall, ToolResult } from './host/interfaces/shell';
@@ -147,16 +147,16 @@ export async function runCommand(name: string, argv: readonly string[], streams:
   Object.assign(currentCommand(), { toolFailure: undefined, hasLoggedError: false, hasPrintedRecord: false });
   try {
     if (name === clusterKindCommand || dockerNames.includes(name)) {
-      const { runDockerProgram } = await import('./features/docker/programs');
+      const { runDockerProgram } = await import('./features/operations/docker/programs');
       return await runDockerProgram(name, argv, streams, (own, ownWords) => cliContext(own, streams, ownWords));
     }
     if (!isTool && argv[0] === scriptClockCommand) {
-      const { runClockProgram } = await import('./features/clock/scriptClock');
+      const { runClockProgram } = await import('./features/operations/clock/scriptClock');
       return await runClockProgram(argv.slice(1), streams, (own) => runCommand(name, own, streams));
     }
     if (isDrillRunning()) {
       if (isTool) streams = { ...streams, hidesHints: true };
-      const { runInDrill } = await import('./features/drills/learnerCommand');
+      const { runInDrill } = await import('./features/course/drills/playing/learnerCommand');
       const exitCode = await runInDrill(await cliContext(argv, streams, words), words, streams);
       if (exitCode !== undefined) return exitCode;
     }

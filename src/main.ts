@@ -1,8 +1,8 @@
 import { basename, dirname } from 'node:path';
 import { answerCall, runAsProgram, runCaptured } from './commands';
-import type { ProgramSupport } from './features/api/programEnvironment';
-import { type Api, createTestCluster } from './features/api/testCluster';
-import { withCommasRestored } from './features/path/powerShellLists';
+import { withCommasRestored } from './features/common/commandsOnPath/powerShellLists';
+import type { ProgramSupport } from './features/waysIn/api/programEnvironment';
+import { type Api, createTestCluster } from './features/waysIn/api/testCluster';
 import { useHost } from './host/host';
 import { nodeHost } from './host/node/nodeHost';
 import { writeClockPrograms } from './host/node/shell/clockPrograms';
@@ -33,7 +33,7 @@ function endProcess(exitCode: number): void {
   setTimeout(() => process.exit(), 10).unref();
 }
 
-/** The entry point for a program that imports kafka-lab. src/features/api/entry calls it. */
+/** The entry point for a program that imports kafka-lab. src/features/waysIn/api/entry calls it. */
 export function loadApi(): Api {
   useHost(nodeHost(dirname(__dirname)));
   const programs: ProgramSupport = {

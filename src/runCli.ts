@@ -1,9 +1,9 @@
 import type { Translator } from './base/text/phrase';
-import { withProgress } from './features/command/commandStreams';
-import type { CliContext } from './features/command/context';
-import { userTranslator } from './features/command/language';
-import { reportFailure } from './features/command/reportFailure';
-import { mayConfuseWithRealKafka, warnOfRealTool } from './features/path/realToolHints';
+import { withProgress } from './features/common/command/commandStreams';
+import type { CliContext } from './features/common/command/context';
+import { userTranslator } from './features/common/command/language';
+import { reportFailure } from './features/common/command/reportFailure';
+import { mayConfuseWithRealKafka, warnOfRealTool } from './features/common/commandsOnPath/realToolHints';
 import { currentHost } from './host/host';
 import type { Pager } from './host/interfaces/terminal';
 import type { Streams } from './host/terminal/streams';

@@ -1,16 +1,16 @@
 import { defaultProfileId, profiles } from './base/profiles/profiles';
 import { english } from './base/text/phrase';
-import { reachableCluster } from './features/command/commandEnvironment';
-import { pause, terminalColumns, withProgress } from './features/command/commandStreams';
-import type { CliContext } from './features/command/context';
-import { printHintLine } from './features/command/hint';
-import { LabOutput } from './features/command/labOutput';
-import { readRecorder } from './features/command/lastRead';
-import { scriptSleep, scriptWithSleepers } from './features/command/scriptSleep';
-import { toolInput } from './features/command/toolInput';
-import { toolWaits } from './features/command/toolWaits';
-import type { ToolWatcher } from './features/command/toolWatcher';
-import { hintAtSimulation, mayConfuseWithRealKafka } from './features/path/realToolHints';
+import { reachableCluster } from './features/common/command/commandEnvironment';
+import { pause, terminalColumns, withProgress } from './features/common/command/commandStreams';
+import type { CliContext } from './features/common/command/context';
+import { printHintLine } from './features/common/command/hint';
+import { LabOutput } from './features/common/command/labOutput';
+import { readRecorder } from './features/common/command/lastRead';
+import { scriptSleep, scriptWithSleepers } from './features/common/command/scriptSleep';
+import { toolInput } from './features/common/command/toolInput';
+import { toolWaits } from './features/common/command/toolWaits';
+import type { ToolWatcher } from './features/common/command/toolWatcher';
+import { hintAtSimulation, mayConfuseWithRealKafka } from './features/common/commandsOnPath/realToolHints';
 import { currentCommand, unseededRandom } from './host/process/commandState';
 import type { Streams } from './host/terminal/streams';
 import { missingToolMessage, runClassHint, tools } from './kafka/tools/registry';
@@ -100,7 +100,7 @@ export async function runTool(
       const words = [name, ...argv];
       const cli = await openContext(watcher ? { ...streams, holdHint: watcher.holdHint } : streams);
       const script = { cli, cause: { kind: 'command', words } as const, hasTerminal: isTerminal(1) };
-      return (await import('./features/servers/servers')).serversOf({ ...script, pause: pauseAfterHint });
+      return (await import('./features/operations/servers/servers')).serversOf({ ...script, pause: pauseAfterHint });
     },
     noteFailure: (thrown) => {
       currentCommand().toolFailure = thrown;

@@ -1,9 +1,9 @@
 import { english } from './base/text/phrase';
-import { clockDistanceHint } from './features/clock/clockDistance';
-import { ignoreFailedSearch, printHintLine, showsHints } from './features/command/hint';
-import { localized } from './features/command/language';
-import { reportFailure } from './features/command/reportFailure';
-import { type ToolRun, type ToolUse, ToolWatcher } from './features/command/toolWatcher';
+import { ignoreFailedSearch, printHintLine, showsHints } from './features/common/command/hint';
+import { localized } from './features/common/command/language';
+import { reportFailure } from './features/common/command/reportFailure';
+import { type ToolRun, type ToolUse, ToolWatcher } from './features/common/command/toolWatcher';
+import { clockDistanceHint } from './features/operations/clock/clockDistance';
 import { NoClusterError } from './host/files/fileErrors';
 import type { Streams } from './host/terminal/streams';
 import { tools } from './kafka/tools/registry';
@@ -28,18 +28,18 @@ export async function runToolWithHint(
   if (!showsHints(hintStreams) || isReplayed()) return runTool(name, argv, streams, openContext);
   const words = [name, ...argv] as const;
   const findHint = async (run: ToolRun) => {
-    const { hintForTool } = await import('./features/explain/hints');
+    const { hintForTool } = await import('./features/advice/explain/hints/hints');
     const { helpOf } = await import('./kafka/tools/withoutCluster');
     const context = await openContext(streams);
     const hint = await hintForTool(context, run, async (profile, subcommand) =>
       helpOf(await tools[name]!(), profile, subcommand),
     );
     const view = name === 'kafka-topics' && !hidesHints ? openSessions().at(-1)?.view : undefined;
-    const advice = view && (await import('./features/servers/keptDisks')).keptDisksAdvice(view, argv);
+    const advice = view && (await import('./features/operations/servers/keptDisks')).keptDisksAdvice(view, argv);
     return advice ? localized(context, advice) : hint;
   };
   const findNotice = async (use: ToolUse) =>
-    (await import('./features/explain/notices')).noticeForTool(await openContext(streams), use);
+    (await import('./features/advice/explain/hints/notices')).noticeForTool(await openContext(streams), use);
   const watcher = new ToolWatcher(
     words,
     hintStreams,

@@ -30,18 +30,27 @@ const suites = {
   stress: {
     description: 'random commands, kills and big clusters',
     argv: vitest(
-      ...largerTestsIn('test/process', 'test/property', 'test/host/shell', 'test/sim/log', 'test/features/tolerance'),
+      ...largerTestsIn(
+        'test/process',
+        'test/property',
+        'test/host/shell',
+        'test/sim/log',
+        'test/features/advice/tolerance',
+      ),
     ),
     needs: [['strace'], ['unshare']],
   },
-  drills: { description: 'all trials of all drills', argv: vitest(...largerTestsIn('test/features/drills')) },
-  learner: { description: 'slips at the prompt of every lab', argv: vitest('test/features/labs/verdict/learner.long') },
+  drills: { description: 'all trials of all drills', argv: vitest(...largerTestsIn('test/features/course/drills')) },
+  learner: {
+    description: 'slips at the prompt of every lab',
+    argv: vitest('test/features/course/labs/verdict/learner.long'),
+  },
   releases: {
     description: 'random links and hand-ins of the last release',
     argv: vitest('test/released/oldFiles'),
     needs: [['git'], ['tar']],
   },
-  fuzz: { description: 'random requests to kafka-lab serve', argv: node('features/wire/fuzz.ts') },
+  fuzz: { description: 'random requests to kafka-lab serve', argv: node('features/common/wire/fuzz.ts') },
   page: {
     description: "the page's layouts, terminals and saving",
     argv: vitest(...testsIn('test/site', 'test/site/frames').filter((path) => path.endsWith('.long.test.ts'))),
@@ -65,8 +74,8 @@ const suites = {
   },
   clients: {
     description: 'real clients, Streams and Connect while brokers fail',
-    preparation: ['bash', 'test/features/wire/installClients.sh'],
-    argv: vitest('test/features/wire/clientsMeetFailures', 'test/features/wire/streamsAndConnect'),
+    preparation: ['bash', 'test/features/common/wire/installClients.sh'],
+    argv: vitest('test/features/common/wire/clientsMeetFailures', 'test/features/common/wire/streamsAndConnect'),
     needs: [['java'], ['mvn'], ['micromamba'], ['unshare'], ['ip']],
   },
   windows: {

@@ -29,7 +29,8 @@ const forCommands = [
   'storage/sessions',
   ...clusterFiles,
   'kafka/tools/registry',
-  'features/command',
+  'features/common/command',
+  'features/common/checks',
 ];
 
 /**
@@ -118,111 +119,140 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     ...inSim('model/listeners', 'model/time', 'model/topicNames'),
   ],
 
-  'features/command': [...forCommands, 'kafka/tools/tool', 'kafka/clients/environment', 'kafka/clients/versions'],
-  'features/clock': [...forCommands, 'features/labs/checks', 'features/labs/commands/assert', 'features/overview'],
-  'features/compose': forCommands,
-  'features/completion/commandLine': [
+  'features/common/checks': forCommands,
+  'features/common/command': [
     ...forCommands,
-    'features/completion',
-    'features/labs/labCatalog',
-    'features/path',
+    'kafka/tools/tool',
+    'kafka/clients/environment',
+    'kafka/clients/versions',
   ],
-  'features/completion/drillWords': [...forCommands, 'features/completion', 'features/drills'],
-  'features/docker': [...forCommands, 'features/compose', 'features/explain/notices', 'features/logs'],
-  'features/drillLinks': [...forCommands, 'features/drills', 'features/share'],
-  'features/drills': [...forCommands, 'features/labs', 'features/overview', 'kafka/clients'],
-  'features/events': [...forCommands, 'features/overview'],
-  'features/exams': [...forCommands, 'features/drills', 'features/labs'],
-  'features/explain': [
-    ...forCommands,
-    'features/faults/schedule',
-    'features/labs',
-    'features/overview',
-    'kafka/clients/exceptionFacts',
-    'kafka/tools/run-class/versions',
-    'kafka/tools/storage',
-  ],
-  'features/faults': forCommands,
-  'features/labs': [...forCommands, 'features/wire/brokerConnection'],
-  'features/ledger': [...forCommands, 'features/overview'],
-  'features/like': [...forCommands, 'features/wire/brokerConnection'],
-  'features/logs': forCommands,
-  'features/metadata': forCommands,
-  'features/metrics': [...forCommands, 'features/overview'],
-  'features/migration': forCommands,
-  'features/nodes': [...forCommands, 'features/overview'],
-  'features/overview': [...forCommands, 'features/compose/images', 'features/compose/startChecks'],
-  'features/path': forCommands,
-  'features/produce': [...forCommands, 'kafka/clients'],
-  'features/rehearse': [...forCommands, 'features/faults/schedule'],
-  'features/replication': forCommands,
-  'features/serve': [
-    ...forCommands,
-    'features/explain/entries',
-    'features/explain/notices',
-    'features/metrics',
-    'features/wire',
-  ],
-  'features/servers': [...forCommands, 'features/logs', 'kafka/tools/servers/servers'],
-  'features/setup': [
-    ...forCommands,
-    'features/compose',
-    'features/explain/entries',
-    'features/like',
-    'features/path',
-    'features/shell/shellHistory',
-    'features/snapshots',
-  ],
-  'features/share': [
-    ...forCommands,
-    'features/compose',
-    'features/docker/commandLine',
-    'features/labs/labCatalog',
-    'features/overview',
-    'features/setup/init',
-  ],
-  'features/shell': [
-    ...forCommands,
-    'features/completion',
-    'features/docker',
-    'features/labs',
-    'features/path',
-    'features/tour/logDrawing',
-  ],
-  'features/snapshots': [...forCommands, 'features/compose', 'features/labs/packedLab'],
-  'features/tolerance': [...forCommands, 'features/rehearse/layout', 'features/setup/init'],
-  'features/tour': [...forCommands, 'features/path'],
-  'features/undo': forCommands,
-  'features/verify': forCommands,
-  'features/watch': [...forCommands, 'features/overview'],
-  'features/web': [...forCommands, 'features/overview', 'features/web/cspHeader', 'features/web/server'],
-  'features/completion': [
-    ...inBase('profiles', 'text/commandNames', 'text/phrase', 'text/powerShell'),
-    ...inSim('cluster', 'coordinators', 'model'),
-  ],
-  'features/wire': [
+  'features/common/commandsOnPath': forCommands,
+  'features/common/wire': [
     'host/process/wallClock',
     'host/node/sockets',
     ...inBase('profiles', 'protocol', 'text/phrase'),
     ...inSim('broker', 'cluster', 'coordinators', 'model'),
     'storage/sessions/runningMembers',
   ],
+
+  'features/otherClusters/compose': forCommands,
+  'features/otherClusters/copies': [...forCommands, 'features/common/wire/brokerConnection'],
+
+  'features/views/events': [...forCommands, 'features/views/status'],
+  'features/views/ledger': [...forCommands, 'features/views/status'],
+  'features/views/logs': forCommands,
+  'features/views/metadata': forCommands,
+  'features/views/metrics': [...forCommands, 'features/views/status'],
+  'features/views/picture': [
+    ...forCommands,
+    'features/views/status',
+    'features/views/picture/cspHeader',
+    'features/views/picture/server',
+  ],
+  'features/views/picture/cspHeader': [],
+  'features/views/picture/page': ['base/text', 'sim/story/basicEvents', 'features/views/picture'],
   // The web server does not know the page's content, and the page runs in a browser.
-  'features/web/server': [
+  'features/views/picture/server': [
     'host/node/sockets',
     ...inBase('text/korean/sentences', 'text/phrase'),
-    'features/web/cspHeader',
+    'features/views/picture/cspHeader',
   ],
-  'features/web/cspHeader': [],
-  'features/web/page': ['base/text', 'sim/story/basicEvents', 'features/web'],
-  // The API for tests runs commands, and serves their cluster.
-  'features/api': [
+  'features/views/replication': forCommands,
+  'features/views/status': [
     ...forCommands,
-    'features/docker/clusterKind',
-    'features/path',
+    'features/otherClusters/compose/images',
+    'features/otherClusters/compose/startChecks',
+  ],
+  'features/views/verify': forCommands,
+  'features/views/watch': [...forCommands, 'features/views/status'],
+
+  'features/operations/clock': [...forCommands, 'features/views/status'],
+  'features/operations/docker': [
+    ...forCommands,
+    'features/otherClusters/compose',
+    'features/advice/explain/hints/notices',
+    'features/views/logs',
+  ],
+  'features/operations/faults': forCommands,
+  'features/operations/migration': forCommands,
+  'features/operations/nodes': [...forCommands, 'features/views/status'],
+  'features/operations/produce': [...forCommands, 'kafka/clients'],
+  'features/operations/servers': [...forCommands, 'features/views/logs', 'kafka/tools/servers/servers'],
+  'features/operations/setup': [
+    ...forCommands,
+    'features/otherClusters/compose',
+    'features/advice/explain/glossary/entries',
+    'features/otherClusters/copies',
+    'features/common/commandsOnPath',
+    'features/operations/snapshots',
+  ],
+  'features/operations/snapshots': [
+    ...forCommands,
+    'features/otherClusters/compose',
+    'features/course/labs/attempt/packedLab',
+  ],
+  'features/operations/undo': forCommands,
+
+  'features/advice/explain': [
+    ...forCommands,
+    'features/operations/faults/schedule',
+    'features/course/labs',
+    'features/views/status',
+    'kafka/clients/exceptionFacts',
+    'kafka/tools/run-class/versions',
+    'kafka/tools/storage',
+  ],
+  'features/advice/rehearse': [...forCommands, 'features/operations/faults/schedule'],
+  'features/advice/tolerance': [...forCommands, 'features/advice/rehearse/layout', 'features/operations/setup/init'],
+
+  'features/course/drillLinks': [...forCommands, 'features/course/drills', 'features/course/share'],
+  'features/course/drills': [...forCommands, 'features/course/labs', 'features/views/status', 'kafka/clients'],
+  'features/course/exams': [...forCommands, 'features/course/drills', 'features/course/labs'],
+  'features/course/labs': [...forCommands, 'features/common/wire/brokerConnection'],
+  'features/course/share': [
+    ...forCommands,
+    'features/otherClusters/compose',
+    'features/operations/docker/commandLine',
+    'features/course/labs/catalog/labCatalog',
+    'features/views/status',
+    'features/operations/setup/init',
+  ],
+  'features/course/tour': [...forCommands, 'features/common/commandsOnPath'],
+
+  // The API for tests runs commands, and serves their cluster.
+  'features/waysIn/api': [
+    ...forCommands,
+    'features/operations/docker/clusterKind',
+    'features/common/commandsOnPath',
     'storage/store',
-    'features/serve/wireServer',
-    'features/wire',
+    'features/waysIn/serve/wireServer',
+    'features/common/wire',
+  ],
+  'features/waysIn/completion': [
+    ...inBase('profiles', 'text/commandNames', 'text/phrase', 'text/powerShell'),
+    ...inSim('cluster', 'coordinators', 'model'),
+  ],
+  'features/waysIn/completion/commandLine': [
+    ...forCommands,
+    'features/waysIn/completion',
+    'features/course/labs/catalog/labCatalog',
+    'features/common/commandsOnPath',
+  ],
+  'features/waysIn/completion/drillWords': [...forCommands, 'features/waysIn/completion', 'features/course/drills'],
+  'features/waysIn/serve': [
+    ...forCommands,
+    'features/advice/explain/glossary/entries',
+    'features/advice/explain/hints/notices',
+    'features/views/metrics',
+    'features/common/wire',
+  ],
+  'features/waysIn/shell': [
+    ...forCommands,
+    'features/waysIn/completion',
+    'features/operations/docker',
+    'features/course/labs',
+    'features/common/commandsOnPath',
+    'features/course/tour/logDrawing',
   ],
 
   // Besides the features, the definitions of commands need only the names and limits of values.
@@ -247,8 +277,8 @@ const mayCheckMode = ['base/profiles', ...inSim('cluster/controllers', 'cluster/
 /** The build starts from these files, so no other file imports them. */
 const entryPoints = [
   'main',
-  'features/api/entry',
-  'features/web/page/page',
+  'features/waysIn/api/entry',
+  'features/views/picture/page/page',
   'host/loader/libraryLoader',
   'host/loader/loader',
   'host/repair/repair',
@@ -395,19 +425,23 @@ describe('the folders of src', () => {
         ...(text.match(/import\('(?:node:|@platformatic)|\bWebSocket\(/g) ?? []),
       ].filter((name) => name !== '' && !harmless.test(name) && !name.startsWith('type '));
     expect(usesIn("import { connect, isIP, type Socket } from 'node:net';")).toEqual(['connect']);
-    const commandCode = files.filter(({ path }) => !isIn(path, ['host', 'site', 'features/web/page', 'features/api']));
+    const commandCode = files.filter(
+      ({ path }) => !isIn(path, ['host', 'site', 'features/views/picture/page', 'features/waysIn/api']),
+    );
     expect(commandCode.flatMap(({ path, text }) => usesIn(text).map((name) => `${path}: ${name}`))).toEqual([]);
   });
 
   test('only the entry points and host use the process, the wall clock and unseeded random numbers', () => {
     expect(
       offenders(
-        ({ folder, path }) => !['', 'host', 'site'].includes(folder) && path !== 'features/api/entry.ts',
+        ({ folder, path }) => !['', 'host', 'site'].includes(folder) && path !== 'features/waysIn/api/entry.ts',
         /\bDate\.now\b|\bnew Date\(\)|\bMath\.random\b|\bprocess\.|\bconsole\./,
       ),
     ).toEqual([]);
     // The page's animations run in a browser, without a host.
-    expect(offenders(({ path }) => !isIn(path, ['host', 'site', 'features/web/page']), /\bperformance\./)).toEqual([]);
+    expect(
+      offenders(({ path }) => !isIn(path, ['host', 'site', 'features/views/picture/page']), /\bperformance\./),
+    ).toEqual([]);
   });
 
   test('no code uses rmSync or cpSync, which have faults in some versions of Node (see host/node/removal)', () => {
@@ -587,7 +621,10 @@ function isIn(path: string, places: readonly string[]): boolean {
 
 /** The row of `allowedImports` for a file. Empty for a file directly in src. */
 function folderOf(path: string): string {
-  const ownRow = Object.keys(allowedImports).find((row) => row.split('/').length > 2 && isIn(path, [row]));
+  const ownRow = Object.keys(allowedImports)
+    .filter((row) => row.split('/').length > 2 && isIn(path, [row]))
+    .sort()
+    .at(-1);
   if (ownRow !== undefined) return ownRow;
   const folders = path.split('/').slice(0, -1);
   return folders.slice(0, isIn(path, ['host', 'cli', 'site']) ? 1 : 2).join('/');

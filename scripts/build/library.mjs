@@ -4,7 +4,7 @@ import { build } from 'esbuild';
 /** Writes the files for `import 'kafka-lab'` and `require('kafka-lab')`. They load the program from dist/modules.js. */
 export async function writeLibrary() {
   const { outputFiles } = await build({
-    entryPoints: { api: 'src/features/api/entry.ts', libraryLoader: 'src/host/loader/libraryLoader.ts' },
+    entryPoints: { api: 'src/features/waysIn/api/entry.ts', libraryLoader: 'src/host/loader/libraryLoader.ts' },
     outdir: 'dist',
     outExtension: { '.js': '.cjs' },
     bundle: true,
@@ -13,7 +13,7 @@ export async function writeLibrary() {
     write: false,
   });
   const profileType = (await profileIds()).map((id) => `'${id}'`).join(' | ');
-  const source = readFileSync('src/features/api/types.ts', 'utf8');
+  const source = readFileSync('src/features/waysIn/api/types.ts', 'utf8');
   const types = `${source.slice(source.indexOf('/**')).replace('ProfileId', profileType)}
 /** The class of that error, for \`instanceof\`. */
 export declare const CommandError: {

@@ -43,7 +43,7 @@ export async function buildParts() {
   const [worker, film] = await Promise.all([
     buildWorker('src/site/worker/main.ts', late.plugin),
     // `kafka-lab timeline` writes this page into a file.
-    buildWithUsedSentences(build, { entryPoints: ['src/features/web/page/page.tsx'] }),
+    buildWithUsedSentences(build, { entryPoints: ['src/features/views/picture/page/page.tsx'] }),
   ]);
   sources.push(...worker.sources);
   const { name, version } = JSON.parse(read('package.json').toString());

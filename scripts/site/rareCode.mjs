@@ -6,7 +6,8 @@ import { bundle, projectFolder } from './bundles.mjs';
 
 /** What the first page and the everyday commands do not need. A module with a static import from others stays early. */
 const rareModules = [
-  /^src\/features\/(?:completion|docker|drills|exams|explain|labs|like|path|rehearse|servers|share|tolerance|watch)\//,
+  /^src\/features\/(?:advice|course\/(?:drills|exams|labs|share))\//,
+  /^src\/features\/\w+\/(?:checks|commandsOnPath|completion|copies|docker|servers|watch)\//,
   /^src\/site\/accident\/accidentFilm\.ts$/,
   /^src\/kafka\/tools\/(?!(?:topics|console-producer|console-consumer)\/)[^/]+\/run\.ts$/,
 ];

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import type { FormatOption } from '../features/command/output';
-import { assertChecks } from '../features/labs/commands/assert';
+import { assertChecks } from '../features/common/checks/assert';
+import type { CliContext } from '../features/common/command/context';
+import type { FormatOption } from '../features/common/command/output';
 import { formatOption } from './arguments';
 import { example } from './help';
 

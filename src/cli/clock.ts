@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
-import { advanceClock, chooseClockMode, showClock } from '../features/clock/clock';
-import { type SettleOptions, settleCluster } from '../features/clock/settle';
-import type { CliContext } from '../features/command/context';
-import type { FormatOption } from '../features/command/output';
-import { fetchOnce } from '../features/replication/replication';
+import type { CliContext } from '../features/common/command/context';
+import type { FormatOption } from '../features/common/command/output';
+import { advanceClock, chooseClockMode, showClock } from '../features/operations/clock/clock';
+import { type SettleOptions, settleCluster } from '../features/operations/clock/settle';
+import { fetchOnce } from '../features/views/replication';
 import { maxDurationMs, parseDuration } from '../sim/model/time';
 import { formatOption, invalidValue } from './arguments';
 import { example } from './help';

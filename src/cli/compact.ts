@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { compactCluster } from '../features/setup/compact';
+import type { CliContext } from '../features/common/command/context';
+import { compactCluster } from '../features/operations/setup/compact';
 import { example } from './help';
 
 /** `kafka-lab compact`: rewrites the cluster's file without its unused space and without the data for undo. */

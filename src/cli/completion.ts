@@ -1,9 +1,9 @@
 import { Argument, type Command, Help } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { accompanyShell, printCompletionScript, printCompletions } from '../features/completion/commandLine';
-import { type ShellName, shells } from '../features/completion/scripts';
-import { readToolHelp, type ToolHelp } from '../features/completion/toolHelp';
-import { usesScripts } from '../features/path/userShell';
+import type { CliContext } from '../features/common/command/context';
+import { usesScripts } from '../features/common/commandsOnPath/userShell';
+import { accompanyShell, printCompletionScript, printCompletions } from '../features/waysIn/completion/commandLine';
+import { type ShellName, shells } from '../features/waysIn/completion/scripts';
+import { readToolHelp, type ToolHelp } from '../features/waysIn/completion/toolHelp';
 import { example, translatedHelp } from './help';
 
 /** `kafka-lab completion SHELL`, and `kafka-lab complete`, which the completion script calls. */

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { destroyCluster } from '../features/setup/destroy';
+import type { CliContext } from '../features/common/command/context';
+import { destroyCluster } from '../features/operations/setup/destroy';
 import { example } from './help';
 
 /** `kafka-lab destroy`: removes the cluster, its snapshots, the shell history, and `kafka-lab env`'s links to tools. */

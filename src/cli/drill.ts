@@ -1,14 +1,14 @@
 import { Argument, type Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import type { FormatOption } from '../features/command/output';
-import { type FinishOptions, finishDrill } from '../features/drills/commands/finish';
-import { followChosenLanguage, showHint } from '../features/drills/commands/hint';
-import { type ListOptions, listCauses, listDrills } from '../features/drills/commands/list';
-import { diagnose, makeRequest, showApplications } from '../features/drills/commands/requests';
-import { quitDrill, type StartOptions, showDrill, startDrill } from '../features/drills/commands/start';
-import { maxLevel } from '../features/drills/scenario';
-import { handInDrill } from '../features/exams/writeHandIn';
-import type { HandInOptions } from '../features/labs/commands/handIn';
+import type { CliContext } from '../features/common/command/context';
+import type { FormatOption } from '../features/common/command/output';
+import { type FinishOptions, finishDrill } from '../features/course/drills/commands/finish';
+import { followChosenLanguage, showHint } from '../features/course/drills/commands/hint';
+import { type ListOptions, listCauses, listDrills } from '../features/course/drills/commands/list';
+import { diagnose, makeRequest, showApplications } from '../features/course/drills/commands/requests';
+import { quitDrill, type StartOptions, showDrill, startDrill } from '../features/course/drills/commands/start';
+import { maxLevel } from '../features/course/drills/incident/scenario';
+import { handInDrill } from '../features/course/exams/writeHandIn';
+import type { HandInOptions } from '../features/course/labs/commands/handIn';
 import { formatOption, languageOption, refuseUnknownSubcommand, wholeNumber } from './arguments';
 import { example } from './help';
 

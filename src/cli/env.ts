@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { type EnvOptions, printEnv } from '../features/path/env';
-import { envShells, usesScripts } from '../features/path/userShell';
+import type { CliContext } from '../features/common/command/context';
+import { type EnvOptions, printEnv } from '../features/common/commandsOnPath/env';
+import { envShells, usesScripts } from '../features/common/commandsOnPath/userShell';
 import { example } from './help';
 
 const unixExamples = [

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { type EventsOptions, printEvents } from '../features/events/events';
+import type { CliContext } from '../features/common/command/context';
+import { type EventsOptions, printEvents } from '../features/views/events';
 import { formatOption, topicPattern, wholeNumber } from './arguments';
 import { example } from './help';
 

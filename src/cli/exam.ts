@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import type { FormatOption } from '../features/command/output';
+import type { CliContext } from '../features/common/command/context';
+import type { FormatOption } from '../features/common/command/output';
 import {
   answerQuestion,
   type NextOptions,
@@ -9,9 +9,9 @@ import {
   showTask,
   startExam,
   switchExamLanguage,
-} from '../features/exams/takeExam';
-import { handInExam } from '../features/exams/writeHandIn';
-import type { HandInOptions } from '../features/labs/commands/handIn';
+} from '../features/course/exams/takeExam';
+import { handInExam } from '../features/course/exams/writeHandIn';
+import type { HandInOptions } from '../features/course/labs/commands/handIn';
 import { formatOption, languageOption, refuseUnknownSubcommand } from './arguments';
 import { example } from './help';
 

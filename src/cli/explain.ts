@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { verbatim } from '../base/text/phrase';
-import { type CliContext, CliUsageError } from '../features/command/context';
-import type { ExplainOptions } from '../features/explain/options';
+import type { ExplainOptions } from '../features/advice/explain/options';
+import { type CliContext, CliUsageError } from '../features/common/command/context';
 import { formatOption } from './arguments';
 import { example } from './help';
 
@@ -27,7 +27,7 @@ export function addExplainCommand(program: Command, context: CliContext): void {
       ),
     )
     .action(async (names: readonly string[], options: ExplainOptions) => {
-      const { explain } = await import('../features/explain/names');
+      const { explain } = await import('../features/advice/explain/names');
       const errorText = await explain(context, names.join(' ').trim(), options);
       if (errorText !== undefined) throw new CliUsageError(verbatim(errorText));
     });

@@ -1,9 +1,9 @@
 import { type Command, Option } from 'commander';
 import type { TopicPartition } from '../base/protocol/topicPartition';
-import { type CliContext, CliUsageError } from '../features/command/context';
-import { emptyDirs } from '../features/faults/emptyDirs';
-import { runFault } from '../features/faults/faults';
-import { type AfterOption, cancelPending } from '../features/faults/schedule';
+import { type CliContext, CliUsageError } from '../features/common/command/context';
+import { emptyDirs } from '../features/operations/faults/emptyDirs';
+import { runFault } from '../features/operations/faults/faults';
+import { type AfterOption, cancelPending } from '../features/operations/faults/schedule';
 import type { Action, ZooKeeperChange } from '../sim/model/actions';
 import type { LinkGroup } from '../sim/model/faults';
 import { isNodeId } from '../sim/model/nodeIds';

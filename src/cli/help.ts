@@ -2,9 +2,9 @@ import type { Command, HelpConfiguration } from 'commander';
 import { displayWidth } from '../base/text/columns';
 import type { Sentence } from '../base/text/korean/sentences';
 import type { Translator } from '../base/text/phrase';
-import type { CliContext } from '../features/command/context';
-import { userTranslator } from '../features/command/language';
-import { ShownCommands, usesWindowsShell } from '../features/command/shownCommands';
+import type { CliContext } from '../features/common/command/context';
+import { userTranslator } from '../features/common/command/language';
+import { ShownCommands, usesWindowsShell } from '../features/common/command/shownCommands';
 
 /** The heading of the commands that a newcomer needs. */
 export const startHeading = 'Start here:';

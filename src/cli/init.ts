@@ -1,10 +1,10 @@
 import { type Command, Option } from 'commander';
 import { homeLayouts } from '../base/profiles/homeLayouts';
 import { defaultProfileId, profiles } from '../base/profiles/profiles';
-import type { CliContext } from '../features/command/context';
-import { showsHints } from '../features/command/hint';
-import { printNoticeForNodes } from '../features/explain/notices';
-import { type InitOptions, initCluster } from '../features/setup/init';
+import { printNoticeForNodes } from '../features/advice/explain/hints/notices';
+import type { CliContext } from '../features/common/command/context';
+import { showsHints } from '../features/common/command/hint';
+import { type InitOptions, initCluster } from '../features/operations/setup/init';
 import { maxBrokers, maxControllers } from '../sim/cluster/newNodes';
 import { isHostName } from '../sim/model/hostNames';
 import { maxNodeId } from '../sim/model/nodeIds';
@@ -119,7 +119,7 @@ export function addInitCommand(program: Command, context: CliContext): void {
       if (options.brokerConfig || options.compose) printNoticeForNodes(context);
       const hasChosenBrokers = !(options.empty || options.kafkaHome || options.from || options.like || options.compose);
       if (hasChosenBrokers && !options.quiet && showsHints(context.streams))
-        (await import('../features/explain/hints')).warnOfFewBrokers(context);
+        (await import('../features/advice/explain/hints/hints')).warnOfFewBrokers(context);
     });
 }
 

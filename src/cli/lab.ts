@@ -1,14 +1,14 @@
 import { type Command, Option } from 'commander';
 import { profiles } from '../base/profiles/profiles';
-import { type CliContext, CliUsageError } from '../features/command/context';
-import { requireInstalledTool } from '../features/command/installedTool';
-import type { FormatOption } from '../features/command/output';
-import { drillLinter } from '../features/drills/lintDrill';
-import { ReplayGrader } from '../features/exams/grading';
-import { examLinter } from '../features/exams/lintExam';
-import type { LintOptions } from '../features/labs/commands/lint';
-import type { RunOptions } from '../features/labs/commands/run';
-import type { RealOptions } from '../features/labs/commands/runReal';
+import { type CliContext, CliUsageError } from '../features/common/command/context';
+import { requireInstalledTool } from '../features/common/command/installedTool';
+import type { FormatOption } from '../features/common/command/output';
+import { drillLinter } from '../features/course/drills/lint/lintDrill';
+import { ReplayGrader } from '../features/course/exams/grading';
+import { examLinter } from '../features/course/exams/lintExam';
+import type { LintOptions } from '../features/course/labs/commands/lint';
+import type { RunOptions } from '../features/course/labs/commands/run';
+import type { RealOptions } from '../features/course/labs/commands/runReal';
 import { formatOption, invalidValue, refuseUnknownSubcommand, wholeNumber } from './arguments';
 import { example } from './help';
 
@@ -28,7 +28,7 @@ export function addLabCommand(program: Command, context: CliContext): void {
       if (word !== undefined && /^\d+$/.test(word))
         throw new CliUsageError(['{0} (Did you mean {1}?)', ["unknown command '{0}'", word], `start ${word}`]);
       refuseUnknownSubcommand(command);
-      return (await import('../features/labs/commands/start')).overview(context, options);
+      return (await import('../features/course/labs/commands/start')).overview(context, options);
     });
   addLearnerCommands(lab, context);
   addClassCommands(lab, context);
@@ -37,7 +37,7 @@ export function addLabCommand(program: Command, context: CliContext): void {
     .argument('<name>', 'id of the lab and name of its file: lowercase letters, digits and -')
     .description('for authors: create a small example lab that you can edit')
     .addHelpText('after', example('kafka-lab lab new my-lab'))
-    .action(async (name: string) => (await import('../features/labs/commands/new')).createLab(context, name));
+    .action(async (name: string) => (await import('../features/course/labs/commands/new')).createLab(context, name));
   lab
     .command('lint')
     .argument('<file...>', 'labs, drills, their translations, or exams')
@@ -48,7 +48,7 @@ export function addLabCommand(program: Command, context: CliContext): void {
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab lab lint my-lab.md --yes'))
     .action(async (files: readonly string[], options: LintOptions) =>
-      (await import('../features/labs/commands/lint')).lint(context, files, options, drillLinter, examLinter),
+      (await import('../features/course/labs/commands/lint')).lint(context, files, options, drillLinter, examLinter),
     );
   lab
     .command('run')
@@ -74,14 +74,14 @@ export function addLabCommand(program: Command, context: CliContext): void {
       if (options.real === undefined) {
         if (options.kafkaHome !== undefined || options.with !== undefined)
           throw new CliUsageError(['--kafka-home and --with need --real']);
-        return (await import('../features/labs/commands/run')).run(context, file, options);
+        return (await import('../features/course/labs/commands/run')).run(context, file, options);
       }
       const { kafkaHome, update } = options;
       requireInstalledTool('realCluster');
       if (kafkaHome === undefined) throw new CliUsageError(['--real needs --kafka-home, for the official tools']);
       if (update)
         throw new CliUsageError(['--update writes the output of the simulation. You cannot use it with --real']);
-      return (await import('../features/labs/commands/runReal')).runReal(context, file, {
+      return (await import('../features/course/labs/commands/runReal')).runReal(context, file, {
         ...options,
         real: options.real,
         kafkaHome,
@@ -96,7 +96,7 @@ function addLearnerCommands(lab: Command, context: CliContext): void {
       .description(description)
       .addOption(formatOption())
       .addHelpText('after', example(...(examples.length > 0 ? examples : [`kafka-lab lab ${name}`])));
-  const learnerActions = () => import('../features/labs/commands/learnerActions');
+  const learnerActions = () => import('../features/course/labs/commands/learnerActions');
   const language = () =>
     new Option('--lang <language>', 'language of the text, such as ko; default: the locale').argParser((text) => {
       if (!/^[a-z]{2}$/.test(text)) throw invalidValue(['Write two letters, such as ko.']);
@@ -105,7 +105,7 @@ function addLearnerCommands(lab: Command, context: CliContext): void {
   add('list', 'list all labs, and your progress')
     .option('--all', 'on a terminal, list the labs of every track')
     .addOption(language())
-    .action(async (options) => (await import('../features/labs/commands/list')).list(context, options));
+    .action(async (options) => (await import('../features/course/labs/commands/list')).list(context, options));
   add('start', "begin or continue a lab; all commands then use the lab's cluster", 'kafka-lab lab start 1')
     .argument('<lab>', 'number or id from kafka-lab lab list, or a file')
     .addOption(
@@ -123,7 +123,7 @@ function addLearnerCommands(lab: Command, context: CliContext): void {
     .option('--yes', "run the lab's set-up commands without asking")
     .option('--shell', "allow the lab's set-up to run other programs")
     .action(async (name: string, options) =>
-      (await import('../features/labs/commands/start')).start(context, name, options),
+      (await import('../features/course/labs/commands/start')).start(context, name, options),
     );
   add('status', 'show the current step')
     .option('--full', 'on a terminal, also show the sample output and its explanation')
@@ -162,7 +162,7 @@ function addLearnerCommands(lab: Command, context: CliContext): void {
   add('review', 'ask the questions that you missed again, after growing intervals')
     .argument('[answer...]', 'number of a choice, or a value')
     .action(async (words: readonly string[], options: FormatOption) =>
-      (await import('../features/labs/commands/review')).review(context, words, options),
+      (await import('../features/course/labs/commands/review')).review(context, words, options),
     );
   add('quit', 'leave the lab; commands use your own cluster again').action(async (options: FormatOption) =>
     (await learnerActions()).quit(context, options),
@@ -180,9 +180,9 @@ function addClassCommands(lab: Command, context: CliContext): void {
     .option('--out <file>', 'the file to write; default: NAME-LAB.json in this folder')
     .addHelpText('after', example('kafka-lab lab hand-in --name kim', 'kafka-lab lab hand-in --all --name kim'))
     .action(async (name: string | undefined, options) => {
-      if (!options.all) return (await import('../features/labs/commands/handIn')).handIn(context, name, options);
+      if (!options.all) return (await import('../features/course/labs/commands/handIn')).handIn(context, name, options);
       if (name !== undefined) throw new CliUsageError(['name a lab or use --all, but not both']);
-      return (await import('../features/exams/writeHandIn')).handInAll(context, options);
+      return (await import('../features/course/exams/writeHandIn')).handInAll(context, options);
     });
   lab
     .command('report')
@@ -204,7 +204,7 @@ function addClassCommands(lab: Command, context: CliContext): void {
     .option('--drills <folder>', "a folder with your team's drills, to replay their hand-ins")
     .addHelpText('after', example('kafka-lab lab report . --format csv', 'kafka-lab lab report . --out class.csv'))
     .action(async (files: readonly string[], options) =>
-      (await import('../features/labs/commands/report')).report(
+      (await import('../features/course/labs/commands/report')).report(
         context,
         files,
         options,

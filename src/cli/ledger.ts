@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import type { TopicPattern } from '../features/command/topicPattern';
-import { type LedgerOptions, printLedger } from '../features/ledger/ledger';
+import type { CliContext } from '../features/common/command/context';
+import type { TopicPattern } from '../features/common/command/topicPattern';
+import { type LedgerOptions, printLedger } from '../features/views/ledger/ledger';
 import { formatOption, topicPattern } from './arguments';
 import { example } from './help';
 

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
-import { type CliContext, CliUsageError } from '../features/command/context';
-import type { LogOptions } from '../features/logs/logOutput';
+import { type CliContext, CliUsageError } from '../features/common/command/context';
+import type { LogOptions } from '../features/views/logs';
 import { logFiles } from '../sim/nodeLogs/templates';
 import { logLevels } from '../sim/nodeLogs/texts';
 import { formatOption, wholeNumber } from './arguments';
@@ -35,7 +35,7 @@ export function addLogCommand(program: Command, context: CliContext): void {
       ),
     )
     .action(async (id: number | undefined, options: LogOptions) => {
-      const { printLog, writeLogs } = await import('../features/logs/logOutput');
+      const { printLog, writeLogs } = await import('../features/views/logs');
       if (options.dir !== undefined) writeLogs(context, id, options.dir, options);
       else if (id !== undefined) await printLog(context, id, options);
       else throw new CliUsageError(['name a node, such as kafka-lab log 1, or a folder with --dir']);

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import type { FormatOption } from '../features/command/output';
-import { type MetadataLogOptions, printMetadataFiles, printMetadataLog } from '../features/metadata/metadata';
+import type { CliContext } from '../features/common/command/context';
+import type { FormatOption } from '../features/common/command/output';
+import { type MetadataLogOptions, printMetadataFiles, printMetadataLog } from '../features/views/metadata';
 import { formatOption, nodeId, wholeNumber } from './arguments';
 import { example } from './help';
 

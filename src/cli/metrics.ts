@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import type { FormatOption } from '../features/command/output';
-import { printMetrics } from '../features/metrics/printMetrics';
+import type { CliContext } from '../features/common/command/context';
+import type { FormatOption } from '../features/common/command/output';
+import { printMetrics } from '../features/views/metrics/printMetrics';
 import { formatOption, nodeIds } from './arguments';
 import { example } from './help';
 

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import type { FormatOption } from '../features/command/output';
-import { migrateBack, migrateNext, printMigrationStatus } from '../features/migration/migration';
+import type { CliContext } from '../features/common/command/context';
+import type { FormatOption } from '../features/common/command/output';
+import { migrateBack, migrateNext, printMigrationStatus } from '../features/operations/migration';
 import { formatOption } from './arguments';
 import { example } from './help';
 

@@ -1,17 +1,23 @@
 import { type Command, Option } from 'commander';
-import type { CliContext } from '../features/command/context';
-import type { FormatOption } from '../features/command/output';
-import { printNoticeForNodes } from '../features/explain/notices';
-import { type AfterOption, runLater } from '../features/faults/schedule';
-import { listNodes } from '../features/nodes/listNodes';
+import { printNoticeForNodes } from '../features/advice/explain/hints/notices';
+import type { CliContext } from '../features/common/command/context';
+import type { FormatOption } from '../features/common/command/output';
+import { type AfterOption, runLater } from '../features/operations/faults/schedule';
+import { listNodes } from '../features/operations/nodes/listNodes';
 import {
   type AddOptions,
   addNewBroker,
   addNewController,
   printNodeConfig,
   removeBrokers,
-} from '../features/nodes/membership';
-import { killNodes, type StartOption, startNodes, stopNodes, type WaitOption } from '../features/nodes/processes';
+} from '../features/operations/nodes/membership';
+import {
+  killNodes,
+  type StartOption,
+  startNodes,
+  stopNodes,
+  type WaitOption,
+} from '../features/operations/nodes/processes';
 import type { Role } from '../sim/operations/operation';
 import { afterOption, formatOption, invalidValue, keyValue, nodeId, nodeIds } from './arguments';
 import { example } from './help';

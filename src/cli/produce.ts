@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { printNoticeForClients } from '../features/explain/notices';
-import { type ProduceOptions, produceRecords, warnOfTransactionOptions } from '../features/produce/produce';
+import { printNoticeForClients } from '../features/advice/explain/hints/notices';
+import type { CliContext } from '../features/common/command/context';
+import { type ProduceOptions, produceRecords, warnOfTransactionOptions } from '../features/operations/produce';
 import { wholeNumber } from './arguments';
 import { example } from './help';
 

@@ -1,13 +1,13 @@
 import { type Command, Option } from 'commander';
-import type { CliContext } from '../features/command/context';
-import type { ReassignOptions } from '../features/rehearse/reassign';
+import type { ReassignOptions } from '../features/advice/rehearse/reassign';
 import {
   type LossOptions,
   type RehearseOptions,
   rehearseLoss,
   rehearseReassignment,
   rehearseRestart,
-} from '../features/rehearse/rehearse';
+} from '../features/advice/rehearse/rehearse';
+import type { CliContext } from '../features/common/command/context';
 import { formatOption, nodeIds, wholeNumber } from './arguments';
 import { example } from './help';
 

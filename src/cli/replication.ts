@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import type { TopicPartition } from '../base/protocol/topicPartition';
-import type { CliContext } from '../features/command/context';
-import type { FormatOption } from '../features/command/output';
-import { setReplicationMode, showReplication } from '../features/replication/replication';
+import type { CliContext } from '../features/common/command/context';
+import type { FormatOption } from '../features/common/command/output';
+import { setReplicationMode, showReplication } from '../features/views/replication';
 import { formatOption, partitionName } from './arguments';
 import { example } from './help';
 

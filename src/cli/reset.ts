@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { resetToStart } from '../features/snapshots/reset';
+import type { CliContext } from '../features/common/command/context';
+import { resetToStart } from '../features/operations/snapshots/reset';
 import { example } from './help';
 
 /** `kafka-lab reset`: restores the cluster as it was after `init` or `import`. */

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { type ServeOptions, serveCluster } from '../features/serve/serve';
+import type { CliContext } from '../features/common/command/context';
+import { type ServeOptions, serveCluster } from '../features/waysIn/serve/serve';
 import { clockModes } from '../sim/model/time';
 import { portNumber } from './arguments';
 import { example } from './help';

@@ -1,10 +1,10 @@
 import { type Command, Option } from 'commander';
 import { profiles } from '../base/profiles/profiles';
-import { type CliContext, CliUsageError } from '../features/command/context';
-import { drillLinks } from '../features/drillLinks/drillLinks';
-import { maxLevel } from '../features/drills/scenario';
-import { type OpenOptions, open } from '../features/share/open';
-import { type ShareOptions, share } from '../features/share/share';
+import { type CliContext, CliUsageError } from '../features/common/command/context';
+import { drillLinks } from '../features/course/drillLinks';
+import { maxLevel } from '../features/course/drills/incident/scenario';
+import { type OpenOptions, open } from '../features/course/share/open';
+import { type ShareOptions, share } from '../features/course/share/share';
 import { wholeNumber } from './arguments';
 import { example } from './help';
 

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { runScriptFile, runShell } from '../features/shell/shell';
+import type { CliContext } from '../features/common/command/context';
+import { runScriptFile, runShell } from '../features/waysIn/shell/shell';
 import { cliHelp } from './completion';
 import { example } from './help';
 

@@ -1,7 +1,12 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import type { FormatOption } from '../features/command/output';
-import { listSnapshots, removeSnapshot, returnToSnapshot, takeSnapshot } from '../features/snapshots/snapshots';
+import type { CliContext } from '../features/common/command/context';
+import type { FormatOption } from '../features/common/command/output';
+import {
+  listSnapshots,
+  removeSnapshot,
+  returnToSnapshot,
+  takeSnapshot,
+} from '../features/operations/snapshots/snapshots';
 import { isSnapshotName } from '../storage/files/snapshots';
 import { formatOption, invalidValue } from './arguments';
 import { example } from './help';

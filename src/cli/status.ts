@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { NoEffectTable } from '../features/explain/noEffect';
-import { printStatus, type StatusOptions } from '../features/overview/status';
+import { NoEffectTable } from '../features/advice/explain/glossary/noEffect';
+import type { CliContext } from '../features/common/command/context';
+import { printStatus, type StatusOptions } from '../features/views/status/status';
 import { formatOption, topicPattern } from './arguments';
 import { example } from './help';
 

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { printTimeline, type TimelineOptions } from '../features/web/printTimeline';
+import type { CliContext } from '../features/common/command/context';
+import { printTimeline, type TimelineOptions } from '../features/views/picture/printTimeline';
 import { topicPattern } from './arguments';
 import { example } from './help';
 

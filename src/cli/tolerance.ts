@@ -1,8 +1,8 @@
 import { type Command, Option } from 'commander';
 import { defaultProfileId, profiles } from '../base/profiles/profiles';
-import { type CliContext, CliUsageError } from '../features/command/context';
-import { type AwaitedAcks, failureKinds, goals } from '../features/tolerance/terms';
-import type { ToleranceOptions } from '../features/tolerance/tolerance';
+import { type AwaitedAcks, failureKinds, goals } from '../features/advice/tolerance/terms';
+import type { ToleranceOptions } from '../features/advice/tolerance/tolerance';
+import { type CliContext, CliUsageError } from '../features/common/command/context';
 import { maxBrokers, maxControllers } from '../sim/cluster/newNodes';
 import { formatOption, invalidValue, keyValue, wholeNumber } from './arguments';
 import { example } from './help';
@@ -83,7 +83,7 @@ export function addToleranceCommand(program: Command, context: CliContext): void
           given.long!,
           name,
         ]);
-      const { showTolerance } = await import('../features/tolerance/tolerance');
+      const { showTolerance } = await import('../features/advice/tolerance/tolerance');
       await showTolerance(context, name, { ...options, hasSettings: given !== undefined });
     });
 }

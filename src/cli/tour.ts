@@ -1,8 +1,8 @@
 import { type Command, Option } from 'commander';
 import type { ProfileId } from '../base/profiles/profile';
 import { defaultProfileId, profiles } from '../base/profiles/profiles';
-import type { CliContext } from '../features/command/context';
-import { runTour } from '../features/tour/tour';
+import type { CliContext } from '../features/common/command/context';
+import { runTour } from '../features/course/tour/tour';
 import { example } from './help';
 
 /** `kafka-lab tour`: a first lesson that runs automatically, on a temporary cluster. */

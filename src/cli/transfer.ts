@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { exportToFile, type ForceOption, importFromFile } from '../features/snapshots/transfer';
+import type { CliContext } from '../features/common/command/context';
+import { exportToFile, type ForceOption, importFromFile } from '../features/operations/snapshots/transfer';
 import { example } from './help';
 
 /** `kafka-lab export`: writes the cluster, or the active lab, to one file. */

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { redoCommands, undoCommands } from '../features/undo/undo';
+import type { CliContext } from '../features/common/command/context';
+import { redoCommands, undoCommands } from '../features/operations/undo';
 import { wholeNumber } from './arguments';
 import { example } from './help';
 

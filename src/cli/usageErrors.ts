@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import type { Sentence } from '../base/text/korean/sentences';
 import type { Phrase } from '../base/text/phrase';
-import type { CliContext } from '../features/command/context';
-import { suggestedServerHere } from '../features/command/suggestedServer';
+import type { CliContext } from '../features/common/command/context';
+import { suggestedServerHere } from '../features/common/command/suggestedServer';
 import { toolNames } from '../kafka/tools/registry';
 
 const maxSuggestions = 3;

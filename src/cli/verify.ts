@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import type { FormatOption } from '../features/command/output';
-import { verifyCluster } from '../features/verify/verify';
+import type { CliContext } from '../features/common/command/context';
+import type { FormatOption } from '../features/common/command/output';
+import { verifyCluster } from '../features/views/verify';
 import { formatOption } from './arguments';
 import { example } from './help';
 

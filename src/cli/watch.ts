@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { watchCluster } from '../features/watch/watch';
+import type { CliContext } from '../features/common/command/context';
+import { watchCluster } from '../features/views/watch/watch';
 import { example } from './help';
 
 /** `kafka-lab watch`: shows the cluster on the whole screen, and follows its changes. */

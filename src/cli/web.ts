@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { requireInstalledTool } from '../features/command/installedTool';
-import { printOtherFolders } from '../features/command/noCluster';
-import type { TopicPattern } from '../features/command/topicPattern';
+import type { CliContext } from '../features/common/command/context';
+import { requireInstalledTool } from '../features/common/command/installedTool';
+import { printOtherFolders } from '../features/common/command/noCluster';
+import type { TopicPattern } from '../features/common/command/topicPattern';
 import { portNumber, topicPattern } from './arguments';
 import { example } from './help';
 
@@ -24,7 +24,7 @@ export function addWebCommand(program: Command, context: CliContext): void {
     .action(async ({ topic, ...options }: WebOptions) => {
       requireInstalledTool('web');
       printOtherFolders(context);
-      const { servePage } = await import('../features/web/serve');
+      const { servePage } = await import('../features/views/picture/serve');
       await servePage(context, { ...options, ...(topic && { hasTopic: topic.matches }) });
     });
 }

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import type { CliContext } from '../features/command/context';
-import { runFault } from '../features/faults/faults';
-import type { AfterOption } from '../features/faults/schedule';
+import type { CliContext } from '../features/common/command/context';
+import { runFault } from '../features/operations/faults/faults';
+import type { AfterOption } from '../features/operations/faults/schedule';
 import { afterOption } from './arguments';
 import { example } from './help';
 

@@ -13,18 +13,18 @@ export const distantTests: Readonly<Record<string, readonly string[]>> = {
   'src/kafka/': ['test/kafka/', 'test/conformance/'],
   'src/features/': ['test/released/'],
   'src/cli/': ['test/docs/commandsPage', 'test/released/'],
-  'fixtures/drills/': ['test/features/drills/'],
-  'fixtures/exams/': ['test/features/exams/'],
-  'fixtures/explain/': ['test/features/explain/'],
-  'fixtures/labs/': ['test/features/labs/', 'test/features/labs/labs.full.test.ts', 'test/process/tour'],
+  'fixtures/drills/': ['test/features/course/drills/'],
+  'fixtures/exams/': ['test/features/course/exams/'],
+  'fixtures/explain/': ['test/features/advice/explain/'],
+  'fixtures/labs/': ['test/features/course/labs/', 'test/features/course/labs/labs.full.test.ts', 'test/process/tour'],
   'fixtures/logs/': ['test/sim/nodeLogs/'],
   'fixtures/transcripts/': [
     'test/conformance/',
     'test/oracle/',
     'test/kafka/parsing/',
     'test/sim/cluster/configs/',
-    'test/features/like/',
-    'test/features/explain/realLines',
+    'test/features/otherClusters/copies/',
+    'test/features/advice/explain/logLines/realLines',
   ],
   'docs/': ['test/docs/'],
   'docs/guide/': ['test/docs/examples.full.test.ts'],
@@ -57,7 +57,9 @@ const testsBeginningWith = (start: string): string[] => allTests.filter((test) =
 /** The tests of the nearest folder that has some. The tests of one feature say nothing about another. */
 function testsBeside(path: string): string[] {
   const folder = dirname(path.replace(/^src\//, 'test/'));
-  if (!folder.startsWith('test/') || folder === 'test/features') return [];
+  // The parts of a feature are also tested through the feature's commands.
+  if (/^test\/features\/\w+\/\w+\//.test(folder)) return testsBeside(folder);
+  if (!folder.startsWith('test/') || /^test\/features(?:\/\w+)?$/.test(folder)) return [];
   const tests = testsBeginningWith(`${folder}/`);
   return tests.length > 0 ? tests : testsBeside(folder);
 }

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { cli } from '../../src/cli/cli';
-import type { CliContext } from '../../src/features/command/context';
+import type { CliContext } from '../../src/features/common/command/context';
 
 /** Runs kafka-lab in this process to get the help text of a command, such as "broker stop". */
 export async function help(command: string, language = 'en'): Promise<string> {

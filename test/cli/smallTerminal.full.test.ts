@@ -6,7 +6,7 @@ import { displayWidth } from '../../src/base/text/columns';
 import { markdownLines } from '../../src/base/text/markdownLines';
 import { loadPaint } from '../../src/base/text/paint';
 import { fittedOutput } from '../../src/base/text/tabs';
-import { labsFolder } from '../features/labs/builtInLabs';
+import { labsFolder } from '../features/course/labs/builtInLabs';
 import { hasScript } from '../machine';
 import { Sandbox } from '../process/sandbox';
 import { namesIn } from '../projectFiles';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { maskOutput } from '../../src/features/labs/masks/masks';
-import { RandomIds } from '../../src/features/labs/masks/randomIds';
+import { maskOutput } from '../../src/features/course/labs/masks/masks';
+import { RandomIds } from '../../src/features/course/labs/masks/randomIds';
 import { chanceAnswers } from './chance';
 import { isSkipped } from './compare';
 import { commandsOf, readTranscript, recordings } from './transcript';

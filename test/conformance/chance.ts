@@ -2,7 +2,7 @@ import type { ProfileId } from '../../src/base/profiles/profile';
 
 /**
  * A part of a real tool's output that depends on chance, so the comparison with kafka-lab ignores it. It applies only
- * to the listed recordings. src/features/labs/masks has the rules that apply to all recordings.
+ * to the listed recordings. src/features/course/labs/masks has the rules that apply to all recordings.
  */
 export interface ChanceAnswer {
   /** Describes the random part. "the same" refers to the previous entry. */

@@ -1,7 +1,7 @@
-import { condense, isCause } from '../../src/features/labs/masks/condense';
-import { maskOutput } from '../../src/features/labs/masks/masks';
-import { topicsPlacedAtRandom } from '../../src/features/labs/masks/placedAtRandom';
-import { RandomIds } from '../../src/features/labs/masks/randomIds';
+import { condense, isCause } from '../../src/features/course/labs/masks/condense';
+import { maskOutput } from '../../src/features/course/labs/masks/masks';
+import { topicsPlacedAtRandom } from '../../src/features/course/labs/masks/placedAtRandom';
+import { RandomIds } from '../../src/features/course/labs/masks/randomIds';
 import { type ChanceAnswer, chanceAnswers } from './chance';
 import { withEachWarningOnce } from './connectionWarnings';
 import { type Command, commandsOf, type Transcript } from './transcript';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { condense } from '../../src/features/labs/masks/condense';
+import { condense } from '../../src/features/course/labs/masks/condense';
 import { commandsOf, readTranscript, recordings } from './transcript';
 
 test('condensing removes stack frames, the descriptions in usage texts, and repeated warnings', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { User } from '../features/share/user';
+import { User } from '../features/course/share/user';
 import { tokensOf } from './pageExamples';
 
 const table = tokensOf('README.ko.md').find(({ header }) => header?.[0].text === '주제');

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { korean } from '../../src/base/text/korean/sentences';
 import { needsMoreLines } from '../../src/base/text/typedWords';
-import { parseConsoleEntries } from '../../src/features/labs/consoleText';
+import { parseConsoleEntries } from '../../src/features/course/labs/format/consoleText';
 import { help, helps } from '../cli/helpTexts';
 import { hasGnuShell, hasZsh } from '../machine';
 import { projectFolder } from '../process/sandbox';

@@ -25,10 +25,10 @@ export const targets: Readonly<Record<string, readonly string[]>> = {
     'storage/store/lostRecords.ts',
     'storage/store/recordFates.ts',
   ],
-  reasons: ['features/labs/checks/reasons.ts'],
+  reasons: ['features/common/checks/reasons.ts'],
   consumer: ['kafka/clients/consumer/classicMembership.ts'],
-  search: ['features/tolerance/'],
-  explain: ['features/explain/'],
+  search: ['features/advice/tolerance/'],
+  explain: ['features/advice/explain/'],
   sessions: ['sim/cluster/kraft/sessions.ts', 'sim/cluster/zookeeper/sessions.ts', 'sim/cluster/kraft/quorum.ts'],
   reassignments: ['sim/cluster/kraft/reassignment.ts', 'sim/cluster/zookeeper/reassignment.ts'],
   tools: [
@@ -56,7 +56,10 @@ export const targets: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** These files of the targets only put a result into words. */
-export const excludedFiles = ['features/tolerance/report/report.ts', 'features/tolerance/script/story.ts'];
+export const excludedFiles = [
+  'features/advice/tolerance/report/report.ts',
+  'features/advice/tolerance/script/story.ts',
+];
 
 /** An emptied string is mostly a changed message, and no wrong decision. */
 export const excludedMutators = ['StringLiteral'];
@@ -70,22 +73,22 @@ export const nearestTests = [
   'test/sim/model/',
   'test/kafka/parsing/wrongArguments',
   'test/kafka/tools/reassign-partitions/',
-  'test/features/tolerance/answer',
+  'test/features/advice/tolerance/answer',
   'test/kafka/clients/scenarios',
-  'test/features/tolerance/scenarios',
+  'test/features/advice/tolerance/scenarios',
   'test/sim/scenarios',
   'test/sim/cluster/scenarios',
-  'test/features/explain/scenarios',
-  'test/features/explain/terminal.full',
-  'test/features/explain/',
-  'test/features/tolerance/command',
+  'test/features/advice/explain/scenarios',
+  'test/features/advice/explain/terminal.full',
+  'test/features/advice/explain/',
+  'test/features/advice/tolerance/command',
   'test/sim/log/',
   'test/sim/cluster/',
   'test/sim/broker/',
   'test/storage/store/',
   'test/kafka/clients/',
-  'test/features/labs/checks',
-  'test/features/tolerance/',
+  'test/features/common/checks/checks',
+  'test/features/advice/tolerance/',
   'test/conformance/replay',
   'test/conformance/generated',
   'test/sim/',

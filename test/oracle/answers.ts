@@ -3,16 +3,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ProfileId } from '../../src/base/profiles/profile';
 import { profiles } from '../../src/base/profiles/profiles';
-import { converse } from '../features/wire/conversation';
-import { questions } from '../features/wire/questions';
-import { RawClient } from '../features/wire/served';
+import { converse } from '../features/common/wire/conversation';
+import { questions } from '../features/common/wire/questions';
+import { RawClient } from '../features/common/wire/served';
 import { RealCluster } from './cluster';
 import { releaseOf } from './release';
 
 const usage = `npm run real -- answers PROFILE
 
-Starts a real cluster, sends it the requests of test/features/wire/questions.ts, and writes its answers into
-test/features/wire/answers/PROFILE.txt. PROFILE is one of ${Object.keys(profiles).join(', ')}.`;
+Starts a real cluster, sends it the requests of test/features/common/wire/questions.ts, and writes its answers into
+test/features/common/wire/answers/PROFILE.txt. PROFILE is one of ${Object.keys(profiles).join(', ')}.`;
 
 /** The time that the brokers get to learn of a change, ms. */
 const propagationMs = 400;
@@ -35,7 +35,7 @@ try {
     propagationMs,
   );
   const text = exchanges.map(({ question, answer }) => `${question}\n  ${answer}\n`).join('');
-  writeFileSync(join(import.meta.dirname, '..', 'features', 'wire', 'answers', `${profile}.txt`), text);
+  writeFileSync(join(import.meta.dirname, '..', 'features', 'common', 'wire', 'answers', `${profile}.txt`), text);
   console.log(`${profile}: ${exchanges.length} answers`);
 } finally {
   await cluster.close();

@@ -5,7 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { ProfileId } from '../../src/base/profiles/profile';
 import { profiles } from '../../src/base/profiles/profiles';
-import { isNeverCopied } from '../../src/features/like/plan';
+import { isNeverCopied } from '../../src/features/otherClusters/copies/plan';
 import { makeStores, storePassword } from './clientStores';
 import { RealCluster } from './cluster';
 import { releaseOf } from './release';

@@ -6,7 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { ProfileId } from '../../src/base/profiles/profile';
 import { profiles } from '../../src/base/profiles/profiles';
-import { condense } from '../../src/features/labs/masks/condense';
+import { condense } from '../../src/features/course/labs/masks/condense';
 import { differencesBetween } from '../conformance/compare';
 import { parseTranscript, readTranscript } from '../conformance/transcript';
 import { BrokerLines, hasPlaces, layOutPlaces } from './clientPlaces';

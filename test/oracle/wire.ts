@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { enumerations } from '../../src/base/protocol/definition';
 import type { Field, Versions } from '../../src/base/protocol/schema';
-import { type Message, messages } from '../../src/features/wire/messages';
+import { type Message, messages } from '../../src/features/common/wire/messages';
 
 /*
  * npm run real -- check-wire kafka-clients-3.9.2.jar ...: compares src/base/protocol/messages with the

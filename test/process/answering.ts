@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Worker } from 'node:worker_threads';
 import { answerCall } from '../../src/commands';
-import { stepListeners } from '../../src/features/labs/verifyLab';
+import { stepListeners } from '../../src/features/course/labs/running/verifyLab';
 import { useHost } from '../../src/host/host';
 import { nodeHost } from '../../src/host/node/nodeHost';
 // biome-ignore lint/correctness/noUnresolvedImports: Biome does not see the exports of CommonJS.

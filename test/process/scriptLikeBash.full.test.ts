@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { freePortOffset } from '../features/wire/served';
+import { freePortOffset } from '../features/common/wire/served';
 import { Sandbox } from './sandbox';
 
 const servers = '--bootstrap-server localhost:9092';

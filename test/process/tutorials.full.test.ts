@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { shellQuote } from '../../src/base/text/shell';
-import { whyNoNamespace } from '../features/wire/namespace';
+import { whyNoNamespace } from '../features/common/wire/namespace';
 import { hasScript } from '../machine';
 import { Sandbox } from './sandbox';
 

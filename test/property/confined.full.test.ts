@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { fragmentOf, readLink } from '../../src/features/share/linkText';
+import { fragmentOf, readLink } from '../../src/features/course/share/linkText';
 import { isLong, printFigure } from '../long';
 import { canTrace } from '../machine';
 import { seed } from '../seed';

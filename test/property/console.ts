@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { toBytes } from '../../src/base/bytes';
 import { cliContext, runCaptured } from '../../src/commands';
-import type { CliContext } from '../../src/features/command/context';
+import type { CliContext } from '../../src/features/common/command/context';
 import { readFileFromDisk } from '../../src/host/files/wholeText';
 import type { CommandState } from '../../src/host/interfaces/processes';
 import { innerCommandState, runWithState } from '../../src/host/process/commandState';

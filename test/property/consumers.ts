@@ -2,7 +2,7 @@ import type { ProfileId } from '../../src/base/profiles/profile';
 import { decodeAssignment } from '../../src/base/protocol/consumerProtocol';
 import { BatchBuilder } from '../../src/base/protocol/records';
 import type { TopicPartition } from '../../src/base/protocol/topicPartition';
-import { commandEnvironment } from '../../src/features/command/commandEnvironment';
+import { commandEnvironment } from '../../src/features/common/command/commandEnvironment';
 import { ConsumerClient } from '../../src/kafka/clients/consumer/consumerClient';
 import { orThrow } from '../../src/kafka/tools/thrown';
 import { findGroup } from '../../src/sim/coordinators/groups';

@@ -1,5 +1,5 @@
 import { LimitReached } from '../../src/base/jvm/limit';
-import { reachableCluster } from '../../src/features/command/commandEnvironment';
+import { reachableCluster } from '../../src/features/common/command/commandEnvironment';
 import { wholeInputReader } from '../../src/host/terminal/streams';
 import { missingToolMessage, tools } from '../../src/kafka/tools/registry';
 import type { ToolContext } from '../../src/kafka/tools/tool';

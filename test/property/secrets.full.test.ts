@@ -2,10 +2,10 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { framed } from '../../src/features/share/linkText';
-import { ShellHistory } from '../../src/features/shell/shellHistory';
+import { framed } from '../../src/features/course/share/linkText';
+import { ShellHistory } from '../../src/storage/files/shellHistory';
 import { helps } from '../cli/helpTexts';
-import { server, User } from '../features/share/user';
+import { server, User } from '../features/course/share/user';
 import { isLong, printFigure } from '../long';
 import { testedProfiles } from '../testedProfiles';
 import { Markers } from './secretsSearch';
@@ -72,7 +72,8 @@ test('the test knows every option of kafka-lab that takes a setting or a file', 
   );
   const planted = ['init --broker-config', 'init --like', 'broker start --broker-config', 'broker add --properties'];
   planted.push('tolerance --broker-config', 'tolerance --config');
-  // These have no settings, or need a real broker. test/features/compose/init.test.ts plants those of a compose file.
+  // These have no settings, or need a real broker. test/features/otherClusters/compose/init.test.ts plants those of a
+  // compose file.
   const others = /--(?:out|svg|html|exam|from)$|^init --(?:command-config|compose)$/;
   expect(options.filter((option) => !others.test(option)).sort()).toEqual(planted.sort());
 });

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { tools } from '../../src/kafka/tools/registry';
-import { server, type User } from '../features/share/user';
+import { server, type User } from '../features/course/share/user';
 import { isLong } from '../long';
 import { seed } from '../seed';
 import type { Markers } from './secretsSearch';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { commandEnvironment } from '../../src/features/command/commandEnvironment';
+import { commandEnvironment } from '../../src/features/common/command/commandEnvironment';
 import { ProducerClient } from '../../src/kafka/clients/producer/producerClient';
 import { orThrow } from '../../src/kafka/tools/thrown';
 import type { ClusterSession } from '../../src/storage/sessions/clusterSession';

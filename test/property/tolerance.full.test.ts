@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { profiles } from '../../src/base/profiles/profiles';
-import { isHealthy } from '../../src/features/tolerance/model/shape';
-import { cellFor, createOrders } from '../features/tolerance/numbers';
+import { isHealthy } from '../../src/features/advice/tolerance/model/shape';
+import { cellFor, createOrders } from '../features/advice/tolerance/numbers';
 import { isLong, printFigure } from '../long';
 import { seed } from '../seed';
 import { Console } from './console';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { server } from '../features/tolerance/numbers';
+import { server } from '../features/advice/tolerance/numbers';
 import { printFigure } from '../long';
 import { Console } from './console';
 

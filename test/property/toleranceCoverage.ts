@@ -1,11 +1,11 @@
-import { presentStates } from '../../src/features/tolerance/model/presentStates';
-import { withoutRacks } from '../../src/features/tolerance/model/shape';
-import type { SmallCluster } from '../../src/features/tolerance/model/smallCluster';
-import { smallControllerOf } from '../../src/features/tolerance/model/smallControllers';
-import type { Transition } from '../../src/features/tolerance/model/transitions';
-import { explore } from '../../src/features/tolerance/search/search';
+import { presentStates } from '../../src/features/advice/tolerance/model/presentStates';
+import { withoutRacks } from '../../src/features/advice/tolerance/model/shape';
+import type { SmallCluster } from '../../src/features/advice/tolerance/model/smallCluster';
+import { smallControllerOf } from '../../src/features/advice/tolerance/model/smallControllers';
+import type { Transition } from '../../src/features/advice/tolerance/model/transitions';
+import { explore } from '../../src/features/advice/tolerance/search/search';
 import { SeededRandom } from '../../src/storage/sessions/seededRandom';
-import { groupsOf } from '../features/tolerance/numbers';
+import { groupsOf } from '../features/advice/tolerance/numbers';
 import type { Console } from './console';
 import { rolesText, type Sight, SmallSteps } from './smallSteps';
 

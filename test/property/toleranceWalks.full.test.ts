@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { hasTimer } from '../../src/features/tolerance/script/timeline';
-import { cellFor, createOrders } from '../features/tolerance/numbers';
+import { hasTimer } from '../../src/features/advice/tolerance/script/timeline';
+import { cellFor, createOrders } from '../features/advice/tolerance/numbers';
 import { isLong } from '../long';
 import { Console } from './console';
 import { findAccident, findUncoveredState, reachedBySearch } from './toleranceCoverage';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { User } from '../features/share/user';
+import { User } from '../features/course/share/user';
 
 const lines = readFileSync(join(import.meta.dirname, 'grades.jsonl'), 'utf8')
   .trim()

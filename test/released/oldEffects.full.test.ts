@@ -2,12 +2,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { type OldEffect, oldEffects, releaseHad, releaseOf, thisRelease } from '../../src/base/oldEffects';
-import type { ClusterLink } from '../../src/features/share/link';
-import { fragmentOf, readLink } from '../../src/features/share/linkText';
-import { placeNameOf } from '../../src/features/share/places';
+import type { ClusterLink } from '../../src/features/course/share/link';
+import { fragmentOf, readLink } from '../../src/features/course/share/linkText';
+import { placeNameOf } from '../../src/features/course/share/places';
 import { openStore } from '../../src/storage/store/sqliteStore';
-import { terminalFolder } from '../features/explain/terminalFolder';
-import { server, User } from '../features/share/user';
+import { terminalFolder } from '../features/advice/explain/terminalFolder';
+import { server, User } from '../features/course/share/user';
 import { planText } from '../property/commands';
 import { runnerOfRelease } from './runners';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { User } from '../features/share/user';
+import { User } from '../features/course/share/user';
 import { isLong, printFigure } from '../long';
 import { planText, type Step, walks } from '../property/commands';
 import { runnerOfRelease } from './runners';

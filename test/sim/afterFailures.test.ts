@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { User } from '../features/share/user';
+import { User } from '../features/course/share/user';
 
 const servers = '--bootstrap-server localhost:9092,localhost:9093,localhost:9094';
 const smallTopics =

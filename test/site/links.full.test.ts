@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
-import { server, User } from '../features/share/user';
+import { server, User } from '../features/course/share/user';
 import { accessibilityProblems } from './accessibility';
 import { browserPath, runInEngine, SiteBrowser } from './browser';
 import { SiteTerminal } from './terminal';

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { pictureFlaws } from '../features/web/pictureFlaws';
+import { pictureFlaws } from '../features/views/picture/pictureFlaws';
 import { browserPath, openTab, runInEngine, SiteBrowser } from './browser';
 import { SiteTerminal } from './terminal';
 

@@ -11,10 +11,10 @@ test('the commands need nothing of Node, and use socket files only after require
     inputs[file]!.imports.some(({ path }) => isSocketFile(join(projectFolder, path))),
   );
   expect(importers.sort()).toEqual([
-    'src/features/labs/real/brokerRequests.ts',
-    'src/features/like/original.ts',
-    'src/features/serve/serve.ts',
-    'src/features/serve/wireServer.ts',
-    'src/features/web/serve.ts',
+    'src/features/course/labs/real/brokerRequests.ts',
+    'src/features/otherClusters/copies/original.ts',
+    'src/features/waysIn/serve/serve.ts',
+    'src/features/waysIn/serve/wireServer.ts',
+    'src/features/views/picture/serve.ts',
   ]);
 });

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { portableCommand } from '../../src/base/text/portableCommand';
 import { splitShellWords } from '../../src/base/text/typedWords';
-import { parseConsoleEntries } from '../../src/features/labs/consoleText';
+import { parseConsoleEntries } from '../../src/features/course/labs/format/consoleText';
 import { namesIn } from '../projectFiles';
 import { type Computer, packageFolder } from './computer';
 import { test } from './harness';

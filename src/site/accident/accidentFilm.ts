@@ -1,15 +1,15 @@
 import type { Phrase, Translator } from '../../base/text/phrase';
-import type { CliContext } from '../../features/command/context';
-import { userTranslator } from '../../features/command/language';
-import { type ToldAccident, toldAccident } from '../../features/tolerance/report/toldAccident';
-import { withTrial } from '../../features/tolerance/script/trial';
-import { readSubject } from '../../features/tolerance/survey/subject';
-import type { FailureKind } from '../../features/tolerance/terms';
-import { findAccident } from '../../features/tolerance/tolerance';
-import { Film, type FilmPart, type Frame } from '../../features/web/film';
-import { describePartition } from '../../features/web/page/descriptions';
-import type { ScenePartition } from '../../features/web/scene';
-import { logOf, nameOf, type Step, withTruncations } from '../../features/web/step';
+import { type ToldAccident, toldAccident } from '../../features/advice/tolerance/report/toldAccident';
+import { withTrial } from '../../features/advice/tolerance/script/trial';
+import { readSubject } from '../../features/advice/tolerance/survey/subject';
+import type { FailureKind } from '../../features/advice/tolerance/terms';
+import { findAccident } from '../../features/advice/tolerance/tolerance';
+import type { CliContext } from '../../features/common/command/context';
+import { userTranslator } from '../../features/common/command/language';
+import { Film, type FilmPart, type Frame } from '../../features/views/picture/film';
+import { describePartition } from '../../features/views/picture/page/descriptions';
+import type { ScenePartition } from '../../features/views/picture/scene';
+import { logOf, nameOf, type Step, withTruncations } from '../../features/views/picture/step';
 import { LogTail } from '../../sim/nodeLogs/logTail';
 
 /** Without a kind, it is the shortest accident of any kind. */

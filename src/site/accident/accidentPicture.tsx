@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { ClusterPicture } from '../../features/web/page/clusterPicture';
-import { wholeFilm } from '../../features/web/page/story';
+import { ClusterPicture } from '../../features/views/picture/page/clusterPicture';
+import { wholeFilm } from '../../features/views/picture/page/story';
 import { translate } from '../page/preferences';
 import { Problem } from '../page/problem';
 import './accident.css';

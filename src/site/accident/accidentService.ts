@@ -1,7 +1,7 @@
 import type { Result } from '../../base/result';
 import { type Phrase, PhraseError, verbatim } from '../../base/text/phrase';
-import type { CliContext } from '../../features/command/context';
-import type { FailureKind } from '../../features/tolerance/terms';
+import type { FailureKind } from '../../features/advice/tolerance/terms';
+import type { CliContext } from '../../features/common/command/context';
 import { asCommand, type Place } from '../worker/serviceCommand';
 import type { AccidentFilm, AccidentRequest } from './accidentFilm';
 

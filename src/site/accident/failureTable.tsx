@@ -1,5 +1,5 @@
 import type { Message } from '../../base/text/phrase';
-import type { FailureKind } from '../../features/tolerance/terms';
+import type { FailureKind } from '../../features/advice/tolerance/terms';
 import { Command } from '../lesson/commands';
 import { CourseCard } from '../lesson/course';
 import { CloseButton } from '../page/dialog';

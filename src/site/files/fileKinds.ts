@@ -1,10 +1,10 @@
 import { normalizedText } from '../../base/text/textEncoding';
-import { isDrillText } from '../../features/drills/readDrill';
-import { replayedKinds } from '../../features/exams/handIn';
-import { splitFrontMatter } from '../../features/labs/frontMatter';
-import { handInKind } from '../../features/labs/handIn';
-import { mayBePackedLab } from '../../features/labs/packedLab';
-import { languageOf } from '../../features/labs/translation';
+import { isDrillText } from '../../features/course/drills/format/readDrill';
+import { replayedKinds } from '../../features/course/exams/handIn';
+import { mayBePackedLab } from '../../features/course/labs/attempt/packedLab';
+import { splitFrontMatter } from '../../features/course/labs/format/frontMatter';
+import { languageOf } from '../../features/course/labs/format/translation';
+import { handInKind } from '../../features/course/labs/handIns/handIn';
 import { firstBytes, isClusterFile } from '../../storage/store/clusterFile';
 import { isComposeText } from '../paste/composeText';
 import { isDescribeOutput } from '../paste/describeOutput';

@@ -3,7 +3,7 @@ import type { Result } from '../../base/result';
 import { type Phrase, PhraseError } from '../../base/text/phrase';
 import { rewrittenText } from '../../base/text/rewrittenText';
 import { decodedText, encodingMessage, isUnicodeText } from '../../base/text/textEncoding';
-import { rewriteFile } from '../../features/command/rewriteFile';
+import { rewriteFile } from '../../features/common/command/rewriteFile';
 import { homeFolder } from '../../host/browser/browserHost';
 import { withFileErrors } from '../../host/files/fileErrors';
 import { inScratchFolder } from '../../host/files/scratchFolder';

@@ -1,11 +1,11 @@
-import { isGuess } from '../../features/labs/answers';
-import { withoutBackticksAndFullStop } from '../../features/labs/commands/askLearner';
-import { blockFor, type Part, type Question, questionsOf } from '../../features/labs/lab';
-import type { LabAttempt } from '../../features/labs/labAttempt';
-import { textIfUsable } from '../../features/labs/labCatalog';
-import { dueCards } from '../../features/labs/review';
-import { outcomeOf } from '../../features/labs/score';
-import { StepCommands } from '../../features/labs/verdict/stepCommands';
+import { isGuess } from '../../features/course/labs/attempt/answers';
+import type { LabAttempt } from '../../features/course/labs/attempt/labAttempt';
+import { dueCards } from '../../features/course/labs/attempt/review';
+import { outcomeOf } from '../../features/course/labs/attempt/score';
+import { textIfUsable } from '../../features/course/labs/catalog/labCatalog';
+import { withoutBackticksAndFullStop } from '../../features/course/labs/commands/askLearner';
+import { blockFor, type Part, type Question, questionsOf } from '../../features/course/labs/format/lab';
+import { StepCommands } from '../../features/course/labs/verdict/stepCommands';
 import type { LabLesson, QuestionPart, ShownPart, ShownStep } from './lesson';
 import { inlineRichText, richText, visibleText } from './richText';
 

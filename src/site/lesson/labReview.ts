@@ -1,6 +1,6 @@
-import type { CliContext } from '../../features/command/context';
-import { withoutBackticksAndFullStop } from '../../features/labs/commands/askLearner';
-import { dueQuestions, type Missed } from '../../features/labs/commands/review';
+import type { CliContext } from '../../features/common/command/context';
+import { withoutBackticksAndFullStop } from '../../features/course/labs/commands/askLearner';
+import { dueQuestions, type Missed } from '../../features/course/labs/commands/review';
 import { shownParts } from './labLesson';
 import type { Review, ReviewedQuestion } from './lesson';
 import { inlineRichText, richText, visibleText } from './richText';

@@ -1,9 +1,9 @@
 import type { Phrase } from '../../base/text/phrase';
-import type { Briefing } from '../../features/drills/commands/start';
-import type { PastResult } from '../../features/drills/results';
-import type { ConsoleEntry } from '../../features/labs/lab';
-import type { LabSubject } from '../../features/labs/labSubject';
-import type { ListedLab } from '../../features/labs/listedLab';
+import type { Briefing } from '../../features/course/drills/commands/start';
+import type { PastResult } from '../../features/course/drills/scoring/results';
+import type { LabSubject } from '../../features/course/labs/attempt/labSubject';
+import type { ListedLab } from '../../features/course/labs/catalog/listedLab';
+import type { ConsoleEntry } from '../../features/course/labs/format/lab';
 import type { GivenAnswer, Outcome } from '../../storage/files/labProgress';
 import type { RichText } from './richText';
 import type { StoryPlace } from './story';

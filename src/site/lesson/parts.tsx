@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { shellText } from '../../base/text/shell';
-import type { ConsoleEntry } from '../../features/labs/lab';
+import type { ConsoleEntry } from '../../features/course/labs/format/lab';
 import { translate } from '../page/preferences';
 import { runInTerminal } from '../terminal/page/openTerminals';
 import { Command, Folded, withFields } from './commands';

@@ -1,7 +1,7 @@
 import type { Token, Tokens } from 'marked';
 import { plainText } from '../../base/text/markdownLines';
 import { escapeControls } from '../../base/text/visible';
-import { depthLimitedLexer } from '../../features/labs/nesting';
+import { depthLimitedLexer } from '../../features/course/labs/format/nesting';
 
 type Tag = 'p' | 'h4' | 'pre' | 'blockquote' | 'ul' | 'ol' | 'li' | 'hr' | 'br' | TableTag | InlineTag;
 type TableTag = 'table' | 'tbody' | 'tr' | 'th' | 'td';

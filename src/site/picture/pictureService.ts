@@ -1,6 +1,6 @@
 import { type Remote, releaseProxy } from 'comlink';
 import { translatorFor } from '../../base/text/language';
-import { type ClusterAccess, PictureFeed, type PictureUpdate } from '../../features/web/feed';
+import { type ClusterAccess, PictureFeed, type PictureUpdate } from '../../features/views/picture/feed';
 import { homeFolder } from '../../host/browser/browserHost';
 import { runProcess } from '../../host/browser/scheduler';
 import { WakeUp } from '../../host/files/wakeUp';

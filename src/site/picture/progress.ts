@@ -1,5 +1,5 @@
 import { useEffect, useReducer, useRef } from 'preact/hooks';
-import type { PictureProgress } from '../../features/web/page/clusterPicture';
+import type { PictureProgress } from '../../features/views/picture/page/clusterPicture';
 import { engine } from '../page/engineClient';
 import { Observable } from '../page/observable';
 

@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../../base/result';
 import { type Phrase, PhraseError, verbatim } from '../../base/text/phrase';
 import { cliContext, runCaptured } from '../../commands';
-import type { CliContext } from '../../features/command/context';
+import type { CliContext } from '../../features/common/command/context';
 import { homeFolder } from '../../host/browser/browserHost';
 import { runProcess } from '../../host/browser/scheduler';
 import type { CommandState } from '../../host/interfaces/processes';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { commandEnvironment } from '../../../src/features/command/commandEnvironment';
+import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
 import { ProducerClient } from '../../../src/kafka/clients/producer/producerClient';
 import { TransactionalProducer } from '../../../src/kafka/clients/producer/transactionalProducer';
 import { orThrow } from '../../../src/kafka/tools/thrown';

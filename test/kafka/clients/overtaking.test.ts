@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { User } from '../../features/share/user';
+import { User } from '../../features/course/share/user';
 
 const topic = '--bootstrap-server localhost:9093 --topic t';
 const inFlight = 'max.in.flight.requests.per.connection';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { commandEnvironment } from '../../../src/features/command/commandEnvironment';
+import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
 import { ProducerClient } from '../../../src/kafka/clients/producer/producerClient';
 import { newBatch } from '../../../src/kafka/clients/producer/readyBatch';
 import { orThrow } from '../../../src/kafka/tools/thrown';

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import type { ProfileId } from '../../../src/base/profiles/profile';
-import { commandEnvironment } from '../../../src/features/command/commandEnvironment';
+import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
 import { ConsumerClient } from '../../../src/kafka/clients/consumer/consumerClient';
 import { ConsumerFailure } from '../../../src/kafka/clients/consumer/consumerFailure';
 import { orThrow } from '../../../src/kafka/tools/thrown';

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { isCause, stackFrame } from '../../../src/features/labs/masks/condense';
+import { isCause, stackFrame } from '../../../src/features/course/labs/masks/condense';
 import { helpLayout, optionColumn, withoutUsage } from '../../kafka/parsing/layouts';
 import { namesIn } from '../../projectFiles';
 import { fetchRelease } from '../release';

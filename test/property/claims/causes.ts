@@ -1,5 +1,5 @@
 // The causes of the drills and of users' reports. Each one is planted alone into a healthy cluster.
-import type { Suspect } from '../../../src/features/explain/suspects';
+import type { Suspect } from '../../../src/features/advice/explain/diagnosis/suspects';
 import { addressOf, type Layout, move, servers } from './layouts';
 
 /** The brokers of the healthy cluster, by their roles for the partition t-1. */

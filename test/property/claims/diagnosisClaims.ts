@@ -1,5 +1,5 @@
 // Claims about the causes of a partition's symptoms, and about their repairs.
-import type { Diagnosis } from '../../../src/features/explain/diagnosis';
+import type { Diagnosis } from '../../../src/features/advice/explain/diagnosis/diagnosis';
 import { type PartitionHearing, runRepair } from './hearing';
 import type { Probe } from './probe';
 

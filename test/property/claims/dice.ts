@@ -1,4 +1,4 @@
-import { randomFor } from '../../../src/features/drills/random';
+import { randomFor } from '../../../src/features/course/drills/incident/random';
 
 /** Random choices that depend only on a number, so that a report can name its walk by that number. */
 export class Dice {

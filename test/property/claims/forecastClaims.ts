@@ -1,6 +1,6 @@
 // Warnings and forecasts of plain `explain`, of `explain --line` and of `rehearse`. Warnings are read from the text,
 // because that is what the user believes.
-import type { Diagnosis } from '../../../src/features/explain/diagnosis';
+import type { Diagnosis } from '../../../src/features/advice/explain/diagnosis/diagnosis';
 import { type Hearing, type PartitionHearing, runRepair } from './hearing';
 import { servers } from './layouts';
 import type { Probe } from './probe';

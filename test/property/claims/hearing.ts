@@ -1,4 +1,4 @@
-import type { PartitionAnswer } from '../../../src/features/explain/partition';
+import type { PartitionAnswer } from '../../../src/features/advice/explain/partition/partition';
 import type { Fates, Probe, Status } from './probe';
 import type { Verdicts } from './verdicts';
 import type { Walk } from './walks';

@@ -1,6 +1,6 @@
 // Claims about the next leader of a partition, and about the records that it costs.
 import { toText } from '../../../src/base/bytes';
-import type { WayOut } from '../../../src/features/explain/partition';
+import type { WayOut } from '../../../src/features/advice/explain/partition/partition';
 import { noLeader } from '../../../src/sim/model/cluster';
 import { type Hearing, type PartitionHearing, runRepair } from './hearing';
 import type { Fates, Probe } from './probe';

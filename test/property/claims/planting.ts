@@ -1,5 +1,5 @@
 // Completeness: `explain` must name a planted cause, and no other.
-import type { Diagnosis } from '../../../src/features/explain/diagnosis';
+import type { Diagnosis } from '../../../src/features/advice/explain/diagnosis/diagnosis';
 import { isLong } from '../../long';
 import { type PlantedCause, type Roles, write } from './causes';
 import { Dice } from './dice';

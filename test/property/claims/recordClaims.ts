@@ -1,5 +1,5 @@
 // Claims about the records of a partition: where they are, and what has become of them.
-import type { LedgerEntry } from '../../../src/features/ledger/ledgerLines';
+import type { LedgerEntry } from '../../../src/features/views/ledger/ledgerLines';
 import type { PartitionHearing } from './hearing';
 import { type Probe, sorted } from './probe';
 

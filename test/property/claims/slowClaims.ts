@@ -1,5 +1,5 @@
 // Claims whose trials take long. Each judge gets a copy of the cluster, and changes it.
-import type { PartitionAnswer } from '../../../src/features/explain/partition';
+import type { PartitionAnswer } from '../../../src/features/advice/explain/partition/partition';
 import { commits, writesTransaction } from './clusterClaims';
 import { type Hearing, runRepair } from './hearing';
 import { servers } from './layouts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Command } from 'commander';
 import { vi } from 'vitest';
 import { cli } from '../../../src/cli/cli';
-import type { CliContext } from '../../../src/features/command/context';
+import type { CliContext } from '../../../src/features/common/command/context';
 import { ownCommandNames } from '../../../src/host/shell/commandSearch';
 import { toolNames } from '../../../src/kafka/tools/registry';
 import { recordedCommands } from '../../kafka/parsing/recordings';
@@ -86,7 +86,7 @@ export function kafkaTools(): readonly Definition[] {
 
 /** The simulated `docker`. It exports no list of its commands, so this reads the tables in its source. */
 export function dockerCommands(): readonly Definition[] {
-  const folder = join(projectFolder, 'src/features/docker');
+  const folder = join(projectFolder, 'src/features/operations/docker');
   const textOf = (name: string) => readFileSync(join(folder, name), 'utf8');
   const files = readdirSync(folder).filter((name) => /^\w+\.ts$/.test(name));
   const parameters = [{ hasValue: true }, ...optionsIn(files.map(textOf).join('\n'))];

@@ -6,7 +6,7 @@ import { killNode } from '../../../src/sim/cluster/nodes';
 import { leaderLog } from '../../../src/sim/log/read';
 import type { RecordOf } from '../../../src/sim/model/records';
 import { history } from '../../../src/storage/store/history';
-import { batchOf, produceTo } from '../../features/wire/requests';
+import { batchOf, produceTo } from '../../features/common/wire/requests';
 import { TestCluster } from '../cluster/testCluster';
 
 const cause = { kind: 'command', words: ['test'] } as const;

@@ -7,7 +7,7 @@ import { decodeRecords } from '../../../src/base/protocol/records';
 import { Brokers } from '../../../src/sim/broker/brokers';
 import type { Answer } from '../../../src/sim/broker/handler';
 import type { FaultKind } from '../../../src/sim/model/faults';
-import { batchOf, produceTo } from '../../features/wire/requests';
+import { batchOf, produceTo } from '../../features/common/wire/requests';
 import { TestCluster } from '../cluster/testCluster';
 
 const cause = { kind: 'command', words: ['test'] } as const;

@@ -3,7 +3,7 @@ import type { ApiName, Request, Response } from '../../../src/base/protocol/mess
 import { Brokers } from '../../../src/sim/broker/brokers';
 import type { Answer } from '../../../src/sim/broker/handler';
 import { killNode, pauseNode, resumeNode } from '../../../src/sim/cluster/nodes';
-import { batchOf, produceTo } from '../../features/wire/requests';
+import { batchOf, produceTo } from '../../features/common/wire/requests';
 import { TestCluster } from '../cluster/testCluster';
 
 /** The size of a record batch without records. */

@@ -3,7 +3,7 @@ import type { Response } from '../../../src/base/protocol/messages';
 import { Brokers } from '../../../src/sim/broker/brokers';
 import type { Answer } from '../../../src/sim/broker/handler';
 import { killNode } from '../../../src/sim/cluster/nodes';
-import { batchOf, produceTo } from '../../features/wire/requests';
+import { batchOf, produceTo } from '../../features/common/wire/requests';
 import { TestCluster } from '../cluster/testCluster';
 
 const cause = { kind: 'command', words: ['test'] } as const;

@@ -6,7 +6,7 @@ import type { Answer } from '../../../src/sim/broker/handler';
 import { killNode, pauseNode } from '../../../src/sim/cluster/nodes';
 import type { ClusterView } from '../../../src/sim/model/turn';
 import { tablesThatDifferFromReplay } from '../../../src/storage/store/rebuild';
-import { batchOf, produceTo } from '../../features/wire/requests';
+import { batchOf, produceTo } from '../../features/common/wire/requests';
 import { TestCluster } from '../cluster/testCluster';
 
 const cause = { kind: 'command', words: ['test'] } as const;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { noteUnreadWrite, replacedWhileFrozen } from '../../../src/sim/broker/wakingLeader';
-import { User } from '../../features/share/user';
+import { User } from '../../features/course/share/user';
 
 const topic = '--bootstrap-server localhost:9093 --topic t';
 

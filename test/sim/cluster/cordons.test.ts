@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { commandEnvironment } from '../../../src/features/command/commandEnvironment';
+import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
 import { alterReplicaLogDirs } from '../../../src/kafka/clients/admin/logDirs';
 import { AdminClient } from '../../../src/kafka/clients/adminClient';
 import { Console } from '../../property/console';

@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest';
 import type { ProfileId } from '../../../src/base/profiles/profile';
 import { pauseNode } from '../../../src/sim/cluster/nodes';
 import { leaderLog } from '../../../src/sim/log/read';
-import { batchOf, produceTo } from '../../features/wire/requests';
+import { batchOf, produceTo } from '../../features/common/wire/requests';
 import { TestCluster } from './testCluster';
 
 let lab: TestCluster;

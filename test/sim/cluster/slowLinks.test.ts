@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { delayLink } from '../../../src/sim/cluster/linkChanges';
-import { connected, kafkaJs, serve } from '../../features/wire/kafkaJs';
+import { connected, kafkaJs, serve } from '../../features/common/wire/kafkaJs';
 import { Console } from '../../property/console';
 
 let console: Console;

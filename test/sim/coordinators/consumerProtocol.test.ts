@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import type { Request } from '../../../src/base/protocol/messages';
-import { evaluateCheck, parseCheck } from '../../../src/features/labs/checks/check';
+import { evaluateCheck, parseCheck } from '../../../src/features/common/checks/check';
 import { findGroup } from '../../../src/sim/coordinators/groups';
 import { GroupCluster } from './groupCluster';
 

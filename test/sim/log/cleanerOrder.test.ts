@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { server, User } from '../../features/share/user';
+import { server, User } from '../../features/course/share/user';
 
 test('the cleaner applies retention.bytes to the compacted log', async () => {
   const user = new User();

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import type { ProfileId } from '../../../src/base/profiles/profile';
 import { BatchBuilder } from '../../../src/base/protocol/records';
-import { retentionOf } from '../../../src/features/explain/retention';
+import { retentionOf } from '../../../src/features/advice/explain/partition/retention';
 import { partitionFolder } from '../../../src/sim/cluster/disks/partitionFolders';
 import { appendBatch } from '../../../src/sim/log/append';
 import { leaderLog } from '../../../src/sim/log/read';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readTable } from '../../../src/features/explain/entries';
-import { logSubjectIn } from '../../../src/features/explain/lines';
+import { readTable } from '../../../src/features/advice/explain/glossary/entries';
+import { logSubjectIn } from '../../../src/features/advice/explain/logLines/lines';
 import { readLogTexts } from '../../../src/sim/nodeLogs/texts';
 import type { Recording } from '../../conformance/transcript';
 import { projectFolder } from '../../process/sandbox';

@@ -1,11 +1,17 @@
 import { join } from 'node:path';
 import type { BrowserContextOptions } from 'playwright-core';
 import { expect } from 'vitest';
-import type { PictureUpdate } from '../../../src/features/web/feed';
-import { recordText } from '../../../src/features/web/page/captions';
-import { endOfFrame, neighbourOf, type Position, shownAt, shownPresent } from '../../../src/features/web/page/position';
-import { nothingReceived, type Shown, withUpdate } from '../../../src/features/web/page/story';
-import { logOf, nameOf } from '../../../src/features/web/step';
+import type { PictureUpdate } from '../../../src/features/views/picture/feed';
+import { recordText } from '../../../src/features/views/picture/page/captions';
+import {
+  endOfFrame,
+  neighbourOf,
+  type Position,
+  shownAt,
+  shownPresent,
+} from '../../../src/features/views/picture/page/position';
+import { nothingReceived, type Shown, withUpdate } from '../../../src/features/views/picture/page/story';
+import { logOf, nameOf } from '../../../src/features/views/picture/step';
 import type { LabLesson } from '../../../src/site/lesson/lesson';
 import { storySteps } from '../../../src/site/lesson/story';
 import { openTab, runInEngine, type SiteBrowser } from '../browser';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { Printed } from '../../conformance/replayShell';
-import { labsFolder } from '../../features/labs/builtInLabs';
+import { labsFolder } from '../../features/course/labs/builtInLabs';
 import { outputOf, type Twins } from './twins';
 
 const dataOf = (printed: Printed) => JSON.parse(outputOf(printed)).data;

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { ClusterSession } from '../../../src/storage/sessions/clusterSession';
 import { beginImmediate, openDatabase } from '../../../src/storage/store/database';
 import { openStore } from '../../../src/storage/store/sqliteStore';
-import { server, User } from '../../features/share/user';
+import { server, User } from '../../features/course/share/user';
 
 const cause = { kind: 'command', words: ['load'] } as const;
 

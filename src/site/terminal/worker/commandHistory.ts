@@ -1,7 +1,7 @@
-import { ShellHistory } from '../../../features/shell/shellHistory';
 import { homeFolder } from '../../../host/browser/browserHost';
 import { fileSystem } from '../../../host/host';
 import { join } from '../../../host/paths';
+import { ShellHistory } from '../../../storage/files/shellHistory';
 
 /** Whole commands of all terminals. The file has one line for each, so a carriage return stands for a line feed. */
 export class CommandHistory {

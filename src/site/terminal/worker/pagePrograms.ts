@@ -1,8 +1,8 @@
 import { translatorFor } from '../../../base/text/language';
 import type { Message, Translator } from '../../../base/text/phrase';
 import { decodedText } from '../../../base/text/textEncoding';
-import { commandNames } from '../../../features/path/links';
-import { type HelpRow, helpLines } from '../../../features/shell/promptHelp';
+import { commandNames } from '../../../features/common/commandsOnPath/links';
+import { type HelpRow, helpLines } from '../../../features/waysIn/shell/promptHelp';
 import { fileSystem } from '../../../host/host';
 import { dirname } from '../../../host/paths';
 import { isTerminal } from '../../../host/shell/channels';
@@ -83,7 +83,7 @@ function editableText(path: string): string | undefined {
 export async function unknownCommandAdvice(line: string, knownNames: readonly string[]): Promise<Message | undefined> {
   const name = /^([\p{L}\d-]+)(?:\.sh)?(?:\s|$)/u.exec(line)?.[1];
   if (name === undefined || knownNames.includes(name)) return undefined;
-  const { similarNames } = await import('../../../features/explain/entries');
+  const { similarNames } = await import('../../../features/advice/explain/glossary/entries');
   // Each short word is a part of some tool's name.
   const [similar] = name.length > 'kafka'.length ? similarNames([], commandNames, name) : [];
   return similar ? ['Did you mean {0}?', similar] : ['To see what this terminal has, type: help'];

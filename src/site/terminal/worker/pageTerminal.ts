@@ -1,4 +1,4 @@
-import { continuationPrompt } from '../../../features/shell/promptSteps';
+import { continuationPrompt } from '../../../features/waysIn/shell/promptSteps';
 import type {
   Completer,
   LineHistory,

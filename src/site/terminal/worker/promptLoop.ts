@@ -1,13 +1,13 @@
 import { translatorFor } from '../../../base/text/language';
 import { phraseOf } from '../../../base/text/phrase';
 import { cliContext, runAsProgram } from '../../../commands';
-import { shellClocks } from '../../../features/command/shellClock';
-import { shellDisks } from '../../../features/command/shellDisks';
-import { clusterKind } from '../../../features/docker/clusterKind';
-import { commandNames } from '../../../features/path/links';
-import { LabCoach } from '../../../features/shell/labCoach';
-import { readCommand } from '../../../features/shell/promptSteps';
-import { withLongCommands } from '../../../features/shell/shortWords';
+import { shellClocks } from '../../../features/common/command/shellClock';
+import { shellDisks } from '../../../features/common/command/shellDisks';
+import { commandNames } from '../../../features/common/commandsOnPath/links';
+import { clusterKind } from '../../../features/operations/docker/clusterKind';
+import { LabCoach } from '../../../features/waysIn/shell/labCoach';
+import { readCommand } from '../../../features/waysIn/shell/promptSteps';
+import { withLongCommands } from '../../../features/waysIn/shell/shortWords';
 import { homeFolder } from '../../../host/browser/browserHost';
 import { ProcessInterrupted, type ProcessPlace, runProcess } from '../../../host/browser/scheduler';
 import { currentHost, fileSystem } from '../../../host/host';
@@ -104,7 +104,7 @@ export class PromptLoop {
     const history = new CommandHistory();
     const complete = async (typed: string) => {
       const { helpOfAllCommands } = await import('../../../cli/cli');
-      const { completer } = await import('../../../features/shell/completer');
+      const { completer } = await import('../../../features/waysIn/shell/completer');
       return completer(helpOfAllCommands(context), context, session.commandNames())(typed);
     };
     const prompt = this.terminal.openPrompt({ lines: history.lines, add: () => undefined }, complete);

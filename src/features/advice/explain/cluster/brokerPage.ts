@@ -1,0 +1,155 @@
+import { printEnvelope } from '../../../../base/text/envelope';
+import { english, type Phrase } from '../../../../base/text/phrase';
+import { dirsWithFault } from '../../../../sim/cluster/fullDisks';
+import { clientPlaces } from '../../../../sim/model/addresses';
+import type { ClusterNode } from '../../../../sim/model/cluster';
+import { containerOfNode, projectOf } from '../../../../sim/model/containers';
+import { knowledgeOf } from '../../../../sim/model/knowledge';
+import { isLinked, isOpenToClients, roundTripMs } from '../../../../sim/model/linkedNodes';
+import { cutSinceMs } from '../../../../sim/model/links';
+import { addressText, endpointText } from '../../../../sim/model/listeners';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import type { ClusterView } from '../../../../sim/model/turn';
+import { unknownNode } from '../../../../sim/operations/operation';
+import { clientPhrases, Reachability } from '../../../../sim/story/reachability';
+import { zooKeeperFailureOf, zooKeeperNotes } from '../../../../sim/story/zooKeeperFailure';
+import { clientPlace } from '../../../../storage/sessions/clientPlace';
+import { type CliContext, CliRefusal } from '../../../common/command/context';
+import { translatedAdvice } from '../../../views/status/compose/adviceText';
+import { replacedBrokers } from '../../../views/status/replacedBrokers';
+import { diagnose } from '../diagnosis/diagnosis';
+import { printDiagnosis } from '../diagnosis/diagnosisPage';
+import { brokerSymptom, type Symptom } from '../diagnosis/symptoms';
+import type { ExplainOptions } from '../options';
+import { ExplainPrinter } from '../printer';
+import { adviceForAllClients, printAdvice } from '../repairs/composeFile';
+
+const indent = 2;
+
+/**
+ * Explains which clients and brokers can reach a broker, and why the others cannot.
+ * @throws CliRefusal if the broker does not exist
+ */
+export async function explainBroker(context: CliContext, id: number, { format, lang }: ExplainOptions): Promise<void> {
+  const printer = await ExplainPrinter.open(context, lang);
+  const [diagnosis] = format === 'json' ? [] : await diagnose(context, (view) => addressSymptom(view, id));
+  context.open().read((view) => {
+    const reachability = new Reachability(view);
+    const { addresses, brokers } = reachability;
+    const broker = brokers.find((each) => each.id === id);
+    const advice = adviceForAllClients(view);
+    if (!broker) {
+      // A container that exits at its first start has no broker.
+      if (advice?.mistakes.some(({ kind }) => kind === 'exit') && format !== 'json') printAdvice(printer, advice);
+      if (brokers.length === 0 && projectOf(view))
+        throw new CliRefusal(['There is no broker {0}. Start it in kafka-lab shell: docker compose up -d', id]);
+      throw unknownNode(id, brokers, 'broker');
+    }
+    const { bound, advertised } = addresses.listenersOf(broker);
+    // An origin is either a place where clients run (a string), or another broker (an object).
+    const routes = [...clientPlaces, ...reachability.peers.filter((each) => each !== broker)].map((origin) => {
+      const address = addresses.advertisedListener(broker, reachability.listenerFor(origin, broker));
+      const from = typeof origin === 'object' ? origin.id : origin;
+      return {
+        from,
+        address: address ? addressText(address) : null,
+        problem: reachability.whyUnreachable(origin, broker),
+      };
+    });
+    if (format === 'json') {
+      const reach = routes.map((route) => ({ ...route, problem: route.problem ? english(route.problem) : null }));
+      const container = broker.container ?? null;
+      const answer = { broker: id, container, listeners: bound, advertised, reach };
+      const compose = advice && { compose: translatedAdvice(advice, english) };
+      return printEnvelope(context.print, 'explain', { ...answer, ...compose });
+    }
+    if (knowledgeOf(view))
+      printer.printText(['This is a copy. Its addresses and links are not those of the real cluster.']);
+    printer.printHeading(placeText(view, broker));
+    printer.printText(`listeners=${bound.map(endpointText).join()}`, indent);
+    printer.printText(`advertised.listeners=${advertised.map(endpointText).join()}`, indent);
+    printer.printHeading(['Who can reach it:']);
+    const brokersByAnswer = new Map<string, number[]>();
+    for (const { from, address, problem } of routes) {
+      const tripMs = roundTripMs(view, typeof from === 'number' ? from : 'clients', id);
+      const yes: Phrase =
+        tripMs > 0 ? ['yes, at {0}, but a round trip takes {1} ms', address!, tripMs] : ['yes, at {0}', address!];
+      const answer = printer.translate(problem ? ['no, {0}', problem] : yes);
+      if (typeof from === 'number') brokersByAnswer.set(answer, [...(brokersByAnswer.get(answer) ?? []), from]);
+      else printer.printText(`${printer.translate(clientPhrases[from])} (KAFKA_LAB_FROM=${from}): ${answer}`, indent);
+    }
+    for (const [answer, ids] of brokersByAnswer)
+      printer.printText(
+        `${printer.translate([ids.length > 1 ? 'Brokers' : 'Broker'])} ${ids.join(', ')}: ${answer}`,
+        indent,
+      );
+    for (const { old, successor, text } of replacedBrokers(view))
+      if (old.id === id || successor.id === id) printer.printText(["A broker's id has changed: {0}.", text]);
+    for (const line of linkAdvice(view, broker)) printer.printText(line);
+    for (const dir of dirsWithFault(view, 'full-disk', broker))
+      printer.printText(['The disk of {0} is full. Free some space: kafka-lab fault clear {1}', dir, id]);
+    if (advice) printAdvice(printer, advice);
+    const hasAddressAdvice = advice?.mistakes.some(({ kind }) => kind !== 'replication');
+    if (!diagnosis || hasAddressAdvice) return undefined;
+    if (diagnosis.repairs.length > 0) {
+      printer.printHeading(['What fails now:']);
+      printDiagnosis(printer, diagnosis);
+    } else printHowToChangeAddress(printer, view, id);
+    return undefined;
+  });
+}
+
+/** The symptom of the user's clients, or else of a broker, if this broker advertises a wrong address to them. */
+function addressSymptom(view: StoredCluster, id: number): readonly Symptom[] {
+  const reachability = new Reachability(view);
+  const broker = reachability.brokers.find((each) => each.id === id);
+  // The address of a stopped broker may seem wrong only because another one has its port now.
+  if (broker?.process !== 'running') return [];
+  if (reachability.wrongAddress(clientPlace(), broker)) return brokerSymptom(view, id);
+  const peer = reachability.peers.find((each) => reachability.wrongAddress(each, broker));
+  return peer ? brokerSymptom(view, id, peer.id) : [];
+}
+
+function placeText(view: ClusterView, { id, container, port }: ClusterNode): Phrase {
+  const fromFile = containerOfNode(view, id);
+  if (fromFile) {
+    const ports = fromFile.ports.map(({ hostPort, containerPort }) => `${hostPort}:${containerPort}`).join(', ');
+    return ['Broker {0} is in the container {1}. Published ports: {2}', id, fromFile.name, ports || ['none']];
+  }
+  if (projectOf(view)) return ['No container runs broker {0} any more', id];
+  return container
+    ? ['Broker {0} is in the container {1}, behind port {2} of this computer', id, container, port]
+    : ['Broker {0} is on this computer', id];
+}
+
+function printHowToChangeAddress(printer: ExplainPrinter, view: ClusterView, id: number): void {
+  if (view.configs('broker', String(id)).has('advertised.listeners')) {
+    printer.printText([
+      'The address is a dynamic setting. Change or delete it with kafka-configs --alter --broker {0}',
+      id,
+    ]);
+    return;
+  }
+  printer.printText(['To change an address, start the broker with another setting:']);
+  printer.printCommands([`kafka-lab broker stop ${id}`]);
+  printer.printCommands([`kafka-lab broker start ${id} --broker-config advertised.listeners=NAME://HOST:PORT`]);
+}
+
+function* linkAdvice(view: ClusterView, broker: ClusterNode): Iterable<Phrase> {
+  const { id } = broker;
+  const others = view.nodes().filter((each) => each.id !== id);
+  const unreachableIds = others.filter((each) => !isLinked(view, id, each.id)).map((each) => each.id);
+  if (unreachableIds.length > 0)
+    yield ['It cannot connect to these nodes, because links are cut: {0}.', unreachableIds.join(', ')];
+  yield* zooKeeperNotes(view);
+  const heartbeatCutMs = zooKeeperFailureOf(view)
+    ? cutSinceMs(view.cuts(), broker, 'zookeeper')
+    : broker.sessionCutSinceMs;
+  if (heartbeatCutMs !== undefined)
+    yield ['Its heartbeats do not arrive. The cluster treats a broker as dead once its session has expired.'];
+  if (broker.metadataCutSinceMs !== undefined)
+    yield ["It does not get the controller's decisions, so its metadata is old or empty."];
+  const isCut = !isOpenToClients(view, id) || others.some((each) => !isLinked(view, each.id, id));
+  if (isCut || unreachableIds.length > 0 || heartbeatCutMs !== undefined)
+    yield ['Repair the links: kafka-lab fault clear'];
+}

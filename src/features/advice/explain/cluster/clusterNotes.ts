@@ -1,0 +1,60 @@
+import type { Phrase } from '../../../../base/text/phrase';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { isInternalTopic } from '../../../../sim/model/topicNames';
+import { shownGroups } from '../../../views/status/groups';
+import { internalTopicTraps, trapText } from '../../../views/status/internalTopics';
+import { offsetProblems } from '../../../views/status/offsetProblems';
+import { staleLeaders, staleLeaderTexts } from '../../../views/status/staleLeaders';
+import type { Diagnosis } from '../diagnosis/diagnosis';
+import { failedStartText, lastStartIfFailed } from '../diagnosis/failedStarts';
+import { nodeSymptoms, usablePartitions } from '../diagnosis/symptoms';
+import { lossNotes, openTransactionNotes } from '../partition/partitionNotes';
+
+const maxOfOneKind = 3;
+
+/** The problems of the cluster that these diagnoses do not name. */
+export function clusterNotes(view: StoredCluster, diagnoses: readonly Diagnosis[]): readonly Phrase[] {
+  const failedStart = lastStartIfFailed(view);
+  const partitions = usablePartitions(view);
+  const usersTopics = view.topics().filter(({ name }) => !isInternalTopic(name));
+  const hasLosses = view.ledger.lostCounts().size > 0;
+  const kinds: readonly (readonly Phrase[])[] = [
+    failedStart ? [failedStartText(view, failedStart)] : [],
+    otherNodes(view, diagnoses),
+    staleLeaderTexts(staleLeaders(view, partitions)).map((text) => ['{0}.', text]),
+    hasLosses ? usersTopics.flatMap((topic) => lossNotes(view, view.partitions(topic))) : [],
+    otherGroups(view, diagnoses),
+    grownTopics(view),
+    view.transactions().length > 0 ? partitions.flatMap((each) => openTransactionNotes(view, each)) : [],
+  ];
+  return kinds.flatMap(firstFew);
+}
+
+function firstFew(notes: readonly Phrase[]): readonly Phrase[] {
+  const more = notes.length - maxOfOneKind;
+  return more > 0 ? [...notes.slice(0, maxOfOneKind), ['... and {0} more of this kind', more]] : notes;
+}
+
+function otherNodes(view: StoredCluster, diagnoses: readonly Diagnosis[]): readonly Phrase[] {
+  // Without a controller, running brokers are absent too.
+  const lacksController = diagnoses.some(({ kind }) => kind === 'no-controller');
+  const namedIds = diagnoses.flatMap(({ causes }) => causes).flatMap(({ nodes }) => nodes);
+  return nodeSymptoms(view)
+    .filter(({ kind, subject }) => !diagnoses.some((each) => each.kind === kind && each.subject === subject))
+    .filter(
+      ({ broker }) => !namedIds.includes(broker!) && !(lacksController && view.node(broker!)!.process === 'running'),
+    )
+    .flatMap(({ factsIn }) => factsIn(view));
+}
+
+function otherGroups(view: StoredCluster, diagnoses: readonly Diagnosis[]): readonly Phrase[] {
+  const named = diagnoses.find(({ kind }) => kind === 'group-offset')?.subject;
+  return offsetProblems(view)
+    .filter(({ group }) => group !== named)
+    .map(({ group, sentences }) => ['{0} See: {1}', sentences[0]!, `kafka-lab explain ${group}`]);
+}
+
+function grownTopics(view: StoredCluster): readonly Phrase[] {
+  const hasVanishedGroup = shownGroups(view).some(({ hasVanished }) => hasVanished);
+  return [...internalTopicTraps(view, hasVanishedGroup)].filter(({ kind }) => kind === 'grown').map(trapText);
+}

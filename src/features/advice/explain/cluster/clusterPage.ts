@@ -1,0 +1,93 @@
+import { printEnvelope } from '../../../../base/text/envelope';
+import { english, verbatim } from '../../../../base/text/phrase';
+import { shellText } from '../../../../base/text/shell';
+import type { LastCommand } from '../../../../sim/model/history';
+import { isPartOfCopying } from '../../../../sim/model/knowledge';
+import { inEnglish } from '../../../common/command/claimData';
+import { type CliContext, CliRefusal } from '../../../common/command/context';
+import { diagnose } from '../diagnosis/diagnosis';
+import { printDiagnoses } from '../diagnosis/diagnosisPage';
+import { clusterSymptoms } from '../diagnosis/symptoms';
+import type { ExplainOptions } from '../options';
+import { ExplainPrinter } from '../printer';
+import { adviceForMistakes, printAdvice } from '../repairs/composeFile';
+import { clusterNotes } from './clusterNotes';
+
+const indent = 2;
+const maxEvents = 20;
+/** More events would push the answer off the screen. */
+const maxEventsAfterProblems = 5;
+const maxSuggestedPartitions = 3;
+
+/**
+ * Explains what fails now, and then the effects of the last command that changed something.
+ * @throws CliRefusal if there is neither
+ */
+export async function explainCluster(context: CliContext, { format, lang }: ExplainOptions): Promise<void> {
+  const printer = await ExplainPrinter.open(context, lang);
+  const diagnoses = await diagnose(context, clusterSymptoms);
+  context.open().read((view) => {
+    const last = view.past.lastCommand(format === 'json' ? english : printer.translate);
+    const advice = adviceForMistakes(view);
+    const notes = clusterNotes(view, diagnoses);
+    const hasProblems = advice !== undefined || diagnoses.length + notes.length > 0;
+    if (!last && (format === 'json' || !hasProblems))
+      throw new CliRefusal(
+        verbatim(printer.translate(['No command has changed anything yet. Explain a word: kafka-lab explain isr'])),
+      );
+    if (last && format === 'json') {
+      printEnvelope(context.print, 'explain', {
+        command: last.words,
+        diagnoses: inEnglish(diagnoses),
+        ...(notes.length > 0 && { notes: notes.map(english) }),
+        events: eventsAfter(last).map(({ first, count }) => ({ ...first, count })),
+      });
+      return;
+    }
+    printer.printHeading([hasProblems ? 'What fails now:' : 'kafka-lab finds nothing that fails now.']);
+    printDiagnoses(printer, diagnoses);
+    if (advice) printAdvice(printer, advice);
+    if ((advice || diagnoses.length > 0) && notes.length > 0) printer.printHeading(['Other problems:']);
+    for (const note of notes) printer.printText(note, indent);
+    if (last) printHistory(printer, last, hasProblems ? maxEventsAfterProblems : maxEvents);
+  });
+}
+
+function eventsAfter({ events }: LastCommand): LastCommand['events'] {
+  return events.filter(({ first }) => !isPartOfCopying(first.cause));
+}
+
+function printHistory(printer: ExplainPrinter, last: LastCommand, maxShownEvents: number): void {
+  const { words, canBeUndone } = last;
+  const [command, events] = [shellText(words), eventsAfter(last)];
+  printer.printHeading(['The last command that changed something:']);
+  printer.printCommands([command]);
+  if (events.length === 0 && isPartOfCopying({ kind: 'command', words })) {
+    printer.printText(['This is a copy of a real cluster, without its records, its history and its epochs.']);
+    printer.printText(['Explain the present state: {0}', 'kafka-lab status']);
+    return;
+  }
+  printer.printHeading(
+    events.length > 0 ? ['What happened after it:'] : ['It changed no broker, leader or configuration.'],
+  );
+  for (const { first, count } of events.slice(0, maxShownEvents))
+    printer.printEvent(
+      count === 1
+        ? first
+        : { ...first, subject: printer.translate(['{0} similar events, for example {1}', count, first.subject]) },
+      command,
+    );
+  if (events.length > maxShownEvents)
+    printer.printText(['... and {0} more: kafka-lab events', events.length - maxShownEvents], indent);
+  // For these kinds of events, the `subject` is the name of a partition.
+  const partitions = events
+    .filter(({ first }) => ['election', 'unclean-election', 'offline', 'isr', 'reassignment'].includes(first.kind))
+    .map(({ first }) => first.subject);
+  const suggestions = [...new Set(partitions)].slice(0, maxSuggestedPartitions);
+  if (suggestions.length > 0)
+    printer.printText([
+      'Explain the present state: {0}',
+      suggestions.map((name) => `kafka-lab explain ${name}`).join(', '),
+    ]);
+  if (canBeUndone) printer.printText(['Take it back: kafka-lab undo']);
+}

@@ -1,0 +1,149 @@
+import { partitionText } from '../../../../base/protocol/topicPartition';
+import { printEnvelope } from '../../../../base/text/envelope';
+import { countPhrase, type Phrase } from '../../../../base/text/phrase';
+import { hasActiveLeader } from '../../../../sim/log/replication';
+import { type Partition, type Topic, targetReplicas } from '../../../../sim/model/cluster';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { isInternalTopic } from '../../../../sim/model/topicNames';
+import { inEnglish } from '../../../common/command/claimData';
+import type { CliContext } from '../../../common/command/context';
+import { userLanguage } from '../../../common/command/language';
+import { confirmsWrites } from '../../../common/command/obstacles';
+import { coordinatorEffects, metadataOutage, nameList } from '../../../views/status/effects';
+import { layoutRisks } from '../../../views/status/layoutRisks';
+import { reassignmentOf } from '../../../views/status/reassignments';
+import { type Diagnosis, diagnose } from '../diagnosis/diagnosis';
+import { printDiagnosis } from '../diagnosis/diagnosisPage';
+import { partitionSymptom, partitionSymptomKinds } from '../diagnosis/symptoms';
+import { ExampleCluster } from '../glossary/exampleCluster';
+import { settingSummary } from '../glossary/settings';
+import type { ExplainOptions } from '../options';
+import { lossNotes, openTransactionNotes } from '../partition/partitionNotes';
+import { retentionOf } from '../partition/retention';
+import { ExplainPrinter } from '../printer';
+import { unreachableLeader } from './broker';
+import { automaticCreation, deletionText } from './topicOrigin';
+
+const indent = 2;
+/** So many partitions are explained in each section. The others are only named. */
+const maxExplained = 3;
+
+/** Explains a topic that exists: its settings, its problems, its replicas and its records. */
+export async function explainTopic(
+  context: CliContext,
+  name: string,
+  { format, lang = userLanguage(context) }: ExplainOptions,
+): Promise<void> {
+  const printer = await ExplainPrinter.open(context, lang);
+  const diagnoses = await diagnose(context, (view) => partitionSymptom(view, view.partitions(view.topic(name)!)));
+  context.open().read((view) => {
+    const cluster = new ExampleCluster(view.profile, view);
+    const summaryOf = (setting: string) =>
+      settingSummary(context.packageFolder, cluster, setting, format === 'json' ? 'en' : lang);
+    const answer = inspectTopic(view, view.topic(name)!, summaryOf);
+    if (format === 'json') printEnvelope(context.print, 'explain', inEnglish({ ...answer, diagnoses }));
+    else printTopic(printer, answer, diagnoses);
+  });
+}
+
+/** `--format json` prints these fields. */
+function inspectTopic(view: StoredCluster, topic: Topic, summaryOf: (setting: string) => Phrase) {
+  const partitions = view.partitions(topic);
+  const withLogs = view.partitionIdsWithLogs();
+  const written = partitions.filter(({ partition }) => withLogs.has(`${topic.topicId}-${partition}`));
+  const rankOf = (each: Partition) => Number(hasActiveLeader(view, each)) + Number(confirmsWrites(view, each));
+  const troubled = partitions
+    .filter((each) => !confirmsWrites(view, each) || each.isr.length < each.replicas.length || reassignmentOf(each))
+    .sort((one, other) => rankOf(one) - rankOf(other));
+  const brokerIds = [...new Set(partitions.flatMap(({ replicas }) => replicas))].sort((one, other) => one - other);
+  const brokers = brokerIds.map((id) => ({
+    broker: id,
+    rack: view.node(id)?.rack ?? null,
+    partitions: partitions.filter(({ replicas }) => replicas.includes(id)).map(({ partition }) => partition),
+    leads: partitions.filter(({ leader }) => leader === id).length,
+  }));
+  return {
+    topic: topic.name,
+    partitionCount: partitions.length,
+    replicationFactors: [...new Set(partitions.map((each) => targetReplicas(each).length))].sort(),
+    settings: [...view.configs('topic', topic.name)].map(([name, value]) => ({ name, value, text: summaryOf(name) })),
+    effects: [...metadataOutage(view), ...coordinatorEffects(view, partitions)],
+    notes: [
+      ...(topic.deleting ? [deletionText] : []),
+      ...automaticCreation(view, topic),
+      ...brokers.filter(({ leads }) => leads > 0).flatMap(({ broker }) => unreachableLeader(view, broker, [])),
+      ...lossNotes(view, partitions).slice(0, maxExplained),
+      ...written.flatMap((each) => openTransactionNotes(view, each)).slice(0, maxExplained),
+    ],
+    problems: troubled.map((each, index) => ({
+      partition: partitionText(each),
+      sentences: index < maxExplained ? problemsOf(view, each) : [],
+    })),
+    brokers,
+    risks: layoutRisks(view, partitions),
+    records: written.map((each) => ({ partition: partitionText(each), ...retentionOf(view, each) })),
+  };
+}
+
+function problemsOf(view: StoredCluster, partition: Partition): readonly Phrase[] {
+  // A deletion stops the replicas on purpose, so they are not behind.
+  if (view.topic(partition.topic)!.deleting) return [deletionText];
+  const kinds = partitionSymptomKinds.filter((kind) => kind !== 'no-leader');
+  return kinds.flatMap((kind) => partitionSymptom(view, [partition], [kind])).flatMap((each) => each.factsIn(view));
+}
+
+function printTopic(
+  printer: ExplainPrinter,
+  answer: ReturnType<typeof inspectTopic>,
+  diagnoses: readonly Diagnosis[],
+): void {
+  const { topic, partitionCount, replicationFactors, settings, problems } = answer;
+  printer.printHeading([
+    'Topic {0}: {1}, replication factor {2}',
+    topic,
+    countPhrase(partitionCount, 'partition'),
+    replicationFactors.join(', '),
+  ]);
+  for (const text of [...answer.effects.map((effect) => effect.text), ...answer.notes]) printer.printText(text);
+  printer.printHeading([
+    settings.length > 0 ? 'Its own settings:' : "It has no settings of its own, so the brokers' values apply.",
+  ]);
+  for (const { name, value, text } of settings) {
+    printer.printText(`${name}=${value}`, indent);
+    printer.printMarkdown(text, 2 * indent);
+  }
+  printer.printHeading([
+    problems.length > 0 ? 'Partitions with problems:' : 'Every partition has a leader and a full ISR.',
+  ]);
+  printByPartition(printer, problems);
+  for (const each of diagnoses) {
+    printer.printHeading(['The cause for {0}:', each.subject]);
+    printDiagnosis(printer, each);
+  }
+  printer.printHeading(['Replicas:']);
+  for (const { broker, rack, partitions, leads } of answer.brokers) {
+    const place: Phrase = rack === null ? ['Broker {0}', broker] : ['Broker {0} in rack {1}', broker, rack];
+    printer.printText(['{0} leads {1}. Its partitions: {2}', place, leads, nameList(partitions.map(String))], indent);
+  }
+  for (const { text } of answer.risks) printer.printText(['Risk: {0}', text], indent);
+  const records = answer.records
+    .filter(({ sentences }) => sentences.length > 0)
+    .sort((one, other) => Number(other.isNotable) - Number(one.isNotable));
+  if (records.length > 0) printer.printHeading(['Retention:']);
+  printByPartition(printer, records);
+  const commands = [`kafka-lab explain ${problems[0]?.partition ?? `${topic}-0`}`];
+  if (!isInternalTopic(topic)) commands.push(`kafka-lab ledger ${topic}`, `kafka-lab tolerance ${topic}`);
+  printer.printText(['More: {0}', commands.join(', ')]);
+}
+
+function printByPartition(
+  printer: ExplainPrinter,
+  all: readonly { readonly partition: string; readonly sentences: readonly Phrase[] }[],
+): void {
+  for (const { partition, sentences } of all.slice(0, maxExplained)) {
+    printer.printText(`${partition}:`, indent);
+    for (const sentence of sentences) printer.printText(sentence, 2 * indent);
+  }
+  const others = all.slice(maxExplained).map(({ partition }) => partition);
+  if (others.length > 0) printer.printText(['Also: {0}', nameList(others)], indent);
+}

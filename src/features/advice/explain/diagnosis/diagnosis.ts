@@ -1,0 +1,108 @@
+import { byRules } from '../../../../base/orderedRules';
+import type { Phrase } from '../../../../base/text/phrase';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import type { CliContext } from '../../../common/command/context';
+import { acknowledgedLosses, lossCount, type NextLeader } from '../partition/newLeader';
+import { type Damage, damageIn } from '../repairs/damage';
+import type { Repair } from '../repairs/repairs';
+import { leaderRepairs, waitForLeader } from '../repairs/solutions';
+import { testedRepairs } from '../repairs/testedRepairs';
+import { provedCauses } from './provedCauses';
+import type { Suspect } from './suspects';
+import { caseOf, type SymptomCase } from './symptomCase';
+import type { Symptom } from './symptoms';
+import { SymptomTrials } from './symptomTrials';
+import { type RunTrial, withTrials } from './trials';
+
+// Something is a cause only if removing it on a copy removes the symptom. A repair is offered only if it works there.
+
+type Cause = Pick<Suspect, 'kind' | 'nodes' | 'text' | 'otherWordings'> & { readonly isProved: boolean };
+
+/** `--format json` prints these fields. */
+export interface Diagnosis extends Pick<Symptom, 'kind' | 'subject'> {
+  readonly sentences: readonly Phrase[];
+  /** The cluster time (ms) at which it ends without a command. Null if it lasts, and missing without a trial. */
+  readonly endsAtMs?: number | null;
+  /** What running producers add to the causes. */
+  readonly lastsBecause?: readonly Phrase[];
+  readonly causes: readonly Cause[];
+  /** For a partition without a leader: the next one if the user does nothing. Null if none is elected. */
+  readonly next?: NextLeader | null;
+  /** Every page shows them in this order: the one that keeps most records comes first. */
+  readonly repairs: readonly Repair[];
+}
+
+/** Finds the causes and the repairs of symptoms. It closes the sessions of this process. */
+export async function diagnose(
+  context: CliContext,
+  findSymptoms: (view: StoredCluster) => readonly Symptom[],
+): Promise<readonly Diagnosis[]> {
+  const cases = context.open().read((view) => findSymptoms(view).map((symptom) => caseOf(view, symptom)));
+  if (!cases.some(({ canTry, solutions }) => canTry || solutions)) return cases.map(withoutTrials);
+  const damage = context.open().read(damageIn);
+  return withTrials(context, async (runTrial) => {
+    const diagnoses: Diagnosis[] = [];
+    for (const each of cases) {
+      const found = each.canTry ? await byTrials(runTrial, each, damage) : withoutTrials(each);
+      const { repairs, ...next } = await nextLeaders(runTrial, each, damage);
+      diagnoses.push({ ...found, ...next, repairs: [...found.repairs, ...repairs].sort(mostRecordsFirst) });
+    }
+    return diagnoses;
+  });
+}
+
+const mostRecordsFirst = byRules<Repair>(
+  ({ price, newLeader }) => (price?.lostRecords ?? 0) + (newLeader ? acknowledgedLosses(newLeader) : 0),
+  ({ newLeader }) => (newLeader ? lossCount(newLeader) : 0),
+  ({ isSafe }) => !isSafe,
+);
+
+async function nextLeaders(
+  runTrial: RunTrial,
+  { symptom: { partition }, solutions }: SymptomCase,
+  damage: Damage,
+): Promise<Pick<Diagnosis, 'next' | 'repairs'>> {
+  if (!partition || !solutions) return { repairs: [] };
+  const next = (await runTrial([], (copy) => waitForLeader(copy, partition, solutions.records))) ?? null;
+  return { next, repairs: await leaderRepairs(runTrial, partition, solutions, next, damage) };
+}
+
+function withoutTrials({
+  symptom: { kind, subject },
+  sentences,
+  lastsBecause,
+  likelySuspects,
+}: SymptomCase): Diagnosis {
+  return {
+    kind,
+    subject,
+    sentences,
+    ...(lastsBecause.length > 0 && { lastsBecause }),
+    causes: likelySuspects.map(asPossibleCause),
+    repairs: [],
+  };
+}
+
+async function byTrials(runTrial: RunTrial, known: SymptomCase, damage: Damage): Promise<Diagnosis> {
+  const trials = new SymptomTrials(runTrial, known, damage);
+  const ownEndMs = (await trials.endAfter([]))?.atMs ?? null;
+  const endsAtMs = known.lastsBecause.length > 0 ? null : ownEndMs;
+  const lasts = endsAtMs === null;
+  const proved = await provedCauses(trials, known, ownEndMs ?? Infinity);
+  const possible = lasts ? known.likelySuspects : known.awaitedSuspects;
+  return {
+    ...withoutTrials(known),
+    endsAtMs,
+    causes: proved.length > 0 ? proved.map(asProvedCause) : possible.map(asPossibleCause),
+    repairs: lasts ? await testedRepairs(trials, known, proved) : [],
+  };
+}
+
+const asProvedCause = ({ kind, nodes, text, otherWordings }: Suspect): Cause => ({
+  kind,
+  nodes,
+  text,
+  ...(otherWordings && { otherWordings }),
+  isProved: true,
+});
+const asPossibleCause = ({ kind, nodes, text }: Suspect): Cause => ({ kind, nodes, text, isProved: false });

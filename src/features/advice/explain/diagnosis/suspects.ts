@@ -1,0 +1,266 @@
+import { countPhrase, nodePhrase, type Phrase } from '../../../../base/text/phrase';
+import { updateContainer } from '../../../../sim/cluster/containers/storedProject';
+import { dirsWithFault } from '../../../../sim/cluster/fullDisks';
+import { effectiveMinIsr } from '../../../../sim/log/replication';
+import { isByCommand } from '../../../../sim/model/causes';
+import { type ClusterNode, type Partition, targetReplicas } from '../../../../sim/model/cluster';
+import { containerOfNode, projectOf } from '../../../../sim/model/containers';
+import { type Fault, parseFault } from '../../../../sim/model/faults';
+import { isPartOfCopying, throttledReplicasConfigs } from '../../../../sim/model/knowledge';
+import { endpointText, hostKind } from '../../../../sim/model/listeners';
+import { isBroker } from '../../../../sim/model/liveness';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { startContainers, stopContainers } from '../../../../sim/operations/containers';
+import { endFault } from '../../../../sim/operations/repairs';
+import { commandOrReason } from '../../../../sim/story/causeText';
+import { Reachability } from '../../../../sim/story/reachability';
+import { zooKeeperFailureOf, zooKeeperProblem, zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
+import { clientPlace } from '../../../../storage/sessions/clientPlace';
+import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
+import { nodeProblem, throttleText, unmeetableSizeLimit } from '../../../common/command/obstacles';
+import { lostMajority } from '../../../views/status/effects';
+import { creationSettings, fittingSettings } from '../../../views/status/internalTopics';
+import { type ReplacedBroker, replacedBrokers } from '../../../views/status/replacedBrokers';
+import { unreachableBroker } from '../cluster/broker';
+import { type CommandStep, commandStep, type RepairStep, stepsThatStart } from '../repairs/repairSteps';
+import { alterTopic, brokerRepair, downVoters, restartWith } from '../repairs/repairs';
+import { failedStarts } from './failedStarts';
+import type { Symptom } from './symptoms';
+import { trialCause } from './trials';
+
+/** A condition of the cluster that may cause a symptom. */
+export interface Suspect {
+  readonly kind:
+    | Extract<Fault['kind'], 'cut' | 'delay' | 'slow-follower' | 'full-disk' | 'failed-dir' | 'wrong-address'>
+    | Extract<Fault['kind'], 'zookeeper-down' | 'zookeeper-emptied'>
+    | (
+        | 'not-running'
+        | 'frozen'
+        | 'changed-id'
+        | 'throttle'
+        | 'forgotten-move'
+        | 'few-replicas'
+        | 'few-brokers'
+        | 'size-limit'
+      );
+  readonly nodes: readonly number[];
+  readonly text: Phrase;
+  /** How the sentences of a symptom say the same. */
+  readonly otherWordings?: readonly Phrase[] | undefined;
+  /** The commands with which a user removes it. Missing if that takes a decision, or an edit of a file. */
+  readonly commands?: readonly CommandStep[];
+  /** What the user does instead of commands, or besides them. */
+  readonly advice?: Phrase;
+  /** Removes exactly this condition in a copy. The default is `commands`. */
+  readonly removal?: readonly RepairStep[];
+}
+
+/** The conditions that a trial tests for a symptom, in the order in which they can be removed. */
+export function suspectsFor(view: StoredCluster, { kind, partition, topic, broker }: Symptom): readonly Suspect[] {
+  // The cause is an event of the past, which no trial can remove.
+  if (kind === 'group-offset') return [];
+  const voters = downVoters(view);
+  const ids = partition && involvedIds(view, partition, kind);
+  const isInvolved = ({ id }: ClusterNode) => ids?.includes(id) ?? (broker ?? id) === id;
+  const nodes = view.nodes().filter((node) => (isBroker(node) && isInvolved(node)) || node.id === broker);
+  const replaced = replacedBrokers(view).filter(({ old }) => isInvolved(old));
+  const isAbsent = (node: ClusterNode) =>
+    node.process !== 'running' || (partition && view.isOffline(partition, node.id));
+  const isVoter = ({ id }: ClusterNode) => voters.some((voter) => voter.id === id);
+  const absent = nodes.filter(
+    (node) => isAbsent(node) && !isVoter(node) && !replaced.some(({ old }) => old.id === node.id),
+  );
+  return [
+    ...view.faults().flatMap((fault) => faultSuspect(view, parseFault(fault), absent)),
+    ...zooKeeperSuspect(view),
+    ...voters.map((node) => nodeSuspect(view, node, stepsThatStart([node]), lostMajority(view).length > 0)),
+    ...absent.map((node) => ({
+      ...nodeSuspect(view, node, brokerRepair(view, partition, [node.id])),
+      otherWordings: node.process === 'running' ? undefined : [nodeProblem(view, node.id)!],
+    })),
+    ...nodes.filter(isBroker).flatMap((node) => addressSuspect(view, node)),
+    ...replaced.map((each) => idSuspect(view, each)),
+    ...(partition ? partitionSuspects(view, partition, kind) : []),
+    ...(topic === undefined ? [] : settingSuspect(view, topic)),
+  ];
+}
+
+function involvedIds(view: StoredCluster, partition: Partition, kind: Symptom['kind']): readonly number[] {
+  if (kind === 'deletion') return view.partitions(view.topic(partition.topic)!).flatMap(({ replicas }) => replicas);
+  return kind === 'waiting-move' ? [partition.leader, ...targetReplicas(partition)] : partition.replicas;
+}
+
+const peers = {
+  all: ['all others'],
+  clients: ['the clients'],
+  controllers: ['the controllers'],
+  zookeeper: 'ZooKeeper',
+} as const;
+
+/** @param absent the return of these brokers includes their disks */
+function faultSuspect(view: StoredCluster, fault: Fault, absent: readonly ClusterNode[]): readonly Suspect[] {
+  const name = (id: number) => nodePhrase(view.node(id)?.role ?? 'broker', id);
+  const suspect = (kind: Suspect['kind'], nodes: readonly number[], text: Phrase): readonly Suspect[] => {
+    return [
+      {
+        kind,
+        nodes,
+        text,
+        commands: [commandStep(['kafka-lab', 'fault', 'clear', String(nodes[0])])],
+        removal: [faultEnding(fault)],
+      },
+    ];
+  };
+  if (fault.kind === 'cut' || fault.kind === 'delay') {
+    const { kind, node, other } = fault;
+    const sentence = kind === 'cut' ? '{0} is cut off from {1}' : 'the link between {0} and {1} is slow';
+    const text: Phrase = [sentence, name(node), typeof other === 'number' ? name(other) : peers[other]];
+    return suspect(kind, typeof other === 'number' ? [node, other] : [node], text);
+  }
+  if (fault.kind !== 'slow-follower' && (fault.kind !== 'full-disk' || absent.some(({ id }) => id === fault.broker)))
+    return [];
+  const text: Phrase =
+    fault.kind === 'full-disk'
+      ? ['{0} has a full disk', name(fault.broker)]
+      : ['the fault slow-follower keeps broker {0} from fetching', fault.broker];
+  return suspect(fault.kind, [fault.broker], text);
+}
+
+function faultEnding(fault: Fault): RepairStep {
+  return { kind: 'change', apply: (copy) => copy.change(trialCause, (turn) => endFault(turn, fault)) };
+}
+
+function zooKeeperSuspect(view: StoredCluster): readonly Suspect[] {
+  const failure = zooKeeperFailureOf(view);
+  if (!failure) return [];
+  const [text, commands] = [zooKeeperProblem(failure), zooKeeperReturn(view).map(commandStep)];
+  if (!failure.isEmptied) return [{ kind: 'zookeeper-down', nodes: [], text, commands }];
+  const kind = 'zookeeper-emptied';
+  return [{ kind, nodes: [], text, removal: [faultEnding({ kind }), ...commands] }];
+}
+
+function nodeSuspect(
+  view: StoredCluster,
+  node: ClusterNode,
+  commands: readonly CommandStep[],
+  isVoter = false,
+): Suspect {
+  const { id, role, process } = node;
+  const [name, cause] = [nodePhrase(role, id), view.events.lastOfNode(id)?.cause];
+  const suspect = (kind: Suspect['kind'], fact: Phrase): Suspect => {
+    const text: Phrase = isVoter ? ['{0}, so the quorum has no majority', fact] : fact;
+    // `broker start` uses the node's last working settings, so the compose file would fail again.
+    const needsEdit = containerOfNode(view, id)?.exit?.setting !== undefined;
+    return { kind, nodes: [id], text, ...(needsEdit ? { removal: commands } : { commands }) };
+  };
+  if (process !== 'paused' && dirsWithFault(view, 'full-disk', node).length > 0)
+    return suspect('full-disk', ['{0} has a full disk', name]);
+  if (process === 'running')
+    return suspect('failed-dir', ['the log directory with the replica of broker {0} has failed', id]);
+  if (failedStarts(view).some(({ nodeId }) => nodeId === id))
+    return suspect('not-running', ['{0} is not running, and its start has failed (kafka-lab log {1})', name, id]);
+  const state: Phrase = [process === 'paused' ? '{0} is frozen' : '{0} is not running', name];
+  const isTyped = cause && isByCommand(cause) && !isPartOfCopying(cause);
+  return suspect(
+    process === 'paused' ? 'frozen' : 'not-running',
+    isTyped ? ['{0} ({1})', state, commandOrReason(cause)] : state,
+  );
+}
+
+/** The trial lets the broker advertise the address at which the clients or the other brokers do reach it. */
+function addressSuspect(view: StoredCluster, broker: ClusterNode): readonly Suspect[] {
+  const reachability = new Reachability(view);
+  const { addresses, brokers } = reachability;
+  const clients = unreachableBroker(view, broker.id).length > 0 ? [clientPlace()] : [];
+  const origins = [...brokers.filter(({ process }) => process === 'running'), ...clients];
+  const origin = broker.process === 'running' && origins.find((each) => reachability.wrongAddress(each, broker));
+  if (!origin) return [];
+  const name = reachability.listenerFor(origin, broker);
+  const { bound, advertised } = addresses.listenersOf(broker);
+  const port = bound.find((each) => each.name === name)?.port ?? broker.port;
+  const address =
+    typeof origin === 'object'
+      ? { host: broker.container ?? 'localhost', port }
+      : addresses.bootstrapAddress(origin, broker);
+  const value = [...advertised.filter((each) => each.name !== name), { name, ...address }].map(endpointText).join();
+  const isRemote = origin === 'inside' || origin === 'outside';
+  const closed = bound.find((each) => isRemote && each.name === name && hostKind(each.host) === 'loopback');
+  const listeners =
+    closed && broker.properties.listeners?.replace(endpointText(closed), endpointText({ ...closed, host: '0.0.0.0' }));
+  const removal = restartWith([broker.id], { ...(listeners && { listeners }), 'advertised.listeners': value }).map(
+    commandStep,
+  );
+  const fact: Phrase = ['broker {0} has a wrong address: {1}', broker.id, reachability.wrongAddress(origin, broker)!];
+  const sharesListener = broker.container !== undefined && advertised.length === 1 && brokers.length > 1;
+  const text: Phrase = sharesListener
+    ? ['{0}. Containers and clients outside them usually need separate listeners', fact]
+    : fact;
+  return [{ kind: 'wrong-address', nodes: [broker.id], text, removal, ...(!projectOf(view) && { commands: removal }) }];
+}
+
+function idSuspect(view: StoredCluster, { old, successor, settings, text, advice }: ReplacedBroker): Suspect {
+  const suspect = { kind: 'changed-id', nodes: [old.id, successor.id], text, advice } as const;
+  const { name, program } = containerOfNode(view, successor.id) ?? {};
+  if (name === undefined || program?.kind !== 'kafka')
+    return {
+      ...suspect,
+      commands: [commandStep(['kafka-lab', 'broker', 'stop', String(successor.id)]), ...stepsThatStart([old])],
+    };
+  const recreate = (session: ClusterSession) => {
+    stopContainers(session, trialCause, [name]);
+    const changes = { program: { ...program, properties: { ...program.properties, ...settings } }, usedDirs: [] };
+    session.change(trialCause, (turn) => updateContainer(turn, name, changes));
+    startContainers(session, trialCause, [name]);
+  };
+  return { ...suspect, removal: [{ kind: 'change', apply: recreate }] };
+}
+
+function* partitionSuspects(view: StoredCluster, partition: Partition, kind: Symptom['kind']): Iterable<Suspect> {
+  const { topic, replicas, isr } = partition;
+  const throttle = replicas.map((id) => !isr.includes(id) && throttleText(view, partition, id)).find(Boolean);
+  const lists = throttledReplicasConfigs.filter((name) => view.configs('topic', topic).has(name));
+  if (throttle)
+    yield {
+      kind: 'throttle',
+      nodes: [],
+      text: throttle,
+      commands: [commandStep(alterTopic(view, partition, '--delete-config', lists.join()))],
+    };
+  if (kind === 'waiting-move' && !view.controller.quorum.brokersUseKraft) {
+    const commands = [commandStep(['zookeeper-shell', 'localhost:2181', 'delete', '/controller'])];
+    yield { kind: 'forgotten-move', nodes: [], text: ['the controller does not look at the move again'], commands };
+  }
+  const limit = unmeetableSizeLimit(view, partition);
+  if (limit !== undefined) {
+    const commands = [commandStep(alterTopic(view, partition, '--add-config', 'max.message.bytes=1048588'))];
+    yield { kind: 'size-limit', nodes: [], text: ['no batch fits into {0}', `max.message.bytes=${limit}`], commands };
+  }
+  const minIsr = effectiveMinIsr(view, partition);
+  if (kind !== 'no-writes' || replicas.length >= minIsr) return;
+  yield {
+    kind: 'few-replicas',
+    nodes: [],
+    text: ['the replication factor is {0}, so the ISR never reaches min.insync.replicas={1}', replicas.length, minIsr],
+    removal: [commandStep(alterTopic(view, partition, '--add-config', `min.insync.replicas=${replicas.length}`))],
+  };
+}
+
+function settingSuspect(view: StoredCluster, topic: string): readonly Suspect[] {
+  const settings = creationSettings(view, topic);
+  const ids = view.nodes().flatMap((node) => (isBroker(node) ? node.id : []));
+  const fitting = fittingSettings(settings, ids.length);
+  if (Object.keys(fitting).length === 0) return [];
+  const { setting, replicationFactor, minIsrSetting, minIsr } = settings;
+  const hasFewBrokers = replicationFactor > ids.length;
+  const limit: Phrase = hasFewBrokers ? countPhrase(ids.length, 'broker') : `${minIsrSetting}=${minIsr}`;
+  const running = ids.filter((id) => view.node(id)!.process === 'running');
+  const text: Phrase = ['{0} does not fit {1}', `${setting}=${replicationFactor}`, limit];
+  return [
+    {
+      kind: hasFewBrokers ? 'few-brokers' : 'few-replicas',
+      nodes: [],
+      text,
+      removal: restartWith(running, fitting).map(commandStep),
+    },
+  ];
+}

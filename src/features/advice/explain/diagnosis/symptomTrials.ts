@@ -1,0 +1,53 @@
+import { findPartition } from '../../../../sim/model/findPartition';
+import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
+import { waitLimitMs } from '../partition/nextLeader';
+import { isReadAfterAcks1 } from '../partition/writes';
+import { type Damage, damageIn } from '../repairs/damage';
+import { trialStepsOf } from '../repairs/repairSteps';
+import type { Suspect } from './suspects';
+import type { SymptomCase } from './symptomCase';
+import type { RunTrial, TrialStep } from './trials';
+
+/** How a symptom has ended on a copy. */
+export interface SymptomEnd {
+  readonly atMs: number;
+  /** The leader of the symptom's partition at that time. */
+  readonly leader: number | undefined;
+  readonly damage: Damage;
+}
+
+/** Asks copies of the cluster about one symptom. An undefined end means that it stays, or that a step fails. */
+export class SymptomTrials {
+  constructor(
+    private readonly runTrial: RunTrial,
+    private readonly known: SymptomCase,
+    /** The damage of the cluster itself. */
+    readonly damageBefore: Damage,
+  ) {}
+
+  endAfter(steps: readonly TrialStep[]): Promise<SymptomEnd | undefined> {
+    return this.runTrial(steps, (copy) => this.waitForEnd(copy));
+  }
+
+  endWithout(removed: readonly Suspect[]): Promise<SymptomEnd | undefined> {
+    const inOrder = this.known.suspects.filter((each) => removed.includes(each));
+    return this.endAfter(trialStepsOf(inOrder.flatMap((each) => each.removal ?? each.commands!)));
+  }
+
+  async deliversWithAcks1(): Promise<boolean> {
+    return (await this.runTrial([], (copy) => isReadAfterAcks1(copy, this.known.symptom.partition!))) ?? false;
+  }
+
+  private waitForEnd(copy: ClusterSession): SymptomEnd | undefined {
+    const { kind, factsIn, partition } = this.known.symptom;
+    const isGone = () => factsIn(copy.view).length === 0;
+    const limitMs = waitLimitMs(copy.view);
+    if (!copy.advanceUntil(isGone, limitMs)) return undefined;
+    const atMs = copy.view.nowMs;
+    const leader = partition && findPartition(copy.view, partition)?.leader;
+    // The next preferred election can bring the symptom back.
+    // A group's offset is not checked again, because a copy has no consumer that keeps ahead of retention.
+    if (kind !== 'group-offset') copy.advance(limitMs);
+    return copy.read((view) => (isGone() ? { atMs, leader, damage: damageIn(view) } : undefined));
+  }
+}

@@ -1,0 +1,294 @@
+import { coordinatorPartition } from '../../../../base/jvm/murmur2';
+import { partitionText } from '../../../../base/protocol/topicPartition';
+import { countPhrase, nodePhrase, type Phrase } from '../../../../base/text/phrase';
+import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
+import { writesAboveThrottle } from '../../../../sim/log/throttledCopies';
+import { noLeader, type Partition } from '../../../../sim/model/cluster';
+import { findPartition } from '../../../../sim/model/findPartition';
+import { isBroker, registeredBrokerIds, servingBrokerIds } from '../../../../sim/model/liveness';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { isInternalTopic, offsetsTopic, transactionsTopic } from '../../../../sim/model/topicNames';
+import { brokersPhrase } from '../../../../sim/story/basicEvents';
+import {
+  confirmsWrites,
+  hangingFollowers,
+  nodeProblem,
+  presentObstacle,
+  unmeetableSizeLimit,
+} from '../../../common/command/obstacles';
+import { metadataOutage, moveEffects, nameList } from '../../../views/status/effects';
+import { creationProblems, outageOf, storesState } from '../../../views/status/internalTopics';
+import { type OffsetProblem, offsetProblems } from '../../../views/status/offsetProblems';
+import { reassignmentOf, reassignmentText } from '../../../views/status/reassignments';
+import { replacedBrokers } from '../../../views/status/replacedBrokers';
+import { unreachableBroker } from '../cluster/broker';
+import { deletionText } from '../cluster/topicOrigin';
+import { leaderCandidates } from '../partition/nextLeader';
+import { retentionOf } from '../partition/retention';
+import { copiedOutsideIsr } from './causes';
+import { failedStarts } from './failedStarts';
+
+/** Something that fails. It names no cause, because only a trial can prove one. */
+export interface Symptom {
+  readonly kind:
+    | keyof typeof partitionFacts
+    | 'no-internal-topic'
+    | 'few-brokers'
+    | 'no-controller'
+    | 'unreachable'
+    | 'absent-node'
+    | 'group-offset';
+  /** What `kafka-lab explain` takes to show more, such as "orders-0". Empty for the whole cluster. */
+  readonly subject: string;
+  readonly partition?: Partition;
+  /** The internal topic that is missing, or the node that does not answer. */
+  readonly topic?: string;
+  readonly broker?: number;
+  /** The offsets of one group that are not in their logs. */
+  readonly offsets?: readonly OffsetProblem[];
+  /** Describes the symptom in the cluster or in a copy. Empty if it is not there. */
+  readonly factsIn: (view: StoredCluster) => readonly Phrase[];
+}
+
+const partitionFacts = {
+  deletion: (view, { topic }) => (view.topic(topic)!.deleting ? [deletionText] : []),
+  'no-leader'(view, partition) {
+    const { leader } = partition;
+    const name = partitionText(partition);
+    const notes = [...killedCandidates(view, partition), ...keyedWrites(view, partition)];
+    if (leader === noLeader) return [['{0} has no leader.', name], ...whyNoneTakesOver(view, partition), ...notes];
+    if (hasActiveLeader(view, partition)) return [];
+    return [['Broker {0} leads {1}, but does not answer.', leader, name], ...unreachableBroker(view, leader), ...notes];
+  },
+  'no-writes'(view, partition): readonly Phrase[] {
+    const { topic, leader, isr } = partition;
+    const [name, minIsr] = [partitionText(partition), effectiveMinIsr(view, partition)];
+    if (!hasActiveLeader(view, partition)) return partitionFacts['no-leader'](view, partition);
+    const facts = [...unreachableBroker(view, leader)];
+    if (unmeetableSizeLimit(view, partition) !== undefined)
+      facts.push(['The leader of {0} refuses every record as too large.', name]);
+    if ((isInternalTopic(topic) ? storesState : confirmsWrites)(view, partition)) return facts;
+    const hanging = brokersPhrase(hangingFollowers(view, partition));
+    if (isr.length >= minIsr)
+      return [
+        ...facts,
+        ['Writes to {0} with acks=all wait. Still in the ISR, but not keeping up: {1}.', name, hanging],
+      ];
+    const sentence = 'The leader refuses acks=all: the ISR of {0} has {1}, but min.insync.replicas requires {2}.';
+    return [...facts, [sentence, name, countPhrase(isr.length, 'broker'), minIsr]];
+  },
+  'waiting-move'(view, partition) {
+    const move = reassignmentOf(partition);
+    return move ? [reassignmentText(move), ...moveEffects(view, partition).map(({ text }) => text)] : [];
+  },
+  'small-isr': (view, partition) =>
+    partition.replicas
+      .filter((id) => !partition.isr.includes(id) && !partition.addingReplicas.includes(id))
+      .map((id) => {
+        const reason = presentObstacle(view, partition, id) ?? copiedOutsideIsr(view, partition, id);
+        return [
+          'The ISR of {0} lacks replica {1}: {2}.',
+          partitionText(partition),
+          id,
+          reason ?? ['it is catching up'],
+        ];
+      }),
+} satisfies Record<string, (view: StoredCluster, partition: Partition) => readonly Phrase[]>;
+
+function whyNoneTakesOver(view: StoredCluster, partition: Partition): readonly Phrase[] {
+  if (partition.replicas.length === 1) return [['It has only one replica, so no other broker can take over.']];
+  const behind = partition.replicas.filter(
+    (id) => servingBrokerIds(view).has(id) && !leaderCandidates(partition).includes(id),
+  );
+  return behind.length > 0 ? [['Alive, but not in sync: {0}.', brokersPhrase(behind)]] : [];
+}
+
+/** A trial finds no cause in a killed broker if its start does not help, because the controller waits for the ELR. */
+export function killedCandidates(view: StoredCluster, partition: Partition): readonly Phrase[] {
+  const stopped = partition.elr.filter((id) => view.node(id)?.process === 'stopped');
+  if (stopped.length === 0 || hasActiveLeader(view, partition)) return [];
+  const sentence = 'Note: {0}. After its restart it is not in the ELR, so a clean election waits for {1}.';
+  return [...partition.isr, ...partition.elr]
+    .filter((id) => view.node(id)?.process === 'killed')
+    .map((id) => [sentence, nodeProblem(view, id)!, brokersPhrase(stopped)]);
+}
+
+/** The throttled replicas that the producers leave behind. A trial cannot see that, because a copy has no producers. */
+export function endlessCopies(view: StoredCluster, partition: Partition): readonly Phrase[] {
+  const notes: Phrase[] = [];
+  for (const id of partition.replicas) {
+    const isCopying = !partition.isr.includes(id) && typeof view.node(id)?.throttledSinceMs === 'number';
+    const rates = isCopying && writesAboveThrottle(view, partition, id);
+    if (!rates) continue;
+    const sentence = 'While producers write {1} bytes/s and the throttle allows only {2}, broker {0} never catches up.';
+    notes.push([sentence, id, rates.writeRate, rates.copyRate]);
+  }
+  return notes;
+}
+
+export type PartitionSymptomKind = keyof typeof partitionFacts;
+
+/** The most serious one comes first. */
+export const partitionSymptomKinds = Object.keys(partitionFacts) as readonly PartitionSymptomKind[];
+
+/** The first of these kinds that one of the partitions has. The result has at most one entry. */
+export function partitionSymptom(
+  view: StoredCluster,
+  partitions: readonly Partition[],
+  kinds = partitionSymptomKinds,
+): readonly Symptom[] {
+  // Healthy partitions with the same leader fail together, so one of them is enough.
+  const leaders = new Set<number>();
+  const suspicious = partitions.filter((each) => {
+    const isNewLeader = !leaders.has(each.leader) && leaders.add(each.leader);
+    if (isNewLeader || unmeetableSizeLimit(view, each) !== undefined) return true;
+    return each.isr.length < each.replicas.length || reassignmentOf(each) || !confirmsWrites(view, each);
+  });
+  for (const kind of kinds) {
+    const partition = suspicious.find((each) => partitionFacts[kind](view, each).length > 0);
+    if (!partition) continue;
+    const stopsCoordinator = isInternalTopic(partition.topic) && (kind === 'no-leader' || kind === 'no-writes');
+    const factsIn = (cluster: StoredCluster) => {
+      const now = findPartition(cluster, partition);
+      const facts = now ? partitionFacts[kind](cluster, now) : [];
+      return stopsCoordinator && facts.length > 0
+        ? [outageOf(partition.topic, partitionText(partition)), ...facts]
+        : facts;
+    };
+    return [{ kind, subject: partitionText(partition), partition, factsIn }];
+  }
+  return [];
+}
+
+/** What stops groups or transactions. @param key a group's id or a transactional id. The default is any */
+export function coordinatorSymptom(view: StoredCluster, name: string, key?: string): readonly Symptom[] {
+  const topic = view.topic(name);
+  if (!topic) {
+    // Without a registered broker, no setting is to blame any more. But the clients still fail.
+    const factsIn = (cluster: StoredCluster): readonly Phrase[] =>
+      registeredBrokerIds(cluster).size === 0 ? [outageOf(name)] : creationProblems(cluster, name);
+    return creationProblems(view, name).length > 0
+      ? [{ kind: 'no-internal-topic', subject: '', topic: name, factsIn }]
+      : [];
+  }
+  const all = view.partitions(topic);
+  const partitions = key === undefined ? all : [all[coordinatorPartition(key, all.length)]!];
+  return partitionSymptom(view, partitions, ['no-leader', 'no-writes']);
+}
+
+/** Empty if a controller is active. */
+export function controllerSymptom(view: StoredCluster): readonly Symptom[] {
+  const factsIn = (cluster: StoredCluster): readonly Phrase[] =>
+    cluster.controller.isAvailable(cluster)
+      ? []
+      : [metadataOutage(cluster)[0]?.text ?? ['No controller is active, and only a controller can elect leaders.']];
+  return present(view, { kind: 'no-controller', subject: '', factsIn });
+}
+
+/** Empty if the controller can place so many replicas. */
+export function placementSymptom(view: StoredCluster, replicas: number): readonly Symptom[] {
+  const factsIn = (cluster: StoredCluster): readonly Phrase[] => {
+    const { size } = registeredBrokerIds(cluster);
+    return size < replicas
+      ? [['{0} replicas need as many brokers, but the cluster has {1}.', replicas, countPhrase(size, 'broker')]]
+      : [];
+  };
+  return present(view, { kind: 'few-brokers', subject: '', factsIn });
+}
+
+/** Empty if the user's clients reach the broker. @param from a broker that connects instead */
+export function brokerSymptom(view: StoredCluster, broker: number, from?: number): readonly Symptom[] {
+  const factsIn = (cluster: StoredCluster) => unreachableBroker(cluster, broker, from);
+  return present(view, { kind: 'unreachable', subject: `broker ${broker}`, broker, factsIn });
+}
+
+/** The worst symptom of the controller, of the users' partitions, of groups and of transactions. */
+export function clusterSymptoms(view: StoredCluster): readonly Symptom[] {
+  const deleting = view.topics().flatMap((each) => (each.deleting ? view.partitions(each) : []));
+  const symptoms = [
+    ...controllerSymptom(view),
+    ...partitionSymptom(view, usablePartitions(view)),
+    ...partitionSymptom(view, deleting, ['deletion']),
+  ];
+  if (symptoms.length === 0 || isUsed(view, offsetsTopic)) symptoms.push(...coordinatorSymptom(view, offsetsTopic));
+  if (isUsed(view, transactionsTopic)) symptoms.push(...coordinatorSymptom(view, transactionsTopic));
+  if (symptoms.length === 0) symptoms.push(...nodeSymptoms(view).slice(0, 1));
+  return [...symptoms, ...offsetSymptom(view, offsetProblems(view))];
+}
+
+/** A client that could not create its coordinator's topic has left only its command. */
+const wordsOfClients = {
+  [offsetsTopic]: /^kafka-.*consumer/,
+  [transactionsTopic]: /transactional[.-]id|^--transaction-duration-ms/,
+} as const;
+
+function isUsed(view: StoredCluster, topic: keyof typeof wordsOfClients): boolean {
+  if (view.topic(topic)) return true;
+  return view.past
+    .latestCommandLines()
+    .flat()
+    .some((word) => wordsOfClients[topic].test(word));
+}
+
+/** One symptom for each node that is absent, or that the user's clients do not reach. */
+export function nodeSymptoms(view: StoredCluster): readonly Symptom[] {
+  const replacedIds = replacedBrokers(view).map(({ old }) => old.id);
+  return view
+    .nodes()
+    .filter(({ id }) => !replacedIds.includes(id))
+    .flatMap((node) => {
+      const unreachable = isBroker(node) && node.process === 'running' ? brokerSymptom(view, node.id) : [];
+      return unreachable.length > 0 ? unreachable : absenceSymptom(view, node.id);
+    });
+}
+
+/** Empty if the node takes part in the cluster. Also empty if a user's file has failed, which no trial can start. */
+export function absenceSymptom(view: StoredCluster, id: number): readonly Symptom[] {
+  const node = view.node(id);
+  if (!node || failedStarts(view).some(({ nodeId, attempt }) => nodeId === id && attempt)) return [];
+  const factsIn = (cluster: StoredCluster): readonly Phrase[] =>
+    nodeProblem(cluster, id) ? [['The cluster lacks {0}.', nodePhrase(node.role, id)]] : [];
+  return present(view, { kind: 'absent-node', subject: isBroker(node) ? `broker ${id}` : '', broker: id, factsIn });
+}
+
+/** Whether a group has a committed offset that the log does not have, or has given to another record. */
+const isOutsideLog = ({ kind }: OffsetProblem): boolean => kind !== 'expired' && kind !== 'lost';
+
+/** The symptom of the first group that has such an offset among these problems. */
+export function offsetSymptom(view: StoredCluster, problems: readonly OffsetProblem[]): readonly Symptom[] {
+  const first = problems.find(isOutsideLog);
+  if (!first) return [];
+  const offsetsIn = (cluster: StoredCluster) =>
+    offsetProblems(cluster).filter((each) => each.group === first.group && isOutsideLog(each));
+  const factsIn = (cluster: StoredCluster): readonly Phrase[] => {
+    const all = offsetsIn(cluster);
+    const shown = all.find((each) => partitionText(each) === partitionText(first)) ?? all[0];
+    if (!shown) return [];
+    const others = all.filter((each) => each !== shown).map(partitionText);
+    const facts = offsetFacts(cluster, shown);
+    return others.length > 0 ? [...facts, ['Also: {0}', nameList(others)]] : facts;
+  };
+  return [{ kind: 'group-offset', subject: first.group, offsets: offsetsIn(view), factsIn }];
+}
+
+/** The sentences of `status`, and what has deleted the records. */
+export function offsetFacts(view: StoredCluster, problem: OffsetProblem): readonly Phrase[] {
+  if (problem.kind !== 'deleted') return problem.sentences;
+  return [...problem.sentences, ...retentionOf(view, findPartition(view, problem)!).sentences.slice(0, 1)];
+}
+
+const present = (view: StoredCluster, symptom: Symptom) => (symptom.factsIn(view).length > 0 ? [symptom] : []);
+
+/** The partitions of the users' topics, except those that are being deleted. */
+export function usablePartitions(view: StoredCluster): readonly Partition[] {
+  return view.topics().flatMap((each) => (isInternalTopic(each.name) || each.deleting ? [] : view.partitions(each)));
+}
+
+/** Why only some records fail while a partition has no leader. Empty if no other partition accepts them. */
+export function keyedWrites(view: StoredCluster, partition: Partition): readonly Phrase[] {
+  if (partition.leader !== noLeader || isInternalTopic(partition.topic)) return [];
+  if (!view.partitions(view.topic(partition.topic)!).some((each) => hasActiveLeader(view, each))) return [];
+  const sentence =
+    'Records whose key belongs to {0} fail. Records without a key go to the partitions that have a leader.';
+  return [[sentence, partitionText(partition)]];
+}

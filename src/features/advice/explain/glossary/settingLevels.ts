@@ -1,0 +1,151 @@
+import type { Phrase } from '../../../../base/text/phrase';
+import { shellText } from '../../../../base/text/shell';
+import { brokerConfigSynonyms } from '../../../../sim/cluster/configs/brokerConfigState';
+import { validateBrokerConfigs } from '../../../../sim/cluster/configs/validateBrokerConfigs';
+import { isElrEnabled } from '../../../../sim/cluster/kraft/features';
+import { appliedConfigState, catalogOf } from '../../../../sim/cluster/nodeConfigs';
+import type { ClusterNode } from '../../../../sim/model/cluster';
+import { isBroker } from '../../../../sim/model/liveness';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { suggestedServer } from '../../../common/command/suggestedServer';
+import { nameList } from '../../../views/status/effects';
+import type { Words } from '../diagnosis/trials';
+import type { ExplainPrinter } from '../printer';
+import type { ConfigFacts } from './configFacts';
+
+/** Each level overrides the later ones. */
+const levels = ['topic', 'broker', 'cluster-default', 'server.properties', 'default'] as const;
+
+/** One value of a setting at one level. `--format json` prints these fields. */
+export interface SettingLevel {
+  readonly level: (typeof levels)[number];
+  /** Brokers have some settings of topics under other names, such as log.retention.hours. */
+  readonly name: string;
+  readonly value: string;
+  /** The topics or the brokers that have this value at this level. */
+  readonly owners: string[];
+  /** Those of them that use it. A broker's value applies only to topics without one of their own. */
+  readonly winsFor: string[];
+  /** The command that removes the first owner's value. Missing if the cluster accepts none. */
+  readonly removal?: Words | undefined;
+}
+
+type Value = Pick<SettingLevel, 'level' | 'name' | 'value'>;
+
+/** Every level that sets a setting of topics or brokers, the strongest first. */
+export function settingLevels(
+  view: StoredCluster,
+  { name, places, standsInFor }: ConfigFacts,
+): readonly SettingLevel[] {
+  const ofTopics = places.find(({ scope }) => scope === 'topic');
+  const topicName = ofTopics ? name : standsInFor[0];
+  const brokerName = ofTopics ? ofTopics.fallsBackTo : name;
+  const found = new Map<string, SettingLevel>();
+  const add = (value: Value, owner: string, wins: boolean): void => {
+    const key = JSON.stringify(value);
+    if (!found.has(key)) found.set(key, { ...value, owners: [], winsFor: [], removal: removalOf(view, value, owner) });
+    found.get(key)!.owners.push(owner);
+    if (wins) found.get(key)!.winsFor.push(owner);
+  };
+  for (const topic of topicName === undefined ? [] : view.topics()) {
+    const value = view.configs('topic', topic.name).get(topicName!);
+    if (value !== undefined) add({ level: 'topic', name: topicName!, value }, topic.name, true);
+  }
+  for (const broker of view.nodes().filter(isBroker)) {
+    const topicDefault: Value = { level: 'default', name, value: ofTopics?.defaultValue ?? '' };
+    const values = brokerName === undefined ? [topicDefault] : valuesOn(view, broker, brokerName);
+    for (const [index, value] of values.entries()) add(value, String(broker.id), index === 0);
+  }
+  return [...found.values()].sort((one, other) => levels.indexOf(one.level) - levels.indexOf(other.level));
+}
+
+/** The values that a broker reads, the strongest first. */
+function valuesOn(view: StoredCluster, broker: ClusterNode, brokerName: string): readonly Value[] {
+  const catalog = catalogOf(view);
+  const { brokerConfigs, clusterDefaultConfigs, staticConfigs } = appliedConfigState(view, broker);
+  // A broker ignores a throttle's rate in server.properties, and in some releases also as a default for all brokers.
+  const rate = catalog.dynamicOnlyBroker.get(brokerName);
+  const values: Value[] = [];
+  for (const name of brokerConfigSynonyms(brokerName)) {
+    const texts = {
+      topic: undefined,
+      broker: brokerConfigs.get(name),
+      'cluster-default': rate && !view.profile.appliesDefaultRate ? undefined : clusterDefaultConfigs.get(name),
+      'server.properties': rate ? undefined : staticConfigs.get(name),
+      default: (rate ?? catalog.broker.get(name))?.defaultValue ?? undefined,
+    };
+    for (const level of levels) if (texts[level] !== undefined) values.push({ level, name, value: texts[level] });
+  }
+  return values.sort((one, other) => levels.indexOf(one.level) - levels.indexOf(other.level));
+}
+
+function removalOf(view: StoredCluster, { level, name }: Value, owner: string): Words | undefined {
+  if (level === 'server.properties' || level === 'default') return undefined;
+  const command = (...entity: Words): Words => [
+    'kafka-configs',
+    '--bootstrap-server',
+    suggestedServer(view),
+    '--alter',
+    ...entity,
+    '--delete-config',
+    name,
+  ];
+  if (level === 'topic') return command('--topic', owner);
+  const refusal = validateBrokerConfigs(catalogOf(view), {
+    brokerId: level === 'broker' ? Number(owner) : undefined,
+    changes: new Map([[name, null]]),
+    state: appliedConfigState(view, view.node(Number(owner))),
+    hasElr: isElrEnabled(view),
+  });
+  if (refusal) return undefined;
+  return command('--entity-type', 'brokers', ...(level === 'broker' ? ['--entity-name', owner] : ['--entity-default']));
+}
+
+const maxValuesOfLevel = 3;
+const indent = 2;
+
+/** Prints nothing if only Kafka's default exists. */
+export function printLevels(printer: ExplainPrinter, askedName: string, all: readonly SettingLevel[]): void {
+  if (all.every(({ level }) => level === 'default')) return;
+  printer.printHeading(['Which value wins? Each level overrides those below it:']);
+  const shown: SettingLevel[] = [];
+  for (const level of levels) {
+    const values = all.filter((each) => each.level === level);
+    for (const each of values.slice(0, maxValuesOfLevel)) {
+      const value = each.name === askedName ? each.value || '""' : `${each.name}=${each.value}`;
+      printer.printText(
+        ['{0}: {1} ({2})', levelText(each), value, resultText(each, all[0]!.level === 'topic')],
+        indent,
+      );
+      shown.push(each);
+    }
+    const more = values.length - maxValuesOfLevel;
+    if (more > 0) printer.printText(['... and {0} more of this kind', more], indent);
+  }
+  const removals = levels
+    .map((level) => shown.find((each) => each.level === level)?.removal)
+    .filter((words) => words !== undefined);
+  if (removals.length > 0) printer.printHeading(['To remove an override:']);
+  printer.printCommands(removals.map(shellText));
+}
+
+function levelText({ level, owners }: SettingLevel): Phrase {
+  switch (level) {
+    case 'topic':
+      return ['topic {0}', nameList(owners)];
+    case 'broker':
+      return ['dynamic value of broker {0}', nameList(owners)];
+    case 'cluster-default':
+      return ['dynamic default of the cluster'];
+    case 'server.properties':
+      return ['server.properties of broker {0}', nameList(owners)];
+    case 'default':
+      return ["Kafka's default"];
+  }
+}
+
+function resultText({ level, owners, winsFor }: SettingLevel, hasTopicValues: boolean): Phrase {
+  if (winsFor.length === 0) return ['overridden'];
+  const wins: Phrase = hasTopicValues && level !== 'topic' ? ['wins for other topics'] : ['wins'];
+  return winsFor.length < owners.length ? ['{0} on broker {1}', wins, nameList(winsFor)] : wins;
+}

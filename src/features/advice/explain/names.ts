@@ -1,0 +1,190 @@
+import { parsePartitionName } from '../../../base/protocol/topicPartition';
+import { printEnvelope } from '../../../base/text/envelope';
+import { english, type Phrase } from '../../../base/text/phrase';
+import { fileSystem } from '../../../host/host';
+import { findPartition } from '../../../sim/model/findPartition';
+import { offsetsTopic } from '../../../sim/model/topicNames';
+import { existingPartition } from '../../../sim/operations/operation';
+import { isDrillRunning } from '../../../storage/locations/drillFolder';
+import { pathExists } from '../../../storage/store/clusterFile';
+import { inEnglish } from '../../common/command/claimData';
+import { type CliContext, CliRefusal } from '../../common/command/context';
+import { userLanguage } from '../../common/command/language';
+import { withOtherFolders } from '../../common/command/noCluster';
+import { explainBroker } from './cluster/brokerPage';
+import { explainCluster } from './cluster/clusterPage';
+import { explainGroup, findGroup } from './cluster/group';
+import { explainTopic } from './cluster/topic';
+import { coordinatorSymptom } from './diagnosis/symptoms';
+import { configNames } from './glossary/configFacts';
+import { findName, findTerms, readTable, similarNames } from './glossary/entries';
+import { ExampleCluster } from './glossary/exampleCluster';
+import { clientSettings } from './glossary/readers';
+import { settingPages } from './glossary/settings';
+import { labThatTeaches, printTerm, termAnswer } from './glossary/termPage';
+import { explainLine, isKnownLine } from './logLines/lines';
+import type { ExplainOptions } from './options';
+import { explainPartition } from './partition/partition';
+import { printPartition } from './partition/partitionPage';
+import { ExplainPrinter } from './printer';
+
+/** Matches names such as orders-0, the format that parsePartitionName parses. */
+const looksLikePartition = /^.+-\d{1,9}$/;
+
+/**
+ * `kafka-lab explain`: explains a line that a tool printed, or a name. With neither, it explains the cluster.
+ * @returns an error message if the command line is wrong
+ */
+export async function explain(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
+  if (options.line !== undefined) return explainLine(context, options.line, options);
+  if (name !== '') return explainSubject(context, subjectOf(name), options);
+  refuseDuringDrill();
+  requireCluster(context);
+  await explainCluster(context, options);
+  return undefined;
+}
+
+/** The usual advice, `kafka-lab init`, would make a healthy cluster with nothing to explain. */
+function requireCluster(context: CliContext): void {
+  if (pathExists(context.path)) return;
+  throw new CliRefusal(
+    withOtherFolders(context, [
+      'There is no cluster here. To explain an error of another cluster: kafka-lab explain --line "MESSAGE"',
+    ]),
+  );
+}
+
+function refuseDuringDrill(): void {
+  if (isDrillRunning())
+    throw new CliRefusal([
+      'During a drill, explain knows only words, settings and errors. Stuck? kafka-lab drill hint',
+    ]);
+}
+
+/** The name in a question ("what is the ISR?", "ISR이란") or in a setting with its value ("retention.ms=1000"). */
+function subjectOf(text: string): string {
+  // The second pattern matches the Korean endings 란, 이란, and 이/가/은/는 followed by 뭐, 뭔 or 무엇.
+  const patterns = [
+    /^what(?:'s| is| are) (?:an? |the )?(.+?)\??$/i,
+    /^(.+?)(?:\uc774?\ub780|[\uc774\uac00\uc740\ub294] (?:\ubb50|\ubb54|\ubb34\uc5c7)\S*)\??$/,
+    /^([a-z][\w.]+)=\S*$/,
+  ];
+  return patterns.map((pattern) => pattern.exec(text)?.[1]).find(Boolean) ?? text;
+}
+
+/** A topic may share its name with a group or a term. Then the text explains both, and "topic NAME" only the topic. */
+async function explainSubject(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
+  // The escapes spell 토픽, which is "topic" in Korean.
+  const topic = /^(?:topic|\ud1a0\ud53d) (\S+)$/i.exec(name)?.[1] ?? name;
+  if (!ExampleCluster.use(context, (cluster) => cluster.hasTopic(topic))) return explainName(context, name, options);
+  const isShared = () =>
+    findTerms(readTable(context.packageFolder, 'words'), name).length > 0 ||
+    findGroup(context, name) !== undefined ||
+    isSettingName(context, name) ||
+    (looksLikePartition.test(name) && partitionExists(context, name));
+  if (topic === name && isShared()) {
+    await explainName(context, name, options);
+    if (options.format === 'json') return undefined;
+    context.out('');
+  }
+  await explainTopic(context, topic, options);
+  return undefined;
+}
+
+function isSettingName(context: CliContext, name: string): boolean {
+  return ExampleCluster.use(context, ({ profile }) => findName(configNames(profile.id), name) !== undefined);
+}
+
+/**
+ * Explains `name` as the first of these that matches: a broker, a partition, a term, a group, a configuration, or a
+ * line that a tool printed.
+ * @returns an error message if the name is unknown
+ * @throws CliRefusal if the partition does not exist
+ */
+async function explainName(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
+  // The escapes spell 브로커, which is "broker" in Korean.
+  const brokerId = /^(?:broker|\ube0c\ub85c\ucee4) (\d{1,10})$/i.exec(name)?.[1];
+  const isPartition = looksLikePartition.test(name) && partitionExists(context, name);
+  if (brokerId !== undefined || isPartition) refuseDuringDrill();
+  if (brokerId !== undefined) {
+    requireCluster(context);
+    await explainBroker(context, Number(brokerId), options);
+    return undefined;
+  }
+  if (isPartition) {
+    await showPartition(context, name, options);
+    return undefined;
+  }
+  const language = options.lang ?? userLanguage(context);
+  const printer = await ExplainPrinter.open(context, language);
+  const { translate } = printer;
+  const glossary = readTable(context.packageFolder, 'words');
+  if (findTerms(glossary, name).length === 0) {
+    const group = findGroup(context, name);
+    if (group) {
+      refuseDuringDrill();
+      await explainGroup(context, group, options);
+      return undefined;
+    }
+    if (!isSettingName(context, name) && isKnownLine(context.packageFolder, name))
+      return explainLine(context, name, options);
+  }
+  // `cluster` is the user's cluster. If there is none, it has the defaults of `kafka-lab init`.
+  return ExampleCluster.use(context, (cluster) => {
+    const { id } = cluster.profile;
+    const found = findTerms(glossary, name);
+    const pages = settingPages(context.packageFolder, cluster, name, language);
+    if (found.length === 0 && pages.length === 0) {
+      if (looksLikePartition.test(name)) {
+        requireCluster(context);
+        // The partition does not exist, so this call throws a CliRefusal with the reason.
+        existingPartition(context.open().view, parsePartitionName(name)!);
+      }
+      const clientConfigs = clientSettings(readTable(context.packageFolder, 'settings'), cluster.profile.toolVersion);
+      const suggestions = similarNames(glossary, new Set([...configNames(id), ...clientConfigs.keys()]), name);
+      if (suggestions.length === 0) refuseDuringDrill();
+      const unknown: Phrase = [
+        '{0} is not a partition such as orders-0, a group, a setting, an error or a term that kafka-lab knows',
+        name,
+      ];
+      if (suggestions.length > 0) return translate(['{0}. Did you mean: {1}?', unknown, suggestions.join(', ')]);
+      // A group without a coordinator leaves no trace.
+      const view = cluster.exists && context.open().view;
+      const facts = view ? coordinatorSymptom(view, offsetsTopic, name).flatMap((each) => each.factsIn(view)) : [];
+      if (facts.length === 0) return translate(unknown);
+      return translate(['{0}. A group with this name cannot join now. {1}', unknown, facts.map(translate).join(' ')]);
+    }
+    const term = found[0] && {
+      ...termAnswer(found, cluster, language),
+      lab: labThatTeaches(found[0], context.packageFolder, language),
+    };
+    if (options.format === 'json') {
+      printEnvelope(context.print, 'explain', Object.assign({ word: term }, ...pages.map(({ data }) => data)));
+      return undefined;
+    }
+    if (term) printTerm(printer, term, cluster);
+    for (const [index, page] of pages.entries()) {
+      if (term || index > 0) printer.printBlankLine();
+      page.print(printer);
+    }
+    return undefined;
+  });
+}
+
+async function showPartition(context: CliContext, name: string, { format, lang }: ExplainOptions): Promise<void> {
+  const printer = await ExplainPrinter.open(context, lang);
+  const answer = await explainPartition(
+    context,
+    parsePartitionName(name)!,
+    format === 'json' ? english : printer.translate,
+  );
+  if (format === 'json') printEnvelope(context.print, 'explain', inEnglish(answer));
+  else printPartition(printer, answer);
+}
+
+function partitionExists(context: CliContext, name: string): boolean {
+  return (
+    fileSystem().exists(context.path) &&
+    context.open().read((view) => findPartition(view, parsePartitionName(name)!) !== undefined)
+  );
+}

@@ -1,0 +1,41 @@
+import type { Address } from '../../../../base/protocol/network';
+import type { TopicPartition } from '../../../../base/protocol/topicPartition';
+import type { Partition } from '../../../../sim/model/cluster';
+import { controllerSetting } from '../../../../sim/model/effectiveConfig';
+import { isOpenToClients } from '../../../../sim/model/linkedNodes';
+import { isBroker, servingBrokerIds } from '../../../../sim/model/liveness';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import type { ClusterView } from '../../../../sim/model/turn';
+import { suggestedAddress } from '../../../common/command/suggestedServer';
+
+/** How long (ms of cluster time) a trial waits. The controller checks for leaders once in an interval. */
+export function waitLimitMs(view: ClusterView): number {
+  return 2 * controllerSetting(view, 'leader.imbalance.check.interval.seconds') * 1000 + 120_000;
+}
+
+/** The address of this broker, or of a running one if clients are cut off from this one. */
+export function addressForElection(view: StoredCluster, brokerId: number): Address {
+  const id = [brokerId, ...servingBrokerIds(view)].find((each) => isOpenToClients(view, each)) ?? brokerId;
+  // A partition without a leader names no broker.
+  const broker = view.node(id) ?? view.nodes().find(isBroker);
+  return broker ? suggestedAddress(view, broker) : { host: 'localhost', port: 9092 };
+}
+
+/** The words of the command that elects a partition's leader. It connects to an address of a running broker. */
+export function electionCommand(
+  { host, port }: Address,
+  { topic, partition }: TopicPartition,
+  type: 'PREFERRED' | 'UNCLEAN',
+): readonly string[] {
+  const args = ['--election-type', type, '--topic', topic, '--partition', String(partition)];
+  return ['kafka-leader-election', '--bootstrap-server', `${host}:${port}`, ...args];
+}
+
+/**
+ * Brokers that a clean election may choose. If there are none, the result is `lastKnownElr`, in which
+ * the controller stores the last known leader.
+ */
+export function leaderCandidates({ isr, elr, lastKnownElr }: Partition): readonly number[] {
+  const eligible = [...new Set([...isr, ...elr])];
+  return eligible.length > 0 ? eligible : lastKnownElr;
+}

@@ -1,0 +1,115 @@
+import { displayWidth, wrapWords } from '../../../base/text/columns';
+import { translatorFor } from '../../../base/text/language';
+import { markdownLines } from '../../../base/text/markdownLines';
+import { loadPaint, type Paint } from '../../../base/text/paint';
+import type { Phrase, Translator } from '../../../base/text/phrase';
+import { shellText } from '../../../base/text/shell';
+import { timeText } from '../../../base/text/timeText';
+import type { ClusterEvent } from '../../../sim/model/event';
+import { causePhrase } from '../../../sim/story/causeText';
+import type { CliContext } from '../../common/command/context';
+import { userLanguage } from '../../common/command/language';
+import { ShownCommands } from '../../common/command/shownCommands';
+
+/** The maximum width of a line, because wider text is hard to read. */
+const maxColumns = 100;
+const minColumns = 40;
+
+/** A row of a table: a label and its text. */
+export interface Row {
+  readonly label: Phrase;
+  readonly text: Phrase;
+  /** If true, `text` is plain text, such as a setting's value. Otherwise it is Markdown. */
+  readonly isPlainText?: boolean;
+}
+
+/** Prints explanations for people, in lines that fit the terminal. */
+export class ExplainPrinter {
+  private readonly shown = new ShownCommands();
+
+  private constructor(
+    private readonly context: CliContext,
+    readonly paint: Paint,
+    readonly translate: Translator,
+    private readonly columns: number,
+  ) {}
+
+  static async open(context: CliContext, language = userLanguage(context)): Promise<ExplainPrinter> {
+    const columns = Math.max(minColumns, Math.min(maxColumns, context.columns || maxColumns));
+    return new ExplainPrinter(context, await loadPaint(context.colour), translatorFor(language), columns);
+  }
+
+  printHeading(text: Phrase): void {
+    this.context.out(this.paint.heading(this.translate(text)));
+  }
+
+  printBlankLine(): void {
+    this.context.out('');
+  }
+
+  printWholeLine(line: string): void {
+    this.context.out(line);
+  }
+
+  /** Each line is indented by `indent` blanks. */
+  printMarkdown(markdown: Phrase, indent = 0): void {
+    const text = this.shown.inMarkdown(this.translate(markdown));
+    for (const line of markdownLines(text, this.columns - indent, this.paint))
+      this.context.out(' '.repeat(indent) + line);
+    this.printNote(indent);
+  }
+
+  /** Prints plain text. Each line is indented by `indent` blanks, and continuation lines by two more. */
+  printText(text: Phrase, indent = 0): void {
+    for (const [index, line] of wrapWords(this.translate(text), this.columns - indent - 2).entries())
+      this.context.out(' '.repeat(index === 0 ? indent : indent + 2) + line);
+  }
+
+  /**
+   * Prints an event and its cause, on one line if both fit.
+   * @param printedCommand a command that was already printed; it is not repeated as the cause
+   */
+  printEvent({ timeMs, subject, what, cause }: ClusterEvent, printedCommand = ''): void {
+    const eventText = `${timeText(timeMs)} ${subject}: ${what}`;
+    const why =
+      cause.kind === 'command' && shellText(cause.words) === printedCommand
+        ? ''
+        : `(${this.translate(causePhrase(cause))})`;
+    // The line also needs 3 blanks: two for the indentation, and one between the event and its cause.
+    if (displayWidth(eventText) + displayWidth(why) + 3 < this.columns)
+      this.printText(`${eventText} ${why}`.trimEnd(), 2);
+    else {
+      this.printText(eventText, 2);
+      if (why !== '') this.printText(why, 6);
+    }
+  }
+
+  printTable(rows: readonly Row[]): void {
+    const { translate } = this;
+    const translatedRows = rows.map((row) => ({ ...row, label: translate(row.label), text: translate(row.text) }));
+    const width = Math.max(...translatedRows.map(({ label }) => displayWidth(label))) + 2;
+    const columns = this.columns - width;
+    for (const { label, text, isPlainText } of translatedRows)
+      for (const [index, line] of (isPlainText
+        ? wrapWords(text, columns)
+        : markdownLines(this.shown.inMarkdown(text), columns, this.paint)
+      ).entries()) {
+        const prefix = index === 0 ? label : '';
+        this.context.out(this.paint.faint(prefix) + ' '.repeat(width - displayWidth(prefix)) + line);
+      }
+    this.printNote(0);
+  }
+
+  /** Prints commands so that the user can copy them. */
+  printCommands(commands: readonly string[], indent = 2): void {
+    const prefix = ' '.repeat(indent);
+    for (const command of commands)
+      for (const [index, line] of this.shown.lines(command, this.columns - indent - 2).entries())
+        this.context.out(`${prefix}${index === 0 ? this.paint.good('$') : ' '} ${line}`);
+    this.printNote(indent);
+  }
+
+  private printNote(indent: number): void {
+    for (const note of this.shown.takeNote()) this.context.out(' '.repeat(indent) + this.translate(note));
+  }
+}

@@ -1,0 +1,27 @@
+import { projectOf } from '../../../../sim/model/containers';
+import type { ClusterView } from '../../../../sim/model/turn';
+import { type ComposeAdvice, composeAdvice } from '../../../views/status/compose/advice';
+import { mistakeTexts, remarkTexts, repairLines } from '../../../views/status/compose/adviceText';
+import type { ExplainPrinter } from '../printer';
+
+/** The advice that `status` prints. Undefined if the cluster has no compose file, or the file has no mistake. */
+export function adviceForMistakes(view: ClusterView): ComposeAdvice | undefined {
+  const project = projectOf(view);
+  const advice = project && composeAdvice(view, project);
+  return advice?.mistakes.length ? advice : undefined;
+}
+
+/** If the file's own clients reach the brokers, the advice is about the clients for which it was not written. */
+export function adviceForAllClients(view: ClusterView): ComposeAdvice | undefined {
+  const project = projectOf(view);
+  const advice = adviceForMistakes(view);
+  if (!project || advice?.mistakes.some(({ kind }) => kind !== 'replication')) return advice;
+  return composeAdvice(view, project, { host: true, containers: true });
+}
+
+/** Prints the mistakes with their lines, the edits, and the notes. */
+export function printAdvice(printer: ExplainPrinter, advice: ComposeAdvice): void {
+  for (const text of mistakeTexts(advice)) printer.printText(text);
+  for (const line of repairLines(advice, printer.translate)) printer.printWholeLine(line);
+  for (const text of remarkTexts(advice)) printer.printText(text);
+}

@@ -1,0 +1,265 @@
+import { hasActiveLeader } from '../../../../sim/log/replication';
+import { noLeader, type Partition } from '../../../../sim/model/cluster';
+import { findPartition } from '../../../../sim/model/findPartition';
+import { knowledgeOf } from '../../../../sim/model/knowledge';
+import type { RecordWithFate } from '../../../../sim/model/ledger';
+import { isDownWithSession, servingBrokerIds } from '../../../../sim/model/liveness';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
+import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
+import { causeOfLastElection } from '../../../common/checks/reasons';
+import { recordText } from '../../../common/command/recordText';
+import { suggestedAddress } from '../../../common/command/suggestedServer';
+import type { RunTrial, Words } from '../diagnosis/trials';
+import {
+  acknowledgedLosses,
+  lossCount,
+  type NewLeader,
+  type NextLeader,
+  type RecordAtRisk,
+} from '../partition/newLeader';
+import { addressForElection, electionCommand, leaderCandidates, waitLimitMs } from '../partition/nextLeader';
+import { type Damage, damageIn, isFree, priceOf } from './damage';
+import { commandsOf } from './repairSteps';
+import { brokerRepair, commandsThatStart, downVoters, faultClearing, type Repair, settleCommand } from './repairs';
+
+/** A repair that gives a partition a leader again. */
+type Solution = Repair & { readonly newLeader: NewLeader };
+
+/** Everything that can be tried for a partition without a leader. Each attempt is a list of commands. */
+export interface SolutionPlan {
+  /** Attempts that bring nodes and links back, the smallest first. `parts` names what each one restores. */
+  readonly returns: readonly { readonly parts: readonly Part[]; readonly commands: readonly Words[] }[];
+  /** The unclean election, if a running replica could win it. */
+  readonly election: readonly Words[] | undefined;
+  /** The replicas on dead voters. The election starts them too. */
+  readonly votingReplicas: readonly Part[];
+  /** For each replica: how many acknowledged records it lacks, and attempts to elect it. The shortest comes first. */
+  readonly forcedElections: readonly { readonly lacks: number; readonly attempts: readonly (readonly Words[])[] }[];
+  /** The partition's records before any solution is tried, by "epoch:offset". */
+  readonly records: ReadonlyMap<string, RecordAtRisk>;
+  readonly hasEarlierLoss: boolean;
+  /** For a copy of a real cluster: the brokers that have all committed records. */
+  readonly completeInOriginal: readonly number[] | undefined;
+}
+
+/** A broker's id, or the faults that `kafka-lab fault clear` ends. */
+type Part = number | 'faults';
+
+/** The maximum number of sets of brokers that are tried for one partition. */
+const maxTrials = 16;
+/** A leader that fails sooner (ms), for example on a full disk, does not count. */
+const lastingMs = 60_000;
+
+/** Collects what can be tried for a partition without a leader. */
+export function planSolutions(view: StoredCluster, partition: Partition): SolutionPlan {
+  const replicas = partition.replicas.flatMap((id) => view.node(id) ?? []);
+  const running = replicas.filter(({ id, process }) => process === 'running' && !view.isOffline(partition, id));
+  const eligible = leaderCandidates(partition);
+  const missing = replicas
+    .filter((broker) => !running.includes(broker))
+    .map(({ id }) => id)
+    .sort((one, other) => Number(eligible.includes(other)) - Number(eligible.includes(one)));
+  const [clearing, voters] = [faultClearing(view), downVoters(view)];
+  // A voter that returns with its replica can win the election, although it has fewer records.
+  const votingReplicas = missing.filter((id) => voters.some((voter) => voter.id === id));
+  const restore = (parts: readonly Part[]) => [
+    ...(parts.includes('faults') ? clearing : []),
+    ...zooKeeperReturn(view),
+    ...commandsThatStart(voters.filter(({ id }) => parts.includes(id) || !votingReplicas.includes(id))),
+    ...commandsOf(
+      brokerRepair(
+        view,
+        partition,
+        parts.filter((part) => part !== 'faults'),
+      ),
+    ),
+  ];
+  const faults: readonly Part[] = clearing.length > 0 ? ['faults'] : [];
+  const electVia = (id: number, restored: readonly Part[] = []): readonly Words[] => {
+    const broker = view.node(id)!;
+    const address = restored.includes('faults') ? suggestedAddress(view, broker) : addressForElection(view, id);
+    // The controller refuses an election while a dead leader has its session, or a woken broker has none.
+    const isRefused = partition.leader !== noLeader || broker.process === 'paused' || restored.includes('faults');
+    // It can also choose another dead replica that has its session.
+    const mustWait = isRefused || replicas.some((other) => other.id !== id && isDownWithSession(other));
+    return [...(mustWait ? [settleCommand] : []), electionCommand(address, partition, 'UNCLEAN')];
+  };
+  const written = [...recordsOf(view, partition)];
+  // An unclean election can still save an acknowledged record that only a stopped replica has.
+  const atRisk = written.filter(
+    ([, each]) => !isGone(each) || (each.fate === 'lost' && each.heldBy.length > 0 && !each.transaction),
+  );
+  const serving = running.find(({ id }) => servingBrokerIds(view).has(id));
+  return {
+    returns: subsetsOf([...missing, ...faults])
+      .slice(0, maxTrials * (faults.length + 1))
+      .map((parts) => ({ parts, commands: restore(parts) })),
+    election: serving && [...restore(votingReplicas), ...electVia(serving.id)],
+    votingReplicas,
+    forcedElections: replicas.map(({ id }) => {
+      // An election takes the first running replica. The others can return once this one leads.
+      const rivals = running.filter((other) => other.id !== id).map((other) => String(other.id));
+      const stops = rivals.length > 0 ? [[], [['kafka-lab', 'broker', 'stop', ...rivals]]] : [[]];
+      return {
+        lacks: atRisk.filter(
+          ([, { batch, heldBy, removedBy }]) => batch.isAcknowledged && !removedBy && !heldBy.includes(id),
+        ).length,
+        attempts: stops.flatMap((stop) =>
+          subsetsOf([...faults, ...votingReplicas.filter((other) => other !== id)]).map((parts) => [
+            ...stop,
+            ...restore([...parts, id]),
+            ...electVia(id, parts),
+          ]),
+        ),
+      };
+    }),
+    records: new Map(
+      atRisk.map(([key, { record, batch }]) => [
+        key,
+        { offset: record.offset, ...recordText(partition.topic, record), isAcknowledged: batch.isAcknowledged },
+      ]),
+    ),
+    hasEarlierLoss: written.some(
+      ([, { fate, heldBy, transaction }]) => transaction === 'commit lost' || (fate === 'lost' && heldBy.length === 0),
+    ),
+    completeInOriginal: knowledgeOf(view) && [...partition.isr, ...partition.elr],
+  };
+}
+
+/**
+ * Moves the clock of a copy until a leader answers that `accepts` returns true for.
+ * @param before the records whose loss is reported
+ */
+export function waitForLeader(
+  session: ClusterSession,
+  name: Partition,
+  before: SolutionPlan['records'],
+  accepts: (leader: number) => boolean = () => true,
+): NextLeader | undefined {
+  const hasLeader = () => {
+    const partition = findPartition(session.view, name);
+    return (
+      partition !== undefined &&
+      accepts(partition.leader) &&
+      hasActiveLeader(session.view, partition) &&
+      servingBrokerIds(session.view).has(partition.leader)
+    );
+  };
+  const isLeaderless = () => !hasActiveLeader(session.view, findPartition(session.view, name)!);
+  for (let round = 0; round < name.replicas.length; round++) {
+    if (!session.advanceUntil(hasLeader, waitLimitMs(session.view))) return undefined;
+    const elected = session.read((view) => {
+      const partition = findPartition(view, name)!;
+      const after = before.size > 0 ? recordsOf(view, partition) : undefined;
+      const lost = [...before].filter(([key]) => isGone(after!.get(key)!)).map(([, record]) => record);
+      return { leader: partition.leader, atMs: view.nowMs, cause: causeOfLastElection(view, partition), lost };
+    });
+    if (!session.advanceUntil(isLeaderless, lastingMs)) return elected;
+  }
+  return undefined;
+}
+
+/** Whether the controller replaces a leader that does not answer, and loses no record by that. */
+export function needsNoCommand(leader: number, next: NextLeader | null): boolean {
+  return leader !== noLeader && next?.lost.length === 0;
+}
+
+/**
+ * The repairs that give a partition a leader again, each tried on a copy of the cluster.
+ * @param next what happens without a command. A solution must save records, or bring a leader sooner at the same price
+ */
+export async function leaderRepairs(
+  runTrial: RunTrial,
+  partition: Partition,
+  { returns, election, votingReplicas, forcedElections, records, hasEarlierLoss, completeInOriginal }: SolutionPlan,
+  next: NextLeader | null,
+  damageBefore: Damage,
+): Promise<readonly Solution[]> {
+  if (needsNoCommand(partition.leader, next)) return [];
+  const inspect = (copy: ClusterSession) => {
+    const elected = waitForLeader(copy, partition, records);
+    if (!elected) return undefined;
+    copy.advance(waitLimitMs(copy.view));
+    return { ...elected, price: priceOf(damageBefore, copy.read(damageIn), partition) };
+  };
+  const attempt = async (kind: Repair['kind'], commands: readonly Words[]): Promise<Solution | undefined> => {
+    const outcome = commands.length > 0 && (await runTrial(commands, inspect));
+    if (!outcome) return undefined;
+    const { leader, lost, atMs, price } = outcome;
+    const isSooner = next && partition.leader === noLeader && atMs < next.atMs && lost.length === next.lost.length;
+    if (next && !isSooner && lost.length >= next.lost.length) return undefined;
+    const newLeader: NewLeader = {
+      leader,
+      lost,
+      ...(completeInOriginal?.includes(leader) === false && { mayLoseRealRecords: true }),
+      ...(hasEarlierLoss && { hasEarlierLoss }),
+      ...(completeInOriginal && { isInCopy: true }),
+    };
+    return { kind, commands, isSafe: lost.length === 0 && !completeInOriginal && isFree(price), price, newLeader };
+  };
+  const returned = new Map<readonly Part[], Solution>();
+  for (const { parts, commands } of returns) {
+    // More commands must save more records.
+    const smaller = [...returned].filter(([others]) => others.every((part) => parts.includes(part)));
+    const lossToBeat = Math.min(...smaller.map(([, solution]) => lossOf(solution)));
+    const solution = lossToBeat > 0 ? await attempt('restore', commands) : undefined;
+    if (solution && lossOf(solution) < lossToBeat) returned.set(parts, solution);
+  }
+  const found = [...returned.values()];
+  const elected = election && (await attempt('unclean-election', election));
+  const isQuorum = (parts: readonly Part[]) => parts.every((part) => votingReplicas.includes(part));
+  // If the quorum's return elects a leader by itself, the election adds nothing.
+  if (elected && ![...returned].some(([parts, each]) => isQuorum(parts) && lossOf(each) <= lossOf(elected)))
+    found.push(elected);
+  // After a lost disk or a power failure, a replica outside the ISR can have more records than the next leader.
+  const leastLoss = Math.min(
+    ...[...found.map(({ newLeader }) => newLeader), ...(next ? [next] : [])].map(acknowledgedLosses),
+  );
+  for (const { attempts } of forcedElections.filter(({ lacks }) => lacks < leastLoss)) {
+    for (const commands of attempts) {
+      const solution = await attempt('unclean-election', commands);
+      if (!solution || acknowledgedLosses(solution.newLeader) >= leastLoss) continue;
+      found.push(solution);
+      break;
+    }
+  }
+  return found;
+}
+
+const lossOf = ({ newLeader }: Solution): number => lossCount(newLeader);
+
+/** All sets of these parts, the smallest first. */
+function subsetsOf(parts: readonly Part[]): readonly (readonly Part[])[] {
+  let sets: (readonly Part[])[] = [[]];
+  for (const part of parts) sets = [...sets, ...sets.map((set) => [...set, part])];
+  return sets.sort((one, other) => one.length - other.length);
+}
+
+/** Whether a record is missing in every log that can become the leader's. Deleted and compacted records are not. */
+function isGone({ fate }: RecordWithFate): boolean {
+  return fate === 'lost' || fate === 'never acknowledged';
+}
+
+/** The records that were written to a partition, by "epoch:offset". */
+function recordsOf(view: StoredCluster, { topic, partition }: Partition): ReadonlyMap<string, RecordWithFate> {
+  const records = new Map<string, RecordWithFate>();
+  for (const each of view.ledger.fates(view.topic(topic)!)) {
+    if (each.partition.partition === partition) records.set(`${each.batch.leaderEpoch}:${each.record.offset}`, each);
+  }
+  return records;
+}
+
+/** The brokers whose disks have every committed record. The controller cannot read logs, so it may choose another. */
+export function completeReplicas(view: StoredCluster, partition: Partition): readonly number[] {
+  if (knowledgeOf(view)) return [...new Set([...partition.isr, ...partition.elr])];
+  const committed = [...recordsOf(view, partition).values()].filter(
+    ({ fate, batch }) =>
+      fate === 'committed' || (batch.isAcknowledged && (fate === 'lost' || (fate === 'waiting' && batch.acks === -1))),
+  );
+  const logs = view.replicaLogs(partition);
+  // A record that no disk has does not count once a later leader has gone on without it.
+  const lastEpoch = Math.max(-1, ...[...logs.values()].map(({ lineage }) => lineage.at(-1)?.epoch ?? -1));
+  const needed = committed.filter(({ heldBy, batch }) => heldBy.length > 0 || batch.leaderEpoch >= lastEpoch);
+  return partition.replicas.filter((id) => needed.every(({ heldBy }) => heldBy.includes(id)));
+}

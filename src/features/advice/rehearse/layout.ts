@@ -1,0 +1,31 @@
+import { wrapWords } from '../../../base/text/columns';
+import type { Phrase } from '../../../base/text/phrase';
+import { tableLines } from '../../../base/text/table';
+import type { Canvas } from '../../common/command/canvas';
+
+/** The maximum number of rows in a table without `--all`. */
+const maxRows = 60;
+
+/** Breaks a sentence into lines that fit the terminal's width (`columns`). Without a width, it stays one line. */
+export function wrapText(text: string, { columns }: Canvas): Iterable<string> {
+  return columns === undefined ? [text] : wrapWords(text, columns);
+}
+
+/** Translates a sentence, gives it a colour, and breaks it into lines. */
+export function sentenceLines(canvas: Canvas, sentence: Phrase, colour = (text: string) => text): Iterable<string> {
+  return wrapText(colour(canvas.translate(sentence)), canvas);
+}
+
+/** A table. Without `showAll` it has only the first rows of a long list. */
+export function* limitedTable(
+  head: readonly Phrase[],
+  rows: readonly (readonly string[])[],
+  { paint, translate, columns }: Canvas,
+  showAll: boolean,
+): Iterable<string> {
+  const shownRows = showAll ? rows : rows.slice(0, maxRows);
+  yield* tableLines(paint, head.map(translate), () => shownRows, columns);
+  const omittedCount = rows.length - shownRows.length;
+  if (omittedCount > 0)
+    yield translate(['Not listed: {0} (use --all)', omittedCount === 1 ? ['1 line'] : ['{0} lines', omittedCount]]);
+}

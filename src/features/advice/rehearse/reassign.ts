@@ -1,0 +1,302 @@
+import { toText } from '../../../base/bytes';
+import { findException, type JavaException } from '../../../base/jvm/exception';
+import { partitionText } from '../../../base/protocol/topicPartition';
+import type { Message, Phrase } from '../../../base/text/phrase';
+import { fileSystem } from '../../../host/host';
+import type { ToolResult } from '../../../host/interfaces/shell';
+import { join } from '../../../host/paths';
+import { parseReassignments, type ZnodeReassignment } from '../../../sim/cluster/zookeeper/reassignmentZnode';
+import { missingBytes } from '../../../sim/log/partialCopy';
+import { copyDurationMs, type ThrottledReplica } from '../../../sim/log/transfers';
+import { Addresses } from '../../../sim/model/addresses';
+import { noLeader, type Partition } from '../../../sim/model/cluster';
+import { minInsyncReplicas } from '../../../sim/model/effectiveConfig';
+import { findPartition } from '../../../sim/model/findPartition';
+import { type Knowledge, knowledgeOf } from '../../../sim/model/knowledge';
+import { hasStaleMetadata } from '../../../sim/model/linkedNodes';
+import { addressText } from '../../../sim/model/listeners';
+import { servingBrokerIds } from '../../../sim/model/liveness';
+import { bootstrapServer } from '../../../sim/model/ports';
+import type { ClusterView } from '../../../sim/model/turn';
+import { commandsThatPrint } from '../../../sim/story/knowledgeText';
+import { Reachability } from '../../../sim/story/reachability';
+import { type CliContext, CliRefusal } from '../../common/command/context';
+import { fileBytes } from '../../common/command/fileBytes';
+import { brokerRisks } from './risks';
+import { withTemporaryCopy } from './temporaryCopy';
+import { type Follower, listsThrottledReplicas, slowestFollower, throttleRisks } from './throttles';
+import { type Judgement, judge, quorumLagUnknowns, type Unknown, unknownsOf } from './verdict';
+
+// kafka-reassign-partitions executes the plan on a temporary copy. The rule of throttles gives its duration.
+
+/** The bytes that a broker sends as a leader, and receives as a follower. */
+interface Traffic {
+  readonly broker: number;
+  sentBytes: number;
+  receivedBytes: number;
+}
+
+/** What a plan does to one partition. The inherited fields are the partition and its target replicas. */
+export interface Move extends ZnodeReassignment {
+  readonly replicasBefore: readonly number[];
+  readonly leaderBefore: number;
+  /** The leader after the reassignment. */
+  readonly leader: number;
+  /** The total bytes that the new replicas must copy. */
+  readonly bytes: number;
+  readonly isComplete: boolean;
+  /** The brokers that an incomplete move waits for. */
+  readonly waitsFor: readonly number[];
+  /** The plan gives the partition fewer replicas than min.insync.replicas. */
+  readonly isBelowMinIsr: boolean;
+  /** The replicas are in fewer racks than before, and at least two of them share a rack. */
+  readonly losesRack: boolean;
+}
+
+/** What a plan does to the cluster. */
+export interface Reassignment {
+  readonly isComplete: boolean;
+  /** Bytes/s; null without a throttle. */
+  readonly throttle: number | null;
+  /** The time until the last replica has its copy; null without a throttle, or if the plan never completes. */
+  readonly durationMs: number | null;
+  /** The busiest broker comes first. Running reassignments count too, because they share the throttle. */
+  readonly brokers: readonly Traffic[];
+  readonly partitions: readonly Move[];
+  /** The replicas, such as "orders-0-3", whose broker lacks the log directory that the plan names. */
+  readonly wrongLogDirs: readonly string[];
+  readonly judgement: Judgement;
+}
+
+/** The supported options of kafka-reassign-partitions. */
+export interface ReassignOptions {
+  readonly throttle?: number;
+  readonly additional?: boolean;
+}
+
+/**
+ * Lets kafka-reassign-partitions execute a plan on a temporary copy, so that the tool validates the plan.
+ * @throws CliRefusal with the tool's message if it refuses the plan
+ */
+export function reassign(context: CliContext, file: string, options: ReassignOptions): Promise<Reassignment> {
+  const plan = fileBytes(file);
+  const { throttle = null, additional } = options;
+  return withTemporaryCopy(context, async (copy) => {
+    const { folder } = copy;
+    const planFile = join(folder, 'plan.json');
+    fileSystem().write(planFile, plan);
+    const { server, plannedMoves, brokers, copyMs, knowledge, faults, unknowns } = copy.use((session) => {
+      return session.read((view) => {
+        const traffic = planTraffic(view, parseReassignments(toText(plan)), throttle);
+        const ids = new Set(traffic.plannedMoves.flatMap(({ target, before }) => [...target.replicas, before.leader]));
+        // --throttle replaces the rates that the brokers have now.
+        const keepsThrottles = !throttle && listsThrottledReplicas(view);
+        const slowest = keepsThrottles ? slowestFollower(view, traffic.plannedMoves.flatMap(newFollowers)) : undefined;
+        const faults = [...brokerRisks(view, (id) => ids.has(id)), ...throttleRisks([slowest])];
+        const knowledge = knowledgeOf(view);
+        const unknowns = [
+          ...unknownsOf(knowledge, keepsThrottles && !additional ? ['racks', 'throttles'] : ['racks']),
+          ...quorumLagUnknowns(view, []),
+        ];
+        return { server: reachableServer(view), knowledge, faults, unknowns, ...traffic };
+      });
+    });
+    let failure: JavaException | undefined;
+    const { exitCode, texts } = await context.runCall({
+      folder,
+      home: folder,
+      name: 'kafka-reassign-partitions',
+      argv: [
+        '--bootstrap-server',
+        server,
+        '--execute',
+        '--reassignment-json-file',
+        planFile,
+        // Setting a throttle can fail, so it is tested too. The tool gets the highest possible rate, to avoid
+        // simulating hours of fetching. The duration at the user's rate is `copyMs`.
+        ...(throttle ? ['--throttle', String(Number.MAX_SAFE_INTEGER)] : []),
+        ...(additional ? ['--additional'] : []),
+      ],
+      input: new Uint8Array(),
+      noteFailure: (thrown) => {
+        failure = thrown;
+      },
+    });
+    const subject = failure?.subject;
+    // The tool starts the moves between brokers first, and only then asks the brokers for the log directories.
+    const wrongLogDirs = subject && 'replicaWithWrongDir' in subject ? [subject.replicaWithWrongDir] : [];
+    if (exitCode !== 0 && wrongLogDirs.length === 0)
+      throw refusalOf({ failure, message: toolMessage(texts) }, file, plan, knowledge);
+    const partitions = await copy.useLastTime((session) => {
+      session.settle();
+      return session.read((view) => plannedMoves.map((move) => moveOf(view, move)));
+    });
+    const isComplete = partitions.every((move) => move.isComplete);
+    const durationMs = isComplete ? copyMs : null;
+    const judgement = judgePlan(!isComplete || partitions.some(isWeakened), faults, unknowns, wrongLogDirs, knowledge);
+    return { isComplete, throttle, durationMs, brokers, partitions, wrongLogDirs, judgement };
+  });
+}
+
+function isWeakened({ isBelowMinIsr, losesRack, replicas, replicasBefore }: Move): boolean {
+  return isBelowMinIsr || losesRack || replicas.length < replicasBefore.length;
+}
+
+/** A wrong log directory is a risk. But a copy that has not read the directories cannot tell whether it is wrong. */
+function judgePlan(
+  isHarmful: boolean,
+  faults: readonly Phrase[],
+  unknowns: readonly Unknown[],
+  wrongLogDirs: readonly string[],
+  knowledge: Knowledge | undefined,
+): Judgement {
+  if (wrongLogDirs.length === 0) return judge(isHarmful, faults, unknowns);
+  const problem: Phrase = [
+    'The move starts. Only the log directory is wrong, so the tool fails for: {0}',
+    wrongLogDirs.join(', '),
+  ];
+  if (!knowledge || knowledge.facts.logDirs === 'read') return judge(isHarmful, [problem, ...faults], unknowns);
+  const text: Phrase = [
+    '{0}. {1}',
+    problem,
+    ['The copy has its own directories, so the real broker may have this one.'],
+  ];
+  return judge(isHarmful, faults, [{ fact: 'logDirs', text, commands: commandsThatPrint('logDirs') }, ...unknowns]);
+}
+
+/** The error message of kafka-reassign-partitions, in one line. */
+function toolMessage(texts: ToolResult['texts']): string {
+  // Before the message, the tool prints the old assignment and a line that ends with "during rollback". A stack trace
+  // may follow the message. Stream 1 is standard output. Only a problem of the copy's file leaves it empty.
+  const hasOutput = texts.some(({ stream }) => stream === 1);
+  const printed = texts
+    .filter(({ stream }) => stream === 1 || !hasOutput)
+    .map(({ text }) => text)
+    .join('')
+    .split('during rollback\n')
+    .at(-1)!;
+  return printed
+    .split(/\n(?:\w+\.)+\w+Exception/)[0]!
+    .trim()
+    .replaceAll(/\s+/g, ' ');
+}
+
+/** The error for a plan that kafka-reassign-partitions has not started. */
+function refusalOf(
+  { failure, message }: { readonly failure: JavaException | undefined; readonly message: string },
+  file: string,
+  plan: Uint8Array,
+  knowledge: Knowledge | undefined,
+): CliRefusal {
+  const timeout = findException(failure, 'TimeoutException');
+  if (timeout)
+    return new CliRefusal([
+      'The plan was not tested, because a node does not answer (see kafka-lab status): {0}',
+      `TimeoutException: ${timeout.message}`,
+    ]);
+  // If the first byte is not ASCII, the file probably begins with a byte order mark.
+  const hint: Phrase = plan[0]! > 0x7f ? [' (save the file as UTF-8 without a byte order mark)'] : '';
+  const refusal: Message = ['kafka-reassign-partitions refuses {0}{1}: {2}', file, hint, message];
+  const unknownId =
+    failure?.subject && 'unknownBrokerId' in failure.subject ? failure.subject.unknownBrokerId : undefined;
+  const knowsAllBrokers = !knowledge || knowledge.facts.logDirs === 'read';
+  if (knowsAllBrokers || unknownId === undefined) return new CliRefusal(refusal);
+  return new CliRefusal([
+    '{0}. {1}',
+    ['{0}. {1}', refusal, ['kafka-topics does not show a broker without replicas']],
+    [
+      'If broker {0} exists, add the output of {1} to a new copy, or add a broker to this copy: {2}',
+      unknownId,
+      'kafka-log-dirs --describe',
+      'kafka-lab broker add',
+    ],
+  ]);
+}
+
+/**
+ * The address of a broker that has current metadata, and that the tool can reach from this computer ('here'). If there
+ * is none, it returns the cluster's usual bootstrap server.
+ */
+function reachableServer(view: ClusterView): string {
+  const reachability = new Reachability(view);
+  const broker = reachability.brokers.find(
+    (each) => !hasStaleMetadata(view, each.id) && !reachability.whyUnreachable('here', each),
+  );
+  return broker ? addressText(new Addresses(view).bootstrapAddress('here', broker)) : bootstrapServer(view);
+}
+
+interface PlannedMove {
+  readonly target: ZnodeReassignment;
+  readonly before: Partition;
+  readonly bytes: number;
+}
+
+function newFollowers({ target, before }: PlannedMove): readonly Follower[] {
+  return target.replicas.filter((id) => !before.replicas.includes(id)).map((broker) => ({ partition: before, broker }));
+}
+
+/** The bytes that decide how long a broker needs. It sends and receives at the same time, with separate quotas. */
+function loadOf({ sentBytes, receivedBytes }: Traffic): number {
+  return Math.max(sentBytes, receivedBytes);
+}
+
+/** Computes the bytes that each move and each broker must copy, and the time for that, before the plan is executed. */
+function planTraffic(view: ClusterView, targets: readonly ZnodeReassignment[], rate: number | null) {
+  const throttled: ThrottledReplica[] = [];
+  const traffic = new Map<number, Traffic>();
+  const serving = servingBrokerIds(view);
+  const trafficOf = (broker: number) =>
+    traffic.get(broker) ?? traffic.set(broker, { broker, sentBytes: 0, receivedBytes: 0 }).get(broker)!;
+  const addTraffic = (partition: Partition, brokerIds: readonly number[]) => {
+    let sum = 0;
+    for (const id of brokerIds) {
+      const bytes = serving.has(id) && !partition.isr.includes(id) ? missingBytes(view, partition, id) : 0;
+      if (bytes === 0) continue;
+      trafficOf(partition.leader).sentBytes += bytes;
+      trafficOf(id).receivedBytes += bytes;
+      sum += bytes;
+      if (!rate) continue;
+      const quotas = [
+        { side: 'follower', broker: id, rate },
+        { side: 'leader', broker: partition.leader, rate },
+      ] as const;
+      throttled.push({ partition, follower: id, quotas, missingBytes: bytes });
+    }
+    return sum;
+  };
+  const plannedMoves = targets.flatMap((target): PlannedMove[] => {
+    const before = findPartition(view, target);
+    return before ? [{ target, before, bytes: addTraffic(before, target.replicas) }] : [];
+  });
+  const planned = new Set(targets.map(partitionText));
+  for (const running of [...view.reassigningPartitions()].flat())
+    if (!planned.has(partitionText(running))) addTraffic(running, running.addingReplicas);
+  return {
+    plannedMoves,
+    copyMs: rate ? copyDurationMs(view, throttled) : null,
+    brokers: [...traffic.values()].sort((one, other) => loadOf(other) - loadOf(one) || one.broker - other.broker),
+  };
+}
+
+function moveOf(view: ClusterView, { target, before, bytes }: PlannedMove): Move {
+  const { replicas, leader, isr, addingReplicas } = findPartition(view, target) ?? before;
+  const isComplete = replicas.join() === target.replicas.join() && addingReplicas.length === 0;
+  const replicasBefore = before.replicas.filter((id) => !before.addingReplicas.includes(id));
+  const neededBrokers = leader === noLeader ? replicasBefore : target.replicas.filter((id) => !isr.includes(id));
+  // A broker without a known rack counts as a separate rack.
+  const racks = (ids: readonly number[]) => new Set(ids.map((id) => view.node(id)?.rack ?? id)).size;
+  return {
+    ...target,
+    replicasBefore,
+    leaderBefore: before.leader,
+    leader,
+    bytes,
+    isComplete,
+    waitsFor: isComplete ? [] : neededBrokers,
+    // The first replica is the preferred leader, so it leads after the next preferred election.
+    isBelowMinIsr: [leader, target.replicas[0]].some(
+      (id) => target.replicas.length < minInsyncReplicas(view, target.topic, id),
+    ),
+    losesRack: racks(target.replicas) < Math.min(racks(replicasBefore), target.replicas.length),
+  };
+}

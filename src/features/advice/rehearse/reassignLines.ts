@@ -1,0 +1,99 @@
+import { groupBy } from '../../../base/protocol/perTopic';
+import { partitionText } from '../../../base/protocol/topicPartition';
+import { durationPhrase } from '../../../base/text/durations';
+import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { noLeader } from '../../../sim/model/cluster';
+import type { Canvas } from '../../common/command/canvas';
+import { limitedTable, sentenceLines } from './layout';
+import type { Move, Reassignment } from './reassign';
+import { paintIfSafe } from './verdict';
+
+/**
+ * Describes what a reassignment plan does: a summary, a table of the brokers' traffic, and a table of the partitions.
+ * Partitions with a problem come first.
+ * @param showAll if false, a long table shows only its first rows
+ */
+export function* reassignLines(result: Reassignment, canvas: Canvas, showAll: boolean): Iterable<string> {
+  const { paint, translate } = canvas;
+  const { brokers, partitions, isComplete } = result;
+  const stuck = partitions.filter((move) => !move.isComplete).length;
+  const bytes = sizeText(partitions.reduce((sum, move) => sum + move.bytes, 0));
+  const problemMoves = partitions.filter((move) => problemsOf(move).length > 0);
+  if (isComplete) {
+    const summary: Phrase = [
+      'The plan completes: {0}, {1} to copy',
+      countPhrase(partitions.length, 'partition'),
+      bytes,
+    ];
+    yield* sentenceLines(canvas, summary, paintIfSafe(result.judgement, canvas));
+    yield* sentenceLines(canvas, durationOrHint(result));
+    const weakened = countPhrase(problemMoves.length, 'partition');
+    if (problemMoves.length > 0) yield* sentenceLines(canvas, ['{0} less safe afterwards', weakened], paint.warning);
+  } else {
+    yield* sentenceLines(canvas, ['The plan does not complete: {0} stuck', countPhrase(stuck, 'partition')], paint.bad);
+  }
+  for (const remark of growthRemarks(partitions)) yield* sentenceLines(canvas, remark, paint.warning);
+  if (brokers.length > 0) {
+    yield '';
+    const rows = brokers.map((each) => [String(each.broker), sizeText(each.sentBytes), sizeText(each.receivedBytes)]);
+    yield* limitedTable([['Broker'], ['Sends'], ['Receives']], rows, canvas, showAll);
+  }
+  yield '';
+  /** "before -> after", or only one value if it does not change. */
+  const change = (...states: readonly (string | number)[]) =>
+    [...new Set(states)].map((each) => (each === noLeader ? '-' : each)).join(' -> ');
+  const rows = [...new Set([...problemMoves, ...partitions])].map((move) => [
+    partitionText(move),
+    change(move.replicasBefore.join(), move.replicas.join()),
+    change(move.leaderBefore, move.leader),
+    sizeText(move.bytes),
+    problemsOf(move)
+      .map((problem) => paint.bad(translate(problem)))
+      .join(', ') || '-',
+  ]);
+  yield* limitedTable([['Partition'], ['Replicas'], ['Leader'], ['To copy'], ['Problem']], rows, canvas, showAll);
+}
+
+/** More replicas are safe, but may be an accident: during a move, --generate counts the old and the new ones. */
+function growthRemarks(moves: readonly Move[]): readonly Phrase[] {
+  const grown = moves.filter(({ replicas, replicasBefore }) => replicas.length > replicasBefore.length);
+  const byChange = groupBy(grown, ({ replicas, replicasBefore }) => `${replicasBefore.length} -> ${replicas.length}`);
+  return [...byChange].map(([change, alike]) => [
+    'The replication factor of {0} rises: {1}',
+    countPhrase(alike.length, 'partition'),
+    change,
+  ]);
+}
+
+/** Says how long the plan takes, or what the user must add to find that out. */
+function durationOrHint({ brokers: [busiest], throttle, durationMs }: Reassignment): Phrase {
+  // `busiest` is undefined if no broker has data to copy. The real partitions may still have data.
+  // `kafka-lab init --like` knows their sizes only if it gets the output of kafka-log-dirs.
+  if (!busiest)
+    return ['If the real partitions have data, copy the cluster again and add the output of kafka-log-dirs --describe'];
+  if (throttle === null) return ['Add --throttle BYTES_PER_SECOND to see how long it takes'];
+  return [
+    'At {0}/s the reassignment takes about {1}. Broker {2} needs the most time. New records make it longer',
+    sizeText(throttle),
+    durationPhrase(durationMs!),
+    busiest.broker,
+  ];
+}
+
+function problemsOf(move: Move): readonly Phrase[] {
+  const { isComplete, waitsFor, isBelowMinIsr, losesRack, replicas, replicasBefore } = move;
+  const problems: Phrase[] = [];
+  if (!isComplete)
+    problems.push(waitsFor.length > 0 ? ['stuck until broker {0} is in sync', waitsFor.join(', ')] : ['stuck']);
+  if (isBelowMinIsr) problems.push(['fewer replicas than min.insync.replicas']);
+  if (replicas.length < replicasBefore.length)
+    problems.push(['fewer replicas than before: {0} -> {1}', replicasBefore.length, replicas.length]);
+  if (losesRack) problems.push(['in fewer racks than before']);
+  return problems;
+}
+
+/** "1.5 GB". The units are decimal, because throttles are usually decimal numbers. */
+function sizeText(bytes: number): string {
+  const power = Math.min(Math.floor((String(bytes).length - 1) / 3), 4);
+  return power === 0 ? `${bytes} B` : `${(bytes / 1000 ** power).toFixed(1)} ${'kMGT'[power - 1]}B`;
+}

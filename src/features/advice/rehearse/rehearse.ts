@@ -1,0 +1,172 @@
+import { printEnvelope } from '../../../base/text/envelope';
+import type { Phrase } from '../../../base/text/phrase';
+import { knowledgeOf } from '../../../sim/model/knowledge';
+import { hasProcess, isBroker } from '../../../sim/model/liveness';
+import type { ClusterView } from '../../../sim/model/turn';
+import { zooKeeperFailureOf, zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
+import type { ClusterSession } from '../../../storage/sessions/clusterSession';
+import { type Canvas, terminalCanvas } from '../../common/command/canvas';
+import { CheckFailed, type CliContext, CliRefusal, CliUsageError, causeOf } from '../../common/command/context';
+import { printHintLine } from '../../common/command/hint';
+import { localized } from '../../common/command/language';
+import type { FormatOption } from '../../common/command/output';
+import { lossLines, orderLines, restartLines } from './lines';
+import type { Outage } from './outages';
+import { countsOf } from './ranking';
+import { type ReassignOptions, reassign } from './reassign';
+import { reassignLines } from './reassignLines';
+import { onlyCopyText } from './risks';
+import { withTemporaryCopy } from './temporaryCopy';
+import { loseBrokers, type Restart, restartBrokers } from './trials';
+import { type Judgement, judgementData, verdictLines } from './verdict';
+
+export interface RehearseOptions extends FormatOption {
+  readonly all?: boolean;
+  readonly safeOrder?: boolean;
+  readonly requireSafe?: boolean;
+}
+
+export interface LossOptions extends RehearseOptions {
+  readonly rack?: readonly string[];
+}
+
+/** `kafka-lab rehearse lose` */
+export async function rehearseLoss(context: CliContext, ids: readonly number[], options: LossOptions): Promise<void> {
+  if (ids.length === 0 && options.rack === undefined)
+    throw new CliUsageError(["missing required argument '{0}'", 'id']);
+  const canvas = await terminalCanvas(context);
+  const loss = await onCopy(context, (session) => {
+    const rackIds = session.read((view) => (options.rack ?? []).flatMap((rack) => runningIdsOfRack(view, rack)));
+    return loseBrokers(session, causeOf(context), [...new Set([...ids, ...rackIds])]);
+  });
+  const { outages, judgement, onlyCopies, ...summary } = loss;
+  if (options.format === 'json')
+    printEnvelope(context.print, 'rehearsed-loss', {
+      ...summary,
+      ...countsOf(outages),
+      ...judgementData(judgement),
+      // `printEnvelope` prints an iterator item by item, which needs less memory than an array.
+      partitions: outages.values(),
+    });
+  else {
+    printResult(context, canvas, options, judgement, lossLines(loss, canvas, options.all === true));
+    if (onlyCopies.length > 0) printHint(context, onlyCopyText(loss.brokers, onlyCopies));
+    else if (judgement.verdict === 'safe') printHint(context, ['This is safe only for producers with acks=all.']);
+  }
+  exitUnlessSafe(options, judgement);
+}
+
+/** @throws CliRefusal if no broker of the rack has a process */
+function runningIdsOfRack(view: ClusterView, rack: string): readonly number[] {
+  const brokers = view.nodes().filter((node) => isBroker(node) && hasProcess(node));
+  const ids = brokers.filter((node) => node.rack === rack).map(({ id }) => id);
+  if (ids.length > 0) return ids;
+  const racks = [...new Set(brokers.flatMap((node) => node.rack ?? []))];
+  if (racks.length === 0) throw new CliRefusal(['No broker has a rack. Set broker.rack first.']);
+  throw new CliRefusal(['No running broker is in the rack {0}. The racks are: {1}', rack, racks.join(', ')]);
+}
+
+function printHint(context: CliContext, hint: Phrase): void {
+  context.flush();
+  printHintLine(context.streams, localized(context, hint));
+}
+
+/** `kafka-lab rehearse restart` */
+export async function rehearseRestart(
+  context: CliContext,
+  ids: readonly number[],
+  options: RehearseOptions,
+): Promise<void> {
+  const { all = false, format, safeOrder } = options;
+  const order = ids.length > 0 ? [...new Set(ids)] : undefined;
+  if (safeOrder && order) throw new CliUsageError(["option '--safe-order' cannot be used with ids of brokers"]);
+  const canvas = await terminalCanvas(context);
+  const result = await onCopy(context, (session) =>
+    restartBrokers(session, causeOf(context), safeOrder ? 'safe' : order, (done, total) =>
+      context.reportProgress({ task: ['Restarting brokers'], done, total }),
+    ),
+  );
+  const { restarts, judgement, ...summary } = result;
+  if (format === 'json')
+    printEnvelope(context.print, 'rehearsed-restart', {
+      ...summary,
+      ...judgementData(judgement),
+      brokers: restarts.map(({ outages, ...restart }) => ({ ...restart, ...countsOf(outages) })),
+      partitions: outagesWithBroker(restarts),
+    });
+  else {
+    if (safeOrder) for (const line of orderLines(result, canvas)) context.out(line);
+    printResult(context, canvas, options, judgement, restartLines(result, canvas, all));
+    if (judgement.verdict === 'safe')
+      printHint(context, ['This is safe only with acks=all, and if you wait for the full ISR after each broker.']);
+  }
+  exitUnlessSafe(options, judgement);
+}
+
+/** `kafka-lab rehearse reassign` */
+export async function rehearseReassignment(
+  context: CliContext,
+  plan: string,
+  options: RehearseOptions & ReassignOptions,
+): Promise<void> {
+  const canvas = await terminalCanvas(context);
+  requireWorkingZooKeeper(context);
+  const result = await reassign(context, plan, options);
+  const { judgement, partitions, ...summary } = result;
+  if (options.format === 'json')
+    printEnvelope(context.print, 'rehearsed-reassignment', {
+      ...summary,
+      ...judgementData(judgement),
+      partitions: partitions.values(),
+    });
+  else {
+    printResult(context, canvas, options, judgement, reassignLines(result, canvas, options.all === true));
+    if (judgement.verdict === 'safe') printHint(context, ['This is safe only for producers with acks=all.']);
+  }
+  if (!result.isComplete || result.wrongLogDirs.length > 0) throw new CheckFailed();
+  exitUnlessSafe(options, judgement);
+}
+
+/**
+ * Prints the verdict and then the result. People keep snapshots of the output for simulated clusters, so there the
+ * verdict is printed only on request, or if it has a reason that the result does not show.
+ */
+function printResult(
+  context: CliContext,
+  canvas: Canvas,
+  { requireSafe }: RehearseOptions,
+  judgement: Judgement,
+  lines: Iterable<string>,
+): void {
+  const { view } = context.open();
+  const knowledge = knowledgeOf(view);
+  const hasVerdict = requireSafe || judgement.risks.length > 0 || knowledge !== undefined;
+  if (hasVerdict) for (const line of verdictLines(judgement, canvas)) context.out(line);
+  for (const line of lines) context.out(line);
+  // The last active controller answers the other tools even after it has lost its majority.
+  if (judgement.verdict === 'safe' && knowledge?.facts.quorum === 'assumed' && view.controller.quorum.brokersUseKraft) {
+    const check = 'kafka-metadata-quorum describe --replication';
+    printHint(context, ['"safe" assumes that most controllers run. Check it: {0}', check]);
+  }
+}
+
+function exitUnlessSafe({ requireSafe }: RehearseOptions, { verdict }: Judgement): void {
+  if (requireSafe && verdict !== 'safe') throw new CheckFailed();
+}
+
+function* outagesWithBroker(restarts: readonly Restart[]): Iterable<Outage & { readonly broker: number }> {
+  for (const { broker, outages } of restarts) for (const outage of outages) yield { broker, ...outage };
+}
+
+/** Without ZooKeeper, leaders and ISRs stay as they are, so they would not show the harm of a change. */
+function requireWorkingZooKeeper(context: CliContext): void {
+  const failure = zooKeeperFailureOf(context.open().view);
+  if (!failure) return;
+  const sentence = '{0}. A rehearsal needs a working ZooKeeper, because no change is safe without it.';
+  throw new CliRefusal([sentence, zooKeeperProblem(failure)]);
+}
+
+function onCopy<T>(context: CliContext, action: (session: ClusterSession) => T): Promise<T> {
+  requireWorkingZooKeeper(context);
+  return withTemporaryCopy(context, (copy) => copy.useLastTime(action));
+}

@@ -1,0 +1,247 @@
+import { joinPhrases, nodePhrase, type Phrase } from '../../../base/text/phrase';
+import { voters } from '../../../sim/cluster/kraft/quorum';
+import { killNode, startNode, stopNode } from '../../../sim/cluster/nodes';
+import type { CommandCause } from '../../../sim/model/causes';
+import { type ClusterNode, noLeader } from '../../../sim/model/cluster';
+import { type FactKind, knowledgeOf } from '../../../sim/model/knowledge';
+import { isBroker, isController, servingBrokerIds } from '../../../sim/model/liveness';
+import type { ClusterView } from '../../../sim/model/turn';
+import { changeNodes, leadsPartitions, waitForJoin, waitForShutdown } from '../../../sim/operations/nodes';
+import type { ClusterSession } from '../../../storage/sessions/clusterSession';
+import { CliRefusal } from '../../common/command/context';
+import { safeOrder, shrunkPartitions } from './order';
+import { type Outage, OutageTracker } from './outages';
+import { worstFirst } from './ranking';
+import { brokerRisks, outageRisks, reassignmentRisks, surveyPartitions } from './risks';
+import { TestWrites } from './testWrites';
+import {
+  followersOn,
+  listsThrottledReplicas,
+  slowestFollower,
+  type ThrottledFollower,
+  throttleRisks,
+} from './throttles';
+import {
+  absentBrokerUnknowns,
+  finishedMoveUnknowns,
+  type Judgement,
+  judge,
+  quorumLagUnknowns,
+  unknownsOf,
+} from './verdict';
+
+/** The result of a rehearsal in which brokers are killed at the same time. */
+export interface BrokerLoss {
+  readonly brokers: readonly number[];
+  /** Whether a controller can still elect leaders. */
+  readonly hasController: boolean;
+  readonly judgement: Judgement;
+  readonly outages: readonly Outage[];
+  /** The partitions that no other broker had in sync. */
+  readonly onlyCopies: readonly string[];
+}
+
+/** The result of one broker's restart in a rehearsal. */
+export interface Restart {
+  readonly broker: number;
+  /** Cluster time (ms) from the stop until the broker has caught up, or until the wait for that has ended. */
+  readonly durationMs: number;
+  /** Whether the broker is still missing from an ISR after the restart, for example because a link is cut. */
+  readonly staysBehind: boolean;
+  /** No controller can be active while the broker is down. */
+  readonly losesController: boolean;
+  readonly outages: readonly Outage[];
+}
+
+/** The result of a rehearsal in which brokers restart one after another. */
+export interface RollingRestart {
+  readonly restarts: readonly Restart[];
+  /**
+   * How long (cluster time, ms) the first restart waited for brokers whose catch-up was slowed by a replication
+   * throttle. It is 0 if there was no such broker.
+   */
+  readonly waitedMs: number;
+  /** Dead brokers that the user should start first, because their partitions or the quorum cannot lose another one. */
+  readonly startFirst: readonly number[];
+  /** Another order would interrupt fewer partitions, because lagging brokers would catch up earlier. */
+  readonly hasBetterOrder: boolean;
+  readonly judgement: Judgement;
+}
+
+/** Kills brokers at the same time, and waits until the cluster has settled. @throws CliRefusal for an unknown id */
+export function loseBrokers(session: ClusterSession, cause: CommandCause, brokers: readonly number[]): BrokerLoss {
+  const tracker = session.read((view) => new OutageTracker(view));
+  const survey = session.read((view) => surveyPartitions(view, brokers));
+  // A broker outside all ISRs does not replace a lost broker, so its faults do not matter.
+  const canReplace = (id: number): boolean => survey.inSyncIds.has(id) && !brokers.includes(id);
+  const risks = [...outageRisks(survey), ...session.read((view) => brokerRisks(view, canReplace))];
+  changeNodes(session, cause, 'broker', brokers, killNode);
+  session.settle();
+  const writes = new TestWrites(session, cause);
+  writes.writeTo(session.read((view) => tracker.changedSinceLastCall(view)));
+  return session.read((view) => {
+    const hasController = view.controller.isAvailable(view);
+    const outages = worstFirst(tracker.outagesSinceLastCall(view));
+    const unknowns = [
+      ...unknownsOf(knowledgeOf(view), controllerFacts(view, brokers)),
+      ...quorumLagUnknowns(view, brokers),
+    ];
+    const judgement = judge(!hasController || outages.some(isWorseThanElection), risks, unknowns, writes.risks);
+    return { brokers, hasController, outages, judgement, onlyCopies: survey.onlyCopies };
+  });
+}
+
+/** Every death of a leader makes clients wait for an election. They retry, so that alone is safe. */
+function isWorseThanElection(outage: Outage): boolean {
+  const { withoutLeaderMs, belowMinIsrMs, waitsForDead, lostRecords, hasUncleanElection } = outage;
+  return withoutLeaderMs === null || belowMinIsrMs !== 0 || waitsForDead || lostRecords > 0 || hasUncleanElection;
+}
+
+/** The facts about controllers that matter if these brokers stop. The quorum matters only if one of them votes. */
+function controllerFacts(view: ClusterView, brokers: readonly number[]): readonly FactKind[] {
+  const hasVoter = brokers.some((id) => isController(view.node(id)!));
+  return hasVoter ? ['controllerRoles', 'quorum'] : ['controllerRoles'];
+}
+
+function canHaveController(view: ClusterView): boolean {
+  const { quorum } = view.controller;
+  return quorum.brokersUseKraft ? quorum.hasMajority(view) : servingBrokerIds(view).size > 0;
+}
+
+function controllerRisks(restarts: readonly Restart[], stoppedVoters: readonly ClusterNode[]): readonly Phrase[] {
+  const ids = restarts.filter(({ losesController }) => losesController).map(({ broker }) => broker);
+  if (ids.length === 0) return [];
+  const toStart = joinPhrases(
+    stoppedVoters.map(({ role, id }) => nodePhrase(role, id)),
+    '{0}, {1}',
+  );
+  return [
+    toStart
+      ? [
+          'A voter is down, so each of these brokers loses the KRaft quorum when it restarts: {0}. Start {1} first.',
+          ids.join(', '),
+          toStart,
+        ]
+      : [
+          'The cluster has no controller while one of these brokers restarts: {0}. It has too few controllers.',
+          ids.join(', '),
+        ],
+  ];
+}
+
+/**
+ * Restarts brokers one after another. After each restart, it waits for a limited time until the broker has caught up.
+ * @param order their ids, or 'safe' for the result of `safeOrder`; default: all running brokers by id
+ */
+export function restartBrokers(
+  session: ClusterSession,
+  cause: CommandCause,
+  order: readonly number[] | 'safe' | undefined,
+  onProgress: (done: number, total: number) => void,
+): RollingRestart {
+  const running = session.read((view) => view.nodes().filter((node) => isBroker(node) && node.process === 'running'));
+  if (running.length === 0) {
+    const first = session.read((view) => view.nodes().find(isBroker));
+    const command = first ? `kafka-lab broker start ${first.id}` : 'kafka-server-start FILE';
+    throw new CliRefusal(['No broker is running. Start one: {0}', command]);
+  }
+  const ids = running.map(({ id }) => id).sort((one, other) => one - other);
+  const beginMs = session.currentTimeMs;
+  const before = session.read((view) => ({ survey: surveyPartitions(view), moves: reassignmentRisks(view) }));
+  // Settle first, so that the effects of earlier failures are not counted for the restarts.
+  session.settle();
+  if (!session.read((view) => view.controller.quorum.hasMajority(view)))
+    throw new CliRefusal(['No controller is active, so a restarted broker cannot return. See: kafka-lab status']);
+  const tracker = session.read((view) => new OutageTracker(view));
+  const { faults, stoppedVoters, caughtUpIds } = session.read((view) => {
+    const behindBefore = ids.filter((id) => before.survey.outOfSyncIds.has(id));
+    const behindNow = behindBefore.length > 0 ? surveyPartitions(view).outOfSyncIds : new Set();
+    return {
+      faults: brokerRisks(view, () => true),
+      stoppedVoters: voters(view).filter(({ process }) => process !== 'running'),
+      caughtUpIds: behindBefore.filter((id) => !behindNow.has(id)),
+    };
+  });
+  const waitedMs = running.some(({ throttledSinceMs }) => throttledSinceMs !== null)
+    ? session.currentTimeMs - beginMs
+    : 0;
+  const shrunkIsrs = session.read(shrunkPartitions);
+  const restartOrder =
+    order === 'safe'
+      ? safeOrder(
+          shrunkIsrs,
+          ids,
+          session.read((view) => view.activeController().id),
+        )
+      : (order ?? ids);
+  const writes = new TestWrites(session, cause);
+  const hasMoves = before.moves.length > 0;
+  // The throttle of an unfinished reassignment is not forgotten, and that reassignment is a risk already.
+  const mayBeThrottled = !hasMoves && session.read(listsThrottledReplicas);
+  const throttled: (ThrottledFollower | undefined)[] = [];
+  const restarts = restartOrder.map((broker, done) => {
+    onProgress(done, restartOrder.length);
+    // The controlled shutdown of a broker that leads partitions may take longer. `leaders` tells `waitForShutdown` so.
+    const { leaders, startMs } = session.read((view) => ({
+      leaders: leadsPartitions(view, broker) ? [broker] : [],
+      startMs: view.nowMs,
+    }));
+    changeNodes(session, cause, 'broker', [broker], stopNode);
+    waitForShutdown(session, leaders);
+    const losesController = !session.read(canHaveController);
+    writes.writeTo(session.read((view) => tracker.changedSinceLastCall(view)));
+    if (mayBeThrottled) throttled.push(session.read((view) => slowestFollower(view, followersOn(view, broker))));
+    changeNodes(session, cause, 'broker', [broker], startNode);
+    waitForJoin(session, [broker]);
+    return session.read((view) => ({
+      broker,
+      durationMs: view.nowMs - startMs,
+      outages: worstFirst(tracker.outagesSinceLastCall(view)),
+      staysBehind: tracker.isBehind(broker),
+      losesController,
+    }));
+  });
+  const neededIds = new Set(shrunkIsrs.flatMap(({ outOfSync }) => outOfSync));
+  const judgement = session.read((view) => {
+    const knowledge = knowledgeOf(view);
+    // In a copy, the simulation only assumes that a lagging broker catches up. `unknownsOf` reports that.
+    const waitFor = hasMoves ? [] : caughtUpIds.filter((id) => !knowledge?.laggingBrokers.includes(id));
+    const risks: Phrase[] = [
+      ...controllerRisks(restarts, stoppedVoters),
+      ...before.moves,
+      ...outageRisks(before.survey),
+      ...faults,
+      ...throttleRisks(throttled),
+    ];
+    if (hasMoves && reassignmentRisks(view).length === 0)
+      risks.push(['The results below apply only after the reassignment has finished.']);
+    if (waitFor.length > 0)
+      risks.push(['Broker {0} is still catching up. Wait until it is in sync.', waitFor.join(', ')]);
+    const unknowns = [
+      ...unknownsOf(knowledge, [
+        ...controllerFacts(view, restartOrder),
+        ...(mayBeThrottled ? ['throttles' as const] : []),
+      ]),
+      ...quorumLagUnknowns(view, restartOrder),
+      ...absentBrokerUnknowns(knowledge?.absentBrokers.filter((id) => !ids.includes(id)) ?? []),
+      ...finishedMoveUnknowns(hasMoves ? 0 : (knowledge?.movingPartitions ?? 0)),
+    ];
+    if (restarts.some(({ losesController }) => losesController)) {
+      for (const { id } of stoppedVoters.filter(isBroker)) neededIds.add(id);
+    }
+    return judge(hasInterruption(restarts), risks, unknowns, writes.risks);
+  });
+  return {
+    judgement,
+    restarts,
+    waitedMs,
+    startFirst: [...neededIds].filter((id) => !ids.includes(id)).sort((one, other) => one - other),
+    // `safeOrder` moves the controller to the end. That does not count as better, so pass -1 (`noLeader`) as its id.
+    hasBetterOrder: order !== 'safe' && safeOrder(shrunkIsrs, restartOrder, noLeader).join() !== restartOrder.join(),
+  };
+}
+
+/** Whether a restart has interrupted a partition, or has left a broker outside an ISR. */
+export function hasInterruption(restarts: readonly Restart[]): boolean {
+  return restarts.some(({ outages, staysBehind }) => outages.length > 0 || staysBehind);
+}

@@ -1,0 +1,143 @@
+import { countPhrase, english, type Phrase } from '../../../base/text/phrase';
+import { voters } from '../../../sim/cluster/kraft/quorum';
+import { type FactKind, type Knowledge, knowledgeOf } from '../../../sim/model/knowledge';
+import { isBroker } from '../../../sim/model/liveness';
+import type { ClusterView } from '../../../sim/model/turn';
+import { commandsThatPrint, earlierReleaseText, unreadFactText } from '../../../sim/story/knowledgeText';
+import type { Canvas } from '../../common/command/canvas';
+import { wrapText } from './layout';
+
+/** Something that a verdict depends on, and that the copy of a real cluster does not know. */
+export interface Unknown {
+  readonly fact: FactKind | 'absentBrokers' | 'laggingBrokers' | 'quorumLag' | 'movingPartitions' | 'earlierRelease';
+  readonly text: Phrase;
+  /** The commands that print the fact on the real cluster. */
+  readonly commands: readonly string[];
+}
+
+/** Whether a rehearsed action is safe, and why not. */
+export interface Judgement {
+  readonly verdict: 'safe' | 'not safe' | 'unknown';
+  /** The reasons for "not safe" that the result's partitions do not show. */
+  readonly risks: readonly Phrase[];
+  readonly unknowns: readonly Unknown[];
+}
+
+/**
+ * @param hasHarm whether the rehearsal itself has harmed a partition or the controller
+ * @param refusedWrites the failed test writes. Harm or a risk explains them, so they are listed only without these
+ */
+export function judge(
+  hasHarm: boolean,
+  risks: readonly Phrase[],
+  unknowns: readonly Unknown[],
+  refusedWrites: readonly Phrase[] = [],
+): Judgement {
+  if (hasHarm || risks.length > 0) return { verdict: 'not safe', risks, unknowns };
+  if (refusedWrites.length > 0) return { verdict: 'not safe', risks: refusedWrites, unknowns };
+  return { verdict: unknowns.length > 0 ? 'unknown' : 'safe', risks, unknowns };
+}
+
+/** The facts that every verdict depends on. The list of reassignments also proves that a controller runs. */
+const basicFacts: readonly FactKind[] = ['wholeSource', 'topics', 'brokers', 'minIsr', 'reassignments'];
+
+/**
+ * What a copy would have to know for a verdict, but does not know.
+ * @param knowledge undefined for a cluster that is not a copy. Such a cluster knows everything
+ * @param moreFacts the facts that this verdict needs in addition to the basic ones
+ */
+export function unknownsOf(knowledge: Knowledge | undefined, moreFacts: readonly FactKind[]): Unknown[] {
+  if (!knowledge) return [];
+  if (knowledge.isFromEarlierRelease) return [{ fact: 'earlierRelease', text: earlierReleaseText, commands: [] }];
+  const unknowns = [...basicFacts, ...moreFacts]
+    .filter((fact) => knowledge.facts[fact] !== 'read')
+    .map((fact): Unknown => ({ fact, text: unreadFactText(knowledge, fact), commands: commandsFor(knowledge, fact) }));
+  if (knowledge.laggingBrokers.length > 0)
+    unknowns.push({
+      fact: 'laggingBrokers',
+      text: [
+        'The copy does not know why these brokers are out of sync, or whether they catch up: {0}',
+        knowledge.laggingBrokers.join(', '),
+      ],
+      commands: ['kafka-topics --describe'],
+    });
+  return unknowns;
+}
+
+function commandsFor({ hasMixedMinIsr }: Knowledge, fact: FactKind): readonly string[] {
+  const needsOverrides = fact === 'minIsr' && hasMixedMinIsr;
+  return [...commandsThatPrint(fact), ...(needsOverrides ? ['kafka-configs --describe --entity-type topics'] : [])];
+}
+
+/**
+ * The running nodes that lagged in the real cluster's metadata log, if they matter. A lagging broker may be cut off
+ * from the controller, and lose its session soon. A lagging voter matters if the other voters are no majority.
+ * @param rehearsedIds the brokers that the rehearsal has killed, or has restarted one after another
+ */
+export function quorumLagUnknowns(view: ClusterView, rehearsedIds: readonly number[]): readonly Unknown[] {
+  // The copy lacks a voter if the user has chosen other controllers.
+  const lagging = (knowledgeOf(view)?.quorumLag ?? []).filter(
+    (id) => rehearsedIds.includes(id) || (view.node(id)?.process ?? 'running') === 'running',
+  );
+  if (lagging.length === 0) return [];
+  const all = voters(view);
+  const running = all.filter(({ process }) => process === 'running');
+  const downCount = running.some(({ id }) => rehearsedIds.includes(id)) ? 1 : 0;
+  const hasMajority = running.length - lagging.length - downCount > all.length / 2;
+  if (hasMajority && !view.nodes().some((node) => isBroker(node) && lagging.includes(node.id))) return [];
+  const text: Phrase = [
+    'These nodes lag behind the KRaft leader, or have stopped fetching: {0}. They may fail to vote or drop out.',
+    lagging.join(', '),
+  ];
+  return [{ fact: 'quorumLag', text, commands: commandsThatPrint('quorum') }];
+}
+
+/** The brokers that were not in the real cluster, and that the user has not started in the copy. */
+export function absentBrokerUnknowns(ids: readonly number[]): readonly Unknown[] {
+  if (ids.length === 0) return [];
+  const text: Phrase = [
+    'The copy does not know whether these brokers are down or only cut off: {0}. Bring them back first.',
+    ids.join(', '),
+  ];
+  return [{ fact: 'absentBrokers', text, commands: ['kafka-topics --describe'] }];
+}
+
+/** The reassignments of the real cluster, after they have finished in the simulation. */
+export function finishedMoveUnknowns(count: number): readonly Unknown[] {
+  if (count === 0) return [];
+  const text: Phrase = [
+    'The real cluster was reassigning {0}. The copy does not know whether that has finished.',
+    countPhrase(count, 'partition'),
+  ];
+  return [{ fact: 'movingPartitions', text, commands: commandsThatPrint('reassignments') }];
+}
+
+/** The fields for `--format json`, which is never translated. */
+export function judgementData({ verdict, risks, unknowns }: Judgement) {
+  return {
+    verdict,
+    risks: risks.map(english),
+    unknowns: unknowns.map((unknown) => ({ ...unknown, text: english(unknown.text) })),
+  };
+}
+
+/** The verdict, and its reasons as a list. */
+export function* verdictLines({ verdict, risks, unknowns }: Judgement, canvas: Canvas): Iterable<string> {
+  const { paint, translate } = canvas;
+  const colour = { safe: paint.good, 'not safe': paint.bad, unknown: paint.warning }[verdict];
+  yield colour(translate([`Verdict: ${verdict}`]));
+  for (const risk of risks) yield* wrapText(paint.bad(`- ${translate(risk)}`), canvas);
+  if (verdict === 'not safe' && unknowns.length > 0) yield translate(['Also unknown:']);
+  for (const { text } of unknowns) yield* wrapText(`- ${translate(text)}`, canvas);
+  const commands = new Set(unknowns.flatMap((unknown) => unknown.commands));
+  if (commands.size > 0) {
+    yield* wrapText(translate(['Run these commands on the real cluster, and add their output to a new copy:']), canvas);
+    for (const command of commands) yield `  ${command}`;
+  }
+  if (risks.length + unknowns.length > 0) yield '';
+}
+
+/** The colour for good news. Green would mislead if the verdict is not "safe". */
+export function paintIfSafe({ verdict }: Judgement, { paint }: Canvas): (text: string) => string {
+  return verdict === 'safe' ? paint.good : (text) => text;
+}

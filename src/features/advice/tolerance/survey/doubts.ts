@@ -1,0 +1,100 @@
+import type { NumberSetting } from '../../../../base/profiles/settingValues';
+import type { Phrase } from '../../../../base/text/phrase';
+import { isElrEnabled } from '../../../../sim/cluster/kraft/features';
+import { brokerSetting } from '../../../../sim/model/effectiveConfig';
+import { parseFault } from '../../../../sim/model/faults';
+import { type FactKind, type Knowledge, knowledgeOf } from '../../../../sim/model/knowledge';
+import { isCutBy } from '../../../../sim/model/links';
+import { isBroker } from '../../../../sim/model/liveness';
+import type { ClusterView } from '../../../../sim/model/turn';
+import { gapTexts } from '../../../../sim/story/knowledgeText';
+import { type FailureKind, type Goal, isRackKind } from '../terms';
+import type { Places } from './places';
+
+/** Something that the search does not know or leaves out. The true numbers may then be lower. */
+export interface Doubt {
+  readonly text: Phrase;
+  /** Whether it can lower this number to `failureCount` or less. Without this function, it can lower every number. */
+  readonly affects?: (kind: FailureKind, goal: Goal, failureCount: number) => boolean;
+  /** The answer says it anyway, so only a failed `--require` repeats it. */
+  readonly isQuiet?: true;
+}
+
+/** The facts about a real cluster that can lower every number. */
+const decidingFacts: readonly FactKind[] = [
+  'wholeSource',
+  'release',
+  'brokers',
+  'minIsr',
+  'uncleanElection',
+  'controllerRoles',
+  'quorum',
+];
+
+/** A producer gives up after this time (delivery.timeout.ms). */
+const producerPatienceMs = 120_000;
+
+/** @param isAboutAllTopics the question names no topic */
+export function* doubtsAbout(view: ClusterView, places: Places, isAboutAllTopics: boolean): Iterable<Doubt> {
+  const knowledge = knowledgeOf(view);
+  if (knowledge) yield* doubtsAboutCopy(view, knowledge, isAboutAllTopics);
+  if (hasOtherFaults(view)) yield { text: ['The search leaves out slow links, cut-off clients and faults of disks.'] };
+  yield* doubtsAboutTimeouts(view);
+  if (places.lacksRacksOfVoters)
+    yield {
+      text: ['It assumes that no rack holds a majority of the voters. Give their racks: --controller-racks a,b,c'],
+      affects: (kind, _, failureCount) => isRackKind(kind) && failureCount > 0,
+    };
+  const { racksSpelledAlike } = places;
+  if (racksSpelledAlike)
+    yield {
+      text: ['The racks {0} and {1} differ only in spelling, but count as two.', ...racksSpelledAlike],
+      affects: () => true,
+    };
+}
+
+function* doubtsAboutCopy(view: ClusterView, knowledge: Knowledge, isAboutAllTopics: boolean): Iterable<Doubt> {
+  const textsAbout = (kinds: readonly FactKind[]): readonly Phrase[] => [
+    ...gapTexts({ ...knowledge, facts: Object.fromEntries(kinds.map((kind) => [kind, knowledge.facts[kind]])) }),
+  ];
+  for (const text of textsAbout(isAboutAllTopics ? [...decidingFacts, 'topics'] : decidingFacts)) yield { text };
+  if (knowledge.facts.racks === 'missing')
+    yield { text: ['The copy lacks the racks of some brokers.'], affects: (kind) => isRackKind(kind), isQuiet: true };
+  if (isElrEnabled(view) && !knowledge.hasReadFeatures)
+    yield {
+      text: ['The copy assumes the ELR, which an upgraded cluster may lack. A copy of the running cluster reads it.'],
+    };
+}
+
+function* doubtsAboutTimeouts(view: ClusterView): Iterable<Doubt> {
+  const { sessions, quorum } = view.controller;
+  const brokers = view.nodes().filter(isBroker);
+  const owners = brokers.map((broker) => sessions.timeoutOwner(view, broker));
+  const timeouts: readonly (readonly [NumberSetting, typeof owners])[] = [
+    [sessions.timeoutConfig, owners],
+    ['replica.lag.time.max.ms', brokers],
+    ...(quorum.brokersUseKraft ? [['controller.quorum.fetch.timeout.ms', owners] as const] : []),
+  ];
+  for (const [name, nodes] of timeouts) {
+    const values = new Set(nodes.map((node) => brokerSetting(view, node, name)));
+    const longestMs = Math.max(...values);
+    if (longestMs > producerPatienceMs)
+      yield {
+        text: ['One failure can stop writes until a timeout ends, which takes {0} s ({1}).', longestMs / 1000, name],
+        affects: (_, goal, failureCount) => goal !== 'lose' && failureCount > 0,
+      };
+    if (values.size > 1 && name === sessions.timeoutConfig)
+      yield { text: ['The search assumes that all brokers have the same {0}, but they differ.', name] };
+  }
+}
+
+function hasOtherFaults(view: ClusterView): boolean {
+  const brokers = view.nodes().filter(isBroker);
+  return view
+    .faults()
+    .map(parseFault)
+    .some((fault) => {
+      if (fault.kind === 'cut') return brokers.some((broker) => isCutBy(fault, 'clients', broker));
+      return fault.kind === 'delay' || 'dir' in fault;
+    });
+}

@@ -1,0 +1,35 @@
+import { printEnvelope } from '../../../base/text/envelope';
+import { checkTranslatorFor } from '../../../base/text/language';
+import { loadPaint } from '../../../base/text/paint';
+import { type CliContext, CliRefusal, CliUsageError } from '../command/context';
+import { userLanguage, userTranslator } from '../command/language';
+import { keepsOldText } from '../command/oldText';
+import type { FormatOption } from '../command/output';
+import { type Check, checkResultJson, checkResultText, evaluateCheck, parseCheck } from './check';
+
+/** @throws CliUsageError */
+export function parseChecks(texts: readonly string[]): readonly Check[] {
+  return texts.map((text) => {
+    const check = parseCheck(text);
+    if (!check.ok) throw new CliUsageError(check.error);
+    return check.value;
+  });
+}
+
+/** `kafka-lab assert` */
+export async function assertChecks(
+  context: CliContext,
+  texts: readonly string[],
+  options: FormatOption,
+): Promise<void> {
+  const translate = keepsOldText(context) ? userTranslator(context) : checkTranslatorFor(userLanguage(context));
+  const checks = parseChecks(texts);
+  const verdicts = context.open().read((view) => checks.map((check) => evaluateCheck(view, check)));
+  const failed = verdicts.filter(({ passed }) => !passed);
+  if (options.format === 'json') printEnvelope(context.print, 'assert', verdicts.map(checkResultJson));
+  else {
+    const paint = await loadPaint(context.colour);
+    for (const verdict of failed) context.out(`${paint.bad('✗')} ${checkResultText(verdict, translate)}`);
+  }
+  if (failed.length > 0) throw new CliRefusal(['Failed checks: {0} of {1}', failed.length, verdicts.length]);
+}

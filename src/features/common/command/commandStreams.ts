@@ -1,0 +1,53 @@
+import type { Translator } from '../../../base/text/phrase';
+import { currentHost } from '../../../host/host';
+import { currentCommand } from '../../../host/process/commandState';
+import type { Streams } from '../../../host/terminal/streams';
+import { currentRecorder } from '../../../storage/sessions/openSessions';
+
+/**
+ * Flushes the output and sleeps for `ms`, or until `isWoken` returns true. Returns an exit code if a signal ends the
+ * sleep. The sleep starts before the flush, because a program that reads the output may send a signal immediately.
+ */
+export async function pause(
+  streams: Streams,
+  ms: number,
+  isWoken?: () => boolean,
+  sleep = currentCommand().sleep,
+): Promise<number | undefined> {
+  const recorder = currentRecorder();
+  if (ms > 0) recorder?.beginWait();
+  const sleeping = sleep(ms, isWoken);
+  flushBeforeWait(streams);
+  const exitCode = await sleeping;
+  if (exitCode !== undefined) {
+    if (ms <= 0) recorder?.beginWait();
+    recorder?.noteSignal(exitCode);
+  }
+  return exitCode;
+}
+
+/** Waits for the end of standard input, and returns all of it. */
+export async function wholeInput(streams: Streams): Promise<Uint8Array> {
+  await streams.waitForInput?.('readInput');
+  return streams.readInput();
+}
+
+/** The width for the command's output. Undefined if there is no limit. */
+export function terminalColumns({ isTerminal, shownColumns }: Streams): number | undefined {
+  return isTerminal(1) && currentCommand().ownsProcess ? currentHost().terminal.columns : shownColumns;
+}
+
+/** Shows all output, and hides the line of progress. */
+export function flushBeforeWait({ output, progress }: Streams): void {
+  output.flush();
+  progress?.pause();
+}
+
+/** While `run` works, a terminal shows a line of progress. */
+export function withProgress<T>(
+  { progress }: Streams,
+  translate: Translator | undefined,
+  run: () => Promise<T>,
+): Promise<T> {
+  return progress ? progress.during(translate, run) : run();
+}

@@ -1,0 +1,32 @@
+import { translatorFor } from '../../../base/text/language';
+import type { Translator } from '../../../base/text/phrase';
+import { NoClusterError } from '../../../host/files/fileErrors';
+import { currentCommand } from '../../../host/process/commandState';
+import { interruptedExitCode } from '../../../host/process/exitCodes';
+import { BrokenPipeError } from '../../../host/terminal/output';
+import { InputInterrupted, type Streams } from '../../../host/terminal/streams';
+import { withRecentFolders } from '../../../storage/locations/userFolder';
+import { failureText } from '../../../storage/sessions/failureText';
+import { openSessions } from '../../../storage/sessions/openSessions';
+import { withLabAdvice } from './labAdvice';
+
+/** Prints the error that ended a command, and returns the exit code. */
+export function reportFailure(
+  error: unknown,
+  { output, isTerminal, language }: Streams,
+  translate: Translator,
+): number {
+  if (error instanceof BrokenPipeError) return 0;
+  if (error instanceof InputInterrupted) return interruptedExitCode;
+  if (error instanceof NoClusterError && isTerminal(2)) {
+    const isNamed = currentCommand().environment.KAFKA_LAB_HOME;
+    const message = isNamed
+      ? error.phrase
+      : withRecentFolders(['There is no cluster here. Create one with: kafka-lab init'], true);
+    output.printMessage(translatorFor(language ?? 'en')(message));
+    return 1;
+  }
+  for (const line of failureText(error, openSessions(), currentCommand().environment.KAFKA_LAB_DEBUG !== undefined))
+    output.printMessage(isTerminal(2) ? withLabAdvice(translate(line)) : translate(line));
+  return 1;
+}

@@ -1,0 +1,52 @@
+import { unlessFailed } from '../../../base/unlessFailed';
+import { fileSystem } from '../../../host/host';
+import type { ShellClock } from '../../../host/interfaces/shell';
+import type { Output } from '../../../host/terminal/output';
+import { clockModes } from '../../../sim/model/time';
+import { currentPaths } from '../../../storage/locations/clusterPaths';
+import { type ClockMode, seededStartMs } from '../../../storage/sessions/clock';
+import { withSession } from '../../../storage/sessions/openSessions';
+import { hasCurrentLayout } from '../../../storage/store/clusterFile';
+
+const advance = (ms: number): string[] => ['kafka-lab', 'clock', 'advance', `${ms}ms`];
+
+/** A simulated computer has this clock until it gets a cluster. */
+const withoutCluster: ShellClock = { nowMs: seededStartMs, timeZone: 'UTC', seed: '0' };
+const pageWaitMs = 1000;
+
+/** Which clock `date` shows and `sleep` moves in each shell. docs/reference/time.md has the same rules. */
+export const shellClocks = {
+  test: (output) => clusterClock(output, clockModes) ?? withoutCluster,
+  lab: (output) => clusterClock(output, ['script', 'live']) ?? withoutCluster,
+  page: (output) => {
+    const clock = clusterClock(output, ['script', 'manual']);
+    return clock && { ...clock, realWaitMs: pageWaitMs };
+  },
+  user: (output) => {
+    // `date` must not migrate the file of an earlier release.
+    if (!unlessFailed(() => hasCurrentLayout(currentPaths.path))) return undefined;
+    const clock = clusterClock(output, ['script']);
+    return clock?.advance ? clock : undefined;
+  },
+  // A container has no kafka-lab, so its `sleep` cannot move the clock.
+  container: (output) => clusterClock(output, []),
+} satisfies Record<string, (output: Output) => ShellClock | undefined>;
+
+/** The clock of the cluster that the current command would use. Undefined without a usable cluster. */
+function clusterClock(output: Output, movedBySleep: readonly ClockMode[]): ShellClock | undefined {
+  // The user needs the shell's commands to repair a cluster that does not open.
+  return unlessFailed(() => {
+    const { path } = currentPaths;
+    if (!fileSystem().exists(path)) return undefined;
+    return withSession(path, output, (session) => {
+      const { mode } = session.clock();
+      return {
+        nowMs: session.view.nowMs,
+        timeZone: session.view.meta('timeZone'),
+        seed: session.view.meta('seed'),
+        isLive: mode === 'live',
+        ...(movedBySleep.includes(mode) && { advance }),
+      };
+    });
+  });
+}

@@ -1,0 +1,109 @@
+import { toText } from '../../../../base/bytes';
+import type { Message } from '../../../../base/text/phrase';
+import { readFileFromDisk } from '../../../../host/files/wholeText';
+import { currentHost } from '../../../../host/host';
+import { currentCommand } from '../../../../host/process/commandState';
+import { InputInterrupted, type Streams, wholeInputReader } from '../../../../host/terminal/streams';
+import type { CliContext } from '../../../common/command/context';
+import { localized, userLanguage } from '../../../common/command/language';
+import { HeldOutput } from './heldOutput';
+import { isScheduled, kindOf } from './moves';
+import { waitOf } from './play';
+import { RunningDrill } from './runningDrill';
+
+/**
+ * Runs a command that the learner has typed during a drill, and records it.
+ * @returns its exit code; undefined if the command must run as usual
+ */
+export async function runInDrill(
+  context: CliContext,
+  words: readonly string[],
+  streams: Streams,
+): Promise<number | undefined> {
+  const kind = kindOf(words);
+  if (kind === 'free' || kind === 'request') return undefined;
+  // `explain` hides the drill's cluster by itself. In an exam, it could give away the answer to a later question.
+  if (kind === 'closed' && words[1] === 'explain' && RunningDrill.load(context).record.exam === undefined)
+    return undefined;
+  const refusal = refusalOf(words);
+  if (refusal) {
+    context.err(localized(context, refusal));
+    return 1;
+  }
+  const exitCode = await attempt(context, words, streams);
+  if (exitCode !== 'needs input') return exitCode;
+  if (streams.isTerminal(0)) context.err(localized(context, howToEndInput()));
+  context.flush();
+  await streams.waitForInput?.('readInput');
+  return (await attempt(context, words, streams, streams.readInput())) as number;
+}
+
+/**
+ * Makes the move, unless the command asks for input that has not been read yet. The command is then taken back, because
+ * it must not keep the drill while it waits: in a pipeline, the command that writes the input is a move too.
+ */
+async function attempt(
+  context: CliContext,
+  words: readonly string[],
+  streams: Streams,
+  input?: Uint8Array,
+): Promise<number | 'needs input'> {
+  const held = new HeldOutput(streams.output);
+  let hasAskedForInput = false;
+  const waitForInput = async () => {
+    // The first attempt shows what the command prints before it reads, such as a question.
+    if (!hasAskedForInput && input) held.discard();
+    else if (!hasAskedForInput) held.release();
+    hasAskedForInput = true;
+    if (!input) throw new InputInterrupted();
+  };
+  const readInput = () => (hasAskedForInput && input) || new Uint8Array();
+  const ownStreams: Streams = {
+    ...streams,
+    output: held.output,
+    waitForInput,
+    readInput,
+    takeInput: wholeInputReader(readInput),
+    isTerminal: (stream) => stream !== 0 && streams.isTerminal(stream),
+    language: userLanguage(context),
+  };
+  const files: Record<string, string> = {};
+  const readFile = (path: string) => {
+    const bytes = readFileFromDisk(path);
+    files[path] = toText(bytes, 'base64');
+    return bytes;
+  };
+  const from = currentCommand().environment.KAFKA_LAB_FROM;
+  let exitCode = 0;
+  const isMade = await RunningDrill.makeMove(context, async ({ play }) => {
+    const { position } = play;
+    if (kindOf(words) !== 'wait') exitCode = await play.run(words, ownStreams, readFile, from);
+    if (hasAskedForInput && !input) return undefined;
+    return {
+      words,
+      ...(readInput().length > 0 && { input: toText(readInput(), 'base64') }),
+      ...(Object.keys(files).length > 0 && { files }),
+      ...(from && { from }),
+      wasRefused: exitCode !== 0 && play.position === position,
+    };
+  });
+  if (!isMade) return 'needs input';
+  held.release();
+  return exitCode;
+}
+
+function howToEndInput(): Message {
+  return currentHost().terminal.endsInputWithCtrlZ
+    ? ['Type all lines, then press Ctrl-Z and Enter.']
+    : ['Type all lines, then press Ctrl-D.'];
+}
+
+function refusalOf(words: readonly string[]): Message | undefined {
+  const kind = kindOf(words);
+  if (kind === 'wait' && waitOf(words) === undefined)
+    return ['Write a duration of at most 30 days, such as: kafka-lab clock advance 2m'];
+  if (kind !== 'closed') return undefined;
+  const hasSubcommands = ['fault', 'clock', 'broker', 'controller'].includes(words[1]!);
+  const command = isScheduled(words.slice(1)) ? '--after' : words.slice(0, hasSubcommands ? 3 : 2).join(' ');
+  return ['{0} is not open during a drill. See what is open: kafka-lab drill', command];
+}

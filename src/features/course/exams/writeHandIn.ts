@@ -1,0 +1,105 @@
+import { thisRelease } from '../../../base/oldEffects';
+import { translatorFor } from '../../../base/text/language';
+import type { Message } from '../../../base/text/phrase';
+import { startedLabIds } from '../../../storage/locations/clusterPaths';
+import { hasSitting } from '../../../storage/locations/drillFolder';
+import { type CliContext, CliRefusal } from '../../common/command/context';
+import { localized } from '../../common/command/language';
+import { withOtherFolders } from '../../common/command/noCluster';
+import { printWrapped } from '../../common/command/output';
+import { handedInMoves } from '../drills/playing/storedMoves';
+import { finishedDrills, lastFinishedDrill } from '../drills/scoring/results';
+import { LabAttempt } from '../labs/attempt/labAttempt';
+import { type HandInOptions, labHandIn, learnerName, writeHandIn } from '../labs/commands/handIn';
+import { bundleKind, handInKind } from '../labs/handIns/handIn';
+import { type DrillHandIn, type ExamHandIn, isPlayedDrill, type PlayedDrill, replayedKinds, type Work } from './handIn';
+import { loadSitting, type Sitting, saveSitting } from './sitting';
+import { drillOf } from './takeExam';
+
+/** `kafka-lab exam hand-in`. It also works before the last task, and includes the commands of a running drill. */
+export async function handInExam(context: CliContext, options: HandInOptions): Promise<void> {
+  const sitting = loadSitting(context.home);
+  const data = examHandIn(context, sitting, await learnerName(context, options));
+  const file = writeHandIn(replayedKinds.exam, data, `exam-${sitting.exam}`, options.out);
+  saveSitting(context.home, { ...sitting, isHandedIn: true });
+  const translate = translatorFor(sitting.language);
+  const counts = [data.tasks.length, sitting.tasks.length] as const;
+  context.out(translate(['Wrote {0}, with {1} of {2} tasks. Give it to your trainer.', file, ...counts]));
+  for (const note of notesOn(data.tasks)) context.out(translate(note));
+}
+
+/** `kafka-lab drill hand-in`: the drill that was finished last in this folder. */
+export async function handInDrill(context: CliContext, options: HandInOptions): Promise<void> {
+  const played = lastFinishedDrill(context.home);
+  if (!isPlayedDrill(played))
+    throw new CliRefusal(['No drill was finished in this folder. End one first: kafka-lab drill finish']);
+  const data = drillHandIn(played, await learnerName(context, options));
+  const subject = `drill-${String(played.number)}-seed-${data.seed}-level-${data.level}`;
+  const file = writeHandIn(replayedKinds.drill, data, subject, options.out);
+  context.out(localized(context, ['Wrote {0}, with the seed and your commands. Give it to your trainer.', file]));
+  for (const note of notesOn([data])) context.out(localized(context, note));
+}
+
+/** `kafka-lab lab hand-in --all`: the labs, the finished drills and the exam of this folder in one file. */
+export async function handInAll(context: CliContext, options: HandInOptions): Promise<void> {
+  const { home } = context;
+  const labs = startedLabIds(home).flatMap((id) => LabAttempt.find(context, home, id) ?? []);
+  const playedDrills = finishedDrills(home).filter(isPlayedDrill);
+  const sitting = hasSitting(home) ? loadSitting(home) : undefined;
+  if (labs.length + playedDrills.length === 0 && !sitting)
+    throw new CliRefusal(withOtherFolders(context, ['This folder has no lab, finished drill or exam to hand in']));
+  const name = await learnerName(context, options);
+  const drills = playedDrills.map((played) => drillHandIn(played, name));
+  const exams = sitting ? [examHandIn(context, sitting, name)] : [];
+  const handIns = [
+    ...labs.map((attempt) => ({ kind: handInKind, data: labHandIn(attempt, name) })),
+    ...drills.map((data) => ({ kind: replayedKinds.drill, data })),
+    ...exams.map((data) => ({ kind: replayedKinds.exam, data })),
+  ];
+  const bundle = { name, handIns };
+  const file = writeHandIn(bundleKind, bundle, 'all', options.out);
+  if (sitting) saveSitting(home, { ...sitting, isHandedIn: true });
+  printWrapped(context, [
+    'Wrote {0} (labs: {1}, drills: {2}, exams: {3}). It contains your answers and commands. Give it to your trainer.',
+    file,
+    labs.length,
+    drills.length,
+    exams.length,
+  ]);
+  for (const note of notesOn([...drills, ...exams.flatMap(({ tasks }) => tasks)])) printWrapped(context, note);
+}
+
+function examHandIn(context: CliContext, sitting: Sitting, name: string): ExamHandIn {
+  const running = drillOf(context, sitting)?.record;
+  const tasks: Work[] = [];
+  for (const [index, asked] of sitting.tasks.entries()) {
+    const task = index + 1;
+    if (asked.kind === 'drill') {
+      const { id: drill, seed, level } = asked;
+      const { moves = [], release } = (index === sitting.current ? running : asked) ?? {};
+      if (moves.length > 0) tasks.push({ task, drill, seed, level, moves: handedInMoves(moves), release });
+    } else if (asked.answer !== undefined) tasks.push({ task, answer: asked.choices[asked.answer - 1]!.original });
+  }
+  return { name, exam: sitting.exam, tasks, release: thisRelease };
+}
+
+function drillHandIn(played: PlayedDrill & { readonly hints?: unknown }, name: string): DrillHandIn {
+  const { drill, seed, level, release } = played;
+  const hints = Number(played.hints) || undefined;
+  return { name, drill, seed, level, moves: handedInMoves(played.moves), hints, release };
+}
+
+/** Names what a hand-in contains besides the command lines. */
+function notesOn(works: readonly (Work | DrillHandIn)[]): readonly Message[] {
+  const moves = works.flatMap((work) => ('moves' in work ? work.moves : []));
+  const notes: Message[] = [];
+  const paths = new Set(moves.flatMap(({ files = {} }) => Object.keys(files)));
+  if (paths.size > 0)
+    notes.push([
+      'It also contains what your commands used of these files: {0}. Settings have no passwords or comments.',
+      [...paths].join(', '),
+    ]);
+  if (moves.some(({ input }) => input !== undefined))
+    notes.push(['It also contains the input of your commands. Records are stored as you wrote them.']);
+  return notes;
+}

@@ -1,0 +1,79 @@
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import type { GivenAnswer } from '../../../../storage/files/labProgress';
+import { answerFormatError, isRightAnswer, queryValue } from '../../../common/checks/check';
+import { type Question, questionsOf, type Step } from '../format/lab';
+import { LabError } from '../running/preparation';
+
+/** A graded answer. Grading waits until the step is done, because the right answer may come from the cluster. */
+export interface AnswerResult {
+  readonly question: Question;
+  readonly givenAnswer: string;
+  readonly isRight: boolean;
+  readonly rightAnswer: string;
+}
+
+/**
+ * Reads an answer to a question: the number or text of a choice, or a value.
+ * @returns the text of the selected choice, or the value
+ * @throws LabError if no question is open, or if the text cannot be an answer
+ */
+export function parseAnswer(question: Question | undefined, text: string): string {
+  if (!question) throw new LabError(['There is no question to answer now']);
+  const { choices } = question;
+  // Accept a number with an extra word: "broker 2", "3 records", or the Korean "브로커 2" (broker 2), "2번"
+  // (number 2) and "1개" (1 item).
+  const number = /^(?:broker|\ube0c\ub85c\ucee4)?\s*(\d+)\s*(?:\ubc88|\uac1c|records?|\.)?$/i.exec(text.trim())?.[1];
+  // If the question has choices, "2", "2." and "2번" select the second one. "broker 2" must match a choice's text.
+  const input =
+    number !== undefined && (choices.length === 0 || /^\d+(?:\ubc88|\.)$/.test(text.trim())) ? number : text.trim();
+  const choice = choices[Number(input) - 1] ?? choices.find((each) => each.text === input);
+  if (choices.length > 0 && !choice) throw new LabError(['Answer with a number from 1 to {0}', choices.length]);
+  const formatError = question.query && answerFormatError(question.query, input);
+  if (!formatError) return choice?.text ?? input;
+  // PowerShell passes 1,2,3 as three words.
+  const list = input.replaceAll(' ', ',');
+  if (!/^\d+(?: \d+)+$/.test(input) || answerFormatError(question.query, list)) throw new LabError(formatError);
+  return list;
+}
+
+/** Whether the chosen answer is right. Undefined if it is not a choice, as for a question that the cluster answers. */
+export function isRightChoice({ choices }: Question, answer: string): boolean | undefined {
+  return choices.find(({ text }) => text === answer)?.isRight;
+}
+
+/** Whether the question has choices, and commands of the step follow it. Their output then shows the right answer. */
+export function isGuess({ parts }: Step, question: Question): boolean {
+  return question.choices.length > 0 && parts.slice(parts.indexOf(question)).some(({ kind }) => kind === 'console');
+}
+
+/** Grades the guesses of a step that may have open questions. */
+export function gradeGuesses(step: Step, answers: readonly GivenAnswer[]): readonly AnswerResult[] {
+  return questionsOf(step).flatMap((question, index) =>
+    answers[index] && isGuess(step, question) ? [gradeChoice(question, answers[index])] : [],
+  );
+}
+
+function gradeChoice(question: Question, { text, isRight }: GivenAnswer): AnswerResult {
+  const rightTexts = question.choices.filter((choice) => choice.isRight).map((choice) => choice.text);
+  // The stored grade of a choice also holds after a change of the language.
+  return {
+    question,
+    givenAnswer: text,
+    isRight: isRight ?? rightTexts.includes(text),
+    rightAnswer: rightTexts.join(' / '),
+  };
+}
+
+/** Compares the answers of a step with what the cluster shows now. */
+export function gradeAnswers(
+  view: StoredCluster,
+  step: Step,
+  answers: readonly GivenAnswer[],
+): readonly AnswerResult[] {
+  return questionsOf(step).map((question, index): AnswerResult => {
+    if (!question.query) return gradeChoice(question, answers[index]!);
+    const givenAnswer = answers[index]!.text;
+    const rightAnswer = queryValue(view, question.query) ?? '';
+    return { question, givenAnswer, isRight: isRightAnswer(view, question.query, givenAnswer), rightAnswer };
+  });
+}

@@ -1,0 +1,236 @@
+import { english, type Phrase } from '../../../../base/text/phrase';
+import { fileSystem } from '../../../../host/host';
+import { ShellEndedError } from '../../../../host/interfaces/shell';
+import { catalogOf } from '../../../../sim/cluster/nodeConfigs';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { restoreCluster } from '../../../../storage/files/savedClusters';
+import { commandsOf, type Lab, type Scenario, type Step } from '../format/lab';
+import { commandsBefore, restoreShell } from '../running/preparation';
+import { Sandbox, type SandboxHost, withShell } from '../running/sandbox';
+import { ShellRefusal } from '../running/shellRefusal';
+import {
+  clusterFingerprint,
+  firstUnsolvableStepIn,
+  runAndListChanges,
+  setupAndSolution,
+  solutionOf,
+} from '../running/solutions';
+import type { LabFolder } from './labFolder';
+import { type Correction, StepTrial } from './stepTrial';
+
+/** Commands that run until the user ends them. */
+const endlessCommand = /\bkafka-lab (?:serve|shell|tour|watch|web)\b/;
+
+const maxReportedTypos = 3;
+
+type Problems = readonly (string | undefined)[] | undefined;
+
+/** After an error, the prompt and the page need these at each further line of the step. */
+let latestProblems: { readonly stepStart: string; readonly problems: Problems } | undefined;
+
+/** The lab's solutions no longer work from the present state. `Correction` has a repair, if one was found. */
+export interface Stuck extends Partial<Correction> {
+  /** The number of the current step. If its checks pass, the number of the first later step whose solution fails. */
+  readonly step: number;
+  /** The command that restores a state from which the solutions work. */
+  readonly wayBack: string;
+}
+
+/** Finds out whether a learner can still finish the lab. It runs the solutions on copies of the learner's cluster. */
+export class LabAdvisor {
+  constructor(
+    private readonly host: SandboxHost,
+    private readonly lab: Lab,
+    private readonly scenario: Scenario,
+  ) {}
+
+  /**
+   * Returns advice if the learner cannot finish the lab from here. Undefined if the learner can, or if the solutions
+   * cannot be tried.
+   * @param passesAllChecks whether the checks of the step pass now. Then only the later steps are tried
+   */
+  async findDeadEnd(folder: LabFolder, step: Step, passesAllChecks: boolean): Promise<Stuck | undefined> {
+    const fingerprint = (path: string) => this.host.withCluster(path, (session) => session.read(clusterFingerprint));
+    // The solutions always work from the beginning of a step.
+    if (!passesAllChecks && fingerprint(folder.cluster) === fingerprint(folder.stepStartPath(step.number)))
+      return undefined;
+    const blocked = passesAllChecks
+      ? await this.blockedStep(folder.cluster, step, passesAllChecks)
+      : await this.withStepTrial(folder, step, async (trial) => ((await trial.remainingCommands()) ? undefined : step));
+    if (!blocked) return undefined;
+    const restartStep = await this.lastSolvableStep(folder, step);
+    const restart = restartStep ? `goto ${restartStep.number}` : `start ${this.lab.frontMatter.id} --again`;
+    const command = restartStep === step ? 'reset' : restart;
+    const correction =
+      restartStep === step ? await this.withStepTrial(folder, step, (trial) => trial.findCorrection()) : undefined;
+    return { step: blocked.number, wayBack: `kafka-lab lab ${command}`, ...correction };
+  }
+
+  /** The commands of the step's solution that the learner still has to run; undefined if that is not known. */
+  remainingCommands(folder: LabFolder, step: Step): Promise<readonly string[] | undefined> {
+    return this.withStepTrial(folder, step, (trial) => trial.remainingCommands());
+  }
+
+  /** Whether the step can be finished after the learner has run this command a few more times. */
+  helpsToRepeat(folder: LabFolder, step: Step, command: string): Promise<boolean | undefined> {
+    return this.withStepTrial(folder, step, (trial) => trial.helpsToRepeat(command));
+  }
+
+  /** Whether the lab can be finished after these commands. True also if they cannot be tried. */
+  async canFinishWith(folder: LabFolder, step: Step, commands: readonly string[]): Promise<boolean> {
+    return (await this.withStepTrial(folder, step, (trial) => trial.finishesWith(commands))) ?? true;
+  }
+
+  /** The `problem` of each command of the step's solution; undefined if the solution cannot be tried. */
+  async problemsOfSolution(folder: LabFolder, step: Step): Promise<Problems> {
+    const path = folder.stepStartPath(step.number);
+    const stepStart = `${path} ${fileSystem().changeMark(path)}`;
+    if (latestProblems?.stepStart !== stepStart)
+      latestProblems = { stepStart, problems: await this.findProblems(folder, step) };
+    return latestProblems.problems;
+  }
+
+  private async findProblems(folder: LabFolder, step: Step): Promise<Problems> {
+    if (!folder.hasStepStart(step.number)) return undefined;
+    return this.onCopy(folder.stepStartPath(step.number), [step], this.commandsToStartOf(step), async (sandbox) => {
+      const problems: (string | undefined)[] = [];
+      for (const command of solutionOf(step, this.scenario)) {
+        await sandbox.runSilently(command);
+        problems.push(sandbox.lastProblem);
+      }
+      return problems;
+    });
+  }
+
+  /** The names that the learner has probably mistyped since the step began. */
+  typos(folder: LabFolder, step: Step): readonly Phrase[] {
+    const typosAt = (path: string) =>
+      this.host.withCluster(path, (session) => session.read((view) => typosIn(view, this.lab)));
+    const earlier = folder.hasStepStart(step.number) ? typosAt(folder.stepStartPath(step.number)).map(english) : [];
+    return typosAt(folder.cluster)
+      .filter((typo) => !earlier.includes(english(typo)))
+      .slice(0, maxReportedTypos);
+  }
+
+  /**
+   * Runs `action` with a `StepTrial`, which tries the solutions on a copy of the learner's cluster. Returns undefined
+   * in the same cases as `onCopy`, or if the cluster at the step's start was not saved.
+   */
+  private async withStepTrial<T>(
+    folder: LabFolder,
+    step: Step,
+    action: (trial: StepTrial) => Promise<T>,
+  ): Promise<T | undefined> {
+    if (!folder.hasStepStart(step.number)) return undefined;
+    const steps = this.lab.steps.slice(this.lab.steps.indexOf(step));
+    return this.onCopy(folder.stepStartPath(step.number), steps, this.commandsToStartOf(step), async (sandbox) => {
+      // `prepare` runs the solution from the step's start, to find out which of its commands change something.
+      const trial = await StepTrial.prepare(sandbox, steps, this.scenario);
+      sandbox.copyClusterFrom(folder.cluster);
+      return action(trial);
+    });
+  }
+
+  /**
+   * The first step that its solution cannot finish. Undefined if there is none, or if that cannot be tried.
+   * @param cluster the file of a cluster at the beginning of `step`, or at its end if `passesAllChecks`
+   */
+  private blockedStep(cluster: string, step: Step, passesAllChecks: boolean): Promise<Step | undefined> {
+    const { lab, scenario } = this;
+    const steps = lab.steps.slice(lab.steps.indexOf(step) + (passesAllChecks ? 1 : 0));
+    // The set-up of `step` has run already. For a later step, `setupAndSolution` returns its set-up and its solution.
+    const commandsFor = (each: Step) => (each === step ? solutionOf : setupAndSolution)(each, scenario);
+    return this.onCopy(
+      cluster,
+      steps,
+      passesAllChecks && steps[0] ? commandsBefore(lab, scenario, steps[0]) : this.commandsToStartOf(step),
+      async (sandbox) => (await firstUnsolvableStepIn(sandbox, steps, commandsFor))?.step,
+    );
+  }
+
+  /**
+   * Runs `action` on a copy of a cluster. Returns undefined if `steps` is empty, if their commands need --shell
+   * or never end, or if the sandbox's shell ends early.
+   * @param steps the steps whose solutions `action` runs
+   * @param earlier the lab's commands up to the moment of `cluster`
+   */
+  private async onCopy<T>(
+    cluster: string,
+    steps: readonly Step[],
+    earlier: readonly string[],
+    action: (sandbox: Sandbox) => Promise<T>,
+  ): Promise<T | undefined> {
+    if (steps.length === 0 || !this.endByThemselves(steps)) return undefined;
+    try {
+      return await Sandbox.use(withShell(this.host, false), async (sandbox) => {
+        if (!(await restoreShell(sandbox, this.lab, this.scenario, earlier))) return undefined;
+        sandbox.copyClusterFrom(cluster);
+        return action(sandbox);
+      });
+    } catch (error) {
+      if (error instanceof ShellEndedError || error instanceof ShellRefusal) return undefined;
+      throw error;
+    }
+  }
+
+  /**
+   * The latest step from whose saved beginning the lab can be finished; undefined if there is none. A step counts as
+   * solvable also if its solutions cannot be tried.
+   */
+  private async lastSolvableStep(folder: LabFolder, step: Step): Promise<Step | undefined> {
+    for (const each of this.lab.steps.slice(0, this.lab.steps.indexOf(step) + 1).reverse()) {
+      const beginning = folder.stepStartPath(each.number);
+      if (fileSystem().exists(beginning) && !(await this.blockedStep(beginning, each, /* passesAllChecks */ false)))
+        return each;
+    }
+    return undefined;
+  }
+
+  /**
+   * Runs the solution of a step on a copy of its beginning, and replaces the learner's cluster by the result.
+   * @returns the commands that changed something
+   * @throws ShellRefusal
+   */
+  async runSolution(folder: LabFolder, step: Step, allowShell: boolean): Promise<readonly string[]> {
+    const solution = solutionOf(step, this.scenario);
+    return Sandbox.use(withShell(this.host, allowShell), async (sandbox) => {
+      await restoreShell(sandbox, this.lab, this.scenario, this.commandsToStartOf(step));
+      sandbox.copyClusterFrom(folder.stepStartPath(step.number));
+      const changes = await runAndListChanges(sandbox, solution);
+      restoreCluster(sandbox.cluster, folder.cluster);
+      return changes;
+    });
+  }
+
+  private endByThemselves(steps: readonly Step[]): boolean {
+    return !steps
+      .flatMap((step) => setupAndSolution(step, this.scenario))
+      .some((command) => endlessCommand.test(command));
+  }
+
+  private commandsToStartOf(step: Step): readonly string[] {
+    return [...commandsBefore(this.lab, this.scenario, step), ...step.setup];
+  }
+}
+
+/**
+ * Returns notes about names that the learner has probably mistyped, although Kafka reported no error. Kafka creates a
+ * topic at its first use, and it accepts any name for a broker setting.
+ */
+function typosIn(view: StoredCluster, lab: Lab): readonly Phrase[] {
+  const wordsInCommands = new Set(commandsOf(lab).flatMap((command) => command.split(/[^\w.-]+/)));
+  const unknownTopics = view.topics().filter(({ name }) => !name.startsWith('__') && !wordsInCommands.has(name));
+  const { broker, dynamicOnlyBroker } = catalogOf(view);
+  const unknownSettings = view
+    .configuredResources('broker')
+    .flatMap((resource) => [...view.configs('broker', resource).keys()])
+    .filter((name) => !broker.has(name) && !dynamicOnlyBroker.has(name) && !name.startsWith('listener.name.'));
+  return [
+    ...unknownTopics.map(
+      ({ name }): Phrase => ['Note: this lab does not use the topic "{0}". Did you mistype a name?', name],
+    ),
+    ...unknownSettings.map(
+      (name): Phrase => ['Note: brokers have no setting "{0}". Kafka stored it, but it has no effect.', name],
+    ),
+  ];
+}

@@ -1,0 +1,354 @@
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { newStep, type Progress, type ReviewCard, type StepProgress } from '../../../../storage/files/labProgress';
+import { resetStepRuns } from '../../../../storage/files/stepRuns';
+import { type CheckResult, checkResultText, evaluateCheck } from '../../../common/checks/check';
+import { type Hint, type Lab, type Question, questionsOf, type Step } from '../format/lab';
+import { createLabCluster } from '../running/labCluster';
+import { commandsBefore, LabError, runSetup, type Setup } from '../running/preparation';
+import { type SandboxHost, withShell } from '../running/sandbox';
+import { ShellRefusal } from '../running/shellRefusal';
+import { StepCommands } from '../verdict/stepCommands';
+import { type AnswerResult, gradeAnswers, isRightChoice, parseAnswer } from './answers';
+import { nextHint } from './hints';
+import { LabAdvisor, type Stuck } from './labAdvisor';
+import { LabFolder } from './labFolder';
+import { afterReview, cardsOfOldProgress, cardsToKeep, withMissed } from './review';
+import { fromEarlierAttempts, hadHelp, maxPointsOf } from './score';
+
+// A started lab has the folder labs/ID beside the user's cluster. It contains the lab's cluster, a copy of it from the
+// beginning of each step, the lab's text as it was at the start, and the progress. While the file active-lab contains
+// the id, every command uses the lab's cluster.
+
+export type AttemptOptions = Pick<Progress, 'profile' | 'variant' | 'language'>;
+
+/** A lab that a learner has started, with its folder and its cluster. */
+export class LabAttempt {
+  private constructor(
+    private readonly host: SandboxHost,
+    readonly folder: LabFolder,
+    readonly lab: Lab,
+    public progress: Progress,
+  ) {}
+
+  /** The started lab with this id, if there is one. `home` is the folder of the learner's own cluster. */
+  static find(host: SandboxHost, home: string, id: string): LabAttempt | undefined {
+    const folder = new LabFolder(home, id);
+    const { progress } = folder;
+    const lab = progress && folder.lab(progress.language);
+    if (!lab) return undefined;
+    const review = progress.review ?? cardsOfOldProgress(lab, progress);
+    return new LabAttempt(host, folder, lab, { ...progress, maxPoints: maxPointsOf(lab), review });
+  }
+
+  /**
+   * Starts a lab: creates the cluster that its front matter describes, and begins the first step.
+   * @param home the folder of the learner's own cluster
+   * @param path the lab's file
+   * @param allowShell whether the set-up runs with the user's rights, and not in a box
+   * @throws LabError if the set-up fails
+   */
+  static async begin(
+    host: SandboxHost,
+    home: string,
+    path: string,
+    lab: Lab,
+    options: AttemptOptions,
+    allowShell: boolean,
+  ): Promise<LabAttempt> {
+    const { frontMatter, steps } = lab;
+    const folder = new LabFolder(home, frontMatter.id);
+    folder.requireNoUserFilesToOverwrite();
+    const cards = LabAttempt.find(host, home, frontMatter.id)?.progress.review ?? [];
+    const oldLab = folder.lab('en');
+    // Make the cluster first. If the disk is full, the files of an earlier start stay as they are.
+    createLabCluster(folder.cluster, frontMatter, options.profile, host.wallClock);
+    folder.begin(path); // Copies the lab's file into the folder, and removes the files of an earlier start.
+    const review = oldLab ? cardsToKeep(cards, oldLab, folder.lab('en')!) : [];
+    const number = steps[0]!.number;
+    const startedMs = host.wallClock();
+    const initialState = { startedMs, finishedMs: null, step: number, steps: {}, maxPoints: maxPointsOf(lab), review };
+    const progress: Progress = {
+      version: 1,
+      id: frontMatter.id,
+      title: frontMatter.title,
+      ...options,
+      ...initialState,
+      ...fromEarlierAttempts(folder.progress),
+    };
+    const attempt = new LabAttempt(host, folder, folder.lab(options.language)!, progress);
+    // Each variant of a lab is a list of set-up commands. `options.variant` is an index.
+    const commands = frontMatter.variants[options.variant] ?? [];
+    await attempt.setUp({ earlier: [], commands, mayFail: false }, allowShell);
+    await attempt.beginStep(number, allowShell);
+    return attempt;
+  }
+
+  /** The same lab in another language. Untranslated parts come from the original. */
+  withLanguage(language: string): LabAttempt {
+    if (language === this.progress.language) return this;
+    const progress = { ...this.progress, language };
+    this.folder.writeProgress(progress);
+    return new LabAttempt(this.host, this.folder, this.folder.lab(language) ?? this.lab, progress);
+  }
+
+  get step(): Step {
+    const { step } = this.progress;
+    return this.lab.steps.find(({ number }) => number === step) ?? this.lab.steps[0]!;
+  }
+
+  private get nextStep(): Step | undefined {
+    return this.lab.steps[this.lab.steps.indexOf(this.step) + 1];
+  }
+
+  get stepProgress(): StepProgress {
+    return this.progress.steps[this.step.number] ?? newStep(this.progress.startedMs);
+  }
+
+  /** All steps are done, and the last one is still the current step. */
+  get isFinished(): boolean {
+    return this.progress.finishedMs !== null && this.step === this.lab.steps.at(-1);
+  }
+
+  /** The first question of the step that has no answer yet. */
+  get unansweredQuestion(): Question | undefined {
+    return questionsOf(this.step)[this.stepProgress.answers.length];
+  }
+
+  /**
+   * Checks the step. It is done if all checks pass and the solutions of the later steps still work. If the learner can
+   * no longer finish the lab, `stuck` in the result has the reason and advice. @throws LabError if a question is open
+   */
+  async check(): Promise<StepResult> {
+    if (this.unansweredQuestion) throw new LabError(['There is a question to answer first: kafka-lab lab answer']);
+    const checkResults = this.read((view) => this.step.checks.map((check) => evaluateCheck(view, check))).map(
+      (result) => (this.lab.frontMatter.reasons ? result : { ...result, reasons: [] }),
+    );
+    const passesAllChecks = checkResults.every(({ passed }) => passed);
+    const stuck = await this.findDeadEnd();
+    const isDone = passesAllChecks && !stuck;
+    // In the progress file, `holds` is whether a check passed, and `says` is its message.
+    const checks = checkResults.map((each) => ({ check: each.check, holds: each.passed, says: checkResultText(each) }));
+    this.updateStep({ checks });
+    if (!isDone) {
+      this.countFailedCheck();
+      return { checkResults, isDone, stuck, answerResults: [], isLastStep: false };
+    }
+    const answerResults = this.read((view) => gradeAnswers(view, this.step, this.stepProgress.answers));
+    const nowMs = this.host.wallClock();
+    const isLastStep = this.step === this.lab.steps.at(-1);
+    if (this.stepProgress.doneMs === null) this.markDone(answerResults, nowMs);
+    if (isLastStep) this.save({ finishedMs: this.progress.finishedMs ?? nowMs });
+    return { checkResults, isDone, stuck, answerResults, isLastStep };
+  }
+
+  /**
+   * Begins the next step if this one is done. If the learner came back to a finished step and its checks fail now, the
+   * cluster is restored to the saved beginning of the next step.
+   * @returns the result of checking this step. If `isLastStep` is set, there is no next step
+   */
+  async next(allowShell: boolean): Promise<StepResult> {
+    const { step, nextStep } = this;
+    const wasDone = this.stepProgress.doneMs !== null;
+    const restoresNextStep =
+      wasDone && !this.passesAllChecks && nextStep !== undefined && this.folder.hasStepStart(nextStep.number);
+    const stuck =
+      wasDone && !restoresNextStep
+        ? await this.advisor.findDeadEnd(this.folder, step, /* passesAllChecks */ true)
+        : undefined;
+    const result: StepResult = wasDone
+      ? { checkResults: [], isDone: !stuck, stuck, answerResults: [], isLastStep: !nextStep }
+      : await this.check();
+    if (!result.isDone || !nextStep) return result;
+    if (restoresNextStep) this.goTo(nextStep.number);
+    else await this.beginStep(nextStep.number, allowShell);
+    return result;
+  }
+
+  /** Whether the learner has done the step's work, so that there is nothing left to skip. */
+  async hasReachedGoal(): Promise<boolean> {
+    if (this.unansweredQuestion || !this.passesAllChecks) return false;
+    if (this.step.checks.length === 0 && this.stepProgress.doneMs === null) return false;
+    return (await this.findDeadEnd()) === undefined;
+  }
+
+  /**
+   * Skips the step: runs its solution from its beginning, then begins the next step. A done step stays done.
+   * @returns the commands that were run
+   * @throws LabError if the solution needs --shell
+   */
+  async skip(allowShell: boolean): Promise<readonly string[]> {
+    const { step, nextStep, folder } = this;
+    const commands = await this.namingLine(this.advisor.runSolution(folder, step, allowShell));
+    if (this.stepProgress.doneMs === null) this.updateStep({ isSkipped: true });
+    if (nextStep) await this.beginStep(nextStep.number, allowShell);
+    else this.save({ finishedMs: this.progress.finishedMs ?? this.host.wallClock() });
+    return commands;
+  }
+
+  /** Goes back to the beginning of a step that was reached before. @throws LabError if it was not reached */
+  goTo(number: number): void {
+    if (!this.lab.steps.some((step) => step.number === number)) throw new LabError(['There is no step {0}', number]);
+    if (!this.folder.hasStepStart(number))
+      throw new LabError(['You have not reached step {0} yet. Finish this step, or run: kafka-lab lab skip', number]);
+    this.folder.restoreStep(number);
+    this.enterStep(number);
+  }
+
+  /** Restores the cluster to the beginning of the step. */
+  reset(): void {
+    this.goTo(this.step.number);
+    this.updateStep({ resets: this.stepProgress.resets + 1 });
+  }
+
+  /** @throws LabError if there is no previous step */
+  back(): void {
+    const previousStep = this.lab.steps[this.lab.steps.indexOf(this.step) - 1];
+    if (!previousStep) throw new LabError(['This is the first step']);
+    this.goTo(previousStep.number);
+  }
+
+  countFailedCheck(): void {
+    this.updateStep({ failedChecks: this.stepProgress.failedChecks + 1 });
+  }
+
+  /** Returns the next hint, if any, and records it as shown. `isStuck`: the step's solution no longer works. */
+  hint(isStuck: boolean): Hint | undefined {
+    const { hints } = this.stepProgress;
+    const index = this.read((view) => nextHint(view, this.step, hints, isStuck));
+    const hint = this.step.hints[index];
+    if (!hint) return undefined;
+    this.updateStep({ hints: [...hints, index] });
+    return hint;
+  }
+
+  /** Returns advice if the lab's solutions do not work from here, also not in the learner's own order. */
+  async findDeadEnd(): Promise<Stuck | undefined> {
+    const { advisor, folder, step, passesAllChecks } = this;
+    const stuck = await advisor.findDeadEnd(folder, step, passesAllChecks);
+    if (!stuck || passesAllChecks) return stuck;
+    const commands = await StepCommands.of(this);
+    const hasOwnOrder = commands.all.some(({ state }, at) => state === 'worked' && commands.skippedBefore(at));
+    const pending = commands.pending.map(({ text }) => text);
+    return hasOwnOrder && (await advisor.canFinishWith(folder, step, pending)) ? undefined : stuck;
+  }
+
+  get passesAllChecks(): boolean {
+    return this.read((view) => this.step.checks.every((check) => evaluateCheck(view, check).passed));
+  }
+
+  /** The stored field `hasSolution` means that the learner has seen the step's solution. */
+  markSolutionSeen(): void {
+    const { stepProgress } = this;
+    if (stepProgress.hasSolution) return;
+    // Progress of an earlier release does not say that its answers and its done step came before the solution.
+    const answers = stepProgress.answers.map((answer) => ({ ...answer, isAfterSolution: false }));
+    const isDoneAlone = stepProgress.isDoneAlone ?? (stepProgress.doneMs !== null && !hadHelp(stepProgress));
+    this.updateStep({ hasSolution: true, answers, ...(isDoneAlone && { isDoneAlone }) });
+  }
+
+  /**
+   * Stores the answer to the open question: the number or text of a choice, or a value.
+   * @returns the text of the selected choice, or the value
+   * @throws LabError if the text cannot be an answer
+   */
+  answer(text: string): string {
+    const question = this.unansweredQuestion;
+    const answer = parseAnswer(question, text);
+    const { answers, hasSolution } = this.stepProgress;
+    const isRight = isRightChoice(question!, answer) ?? null;
+    this.updateStep({ answers: [...answers, { text: answer, isRight, isAfterSolution: hasSolution }] });
+    if (isRight === false || (isRight && hasSolution)) this.markMissed(answers.length);
+    return answer;
+  }
+
+  /** Stores the answer to a missed question. Returns its new card, or undefined if the learner has learned it. */
+  recordReview(card: ReviewCard, isRight: boolean): ReviewCard | undefined {
+    const newCard = afterReview(card, isRight, this.host.wallClock());
+    const others = (this.progress.review ?? []).filter((each) => each !== card);
+    this.save({ review: newCard ? [...others, newCard] : others });
+    return newCard;
+  }
+
+  read<T>(action: (view: StoredCluster) => T): T {
+    return this.host.withCluster(this.folder.cluster, (session) => session.read(action));
+  }
+
+  /** Reads the cluster as it was at the beginning of the step. Undefined if that was not saved. */
+  readStepStart<T>(action: (view: StoredCluster) => T): T | undefined {
+    const { folder, step } = this;
+    if (!folder.hasStepStart(step.number)) return undefined;
+    return this.host.withCluster(folder.stepStartPath(step.number), (session) => session.read(action));
+  }
+
+  get advisor(): LabAdvisor {
+    return new LabAdvisor(this.host, this.lab, this.progress);
+  }
+
+  /** Runs the step's set-up, and saves a copy of the cluster for `goTo`. */
+  private async beginStep(number: number, allowShell: boolean): Promise<void> {
+    const step = this.lab.steps.find((each) => each.number === number)!;
+    const mayFail = number !== this.lab.steps[0]!.number; // The learner may have run these commands already.
+    await this.setUp(
+      { earlier: commandsBefore(this.lab, this.progress, step), commands: step.setup, mayFail },
+      allowShell,
+    );
+    this.enterStep(number);
+    this.folder.saveStepStart(number);
+    const savedProgress = this.progress.steps[number];
+    this.save({ steps: { ...this.progress.steps, [number]: savedProgress ?? newStep(this.host.wallClock()) } });
+  }
+
+  private setUp(setup: Setup, allowShell: boolean): Promise<void> {
+    const { folder, lab, progress } = this;
+    return this.namingLine(runSetup(withShell(this.host, allowShell), { folder, lab, scenario: progress }, setup));
+  }
+
+  private namingLine<T>(work: Promise<T>): Promise<T> {
+    return work.catch((error: unknown) => {
+      throw error instanceof ShellRefusal ? new LabError(error.at(this.folder.markdownPath, this.folder.text)) : error;
+    });
+  }
+
+  private enterStep(number: number): void {
+    this.save({ step: number });
+    resetStepRuns(this.folder.path);
+  }
+
+  private markDone(answerResults: readonly AnswerResult[], nowMs: number): void {
+    const { stepProgress } = this;
+    const answers = answerResults.map(({ isRight }, index) => ({ ...stepProgress.answers[index]!, isRight }));
+    this.updateStep({ doneMs: nowMs, isDoneAlone: !hadHelp(stepProgress), answers });
+    for (const [index, { question, isRight, rightAnswer }] of answerResults.entries()) {
+      const isMissed = !isRight || answers[index]!.isAfterSolution;
+      if (question.query && isMissed && rightAnswer !== '') this.markMissed(index, rightAnswer);
+    }
+  }
+
+  /** Adds a question of this step to the review. `value` is the right answer if the question asks for a value. */
+  private markMissed(index: number, value?: string): void {
+    const missed = { step: this.step.number, index, value };
+    this.save({ review: withMissed(this.progress.review ?? [], missed, this.host.wallClock()) });
+  }
+
+  private updateStep(changes: Partial<StepProgress>): void {
+    const { number } = this.step;
+    this.save({ steps: { ...this.progress.steps, [number]: { ...this.stepProgress, ...changes } } });
+  }
+
+  private save(changes: Partial<Progress>): void {
+    this.progress = { ...this.progress, ...changes };
+    this.folder.writeProgress(this.progress);
+  }
+}
+
+/** The result of checking the current step. */
+export interface StepResult {
+  readonly checkResults: readonly CheckResult[];
+  readonly isDone: boolean;
+  /** Set if the lab's solutions no longer work in the cluster's present state. It says how the learner can recover. */
+  readonly stuck: Stuck | undefined;
+  /** The results of the questions, once the step is done. */
+  readonly answerResults: readonly AnswerResult[];
+  /** The checked step is done and is the lab's last one. */
+  readonly isLastStep: boolean;
+}

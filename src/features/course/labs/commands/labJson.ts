@@ -1,0 +1,53 @@
+import { printEnvelope } from '../../../../base/text/envelope';
+import { checkResultJson } from '../../../common/checks/check';
+import type { CliContext } from '../../../common/command/context';
+import type { LabAttempt, StepResult } from '../attempt/labAttempt';
+import { outcomeOf } from '../attempt/score';
+import { blocksIn, questionsOf } from '../format/lab';
+
+/**
+ * Prints the active lab as JSON.
+ * @param result the result of checking the step. Its `stuck` is set if the lab's solution no longer works
+ */
+export function printLabJson(context: CliContext, attempt: LabAttempt, result?: StepResult): void {
+  const { lab, progress, step, unansweredQuestion } = attempt;
+  printEnvelope(context.print, 'lab', {
+    lab: lab.frontMatter.id,
+    title: lab.frontMatter.title,
+    profile: progress.profile,
+    steps: lab.steps.length,
+    finished: progress.finishedMs !== null,
+    ...outcomeOf(progress),
+    step: {
+      number: step.number,
+      title: step.title,
+      done: attempt.stepProgress.doneMs !== null,
+      // While a question has no answer, the text after it and all commands of the step are hidden.
+      text: textOf(
+        step.parts.slice(0, unansweredQuestion ? step.parts.indexOf(unansweredQuestion) : step.parts.length),
+      ),
+      commands: unansweredQuestion
+        ? []
+        : blocksIn(step.parts, progress).flatMap(({ entries }) => entries.map(({ command }) => command)),
+      question: unansweredQuestion
+        ? { text: unansweredQuestion.markdown.trim(), choices: unansweredQuestion.choices.map(({ text }) => text) }
+        : null,
+      questions: questionsOf(step).length,
+      ...attempt.stepProgress,
+    },
+    ...(result && {
+      checks: result.checkResults.map(checkResultJson),
+      stuck: result.stuck ?? null,
+      answers: result.answerResults.map(({ givenAnswer, isRight, rightAnswer }) => ({
+        said: givenAnswer,
+        isRight,
+        value: rightAnswer,
+      })),
+    }),
+  });
+}
+
+/** The prose of a lab's parts, as Markdown. */
+export function textOf(parts: LabAttempt['lab']['intro']): string {
+  return parts.flatMap((part) => (part.kind === 'prose' ? [part.markdown.trim()] : [])).join('\n\n');
+}

@@ -1,0 +1,323 @@
+import { printEnvelope } from '../../../../base/text/envelope';
+import { verbatim } from '../../../../base/text/phrase';
+import { progressOfLab } from '../../../../storage/files/labProgress';
+import { activeLab, clusterFileIn, setActiveLab } from '../../../../storage/locations/clusterPaths';
+import { drillLabId } from '../../../../storage/locations/drillFolder';
+import { pathExists } from '../../../../storage/store/clusterFile';
+import { CheckFailed, type CliContext, CliRefusal } from '../../../common/command/context';
+import { userTranslator } from '../../../common/command/language';
+import { withOtherFolders } from '../../../common/command/noCluster';
+import { keepsOldText } from '../../../common/command/oldText';
+import type { FormatOption } from '../../../common/command/output';
+import { gradeGuesses } from '../attempt/answers';
+import { commandsToRepeat } from '../attempt/failedCommand';
+import { earlierHint } from '../attempt/hints';
+import { LabAttempt, type StepResult } from '../attempt/labAttempt';
+import type { Question } from '../format/lab';
+import { LabError } from '../running/preparation';
+import { clusterFingerprint, solutionOf, writesFileFor } from '../running/solutions';
+import { StepCommands } from '../verdict/stepCommands';
+import { mayBeOwnWay } from '../verdict/stepMoment';
+import { answerPlaceholder, askQuestion } from './askLearner';
+import type { ConsentOptions } from './consent';
+import { printLabJson, textOf } from './labJson';
+import type { LabPrinter } from './printer';
+import { printerFor } from './screenPrinter';
+
+// The option --shell (`shell`) allows the commands of a lab to run programs other than Kafka Lab's own tools.
+
+interface LabContext {
+  readonly attempt: LabAttempt;
+  readonly printer: LabPrinter;
+}
+
+/**
+ * Returns the learner's attempt at the active lab. It continues in the language of --lang.
+ * @throws CliRefusal if no lab is active
+ */
+export function requireAttempt(context: CliContext): LabAttempt {
+  const id = activeLab(context.home);
+  const attempt = id === undefined ? undefined : LabAttempt.find(context, context.home, id);
+  if (!attempt)
+    throw new CliRefusal(
+      withOtherFolders(context, [
+        'No lab is active here. List the labs: kafka-lab lab list    Start one: kafka-lab lab start 1',
+      ]),
+    );
+  return attempt.withLanguage(context.chosenLanguage ?? attempt.progress.language);
+}
+
+/** Runs `action` with the active lab. A LabError becomes a CliRefusal in the lab's language. */
+async function withActiveLab<T>(context: CliContext, action: (lab: LabContext) => T | Promise<T>): Promise<T> {
+  const attempt = requireAttempt(context);
+  const printer = await printerFor(context, attempt);
+  try {
+    return await action({ attempt, printer });
+  } catch (error) {
+    throw error instanceof LabError ? new CliRefusal(verbatim(printer.translate(error.phrase))) : error;
+  } finally {
+    await printer.show();
+  }
+}
+
+/** `kafka-lab lab status`: shows the current step, and what to do. */
+export function status(
+  context: CliContext,
+  { format, full }: FormatOption & { readonly full?: boolean },
+): Promise<void> {
+  return withActiveLab(context, async ({ attempt, printer }) => {
+    if (format === 'json') return printLabJson(context, attempt);
+    if (attempt.isFinished) return printer.printEnd();
+    printer.showsAll = full === true;
+    printer.printStep();
+    return askOpenQuestion(context, { attempt, printer });
+  });
+}
+
+/** `kafka-lab lab check`: checks the step. @throws CheckFailed if a check fails or the learner is stuck */
+export function check(context: CliContext, { format }: FormatOption): Promise<void> {
+  return withActiveLab(context, async ({ attempt, printer }) => {
+    if (mustAskFirst(context, { attempt, printer }, format)) return askFirst(context);
+    if (!attempt.unansweredQuestion && (await reportsFailedCommand(context, { attempt, printer }, format))) {
+      attempt.countFailedCheck();
+      return printer.print('', ['Then: kafka-lab lab check    Or go on without it: kafka-lab lab next']);
+    }
+    const leftOut = await leftOutCommands(context, attempt);
+    const result = await attempt.check();
+    if (format === 'json') printLabJson(context, attempt, result);
+    else {
+      if (result.isDone) printer.printLeftOut(leftOut);
+      printer.printChecks(result);
+      if (result.isDone && !result.isLastStep && !printer.isBesideGuide)
+        printer.print('', ['Go on: kafka-lab lab next']);
+    }
+    return requireDone(result);
+  });
+}
+
+/** `kafka-lab lab next`: goes on to the next step if this one is done. @throws CheckFailed like `check` */
+export function next(context: CliContext, { format, shell }: FormatOption & ConsentOptions): Promise<void> {
+  return withActiveLab(context, async ({ attempt, printer }) => {
+    if (mustAskFirst(context, { attempt, printer }, format)) return askFirst(context);
+    const oldStep = attempt.step;
+    const hasUnreadText = attempt.stepProgress.doneMs === null && printer.hasTextAfter(oldStep);
+    const repeats = attempt.unansweredQuestion ? [] : await failedCommands(context, attempt, format);
+    const leftOut = hasUnreadText ? await leftOutCommands(context, attempt) : [];
+    const result = await attempt.next(/* allowShell */ shell === true);
+    if (format === 'json') printLabJson(context, attempt, result);
+    else {
+      if (repeats.length > 0) {
+        printer.print([
+          'A command of step {0} did not work. To try it again: {1}',
+          oldStep.number,
+          `kafka-lab lab goto ${oldStep.number}`,
+        ]);
+        if (result.isLastStep) printer.printEnd();
+      } else if (
+        result.checkResults.length > 0 ||
+        result.answerResults.length > 0 ||
+        hasUnreadText ||
+        attempt.step === oldStep
+      ) {
+        if (result.isDone) printer.printLeftOut(leftOut);
+        printer.printChecks(result, oldStep);
+      }
+      if (attempt.step !== oldStep) printer.printStep();
+    }
+    requireDone(result);
+    if (attempt.step !== oldStep && format !== 'json') await askOpenQuestion(context, { attempt, printer });
+  });
+}
+
+/** `kafka-lab lab skip`: runs the solution of this step, and goes on. If the step is done, it is `lab next`. */
+export function skip(context: CliContext, options: FormatOption & ConsentOptions): Promise<void> {
+  const { format, shell } = options;
+  return withActiveLab(context, async ({ attempt, printer }) => {
+    if (await attempt.hasReachedGoal()) return next(context, options);
+    const { step } = attempt;
+    const wasDone = attempt.stepProgress.doneMs !== null;
+    const guesses = gradeGuesses(step, attempt.stepProgress.answers);
+    const takesWorkBack = attempt.readStepStart(clusterFingerprint) !== attempt.read(clusterFingerprint);
+    const commands = await attempt.skip(/* allowShell */ shell === true);
+    if (format === 'json') return printLabJson(context, attempt);
+    if (!wasDone && !keepsOldText(context)) printer.printAnswerResults(guesses);
+    printer.print([wasDone ? 'Step {0} is done.' : 'Step {0} is skipped.', step.number]);
+    if (takesWorkBack) printer.print(['Everything that you changed in the cluster during this step is taken back.']);
+    // The solution ran in a temporary folder, so the learner does not have the files that it wrote.
+    const laterCommands = attempt.lab.steps.flatMap((each) =>
+      each.number > step.number ? solutionOf(each, attempt.progress) : [],
+    );
+    const fileCommands = commands.filter((command) => writesFileFor(command, laterCommands));
+    const others = commands.filter((command) => !fileCommands.includes(command));
+    printer.printPastCommands(['kafka-lab ran this for you:'], others);
+    printer.printCommands(['Later steps need files that are not in your folder yet. Create them with:'], fileCommands);
+    if (attempt.isFinished) return printer.printEnd();
+    printer.printStep();
+    return askOpenQuestion(context, { attempt, printer });
+  });
+}
+
+/** `kafka-lab lab back`, `goto` and `reset`: go back to the beginning of a step. */
+export function returnToStep(
+  context: CliContext,
+  { format }: FormatOption,
+  goBack: (attempt: LabAttempt) => void,
+): Promise<void> {
+  return withActiveLab(context, async ({ attempt, printer }) => {
+    goBack(attempt);
+    if (format === 'json') return printLabJson(context, attempt);
+    printer.printStep();
+    return askOpenQuestion(context, { attempt, printer });
+  });
+}
+
+/** `kafka-lab lab hint`: shows the next hint. */
+export function hint(context: CliContext, { format }: FormatOption): Promise<void> {
+  return withActiveLab(context, async ({ attempt, printer }) => {
+    const stuck = await attempt.findDeadEnd();
+    const isGoalReached =
+      !stuck && !attempt.unansweredQuestion && attempt.step.checks.length > 0 && attempt.passesAllChecks;
+    const nextHint = isGoalReached
+      ? undefined
+      : attempt.hint(/* isStuck */ stuck !== undefined && !mayBeOwnWay(attempt));
+    if (format === 'json')
+      return printEnvelope(context.print, 'lab-hint', {
+        step: attempt.step.number,
+        hint: nextHint ? textOf(nextHint.parts) : null,
+        repair: stuck?.repair ?? null,
+      });
+    // A step without checks is done when the learner has answered its questions.
+    const isDone = !stuck && attempt.step.checks.length === 0 && attempt.stepProgress.doneMs !== null;
+    if (isGoalReached || (isDone && !nextHint))
+      return printer.print(['You have reached the goal of this step. Go on: kafka-lab lab next']);
+    printer.printTypoWarnings(); // The learner may have mistyped the name of a topic or a setting.
+    if (nextHint) printer.printHint(nextHint);
+    if (stuck) return printer.printRecovery(stuck);
+    if (nextHint) return printer.print(['Still stuck? kafka-lab lab hint']);
+    // Show the remaining commands of the solution only to a learner who has already seen them.
+    const remaining = printer.hasSeenSolution
+      ? await attempt.advisor.remainingCommands(attempt.folder, attempt.step)
+      : undefined;
+    if (remaining?.length) return printer.printCommands(['To finish the step from here, run:'], remaining);
+    // There is no new hint. Repeat the last shown hint that still applies.
+    const earlier = attempt.read((view) => earlierHint(view, attempt.step, attempt.stepProgress.hints));
+    if (earlier) printer.printHint(earlier);
+    if (attempt.unansweredQuestion) return printer.print(['There is a question to answer first: kafka-lab lab answer']);
+    return printer.print([
+      'No other hint now. Show the solution: kafka-lab lab solution    Start the step again: kafka-lab lab reset',
+    ]);
+  });
+}
+
+/** `kafka-lab lab solution`: shows the solution of the step. */
+export function solution(context: CliContext, { format }: FormatOption): Promise<void> {
+  return withActiveLab(context, ({ attempt, printer }) => {
+    const { step, progress } = attempt;
+    attempt.markSolutionSeen();
+    // If the step has no solution section, the commands in its text (its console blocks) are the solution.
+    const parts = step.solution ?? step.parts.filter(({ kind }) => kind === 'console');
+    if (format !== 'json') return printer.printSolution(parts);
+    const commands = solutionOf(step, progress);
+    return printEnvelope(context.print, 'lab-solution', { step: step.number, text: textOf(parts), commands });
+  });
+}
+
+/** `kafka-lab lab answer`: answers the open question. */
+export function answer(context: CliContext, words: readonly string[], { format }: FormatOption): Promise<void> {
+  return withActiveLab(context, async ({ attempt, printer }) => {
+    const question = attempt.unansweredQuestion;
+    if (question && (await reportsFailedCommand(context, { attempt, printer }, format))) printer.print('');
+    if (words.length === 0 && question && context.isInteractive && format !== 'json') {
+      if (printer.isBesideGuide) return printer.print(['The guide shows the question.']);
+      printer.printOpenQuestion(question);
+      return ask(context, { attempt, printer }, question);
+    }
+    if (words.length === 0)
+      throw new LabError(['Add your answer: kafka-lab lab answer {0}', answerPlaceholder(question)]);
+    const answerText = attempt.answer(words.join(' '));
+    if (format === 'json') return printLabJson(context, attempt);
+    printer.printAnswer(question!, answerText);
+    await printer.printAfterQuestion(question!);
+    return askOpenQuestion(context, { attempt, printer });
+  });
+}
+
+/** `kafka-lab lab quit`: returns to the learner's own cluster. */
+export function quit(context: CliContext, { format }: FormatOption): void {
+  const { home } = context;
+  const id = activeLab(home);
+  if (id === undefined) throw new CliRefusal(withOtherFolders(context, ['No lab is active here']));
+  const translate = userTranslator(context);
+  setActiveLab(home, undefined);
+  if (format === 'json') return printEnvelope(context.print, 'lab-quit', { lab: id });
+  if (id === drillLabId)
+    return context.out(translate(['You have left the drill. Commands use your own cluster again.']));
+  if (progressOfLab(home, id)?.finishedMs)
+    return context.out(translate(['You left the finished lab. Choose the next one: kafka-lab lab list']));
+  context.out(
+    translate([
+      pathExists(clusterFileIn(home))
+        ? 'Your own cluster is back. Go on with the lab: kafka-lab lab start {0}'
+        : 'You left the lab. To continue it: kafka-lab lab start {0}',
+      id,
+    ]),
+  );
+  return undefined;
+}
+
+/** Asks the learner the open question, if the command runs on a terminal. */
+export async function askOpenQuestion(context: CliContext, { attempt, printer }: LabContext): Promise<void> {
+  const question = attempt.unansweredQuestion;
+  if (question && printer.asksAtOnce) await ask(context, { attempt, printer }, question);
+}
+
+function mustAskFirst(context: CliContext, { attempt, printer }: LabContext, format: FormatOption['format']): boolean {
+  return (
+    attempt.unansweredQuestion !== undefined && context.isInteractive && !printer.isBesideGuide && format !== 'json'
+  );
+}
+
+/** Asks the open question in place of a check. @throws CheckFailed unless the answer finishes the step */
+async function askFirst(context: CliContext): Promise<void> {
+  await answer(context, [], { format: 'text' });
+  if (requireAttempt(context).stepProgress.doneMs === null) throw new CheckFailed();
+}
+
+async function ask(context: CliContext, { attempt, printer }: LabContext, question: Question): Promise<void> {
+  await printer.show(question);
+  const input = await askQuestion(context, question, printer.translate);
+  if (input === undefined)
+    return printer.print(['The question stays open. Answer it when you like: kafka-lab lab answer']);
+  printer.printAnswer(question, attempt.answer(input));
+  await printer.printAfterQuestion(question);
+  return askOpenQuestion(context, { attempt, printer });
+}
+
+/** Only a person learns of a failed command. It changes no exit code and no score, so scripts work as before. */
+async function failedCommands(
+  context: CliContext,
+  attempt: LabAttempt,
+  format: FormatOption['format'],
+): Promise<readonly string[]> {
+  return format === 'json' || keepsOldText(context) ? [] : commandsToRepeat(attempt);
+}
+
+/** No check can see a command that only reads or fails. But a step's conclusion may speak of its output. */
+async function leftOutCommands(context: CliContext, attempt: LabAttempt): Promise<readonly string[]> {
+  if (keepsOldText(context) || attempt.step.solution || attempt.stepProgress.doneMs !== null) return [];
+  return [...new Set((await StepCommands.of(attempt)).leftOut.map(({ text }) => text))];
+}
+
+async function reportsFailedCommand(
+  context: CliContext,
+  { attempt, printer }: LabContext,
+  format: FormatOption['format'],
+): Promise<boolean> {
+  const commands = await failedCommands(context, attempt, format);
+  printer.printCommands(['A command of this step has not worked yet. Run:'], commands);
+  return commands.length > 0;
+}
+
+function requireDone({ checkResults, stuck }: StepResult): void {
+  if (stuck || checkResults.some(({ passed }) => !passed)) throw new CheckFailed();
+}

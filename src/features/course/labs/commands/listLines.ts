@@ -1,0 +1,117 @@
+import { wrapLine } from '../../../../base/text/columns';
+import type { Phrase } from '../../../../base/text/phrase';
+import { tableLines } from '../../../../base/text/table';
+import type { Canvas } from '../../../common/command/canvas';
+import { dueCards } from '../attempt/review';
+import { scoreText } from '../attempt/score';
+import { startCommand } from '../catalog/course';
+import type { ListedLab } from '../catalog/listedLab';
+
+/** A narrower terminal has no room for the columns Id and Profile. */
+const columnsForAllDetails = 120;
+
+export function* courseLines(labs: readonly ListedLab[], canvas: Canvas, nowMs: number): Iterable<string> {
+  for (const track of tracksOf(labs)) yield* [...trackLines(track, canvas), ''];
+  const coreLabs = labs.filter(({ lab }) => lab.isCore);
+  const coreNumbers = coreLabs.map(({ lab }) => lab.number).join(', ');
+  const notes: readonly Phrase[] = [
+    ['* The core path for one evening ({0} minutes): {1}', minutesOf(coreLabs), coreNumbers],
+    ['Take the labs from top to bottom. Their numbers do not show the order.'],
+    ...reviewNotes(labs, nowMs),
+    nextAction(labs.find(isInProgress) ?? firstOpenLab(labs)),
+  ];
+  yield* notes.map(canvas.translate);
+}
+
+/** One screen: the next lab, its track, and a row for each other track. */
+export function* currentTrackLines(labs: readonly ListedLab[], canvas: Canvas, nowMs: number): Iterable<string> {
+  const { paint, translate, columns = Number.POSITIVE_INFINITY } = canvas;
+  const current = labs.find(isInProgress) ?? firstOpenLab(labs);
+  const title = translate([
+    isInProgress(current) ? 'Your current lab: {0}' : 'Your next lab: {0}',
+    current.lab.front.title,
+  ]);
+  yield* wrapLine(title, columns).map((line) => paint.heading(line));
+  yield* [nextAction(current), ...reviewNotes(labs, nowMs), ''].map(translate);
+  const tracks = tracksOf(labs);
+  yield* trackLines(tracks.find((track) => track.includes(current))!, canvas);
+  yield '';
+  const rows = tracks
+    .filter((track) => !track.includes(current))
+    .map((track) => [
+      translate(track[0]!.lab.track.title),
+      track.map(labelOf).join(', '),
+      translate(['{0} of {1} done', track.filter(({ state }) => state === 'done').length, track.length]),
+    ]);
+  const head = (['Other tracks', 'Labs', 'Progress'] as const).map((name) => translate([name]));
+  yield* tableLines(paint, head, () => rows, columns);
+  yield paint.faint(translate(['* The core path. All titles: kafka-lab lab list --all']));
+}
+
+function tracksOf(labs: readonly ListedLab[]): readonly (readonly ListedLab[])[] {
+  const ids = new Set(labs.map(({ lab }) => lab.track.id));
+  return [...ids].map((id) => labs.filter(({ lab }) => lab.track.id === id));
+}
+
+function* trackLines(track: readonly ListedLab[], canvas: Canvas): Iterable<string> {
+  const { paint, translate, columns } = canvas;
+  const hasDetails = columns === undefined || columns >= columnsForAllDetails;
+  const head = hasDetails
+    ? (['Lab', 'Title', 'Id', 'Minutes', 'Profile', 'Progress'] as const)
+    : (['Lab', 'Title', 'Minutes', 'Progress'] as const);
+  const rows = track.map((listed) => {
+    const { number, front } = listed.lab;
+    const cells = {
+      Lab: hasDetails && number === undefined ? '-' : labelOf(listed),
+      Title: front.title,
+      Id: front.id,
+      Minutes: String(front.minutes),
+      Profile: front.profiles[0] ?? '',
+      Progress: progressText(listed, canvas),
+    };
+    return head.map((name) => cells[name]);
+  });
+  yield paint.heading(translate(['{0} ({1} minutes)', track[0]!.lab.track.title, minutesOf(track)]));
+  const titles = head.map((name) => translate([name]));
+  yield* tableLines(paint, titles, () => rows, columns);
+}
+
+/** The name that `lab start` takes. A star marks the core path. */
+function labelOf({ lab: { number, front, isCore } }: ListedLab): string {
+  return `${number ?? front.id}${isCore ? '*' : ''}`;
+}
+
+function isInProgress({ isActive, progress }: ListedLab): boolean {
+  return isActive && progress?.finishedMs === null;
+}
+
+function firstOpenLab(labs: readonly ListedLab[]): ListedLab {
+  return labs.find(({ state }) => state !== 'done') ?? labs[0]!;
+}
+
+function nextAction(next: ListedLab): Phrase {
+  return isInProgress(next) ? ['Go on: kafka-lab lab'] : ['Begin with: {0}', startCommand(next.lab)];
+}
+
+function reviewNotes(labs: readonly ListedLab[], nowMs: number): readonly Phrase[] {
+  const count = labs.flatMap(({ progress }) => dueCards(progress, nowMs)).length;
+  return count > 0 ? [['Missed questions to review: {0}    Review them: kafka-lab lab review', count]] : [];
+}
+
+function minutesOf(labs: readonly ListedLab[]): number {
+  return labs.reduce((sum, { lab }) => sum + lab.front.minutes, 0);
+}
+
+function progressText({ state, outcome, isActive }: ListedLab, { paint, translate }: Canvas): string {
+  if (state === 'new') return '-';
+  if (state === 'skipped') return paint.warning(translate(['skipped']));
+  const details: Phrase[] = [];
+  if (outcome?.stepsSkipped) details.push(['skipped steps: {0}', outcome.stepsSkipped]);
+  if (outcome?.solutions) details.push(['opened solutions: {0}', outcome.solutions]);
+  const withDetails = (...first: readonly Phrase[]) => [...first, ...details].map(translate).join(', ');
+  if (state === 'begun') return isActive ? paint.warning(withDetails(['in progress'])) : withDetails(['begun']);
+  const score: Phrase = ['score {0}', scoreText(outcome?.score ?? null)];
+  return outcome?.stepsSkipped
+    ? paint.warning(withDetails(['partly done'], score))
+    : paint.good(withDetails(['done'], score));
+}

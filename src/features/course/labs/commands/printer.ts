@@ -1,0 +1,421 @@
+import { profiles } from '../../../../base/profiles/profiles';
+import { wrapCommand, wrapLine } from '../../../../base/text/columns';
+import { checkTranslatorFor } from '../../../../base/text/language';
+import { markdownLines } from '../../../../base/text/markdownLines';
+import type { Paint } from '../../../../base/text/paint';
+import type { Phrase, Translator } from '../../../../base/text/phrase';
+import { fittedOutput } from '../../../../base/text/tabs';
+import { type CheckResult, checkResultText } from '../../../common/checks/check';
+import type { CliContext } from '../../../common/command/context';
+import { isBesideGuide } from '../../../common/command/guide';
+import { keepsOldText } from '../../../common/command/oldText';
+import { ShownCommands } from '../../../common/command/shownCommands';
+import { type AnswerResult, isGuess, isRightChoice } from '../attempt/answers';
+import type { Stuck } from '../attempt/labAdvisor';
+import type { LabAttempt, StepResult } from '../attempt/labAttempt';
+import { dueCards, type QuestionPlace } from '../attempt/review';
+import { outcomeOf, scoreText } from '../attempt/score';
+import { courseLabs, labAfter, startCommand } from '../catalog/course';
+import {
+  blockFor,
+  type ConsoleEntry,
+  type Hint,
+  type Part,
+  type Question,
+  questionsOf,
+  type Step,
+} from '../format/lab';
+import { mayBeOwnWay } from '../verdict/stepMoment';
+import { answerPlaceholder, withoutBackticksAndFullStop } from './askLearner';
+
+/** Longest line of prose, in columns: wider text is hard to read. */
+const maxColumns = 100;
+const minColumns = 20;
+
+/** Prints the texts of the active lab: steps, questions, hints, and the results of checks. */
+export class LabPrinter {
+  /** Uses the lab's language. */
+  readonly translate: Translator;
+  private readonly columns: number;
+  private readonly shown = new ShownCommands();
+  /** In the page, the guide shows the lab's text and asks its questions. The terminal gets only results. */
+  readonly isBesideGuide: boolean;
+  /** The learner has asked for the sample output and its explanation. A pipe always gets them. */
+  showsAll = false;
+
+  constructor(
+    protected readonly context: CliContext,
+    protected readonly paint: Paint,
+    protected readonly attempt: LabAttempt,
+  ) {
+    this.translate = checkTranslatorFor(attempt.progress.language);
+    this.isBesideGuide = isBesideGuide(context);
+    this.columns = Math.max(minColumns, Math.min(maxColumns, context.columns || maxColumns));
+  }
+
+  printIntro(): void {
+    const { frontMatter, intro } = this.attempt.lab;
+    const { minutes, variants } = frontMatter;
+    const { kafkaVersion, id } = profiles[this.attempt.progress.profile];
+    const seed = this.attempt.progress.variant + 1; // `variant` counts from 0, but --seed counts from 1.
+    this.print(
+      this.paint.heading(frontMatter.title),
+      variants.length > 1
+        ? ['about {0} minutes. To get the same scenario again: --seed {1}', minutes, seed]
+        : ['about {0} minutes', minutes],
+      ['This lab runs Kafka {0} ({1}).', kafkaVersion, id],
+      '',
+    );
+    this.printParts(intro);
+  }
+
+  /** Prints the current step up to its first open question, and what to do next. */
+  printStep(): void {
+    const { attempt, translate, paint } = this;
+    const { step, lab } = attempt;
+    this.shown.allowNoteAgain();
+    this.beginSection();
+    const heading =
+      paint.heading(`${step.number}. ${step.title}`) +
+      paint.faint(`  (${translate(['step {0} of {1}', step.number, lab.steps.length])})`);
+    if (this.isBesideGuide) return this.print(heading, paint.faint(translate(['The guide shows this step.'])));
+    this.print('', heading, '');
+    const question = attempt.unansweredQuestion;
+    this.printStepParts(question ? step.parts.slice(0, step.parts.indexOf(question) + 1) : step.parts);
+    return this.printNextAction();
+  }
+
+  /** Repeats the learner's answer. A value is graded when the step is done. On a terminal, so is a guess. */
+  printAnswer(question: Question, answer: string): void {
+    const isRight = isRightChoice(question, answer);
+    if (isGuess(this.attempt.step, question) && !keepsOldText(this.context))
+      this.printSentence(
+        this.translate([
+          'Your guess: "{0}". The end of the step shows whether it is right.',
+          withoutBackticksAndFullStop(answer),
+        ]),
+      );
+    else if (isRight !== undefined) this.printVerdict(isRight, answer);
+    else if (this.attempt.step.checks.length > 0)
+      this.print(['Your answer: {0}. The result of the step shows whether it is right.', answer]);
+    else if (!this.context.isInteractive || this.isBesideGuide) this.print(['Your answer: {0}', answer]);
+    if (this.attempt.stepProgress.hasSolution)
+      this.print(['This answer does not count, because you opened the solution first.']);
+    this.print('');
+  }
+
+  printVerdict(isRight: boolean, answer: string): void {
+    if (isRight) this.printSentence(this.paint.good(`✓ ${this.translate(['Right. {0}', answer])}`));
+    else this.printSentence(this.paint.bad(`✗ ${this.translate(['Not right. You said: {0}', answer])}`));
+  }
+
+  /** Prints a question for the review, after the text that describes its situation. */
+  printMissedQuestion(place: QuestionPlace, question: Question, situation: readonly Part[] = []): void {
+    const { lab } = this.attempt;
+    const step = lab.steps.find(({ number }) => number === place.step)!;
+    this.print(this.paint.heading(lab.frontMatter.title), this.paint.faint(`${step.number}. ${step.title}`));
+    this.printParagraph(situation);
+    this.print('', ...this.questionLines(question), ...this.noteLines());
+  }
+
+  /** Prints the text after an answered question. If the step has nothing left to do, checks the step too. */
+  async printAfterQuestion(question: Question): Promise<void> {
+    const { attempt } = this;
+    const { parts, checks } = attempt.step;
+    const nextQuestion = attempt.unansweredQuestion;
+    const rest = parts.slice(
+      parts.indexOf(question) + 1,
+      nextQuestion ? parts.indexOf(nextQuestion) + 1 : parts.length,
+    );
+    if (rest[0]?.kind === 'console' && !this.isBesideGuide) this.print(['Now try it:'], '');
+    this.printStepParts(rest);
+    if (nextQuestion || checks.length > 0 || rest.some(({ kind }) => kind === 'console')) return this.printNextAction();
+    const result = await attempt.check();
+    if (rest.length > 0) this.print('');
+    this.printChecks(result);
+    return result.isLastStep ? undefined : this.print('', ['Go on: kafka-lab lab next']);
+  }
+
+  /**
+   * Prints the results of the checks. If the step is done, the text after the step follows. If the lab is done, its
+   * last text follows too.
+   */
+  printChecks(
+    { checkResults, isDone, stuck, answerResults, isLastStep }: StepResult,
+    step: Step = this.attempt.step,
+  ): void {
+    const { translate, paint, attempt } = this;
+    // The page's terminal is short, and passed checks would push the result of the learner's command out of it.
+    const shownResults = checkResults.filter(({ passed }) => !passed || !this.isBesideGuide);
+    // After a mistake, omit the reasons: their advice could contradict the recovery command.
+    const lines = shownResults.map((verdict) =>
+      verdict.passed
+        ? `${paint.good('✓')} ${translate(verdict.message)}`
+        : `${paint.bad('✗')} ${stuck?.mistake ? translate(verdict.message) : checkResultText(verdict, translate)}`,
+    );
+    // If a topic is missing, several checks give the same line. Print it once.
+    for (const line of new Set(lines)) this.print(...wrapLine(line, this.columns));
+    if (isDone && this.isBesideGuide && step === attempt.step)
+      return this.print(paint.good(translate(['Step {0} is done.', step.number])));
+    if (!isDone) {
+      this.printTypoWarnings();
+      if (stuck && checkResults.every(({ passed }) => passed))
+        this.print(['All checks pass, but step {0} would not work with the cluster as it is now.', stuck.step]);
+      if (stuck) this.printRecovery(stuck);
+      else this.print(['The step is not done yet. Stuck? kafka-lab lab hint']);
+      return;
+    }
+    this.printAnswerResults(answerResults);
+    this.print(paint.good(translate(['Step {0} is done.', step.number])));
+    this.printParagraph(step.shownWhenDone);
+    if (!isLastStep) return;
+    this.beginSection();
+    this.printParagraph(attempt.lab.closing);
+    this.printEnd();
+  }
+
+  printAnswerResults(answerResults: readonly AnswerResult[]): void {
+    const { translate, paint } = this;
+    for (const { givenAnswer, isRight, rightAnswer } of answerResults)
+      this.printSentence(
+        `${translate(['You said "{0}".', withoutBackticksAndFullStop(givenAnswer)])} ` +
+          (isRight
+            ? paint.good(translate(['That is right.']))
+            : paint.warning(translate(['The right answer is "{0}".', withoutBackticksAndFullStop(rightAnswer)]))),
+      );
+  }
+
+  /** Whether the learner has already seen the commands that solve the step. If so, advice may repeat them. */
+  get hasSeenSolution(): boolean {
+    const { step, unansweredQuestion, stepProgress } = this.attempt;
+    // Without a section "Solution", the step's own text has the commands. An open question may hide a part of it.
+    return stepProgress.hasSolution || (!step.solution && !unansweredQuestion);
+  }
+
+  /**
+   * Prints advice if the step's solution no longer works. The learner's command `mistake` broke the solution. The
+   * command `repair` makes it work again, and `remaining` then finishes the step. `wayBack` returns to a working state.
+   */
+  printRecovery({ mistake, repair, remaining = [], wayBack }: Stuck): void {
+    if (mayBeOwnWay(this.attempt))
+      return this.printCommands(
+        ['Your way may work too. If you prefer the way of the solution, first run:'],
+        [repair ?? wayBack],
+      );
+    if (repair === undefined)
+      return this.print(['The solution of this step no longer works from here. Go back with: {0}', wayBack]);
+    const isNeededLater = mistake && remaining.findIndex((command) => command.endsWith(mistake)) > 0;
+    if (isNeededLater) this.print(['You ran this command too early or too often: {0}', mistake]);
+    else if (mistake) this.print(['The step went wrong at this command: {0}', mistake]);
+    this.printCommands(
+      [repair.includes(' undo ') ? 'Take back that command and the changes after it:' : 'To go on, run:'],
+      [repair],
+    );
+    if (this.hasSeenSolution) this.printCommands(['Then finish the step:'], remaining);
+    this.print(['Or start the step again: {0}', wayBack]);
+  }
+
+  printMistake(what: Phrase, hint: Hint | undefined): void {
+    this.printSentence(this.paint.bad(`✗ ${this.translate(what)}`));
+    for (const part of hint?.parts ?? []) this.print(...this.linesOf(part));
+  }
+
+  printLeftOut(commands: readonly string[]): void {
+    this.printPastCommands(["The step's explanation assumes these commands, which you did not run:"], commands);
+  }
+
+  printUnfinished({ message }: CheckResult): void {
+    this.printSentence(this.translate(['The step is not done yet: {0}. Stuck? kafka-lab lab hint', message]));
+  }
+
+  /** Warns about names of topics and settings that the learner may have mistyped. */
+  printTypoWarnings(): void {
+    this.print(...this.attempt.advisor.typos(this.attempt.folder, this.attempt.step));
+  }
+
+  printHint({ parts }: Hint): void {
+    if (this.isBesideGuide) return this.print(['The guide shows the hint.']);
+    this.printSection(['Hint'], parts);
+    return this.print('');
+  }
+
+  printSolution(parts: readonly Part[]): void {
+    if (this.isBesideGuide) this.print(['The guide shows the solution.']);
+    else this.printSection(['Solution'], parts);
+  }
+
+  /** Prints commands that the learner need not type. */
+  printPastCommands(title: Phrase, commands: readonly string[]): void {
+    if (commands.length === 0) return;
+    this.print(title, ...commands.flatMap((command) => bashLines(command, this.columns, this.paint)));
+  }
+
+  printCommands(title: Phrase, commands: readonly string[]): void {
+    if (commands.length === 0) return;
+    const lines = commands.flatMap((command) => this.commandLines(command));
+    this.print(title, ...lines, ...this.noteLines());
+  }
+
+  printEnd(): void {
+    const { id, title } = this.attempt.lab.frontMatter;
+    const { progress } = this.attempt;
+    const { score, stepsSkipped, solutions } = outcomeOf(progress);
+    const heading: Phrase = [
+      stepsSkipped > 0 ? 'You are at the end of "{0}", but you skipped steps.' : '"{0}" is done.',
+      title,
+    ];
+    this.print('');
+    this.printSentence(this.paint.heading(this.translate(heading)));
+    this.print([
+      'Score: {0}    Skipped steps: {1}    Opened solutions: {2}',
+      scoreText(score),
+      stepsSkipped,
+      solutions,
+    ]);
+    const dueCount = dueCards(progress, this.context.wallClock()).length;
+    if (dueCount > 0) this.print(['Missed questions to review: {0}    Review them: kafka-lab lab review', dueCount]);
+    const labs = courseLabs(this.context.packageFolder, 'en');
+    const coreLabs = labs.filter(({ isCore }) => isCore);
+    const nextCore = labAfter(coreLabs, id);
+    // On a terminal, a learner on the core path gets only the next lab of that path.
+    const followsCore = nextCore !== undefined && !keepsOldText(this.context);
+    const next = followsCore ? nextCore : labAfter(labs, id);
+    const nextCommand = next ? startCommand(next) : 'kafka-lab lab list';
+    if (keepsOldText(this.context))
+      this.print(['The next one: {0}    Your own cluster: kafka-lab lab quit', nextCommand]);
+    else this.print(['The next one: {0}    Leave the lab: kafka-lab lab quit', nextCommand]);
+    if (followsCore) return;
+    const number = labs.find(({ front }) => front.id === id)?.number;
+    if (nextCore && nextCore !== next) this.print(['Next on the core path: {0}', startCommand(nextCore)]);
+    else if (number !== undefined && next?.number !== undefined && next.number !== number + 1)
+      this.print(['The labs follow the order of kafka-lab lab list, not their numbers.']);
+  }
+
+  printSection(title: Phrase, parts: readonly Part[]): void {
+    this.print(this.paint.heading(this.translate(title)));
+    this.printParts(parts);
+  }
+
+  print(...lines: readonly Phrase[]): void {
+    for (const line of lines) this.context.out(this.translate(line));
+  }
+
+  /** Writes the lines that the printer has held back. `question` is the one that the learner is asked next. */
+  async show(_question?: Question): Promise<void> {}
+
+  /** Whether the open question is asked now. A terminal asks it unless the learner must run commands first. */
+  get asksAtOnce(): boolean {
+    return false;
+  }
+
+  /** Prints what the learner needs to see above the menu of `kafka-lab lab answer`. */
+  printOpenQuestion(_question: Question): void {}
+
+  /** Whether `kafka-lab lab next` prints the end of this step even without checks and questions. */
+  hasTextAfter(_step: Step): boolean {
+    return false;
+  }
+
+  /** Marks a place at which a new page may begin. */
+  protected beginSection(): void {}
+
+  protected printStepParts(parts: readonly Part[]): void {
+    this.printParts(parts);
+  }
+
+  protected sampleLines({ expectedOutput }: ConsoleEntry): readonly string[] {
+    const lines = expectedOutput.split('\n').slice(0, -1);
+    return lines
+      .flatMap((line) => fittedOutput(line, this.columns - codeIndent.length))
+      .map((line) => codeIndent + line);
+  }
+
+  private printSentence(text: string): void {
+    this.print(...(this.context.isInteractive ? wrapLine(text, this.columns) : [text]));
+  }
+
+  private printParagraph(parts: readonly Part[]): void {
+    if (parts.length === 0 || this.isBesideGuide) return;
+    this.print('');
+    this.printParts(parts);
+  }
+
+  protected printParts(parts: readonly Part[]): void {
+    if (this.isBesideGuide) return;
+    for (const [index, part] of parts.entries()) {
+      if (index > 0) this.print('');
+      const lines = this.linesOf(part);
+      const note = this.noteLines();
+      // The learner should read the note before typing a block.
+      this.print(...(part.kind === 'console' ? [...note, ...lines] : [...lines, ...note]));
+    }
+  }
+
+  private noteLines(): readonly string[] {
+    return this.shown.takeNote().map((note) => this.paint.warning(this.translate(note)));
+  }
+
+  private markdownLines(markdown: string): readonly string[] {
+    return markdownLines(this.shown.inMarkdown(markdown), this.columns, this.paint);
+  }
+
+  protected commandLines(command: string): readonly string[] {
+    const line = this.shown.forWindows(command);
+    if (line === undefined) return bashLines(command, this.columns, this.paint);
+    return [`${codeIndent}${this.paint.good('$')} ${line}`];
+  }
+
+  private linesOf(part: Part): readonly string[] {
+    if (part.kind === 'prose') return this.markdownLines(part.markdown);
+    if (part.kind === 'console') {
+      const block = blockFor(part, this.attempt.progress); // The commands for this attempt's profile and variant.
+      return (block?.entries ?? []).flatMap((entry) => [
+        ...this.commandLines(entry.command),
+        ...this.sampleLines(entry),
+      ]);
+    }
+    const given = this.attempt.stepProgress.answers[questionsOf(this.attempt.step).indexOf(part)];
+    if (given)
+      return [
+        ...this.markdownLines(part.markdown),
+        this.translate(['You said "{0}".', withoutBackticksAndFullStop(given.text)]),
+      ];
+    return [this.paint.warning(this.translate(['Before you go on:'])), ...this.questionLines(part)];
+  }
+
+  private questionLines(part: Question): readonly string[] {
+    const { paint, columns } = this;
+    return [
+      ...this.markdownLines(part.markdown),
+      // On a terminal, the learner sees the choices in a menu.
+      ...(this.context.isInteractive ? [] : part.choices).flatMap(({ text }, index) =>
+        markdownLines(`${index + 1}. ${text}`, columns, paint),
+      ),
+    ];
+  }
+
+  protected printNextAction(): void {
+    if (this.isBesideGuide) return;
+    const { attempt, paint } = this;
+    const faint = (phrase: Phrase) => this.print(paint.faint(this.translate(phrase)));
+    const question = attempt.unansweredQuestion;
+    this.print('');
+    if (question) faint(['Answer: kafka-lab lab answer {0}', answerPlaceholder(question)]);
+    else if (attempt.step.checks.length === 0) faint(['Go on: kafka-lab lab next']);
+    else faint(['Done? kafka-lab lab check    Stuck? kafka-lab lab hint']);
+  }
+}
+
+const codeIndent = '    ';
+
+/**
+ * Formats a command so that the learner can copy it into bash. A here-document or a quote of several lines is not
+ * indented, because the indent would become part of its text.
+ */
+function bashLines(command: string, columns: number, paint: Paint): readonly string[] {
+  const hasLineBreakInText = /(?<! \\)\n/.test(command);
+  if (hasLineBreakInText) return command.split('\n');
+  const width = columns - codeIndent.length - '$ '.length;
+  const lines = command.includes('\n') ? command.split('\n') : wrapCommand(command, width);
+  return lines.map((line, at) => `${codeIndent}${at === 0 ? paint.good('$') : ' '} ${line}`);
+}

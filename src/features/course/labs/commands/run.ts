@@ -1,0 +1,147 @@
+import { printEnvelope } from '../../../../base/text/envelope';
+import { loadPaint, type Paint } from '../../../../base/text/paint';
+import { countPhrase, type Phrase } from '../../../../base/text/phrase';
+import { type CliContext, CliRefusal } from '../../../common/command/context';
+import { localized } from '../../../common/command/language';
+import type { FormatOption } from '../../../common/command/output';
+import { isBundledLab } from '../catalog/labCatalog';
+import { splitFrontMatter } from '../format/frontMatter';
+import { commandsOf } from '../format/lab';
+import { readConsoleGroups, readLab } from '../format/readLab';
+import { languageOf, originalOf, translationsOf } from '../format/translation';
+import { unfinishedCommandProblem } from '../format/unfinishedCommand';
+import type { Difference } from '../running/runBlocks';
+import { differencesIn, type RunnableFile, runFile } from '../running/runFile';
+import { withShell } from '../running/sandbox';
+import { updatedText, withBlocksOf } from '../running/update';
+import { type ConsentOptions, namingLineIn, requireConsent } from './consent';
+import { diffAdvice, differenceLine } from './differenceLine';
+import { readLabText, requireUnicode, rewriteLabText } from './labText';
+
+export interface RunOptions extends ConsentOptions, FormatOption {
+  readonly update?: boolean;
+  readonly strict?: boolean;
+}
+
+/**
+ * `kafka-lab lab run`: runs the console blocks of any Markdown file in a scratch folder. It compares the expected
+ * output in the file with the actual output, or updates the file.
+ * @throws CliRefusal if the output differs and --update is not given. Teaching text only gives a warning
+ */
+export async function run(context: CliContext, file: string, options: RunOptions): Promise<void> {
+  if (options.update) for (const path of [file, ...translationsOf(file)]) requireUnicode(path);
+  const { text, lab } = readRunnableFile(file);
+  // A group has alternative console blocks, for example one for each profile.
+  const groups = readConsoleGroups(text);
+  const commands = lab
+    ? commandsOf(lab)
+    : groups.flatMap(({ blocks }) => blocks.flatMap(({ entries }) => entries.map(({ command }) => command)));
+  if (commands.length === 0) throw new CliRefusal(['{0} has no console block with a command: ```console', file]);
+  // Throws unless the commands may run. The user must agree if the file is not one of kafka-lab's own labs.
+  await requireConsent(context, file, commands, options);
+  const results = await namingLineIn(file, runFile(withShell(context, options.shell), { text, lab }));
+  const allDifferences = differencesIn(results);
+  if (options.update || options.format !== 'json') refuseUnfinishedCommands(file, allDifferences);
+  const isStrict = options.strict || isBundledLab(file, context.packageFolder);
+  const warnings = allDifferences.filter(({ isTeachingText }) => isTeachingText && !isStrict);
+  const differences = allDifferences.filter((each) => !warnings.includes(each));
+  if (options.format === 'json')
+    printEnvelope(context.print, 'lab-run', {
+      file,
+      commands: commands.length,
+      differences,
+      ...(warnings.length > 0 && { warnings }),
+    });
+  else {
+    const paint = await loadPaint(context.colour);
+    for (const difference of allDifferences) showDifference(context, file, difference, paint);
+    if (warnings.length > 0 && !options.update) {
+      const count = countPhrase(warnings.length, 'command');
+      context.out(localized(context, ['warning: the teaching text of {0} differs. {1}', count, diffAdvice(file)]));
+    }
+    if (allDifferences.length === 0)
+      context.out(localized(context, ['{0} {1}: every command prints the expected output', paint.good('ok'), file]));
+  }
+  if (differences.length > 0 && !options.update)
+    throw new CliRefusal([
+      'The output of {0} differs. {1}',
+      countPhrase(differences.length, 'command'),
+      diffAdvice(file),
+    ]);
+  if (options.update) await update(context, file, text, updatedText(text, groups, results), options);
+}
+
+/** A lab that shows the shell's message about such a command has no difference there, and still passes. */
+function refuseUnfinishedCommands(file: string, differences: readonly Difference[]): void {
+  for (const difference of differences) {
+    const problem = unfinishedCommandProblem(difference);
+    if (problem) throw new CliRefusal(['{0}: {1}', `${file}:${difference.line}`, problem]);
+  }
+}
+
+/**
+ * Reads a Markdown file. `lab` is undefined if the file has no YAML front matter.
+ * @throws CliRefusal if the file is a translation or has errors
+ */
+export function readRunnableFile(file: string): RunnableFile {
+  if (languageOf(file) !== undefined)
+    throw new CliRefusal([
+      '{0} is a translation and uses the commands of {1}. Run that file with --update',
+      file,
+      originalOf(file),
+    ]);
+  const text = readLabText(file);
+  const { lab, problems } =
+    splitFrontMatter(text).yaml !== undefined ? readLab(text) : { lab: undefined, problems: [] };
+  if (problems.length > 0)
+    throw new CliRefusal([
+      '{0}:{1}: {2}. See all with: kafka-lab lab lint {0}',
+      file,
+      problems[0]!.line,
+      problems[0]!.message,
+    ]);
+  return { text, lab };
+}
+
+/** Writes the file if it has changed. Updates its translations too, with the output in their language. */
+async function update(
+  context: CliContext,
+  file: string,
+  before: string,
+  after: string,
+  { format, shell }: RunOptions,
+): Promise<void> {
+  const printLine = (line: Phrase) => format === 'json' || context.out(localized(context, line));
+  const write = (path: string, oldText: string, newText: string) => {
+    if (oldText === newText) return;
+    rewriteLabText(path, oldText, newText);
+    printLine(['Wrote {0}', path]);
+  };
+  write(file, before, after);
+  for (const path of translationsOf(file)) {
+    const text = readLabText(path);
+    const results = await runFile(
+      withShell(context, shell),
+      { text: after, lab: readLab(after).lab },
+      languageOf(path),
+    );
+    // Copy the console blocks, with the output in this language, into the translation's text.
+    const translatedText = withBlocksOf(updatedText(after, readConsoleGroups(after), results), text);
+    if (translatedText === undefined)
+      printLine(['{0} has other blocks than {1}: write them by hand, then: kafka-lab lab lint {0}', path, file]);
+    else write(path, text, translatedText);
+  }
+}
+
+/**
+ * Prints the diff (`lines`) of a command's expected and actual output. If `profile` is '', no profile is printed.
+ */
+export function showDifference(
+  context: CliContext,
+  file: string,
+  { profile, line, command, lines }: Difference & { readonly profile: string },
+  paint: Paint,
+): void {
+  context.out(`${file}:${line}: ${profile === '' ? '' : `${profile}: `}$ ${command}`);
+  for (const each of lines) context.out(differenceLine(each, paint));
+}

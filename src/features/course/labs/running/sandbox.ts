@@ -1,0 +1,244 @@
+import { toBytes } from '../../../../base/bytes';
+import type { ProfileId } from '../../../../base/profiles/profile';
+import { spellingsOf } from '../../../../base/text/commandNames';
+import { unlessFailed } from '../../../../base/unlessFailed';
+import { Box } from '../../../../host/box/box';
+import { SimulatedComputer } from '../../../../host/box/computer';
+import { inScratchFolder } from '../../../../host/files/scratchFolder';
+import { currentHost, fileSystem } from '../../../../host/host';
+import type { LabShell, LabTool, ToolCall, ToolResult } from '../../../../host/interfaces/shell';
+import { ShellEndedError, ShellTimeoutError } from '../../../../host/interfaces/shell';
+import { dirname, join } from '../../../../host/paths';
+import { dockerNames } from '../../../../host/process/dockerNames';
+import { toolNames } from '../../../../kafka/tools/registry';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { type NamedFiles, plainFilesIn } from '../../../../storage/files/preparedFiles';
+import { saveCluster } from '../../../../storage/files/savedClusters';
+import { clusterFileIn, homeFolderName, isPartOfCluster } from '../../../../storage/locations/clusterPaths';
+import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
+import { closeSessions, closeSessionsOf } from '../../../../storage/sessions/openSessions';
+import { shellClocks } from '../../../common/command/shellClock';
+import type { FrontMatter } from '../format/lab';
+import { parseDirectCall } from './directCall';
+import { createLabCluster } from './labCluster';
+import { withLineEnd } from './runBlocks';
+import { UnfinishedRun, withRefusal } from './shellRefusal';
+
+/** What a sandbox needs from its process. */
+export interface SandboxHost {
+  /** Runs a command of this package inside this process. */
+  readonly runCall: (call: ToolCall) => Promise<ToolResult>;
+  /** The file is open only while `action` runs. */
+  readonly withCluster: <T>(path: string, action: (session: ClusterSession) => T) => T;
+  readonly wallClock: () => number;
+  readonly packageFolder: string;
+  /** The user has given --shell. Then the commands run in bash with all of the user's rights, and not in a box. */
+  readonly allowsShell?: boolean;
+}
+
+/** The same host with or without the user's permission. It is never stored, because a lab's author could fake that. */
+export function withShell(host: SandboxHost, allowsShell: boolean | undefined): SandboxHost {
+  const { runCall, withCluster, wallClock, packageFolder } = host;
+  return { runCall, withCluster, wallClock, packageFolder, allowsShell: allowsShell === true };
+}
+
+/**
+ * The tools that get the shell's standard input. Other tools do not get it, because inside a `while read` loop they
+ * would consume the loop's input.
+ */
+const stdinTools: ReadonlySet<string> = new Set([
+  'kafka-acls',
+  'kafka-console-producer',
+  'kafka-metadata-shell',
+  'zookeeper-shell',
+]);
+export const readsInput = (name: string): boolean => stdinTools.has(name);
+const commands = new Map(['kafka-lab', ...toolNames].map((name) => [name, { readsInput: readsInput(name) }] as const));
+
+/** The working directory of the lab's computer. */
+const shownFolder = '/lab';
+const shownLentHome = '/mnt/cluster';
+
+/** With --shell, commands see the real scratch folder. This replaces its path in an output, with slashes on Windows. */
+export function withShownFolder(output: string, folder: string): string {
+  const { sep } = currentHost().paths;
+  const hide = (text: string, separator: string) => {
+    const path = folder.replaceAll(sep, separator);
+    return text.replaceAll(`${path}${separator}work`, shownFolder).replaceAll(path, shownFolder);
+  };
+  if (sep === '/') return hide(output, sep);
+  // The shell prints slashes, and JSON doubles each backslash.
+  const hidden = [sep, '/', sep + sep].reduce(hide, output);
+  return hidden.replace(new RegExp(`${shownFolder}[\\\\/][^\\s"']*`, 'g'), (path) => path.replace(/\\+/g, '/'));
+}
+
+/** A shell in a scratch folder, and the cluster that its commands use. Without --shell, they run in a box. */
+export class Sandbox {
+  private startedShell: LabShell | undefined;
+  /** The cluster's file. It does not exist before a cluster is made. */
+  readonly cluster: string;
+
+  /** What went wrong in the latest call of a tool. */
+  lastProblem: string | undefined;
+  private readonly workFolder: string;
+  /** Undefined with --shell. */
+  private readonly boxed: { readonly box: Box; readonly computer: SimulatedComputer } | undefined;
+
+  private constructor(
+    private readonly folder: string,
+    private readonly host: SandboxHost,
+    lentHome: string | undefined,
+  ) {
+    this.workFolder = join(folder, 'work');
+    this.cluster = clusterFileIn(join(this.workFolder, homeFolderName));
+    fileSystem().makeFolder(this.workFolder, { mode: 0o700 });
+    const lent = lentHome === undefined ? undefined : { path: lentHome, includes: isPartOfCluster };
+    if (host.allowsShell) return;
+    const box = new Box(folder, lent);
+    const mounts = { '/': folder, [shownFolder]: this.workFolder, ...(lent && { [shownLentHome]: lent.path }) };
+    const environment = { ...box.environment, HOME: shownFolder };
+    this.boxed = { box, computer: box.run(() => new SimulatedComputer({ home: shownFolder, mounts }, environment)) };
+  }
+
+  get allowsShell(): boolean {
+    return this.boxed === undefined;
+  }
+
+  /** The path at which the lab's commands find a real folder. */
+  pathInside(real: string): string {
+    return this.boxed?.computer.mounts.shown(real) ?? real;
+  }
+
+  private readonly runCall = (call: ToolCall): Promise<ToolResult> =>
+    this.host.runCall({
+      ...call,
+      noteProblem: (problem) => {
+        this.lastProblem = problem;
+      },
+    });
+
+  private get shell(): LabShell {
+    const { shell } = currentHost();
+    const docker: LabTool = { readsInput: true, mayBeReal: this.allowsShell };
+    this.startedShell ??= shell.startForLab(
+      this.folder,
+      new Map([...commands, ...dockerNames.map((name) => [name, docker] as const)]),
+      this.runCall,
+      shell.startsPrograms ? this.createToolLinks() : '',
+      undefined,
+      shellClocks.lab,
+    );
+    return this.startedShell;
+  }
+
+  /** All commands of the lab run through this method. @throws ShellRefusal */
+  private async confined<T>(command: string, action: () => Promise<T>): Promise<T> {
+    if (!this.boxed) return action();
+    const { box, computer } = this.boxed;
+    closeSessions();
+    return withRefusal(box, command, () => computer.run(action));
+  }
+
+  private async closeShell(): Promise<void> {
+    const close = () => this.startedShell?.close();
+    await (this.boxed ? this.boxed.computer.run(close) : close());
+  }
+
+  private get hasManualClock(): boolean {
+    return unlessFailed(() => this.host.withCluster(this.cluster, (session) => session.clock().mode)) === 'manual';
+  }
+
+  /** Creates a folder with symlinks to the tools, because programs such as `timeout` can only start executables. */
+  private createToolLinks(): string {
+    const path = join(this.folder, 'path');
+    fileSystem().makeFolder(path, { recursive: true, mode: 0o700 });
+    for (const name of [...commands.keys()].flatMap(spellingsOf))
+      fileSystem().makeLink(join(this.host.packageFolder, 'bin', 'kafka-lab.cjs'), join(path, name));
+    return path;
+  }
+
+  /**
+   * Runs `action` in a new sandbox, which is deleted afterwards.
+   * @param lentHome the real path of a folder whose cluster the commands may use too
+   */
+  static use<T>(host: SandboxHost, action: (sandbox: Sandbox) => Promise<T>, lentHome?: string): Promise<T> {
+    return inScratchFolder('run', async (folder) => {
+      const sandbox = new Sandbox(folder, host, lentHome);
+      try {
+        return await action(sandbox);
+      } finally {
+        await sandbox.closeShell();
+      }
+    });
+  }
+
+  createCluster(frontMatter: FrontMatter, profile: ProfileId): void {
+    fileSystem().makeFolder(dirname(this.cluster), { recursive: true, mode: 0o755 });
+    createLabCluster(this.cluster, frontMatter, profile, this.host.wallClock);
+  }
+
+  /** Replaces the sandbox's cluster by a copy of another cluster. @throws ClusterFileError */
+  copyClusterFrom(path: string): void {
+    saveCluster(path, this.cluster, this.host.wallClock);
+  }
+
+  /**
+   * Runs a command. Output that is not empty ends with a newline. In the output, the scratch folder is called /lab.
+   * @throws ShellEndedError, ShellRefusal
+   */
+  async run(command: string): Promise<{ readonly output: string; readonly exitCode: number }> {
+    try {
+      const { output, exitCode } = await this.confined(command, () => this.shell.run(command));
+      return { output: withLineEnd(this.boxed ? output : withShownFolder(output, this.folder)), exitCode };
+    } catch (error) {
+      if (!(error instanceof ShellEndedError)) throw error;
+      throw new UnfinishedRun(command, error.phrase, error instanceof ShellTimeoutError && this.hasManualClock);
+    }
+  }
+
+  /**
+   * Runs a command whose output does not matter. It starts no shell if the command needs none.
+   * @throws ShellEndedError, ShellRefusal
+   */
+  async runSilently(command: string): Promise<void> {
+    // A shell may have another folder by now, or a function with a tool's name.
+    const call = this.startedShell && !this.allowsShell ? undefined : parseDirectCall(command);
+    if (!call) return void (await this.run(command));
+    const folder = this.pathInside(this.workFolder);
+    await this.confined(command, async () => {
+      if ('file' in call) fileSystem().write(join(folder, call.file), call.text);
+      else await this.runCall({ ...call, folder, home: '', input: toBytes(call.input) });
+    });
+  }
+
+  /** The files that the commands have written into the working directory. */
+  files(): NamedFiles {
+    return plainFilesIn(this.workFolder);
+  }
+
+  /** Undoes the last command that changed the cluster and returns its words. Undefined if there is nothing to undo. */
+  undo(): readonly string[] | undefined {
+    const result = this.host.withCluster(this.cluster, (session) => session.undo(1));
+    const wasUndone = result.kind === 'taken';
+    return wasUndone ? result.commands[0]?.words : undefined;
+  }
+
+  read<T>(action: (view: StoredCluster) => T): T {
+    return this.host.withCluster(this.cluster, (session) => session.read(action));
+  }
+
+  /**
+   * Copies the cluster's file, and returns a function that restores the copy. A plain file copy is faster, and it is
+   * safe unless a job has the file open.
+   */
+  checkpoint(fileName: string): () => void {
+    const copy = join(this.folder, fileName);
+    if (this.startedShell?.hasJobs) saveCluster(this.cluster, copy);
+    else fileSystem().copy(this.cluster, copy);
+    return () => {
+      this.startedShell?.abandonJobs?.();
+      closeSessionsOf((command, path) => this.boxed?.computer.commands.has(command) ?? path === this.cluster);
+      fileSystem().copy(copy, this.cluster);
+    };
+  }
+}

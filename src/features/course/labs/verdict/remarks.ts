@@ -1,0 +1,54 @@
+import type { Phrase } from '../../../../base/text/phrase';
+import type { Stuck } from '../attempt/labAdvisor';
+import type { LabAttempt } from '../attempt/labAttempt';
+import type { Hint } from '../format/lab';
+import type { Match } from './matchRuns';
+import { hintAbout, type JudgedLine, missPhrase } from './reasons';
+
+/** What a line has done wrong, and the commands with which the learner goes on. */
+export interface Remark {
+  readonly kind: 'wrong';
+  readonly what: Phrase;
+  /** The lab's own explanation of this mistake. */
+  readonly hint?: Hint | undefined;
+  readonly next: readonly string[];
+}
+
+/** The remark on a mistake after which the solution no longer works. Without `reason`, the lab's hint has one. */
+export function remarkOnDeadEnd(line: JudgedLine, stuck: Stuck, reason: Phrase | undefined): Remark {
+  const effect: Phrase =
+    stuck.step === line.after.step ? ['That blocks this step.'] : ['That blocks step {0}.', stuck.step];
+  const what: Phrase = reason ? ['{0} {1}', reason, effect] : effect;
+  return { kind: 'wrong', what, hint: hintAbout(line), next: [stuck.repair ?? stuck.wayBack] };
+}
+
+/** The remark on a command that has failed or has hit something else, and after which the solution still works. */
+export async function remarkOnMiss(attempt: LabAttempt, line: JudgedLine, miss: Match): Promise<Remark> {
+  const { commands, before, after } = line;
+  const command = commands.all[miss.position]!;
+  const what = missPhrase(line, miss);
+  if (!command.isShown) return { kind: 'wrong', what, next: [] };
+  if (miss.run.problem === undefined)
+    return {
+      kind: 'wrong',
+      what,
+      next: [...(after.position === before.position ? [] : ['kafka-lab undo']), command.text],
+    };
+  // The right command may have come too early.
+  const skipped = miss.slip ? undefined : commands.skippedBefore(miss.position);
+  const remaining = skipped && (await attempt.advisor.remainingCommands(attempt.folder, attempt.step));
+  return {
+    kind: 'wrong',
+    what,
+    next: commands.withItsFile(skipped && remaining?.includes(skipped.text) ? skipped : command),
+  };
+}
+
+/** Kafka creates a topic at its first use, so a write to a mistyped name gives no error. */
+export function remarkOnTypo(attempt: LabAttempt, { matches }: JudgedLine): Remark | undefined {
+  const miss = matches.find(({ typed, hasWorked, isRepeated }) => typed.changes && !hasWorked && !isRepeated);
+  if (!miss) return undefined;
+  const namesIt = (typo: Phrase) => Array.isArray(typo) && typo[1] === miss.typed.targets.get('--topic')?.value;
+  const what = attempt.advisor.typos(attempt.folder, attempt.step).find(namesIt);
+  return what === undefined ? undefined : { kind: 'wrong', what, next: ['kafka-lab undo'] };
+}

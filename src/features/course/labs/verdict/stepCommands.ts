@@ -1,0 +1,128 @@
+import { storedWords } from '../../../../base/secrets/storedWords';
+import { simpleCommandsOf } from '../../../../base/text/typedWords';
+import { Addresses } from '../../../../sim/model/addresses';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import type { Progress } from '../../../../storage/files/labProgress';
+import { addStepRun, type StepRun, stepRunsIn } from '../../../../storage/files/stepRuns';
+import { clientLocation } from '../../../../storage/sessions/clientPlace';
+import type { LabAdvisor } from '../attempt/labAdvisor';
+import type { LabFolder } from '../attempt/labFolder';
+import type { Lab, Question, Step } from '../format/lab';
+import { commandsIn, solutionOf, writesFileFor } from '../running/solutions';
+import { type CallShape, callOf, shapeOf, shapeOfCommand } from './callShape';
+import { type CommandState, type Match, matchRuns } from './matchRuns';
+import { isSameCall } from './slips';
+
+/** The part of a `LabAttempt` that describes its current step. */
+interface CurrentStep {
+  readonly lab: Lab;
+  readonly step: Step;
+  readonly unansweredQuestion: Question | undefined;
+  readonly progress: Progress;
+  readonly folder: LabFolder;
+  readonly advisor: LabAdvisor;
+  read<T>(action: (view: StoredCluster) => T): T;
+}
+
+/** A command of a step's solution. */
+export interface StepCommand {
+  readonly text: string;
+  readonly shape: CallShape;
+  /** False for a command of a section "Solution", and for one that an open question hides. */
+  readonly isShown: boolean;
+  readonly state: CommandState;
+}
+
+/** The commands of the current step, and what the learner has run of them. */
+export class StepCommands {
+  private constructor(
+    private readonly attempt: CurrentStep,
+    readonly all: readonly StepCommand[],
+    readonly runs: readonly StepRun[],
+    readonly matches: readonly Match[],
+  ) {}
+
+  static async of(attempt: CurrentStep): Promise<StepCommands> {
+    const { step, progress, folder, advisor, unansweredQuestion } = attempt;
+    const shownParts = unansweredQuestion ? step.parts.slice(0, step.parts.indexOf(unansweredQuestion)) : step.parts;
+    const shownCount = commandsIn(shownParts, progress).length;
+    const texts = solutionOf(step, progress);
+    const shapes = texts.map(shapeOfCommand);
+    const runs = stepRunsIn(folder.path) ?? [];
+    const matchWith = (expectedProblems: readonly (string | undefined)[] | undefined) =>
+      matchRuns(shapes, runs, { expectedProblems, isLiveServer: (list) => isLiveServer(attempt, list) });
+    // The trial of the solution is slow, and matters only after an error.
+    const needsTrial = matchWith(undefined).matches.some(
+      ({ run, hasWorked }) => hasWorked && run.problem !== undefined,
+    );
+    const { states, matches } = matchWith(needsTrial ? await advisor.problemsOfSolution(folder, step) : []);
+    const all = texts.map((text, at) => ({ text, shape: shapes[at]!, isShown: at < shownCount, state: states[at]! }));
+    return new StepCommands(attempt, all, runs, matches);
+  }
+
+  /** The commands that have not worked yet. */
+  get pending(): readonly StepCommand[] {
+    return this.all.filter(({ state }) => state !== 'worked');
+  }
+
+  /** The calls in the step's text that the learner has not run in any form. One wait may stand for several. */
+  get leftOut(): readonly StepCommand[] {
+    const done = this.matches.filter(({ hasWorked }) => hasWorked).map(({ position }) => this.all[position]!.shape);
+    const isDone = (shape: CallShape) =>
+      done.some((each) => isSameCall(each, shape) || (each.action === 'wait' && shape.action === 'wait'));
+    return this.pending.filter(({ isShown, shape }) => isShown && shape.tool && !isDone(shape));
+  }
+
+  /** The first change before this position that the learner has left out. Another command may have replaced it. */
+  skippedBefore(position: number): StepCommand | undefined {
+    return this.all.slice(0, position).find(({ shape, state }) => shape.changes && state !== 'worked');
+  }
+
+  /** The first shown command whose result no check can see, and that the learner has tried only without success. */
+  get firstFailed(): StepCommand | undefined {
+    const lastChecked = this.attempt.step.checks.length > 0 ? this.all.findLastIndex(({ shape }) => shape.changes) : -1;
+    return this.all
+      .slice(lastChecked + 1)
+      .find(({ isShown, state }) => isShown && (state === 'failed' || state === 'mistyped'));
+  }
+
+  /** The command, after the one that writes its file. */
+  withItsFile(command: StepCommand): readonly string[] {
+    const { lab, step, progress } = this.attempt;
+    const earlier = [
+      ...lab.steps.slice(0, lab.steps.indexOf(step)).flatMap((each) => solutionOf(each, progress)),
+      ...this.all.slice(0, this.all.indexOf(command)).map(({ text }) => text),
+    ];
+    const writer = earlier.findLast((each) => !each.startsWith('kafka-') && writesFileFor(each, [command.text]));
+    return writer === undefined ? [command.text] : [writer, command.text];
+  }
+}
+
+/** Adds a run of one of the step's commands to the lab's list. */
+export function noteAsRun({ folder, progress }: CurrentStep, command: string, hasFailed = false): void {
+  addStepRun(folder.home, progress.id, { words: storedWords(callOf(command)), hasFailed });
+}
+
+/** A tool notes its own run. This notes a line that is a command of the step, and that has started no such tool. */
+export function noteTypedLine(attempt: CurrentStep, line: string, exitCode: number, earlierRuns: number): void {
+  const typed = shapeOfCommand(line);
+  const runs = stepRunsIn(attempt.folder.path)?.slice(earlierRuns) ?? [];
+  if (runs.some(({ words }) => shapeOf(words).action === typed.action)) return;
+  const command = solutionOf(attempt.step, attempt.progress).find((each) => isSameCall(typed, shapeOfCommand(each)));
+  // In another line, the name of the tool may be only an argument.
+  if (command !== undefined && (typed.tool === undefined || isSameText(line, command)))
+    noteAsRun(attempt, command, exitCode !== 0 && typed.tool !== undefined);
+}
+
+const isSameText = (one: string, other: string): boolean =>
+  simpleCommandsOf(one).join() === simpleCommandsOf(other).join();
+
+function isLiveServer(attempt: CurrentStep, list: string): boolean {
+  return attempt.read((view) =>
+    list.split(',').some((address) => {
+      const [host = '', port] = address.split(':');
+      const { end } = new Addresses(view).route(clientLocation(), { host, port: Number(port) });
+      return typeof end === 'object' && end.node.process === 'running';
+    }),
+  );
+}

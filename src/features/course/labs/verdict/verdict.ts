@@ -1,0 +1,132 @@
+import type { CheckResult } from '../../../common/checks/check';
+import type { Stuck } from '../attempt/labAdvisor';
+import type { LabAttempt } from '../attempt/labAttempt';
+import { shapeOf, shapeOfCommand } from './callShape';
+import type { Match } from './matchRuns';
+import { damageBy, differenceFromText, hintAbout, type JudgedLine, missIn, missPhrase } from './reasons';
+import { type Remark, remarkOnDeadEnd, remarkOnMiss, remarkOnTypo } from './remarks';
+import { isSameCall } from './slips';
+import { noteAsRun, noteTypedLine, StepCommands } from './stepCommands';
+import { momentOf, type StepMoment } from './stepMoment';
+
+/** What a typed line means for the lab's step. It is `unfinished` if a check fails after the step's last command. */
+export type Verdict =
+  | { readonly kind: 'done' | 'nothing' }
+  | { readonly kind: 'unfinished'; readonly failedCheck: CheckResult }
+  | Remark;
+
+const nothing: Verdict = { kind: 'nothing' };
+
+/** Judges the lines of one prompt. It changes no score, and calls a line wrong only with a reason. */
+export class LineJudge {
+  /** The position of a dead end that the learner knows of. Further commands there get no new remark. */
+  private stuckAt: string | undefined;
+
+  /** @param before undefined if no lab was active before the line */
+  async judge(attempt: LabAttempt, text: string, exitCode: number, before: StepMoment | undefined): Promise<Verdict> {
+    if (attempt.stepProgress.doneMs !== null) return nothing;
+    const after = momentOf(attempt);
+    const start = before?.lab === after.lab && before.step === after.step ? before : after;
+    if (start === before) noteTypedLine(attempt, text, exitCode, before.runCount);
+    const commands = await StepCommands.of(attempt);
+    const runs = commands.runs.slice(start.runCount);
+    const matches = commands.matches.filter(({ run }) => runs.includes(run));
+    const line: JudgedLine = { text, before: start, after, commands, runs, matches };
+    if (isDone(attempt, line)) return { kind: 'done' };
+    if (start !== before || /^kafka-lab (?:lab|undo)\b/.test(text)) return nothing;
+    if (this.stuckAt === before.position && (after.position === before.position || (await deadEndOf(attempt)))) {
+      this.stuckAt = after.position;
+      return nothing;
+    }
+    this.stuckAt = undefined;
+    return (await this.findMistake(attempt, line)) ?? unfinished(attempt, line);
+  }
+
+  private async findMistake(attempt: LabAttempt, line: JudgedLine): Promise<Remark | undefined> {
+    const miss = missIn(line);
+    const hasChanged = line.after.position !== line.before.position;
+    if (!hasChanged) return miss && remarkOnMiss(attempt, line, miss);
+    if (miss && (await isOtherChoice(attempt, line, miss))) {
+      noteAsRun(attempt, line.commands.all[miss.position]!.text);
+      return undefined;
+    }
+    const [damage, difference] = [damageBy(line), differenceFromText(line)];
+    const shownMiss = miss && line.commands.all[miss.position]!.isShown ? missPhrase(line, miss) : undefined;
+    const isMistake = Boolean(shownMiss ?? damage ?? hintAbout(line));
+    const stuck = isMistake || difference ? await deadEndOf(attempt) : undefined;
+    if (stuck && (isMistake || (await hasCaused(attempt, line, stuck)))) {
+      this.stuckAt = line.after.position;
+      return remarkOnDeadEnd(line, stuck, shownMiss ?? difference ?? damage);
+    }
+    return miss ? remarkOnMiss(attempt, line, miss) : remarkOnTypo(attempt, line);
+  }
+}
+
+const passes = ({ checks }: StepMoment): boolean => checks.every(({ passed }) => passed);
+
+/** The checks must pass. If the step's text explains the output of its last command, the learner must have seen it. */
+function isDone({ step, unansweredQuestion }: LabAttempt, { commands, matches, before, after }: JudgedLine): boolean {
+  if (unansweredQuestion || !passes(after)) return false;
+  const last = commands.all.at(-1);
+  if (step.solution || !last) return step.checks.length > 0;
+  if (step.checks.length === 0) return commands.pending.every((each) => !each.shape.tool && each !== last);
+  const worked = matches.filter(({ hasWorked }) => hasWorked).map(({ position }) => commands.all[position]!);
+  if (commands.firstFailed) return false;
+  if (last.state === 'worked' || worked.some(({ shape }) => isSameCall(shape, last.shape))) return true;
+  // The learner may reach the goal with another command than the last one.
+  return (last.shape.changes || !last.shape.tool) && !passes(before) && worked.length === 0;
+}
+
+function unfinished({ step, unansweredQuestion }: LabAttempt, { commands, matches, after }: JudgedLine): Verdict {
+  const failedCheck = after.checks.find(({ passed }) => !passed);
+  const end = commands.all.length - 1;
+  const hasReachedEnd = matches.some(
+    ({ position, hasWorked, isRepeated }) => position === end && hasWorked && !isRepeated,
+  );
+  if (!failedCheck || !hasReachedEnd || step.solution || unansweredQuestion || commands.skippedBefore(end))
+    return nothing;
+  return { kind: 'unfinished', failedCheck };
+}
+
+/** Whether the lab also works with the nodes that the learner has chosen in place of the command's. */
+async function isOtherChoice(
+  { advisor, folder, step }: LabAttempt,
+  { commands }: JudgedLine,
+  { run, typed, position }: Match,
+): Promise<boolean> {
+  const command = commands.all[position]!;
+  const [chosen, meant] = [typed, command.shape].map(({ targets }) => targets.get('')?.value.split(' '));
+  if (!chosen || !meant || run.problem !== undefined || step.checks.length === 0) return false;
+  // The learner may name the nodes one by one.
+  const missing = meant.filter((id) => !chosen.includes(id)).slice(0, Math.max(0, meant.length - chosen.length));
+  const rest = missing.length > 0 ? [command.text.replace(meant.join(' '), missing.join(' '))] : [];
+  return advisor.canFinishWith(
+    folder,
+    step,
+    commands.pending.flatMap((each) => (each === command ? rest : [each.text])),
+  );
+}
+
+/** Like `findDeadEnd`, but a session that has not ended yet is none. */
+async function deadEndOf(attempt: LabAttempt): Promise<Stuck | undefined> {
+  const stuck = await attempt.findDeadEnd();
+  const onlyNeedsTime = stuck?.repair !== undefined && stuck.mistake === undefined;
+  return onlyNeedsTime ? undefined : stuck;
+}
+
+/** False if an earlier line has left the solution's way, or if this one has written or read only some records. */
+async function hasCaused(
+  { advisor, folder, step }: LabAttempt,
+  { text, runs, matches }: JudgedLine,
+  stuck: Stuck,
+): Promise<boolean> {
+  if (
+    stuck.mistake === undefined ||
+    !runs.some(({ words }) => isSameCall(shapeOf(words), shapeOfCommand(stuck.mistake!)))
+  )
+    return false;
+  if (!matches.some(({ typed }) => typed.action === 'write' || typed.action === 'kafka-console-consumer')) return true;
+  // A learner may have typed the records into the producer.
+  const command = text.startsWith('kafka-console-producer') && !text.includes('<') ? `echo a | ${text}` : text;
+  return !(await advisor.helpsToRepeat(folder, step, command));
+}

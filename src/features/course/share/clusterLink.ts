@@ -1,0 +1,172 @@
+import { utf8Length } from '../../../base/bytes';
+import { thisRelease, unnamedReleases } from '../../../base/oldEffects';
+import { isPayloadFile } from '../../../base/secrets/storedFiles';
+import { isZooKeeperShell } from '../../../base/secrets/storedWords';
+import type { Message } from '../../../base/text/phrase';
+import { knowledgeOf } from '../../../sim/model/knowledge';
+import { parseStoredPlan } from '../../../storage/files/createCluster';
+import type { ClusterSession } from '../../../storage/sessions/clusterSession';
+import {
+  type StoredStretch,
+  type Stretch,
+  stretchesInOrder,
+  stretchesLostInFreshStart,
+  stretchesMetaName,
+  stretchTotals,
+  tooManyStretches,
+} from '../../../storage/sessions/stretches';
+import { type CliContext, CliRefusal } from '../../common/command/context';
+import { firstForbiddenCommand } from './allowedCommands';
+import { type ClusterLink, type LinkPlan, type LinkStep, linkLimits, withoutReleases } from './link';
+import { linkToJson } from './linkJson';
+import { fragmentOf, readLink } from './linkText';
+import { type ClusterDigests, digestsOf, TooMuchWork, withRebuiltCluster } from './rebuild';
+
+/** The cluster exists, but only an export can carry it. */
+export class NoLinkPossible extends CliRefusal {
+  constructor(readonly reason: Message) {
+    super(['No link can hold this cluster: {0}. Send a file instead: kafka-lab export cluster.klab', reason]);
+  }
+}
+
+/** A link's fragment, and what its sender should know. */
+export interface MadeLink {
+  readonly fragment: string;
+  readonly notes: readonly Message[];
+}
+
+/**
+ * Makes the link of the current cluster, and tests it on a temporary one.
+ * @param mayOmitRelease the link names no release, unless that changes its cluster or its history
+ * @throws NoLinkPossible, ClusterFileError
+ */
+export async function makeClusterLink(context: CliContext, mayOmitRelease: boolean): Promise<MadeLink> {
+  const { link, history } = context.withCluster(context.path, readCluster);
+  const unnamed = mayOmitRelease ? await testedLink(context, withoutReleases(link)) : undefined;
+  let best = unnamed?.history === history ? unnamed : undefined;
+  // The oldest commands of a cluster may not name their release.
+  for (const assumedRelease of link.steps.every(({ release }) => release) ? [thisRelease] : unnamedReleases) {
+    const steps = link.steps.map(({ release = assumedRelease, ...step }) =>
+      release === thisRelease ? step : { ...step, release },
+    );
+    best ??= await testedLink(context, { ...link, steps });
+  }
+  if (best?.history !== history) best = unnamed ?? best;
+  if (best) return { fragment: best.fragment, notes: notesOf(link, best.history === history) };
+  throw new NoLinkPossible([
+    'its commands give another cluster when they run again, for example because they ran at the same time',
+  ]);
+}
+
+/** Undefined if the link gives another cluster. */
+async function testedLink(
+  context: CliContext,
+  link: ClusterLink,
+): Promise<{ fragment: string; history: string } | undefined> {
+  // The states of the random generator make a link longer, so it gets them only if it needs them.
+  for (const steps of [link.steps.map(({ random: _, ...step }) => step), link.steps]) {
+    const fragment = fittingFragment({ ...link, steps });
+    const { check, history } = await digestsOfLink(context, fragment);
+    if (check === link.check) return { fragment, history };
+  }
+  return undefined;
+}
+
+function readCluster(session: ClusterSession): { readonly link: ClusterLink; readonly history: string } {
+  return session.read((view) => {
+    const stretches = recordedStretches(session);
+    const { check, history } = digestsOf(view);
+    const running = session.runningMembers.hasOtherProcess || undefined;
+    return {
+      link: {
+        kind: 'cluster',
+        plan: planOf(view.meta('made')!),
+        steps: stretches,
+        endMs: view.nowMs,
+        running,
+        check,
+        release: thisRelease,
+      },
+      history,
+    };
+  });
+}
+
+function recordedStretches({ view, store }: ClusterSession): readonly LinkStep[] {
+  if (knowledgeOf(view)) throw new NoLinkPossible(['it is a copy of a real cluster, which no commands have made']);
+  const meta = view.meta(stretchesMetaName);
+  if (meta === tooManyStretches) throw tooLarge();
+  if (meta === stretchesLostInFreshStart)
+    throw new NoLinkPossible(['it has replaced another cluster at the start of a server']);
+  const totals = stretchTotals(meta);
+  if (!totals) throw new NoLinkPossible(['an older kafka-lab created it, and did not store what its commands read']);
+  const stretches = stretchesInOrder(
+    store.firstStretches(totals.count).map((json) => JSON.parse(json) as StoredStretch),
+  );
+  const forbidden = firstForbiddenCommand(stretches);
+  if (forbidden?.startsWith('kafka-lab serve')) throw new NoLinkPossible(['real clients have changed it']);
+  if (forbidden !== undefined) throw new NoLinkPossible(['a link may not run {0}', forbidden]);
+  if (stretches.filter(({ words }) => words).length > linkLimits.commands)
+    throw new NoLinkPossible(['it has more than {0} commands', linkLimits.commands]);
+  return stretches;
+}
+
+function planOf(json: string): LinkPlan {
+  const plan = parseStoredPlan(json);
+  return { ...plan, profile: plan.profile.id, seed: String(plan.seed) };
+}
+
+function tooLarge(): NoLinkPossible {
+  return new NoLinkPossible(['its commands and their input have more than {0} bytes', linkLimits.unpackedBytes]);
+}
+
+/** If the link is too long, it keeps only one time of each stretch. @throws NoLinkPossible */
+function fittingFragment(link: ClusterLink): string {
+  if (utf8Length(linkToJson(link)) > linkLimits.unpackedBytes) throw tooLarge();
+  const exact = fragmentOf(link);
+  if (exact.length <= linkLimits.characters) return exact;
+  const stretches = link.steps.map((stretch) =>
+    stretch.times ? { ...stretch, times: stretch.times.slice(0, 1) } : stretch,
+  );
+  const shorter = fragmentOf({ ...link, steps: stretches });
+  if (shorter.length <= linkLimits.characters) return shorter;
+  throw new NoLinkPossible([
+    'the link would have {0} characters, and the limit is {1}',
+    shorter.length,
+    linkLimits.characters,
+  ]);
+}
+
+async function digestsOfLink(context: CliContext, fragment: string): Promise<ClusterDigests> {
+  try {
+    const link = readLink(fragment) as ClusterLink;
+    return await withRebuiltCluster(context, link, (_, digests) => digests, [link.release ?? unnamedReleases[0]]);
+  } catch (error) {
+    if (error instanceof TooMuchWork) throw new NoLinkPossible(error.limit);
+    throw error instanceof CliRefusal ? new NoLinkPossible(['{0}', error.phrase]) : error;
+  }
+}
+
+/** Records and znodes are the user's data, so they stay in a link even if they look like this. */
+const passwordInRecord = /(?:password|passphrase|secret)[\\"']*\s*[=:][\\"'\s]*(?![\\"'\s]|hidden)|PRIVATE KEY/i;
+
+function mayHavePassword(stretch: Stretch, _index: number, all: readonly Stretch[]): boolean {
+  const words = stretch.words ?? all[stretch.of!]!.words!;
+  const hasDataInWords = words[1] === 'produce' || isZooKeeperShell(words);
+  // Other files are stored without their passwords.
+  const payloads = Object.entries(stretch.files ?? {}).filter(([path]) => isPayloadFile(words, path));
+  const data = [hasDataInWords && words, stretch.input, payloads.map(([, content]) => content)];
+  return passwordInRecord.test(JSON.stringify(data));
+}
+
+function notesOf(link: ClusterLink, hasSameHistory: boolean): readonly Message[] {
+  const notes: Message[] = [['The link contains your commands, with their records and the files that they read.']];
+  if (link.steps.some(mayHavePassword))
+    notes.push(['It seems to contain a password. Everybody who gets the link can read it.']);
+  if (!hasSameHistory)
+    notes.push([
+      'The link gives the same nodes, topics, records and groups. Some times, ids or events in the history differ.',
+    ]);
+  if (link.running) notes.push(["A consumer is still running. In the link's cluster it has stopped without notice."]);
+  return notes;
+}

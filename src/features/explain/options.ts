@@ -1,8 +1,0 @@
-import type { FormatOption } from '../command/output';
-
-export interface ExplainOptions extends FormatOption {
-  /** The language of the explanation, such as "ko". */
-  readonly lang?: string;
-  /** The text to explain: a line of --describe output, a log line, or an error message. */
-  readonly line?: string;
-}

@@ -1,0 +1,37 @@
+import { currentHost } from '../../../host/host';
+import { clusterKindCodes, clusterKindCommand } from '../../../host/process/dockerNames';
+import { notFoundExitCode } from '../../../host/process/exitCodes';
+import type { Streams } from '../../../host/terminal/streams';
+import { CommandRecorder } from '../../../storage/sessions/commandRecorder';
+import { withRecorder } from '../../../storage/sessions/openSessions';
+import type { CliContext } from '../../common/command/context';
+import { printHintLine } from '../../common/command/hint';
+import { localized, userTranslator } from '../../common/command/language';
+import { reportFailure } from '../../common/command/reportFailure';
+import { clusterKind, mayBeFromCompose } from './clusterKind';
+import { dockerArguments } from './commandLine';
+
+/**
+ * Runs the simulated `docker`, `docker-compose` or `sudo`, or answers a shell's question for the kind of its cluster.
+ * The history stores each command as a line of `docker`.
+ */
+export async function runDockerProgram(
+  name: string,
+  typed: readonly string[],
+  streams: Streams,
+  openContext: (argv: readonly string[], commandWords: readonly string[]) => Promise<CliContext>,
+): Promise<number> {
+  if (name === clusterKindCommand) return clusterKindCodes[clusterKind(streams.output)];
+  const { runDocker } = await import('./docker');
+  const argv = dockerArguments(name, typed);
+  const words = ['docker', ...(argv ?? [])];
+  const context = await openContext(argv ?? [], words);
+  try {
+    const exitCode = await withRecorder(new CommandRecorder(words), () => runDocker(context, argv));
+    if (exitCode === notFoundExitCode && currentHost().isInstalled && !mayBeFromCompose(context.path, streams.output))
+      printHintLine(streams, localized(context, ['this shell never starts the real {0} again. Leave it: exit', name]));
+    return exitCode;
+  } catch (error) {
+    return reportFailure(error, streams, userTranslator(context));
+  }
+}

@@ -1,0 +1,51 @@
+import type { Message } from '../../../base/text/phrase';
+import type { Project } from '../../../sim/model/containers';
+import { CliRefusal } from '../../common/command/context';
+
+/** What to type in place of a refused line. A pattern matches the words after "docker" or "docker compose". */
+const substitutes: readonly (readonly [RegExp, string])[] = [
+  [/^(?:stats|top)\b/, 'kafka-lab metrics'],
+  [/^events\b/, 'kafka-lab events'],
+  [/^attach\b/, 'docker logs -f CONTAINER'],
+  [/^logs --(?:since|until)$/, 'kafka-lab log ID'],
+  [/^(?:commit|export|checkpoint)\b/, 'kafka-lab snapshot save NAME'],
+  [/^(?:port|ls|images|image ls|wait)\b/, 'docker ps -a'],
+  [/^(?:network|volume) (?:inspect|ls)\b/, 'docker compose config'],
+  [/^volume rm\b/, 'kafka-lab fault lose-disk ID'],
+  [/^scale\b/, 'docker compose up -d --scale SERVICE=NUMBER'],
+  [/^create\b/, 'docker compose up --no-start'],
+  [/^exec (?:-d|--detach)$/, 'docker exec CONTAINER COMMAND &'],
+  [/^run --mount$/, 'docker run -v SOURCE:TARGET'],
+  [/^run --(?:link|add-host)\b/, 'docker run --network NETWORK'],
+  [/^run .*(?:kcat|kafkacat)\b/, 'kafka-console-consumer, kafka-console-producer, kafka-topics --describe'],
+  [/^run .*pumba\b|^exec tc$/, 'kafka-lab fault delay ID 200ms'],
+  [/^exec df$/, 'kafka-log-dirs --describe'],
+  [/^exec iptables$/, 'kafka-lab fault cut ID'],
+  [/^exec p?kill$/, 'docker kill -s TERM CONTAINER'],
+];
+
+/** Adds the command with a similar effect to a message, if there is one. @param typed such as "docker stats" */
+export function withSubstitute(typed: string, message: Message, otherwise = message): Message {
+  const words = typed.replace(/^docker (?:compose )?/, '');
+  const substitute = substitutes.find(([pattern]) => pattern.test(words))?.[1];
+  return substitute === undefined ? otherwise : ['{0}. For a similar effect: {1}', message, substitute];
+}
+
+/** Adds a container that has Kafka's tools to a message, if there is one. */
+export function withToolsContainer({ containers }: Project, message: Message): Message {
+  const withTools = containers.filter(
+    ({ tools, program }) => tools && program.kind !== 'other' && program.kind !== 'zookeeper',
+  );
+  const found = withTools.find(({ state }) => state === 'running') ?? withTools[0];
+  if (!found) return message;
+  const start = found.state === 'running' ? '' : 'docker compose up -d && ';
+  return ["{0}. For Kafka's tools, use: {1}", message, `${start}docker exec -it ${found.name} bash`];
+}
+
+/** The refusal of a command or an option. @param substitute replaces the usual one */
+export function notSimulated(typed: string, substitute?: string): CliRefusal {
+  const message: Message = ['kafka-lab does not simulate {0}', typed];
+  return new CliRefusal(
+    substitute ? ['{0}. For a similar effect: {1}', message, substitute] : withSubstitute(typed, message),
+  );
+}

@@ -1,0 +1,79 @@
+import type { Message } from '../../../base/text/phrase';
+import { fullDiskProblem } from '../../../sim/cluster/fullDisks';
+import { killNode, shutdownWaitMs, startDuplicate, startNode } from '../../../sim/cluster/nodes';
+import { stoppingSinceMs } from '../../../sim/cluster/processes';
+import type { ClusterView } from '../../../sim/model/turn';
+import {
+  beginShutdown,
+  changeNodes,
+  startWithConfigs,
+  stoppingBrokerIds,
+  waitForJoin,
+} from '../../../sim/operations/nodes';
+import type { Role } from '../../../sim/operations/operation';
+import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
+import { type CliContext, causeOf } from '../../common/command/context';
+import { localized } from '../../common/command/language';
+import { missingMajority } from '../../common/command/missingMajority';
+
+export interface WaitOption {
+  wait: boolean;
+}
+
+export interface StartOption extends WaitOption {
+  asDuplicate?: boolean;
+  brokerConfig?: Record<string, string>;
+}
+
+/** `kafka-lab broker stop` and `controller stop` */
+export function stopNodes(context: CliContext, role: Role, ids: readonly number[], options: WaitOption): void {
+  const session = context.open();
+  const waitForEnd = beginShutdown(session, causeOf(context), role, ids);
+  for (const note of session.read((view) => [...zooKeeperNotes(view), ...shutdownNotes(view, ids)]))
+    context.err(localized(context, note));
+  if (options.wait) waitForEnd();
+}
+
+/** `kafka-lab broker kill` and `controller kill` */
+export function killNodes(context: CliContext, role: Role, ids: readonly number[]): void {
+  changeNodes(context.open(), causeOf(context), role, ids, killNode);
+}
+
+/** `kafka-lab broker start` and `controller start` */
+export function startNodes(context: CliContext, role: Role, ids: readonly number[], options: StartOption): void {
+  const session = context.open();
+  const { brokerConfig } = options;
+  if (brokerConfig)
+    changeNodes(session, causeOf(context), role, ids, (turn, node) => startWithConfigs(turn, node, brokerConfig));
+  else changeNodes(session, causeOf(context), role, ids, options.asDuplicate ? startDuplicate : startNode);
+  if (options.wait) waitForJoin(session, ids);
+  for (const note of session.read((view) => failedStartNotes(view, ids))) context.err(localized(context, note));
+  for (const note of session.read(zooKeeperNotes)) context.err(localized(context, note));
+  const waiting = session.read((view) => missingMajority(view, role));
+  if (waiting) context.err(localized(context, waiting));
+}
+
+/** Names the nodes that were started, but do not work. */
+export function failedStartNotes(view: ClusterView, ids: readonly number[]): readonly Message[] {
+  const notes: Message[] = [];
+  for (const id of ids) {
+    const diskProblem = fullDiskProblem(view, view.node(id)!);
+    if (diskProblem !== undefined) notes.push(['broker {0} started, but its first write failed: {1}', id, diskProblem]);
+    else if (view.node(id)!.process === 'stopped')
+      notes.push(['broker {0} could not register in time, so its process has exited', id]);
+  }
+  return notes;
+}
+
+/** Says why the shutdown of these nodes takes long. */
+function shutdownNotes(view: ClusterView, ids: readonly number[]): readonly Message[] {
+  return stoppingBrokerIds(view, ids).map((id) =>
+    shutdownWaitMs(view, view.node(id)!) === Infinity
+      ? ['broker {0} keeps running until ZooKeeper returns. To end it now: kafka-lab broker kill {0}', id]
+      : [
+          'no controller approves the shutdown of broker {0}, so it keeps running for up to {1} s of cluster time',
+          id,
+          Math.ceil((stoppingSinceMs(view, id)! + shutdownWaitMs(view, view.node(id)!) - view.nowMs) / 1000),
+        ],
+  );
+}

@@ -1,0 +1,203 @@
+import { toBytes } from '../../base/bytes';
+import { type JavaException, throwableText } from '../../base/jvm/exception';
+import { hasOldEffect } from '../../base/oldEffects';
+import { countPhrase, joinPhrases, type Phrase, type Translator, verbatim } from '../../base/text/phrase';
+import type { DeliveryException } from '../../kafka/clients/producer/delivery';
+import { ProducerClient } from '../../kafka/clients/producer/producerClient';
+import { TransactionalProducer } from '../../kafka/clients/producer/transactionalProducer';
+import { noNodesMessage } from '../../sim/cluster/membership';
+import { Addresses } from '../../sim/model/addresses';
+import type { Acknowledgement } from '../../sim/model/ledger';
+import { addressText } from '../../sim/model/listeners';
+import { isBroker } from '../../sim/model/liveness';
+import type { StoredCluster } from '../../sim/model/storedCluster';
+import { clientPlace } from '../../storage/sessions/clientPlace';
+import type { ClusterSession } from '../../storage/sessions/clusterSession';
+import { commandEnvironment } from '../common/command/commandEnvironment';
+import { type CliContext, CliRefusal, causeOf } from '../common/command/context';
+import { userTranslator } from '../common/command/language';
+import { printWrapped } from '../common/command/output';
+
+export interface ProduceOptions {
+  readonly acks?: string;
+  readonly key?: string;
+  readonly partition?: number;
+  readonly transactionalId?: string;
+  readonly epoch?: number;
+  readonly end: 'commit' | 'abort' | 'none';
+}
+
+export function warnOfTransactionOptions(context: CliContext, names: readonly string[]): void {
+  for (const name of names)
+    context.err(userTranslator(context)(['kafka-lab: --{0} has no effect without --transactional-id', name]));
+}
+
+/** `kafka-lab produce` */
+export function produceRecords(
+  context: CliContext,
+  topic: string,
+  values: readonly string[],
+  options: ProduceOptions,
+): void {
+  const session = context.open();
+  const { firstHistoryOffset, startMs } = session.read((view) => ({
+    firstHistoryOffset: view.past.nextOffset(),
+    startMs: view.nowMs,
+  }));
+  const log = new RepeatedLineFilter(context.err, userTranslator(context));
+  const properties = new Map([
+    ['bootstrap.servers', bootstrapServers(session)],
+    ['client.id', 'kafka-lab'],
+  ]);
+  if (options.acks !== undefined) properties.set('acks', options.acks);
+  if (options.transactionalId !== undefined) properties.set('transactional.id', options.transactionalId);
+  const created = ProducerClient.create(commandEnvironment(session, causeOf(context).words, log.add), properties);
+  if (!created.ok) throw refusalFor(created.error);
+  const producer = created.value;
+  const transactions =
+    options.transactionalId === undefined ? undefined : new TransactionalProducer(producer, options.transactionalId);
+  if (transactions) initTransactions(session, transactions, options);
+  let failure: JavaException | undefined;
+  for (const value of values) {
+    const key = options.key === undefined ? null : toBytes(options.key);
+    producer.send(
+      {
+        topic,
+        key,
+        value: toBytes(value),
+        ...(options.partition !== undefined && { partition: options.partition }),
+      },
+      // If the batch expired, the broker's last error explains more than the producer's timeout.
+      (thrown?: DeliveryException) => (failure ??= thrown?.lastRefusal ?? thrown),
+    );
+  }
+  producer.flush();
+  log.finish();
+  const identity = transactions?.producerIdentity;
+  if (failure) throw refusalFor(failure);
+  const written: Phrase = ['Wrote {0} to {1}', countPhrase(values.length, 'record'), topic];
+  if (!transactions || !identity) {
+    printWrapped(context, written);
+    // With `--acks all`, explain how long each acknowledgement took. Without --acks, explain only the acknowledgements
+    // for which the leader waited for followers.
+    if (options.acks === 'all' || options.acks === undefined)
+      for (const ack of session.read((view) => view.ledger.acknowledgementsSince(firstHistoryOffset)))
+        if (options.acks || ack.waitedMs > 0) printWrapped(context, waitPhrase(ack, startMs));
+    return;
+  }
+  if (options.epoch !== undefined)
+    session.read((view) => requireWritten(view, identity.producerId, values.length, firstHistoryOffset));
+  if (options.end !== 'none') failure = transactions.end(options.end);
+  if (failure) throw refusalFor(failure);
+  const { producerId, producerEpoch } = identity;
+  printWrapped(context, [
+    '{0} as producer {1}, epoch {2}. {3}',
+    written,
+    producerId,
+    producerEpoch,
+    endPhrases[options.end],
+  ]);
+}
+
+/** A leader acknowledges a batch with known sequence numbers, but does not write it. @throws CliRefusal */
+function requireWritten(view: StoredCluster, producerId: number, sentCount: number, firstOffset: number): void {
+  let missingCount = sentCount;
+  for (const { record } of view.past.records({ firstOffset, type: 'AppendRecord' })) {
+    if (record.type === 'AppendRecord' && record.producerId === producerId)
+      missingCount -= record.lastOffset - record.baseOffset + 1;
+  }
+  if (missingCount <= 0 || hasOldEffect(view, 'produceIgnoresDuplicate')) return;
+  throw new CliRefusal([
+    'The leader dropped {0} as a duplicate, because --epoch starts at sequence 0 again. Leave out --epoch',
+    countPhrase(missingCount, 'record'),
+  ]);
+}
+
+const endPhrases: Readonly<Record<ProduceOptions['end'], Phrase>> = {
+  none: ['The transaction is open'],
+  commit: ['The transaction is committed'],
+  abort: ['The transaction is aborted'],
+};
+
+/** The producer's wait before its successful attempt is reported only if it took at least this long. */
+const minReportedWaitMs = 1000;
+
+/**
+ * How long an acknowledgement took in cluster time, and why. The leader wrote the batch at `writtenMs`. Then it waited
+ * `waitedMs` until each follower had fetched the batch (`fetchedBy`) or had left the ISR (`leftIsr`).
+ */
+function waitPhrase({ writtenMs, waitedMs, isr, fetchedBy, leftIsr }: Acknowledgement, startMs: number): Phrase {
+  const retryWaitMs = writtenMs - startMs;
+  const totalMs = waitedMs + retryWaitMs;
+  const isLongWait = retryWaitMs >= minReportedWaitMs;
+  if (waitedMs === 0 && !isLongWait)
+    return ['Acknowledged at once: every replica in the ISR ({0}) has the batch', isr.join()];
+  const duration: Phrase = ['Acknowledged after {0} s of cluster time', (isLongWait ? totalMs : waitedMs) / 1000];
+  const durationAndRetryWait: Phrase = isLongWait
+    ? ['{0}. The producer waited {1} s before the attempt that succeeded', duration, retryWaitMs / 1000]
+    : duration;
+  const waits = joinPhrases(
+    [
+      ...fetchedBy.map((id): Phrase => ['broker {0} fetched it', id]),
+      ...leftIsr.map((id): Phrase => ['broker {0} left the ISR', id]),
+    ],
+    '{0}, {1}',
+  );
+  return waits === undefined ? durationAndRetryWait : ['{0}. The leader waited until {1}', durationAndRetryWait, waits];
+}
+
+/** Prints lines. If lines differ only in their numbers, it prints the first one and counts the others. */
+class RepeatedLineFilter {
+  private readonly counts = new Map<string, number>();
+
+  constructor(
+    private readonly print: (line: string) => void,
+    private readonly translate: Translator,
+  ) {}
+
+  readonly add = (line: string): void => {
+    const pattern = line.replaceAll(/\d+/g, '');
+    const count = (this.counts.get(pattern) ?? 0) + 1;
+    this.counts.set(pattern, count);
+    if (count === 1) this.print(line);
+  };
+
+  finish(): void {
+    const more = [...this.counts.values()].reduce((sum, count) => sum + count - 1, 0);
+    if (more > 0) this.print(this.translate(['... and {0} more lines like these: the producer tried again', more]));
+  }
+}
+
+/**
+ * Prepares the transactional producer. Without `--epoch` it gets a new epoch, which fences all earlier producers of the
+ * transactional id. With `--epoch` it continues in that epoch.
+ */
+function initTransactions(
+  session: ClusterSession,
+  transactions: TransactionalProducer,
+  { epoch, transactionalId = '' }: ProduceOptions,
+): void {
+  if (epoch === undefined) {
+    const failure = transactions.init();
+    if (failure) throw refusalFor(failure);
+    return;
+  }
+  const transaction = session.read((view) => view.transaction(transactionalId));
+  if (!transaction) throw new CliRefusal(['No producer has used the transactional id {0} yet', transactionalId]);
+  transactions.resumeAs({ producerId: transaction.producerId, producerEpoch: epoch });
+}
+
+/** The addresses of the running brokers, as seen from the client's network. If none runs, those of all brokers. */
+function bootstrapServers(session: ClusterSession): string {
+  return session.read((view) => {
+    const brokers = view.nodes().filter(isBroker);
+    if (view.nodes().length === 0) throw new CliRefusal(noNodesMessage);
+    const runningBrokers = brokers.filter(({ process }) => process === 'running');
+    const addresses = new Addresses(view);
+    return (runningBrokers.length > 0 ? runningBrokers : brokers)
+      .map((each) => addressText(addresses.bootstrapAddress(clientPlace(), each)))
+      .join();
+  });
+}
+
+const refusalFor = (thrown: JavaException) => new CliRefusal(verbatim(throwableText(thrown)));

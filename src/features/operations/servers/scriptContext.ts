@@ -1,0 +1,30 @@
+import type { Message } from '../../../base/text/phrase';
+import type { CommandCause } from '../../../sim/model/causes';
+import type { CliContext } from '../../common/command/context';
+import { printHintLine } from '../../common/command/hint';
+import { withLabAdvice } from '../../common/command/labAdvice';
+import { localized } from '../../common/command/language';
+
+/** The environment of one of Kafka's start and stop scripts. */
+export interface ScriptContext {
+  readonly cli: CliContext;
+  readonly cause: CommandCause;
+  readonly hasTerminal: boolean;
+  /** Flushes the output and sleeps. Returns an exit code if a signal has come. */
+  readonly pause: (ms: number) => Promise<number | undefined>;
+}
+
+/** Explains a result. Only a terminal gets the text, so that scripts get exactly what Kafka prints. */
+export function printHint({ cli }: ScriptContext, hint: Message): void {
+  printHintLine(cli.streams, localized(cli, hint));
+}
+
+/** Reports something that Kafka would do, but kafka-lab cannot simulate. Returns the exit code. */
+export function refuse({ cli }: ScriptContext, reason: Message): number {
+  const message = `kafka-lab: ${localized(cli, reason)}`;
+  cli.err(cli.streams.isTerminal(2) ? withLabAdvice(message) : message);
+  return 1;
+}
+
+/** The time between two checks of the cluster by a script in the foreground, ms. */
+export const pollMs = 200;

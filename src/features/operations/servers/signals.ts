@@ -1,0 +1,39 @@
+import { err, ok, type Result } from '../../../base/result';
+import type { Message } from '../../../base/text/phrase';
+import { currentHost } from '../../../host/host';
+import { join } from '../../../host/paths';
+import { currentCommand } from '../../../host/process/commandState';
+import { type ForegroundNode, tieToProcess } from '../../../storage/sessions/foregroundNodes';
+import { isReplayed } from '../../../storage/sessions/openSessions';
+import type { ScriptContext } from './scriptContext';
+
+export type SignalEffect = 'stop' | 'kill' | 'pause' | 'resume';
+
+const signalEffects: readonly (readonly [RegExp, SignalEffect])[] = [
+  [/^(?:TERM|15|INT|2|HUP|1)$/, 'stop'],
+  [/^(?:KILL|9)$/, 'kill'],
+  [/^STOP$/, 'pause'],
+  [/^CONT$/, 'resume'],
+];
+
+/** What a stop script does with the variable SIGNAL. */
+export function chosenSignal(): Result<SignalEffect, Message> {
+  const signal = (currentCommand().environment.SIGNAL || 'TERM').toUpperCase().replace(/^SIG/, '');
+  const effect = signalEffects.find(([names]) => names.test(signal))?.[1];
+  return effect ? ok(effect) : err(['SIGNAL must be TERM, INT, HUP, KILL, STOP or CONT, not {0}', signal]);
+}
+
+/** Lets `kill -9` and `kill -STOP` of this script reach its server. Returns a function that ends this. */
+export function tieToScript({ cli }: ScriptContext, server: ForegroundNode): (() => void) | undefined {
+  if (currentCommand().isInner || isReplayed()) return undefined;
+  const untie = tieToProcess(cli.path, server);
+  // Any command kills such a server first. This one does it at once, for clients that are already running.
+  const cancel = currentHost().programs.onSuddenEnd(join(cli.packageFolder, 'bin', 'kafka-lab.cjs'), [
+    'broker',
+    'list',
+  ]);
+  return () => {
+    untie();
+    cancel();
+  };
+}

@@ -1,0 +1,219 @@
+import type { JavaException } from '../../../base/jvm/exception';
+import { verbatim } from '../../../base/text/phrase';
+import { currentHost } from '../../../host/host';
+import { currentCommand } from '../../../host/process/commandState';
+import { signalExitCodes } from '../../../host/process/exitCodes';
+import type { KafkaStart } from '../../../kafka/tools/servers/servers';
+import { type Refusal, refused } from '../../../sim/cluster/nodes';
+import { describedNode } from '../../../sim/cluster/servers/describedNode';
+import { otherClusterOf } from '../../../sim/cluster/servers/freshStart';
+import { startFromFile } from '../../../sim/cluster/servers/startFromFile';
+import { storeFailedStart } from '../../../sim/cluster/zookeeper/dataLoss';
+import { hasProcess } from '../../../sim/model/liveness';
+import { metadataDirOf } from '../../../sim/model/logDirs';
+import type { NodeDescription } from '../../../sim/model/storage';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import type { ClusterView } from '../../../sim/model/turn';
+import { isZooKeeperStopped, zooKeeperOutage } from '../../../sim/model/zooKeeperState';
+import { NodeLogs } from '../../../sim/nodeLogs/nodeLogs';
+import { readLogTexts } from '../../../sim/nodeLogs/texts';
+import { waitForJoin } from '../../../sim/operations/nodes';
+import type { ClusterSession } from '../../../storage/sessions/clusterSession';
+import { lastStartOf, noteSignOfLife } from '../../../storage/sessions/foregroundNodes';
+import { closeSessions, isReplayed } from '../../../storage/sessions/openSessions';
+import { missingMajority } from '../../common/command/missingMajority';
+import { readerOf } from '../../views/logs';
+import { waitForOtherServer, waitTimeoutMs } from './awaitedServer';
+import { keepEarlyBroker } from './earlyBrokers';
+import { switchCluster } from './replaceCluster';
+import { pollMs, printHint, refuse, type ScriptContext } from './scriptContext';
+import { tieToScript } from './signals';
+import { shutDown } from './stopKafka';
+
+const killedExitCode = 137;
+
+/** kafka-server-start. In the foreground it prints the node's server.log until the node's process ends. */
+export async function startKafka(script: ScriptContext, start: KafkaStart): Promise<number> {
+  const { cli } = script;
+  const { file, settings, isDaemon } = start;
+  const properties = settings.ok ? settings.value : new Map<string, string>();
+  // Listen for signals before the node starts, so that an early Ctrl-C stops it cleanly.
+  if (!isDaemon) await script.pause(0);
+  const signalExitCode = isDaemon || !settings.ok ? undefined : await waitForOtherServer(script, file, properties);
+  if (signalExitCode !== undefined) return signalExitCode;
+  switchCluster(script, (view) => otherClusterOf(view, describedNode(view, properties)));
+  adoptClusterId(cli.open(), properties);
+  closeSessions();
+  const session = cli.open();
+  const before = session.read((view) => view.past.lastOffset());
+  const { node, refusal } = startProcess(script, session, start, properties);
+  if (refusal && !refusal.failure) return refuse(script, ['{0}: {1}', file, refusal.message]);
+  const log = isDaemon
+    ? undefined
+    : session.read((view) => new ConsoleLog(script, view, node.id, refusal ? undefined : before));
+  if (refusal?.failure) {
+    const { failure } = refusal;
+    // These failures are logged with the node's own disks. All others belong to a process that owns nothing.
+    const usesOwnDisks = failure.reason === 'full-disk' || failure.reason === 'failed-dirs';
+    session.change(script.cause, (turn) =>
+      storeFailedStart(turn, { nodeId: node.id, ...failure, ...(!usesOwnDisks && { attempt: node }) }),
+    );
+    session.read((view) => log?.printNewLines(view));
+    if (isDaemon && refusal.awaits && failure.reason === 'no-zookeeper') {
+      keepEarlyBroker(session, file, node);
+      hintAtWait(script, session.view, node);
+      return 0;
+    }
+    printHint(script, ['the process of {0} has exited: {1}', file, refusal.message]);
+    return isDaemon ? 0 : 1;
+  }
+  // The next command may bring ZooKeeper back, before the broker gives up.
+  if (zooKeeperOutage(session.view)) hintAtWait(script, session.view, node);
+  else waitForStart(script, session, node.id);
+  if (!log) return 0;
+  showMainClass(script);
+  const untie = session.read((view) => {
+    const role = node.role === 'controller' ? node.role : 'broker';
+    const result = tieToScript(script, { id: node.id, role, start: lastStartOf(view, node.id) });
+    log.printNewLines(view);
+    return result;
+  });
+  closeSessions();
+  // The caller of an inner command waits for its end, and could never use the node.
+  if (currentCommand().isInner) return 0;
+  return runInForeground(script, node.id, log).finally(untie);
+}
+
+function hintAtWait(script: ScriptContext, view: ClusterView, node: NodeDescription): void {
+  const seconds = Math.ceil(waitTimeoutMs(view, node, 'zookeeper') / 1000);
+  const command = isZooKeeperStopped(view) ? 'zookeeper-server-start FILE' : 'kafka-lab fault resume zookeeper';
+  printHint(script, ['the broker exits unless ZooKeeper answers within {0} s: {1}', seconds, command]);
+}
+
+/** Tutorials find a server's process by the text "kafka.Kafka FILE". */
+function showMainClass({ cause }: ScriptContext): void {
+  const [name, ...argv] = cause.words;
+  const { ownsProcess, isInner } = currentCommand();
+  if (name === 'kafka-server-start' && ownsProcess && !isInner && !isReplayed())
+    currentHost().processes.setCommandLine?.(['kafka-lab', 'kafka.Kafka', ...argv].join(' '));
+}
+
+/** An empty KRaft cluster takes the id with which the directory of its first node was formatted. */
+function adoptClusterId(session: ClusterSession, properties: ReadonlyMap<string, string>): void {
+  const dir = metadataDirOf({ properties: Object.fromEntries(properties) })?.trim();
+  const newId = (view: ClusterView) =>
+    dir !== undefined && view.nodes().length === 0 ? view.formattedDir(dir)?.clusterId : undefined;
+  if (session.read(newId) !== undefined)
+    session.changeMeta('clusterId', (view) => newId(view) ?? view.meta('clusterId'));
+}
+
+interface StartResult {
+  readonly node: NodeDescription;
+  readonly refusal?: Refusal;
+}
+
+/** Carries the result out of a transaction that must be rolled back. */
+class RolledBack extends Error {
+  constructor(readonly result: StartResult) {
+    super('the start was refused');
+  }
+}
+
+function startProcess(
+  { cause }: ScriptContext,
+  session: ClusterSession,
+  { file, settings }: KafkaStart,
+  properties: ReadonlyMap<string, string>,
+): StartResult {
+  try {
+    return session.change(cause, (turn) => {
+      const node = describedNode(turn, properties);
+      const refusal = settings.ok ? startFromFile(turn, node, file) : unreadableSettings(settings.error);
+      if (refusal) throw new RolledBack({ node, refusal });
+      return { node };
+    });
+  } catch (error) {
+    if (error instanceof RolledBack) return error.result;
+    throw error;
+  }
+}
+
+function unreadableSettings({ exception, message }: JavaException): Refusal {
+  const failure = { reason: 'invalid-setting', exceptionClass: exception, message: message ?? '' } as const;
+  return refused(verbatim(`${exception}: ${failure.message}`), failure);
+}
+
+/** Waits for these nodes, and for the nodes that could not join so far. */
+export function waitForStart(script: ScriptContext, session: ClusterSession, ...ids: readonly number[]): void {
+  const waitingIds = session.read((view) =>
+    view
+      .nodes()
+      .filter((node) => node.process === 'running' && !node.incarnationRegistered)
+      .map((node) => node.id),
+  );
+  waitForJoin(session, [...ids, ...waitingIds]);
+  const waiting = session.read((view) => missingMajority(view, 'controller'));
+  if (waiting) printHint(script, waiting);
+}
+
+class ConsoleLog {
+  private readonly logs: NodeLogs;
+  private isPrinting = false;
+  /** Set when the process has ended: the exit code of the script. */
+  exitCode: number | undefined;
+
+  /** @param offset the last record before the process started; undefined if it exited during its start */
+  constructor(
+    { cli }: ScriptContext,
+    view: StoredCluster,
+    private readonly id: number,
+    private offset: number | undefined,
+  ) {
+    const reader = readerOf([{ id }], ['server.log'], {}, (_line, text) => void (this.isPrinting && cli.print(text)));
+    this.logs = new NodeLogs(view, readLogTexts(cli.packageFolder), {
+      ...reader,
+      omitsOtherProcesses: offset !== undefined,
+    });
+    this.logs.read(view, offset);
+    this.isPrinting = true;
+  }
+
+  printNewLines(view: StoredCluster): void {
+    // After `kafka-lab undo` or `reset`, this process is no longer part of the cluster's history.
+    if (!this.logs.canContinueWith(view)) {
+      this.exitCode = killedExitCode;
+      return;
+    }
+    if (this.offset !== undefined) this.findEnd(view, this.offset);
+    this.logs.read(view);
+  }
+
+  private findEnd(view: StoredCluster, afterOffset: number): void {
+    for (const { record } of view.past.records({ firstOffset: afterOffset + 1 })) {
+      if (record.type !== 'NodeProcessRecord' || record.id !== this.id || hasProcess(record)) continue;
+      const signalCode = record.process === 'killed' ? killedExitCode : signalExitCodes.SIGTERM;
+      this.exitCode ??= record.hasExitedWithError ? 1 : signalCode;
+    }
+    this.offset = view.past.lastOffset();
+  }
+}
+
+/** Follows the log. A signal stops the node cleanly. */
+async function runInForeground(script: ScriptContext, id: number, log: ConsoleLog): Promise<number> {
+  const { cli } = script;
+  // The file is open only while it is read, so that other commands can replace it.
+  const printNewLines = () => cli.withCluster(cli.path, (session) => session.read((view) => log.printNewLines(view)));
+  while (log.exitCode === undefined) {
+    noteSignOfLife(cli.path, id);
+    const signalExitCode = await script.pause(pollMs);
+    printNewLines();
+    if (signalExitCode === undefined || log.exitCode !== undefined) continue;
+    // A server under nohup outlives its terminal. Node cannot detect nohup, but nohup always redirects the output.
+    if (signalExitCode === signalExitCodes.SIGHUP && !script.hasTerminal) return signalExitCode;
+    shutDown(script, cli.open(), [id]);
+    closeSessions();
+    printNewLines();
+    return signalExitCode;
+  }
+  return log.exitCode;
+}

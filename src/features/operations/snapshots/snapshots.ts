@@ -1,0 +1,83 @@
+import { printEnvelope } from '../../../base/text/envelope';
+import type { Phrase } from '../../../base/text/phrase';
+import { shellText } from '../../../base/text/shell';
+import { tableLines } from '../../../base/text/table';
+import { timeText } from '../../../base/text/timeText';
+import { unlessThrown } from '../../../base/unlessFailed';
+import { DamagedFileError } from '../../../host/files/fileErrors';
+import { fileSystem } from '../../../host/host';
+import {
+  deleteSnapshot,
+  importedSnapshotName,
+  restoreSnapshot,
+  type Snapshot,
+  saveSnapshot,
+  snapshotsOf,
+} from '../../../storage/files/snapshots';
+import { type FileSummary, readFileSummary } from '../../../storage/store/fileSummary';
+import { terminalCanvas } from '../../common/command/canvas';
+import { type CliContext, CliRefusal } from '../../common/command/context';
+import { localized } from '../../common/command/language';
+import { printOtherFolders } from '../../common/command/noCluster';
+import type { FormatOption } from '../../common/command/output';
+
+/** `kafka-lab snapshot save` */
+export function takeSnapshot(context: CliContext, name: string, { force }: { readonly force?: boolean }): void {
+  // `kafka-lab import` saves the first state under this name, so that `kafka-lab reset` can return to it.
+  if (isSameName(name, importedSnapshotName))
+    throw new CliRefusal(['The name {0} is reserved for kafka-lab reset. Choose another name', name]);
+  const forceCommand = `kafka-lab snapshot save --force ${name}`;
+  const existing = force ? undefined : snapshotsOf(context.path).find((each) => isSameName(each.name, name));
+  if (existing)
+    throw new CliRefusal(['Snapshot {0} already exists. Replace it with: {1}', existing.name, forceCommand]);
+  // The last argument is the command to suggest if the snapshot exists. Undefined allows replacing the snapshot.
+  saveSnapshot(context.path, name, context.wallClock, force ? undefined : forceCommand);
+  context.out(localized(context, ['Saved snapshot {0}. To return to it: kafka-lab snapshot restore {0}', name]));
+}
+
+function isSameName(one: string, other: string): boolean {
+  return fileSystem().ignoresCase ? one.toLowerCase() === other.toLowerCase() : one === other;
+}
+
+/** `kafka-lab snapshot restore` */
+export function returnToSnapshot(context: CliContext, name: string): void {
+  restoreSnapshot(context.path, name, context.wallClock);
+  context.out(localized(context, ['Restored snapshot {0}', name]));
+}
+
+/** `kafka-lab snapshot list` */
+export async function listSnapshots(context: CliContext, { format }: FormatOption): Promise<void> {
+  const snapshots = snapshotsOf(context.path).map((each) => ({ ...each, moment: summaryOf(each) }));
+  if (format === 'json') return printEnvelope(context.print, 'snapshots', snapshots.map(snapshotJson));
+  const { paint, translate, columns } = await terminalCanvas(context);
+  if (snapshots.length === 0) {
+    context.out(translate(['No snapshots yet. Save one with: kafka-lab snapshot save NAME']));
+    return printOtherFolders(context);
+  }
+  const rows = snapshots.map(({ name, size, moment: summary }) => [
+    name,
+    summary ? timeText(summary.nowMs, summary.timeZone) : translate(['damaged']),
+    summary?.profile ?? '-',
+    `${(size / 1e6).toFixed(1)} MB`,
+    summary ? shellText(summary.lastCommand) : '-',
+  ]);
+  const head: Phrase[] = [['Snapshot'], ['Cluster time'], ['Profile'], ['Size'], ['Last change']];
+  for (const line of tableLines(paint, head.map(translate), () => rows, columns)) context.out(line);
+}
+
+/** `kafka-lab snapshot delete` */
+export function removeSnapshot(context: CliContext, name: string): void {
+  deleteSnapshot(context.path, name);
+  context.out(localized(context, ['Deleted snapshot {0}', name]));
+}
+
+/** The profile, time and last command of a snapshot. Undefined if its file is damaged. */
+function summaryOf({ path }: Snapshot): FileSummary | undefined {
+  return unlessThrown(DamagedFileError, () => readFileSummary(path));
+}
+
+/** A snapshot for `--format json`. `moment` summarizes the saved state. It is null if the file is damaged. */
+function snapshotJson({ name, size, moment }: Snapshot & { readonly moment: FileSummary | undefined }): unknown {
+  const summary = moment && { profile: moment.profile, nowMs: moment.nowMs, lastCommand: moment.lastCommand };
+  return { name, bytes: size, moment: summary ?? null };
+}

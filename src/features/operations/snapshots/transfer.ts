@@ -1,0 +1,85 @@
+import { fileSystem } from '../../../host/host';
+import { absolutePath } from '../../../host/process/commandState';
+import { privateDataOf, restoreCluster, saveCluster } from '../../../storage/files/savedClusters';
+import { importedSnapshotName, saveSnapshot } from '../../../storage/files/snapshots';
+import { activeLab, setActiveLab } from '../../../storage/locations/clusterPaths';
+import { drillLabId } from '../../../storage/locations/drillFolder';
+import { isClusterFile, pathExists, requireCluster } from '../../../storage/store/clusterFile';
+import { newClusterPath, requireNoLabHere } from '../../common/command/clusterPath';
+import { type CliContext, CliRefusal } from '../../common/command/context';
+import { keepsOldText } from '../../common/command/oldText';
+import { printWrapped } from '../../common/command/output';
+import { suggestedCommand } from '../../common/command/suggestedCommand';
+import { mayBePackedLab, packLab, unpackLab } from '../../course/labs/attempt/packedLab';
+
+export interface ForceOption {
+  readonly force?: boolean;
+}
+
+/** `kafka-lab export` */
+export function exportToFile(context: CliContext, file: string, options: ForceOption): void {
+  const path = absolutePath(file);
+  const lab = activeLab(context.home);
+  const importCommand = suggestedCommand(['kafka-lab', 'import', file]);
+  if (lab !== undefined && lab !== drillLabId) {
+    packLab(context.home, lab, path, forceHint(['export'], file, options));
+    printWrapped(context, [
+      'Wrote the lab {0} with your progress to {1}. Continue it elsewhere with: {2}',
+      lab,
+      path,
+      importCommand,
+    ]);
+    return hintAtPrivateData(context);
+  }
+  requireCluster(context.path);
+  if (pathExists(path) && !(fileSystem().status(path).isFile() && isClusterFile(path)))
+    throw new CliRefusal(['{0} exists and is not an exported cluster. Choose another file name', path]);
+  saveCluster(context.path, path, context.wallClock, forceHint(['export'], file, options));
+  printWrapped(context, ['Wrote the cluster to {0}. Another user can load it with: {1}', path, importCommand]);
+  hintAtPrivateData(context);
+}
+
+function hintAtPrivateData(context: CliContext): void {
+  if (keepsOldText(context)) return;
+  const { hasRecords, hasPasswordHashes } = privateDataOf(context.path);
+  if (hasRecords) printWrapped(context, ['The file contains your records. It is not encrypted.']);
+  if (hasPasswordHashes)
+    printWrapped(context, [
+      'The file contains hashes of SCRAM or ZooKeeper passwords. A weak password can be guessed from them.',
+    ]);
+}
+
+/** `kafka-lab import` */
+export function importFromFile(context: CliContext, file: string, options: ForceOption): void {
+  const path = absolutePath(file);
+  if (!mayBePackedLab(path)) return importCluster(context, ['import'], file, options);
+  const lab = unpackLab(path, context.home, forceHint(['import'], file, options));
+  setActiveLab(context.home, lab);
+  return printWrapped(context, ['Loaded the lab {0} with its progress. Continue it with: kafka-lab lab', lab]);
+}
+
+/**
+ * Copies an exported cluster to the path where `kafka-lab init` would create a cluster.
+ * @param command the words between "kafka-lab" and the file's name, for the hint in an error message
+ */
+export function importCluster(
+  context: CliContext,
+  command: readonly string[],
+  file: string,
+  options: ForceOption,
+): void {
+  if (!options.force) requireNoLabHere(context);
+  const path = newClusterPath(context);
+  restoreCluster(absolutePath(file), path, context.wallClock, forceHint(command, file, options), /* isImported */ true);
+  // `kafka-lab reset` returns to this snapshot.
+  saveSnapshot(path, importedSnapshotName, context.wallClock);
+  printWrapped(context, ['Loaded the cluster from {0} into {1}', absolutePath(file), path]);
+}
+
+/**
+ * The same command with --force. An error message suggests it if the target exists. Returns undefined if the user gave
+ * --force. A function that gets undefined as its hint replaces the target.
+ */
+function forceHint(command: readonly string[], file: string, { force }: ForceOption): string | undefined {
+  return force ? undefined : suggestedCommand(['kafka-lab', ...command, file, '--force']);
+}

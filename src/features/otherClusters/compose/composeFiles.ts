@@ -1,0 +1,141 @@
+import { decodedText } from '../../../base/text/textEncoding';
+import { unlessFailed } from '../../../base/unlessFailed';
+import { readUnreportedBytes } from '../../../host/files/wholeText';
+import { fileSystem } from '../../../host/host';
+import type { SystemError } from '../../../host/interfaces/files';
+import { basename, dirname, join } from '../../../host/paths';
+import { absolutePath, currentCommand } from '../../../host/process/commandState';
+import type { Finding, ProjectFiles } from '../../../sim/model/composeFile';
+import { CliRefusal } from '../../common/command/context';
+import { findingsIn } from './findings';
+import { merged, withLines } from './mergeValues';
+import { composeLimits, inFile, LineProblem } from './problems';
+import { type Service, servicesOf } from './services';
+import { parseEnvFile, Variables } from './variables';
+import { parseYaml, type YamlValue } from './yamlValues';
+
+/** The files that Docker Compose looks for, in its order. */
+export const defaultFiles = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
+
+/** What a command line adds to its first compose file. */
+export interface ComposeChoices {
+  readonly overrides?: readonly string[] | undefined;
+  /** They replace `.env`. */
+  readonly envFiles?: readonly string[] | undefined;
+  /** The values of --profile. They replace COMPOSE_PROFILES. */
+  readonly activeProfiles?: readonly string[] | undefined;
+  /** These services and their dependencies start without an active profile. */
+  readonly namedServices?: readonly string[] | undefined;
+  /** The number of containers by service, in place of the file's. */
+  readonly scales?: ReadonlyMap<string, number> | undefined;
+}
+
+/** The merged compose files of a project. */
+export interface ComposeFiles {
+  readonly files: ProjectFiles;
+  readonly root: YamlValue;
+  readonly variables: Variables;
+  readonly services: readonly Service[];
+  /** The services without a profile, those with an active one, and the named ones. */
+  readonly started: readonly Service[];
+  /** The services that need --profile. */
+  readonly optional: readonly Service[];
+  readonly findings: readonly Finding[];
+  /** The text of a file beside the first compose file. Undefined if there is none. */
+  readonly readFile: (path: string) => string | undefined;
+}
+
+/** The override file that Docker Compose adds to a file with a default name, if there is one. */
+export function defaultOverrides(path: string): readonly string[] {
+  if (!defaultFiles.includes(basename(path))) return [];
+  const names = defaultFiles.map((name) => name.replace('.', '.override.'));
+  return names
+    .map((name) => join(dirname(path), name))
+    .filter(isFile)
+    .slice(0, 1);
+}
+
+/** Reads compose files with their variables, and merges them. @throws CliRefusal */
+export function readComposeFiles(path: string, text: string, further: ComposeChoices): ComposeFiles {
+  const besideFile = (name: string) => (/^(?:[A-Za-z]:)?[\\/]/.test(name) ? name : join(dirname(path), name));
+  // Reading a device or a pipe might never end.
+  const readFile = (name: string) => (isFile(besideFile(name)) ? textOfFile(besideFile(name)) : undefined);
+  const { environment } = currentCommand();
+  const shell = new Variables((name) => (Object.hasOwn(environment, name) ? environment[name] : undefined));
+  const variablesIn = (file: string, content = '', outer = shell) =>
+    inFile({ file }, () => parseEnvFile(content, outer));
+  const dotEnv = further.envFiles?.length
+    ? new Map(further.envFiles.flatMap((file) => [...variablesIn(file, textOfFile(file))]))
+    : variablesIn(besideFile('.env'), readFile('.env'));
+  const variables = new Variables((name) => shell.get(name) ?? dotEnv.get(name));
+  const parse = (file: string, content: string) => inFile({ file }, () => parseYaml(content, variables));
+
+  let root = parse(path, text);
+  let lineOffset = text.split('\n').length;
+  const overrides = (further.overrides ?? []).map((file) => {
+    const [content, override] = [textOfFile(file), { file, lineOffset }];
+    const own = withLines(parse(file, content), (line) => line + override.lineOffset);
+    root = inFile({ file: path, overrides: [override] }, () => merged(root, own));
+    lineOffset += content.split('\n').length;
+    return override;
+  });
+  const files = { file: path, ...(overrides.length > 0 && { overrides }) };
+
+  return inFile(files, () => {
+    const envFiles = new Map<string, ReadonlyMap<string, string>>();
+    let otherFiles = 0;
+    const services = servicesOf(root, {
+      otherFile: (name) => {
+        if (++otherFiles > composeLimits.services) throw new LineProblem(1, ['{0} is not valid', 'extends']);
+        const other = readFile(name);
+        return other === undefined ? undefined : parse(besideFile(name), other);
+      },
+      variable: (name) => variables.get(name),
+      envFile: (name) => {
+        if (!envFiles.has(name)) envFiles.set(name, variablesIn(besideFile(name), readFile(name), variables));
+        return envFiles.get(name)!;
+      },
+    }).map((each) => ({ ...each, replicas: further.scales?.get(each.name) ?? each.replicas }));
+    const usualProfiles = variables.get('COMPOSE_PROFILES')?.split(',') ?? [];
+    const named = withDependencies(further.namedServices ?? [], (name) => services.find((each) => each.name === name));
+    const started = services.filter(
+      ({ name, profiles }) => named.has(name) || isEnabled(profiles, further.activeProfiles ?? usualProfiles),
+    );
+    const optional = services.filter((each) => !isEnabled(each.profiles, usualProfiles) || !started.includes(each));
+    const findings = findingsIn(root, started, (name) => isFile(besideFile(name)));
+    return { files, root, variables, services, started, optional, findings, readFile };
+  });
+}
+
+/** Whether a service with these profiles takes part in a command. */
+export function isEnabled(profiles: readonly string[], active: readonly string[]): boolean {
+  return profiles.length === 0 || active.includes('*') || profiles.some((name) => active.includes(name));
+}
+
+/** The names of services, and of all that they depend on. */
+export function withDependencies(
+  names: readonly string[],
+  find: (name: string) => { readonly dependsOn?: readonly string[] | undefined } | undefined,
+): ReadonlySet<string> {
+  const all = new Set(names);
+  for (const name of all) for (const other of find(name)?.dependsOn ?? []) all.add(other);
+  return all;
+}
+
+/** The text of a file that a link does not get. @throws CliRefusal */
+export function textOfFile(path: string): string {
+  try {
+    const bytes = readUnreportedBytes(path);
+    if (bytes.length > composeLimits.bytes)
+      throw new CliRefusal(['{0} has more than {1} bytes', path, composeLimits.bytes]);
+    return decodedText(bytes);
+  } catch (error) {
+    const { code } = error as SystemError;
+    if (code === 'ENOENT') throw new CliRefusal(['There is no file {0}', path]);
+    throw code === undefined ? error : new CliRefusal(['{0} cannot be read ({1})', path, code]);
+  }
+}
+
+function isFile(path: string): boolean {
+  return unlessFailed(() => fileSystem().status(absolutePath(path)).isFile()) ?? false;
+}

@@ -1,0 +1,219 @@
+import type { Profile } from '../../../base/profiles/profile';
+import { plainText } from '../../../base/profiles/settingValues';
+import { controllerOf } from '../../../sim/cluster/controllers';
+import { noLeader } from '../../../sim/model/cluster';
+import { type FactState, type Knowledge, throttledReplicasConfigs } from '../../../sim/model/knowledge';
+import { offsetsTopic } from '../../../sim/model/topicNames';
+import { unseenTargets } from './currentState';
+import { showsRelease } from './likelyProfile';
+import { areBrokerConfigsComplete, brokersWithRole, knownVoters } from './plan';
+import type { Gap, SavedCluster, SavedTopic } from './savedCluster';
+
+/** The nodes of a copy, and what the user has said about them with the options of `init`. */
+export interface CopiedNodes {
+  readonly profile: Profile;
+  readonly brokerIds: readonly number[];
+  readonly deadIds: readonly number[];
+  /** The original's KRaft voters; undefined if the copy has other voters. */
+  readonly voters: readonly number[] | undefined;
+  readonly choice: UserChoice;
+}
+
+/** What the user has chosen with the options of `init`. */
+export interface UserChoice {
+  readonly hasProfile: boolean;
+  /** `--combined`, or `--controllers` for separate ones. */
+  readonly controllers: 'combined' | 'separate' | undefined;
+}
+
+const minIsrName = 'min.insync.replicas';
+const uncleanName = 'unclean.leader.election.enable';
+
+const readOrAssumed = (isRead: boolean): FactState => (isRead ? 'read' : 'assumed');
+const readOrMissing = (isRead: boolean): FactState => (isRead ? 'read' : 'missing');
+
+/** Decides for each kind of fact whether a copy has read it, assumes it or lacks it. */
+export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowledge {
+  const { brokerIds, deadIds } = nodes;
+  const runningIds = brokerIds.filter((id) => !deadIds.includes(id));
+  const topics = [...cluster.topics.values()];
+  const hasAllBrokerConfigs = areBrokerConfigsComplete(cluster, runningIds);
+  // The output of --all has a line for every setting, unless the user has deleted that line.
+  const isKnownForBrokers = (name: string) =>
+    hasAllBrokerConfigs && (cluster.apiVersions !== undefined || cluster.settingNames.has(name));
+  // A topic's line shows a setting that is not Kafka's default. But with --zookeeper or an old tool it does not show
+  // the brokers' values, so a setting that is not shown is known only together with the brokers' settings.
+  const isUncleanElectionKnown = ([topic, { nonDefaultConfigs }]: [string, SavedTopic]) =>
+    [nonDefaultConfigs, cluster.topicConfigs.get(topic)].some(
+      (configs) => configs !== undefined && (isKnownForBrokers(uncleanName) || configs.has(uncleanName)),
+    );
+  const minIsrValues = brokerMinIsrValues(cluster, nodes.profile);
+  const hasMixedMinIsr = minIsrValues.size > 1;
+  // A topic's line has the topic's own value, or that of the one broker that answered. Another broker can lead.
+  const isMinIsrKnown = ([topic, { nonDefaultConfigs }]: [string, SavedTopic]) => {
+    const [overrides, shown] = [cluster.topicConfigs.get(topic), nonDefaultConfigs?.get(minIsrName)];
+    if (!isKnownForBrokers(minIsrName)) return nonDefaultConfigs !== undefined && overrides?.has(minIsrName) === true;
+    if (overrides) return true;
+    return nonDefaultConfigs !== undefined && !(hasMixedMinIsr && shown !== undefined && minIsrValues.has(shown));
+  };
+  const quorumLag = [...cluster.quorumLag]
+    .filter((id) => !deadIds.includes(id) && (brokerIds.includes(id) || knownVoters(cluster)?.includes(id)))
+    .sort((one, other) => one - other);
+  const targets = unseenTargets(cluster);
+  // Only kafka-topics prints "Configs:". It also asks the controller for the reassignments, and prints them.
+  const isFromKafkaTopics = !cluster.apiVersions && topics.every(({ nonDefaultConfigs }) => nonDefaultConfigs);
+  const hasGap = (...parts: readonly Gap['part'][]) =>
+    [...cluster.gaps.values()].some(({ part }) => parts.includes(part));
+  const hasRack = (id: number) => cluster.racks.has(id) || areBrokerConfigsComplete(cluster, [id]);
+  return {
+    facts: {
+      wholeSource: readOrMissing(cluster.unreadLines.length === 0 && ![...cluster.gaps.values()].some(isFailure)),
+      release: readOrAssumed(nodes.choice.hasProfile || showsRelease(cluster, nodes.profile.id)),
+      topics: hasGap('whole topics') ? 'missing' : topicListState(cluster),
+      brokers: readOrAssumed(isTrueForAll(runningIds, (id) => hasAnswered(cluster, id))),
+      minIsr: readOrAssumed([...cluster.topics].every(isMinIsrKnown)),
+      uncleanElection: readOrAssumed([...cluster.topics].every(isUncleanElectionKnown)),
+      ...controllerStates(cluster, nodes, runningIds),
+      activeController: readOrAssumed(
+        cluster.controllerPlan.activeId !== undefined && nodes.choice.controllers === undefined,
+      ),
+      reassignments: readOrMissing(isFromKafkaTopics || cluster.completeLists.has('reassignments')),
+      throttles: readOrMissing(!listsThrottledReplicas(cluster) || (hasAllBrokerConfigs && !cluster.hasHiddenThrottle)),
+      racks: readOrMissing(brokerIds.every(hasRack) || (hasAllBrokerConfigs && !usesRacks(cluster))),
+      logDirs: readOrMissing(isTrueForAll(runningIds, (id) => cluster.logDirs.has(id))),
+      offsets: readOrMissing(cluster.offsets.latest.size > 0 && !hasGap('offsets of topics')),
+      groups: readOrMissing(
+        hasAllGroups(cluster) && !hasGap('offsets of groups', 'settings, logs and groups of brokers'),
+      ),
+    },
+    absentBrokers: deadIds.filter((id) => brokerIds.includes(id)),
+    ...replicaStates(cluster, runningIds),
+    ...(quorumLag.length > 0 && { quorumLag }),
+    ...(targets.length > 0 && { unseenTargets: targets }),
+    ...(hasMixedMinIsr && { hasMixedMinIsr }),
+    ...(cluster.controllerPlan.features && { hasReadFeatures: true }),
+  };
+}
+
+/** The values of min.insync.replicas that are in effect on the brokers whose settings are known. */
+function brokerMinIsrValues({ brokers, defaultConfigs }: SavedCluster, { defaults }: Profile): ReadonlySet<string> {
+  const values = new Set<string>();
+  for (const { dynamicConfigs, staticConfigs } of brokers.values()) {
+    if (!staticConfigs) continue;
+    const source = [dynamicConfigs, defaultConfigs, staticConfigs].find((configs) => configs.has(minIsrName));
+    values.add(plainText(minIsrName, source?.get(minIsrName) ?? defaults[minIsrName]!));
+  }
+  return values;
+}
+
+function listsThrottledReplicas({ topics, topicConfigs }: SavedCluster): boolean {
+  const all = [...topicConfigs.values(), ...[...topics.values()].map(({ nonDefaultConfigs }) => nonDefaultConfigs)];
+  return all.some((configs) => throttledReplicasConfigs.some((name) => configs?.get(name)));
+}
+
+/** False for an empty list: if no broker runs, nothing was read from brokers. */
+function isTrueForAll(ids: readonly number[], isTrue: (id: number) => boolean): boolean {
+  return ids.length > 0 && ids.every(isTrue);
+}
+
+/** Groups of Kafka Connect, for example, are left out although every request has succeeded. */
+function isFailure({ reason }: Gap): boolean {
+  return reason[0] !== 'these groups are not consumer groups';
+}
+
+/** A broker that a metadata response lists may still be out of the clients' reach. */
+function hasAnswered({ brokers, logDirs }: SavedCluster, id: number): boolean {
+  return brokers.get(id)?.staticConfigs !== undefined || logDirs.has(id);
+}
+
+function usesRacks({ racks, brokers }: SavedCluster): boolean {
+  return (
+    [...racks.values()].some(Boolean) || [...brokers.values()].some((each) => each.staticConfigs?.has('broker.rack'))
+  );
+}
+
+/** A cluster without the offsets topic has no groups. Without a visible command, saved groups count as all groups. */
+function hasAllGroups(cluster: SavedCluster): boolean {
+  if (cluster.completeLists.has('groups') || cluster.groups.size > 0) return true;
+  return topicListState(cluster) === 'read' && !cluster.topics.has(offsetsTopic);
+}
+
+/**
+ * The output of `kafka-topics --describe --topic orders` looks like that of a cluster with one topic. So the list is
+ * read only if the command is visible, or if another tool has printed the same topics.
+ */
+function topicListState(cluster: SavedCluster): FactState {
+  const { topics, topicFilters, completeLists, topicConfigs, logDirs, offsets, reassignments } = cluster;
+  const isKnownComplete = completeLists.has('topics');
+  if (topicFilters.size > 0 && !isKnownComplete) return 'missing';
+  if (!cluster.apiVersions && [...topics.values()].some(({ partitionCount }) => partitionCount === undefined))
+    return 'missing';
+  const topicOf = (partition: string) => partition.slice(0, partition.lastIndexOf('-'));
+  const inLogDirs = new Set<string>();
+  for (const dirs of logDirs.values()) {
+    for (const { sizes } of dirs) for (const partition of sizes.keys()) inLogDirs.add(topicOf(partition));
+  }
+  const otherLists = [inLogDirs, new Set(topicConfigs.keys()), new Set([...offsets.latest.keys()].map(topicOf))];
+  const mentioned = [...otherLists.flatMap((names) => [...names]), ...[...reassignments.keys()].map(topicOf)];
+  if (mentioned.some((name) => !topics.has(name))) return 'missing';
+  if (isKnownComplete || cluster.apiVersions) return 'read';
+  // A user who describes one topic often saves its settings or offsets too, so these confirm only a list with the
+  // offsets topic. kafka-log-dirs is rarely limited to a topic.
+  const hasOwnTopics = topics.has(offsetsTopic) && topics.size > 1;
+  return readOrAssumed(inLogDirs.size > 0 || (hasOwnTopics && otherLists.some((names) => names.size === topics.size)));
+}
+
+function controllerStates(
+  cluster: SavedCluster,
+  { profile, brokerIds, voters, choice }: CopiedNodes,
+  runningIds: readonly number[],
+): Pick<Knowledge['facts'], 'controllerRoles' | 'quorum'> {
+  const both = (state: FactState) => ({ controllerRoles: state, quorum: state });
+  const combinedIds = brokersWithRole(cluster, 'controller');
+  const withRoles = brokersWithRole(cluster, 'broker');
+  const savedVoters = cluster.controllerPlan.voters;
+  const showsKraft = withRoles.length > 0 || savedVoters !== undefined;
+  const showsZooKeeper =
+    !showsKraft &&
+    ([...cluster.brokers.values()].some(({ staticConfigs }) => staticConfigs?.has('zookeeper.connect')) ||
+      (cluster.apiVersions !== undefined && cluster.controllerPlan.activeId !== undefined));
+  if (!controllerOf(profile).quorum.brokersUseKraft)
+    return both(readOrAssumed(showsZooKeeper || (choice.hasProfile && !showsKraft)));
+  if (showsZooKeeper) return both('assumed');
+  const areAllCombined = runningIds.every((id) => combinedIds.includes(id) || savedVoters?.includes(id));
+  const isNoneCombined = combinedIds.length === 0 && !savedVoters?.some((id) => brokerIds.includes(id));
+  // A voter can lag although its broker answers, so only the output of kafka-metadata-quorum shows a healthy quorum.
+  const showsLag = cluster.hasVoterStates || cluster.areVotersCaughtUp;
+  if (choice.controllers === 'combined') {
+    const hasOtherVoters = knownVoters(cluster)?.some((id) => !brokerIds.includes(id)) === true;
+    const areRolesKnown = !showsKraft || (areAllCombined && !hasOtherVoters);
+    return { controllerRoles: readOrAssumed(areRolesKnown), quorum: readOrAssumed(areRolesKnown && showsLag) };
+  }
+  if (choice.controllers === 'separate') return { controllerRoles: readOrAssumed(isNoneCombined), quorum: 'assumed' };
+  const hasAllVoters = knownVoters(cluster) !== undefined;
+  return {
+    controllerRoles: readOrAssumed(hasAllVoters || isTrueForAll(runningIds, (id) => withRoles.includes(id))),
+    // --status does not show a voter that has just died. But such a voter is missed among the brokers.
+    quorum: readOrAssumed(
+      hasAllVoters && (cluster.hasVoterStates || (showsLag && voters!.every((id) => brokerIds.includes(id)))),
+    ),
+  };
+}
+
+function replicaStates(
+  { topics, reassignments }: SavedCluster,
+  runningIds: readonly number[],
+): Pick<Knowledge, 'laggingBrokers' | 'movingPartitions'> {
+  const outOfSyncIds = new Set<number>();
+  const moving = new Set(reassignments.keys());
+  for (const [name, { partitions }] of topics) {
+    for (const [number, { leader, replicas, isr, addingReplicas, removingReplicas }] of partitions) {
+      const key = `${name}-${number}`;
+      if (addingReplicas.length + removingReplicas.length > 0) moving.add(key);
+      if (leader === noLeader) continue;
+      const adding = reassignments.get(key)?.addingReplicas ?? addingReplicas;
+      for (const id of replicas) if (!isr.includes(id) && !adding.includes(id)) outOfSyncIds.add(id);
+    }
+  }
+  return { laggingBrokers: runningIds.filter((id) => outOfSyncIds.has(id)), movingPartitions: moving.size };
+}

@@ -1,0 +1,157 @@
+import type { Message } from '../../../base/text/phrase';
+import type { ControllerPlan } from '../../../sim/model/clusterPlan';
+import { isNodeId } from '../../../sim/model/nodeIds';
+import { type EntryParser, idList, joinWrappedRow, type Output, patternParser, wordsOf } from './entryParser';
+import type { SavedCluster } from './savedCluster';
+
+/** A voter that has not fetched for this time (ms) is dead. A running voter fetches twice a second. */
+const voterTimeoutMs = 10_000;
+
+/** A node that has not fetched for this time (ms) has missed a fetch. */
+const maxFetchPauseMs = 1000;
+/** A node lags if its log has been incomplete this long (ms): the default of controller.quorum.fetch.timeout.ms. */
+const maxLagMs = 2000;
+/** A node also lags if it lacks more than this number of records. */
+const maxLagRecords = 1000;
+
+/** A voter or an observer of the KRaft quorum, as the quorum's leader sees it. */
+export interface QuorumReplica {
+  readonly id: number;
+  /** The number of records that it lacks. */
+  readonly lag: number;
+  /** When it last fetched, in ms on any clock. Undefined if it has never fetched from this leader. */
+  readonly lastFetchMs: number | undefined;
+  /** When it last had the whole log, on the same clock. Undefined if it never had it under this leader. */
+  readonly lastCaughtUpMs: number | undefined;
+}
+
+/** Stores the voters of the quorum, its leader, which voters are dead, and which nodes lag. */
+export function setVoters(
+  cluster: SavedCluster,
+  voters: readonly QuorumReplica[],
+  observers: readonly QuorumReplica[],
+  leaderId: number,
+): void {
+  const ids = voters.map(({ id }) => id).sort((one, other) => one - other);
+  cluster.controllerPlan = { ...cluster.controllerPlan, voters: ids, activeId: leaderId };
+  const latestMs = voters.reduce((latest, { lastFetchMs = latest }) => Math.max(latest, lastFetchMs), -Infinity);
+  const isOlder = (timeMs: number | undefined, limitMs: number) => timeMs === undefined || latestMs - timeMs > limitMs;
+  const lags = ({ lag, lastFetchMs, lastCaughtUpMs }: QuorumReplica) =>
+    lag > maxLagRecords || isOlder(lastFetchMs, maxFetchPauseMs) || isOlder(lastCaughtUpMs, maxLagMs);
+  cluster.deadVoters.clear();
+  cluster.quorumLag.clear();
+  for (const observer of observers) cluster.quorumLag.add(observer.id);
+  // A broker with a new disk has two rows for some minutes. The row of its old disk does not count.
+  for (const observer of observers) if (!lags(observer)) cluster.quorumLag.delete(observer.id);
+  for (const voter of voters.filter(({ id }) => id !== leaderId)) {
+    if (isOlder(voter.lastFetchMs, voterTimeoutMs)) cluster.deadVoters.add(voter.id);
+    if (lags(voter)) cluster.quorumLag.add(voter.id);
+  }
+  cluster.hasVoterStates = true;
+}
+
+/** Parsers for the lines of `kafka-metadata-quorum describe`, with --status or --replication. */
+export function quorumParsers(output: Output): readonly EntryParser[] {
+  return [...statusParsers(output), ...replicationParsers(output)];
+}
+
+function statusParsers({ cluster, afterAllTexts }: Output): readonly EntryParser[] {
+  const set = (fields: ControllerPlan) => {
+    cluster.controllerPlan = { ...cluster.controllerPlan, ...fields };
+  };
+  const voters: EntryParser = {
+    isFirstLine: (line) => /^\s*CurrentVoters:/.test(line),
+    read(lines) {
+      const list = /^\s*CurrentVoters:\s*\[(\d[\d, ]*|\{.*\})\]\s*$/.exec(lines.join(''))?.[1] ?? '';
+      // Newer releases print an object for each voter.
+      const ids = idList(list.startsWith('{') ? list.match(/(?<="id": ?)\d+/g)?.join() : list);
+      if (!ids?.length) return undefined;
+      const sorted = [...new Set(ids)].sort((one, other) => one - other);
+      return () => {
+        set({ voters: cluster.controllerPlan.voters ?? sorted });
+        afterAllTexts.push(() => {
+          // The table of --replication lacks a voter if it is cut off.
+          if (sorted.every((id) => cluster.controllerPlan.voters?.includes(id))) return;
+          set({ voters: sorted });
+          cluster.hasVoterStates = false;
+        });
+      };
+    },
+  };
+  const unusedName = /^\s*(?:HighWatermark|CurrentObservers):/;
+  let lagRecords = 0;
+  return [
+    voters,
+    patternParser(/^\s*ClusterId:/, /^ClusterId:\s*(?:([\w-]{22})|\S{1,21})$/, ([clusterId]) => set({ clusterId })),
+    patternParser(/^\s*LeaderId:/, /^LeaderId:\s*(\d{1,10})$/, ([id]) => set({ activeId: Number(id) })),
+    patternParser(/^\s*LeaderEpoch:/, /^LeaderEpoch:\s*(\d{1,9})$/, ([epoch]) => set({ epoch: Number(epoch) })),
+    patternParser(/^\s*MaxFollowerLag:/, /^MaxFollowerLag:\s*(-?\d+)$/, ([count]) => {
+      lagRecords = Number(count);
+    }),
+    // The time is -1 if the slowest voter has never caught up.
+    patternParser(/^\s*MaxFollowerLagTimeMs:/, /^MaxFollowerLagTimeMs:\s*(-?\d+)$/, ([ms]) => {
+      cluster.areVotersCaughtUp = lagRecords <= maxLagRecords && Number(ms) >= 0 && Number(ms) <= maxLagMs;
+    }),
+    patternParser(unusedName, /^\w+:\s*(?:-?\d+|\[.*\])$/, () => undefined),
+  ];
+}
+
+const columnName = /^(?:NodeId|DirectoryId|ReplicaUuid|LogEndOffset|Lag|Last(?:Fetch|CaughtUp)Timestamp|Status)$/;
+
+function replicationParsers({ cluster, command, atEnd }: Output): readonly EntryParser[] {
+  let table: {
+    columns: readonly string[];
+    location: Message;
+    voters: Map<number, QuorumReplica>;
+    observers: QuorumReplica[];
+    leaderId?: number;
+  };
+  const heading: EntryParser = {
+    isFirstLine: (line) => /^\s*NodeId\s+[DLR]/.test(line),
+    read(lines) {
+      const isWhole = (names: readonly string[]) =>
+        names.every((name) => columnName.test(name)) &&
+        names.includes('LastFetchTimestamp') &&
+        names.includes('Status');
+      const columns = joinWrappedRow(lines, isWhole);
+      if (!columns) return undefined;
+      return (location) => {
+        const own: typeof table = { columns, location, voters: new Map(), observers: [] };
+        table = own;
+        atEnd.push(() => {
+          // After a filter, voters may be missing.
+          if (own.leaderId === undefined || command.filter !== undefined) cluster.unreadLines.push(location);
+          else setVoters(cluster, [...own.voters.values()], own.observers, own.leaderId);
+        });
+      };
+    },
+  };
+  const row: EntryParser = {
+    isFirstLine: (line) => table !== undefined && /^\s*\d{1,10}\s+[\w-]+\s+-?\d+\s+-?\d/.test(line),
+    read(lines) {
+      const isWhole = (cells: readonly string[]) =>
+        cells.length === table.columns.length && /^(?:Leader|Follower|Observer)$/.test(cells.at(-1)!);
+      // --human-readable prints "5 ms ago".
+      const cells = joinWrappedRow(lines, isWhole, (line) => wordsOf(line.replaceAll(' ms ago', 'ago')));
+      if (!cells || !isNodeId(cells[0]!)) return undefined;
+      const cell = (column: string) => cells[table.columns.indexOf(column)];
+      const fetched = cell('LastFetchTimestamp')!;
+      const [caughtUp, lag] = [cell('LastCaughtUpTimestamp') ?? fetched, cell('Lag') ?? '0'];
+      if (![fetched, caughtUp].every((time) => /^-?\d+(?:ago)?$/.test(time)) || !/^-?\d+$/.test(lag)) return undefined;
+      const [id, status] = [Number(cells[0]), cells.at(-1)];
+      const replica = { id, lag: Number(lag), lastFetchMs: timeOf(fetched), lastCaughtUpMs: timeOf(caughtUp) };
+      return () => {
+        if (status === 'Leader') table.leaderId = id;
+        if (status === 'Observer') table.observers.push(replica);
+        else table.voters.set(id, replica);
+      };
+    },
+  };
+  return [heading, row];
+}
+
+/** The time (ms) in a cell such as "1700000090000" or "5ago". Undefined for "-1", which means never. */
+function timeOf(cell: string): number | undefined {
+  if (cell === '-1') return undefined;
+  return Number.parseInt(cell, 10) * (cell.endsWith('ago') ? -1 : 1);
+}

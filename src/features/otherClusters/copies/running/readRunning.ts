@@ -1,0 +1,88 @@
+import { compareTexts } from '../../../../base/compareTexts';
+import type { Address } from '../../../../base/protocol/network';
+import type { TopicPartition } from '../../../../base/protocol/topicPartition';
+import type { Message } from '../../../../base/text/phrase';
+import { CliRefusal } from '../../../common/command/context';
+import { BrokerConnection, ConnectionError } from '../../../common/wire/brokerConnection';
+import { type ClusterPart, emptySavedCluster, recordGap, type SavedCluster } from '../savedCluster';
+import { readBroker } from './readBroker';
+import {
+  readElr,
+  readFencedBrokers,
+  readMetadata,
+  readQuorum,
+  readReassignments,
+  readTopicConfigs,
+} from './readCluster';
+import type { ReadOnlyConnection } from './readingConnection';
+import { connectionOptions } from './security';
+
+/** The number of brokers that are asked at the same time. Each one gets one request at a time. */
+const parallelReads = 16;
+
+type Read<T> = (connection: ReadOnlyConnection, cluster: SavedCluster) => Promise<T>;
+
+/**
+ * Reads a running cluster, so that `kafka-lab init --like` can copy it. The result's `gaps` list the parts that could
+ * not be read.
+ * @param configFile the path of a client.properties file
+ * @throws CliRefusal if no address answers with a list of running brokers
+ */
+export async function readRunningCluster(
+  bootstrap: readonly Address[],
+  configFile: string | undefined,
+): Promise<SavedCluster> {
+  const options = configFile === undefined ? {} : await connectionOptions(configFile);
+  const cluster = emptySavedCluster();
+  const readFrom = <T>(address: Address, read: Read<T>): Promise<T | ConnectionError> =>
+    new BrokerConnection(address, options)
+      .whileConnected((connection) => read(connection, cluster))
+      .catch((error) => (error instanceof ConnectionError ? error : Promise.reject(error)));
+  // If the connection fails, the copy continues without this part. The gap is reported to the user later.
+  const readPart = async (part: ClusterPart, address: Address, read: Read<void>, brokerId?: string) => {
+    const failure = await readFrom(address, read);
+    if (failure) recordGap(cluster, part, failure.phrase, brokerId);
+  };
+  const failures: Message[] = [];
+  for (const address of bootstrap) {
+    const metadata = await readFrom(address, readMetadata);
+    if (metadata instanceof ConnectionError || metadata.brokers.length === 0) {
+      const reason: Message = metadata instanceof ConnectionError ? metadata.phrase : ['it lists no running broker'];
+      failures.push(['{0}:{1} cannot be copied: {2}', address.host, address.port, reason]);
+      continue;
+    }
+    await readPart('fenced brokers', address, readFencedBrokers);
+    await readPart('the ELR of partitions', address, readElr);
+    // With ZooKeeper, only the controller (`activeId`) lists reassignments. With KRaft, any broker lists them.
+    const controller = metadata.brokers.find(({ nodeId }) => nodeId === cluster.controllerPlan.activeId) ?? address;
+    await readPart('running reassignments', controller, readReassignments);
+    await readPart('the controller quorum', address, readQuorum);
+    const byLeader = partitionsByLeader(cluster);
+    const brokerQueue = metadata.brokers.values();
+    const readBrokers = async () => {
+      for (const { nodeId, ...brokerAddress } of brokerQueue) {
+        const read: Read<void> = (connection) => readBroker(connection, cluster, nodeId, byLeader.get(nodeId) ?? []);
+        await readPart('settings, logs and groups of brokers', brokerAddress, read, String(nodeId));
+      }
+    };
+    await Promise.all(Array.from({ length: parallelReads }, readBrokers));
+    await readPart('settings of topics', address, readTopicConfigs);
+    const lacksGroups = [...cluster.gaps.values()].some(({ part }) => part.includes('groups'));
+    if (!lacksGroups) cluster.completeLists.add('groups');
+    // The order of the answers must not change the copy.
+    const { topics, groups, defaultConfigs } = cluster;
+    return { ...cluster, topics: sorted(topics), groups: sorted(groups), defaultConfigs: sorted(defaultConfigs) };
+  }
+  throw new CliRefusal(failures.reduce((one, other) => ['{0}. {1}', one, other]));
+}
+
+function sorted<T>(map: ReadonlyMap<string, T>): Map<string, T> {
+  return new Map([...map].sort(([one], [other]) => compareTexts(one, other)));
+}
+
+function partitionsByLeader({ brokers, topics }: SavedCluster): ReadonlyMap<number, readonly TopicPartition[]> {
+  const byLeader = new Map([...brokers.keys()].map((id) => [id, [] as TopicPartition[]]));
+  for (const [topic, { partitions }] of topics)
+    for (const [partition, { leader }] of partitions) byLeader.get(leader)?.push({ topic, partition });
+  return byLeader;
+}

@@ -1,0 +1,253 @@
+import { acksText } from '../../../base/text/acksText';
+import { printEnvelope } from '../../../base/text/envelope';
+import { countPhrase, english, joinPhrases, type Phrase, type Translator } from '../../../base/text/phrase';
+import type { Topic } from '../../../sim/model/cluster';
+import {
+  DamagedRecords,
+  hasVanished,
+  type LossEvent,
+  missedLeader,
+  type RecordWithFate,
+  type RefusedWrite,
+} from '../../../sim/model/ledger';
+import type { RetryEffect } from '../../../sim/model/records';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { isInternalTopic } from '../../../sim/model/topicNames';
+import { dropPhrase, lossPhrase, neededEvents } from '../../../sim/story/lossText';
+import { type Canvas, terminalCanvas } from '../../common/command/canvas';
+import { type CliContext, CliRefusal } from '../../common/command/context';
+import { showsHints } from '../../common/command/hint';
+import { keepsOldText } from '../../common/command/oldText';
+import { type FormatOption, printWrapped } from '../../common/command/output';
+import { recordText } from '../../common/command/recordText';
+import { requireTopic, type TopicPattern } from '../../common/command/topicPattern';
+import { staleLeaders, staleLeaderTexts } from '../status/staleLeaders';
+import { type LedgerEntry, ledgerLines, type TranslatedLoss } from './ledgerLines';
+import { whyKillLostNothing } from './luckyKill';
+
+/** The counts of one topic. `--format json` prints these fields. */
+interface TopicSummary {
+  readonly topic: string;
+  records: number;
+  acknowledged: number;
+  lost: number;
+  refused: number;
+  /** The elections, lost disks and moves that removed records, each one once. */
+  lostBy: readonly TranslatedLoss[];
+  /** The records that were sent with acks=0 and are not in the topic. This field and the next ones are never 0. */
+  missingWithAcks0?: { readonly records: number; readonly reasons: readonly MissingReason[] };
+  /** The records in the log that a retry has doubled or reordered. */
+  doubled?: number;
+  reordered?: number;
+}
+
+interface MissingReason {
+  readonly records: number;
+  readonly what: string;
+}
+
+export interface LedgerOptions extends FormatOption {
+  readonly summary?: boolean;
+  readonly problems?: boolean;
+}
+
+/** `kafka-lab ledger` */
+export async function printLedger(
+  context: CliContext,
+  pattern: TopicPattern | undefined,
+  options: LedgerOptions,
+): Promise<void> {
+  const canvas = await terminalCanvas(context);
+  const translate = options.format === 'json' ? english : canvas.translate;
+  context.open().read((view) => {
+    const summaries: TopicSummary[] = [];
+    const topics = topicsOf(view, pattern);
+    // A stale leader does not know that it was replaced. That can happen only while a link is cut.
+    const stale = staleLeaders(view, view.cuts().length > 0 ? topics.flatMap((each) => view.partitions(each)) : []);
+    const isComplete = options.format === 'json' || !keepsOldText(canvas);
+    const entries = selectedEntries(ledgerEntries(view, topics, summaries, translate, isComplete), options);
+    const deletedTopics = (pattern ? [] : view.ledger.lossesOfDeletedTopics()).map((each) => ({
+      ...each,
+      lostBy: each.lostBy.map((loss) => translateLoss(loss, translate)),
+    }));
+    if (options.format === 'json')
+      return printEnvelope(context.print, 'ledger', {
+        ...(!options.summary && { records: entries }),
+        topics: completedSummaries(entries, summaries),
+        ...(deletedTopics.length > 0 && { deletedTopics }),
+        ...(stale.length > 0 && { staleLeaders: stale }),
+      });
+    if (!options.summary) for (const entry of entries) for (const line of ledgerLines(entry, canvas)) context.out(line);
+    for (const summary of completedSummaries(entries, summaries))
+      for (const text of summaryTexts(summary, canvas)) printWrapped(context, text);
+    for (const { topic, lost, lostBy } of deletedTopics) {
+      const causes = joinPhrases(lossTexts(lostBy, canvas)) ?? '';
+      printWrapped(context, canvas.paint.bad(translate(['{0} (deleted topic): {1} lost: {2}', topic, lost, causes])));
+    }
+    for (const text of staleLeaderTexts(stale)) printWrapped(context, canvas.paint.bad(translate(text)));
+    if (summaries.length + deletedTopics.length === 0) context.out(translate(['There are no topics yet.']));
+    if (keepsOldText(canvas) || !showsHints(context.streams) || summaries.some(({ lost }) => lost > 0)) return;
+    const hint = topics.map((topic) => whyKillLostNothing(view, topic)).find(Boolean);
+    if (hint) printWrapped(context, canvas.paint.faint(translate(hint)));
+  });
+}
+
+function* selectedEntries(entries: Iterable<LedgerEntry>, { problems }: LedgerOptions): Iterable<LedgerEntry> {
+  for (const entry of entries)
+    if (!problems || ['lost', 'never acknowledged', 'refused', 'missing'].includes(entry.fate)) yield entry;
+}
+
+/** `ledgerEntries` fills `summaries` while it yields entries. So this reads the remaining entries first. */
+function* completedSummaries(
+  entries: Iterable<LedgerEntry>,
+  summaries: readonly TopicSummary[],
+): Iterable<TopicSummary> {
+  for (const _ of entries);
+  yield* summaries;
+}
+
+function topicsOf(view: StoredCluster, pattern: TopicPattern | undefined): readonly Topic[] {
+  const topics = view.topics();
+  if (!pattern) return topics.filter((topic) => !isInternalTopic(topic.name));
+  requireTopic(view, pattern);
+  return topics.filter(({ name }) => pattern.matches(name));
+}
+
+/** Yields the records of topics one by one. After a topic's last record, it adds the topic to `summaries`. */
+function* ledgerEntries(
+  view: StoredCluster,
+  topics: readonly Topic[],
+  summaries: TopicSummary[],
+  translate: Translator,
+  isComplete: boolean,
+): Iterable<LedgerEntry> {
+  for (const topic of topics) {
+    const summary: TopicSummary = { topic: topic.name, records: 0, acknowledged: 0, lost: 0, refused: 0, lostBy: [] };
+    /** Losses by text and time. An election can affect many partitions, but is listed once. */
+    const lostBy = new Map<string, TranslatedLoss>();
+    const missing = new Map<string, number>();
+    const countMissing = (what: string) => missing.set(what, (missing.get(what) ?? 0) + 1);
+    const retryEffects = isComplete ? view.ledger.retryEffects(topic) : undefined;
+    for (const entry of requireIntact(view.ledger.fates(topic))) {
+      summary.records++;
+      if (entry.batch.isAcknowledged) summary.acknowledged++;
+      if (entry.fate === 'lost') summary.lost++;
+      const loss = entry.lostBy && translateLoss(entry.lostBy, translate);
+      if (loss && !lostBy.has(loss.what + loss.timeMs)) lostBy.set(loss.what + loss.timeMs, loss);
+      if (hasVanished(entry))
+        countMissing(
+          entry.vanishedBy
+            ? neededEvents(entry.vanishedBy, isComplete)
+                .map((each) => translate(lossPhrase(each)))
+                .join('; ')
+            : translate(['no leader has it']),
+        );
+      const retry = ['committed', 'waiting'].includes(entry.fate) ? retryEffects?.get(entry.batch.record) : undefined;
+      if (retry) summary[retry] = (summary[retry] ?? 0) + 1;
+      yield writtenEntry(entry, retry, translate);
+    }
+    for (const refused of view.ledger.refusedWrites(topic)) {
+      if (!missedLeader(refused.refusal)) summary.refused++;
+      if (refused.refusal.acks === 0) countMissing(translate(dropPhrase(refused.refusal)));
+      yield refusedEntry(topic, refused, translate);
+    }
+    const reasons = [...missing].map(([what, records]) => ({ records, what }));
+    const records = reasons.reduce((sum, each) => sum + each.records, 0);
+    summaries.push({
+      ...summary,
+      lostBy: [...lostBy.values()],
+      ...(records > 0 && { missingWithAcks0: { records, reasons } }),
+    });
+  }
+}
+
+/** @throws CliRefusal if the file is damaged */
+function* requireIntact(records: Iterable<RecordWithFate>): Iterable<RecordWithFate> {
+  try {
+    yield* records;
+  } catch (error) {
+    if (!(error instanceof DamagedRecords)) throw error;
+    throw new CliRefusal([
+      '{0} is damaged at offset {1}: {2}. Find everything that is damaged: kafka-lab verify',
+      error.partition,
+      error.offset,
+      error.message,
+    ]);
+  }
+}
+
+function writtenEntry(
+  { partition, batch, record, heldBy, fate, transaction, lostBy, removedBy }: RecordWithFate,
+  retry: RetryEffect | undefined,
+  translate: Translator,
+): LedgerEntry {
+  const confirmedBy = batch.acks === -1 ? 'isr' : 'leader';
+  return {
+    value: recordText(partition.topic, record).value,
+    partition: `${partition.topic}-${partition.partition}`,
+    offset: record.offset,
+    leaderEpoch: batch.leaderEpoch,
+    acks: acksText(batch.acks),
+    promised: batch.isAcknowledged ? confirmedBy : null,
+    heldBy,
+    fate,
+    transaction,
+    retry,
+    // `lostBy` is an election or a lost disk. `takenBy` is an intended removal: retention, deletion or compaction.
+    lostBy: lostBy && translateLoss(lostBy, translate),
+    takenBy: removedBy && translateLoss(removedBy, translate),
+  };
+}
+
+function refusedEntry(
+  { name }: Topic,
+  { partition, record, refusal }: RefusedWrite,
+  translate: Translator,
+): LedgerEntry {
+  const isUnread = missedLeader(refusal) || refusal.error === 'NETWORK_EXCEPTION';
+  return {
+    value: recordText(name, record).value,
+    partition,
+    offset: null,
+    leaderEpoch: null,
+    acks: acksText(refusal.acks),
+    promised: null,
+    heldBy: [],
+    fate: missedLeader(refusal) ? 'missing' : 'refused',
+    error: isUnread ? translate(dropPhrase(refusal)) : refusal.error,
+  };
+}
+
+function translateLoss({ alsoNeeded, ...loss }: LossEvent, translate: Translator): TranslatedLoss {
+  const others = alsoNeeded?.map((other) => translateLoss(other, translate));
+  return { ...loss, what: translate(loss.what), ...(others && { alsoNeeded: others }) };
+}
+
+function* summaryTexts(summary: TopicSummary, canvas: Canvas): Iterable<string> {
+  const { paint, translate } = canvas;
+  const { refused, missingWithAcks0: missing, doubled, reordered } = summary;
+  let text = verdictText(summary, canvas);
+  if (refused > 0) text = translate(['{0}; {1} refused', text, refused]);
+  if (doubled) text = translate(['{0}; {1} doubled by a retry', text, doubled]);
+  if (reordered) text = translate(['{0}; {1} reordered by a retry', text, reordered]);
+  if (!missing) return yield text;
+  yield paint.bad(translate(['{0}; {1} sent with acks=0 and not in the topic:', text, missing.records]));
+  for (const { records, what } of missing.reasons) yield `  ${translate(countPhrase(records, 'record'))}: ${what}`;
+}
+
+function lossTexts(losses: readonly TranslatedLoss[], canvas: Canvas): readonly string[] {
+  const events = losses.flatMap((loss) => neededEvents(loss, !keepsOldText(canvas)));
+  return [...new Set(events.map((event) => canvas.translate(lossPhrase(event))))];
+}
+
+function verdictText(summary: TopicSummary, canvas: Canvas): string {
+  const { paint, translate } = canvas;
+  const { topic, records, acknowledged, lost, lostBy, missingWithAcks0 } = summary;
+  const written = countPhrase(records, 'record');
+  if (lost > 0) {
+    const counts: Phrase = ['{0}: {1} written, {2} acknowledged, {3} lost', topic, written, acknowledged, lost];
+    return paint.bad(translate(['{0}: {1}', counts, joinPhrases(lossTexts(lostBy, canvas)) ?? '']));
+  }
+  if (missingWithAcks0 && acknowledged === 0) return translate(['{0}: {1} written, 0 acknowledged', topic, written]);
+  return translate(['{0}: {1} written, {2} acknowledged, none of these lost', topic, written, acknowledged]);
+}

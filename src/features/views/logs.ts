@@ -1,0 +1,174 @@
+import { logTime } from '../../base/jvm/dates';
+import { isStrayFile } from '../../base/strayFiles';
+import { printEnvelope } from '../../base/text/envelope';
+import { whyNameIsInvalid } from '../../host/files/fileErrors';
+import { WakeUp } from '../../host/files/wakeUp';
+import { currentHost, fileSystem } from '../../host/host';
+import type { SystemError } from '../../host/interfaces/files';
+import { join } from '../../host/paths';
+import { currentCommand, pathToOpen } from '../../host/process/commandState';
+import type { ClusterNode } from '../../sim/model/cluster';
+import { isController } from '../../sim/model/liveness';
+import type { NodeDescription } from '../../sim/model/storage';
+import type { StoredCluster } from '../../sim/model/storedCluster';
+import type { LogReader, NodeLogLine } from '../../sim/nodeLogs/loggedCluster';
+import { NodeLogs } from '../../sim/nodeLogs/nodeLogs';
+import { type LogFile, logFiles } from '../../sim/nodeLogs/templates';
+import { type LogLevel, logLevels, readLogTexts } from '../../sim/nodeLogs/texts';
+import { chosenNodes } from '../../sim/operations/operation';
+import { type CliContext, CliRefusal } from '../common/command/context';
+import { localized } from '../common/command/language';
+import type { FormatOption } from '../common/command/output';
+import { sleepUntilChange } from '../common/command/sleepUntilChange';
+
+export interface LogOptions extends FormatOption {
+  readonly file?: LogFile;
+  readonly follow?: boolean;
+  readonly last?: number;
+  readonly level?: LogLevel;
+  readonly grep?: string;
+  readonly dir?: string;
+}
+
+/** `--dir` writes only into an empty folder, or one with this file. So it never replaces the logs of a real cluster. */
+const markerFile = '.kafka-lab-logs';
+/** The text for a file is collected up to this length before it is written. */
+const bufferedCharacters = 1 << 18;
+
+const longHistoryRecords = 50_000;
+
+/**
+ * By default V8 lets the heap grow to four times the live data before it collects garbage. The logs of 100,000
+ * partitions would then need 400 MB. Short histories keep the default, because V8 cannot use its cache of compiled code
+ * after a flag has changed.
+ */
+function limitHeapGrowth(view: StoredCluster): void {
+  if (currentCommand().ownsProcess && view.past.lastOffset() > longHistoryRecords)
+    currentHost().processes.limitHeapGrowth(20);
+}
+
+/** Prints a node's log, and follows it if the user asks for that. */
+export async function printLog(context: CliContext, id: number, options: LogOptions): Promise<void> {
+  const { path, packageFolder } = context;
+  const isJson = options.format === 'json';
+  /**
+   * If this list is defined, lines are collected here instead of being printed. With `--last N`, old lines are dropped
+   * whenever the list has more than 2 * N lines.
+   */
+  let pendingLines: (readonly [NodeLogLine, string])[] | undefined;
+  const { last = Number.POSITIVE_INFINITY } = options;
+  const onLine = (line: NodeLogLine, text: string): void => {
+    if (!pendingLines) context.print(text);
+    else if (pendingLines.push([line, text]) > 2 * last) pendingLines.splice(0, pendingLines.length - last);
+  };
+  let logs: NodeLogs | undefined;
+  const read = (view: StoredCluster): void => {
+    if (logs?.canContinueWith(view)) return logs.read(view);
+    if (logs) context.err(localized(context, ["The cluster's history has changed. The log begins again."]));
+    limitHeapGrowth(view);
+    const attempt = view.node(id) ? undefined : failedAttempt(view, id);
+    const nodes = attempt ? [attempt] : chosenNodes(view, [id]);
+    // By default, print server.log, the first of `logFiles`. A KRaft controller adds controller.log, the second.
+    const files = options.file ? [options.file] : logFiles.slice(0, isController(nodes[0]!) ? 2 : 1);
+    pendingLines = isJson || options.last !== undefined ? [] : undefined;
+    logs = new NodeLogs(view, readLogTexts(packageFolder), readerOf(nodes, files, options, onLine));
+    logs.read(view);
+    const lines = pendingLines?.slice(Math.max(0, pendingLines.length - last)) ?? [];
+    pendingLines = undefined;
+    if (isJson)
+      printEnvelope(
+        context.print,
+        'log',
+        lines.map(([line]) => line),
+      );
+    else for (const [, text] of lines) context.print(text);
+  };
+  if (!options.follow) return context.open().read(read);
+  const wakeUp = new WakeUp();
+  try {
+    // The file is open only while it is read, so that other commands can replace it.
+    do context.withCluster(path, (session) => session.read(read));
+    while (await sleepUntilChange(context, wakeUp, path));
+  } finally {
+    wakeUp.stop();
+  }
+}
+
+/** A process with this id that kafka-server-start could not start. It has a log, although it never became a node. */
+function failedAttempt(view: StoredCluster, id: number): NodeDescription | undefined {
+  for (const { action } of view.past.failedActions(1)) {
+    if (action.kind === 'start' && action.nodeId === id && action.attempt) return action.attempt;
+  }
+  return undefined;
+}
+
+/** Writes the files of one node, or of all nodes, into a folder. */
+export function writeLogs(context: CliContext, id: number | undefined, folder: string, options: LogOptions): void {
+  const files = options.file ? [options.file] : logFiles;
+  const target = pathToOpen(folder);
+  const buffers = new Map<string, string>();
+  const onLine = ({ node, file }: NodeLogLine, text: string): void => {
+    const name = `${node}/${file}`;
+    const buffer = `${buffers.get(name) ?? ''}${text}\n`;
+    const isFull = buffer.length > bufferedCharacters;
+    if (isFull) withWriteErrors(folder, () => fileSystem().write(join(target, name), buffer, { ifExists: 'append' }));
+    buffers.set(name, isFull ? '' : buffer);
+  };
+  context.open().read((view) => {
+    limitHeapGrowth(view);
+    const nodes = chosenNodes(view, id === undefined ? [] : [id]);
+    withWriteErrors(folder, () => createFiles(folder, nodes, files));
+    new NodeLogs(view, readLogTexts(context.packageFolder), readerOf(nodes, files, options, onLine)).read(view);
+    for (const [name, buffer] of buffers)
+      withWriteErrors(folder, () => fileSystem().write(join(target, name), buffer, { ifExists: 'append' }));
+    for (const node of nodes) context.out(`${join(folder, String(node.id))}: ${files.join(', ')}`);
+  });
+}
+
+function createFiles(folder: string, nodes: readonly ClusterNode[], files: readonly LogFile[]): void {
+  const target = pathToOpen(folder);
+  fileSystem().makeFolder(target, { recursive: true });
+  if (!fileSystem().exists(join(target, markerFile))) {
+    if (!fileSystem().list(target).every(isStrayFile))
+      throw new CliRefusal(['{0} contains other files. Name a new or empty folder', folder]);
+    fileSystem().write(join(target, markerFile), '');
+  }
+  for (const { id } of nodes) {
+    fileSystem().makeFolder(join(target, String(id)), { recursive: true });
+    for (const path of files.map((file) => join(target, String(id), file))) {
+      fileSystem().removeIfExists(path);
+      fileSystem().write(path, '');
+    }
+  }
+}
+
+function withWriteErrors(folder: string, write: () => void): void {
+  try {
+    write();
+  } catch (error) {
+    const { code } = error as SystemError;
+    throw code === undefined
+      ? error
+      : new CliRefusal(["{0} can't be written: {1}", folder, whyNameIsInvalid(error) ?? code]);
+  }
+}
+
+/** Selects lines by the options, and formats them with log4j's pattern "[%d] %p %m (%c)%n". */
+export function readerOf(
+  nodes: readonly Pick<ClusterNode, 'id'>[],
+  files: readonly LogFile[],
+  { level: minLevel = 'INFO', grep }: Pick<LogOptions, 'level' | 'grep'>,
+  take: (line: NodeLogLine, text: string) => void,
+): LogReader {
+  let time = { ms: Number.NaN, text: '' };
+  return {
+    includesNode: (id) => nodes.some((node) => node.id === id),
+    includesLine: ({ file, level }) => files.includes(file) && logLevels.indexOf(level) >= logLevels.indexOf(minLevel),
+    onLine(line) {
+      const { timeMs, level, message, logger, exception } = line;
+      if (time.ms !== timeMs) time = { ms: timeMs, text: logTime(timeMs) };
+      const text = `${time.text} ${level} ${message} (${logger})${exception && `\n${exception}`}`;
+      if (grep === undefined || text.includes(grep)) take(line, text);
+    },
+  };
+}

@@ -1,0 +1,53 @@
+import type { Translator } from '../../../base/text/phrase';
+import { absolutePath } from '../../../host/process/commandState';
+import { LogTail } from '../../../sim/nodeLogs/logTail';
+import { terminalCanvas } from '../../common/command/canvas';
+import type { CliContext } from '../../common/command/context';
+import { userLanguage } from '../../common/command/language';
+import { writeOutput } from '../../common/command/outputFile';
+import { requireTopic, type TopicPattern } from '../../common/command/topicPattern';
+
+export interface TimelineOptions {
+  readonly topic?: TopicPattern;
+  readonly svg?: string;
+  readonly html?: string;
+}
+
+/** `kafka-lab timeline` */
+export async function printTimeline(context: CliContext, { topic, svg, html }: TimelineOptions): Promise<void> {
+  const [{ Film }, { timelineOf, timelineLines }] = await Promise.all([import('./film'), import('./timeline')]);
+  const canvas = await terminalCanvas(context);
+  // A film has the cluster's state after each command or timer. Only the web page shows the nodes' log lines.
+  const film = new Film(
+    topic?.matches,
+    canvas.translate,
+    html === undefined ? undefined : new LogTail(context.packageFolder),
+  );
+  const wholeFilm = context.open().read((view) => {
+    if (topic) requireTopic(view, topic);
+    return film.framesSinceLastCall(view);
+  });
+  film.close();
+  const timeline = timelineOf(wholeFilm);
+  if (svg !== undefined) {
+    const { timelineSvg, svgMarker } = await import('./svg');
+    write(canvas.translate, context, svg, timelineSvg(timeline, canvas.translate), svgMarker);
+  }
+  if (html !== undefined) {
+    const { filmPage } = await import('./pageText');
+    const page = filmPage(context.packageFolder, [wholeFilm], userLanguage(context));
+    write(canvas.translate, context, html, page, /* marker */ /<title>.*?<\/title>/.exec(page)![0]);
+  }
+  if (svg === undefined && html === undefined) for (const line of timelineLines(timeline, canvas)) context.out(line);
+}
+
+/**
+ * Writes a file and prints its path.
+ * @param marker text that identifies the files of this command. An existing file is replaced only if it has this text
+ * or is empty
+ * @throws CliRefusal if the file can't be written, or may not be replaced
+ */
+function write(translate: Translator, context: CliContext, path: string, text: string, marker: string): void {
+  writeOutput(path, text, marker);
+  context.out(translate(['Wrote {0}', absolutePath(path)]));
+}

@@ -1,0 +1,77 @@
+import type { Phrase } from '../../../base/text/phrase';
+import { tableLines } from '../../../base/text/table';
+import { timeText } from '../../../base/text/timeText';
+import type { Canvas } from '../../common/command/canvas';
+import type { FilmPart, Frame } from './film';
+import type { ScenePartition } from './scene';
+
+/** A partition's leader and ISR between two moments. `offline` means that it has no working leader. */
+export interface Period extends Pick<ScenePartition, 'leader' | 'isr' | 'replicas' | 'offline'> {
+  /** Indices into `Timeline.moments`. `from` is inclusive, and `to` is exclusive. */
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Leaders and ISRs over time. It has only the moments at which a leader, an ISR or a broker's process changed. */
+export interface Timeline {
+  readonly moments: readonly Pick<Frame, 'timeMs' | 'why' | 'scene'>[];
+  /** By partition, such as "orders-0". */
+  readonly partitions: ReadonlyMap<string, readonly Period[]>;
+}
+
+/**
+ * Makes the timeline of a complete history. A frame is the cluster's state after one command or timer. Its field `why`
+ * describes that cause, for example "by kafka-lab broker kill 1".
+ */
+export function timelineOf({ frames, partitions }: FilmPart): Timeline {
+  const moments: Frame[] = [];
+  const byPartition = new Map<string, Period[]>();
+  let lastState = '';
+  for (const frame of frames) {
+    const framePartitions = frame.partitions.map((index) => partitions[index]!);
+    if (framePartitions.length === 0) continue;
+    const states = framePartitions.map(({ topic, partition, leader, isr, offline }) => [
+      topic,
+      partition,
+      leader,
+      isr,
+      offline,
+    ]);
+    const state = JSON.stringify([states, frame.scene.brokers.map(({ process }) => process)]);
+    if (state === lastState) continue;
+    lastState = state;
+    const at = moments.push(frame) - 1;
+    for (const { topic, partition, leader, isr, replicas, offline } of framePartitions) {
+      const name = `${topic}-${partition}`;
+      const periods = byPartition.get(name) ?? [];
+      byPartition.set(name, periods);
+      const last = periods.at(-1);
+      const isSame =
+        last?.to === at && last.leader === leader && last.offline === offline && `${last.isr}` === `${isr}`;
+      if (isSame) periods[periods.length - 1] = { ...last, replicas, to: at + 1 };
+      else periods.push({ leader, isr, replicas, offline, from: at, to: at + 1 });
+    }
+  }
+  return { moments, partitions: byPartition };
+}
+
+const head: readonly Phrase[] = [['Partition'], ['From'], ['Leader'], ['ISR'], ['Why']];
+
+/** The timeline as a table for a terminal, with a row and a reason for each change of a partition. */
+export function timelineLines(
+  { moments, partitions }: Timeline,
+  { paint, translate, columns }: Canvas,
+): Iterable<string> {
+  const rows = function* () {
+    for (const [name, periods] of partitions)
+      for (const [index, { from, leader, isr, offline }] of periods.entries())
+        yield [
+          index === 0 ? name : '',
+          timeText(moments[from]!.timeMs),
+          offline ? paint.bad(translate(leader === null ? ['none'] : ['{0}, gone', leader])) : String(leader),
+          isr.join(),
+          moments[from]!.why,
+        ];
+  };
+  return tableLines(paint, head.map(translate), rows, columns);
+}

@@ -1,0 +1,67 @@
+import { nextExpiryMs } from '../../../sim/cluster/nodes';
+import type { ClusterNode } from '../../../sim/model/cluster';
+import { isOpenToClients } from '../../../sim/model/linkedNodes';
+import { isConsideredAlive, isSameIncarnation } from '../../../sim/model/liveness';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import type { ClusterView } from '../../../sim/model/turn';
+import { isSilent, zooKeeperFailureOf } from '../../../sim/story/zooKeeperFailure';
+import type { PartitionRoles } from './roles';
+
+/** The state of a broker's process, and the controller's view of it. The partition counts include internal topics. */
+export interface BrokerOverview extends PartitionRoles {
+  readonly id: number;
+  readonly address: string;
+  readonly rack: string | null;
+  readonly process: ClusterNode['process'];
+  /** The process ended itself with an error. `process` is then 'killed', because the cluster sees no difference. */
+  readonly hasExited?: true;
+  /**
+   * The state of the broker's session:
+   * - `alive`: the broker has a session and sends heartbeats, or would if ZooKeeper worked.
+   * - `silent`: it sends no heartbeats, but its session has not expired yet.
+   * - `joining`: its process runs, but it has no session yet.
+   * - `fenced`: it is registered, but has no session.
+   * - `gone`: it is not registered.
+   */
+  readonly state: 'alive' | 'fenced' | 'gone' | 'silent' | 'joining';
+  /** Cluster time (ms) until the session of a silent broker expires. Null if no session is about to expire. */
+  readonly sessionLeftMs: number | null;
+  /** A cut link blocks the heartbeats of a silent broker, but it runs, and clients reach it. */
+  readonly answersClients?: true;
+}
+
+/** @param roles the number of the broker's replicas, and of the partitions that it leads */
+export function brokerOverview(view: ClusterView, node: ClusterNode, roles: PartitionRoles): BrokerOverview {
+  const expiryMs = nextExpiryMs(view, node);
+  return {
+    id: node.id,
+    address: `${node.host}:${node.port}`,
+    rack: node.rack,
+    process: node.process,
+    state: stateOf(view, node),
+    sessionLeftMs: expiryMs === null ? null : Math.max(0, expiryMs - view.nowMs),
+    ...(stateOf(view, node) === 'silent' &&
+      isSameIncarnation(node) &&
+      isOpenToClients(view, node.id) && { answersClients: true }),
+    ...roles,
+  };
+}
+
+/** The nodes whose process ended itself with an error, and has not been started since. */
+export function exitedNodeIds(view: StoredCluster): ReadonlySet<number> {
+  const ids = new Set<number>();
+  if (!view.nodes().some(({ process }) => process === 'killed')) return ids;
+  for (const { record } of view.past.records({ type: 'NodeProcessRecord' })) {
+    if (record.type !== 'NodeProcessRecord') continue;
+    if (record.hasExitedWithError) ids.add(record.id);
+    else ids.delete(record.id);
+  }
+  return ids;
+}
+
+function stateOf(view: ClusterView, node: ClusterNode): BrokerOverview['state'] {
+  if (isConsideredAlive(node)) return isSilent(view, node) ? 'silent' : 'alive';
+  const isCutOff = node.sessionCutSinceMs !== undefined && !zooKeeperFailureOf(view);
+  if (node.process === 'running' && !isCutOff) return 'joining';
+  return node.registered ? 'fenced' : 'gone';
+}

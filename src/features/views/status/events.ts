@@ -1,0 +1,75 @@
+import { wrapWords } from '../../../base/text/columns';
+import type { Paint } from '../../../base/text/paint';
+import { english, type Translator } from '../../../base/text/phrase';
+import { timeText } from '../../../base/text/timeText';
+import type { ClusterEvent, EventGroup } from '../../../sim/model/event';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { causePhrase, causeText } from '../../../sim/story/causeText';
+import type { Canvas } from '../../common/command/canvas';
+
+/** An event. If `count` is greater than 1, it is the first of `count` similar events with the same cause. */
+export interface EventOverview extends ClusterEvent {
+  readonly count: number;
+  /** The cause as text, such as "by kafka-lab broker kill 1". */
+  readonly why: string;
+}
+
+export function eventOverview({ first, count }: EventGroup, translate: Translator = english): EventOverview {
+  const { offset, timeMs, cause, kind, node, subject, what, isr } = first;
+  const why = translate === english ? causeText(cause) : translate(causePhrase(cause));
+  return { offset, timeMs, cause, kind, node, subject, what, isr, count, why };
+}
+
+/**
+ * The latest events, oldest first.
+ * @param untilOffset last offset in the history that is included; undefined for the present
+ */
+export function lastEvents(
+  view: StoredCluster,
+  count: number,
+  translate: Translator = english,
+  untilOffset?: number,
+): readonly EventOverview[] {
+  return view.events
+    .lastGrouped(count, /* topics: all */ undefined, untilOffset, translate)
+    .map((group) => eventOverview(group, translate));
+}
+
+/** Events as lines. Consecutive events with the same cause show their time and cause once, below the last event. */
+export function* eventLines(events: Iterable<EventOverview>, { paint, translate, columns }: Canvas): Iterable<string> {
+  const wrap = (text: string, indent: number) => (columns === undefined ? [text] : wrapWords(text, columns - indent));
+  let last: EventOverview | undefined;
+  const lastCauseLines = function* () {
+    if (last) for (const line of wrap(`${timeText(last.timeMs)} ${last.why}`, 4)) yield paint.faint(`    ${line}`);
+  };
+  for (const event of events) {
+    if (event.cause.id !== last?.cause.id) yield* lastCauseLines();
+    for (const [at, line] of wrap(eventText(event, translate), 2).entries())
+      yield (at === 0 ? '' : '  ') + colourOf(event, paint)(line);
+    last = event;
+  }
+  yield* lastCauseLines();
+}
+
+/** An event on one line, followed by its time and cause. */
+export function eventLine(event: EventOverview, { paint, translate }: Pick<Canvas, 'paint' | 'translate'>): string {
+  const timeAndCause = paint.faint(`${timeText(event.timeMs)} ${event.why}`);
+  return `${colourOf(event, paint)(eventText(event, translate))}  ${timeAndCause}`;
+}
+
+/** The text of an event: its `subject`, such as a partition or a broker, and `what` happened to that subject. */
+function eventText({ count, subject, what }: EventOverview, translate: Translator): string {
+  const text = `${subject}: ${what}`;
+  return count === 1 ? text : translate(['{0} similar events, such as {1}', count, text]);
+}
+
+/** Whether an event is a problem: records may be lost, a write was refused, or a partition has no leader. */
+export function isProblem({ kind }: ClusterEvent): boolean {
+  return ['offline', 'unclean-election', 'loss', 'refusal'].includes(kind);
+}
+
+function colourOf(event: EventOverview, paint: Paint): (text: string) => string {
+  if (isProblem(event)) return paint.bad;
+  if (event.kind === 'election' || event.kind === 'controller') return paint.warning;
+  return (text) => text;
+}

@@ -1,0 +1,67 @@
+import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { tableLines } from '../../../base/text/table';
+import type { Canvas } from '../../common/command/canvas';
+import type { BrokerOverview } from './brokers';
+import type { PartitionOverview } from './partitions';
+
+/** Partitions as a table, with the problems of each. @param brokers all brokers, to mark those that do not answer */
+export function partitionTable(
+  partitions: readonly PartitionOverview[],
+  brokers: readonly BrokerOverview[],
+  canvas: Canvas,
+): Iterable<string> {
+  const { paint, translate, columns, isNarrow } = canvas;
+  const hasElr = partitions.some(({ elr }) => elr.length > 0);
+  const hasRecords = partitions.some(({ logs }) => logs.length > 0);
+  // A silent broker sends no heartbeats, but its session has not expired yet.
+  const silentIds = new Set(
+    brokers.filter(({ state, answersClients }) => state === 'silent' && !answersClients).map(({ id }) => id),
+  );
+  const head: readonly Phrase[] = [
+    ['Partition'],
+    ['Leader'],
+    ['Replicas'],
+    ['ISR'],
+    ...(hasElr ? [['ELR'] as const] : []),
+    ...(hasRecords ? [[isNarrow ? 'End' : 'Log end'] as const, [isNarrow ? 'HW' : 'High watermark'] as const] : []),
+    ['Problem'],
+  ];
+  const rows = function* () {
+    for (const each of partitions) {
+      const log = each.logs.find(({ broker }) => broker === each.leader);
+      const offset = (value: number | undefined) => (each.leader === null ? '-' : String(value ?? 0));
+      yield [
+        `${each.topic}-${each.partition}`,
+        each.leader === null ? paint.bad(translate(['none'])) : String(each.leader),
+        each.replicas.join(),
+        each.isr.join() || '-',
+        ...(hasElr ? [each.elr.join() || '-'] : []),
+        ...(hasRecords ? [offset(log?.endOffset), offset(log?.highWatermark)] : []),
+        problemsText(each, silentIds, canvas),
+      ];
+    }
+  };
+  return tableLines(paint, head.map(translate), rows, columns);
+}
+
+/** Problems of a partition, the worst first. A narrow table shows only the worst one. */
+function problemsText(partition: PartitionOverview, silentIds: ReadonlySet<number>, canvas: Canvas): string {
+  const { paint, translate, isNarrow } = canvas;
+  const { offline, underMinIsr, underReplicated, notPreferred, lostRecords, isr, minIsr, replicas, leader } = partition;
+  const isSilent = !offline && leader !== null && silentIds.has(leader);
+  // A partition is `offline` if it has no leader or its leader is not alive. `underMinIsr` is then true even for a
+  // large ISR, so the ISR's size is checked too.
+  const texts: readonly Phrase[] = [
+    ...(offline ? [leader === null ? (['offline'] as const) : (['offline: {0} is gone', leader] as const)] : []),
+    ...(isSilent ? [['leader {0} does not answer', leader] as const] : []),
+    ...(underMinIsr && isr.length < minIsr ? [['under min ISR: {0} < {1}', isr.length, minIsr] as const] : []),
+    ...(lostRecords > 0 ? [['{0} lost after an acknowledgement', countPhrase(lostRecords, 'record')] as const] : []),
+    ...(underReplicated ? [['{0} of {1} in sync', isr.length, replicas.length] as const] : []),
+    ...(notPreferred && leader !== null ? [['led by {0}, not {1}', leader, replicas[0]!] as const] : []),
+  ];
+  if (texts.length === 0) return '-';
+  const isBad = offline || isSilent || underMinIsr || lostRecords > 0;
+  const mildColour = underReplicated ? paint.warning : paint.faint;
+  const colour = isBad ? paint.bad : mildColour;
+  return colour((isNarrow ? texts.slice(0, 1) : texts).map(translate).join('; '));
+}

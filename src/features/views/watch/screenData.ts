@@ -1,0 +1,64 @@
+import { english, type Translator } from '../../../base/text/phrase';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { isInternalTopic } from '../../../sim/model/topicNames';
+import type { LogTail, TailLine } from '../../../sim/nodeLogs/logTail';
+import { dueEvents } from '../../../sim/timers/dueEvents';
+import { type Alert, alertsOf } from '../status/alerts';
+import { lastEvents } from '../status/events';
+import { type ClusterOverview, clusterOverview } from '../status/overview';
+import { withTimerPlan } from '../status/scheduled';
+import { type HistoryPosition, type HistoryReplay, moveInHistory } from './historyReplay';
+import type { ScreenInfo, ViewOptions } from './viewOptions';
+
+/** The cluster as the screen shows it: now, or at an earlier moment. */
+export interface ScreenData extends Pick<ScreenInfo, 'topics' | 'lastOffset'> {
+  readonly overview: ClusterOverview;
+  readonly alerts: readonly Alert[];
+  /** The last important lines of the nodes' log files. */
+  readonly logLines: readonly TailLine[];
+  /** The position in the history; undefined for the present. */
+  readonly position: HistoryPosition | undefined;
+  /**
+   * Cluster time until the cluster's next timer is due, such as the end of a session. Undefined if there is no timer,
+   * if the clock is manual, or if the screen shows the past.
+   */
+  readonly dueInMs: number | undefined;
+}
+
+/**
+ * Reads the data that the screen of `kafka-lab watch` shows.
+ * @param rows the height of the screen, which limits the number of partitions and events that are read
+ * @param translate translates the texts of events
+ */
+export function readScreenData(
+  view: StoredCluster,
+  replay: HistoryReplay,
+  options: ViewOptions,
+  rows: number,
+  translate: Translator = english,
+  nodeLogTail?: LogTail,
+): ScreenData {
+  const { topic: topicFilter, byName, scrollOffset, untilOffset, chapters } = options;
+  // The user has paused at the history offset `untilOffset`, or wants to move through the history by `chapters`.
+  const position = untilOffset === undefined && chapters === 0 ? undefined : moveInHistory(view, untilOffset, chapters);
+  const shownView = position ? replay.at(view, position.offset) : view;
+  const overview = clusterOverview(shownView, {
+    ...(topicFilter !== '' && { hasTopic: (name: string) => name.includes(topicFilter) }),
+    byName, // Sorts by name instead of the worst partitions first.
+    maxPartitions: scrollOffset + rows,
+  });
+  const dueAtMs = position || overview.clockMode !== 'live' ? undefined : dueEvents(view)[0]?.atMs;
+  return {
+    overview: {
+      ...overview,
+      partitions: overview.partitions.slice(scrollOffset),
+      events: lastEvents(view, rows, translate, position?.offset).map((event) => withTimerPlan(view, event, translate)),
+    },
+    alerts: alertsOf(shownView),
+    logLines: nodeLogTail?.linesAt(view, position?.offset) ?? [],
+    position,
+    topics: shownView.topics().flatMap(({ name }) => (isInternalTopic(name) ? [] : [name])),
+    lastOffset: view.past.lastOffset(),
+    dueInMs: dueAtMs === undefined ? undefined : Math.max(0, dueAtMs - view.nowMs),
+  };
+}

@@ -1,0 +1,125 @@
+import { accessSync, constants } from 'node:fs';
+import { delimiter } from 'node:path';
+import { PhraseError } from '../../../base/text/phrase';
+import { shellQuote } from '../../../base/text/shell';
+import { unlessFailed } from '../../../base/unlessFailed';
+import { currentHost, fileSystem } from '../../../host/host';
+import type { Environment } from '../../../host/interfaces/processes';
+import { dirname, join } from '../../../host/paths';
+import { dockerNames } from '../../../host/process/dockerNames';
+import { toolNames } from '../../../kafka/tools/registry';
+import { usesScripts } from '../../common/commandsOnPath/userShell';
+import { writeScriptsOf } from '../../common/commandsOnPath/windowsScripts';
+
+/** What a test's programs need from Node. main.ts provides it. */
+export interface ProgramSupport {
+  /** The path of the Node that runs the test. The PATH may have another one, or none. */
+  readonly nodePath: string;
+  readonly writeClockPrograms: (pathFolder: string, launcher: string) => void;
+  readonly guardDocker: (folder: string, pathFolder: string, launcher: string) => DockerOnPath;
+}
+
+interface DockerOnPath {
+  putOnPath(names: readonly string[]): void;
+  noteCompose(): void;
+}
+
+/** The commands and variables behind `cluster.env`. */
+export class ProgramEnvironment {
+  private readonly launcher: string;
+  private readonly guard: DockerOnPath | undefined;
+
+  /**
+   * Writes the commands.
+   * @param folder a folder for them in the cluster's temporary folder
+   * @param variables select the cluster. Each program gets them
+   * @param ownVariables only kafka-lab gets them, because other programs read them too
+   */
+  constructor(
+    private readonly folder: string,
+    private readonly support: ProgramSupport,
+    private readonly variables: Readonly<Record<string, string>>,
+    ownVariables: Readonly<Record<string, string>>,
+  ) {
+    const files = fileSystem();
+    files.removeTree(folder);
+    files.makeFolder(join(folder, 'sh'), { recursive: true });
+    this.launcher = join(folder, 'start.cjs');
+    files.write(this.launcher, launcherText(variables, ownVariables));
+    const script = join(folder, 'start.sh');
+    files.write(script, scriptText(support.nodePath, this.launcher), { mode: 0o700 });
+    // A shell would skip commands that it cannot run, and find the real Kafka or Docker.
+    if (folder.includes(delimiter) || !isExecutable(script)) {
+      const { tempFolder, tempVariable = 'TMPDIR' } = currentHost().user;
+      throw new PhraseError([
+        'Commands in {0} cannot be on the PATH. Set {1} to a folder that allows programs, with no {2} in its path',
+        tempFolder,
+        tempVariable,
+        `'${delimiter}'`,
+      ]);
+    }
+    support.writeClockPrograms(join(folder, 'sh'), join(folder, 'sh', 'kafka-lab'));
+    const commands = ['kafka-lab', ...toolNames];
+    if (usesScripts()) {
+      this.writeForWindows(commands);
+      return;
+    }
+    for (const name of commands.flatMap((each) => [each, `${each}.sh`]))
+      files.makeLink(script, join(folder, 'sh', name));
+    this.guard = support.guardDocker(join(folder, 'docker'), join(folder, 'sh'), script);
+    // A script may run `kafka-lab init --compose` on a computer without Docker.
+    this.guard.putOnPath(dockerNames.filter((name) => name !== 'sudo'));
+  }
+
+  /** From now on, the programs reach only the simulated `docker`. */
+  simulateDocker(): void {
+    if (this.guard) this.guard.noteCompose();
+    else this.writeForWindows(dockerNames);
+  }
+
+  /** The test may have given the cluster another clock. */
+  forgetClockMode(): void {
+    currentHost().processes.scriptOnPath?.(join(this.folder, 'sh'))?.forgetClockMode();
+  }
+
+  /** The variables that a program needs in addition to the caller's. */
+  addedTo(callers: Environment): Record<string, string> {
+    // Windows usually spells it Path. With two spellings, a program would get only one of them.
+    const names = usesScripts() ? Object.keys(callers).filter((name) => name.toUpperCase() === 'PATH') : [];
+    if (names.length === 0) names.push('PATH');
+    const inherited = callers[names[0]!];
+    // cmd would pick a script for sh if it came first. The scripts of Windows search for Node on the PATH.
+    const folders = usesScripts()
+      ? [join(this.folder, 'cmd'), join(this.folder, 'sh'), inherited, dirname(this.support.nodePath)]
+      : [join(this.folder, 'sh'), inherited ?? '/usr/bin:/bin'];
+    const path = folders.filter(Boolean).join(delimiter);
+    return { ...this.variables, ...Object.fromEntries(names.map((name) => [name, path])) };
+  }
+
+  private writeForWindows(commands: readonly string[]): void {
+    for (const shell of ['cmd', 'sh'] as const)
+      writeScriptsOf(commands, join(this.folder, shell), shell, this.launcher);
+  }
+}
+
+function isExecutable(path: string): boolean {
+  return unlessFailed(() => accessSync(path, constants.X_OK) ?? true) ?? false;
+}
+
+/** It starts the command that its first argument names. The cluster stays selected if a program drops variables. */
+function launcherText(variables: Environment, ownVariables: Environment): string {
+  return `const { argv, env } = process;
+Object.assign(env, { ...${JSON.stringify(variables)}, ...env }, ${JSON.stringify(ownVariables)});
+if (require.main === module) argv.splice(1, 1);
+require(${JSON.stringify(join(currentHost().packageFolder, 'bin', 'kafka-lab.cjs'))});
+`;
+}
+
+/** The name of a link to it selects the command. bin/kafka-lab.cjs explains the first two commands. */
+function scriptText(nodePath: string, launcher: string): string {
+  return `#!/bin/sh
+true 2>/dev/null 3>&1 || exec 1</dev/null
+[ -z "$NODE_EXTRA_CA_CERTS" ] || export KAFKA_LAB_CA_CERTS="$NODE_EXTRA_CA_CERTS" NODE_EXTRA_CA_CERTS=
+exec ${shellQuote(nodePath)} ${shellQuote(launcher)} "$0" "$@"
+`;
+}

@@ -1,0 +1,272 @@
+import { translatorFor } from '../../../base/text/language';
+import { PhraseError, phraseOf, verbatim } from '../../../base/text/phrase';
+import type { SimulatedComputer } from '../../../host/box/computer';
+import { makeScratchFolder } from '../../../host/files/scratchFolder';
+import { currentHost, fileSystem } from '../../../host/host';
+import type { CommandState, Environment } from '../../../host/interfaces/processes';
+import type { ToolCall, ToolResult } from '../../../host/interfaces/shell';
+import { join } from '../../../host/paths';
+import { currentCommand, innerCommandState, runWithState } from '../../../host/process/commandState';
+import { containerFilesVariable, dockerNames } from '../../../host/process/dockerNames';
+import { Output } from '../../../host/terminal/output';
+import type { Streams } from '../../../host/terminal/streams';
+import { homeFolderName } from '../../../storage/locations/clusterPaths';
+import { useKeptFile } from '../../../storage/sessions/openSessions';
+import { KeptFile } from '../../../storage/store/sqliteStore';
+import { shellClocks } from '../../common/command/shellClock';
+import { clusterKind } from '../../operations/docker/clusterKind';
+import {
+  type Call,
+  checkOptions,
+  checkScript,
+  clusterOptionTypes,
+  initArguments,
+  parseCommand,
+  runOptionTypes,
+  serveOptionTypes,
+  shellOptionTypes,
+} from './arguments';
+import { ClusterPorts } from './clusterPorts';
+import { commandError } from './commandError';
+import { ProgramEnvironment, type ProgramSupport } from './programEnvironment';
+import { ScriptTimeout } from './scriptLimit';
+import { readInRun, testComputer } from './testComputer';
+import { runTestScript, scriptText } from './testScript';
+import type { Cluster, ClusterOptions, Language, RunOptions, RunResult, ServeOptions, ShellOptions } from './types';
+
+/** Reports a problem that does not make a call fail. */
+type Warn = (message: string) => void;
+
+/** Runs kafka-lab or a Kafka tool in this process, and returns its output. */
+type RunCaptured = (
+  state: CommandState,
+  call: Pick<ToolCall, 'name' | 'argv' | 'input' | 'language'>,
+) => Promise<ToolResult>;
+
+/** What a cluster gets from main.ts. */
+interface Support {
+  readonly runCaptured: RunCaptured;
+  readonly runAsProgram: (name: string, argv: readonly string[], streams: Streams) => Promise<number>;
+  readonly programs: ProgramSupport;
+}
+
+/** The package's entry adds `env`, and the method for `await using`. */
+interface ClusterMethods extends Pick<Cluster, 'run' | 'shell' | 'serve' | 'close'> {
+  /** @param callers the test's `process.env`. In Jest, it is a copy of that of the process */
+  variablesFor(callers: Environment): Cluster['env'];
+}
+
+/** What main.ts gives to the package's entry. */
+export interface Api {
+  readonly createTestCluster: (options: ClusterOptions, warn: Warn) => Promise<ClusterMethods>;
+}
+
+/** Creates a cluster in a temporary folder, with `kafka-lab init`. */
+export function createTestCluster(support: Support, options: ClusterOptions, warn: Warn): Promise<ClusterMethods> {
+  return withTranslatedErrors(options?.language, async () => {
+    checkOptions('createCluster', options, clusterOptionTypes);
+    const cluster = new TestCluster(support, options.language, options.throwOnFailure ?? false, warn);
+    const { stderr, exitCode } = await cluster.run(['kafka-lab', ...initArguments(options)], { throwOnFailure: false });
+    if (exitCode !== 0) {
+      await cluster.close();
+      throw new PhraseError(verbatim(`kafka-lab init: ${stderr.trimEnd()}`));
+    }
+    if (stderr !== '') warn(stderr.trimEnd());
+    return cluster;
+  });
+}
+
+/** The commands of kafka-lab that may replace the cluster's file, or its profile. They need the file for themselves. */
+const replacesFile = /^(?:init|import|reset|destroy|lab|snapshot restore|migrate (?:next|rollback))\b/;
+
+class TestCluster implements ClusterMethods {
+  private readonly folder = makeScratchFolder('test');
+  /** They keep scores, and what commands write in containers, in the temporary folder. */
+  private readonly ownVariables = {
+    XDG_DATA_HOME: this.folder,
+    [containerFilesVariable]: join(this.folder, 'container'),
+  };
+  private readonly keptFile = new KeptFile();
+  private ports: ClusterPorts | undefined;
+  /** Once it exists, other processes may replace the cluster's file. So the file is not kept open between calls. */
+  private programs: ProgramEnvironment | undefined;
+  private computer: SimulatedComputer | undefined;
+  private isRunning = false;
+  /** Resolves when all calls so far have ended. */
+  private queue: Promise<unknown> = Promise.resolve();
+  private closing: Promise<void> | undefined;
+
+  constructor(
+    private readonly support: Support,
+    private readonly language: Language | undefined,
+    private readonly throwOnFailure: boolean,
+    private readonly warn: Warn,
+  ) {}
+
+  async run(command: Parameters<Cluster['run']>[0], options: RunOptions = {}): Promise<RunResult> {
+    const language = options?.language ?? this.language;
+    const result = await withTranslatedErrors(language, () => {
+      const call = parseCommand(command);
+      checkOptions('run', options, runOptionTypes);
+      const [state, input] = [this.commandState(call.from), Buffer.from(options.input ?? '')];
+      return this.enqueue(() => this.runNow(state, { ...call, input, language: language ?? 'en' }));
+    });
+    if (result.exitCode !== 0 && (options.throwOnFailure ?? this.throwOnFailure))
+      throw commandError(command, result, language);
+    return result;
+  }
+
+  async shell(script: string | Uint8Array, options: ShellOptions = {}): Promise<RunResult> {
+    const language = options?.language ?? this.language;
+    const result = await withTranslatedErrors(language, () => {
+      checkScript(script);
+      checkOptions('shell', options, shellOptionTypes);
+      const [text, given] = [scriptText(script), { ...options, ...(language && { language }) }];
+      return this.enqueue(() => this.shellNow(text, given));
+    });
+    if (result.exitCode !== 0 && (options.throwOnFailure ?? this.throwOnFailure))
+      throw commandError(scriptText(script), result, language);
+    return result;
+  }
+
+  variablesFor(callers: Environment): Cluster['env'] {
+    try {
+      this.requireOpen();
+      const variables = {
+        KAFKA_LAB_HOME: join(this.folder, homeFolderName),
+        KAFKA_LAB_FROM: '',
+        // A locale would also change the script's other commands.
+        KAFKA_LAB_TEST_LANGUAGE: this.language ?? 'en',
+      };
+      const folder = join(this.folder, 'commands');
+      this.programs ??= new ProgramEnvironment(folder, this.support.programs, variables, this.ownVariables);
+      if (!this.isRunning) this.prepareForPrograms();
+      const TZ = runWithState(this.commandState(), () => shellClocks.user(new Output(() => undefined)))?.timeZone;
+      return { ...this.programs.addedTo(callers), ...(TZ && { TZ }) };
+    } catch (error) {
+      throw translated(error, this.language);
+    }
+  }
+
+  serve(options: ServeOptions = {}): Promise<string[]> {
+    return withTranslatedErrors(this.language, () => {
+      checkOptions('serve', options, serveOptionTypes);
+      return this.enqueue(() => {
+        const translate = translatorFor(this.language);
+        this.ports ??= new ClusterPorts(this.commandState(), currentHost().packageFolder, (each) =>
+          this.warn(translate(each)),
+        );
+        return this.ports.open(options.clock);
+      });
+    });
+  }
+
+  close(): Promise<void> {
+    this.closing ??= this.enqueue(async () => {
+      this.ports?.close();
+      this.keptFile.close();
+      fileSystem().removeTree(this.folder);
+    });
+    return this.closing;
+  }
+
+  /** Calls do not overlap, so that `Promise.all` gives the same output in every run. */
+  private enqueue<T>(action: () => Promise<T>): Promise<T> {
+    this.requireOpen();
+    const result = this.queue.then(async () => {
+      this.isRunning = true;
+      try {
+        return await action();
+      } finally {
+        this.isRunning = false;
+        if (!this.closing) this.prepareForPrograms();
+      }
+    });
+    this.queue = result.catch(() => undefined);
+    return result;
+  }
+
+  private requireOpen(): void {
+    if (this.closing) throw new PhraseError(['The cluster is closed. Create another one with createCluster']);
+  }
+
+  private prepareForPrograms(): void {
+    if (!this.programs) return;
+    this.keptFile.close();
+    this.programs.forgetClockMode();
+    const kind = runWithState(this.commandState(), () => clusterKind(new Output(() => undefined)));
+    if (kind === 'compose') this.programs.simulateDocker();
+  }
+
+  private async runNow(given: CommandState, call: Call & { input: Uint8Array; language: string }): Promise<RunResult> {
+    const { computer } = this;
+    const state = computer ? { ...given, readFile: (path: string) => readInRun(computer, path) } : given;
+    if (!this.prepareFile(call) && !this.programs) useKeptFile(state, this.keptFile);
+    const { texts, exitCode } = await this.support.runCaptured(state, call);
+    await this.ports?.update();
+    const textOf = (wanted: 1 | 2) => texts.map(({ stream, text }) => (stream === wanted ? text : '')).join('');
+    return this.withoutFolder({ stdout: textOf(1), stderr: textOf(2), exitCode });
+  }
+
+  private async shellNow(text: string, options: ShellOptions): Promise<RunResult> {
+    // The tools of a pipeline run at the same time, so they cannot share a connection.
+    this.keptFile.close();
+    this.computer ??= testComputer(this.folder);
+    const { processes } = currentHost();
+    const outside = this.stateIn({ folder: this.folder, environment: {} }, undefined);
+    const runCall = async (call: Call, streams: Streams) => {
+      processes.runWithState(outside, () => this.prepareFile(call));
+      const exitCode = await this.support.runAsProgram(call.name, call.argv, streams);
+      await processes.runWithState(outside, () => this.ports?.update());
+      return exitCode;
+    };
+    return this.computer.run(() => runTestScript(runCall, text, options));
+  }
+
+  /** Closes the cluster's file if the call needs it for itself, and returns whether it does. */
+  private prepareFile({ name, argv }: Call): boolean {
+    const startsServer = name.includes('-server-start');
+    const isDocker = dockerNames.includes(name);
+    // kafka-lab may copy, measure or replace the file. A server that starts in a new directory replaces it too.
+    if (name !== 'kafka-lab' && !startsServer && !isDocker) return false;
+    this.keptFile.close();
+    if (startsServer || (isDocker && argv.includes('up')) || replacesFile.test(argv.join(' ')))
+      this.ports?.releaseFile();
+    return true;
+  }
+
+  /** The temporary folder has another name in every run. */
+  private withoutFolder({ stdout, stderr, exitCode }: RunResult): RunResult {
+    const shown = (text: string) => text.replaceAll(this.folder + currentHost().paths.sep, '');
+    return { stdout: shown(stdout), stderr: shown(stderr), exitCode };
+  }
+
+  /** A command finds the caller's files by relative paths. */
+  private commandState(from?: string): CommandState {
+    return this.stateIn(currentCommand(), from);
+  }
+
+  /** A command does not use the user's clusters, labs and settings. */
+  private stateIn(place: Pick<CommandState, 'folder' | 'environment'>, from: string | undefined): CommandState {
+    const environment = {
+      ...place.environment,
+      KAFKA_LAB_HOME: join(this.folder, homeFolderName),
+      KAFKA_LAB_FROM: from,
+      ...this.ownVariables,
+    };
+    return innerCommandState({ folder: place.folder, environment, ownsProcess: false });
+  }
+}
+
+async function withTranslatedErrors<T>(language: string | undefined, action: () => Promise<T>): Promise<T> {
+  try {
+    return await action();
+  } catch (error) {
+    throw translated(error, language);
+  }
+}
+
+function translated(error: unknown, language: string | undefined): Error {
+  if (error instanceof ScriptTimeout) return error;
+  return new Error(translatorFor(language)(phraseOf(error)), { cause: error });
+}

@@ -1,0 +1,41 @@
+import { SimulatedComputer } from '../../../host/box/computer';
+import { readFileFromDisk } from '../../../host/files/wholeText';
+import { currentHost, fileSystem } from '../../../host/host';
+import { join } from '../../../host/paths';
+import { absolutePath, currentCommand } from '../../../host/process/commandState';
+import { containerFilesVariable } from '../../../host/process/dockerNames';
+import { homeFolderName } from '../../../storage/locations/clusterPaths';
+
+const home = '/home/learner';
+const dataFolder = '/var/lib/kafka-lab';
+
+/** The tools of a script get these variables, whatever the script sets. */
+export const clusterVariables = {
+  KAFKA_LAB_HOME: `${home}/${homeFolderName}`,
+  XDG_DATA_HOME: dataFolder,
+  [containerFilesVariable]: `${dataFolder}/container`,
+};
+
+/** The computer of `cluster.shell`. @param folder the cluster's temporary folder */
+export function testComputer(folder: string): SimulatedComputer {
+  const mounts = {
+    '/': join(folder, 'files'),
+    [clusterVariables.KAFKA_LAB_HOME]: join(folder, homeFolderName),
+    [dataFolder]: folder,
+  };
+  return new SimulatedComputer(
+    { home, mounts },
+    { HOME: home, USER: 'learner', PATH: '/usr/bin:/bin', LANG: 'C.UTF-8' },
+  );
+}
+
+/** Reads a file for `cluster.run`: the test's file, or else the script's file with this path. */
+export function readInRun({ mounts }: SimulatedComputer, path: string): Uint8Array {
+  const { sep } = currentHost().paths;
+  const absolute = absolutePath(path);
+  const prefix = currentCommand().folder + sep;
+  // Windows puts a drive before a path such as /tmp/plan.json.
+  const typed = absolute.startsWith(prefix) ? absolute.slice(prefix.length) : absolute.replace(/^[a-z]:/i, '');
+  const ofScript = mounts.real(typed.replaceAll(sep, '/'));
+  return readFileFromDisk(!fileSystem().exists(absolute) && fileSystem().exists(ofScript) ? ofScript : path);
+}

@@ -1,0 +1,100 @@
+import { toBytes, toText } from '../../../base/bytes';
+import { translatorFor } from '../../../base/text/language';
+import { shellText } from '../../../base/text/shell';
+import { decodedText, isWindowsText } from '../../../base/text/textEncoding';
+import { currentHost } from '../../../host/host';
+import type { ShellDisks, StubCall } from '../../../host/interfaces/shell';
+import { currentCommand, runWithState } from '../../../host/process/commandState';
+import { Collector } from '../../../host/shell/channels';
+import { optionsInFirstLine } from '../../../host/shell/commands/scripts';
+import { ShellSession } from '../../../host/shell/shellSession';
+import { Output } from '../../../host/terminal/output';
+import { capturingStreams, type Streams } from '../../../host/terminal/streams';
+import { toolNames } from '../../../kafka/tools/registry';
+import { shellClocks } from '../../common/command/shellClock';
+import { shellDisks } from '../../common/command/shellDisks';
+import { type Call, needsProcess } from './arguments';
+import { ScriptLimit, ScriptTimeout } from './scriptLimit';
+import { clusterVariables } from './testComputer';
+import type { RunResult, ShellOptions } from './types';
+
+const defaultTimeoutMs = 30_000;
+
+/** Runs kafka-lab or one of Kafka's tools as the current command. */
+type RunCall = (call: Call, streams: Streams) => Promise<number>;
+
+/** The text of a script from any editor. */
+export function scriptText(script: string | Uint8Array): string {
+  const bytes = typeof script === 'string' ? toBytes(script) : script;
+  return isWindowsText(bytes) ? decodedText(bytes) : toText(bytes);
+}
+
+/** Runs the script of `cluster.shell` in a new shell. @throws ScriptTimeout */
+export async function runTestScript(runCall: RunCall, text: string, options: ShellOptions): Promise<RunResult> {
+  const { input = '', language = 'en', args = [], env = {}, timeoutMs = defaultTimeoutMs } = options;
+  const printed = { 1: new Collector(), 2: new Collector() };
+  const output = new Output((stream, bytes) => printed[stream].write(new Uint8Array(bytes)));
+  const streams = { ...capturingStreams(Buffer.from(input), () => undefined), output, language };
+  const limit = new ScriptLimit(timeoutMs);
+  const { sleep, runWithinLimit } = limit;
+  const variables = Object.entries(env).flatMap(([name, value]) => (value === undefined ? [] : [[name, `${value}`]]));
+  const system = currentHost();
+  // A script may remove them, so each script creates them.
+  for (const folder of [system.user.homeFolder, system.user.tempFolder])
+    system.files.makeFolder(folder, { recursive: true });
+  const session = new ShellSession({
+    system,
+    folder: system.user.homeFolder,
+    environment: { ...currentCommand().environment, ...Object.fromEntries(variables) },
+    isInteractive: false,
+    simulatesTime: true,
+    tools: {
+      names: ['kafka-lab', ...toolNames],
+      run: (call, toolStreams) => runTool(runCall, call, toolStreams),
+      simulatesDocker: () => true,
+      disks: () => disksOf(shellDisks(output)),
+      clock: () => inCluster(() => shellClocks.test(output)),
+    },
+  });
+  const exitCode = await runWithState({ ...currentCommand(), ownsProcess: false, sleep, runWithinLimit }, async () => {
+    const failure = await session.run(
+      shellText(['set', ...optionsInFirstLine(text), '--', ...args.map(String)]),
+      streams,
+    );
+    if (failure !== 0) return failure;
+    return session.runScript('script', text, streams);
+  });
+  output.flush();
+  const texts = { stdout: toText(printed[1].bytes()), stderr: toText(printed[2].bytes()) };
+  if (!limit.isReached) return { ...texts, exitCode };
+  const reason = translatorFor(language)([
+    'The script did not end within {0} ms. If it needs longer, set timeoutMs',
+    `${timeoutMs}`,
+  ]);
+  throw new ScriptTimeout(reason, texts.stdout, texts.stderr);
+}
+
+async function runTool(runCall: RunCall, call: StubCall, streams: Streams): Promise<number> {
+  if (needsProcess(call)) {
+    const refusal = ['kafka-lab {0} needs a process of its own. Start it with cluster.env', call.argv[0]!] as const;
+    streams.output.printMessage(translatorFor(streams.language)(refusal));
+    return 1;
+  }
+  return inCluster(() => runCall(call, streams));
+}
+
+/** The shell's own variables do not name the cluster. */
+function inCluster<T>(action: () => T): T {
+  const command = currentCommand();
+  return runWithState({ ...command, environment: { ...command.environment, ...clusterVariables } }, action);
+}
+
+function disksOf(disks: ShellDisks): ShellDisks {
+  return {
+    dirs: () => ({ paths: inCluster(disks.dirs)?.paths ?? [], relativeTo: currentHost().user.homeFolder }),
+    status: (path) => inCluster(() => disks.status(path)),
+    list: (path) => inCluster(() => disks.list(path)),
+    read: (path) => inCluster(() => disks.read(path)),
+    removal: disks.removal,
+  };
+}

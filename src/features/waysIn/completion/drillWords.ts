@@ -1,0 +1,29 @@
+import { isDrillRunning } from '../../../storage/locations/drillFolder';
+import type { CliContext } from '../../common/command/context';
+import { userLanguage } from '../../common/command/language';
+import { currentCatalog } from '../../course/drills/commands/list';
+import { DrillCatalog, inLanguage } from '../../course/drills/format/catalog';
+import { kindOf } from '../../course/drills/playing/moves';
+import { RunningDrill } from '../../course/drills/playing/runningDrill';
+import { candidatesOf, type DrillWords } from './candidates';
+
+/** Reads the drills only when a word is needed. */
+export function drillWords(context: CliContext): DrillWords {
+  const applications = () => (isDrillRunning() ? RunningDrill.load(context).record.state.applications : []);
+  return {
+    isClosed: (command) => isDrillRunning() && kindOf(command) === 'closed',
+    drills() {
+      const catalog = new DrillCatalog(context.packageFolder);
+      const language = userLanguage(context);
+      return catalog.files.map((file) => ({
+        text: file.name,
+        description: `${inLanguage(file, language).name}: ${catalog.symptom(file.drill.symptom, language)!.title}`,
+      }));
+    },
+    causes: () =>
+      currentCatalog(context)
+        .causes(userLanguage(context))
+        .map(({ cause, title }) => ({ text: cause, description: title })),
+    applications: () => candidatesOf(applications().map(({ name }) => name)),
+  };
+}

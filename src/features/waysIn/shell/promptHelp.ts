@@ -1,0 +1,64 @@
+import { wrapWords } from '../../../base/text/columns';
+import type { Message, Translator } from '../../../base/text/phrase';
+import { shellText } from '../../../base/text/shell';
+import { isDrillRunning } from '../../../storage/locations/drillFolder';
+import type { CliContext } from '../../common/command/context';
+import { userTranslator } from '../../common/command/language';
+
+export type HelpRow = readonly [command: string, purpose: Message];
+
+const labRows: readonly HelpRow[] = [
+  ['kafka-lab lab start 1', ['start the first lab']],
+  ['kafka-lab lab', ['show the step again']],
+  ['hint', ['get a hint']],
+  ['answer', ['answer the open question']],
+  ['check', ['check the step, and say what is missing']],
+  ['next', ['go on to the next step']],
+  ['undo', ['take back the last change']],
+  ['kafka-lab status', ['show the state of the cluster']],
+];
+
+const drillRows: readonly HelpRow[] = [
+  ['kafka-lab drill', ['show the alert again']],
+  ['hint', ['get a hint']],
+  ['kafka-lab drill causes', ['list the possible causes']],
+  ['kafka-lab drill finish', ['end the drill, and get the score']],
+];
+
+const installedRows: readonly HelpRow[] = [
+  ['kafka-topics --help', ['show the options of a tool']],
+  ['exit', ['leave this shell']],
+];
+
+/** In a narrower terminal, each purpose gets a line of its own. */
+const tableColumns = 78;
+
+/** What `help` prints at a prompt. `ownRows` has the commands that differ between the command line and the page. */
+export function helpLines(translate: Translator, columns: number, ownRows: readonly HelpRow[]): readonly string[] {
+  const rows: readonly HelpRow[] = [
+    ...(isDrillRunning() ? drillRows : labRows),
+    ['kafka-lab --help', ["list all commands of kafka-lab, and Kafka's tools"]],
+    ...ownRows,
+  ];
+  const width = Math.max(...rows.map(([command]) => command.length));
+  const paragraph = (text: Message) => wrapWords(translate(text), columns);
+  return [
+    ...paragraph(["This terminal has kafka-lab, Kafka's tools, and a shell like bash."]),
+    '',
+    ...rows.flatMap(([command, purpose]) =>
+      columns < tableColumns
+        ? [command, `  ${translate(purpose)}`]
+        : [`  ${command.padEnd(width)}  ${translate(purpose)}`],
+    ),
+    '',
+    ...paragraph(['Pipes, loops, grep, sed, awk and jq work. Tab completes, and Ctrl-C ends a command.']),
+  ];
+}
+
+/** Replaces bash's `help` at the beginning of a line by a command that prints ours. A pipe may follow it. */
+export function withOwnHelp(context: CliContext, line: string): string {
+  return line.replace(/^help(?: +[a-z-]+)*(?=$| *[;&|>#])/, () => {
+    const lines = helpLines(userTranslator(context), context.columns || tableColumns, installedRows);
+    return shellText(['printf', '%s\\n', ...lines]);
+  });
+}

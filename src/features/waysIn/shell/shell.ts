@@ -1,0 +1,92 @@
+import { toBytes, toText } from '../../../base/bytes';
+import { decodedText, isWindowsText } from '../../../base/text/textEncoding';
+import { currentHost } from '../../../host/host';
+import type { PromptShell, ScriptFile } from '../../../host/interfaces/shell';
+import { currentCommand } from '../../../host/process/commandState';
+import { ShellHistory } from '../../../storage/files/shellHistory';
+import { activeLab } from '../../../storage/locations/clusterPaths';
+import { drillLabId } from '../../../storage/locations/drillFolder';
+import { type CliContext, CliExit } from '../../common/command/context';
+import { fileBytes } from '../../common/command/fileBytes';
+import { printHintLine } from '../../common/command/hint';
+import { localized } from '../../common/command/language';
+import { printOtherFolders } from '../../common/command/noCluster';
+import type { OwnHelp } from '../completion/commandLine';
+import { completer } from './completer';
+import { LabCoach } from './labCoach';
+import { withOwnHelp } from './promptHelp';
+import { readCommand } from './promptSteps';
+import { shortWords, withLongCommands } from './shortWords';
+import { type Call, needsOwnProcess, type PromptTools, shellTools, toolCall } from './toolCall';
+
+/** `kafka-lab shell` */
+export async function runShell(context: CliContext, ownHelp: OwnHelp): Promise<void> {
+  if (!context.isInteractive) return runScript(context, await context.readInput());
+  // For `LabOutput`. A variable also reaches the tools that run as processes of their own.
+  Object.assign(currentCommand().environment, { KAFKA_LAB_PROMPT: '1' });
+  const tools = shellTools(context);
+  return currentHost().shell.withPromptShell(tools, (bash) => promptLoop(ownHelp, context, bash, tools));
+}
+
+/** `kafka-lab shell FILE` */
+export function runScriptFile(context: CliContext, file: ScriptFile): Promise<void> {
+  return runScript(context, fileBytes(file.path), file);
+}
+
+async function promptLoop(ownHelp: OwnHelp, context: CliContext, bash: PromptShell, tools: PromptTools): Promise<void> {
+  const prompt = currentHost().terminal.openPrompt(new ShellHistory(context.home), completer(ownHelp, context));
+  printOtherFolders(context);
+  let firstCommand = activeLab(context.home) === undefined ? 'kafka-lab lab start 1' : 'kafka-lab lab';
+  if (activeLab(context.home) === drillLabId) firstCommand = 'kafka-lab drill';
+  context.out(localized(context, ['Tab completes. Leave with exit or Ctrl-D.']));
+  context.out(localized(context, ['Short words: {0}', shortWords.join(', ')]));
+  context.out(localized(context, ['Start here: {0}', firstCommand]));
+  const coach = new LabCoach();
+  let exitCode = 0;
+  for (;;) {
+    const typed = await readCommand(context, prompt);
+    if (typed === undefined) return; // End of input (Ctrl-D).
+    const line = withOwnHelp(context, withLongCommands(context, typed));
+    const [exitCommand, givenCode = '0'] = /^(?:exit|quit|logout)(?![\w=-])\s*(\d+)?/.exec(line) ?? [];
+    if (exitCommand) throw new CliExit(Number(givenCode) % 256);
+    if (line === '') continue;
+    coach.beforeLine(context);
+    const call = toolCall(line);
+    if (call) tools.noteCall(call);
+    if (call && !bash.runsEveryTool && runsAtPrompt(call)) exitCode = await context.runAttached(call.name, call.argv);
+    else exitCode = await bash.run(line, exitCode);
+    if (exitCode !== 0) hintAtServe(context, line);
+    await coach.afterLine(context, line, exitCode);
+  }
+}
+
+/** Whether a call runs directly in this process, with its terminal. */
+function runsAtPrompt(call: Call): boolean {
+  // Users end these tools with Ctrl-C, and a process remembers that signal for all its later commands.
+  if (/^(?:kafka-console-|zookeeper-shell)/.test(call.name)) return false;
+  // `kafka-lab lab` needs its own process only in a script.
+  return !needsOwnProcess(call) || (call.name === 'kafka-lab' && call.argv[0] === 'lab');
+}
+
+/**
+ * bash runs the script, and this process runs most of its tools.
+ * @throws CliExit with the script's exit code, unless it is 0
+ */
+async function runScript(context: CliContext, input: Uint8Array, file?: ScriptFile): Promise<void> {
+  const isConverted = isWindowsText(input);
+  const bytes = isConverted ? toBytes(decodedText(input)) : input;
+  // A script may wait for ever, so the hint comes first.
+  hintAtServe(context, toText(bytes));
+  const exitCode = await currentHost().shell.runScript({ bytes, isConverted, file }, shellTools(context));
+  if (exitCode !== 0) throw new CliExit(exitCode);
+}
+
+/** The computer's programs need real ports. Comments and the commands of containers do not count. */
+function hintAtServe(context: CliContext, commands: string): void {
+  const ownCommands = commands.replace(/(?:^|\s)#.*|\bdocker\b.*/gm, '');
+  const client = /\b(?:nc(?= .*-\w*z)|(?:kcat|kafkacat)(?= -))|\/dev\/tcp\b/.exec(ownCommands)?.[0];
+  if (client === undefined || ownCommands.includes('kafka-lab serve') || !currentHost().isInstalled) return;
+  const hint = localized(context, ['{0} reaches the cluster only while this runs: kafka-lab serve &', client]);
+  printHintLine(context.streams, hint);
+  context.streams.output.flush();
+}

@@ -1,0 +1,108 @@
+import type { Partition, Topic } from '../../../sim/model/cluster';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import type { Canvas } from '../../common/command/canvas';
+import type { LabAttempt } from '../../course/labs/attempt/labAttempt';
+import { questionsOf, type Step } from '../../course/labs/format/lab';
+import { solutionOf } from '../../course/labs/running/solutions';
+import { logDrawing } from '../../course/tour/logDrawing';
+
+/** Half of a terminal stays for the command's output and its verdict. */
+const maxRows = 12;
+/** Of a topic that a step names without a partition. */
+const maxWatchedPartitions = 50;
+
+interface Watched {
+  readonly name: string;
+  readonly topic: Topic;
+  readonly partition: Partition;
+}
+
+/** The partitions of a lab's step just before a typed line runs. */
+export class StepPicture {
+  private readonly step: string;
+  private readonly states: ReadonlyMap<string, string>;
+
+  constructor(attempt: LabAttempt) {
+    this.step = stepNameOf(attempt);
+    this.states = attempt.read(
+      (view) => new Map(watchedPartitions(view, attempt).map((each) => [each.name, stateOf(view, each)])),
+    );
+  }
+
+  /** Draws the partitions whose leader, ISR or records have changed since then. */
+  changes(attempt: LabAttempt, canvas: Canvas): readonly string[] {
+    if (stepNameOf(attempt) !== this.step) return [];
+    return attempt.read((view) => {
+      const changed = watchedPartitions(view, attempt).filter((each) => this.hasChanged(view, each));
+      const lines: string[] = [];
+      for (const [index, each] of changed.entries()) {
+        const drawing = [headingOf(each, canvas), ...logDrawing(view, { ...each, showsLoss: true }, canvas)];
+        if (index > 0 && lines.length + drawing.length > maxRows)
+          return [...lines, canvas.translate(['Other partitions that have changed: {0}', changed.length - index])];
+        lines.push(...drawing);
+      }
+      return lines;
+    });
+  }
+
+  /** A new partition has nothing to show before its first record. */
+  private hasChanged(view: StoredCluster, watched: Watched): boolean {
+    const before = this.states.get(watched.name);
+    if (before !== undefined) return before !== stateOf(view, watched);
+    return [...view.replicaLogs(watched.partition).values()].some(({ endOffset }) => endOffset > 0);
+  }
+}
+
+function stepNameOf({ progress }: LabAttempt): string {
+  return `${progress.id} ${progress.step}`;
+}
+
+function headingOf({ name, partition: { leader, isr } }: Watched, { paint, translate }: Canvas): string {
+  const ids = isr.length > 0 ? isr.join(',') : translate(['none']);
+  return paint.faint(translate(['{0}: leader {1}, ISR {2}', name, leader < 0 ? ['none'] : leader, ids]));
+}
+
+function stateOf(view: StoredCluster, { partition }: Watched): string {
+  const logs = view.replicaLogs(partition);
+  const contents = partition.replicas.flatMap((id) => {
+    const log = logs.get(id);
+    return log?.endOffset ? [[id, log.startOffset, log.endOffset, log.lineage, log.cleaned?.cleaning]] : [];
+  });
+  return JSON.stringify([partition.leader, partition.isr.toSorted(), contents]);
+}
+
+/** The partitions that the step names. If it names none, those of the nearest earlier step that does. */
+function watchedPartitions(view: StoredCluster, attempt: LabAttempt): readonly Watched[] {
+  const { lab, step } = attempt;
+  for (const each of lab.steps.slice(0, lab.steps.indexOf(step) + 1).toReversed()) {
+    for (const texts of [goalsOf(each), solutionOf(each, attempt.progress)]) {
+      const partitions = partitionsIn(view, texts);
+      if (partitions.length > 0) return partitions;
+    }
+  }
+  return partitionsIn(view, lab.frontMatter.variants[attempt.progress.variant] ?? []);
+}
+
+function goalsOf(step: Step): readonly string[] {
+  return [...step.checks, ...questionsOf(step).flatMap(({ query }) => query ?? [])].map(({ text }) => text);
+}
+
+/** "orders-0" names one partition. "orders" and "orders-*" name all, unless the texts also name a single one. */
+function partitionsIn(view: StoredCluster, texts: readonly string[]): readonly Watched[] {
+  const words = [...new Set(texts.join(' ').match(/[a-z][\w.-]*\w/gi))];
+  const watched = (topic: Topic, index: number): readonly Watched[] => {
+    const partition = view.partition(topic, index);
+    return partition ? [{ name: `${topic.name}-${index}`, topic, partition }] : [];
+  };
+  const single = words.flatMap((word) => {
+    const [, name, index] = /^(.+)-(\d{1,9})$/.exec(word) ?? [];
+    const topic = name === undefined ? undefined : view.topic(name);
+    return topic ? watched(topic, Number(index)) : [];
+  });
+  const wholeTopics = words
+    .flatMap((word) => view.topic(word) ?? [])
+    .filter(({ name }) => !single.some(({ topic }) => topic.name === name));
+  const allOf = (topic: Topic) =>
+    Array.from({ length: Math.min(view.partitionCount(topic), maxWatchedPartitions) }, (_, at) => watched(topic, at));
+  return [...single, ...wholeTopics.flatMap(allOf).flat()];
+}

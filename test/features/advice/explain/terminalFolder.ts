@@ -1,0 +1,53 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished } from 'vitest';
+import { runCommand } from '../../../../src/commands';
+import { innerCommandState, runWithState } from '../../../../src/host/process/commandState';
+import { capturingStreams } from '../../../../src/host/terminal/streams';
+
+/** A folder for one test, whose commands have a terminal at standard error. Ctrl-C ends their first wait. */
+export function terminalFolder() {
+  const folder = mkdtempSync(join(tmpdir(), 'kafka-lab-terminal-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const run = async (
+    line: string,
+    {
+      isTerminal = true,
+      input = '',
+      shownColumns = undefined as number | undefined,
+      variables = {},
+      language = 'en',
+    } = {},
+  ) => {
+    const [name = '', ...argv] = line.match(/"[^"]*"|\S+/g)!.map((word) => word.replaceAll('"', ''));
+    const printed = { 1: '', 2: '' };
+    const streams = capturingStreams(new TextEncoder().encode(input), (stream, text) => {
+      printed[stream] += text;
+    });
+    const environment = { HOME: folder, KAFKA_LAB_DEBUG: '1', ...variables };
+    const state = {
+      ...innerCommandState({ folder, environment, ownsProcess: false }),
+      sleep: async (ms: number) => (ms > 0 ? 130 : undefined),
+    };
+    const terminal = isTerminal && { isTerminal: (stream) => stream === 2 };
+    const exitCode = await runWithState(state, () =>
+      runCommand(name, argv, { ...streams, language, shownColumns, ...terminal }),
+    );
+    streams.output.flush();
+    const hints = printed[2].split('\n').filter((each) => each.startsWith('kafka-lab: '));
+    return { exitCode, out: printed[1], err: printed[2], hints };
+  };
+  const succeed = async (line: string, options = {}) => {
+    const result = await run(line, options);
+    expect(result.exitCode, `${line}\n${result.out}${result.err}`).toBe(0);
+    return result;
+  };
+  return {
+    folder,
+    run,
+    succeed,
+    data: async (line: string) => JSON.parse((await succeed(`${line} --format json`)).out).data,
+    write: (name: string, ...lines: string[]) => writeFileSync(join(folder, name), `${lines.join('\n')}\n`),
+  };
+}

@@ -1,0 +1,17 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { server, User } from '../../share/user';
+
+test('a step without checks notes its commands without passwords, and a script passes it as before', async () => {
+  const user = new User();
+  await user.ok('kafka-lab lab start 2', 'kafka-lab lab skip', 'kafka-lab lab skip');
+  await user.run(`kafka-topics ${server} --list --config ssl.key.password=open-sesame`);
+  const file = join(user.folder, '.kafka-lab/labs/finding-the-cluster/step-runs.json');
+  const runs = readFileSync(file, 'utf8');
+  expect(JSON.parse(runs)).toMatchObject([{ hasFailed: true }]);
+  expect(runs).not.toContain('open-sesame');
+  expect(await user.ok('kafka-lab lab check')).toContain('Step 3 is done.');
+  await user.ok('kafka-lab lab next');
+  expect(readFileSync(file, 'utf8')).toBe('[]');
+});

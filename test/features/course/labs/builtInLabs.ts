@@ -1,0 +1,42 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { isLong } from '../../../long';
+import { projectFolder, Sandbox } from '../../../process/sandbox';
+import { namesIn } from '../../../projectFiles';
+import { hasFailedToShow, showingCommands, statusCommand } from '../../../showing';
+
+export const labsFolder = join(projectFolder, 'fixtures', 'labs');
+const files = namesIn(labsFolder).filter((name) => name.endsWith('.md'));
+
+export const translations = files.filter((name) => name.endsWith('.ko.md'));
+
+export const originals = files.filter((name) => !translations.includes(name));
+
+/** `npm test` lints these files, and `npm run test:full` the others. */
+export const sampleFiles = ['06-falling-behind.md', '06-falling-behind.ko.md', '12-controller-in-zookeeper.md'];
+
+/** Defines a test for each file. `lab lint` runs the lab, its checks and hints, and the detours. */
+export function testLint(names: readonly string[]): void {
+  const sandbox = new Sandbox();
+  afterAll(() => sandbox.remove());
+
+  test.each(names)('%s works as written, and its cluster can be shown after each step', (name) => {
+    const steps = join(sandbox.folder, name);
+    const answer = sandbox.run(['kafka-lab', 'lab', 'lint', join(labsFolder, name)], { STEPS_FOLDER: steps });
+    expect(answer).toMatchObject({ stderr: '', exitCode: 0 });
+    if (translations.includes(name)) return;
+    // Only the long run shows the clusters of every profile and variant.
+    for (const scenario of namesIn(steps).slice(isLong ? 0 : -1))
+      for (const step of namesIn(join(steps, scenario))) expectToBeShown(sandbox, join(steps, scenario, step));
+    rmSync(steps, { recursive: true });
+  });
+}
+
+function expectToBeShown(sandbox: Sandbox, home: string): void {
+  const run = (command: string) => sandbox.run(command, { KAFKA_LAB_HOME: home });
+  for (const command of showingCommands(run(statusCommand).stdout, home)) {
+    const { exitCode, stderr } = run(command);
+    expect(hasFailedToShow(command, exitCode, stderr), `${home}: ${command}: ${stderr}`).toBe(false);
+  }
+}

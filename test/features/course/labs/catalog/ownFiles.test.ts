@@ -1,0 +1,130 @@
+import * as fs from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { rewriteFile } from '../../../../../src/features/common/command/rewriteFile';
+import { rewriteLabText } from '../../../../../src/features/course/labs/commands/labText';
+import { fileSystem } from '../../../../../src/host/host';
+import { Sandbox } from '../../../../process/sandbox';
+
+let sandbox: Sandbox;
+beforeEach(() => {
+  sandbox = new Sandbox();
+  fs.mkdirSync(sandbox.folder, { recursive: true });
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  sandbox.remove();
+});
+
+const at = (name: string): string => join(sandbox.folder, name);
+const lab = (words: string) => sandbox.run(`kafka-lab lab ${words}`);
+const labText = (id: string, output = 'new'): string =>
+  `---\nid: ${id}\ntitle: Mine\nminutes: 1\nprofiles: [4.3-kraft]\n---\n\n## 1. Stop\n\n토픽\u00a0😀\n\n` +
+  `\`\`\`console\n$ echo new\n${output}\n\`\`\`\n\n\`\`\`check\nbroker 3 stopped\n\`\`\`\n`;
+
+describe('lab run --update', () => {
+  const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le');
+  test.each<[string, (text: string) => Buffer]>([
+    ['a byte order mark and CR LF', (text) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`)],
+    ['CR', (text) => Buffer.from(text.replaceAll('\n', '\r'))],
+    ['mixed line ends', (text) => Buffer.from(text.replace('Stop\n', 'Stop\r\n'))],
+    ['UTF-16 LE', (text) => utf16(text.replaceAll('\n', '\r\n'))],
+    ['UTF-16 BE', (text) => utf16(text).swap16()],
+  ])('changes only the output in a file with %s', (_, encode) => {
+    fs.writeFileSync(at('real.md'), encode(labText('mine', 'old')), { mode: 0o640 });
+    fs.symlinkSync('real.md', at('mine.md'));
+    const { ino, mode } = fs.statSync(at('real.md'));
+    expect(lab('run mine.md --yes --update').exitCode).toBe(0);
+    expect(fs.readFileSync(at('real.md'))).toEqual(encode(labText('mine')));
+    expect(fs.statSync(at('mine.md'))).toMatchObject({ ino, mode });
+    expect(fs.readdirSync(sandbox.folder).join()).not.toContain('backup');
+  });
+
+  const ansi = Buffer.concat([Buffer.from(labText('mine', 'old')), Buffer.from('c5e4c7c8', 'hex')]);
+  test.each([
+    ['mine.md', ansi],
+    ['mine.ko.md', ansi],
+    ['mine.md', Buffer.from(labText('mine', 'old').replace(/[^\n -~]/g, ''), 'utf16le')],
+  ])('refuses %s in another encoding, and writes nothing', (name, bytes) => {
+    fs.writeFileSync(at('mine.md'), labText('mine', 'old'));
+    fs.writeFileSync(at(name), bytes);
+    const before = fs.readFileSync(at('mine.md'));
+    const { exitCode, stderr } = lab('run mine.md --yes --update');
+    expect([exitCode, stderr]).toEqual([1, expect.stringContaining(`${name} is not UTF-8`)]);
+    expect([fs.readFileSync(at('mine.md')), fs.readFileSync(at(name))]).toEqual([before, bytes]);
+  });
+
+  test('is the only command that refuses a lab in CP949', () => {
+    fs.writeFileSync(at('mine.md'), ansi);
+    expect(lab('start mine.md --yes').exitCode).toBe(0);
+    expect(lab('lint mine.md --yes').stdout).toContain('warning: The encoding of mine.md');
+  });
+
+  test('keeps what the author saves during the run', () => {
+    fs.writeFileSync(at('mine.md'), 'edited');
+    expect(() => rewriteLabText(at('mine.md'), 'old', 'new')).toThrow('has changed');
+    expect(fs.readFileSync(at('mine.md'), 'utf8')).toBe('edited');
+  });
+});
+
+describe('a failed write', () => {
+  /** The first write is the backup. */
+  function rewriteWithFailures(...failing: number[]): void {
+    fs.writeFileSync(at('file'), 'old');
+    let count = 0;
+    vi.spyOn(fileSystem(), 'write').mockImplementation((path, content) => {
+      const fails = failing.includes(++count);
+      fs.writeFileSync(path, fails ? '' : content);
+      if (fails) throw new Error('full');
+    });
+    rewriteFile(at('file'), 'new');
+  }
+
+  test.each([1, 2])('number %i leaves the old content', (number) => {
+    expect(() => rewriteWithFailures(number)).toThrow('full');
+    expect([fs.readdirSync(sandbox.folder), fs.readFileSync(at('file'), 'utf8')]).toEqual([['file'], 'old']);
+  });
+
+  test('names the backup if the old content cannot be restored', () => {
+    expect(() => rewriteWithFailures(2, 3)).toThrow(/Its old content is in .*kafka-lab-backup-/);
+    const backup = fs.readdirSync(sandbox.folder).find((name) => name !== 'file')!;
+    expect(fs.readFileSync(at(`${backup}/file`), 'utf8')).toBe('old');
+  });
+});
+
+describe('a lab with a reserved id', () => {
+  const startedId = (words: string): string => JSON.parse(lab(`start ${words} --format json`).stdout).data.lab;
+  const labs = () => join(sandbox.home, 'labs');
+
+  test.each(['a-topic', 'lab-1', 'current-drill'])('%s has its own attempt', (id) => {
+    lab('start 1');
+    const progress = fs.readFileSync(join(labs(), 'a-topic/progress.json'), 'utf8');
+    fs.writeFileSync(at('mine.md'), labText(id));
+    for (const words of ['mine.md', 'mine.md --again', `own-${id} --again`]) expect(startedId(words)).toBe(`own-${id}`);
+    expect(sandbox.run('kafka-lab export mine.klab').exitCode).toBe(0);
+    expect(sandbox.run('kafka-lab import mine.klab --force').stdout).toContain(`own-${id}`);
+    expect(fs.readdirSync(labs()).sort()).toEqual(['a-topic', `own-${id}`]);
+    expect(fs.readFileSync(join(labs(), 'a-topic/progress.json'), 'utf8')).toBe(progress);
+  });
+
+  test('continues the attempt that an earlier release stored under that id', () => {
+    fs.writeFileSync(at('mine.md'), labText('a-topic'));
+    lab('start mine.md');
+    fs.renameSync(join(labs(), 'own-a-topic'), join(labs(), 'a-topic'));
+    expect(startedId('mine.md')).toBe('a-topic');
+    expect(startedId('mine.md --again')).toBe('own-a-topic');
+  });
+});
+
+test("a user's drill with a built-in drill's id has its own results", () => {
+  fs.mkdirSync(at('drills'));
+  fs.copyFileSync(
+    join(import.meta.dirname, '../../../../../fixtures/drills/01-slow-follower.md'),
+    at('drills/mine.md'),
+  );
+  const drill = (words: string) => sandbox.run(`kafka-lab drill ${words}`, { XDG_DATA_HOME: at('data') });
+  for (const words of ['start drills/mine.md --seed 1', 'finish --give-up']) expect(drill(words).exitCode).toBe(0);
+  const listOf = (folder: string): string => drill(`list ${folder}--format json`).stdout;
+  expect(listOf('')).not.toContain('"attempts": 1');
+  expect(listOf('drills ')).toContain('"attempts": 1');
+});

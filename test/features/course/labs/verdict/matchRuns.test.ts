@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { callOf, shapeOfCommand } from '../../../../../src/features/course/labs/verdict/callShape';
+import { matchRuns } from '../../../../../src/features/course/labs/verdict/matchRuns';
+
+/** A line that begins with "!" has failed. */
+function match(commands: readonly string[], lines: readonly string[], expectedProblems: readonly string[] = []) {
+  const runs = lines.map((line) => {
+    const hasFailed = line.startsWith('! ');
+    return { words: callOf(line), hasFailed, problem: hasFailed ? 'exit 1' : undefined };
+  });
+  return matchRuns(commands.map(shapeOfCommand), runs, { expectedProblems, isLiveServer: (list) => list !== 'dead:1' });
+}
+
+const stop = 'kafka-lab broker stop 3';
+const show = 'kafka-topics --bootstrap-server a:1 --describe --topic orders';
+const wait = 'kafka-lab clock \\\n  advance 20s';
+
+test.each([
+  ['a repeated command needs a run each time', [stop, show, wait], 'worked worked worked open'],
+  ['a look belongs to the latest change', [stop, wait, show], 'worked open worked worked'],
+  ['a look that came too early must run again', [show, stop], 'worked open open open'],
+  ['changes may come in another order', [wait, stop], 'worked open worked open'],
+  ['another broker makes another command', ['kafka-lab broker stop 2'], 'open open open open'],
+  ['undo takes back a change', [stop, wait, show, 'kafka-lab undo'], 'worked open open open'],
+  ['help is no run', [`${stop} --help`], 'open open open open'],
+  ['a failure is kept', [`! ${stop}`, `! ${show}s`], 'failed mistyped open open'],
+  ['a success counts more than failures', [`! ${stop}`, stop, `! ${stop}`], 'worked open open open'],
+])('%s', (_, lines, expected) => {
+  expect(match([stop, show, wait, show], lines).states.join(' ')).toBe(expected);
+});
+
+test.each([
+  ['kafka-topics.sh --topic=orders --describe --bootstrap-server b:2', show],
+  ['kafka-lab broker stop 1', 'kafka-lab broker stop 1 2'],
+  ['kafka-lab ledger', 'kafka-lab ledger orders'],
+  ['kafka-lab settle', wait],
+  ['echo a | kafka-console-producer >log --topic orders', 'kafka-lab produce orders b'],
+  ['kafka-console-producer --topic t', 'kafka-console-producer --topic "$T"'],
+  ['kafka-configs --alter --topic t', 'kafka-configs --alter --entity-type topics --entity-name t'],
+  ['kafka-leader-election --election-type UNCLEAN', 'kafka-leader-election --election-type unclean'],
+  ['kafka-lab rehearse reassign mine.json', 'kafka-lab rehearse reassign plan.json'],
+  ['printf {} > plan.json', 'echo {} > plan.json'],
+])('%s stands for %s', (typed, command) => {
+  expect(match([command], [typed]).states).toEqual(['worked']);
+});
+
+test.each([
+  ['kafka-lab produce order a', 'kafka-lab produce orders b', { typed: 'produce order', meant: 'produce orders' }],
+  ['! kafka-topics --create', 'kafka-topics --create --topic t', { option: '--topic t' }],
+  [`! ${show.replace('a:1', 'dead:1')}`, show, { typed: 'dead:1', meant: 'a:1' }],
+])('%s has a slip', (typed, command, slip) => {
+  expect(match([command], [typed]).matches).toMatchObject([{ hasWorked: false, slip }]);
+});
+
+test('an error that the step shows on purpose may come from any live broker', () => {
+  const stateWith = (server: string) => match([show], [`! ${show.replace('a:1', server)}`], ['exit 1']).states[0];
+  expect(['a:1', 'b:2', 'dead:1'].map(stateWith)).toEqual(['worked', 'worked', 'mistyped']);
+});
+
+test('a command that fails for a broker that is done was meant for the next one', () => {
+  expect(match([stop, 'kafka-lab broker stop 2'], [stop, `! ${stop}`]).states).toEqual(['worked', 'mistyped']);
+});

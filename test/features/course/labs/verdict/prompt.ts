@@ -1,0 +1,96 @@
+import '../../../../useNodeHost';
+import { cpSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { onTestFinished } from 'vitest';
+import { runCommand } from '../../../../../src/commands';
+import { currentHost, useHost } from '../../../../../src/host/host';
+import { portableShell } from '../../../../../src/host/portableShell';
+import { innerCommandState, runWithState } from '../../../../../src/host/process/commandState';
+import { capturingStreams } from '../../../../../src/host/terminal/streams';
+
+/** `kafka-lab shell` in this process, on a made-up terminal of 80 columns. It ends with the test. */
+export class TypedShell {
+  readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'kafka-lab-prompt-')));
+  readonly home = join(this.folder, 'work', '.kafka-lab');
+  private printed = '';
+  private onPrompt = () => {};
+  private giveLine: (line: { line: string } | undefined) => void = () => {};
+  private ended: Promise<unknown> = Promise.resolve();
+
+  static async open(variables = {}): Promise<TypedShell> {
+    const shell = new TypedShell();
+    await shell.start(variables);
+    return shell;
+  }
+
+  private start(variables: object): Promise<void> {
+    const host = currentHost();
+    const ask = () =>
+      new Promise((resolve) => {
+        this.giveLine = resolve;
+        this.onPrompt();
+      });
+    const terminal = {
+      columns: 80,
+      openPrompt: () => ({ ask }),
+      ask: async () => ({ answer: '' }),
+      readKey: async () => 'on',
+      pagerFor: () => undefined,
+    };
+    useHost(Object.create(host, { terminal: { value: terminal }, shell: { value: portableShell() } }));
+    onTestFinished(async () => {
+      this.giveLine(undefined);
+      await this.ended;
+      useHost(host);
+      rmSync(this.folder, { recursive: true });
+    });
+    host.files.makeFolder(join(this.folder, 'work'));
+    const environment = { XDG_DATA_HOME: this.folder, NO_COLOR: '1', KAFKA_LAB_NO_HINTS: '1', KAFKA_LAB_DEBUG: '1' };
+    const state = innerCommandState({
+      folder: join(this.folder, 'work'),
+      environment: { ...environment, ...variables },
+      ownsProcess: false,
+    });
+    const captured = capturingStreams(new Uint8Array(), (_, text) => {
+      this.printed += text;
+    });
+    const streams = { ...captured, isTerminal: () => true, shownColumns: 80 };
+    return new Promise((resolve, reject) => {
+      this.onPrompt = resolve;
+      this.ended = runWithState(state, () => runCommand('kafka-lab', ['shell'], streams));
+      this.ended.then(() => this.onEnd(), reject);
+    });
+  }
+
+  private onEnd = () => {};
+
+  /** Returns what appears before the next prompt. */
+  async type(command: string): Promise<string> {
+    this.printed = '';
+    for (const line of command.split('\n'))
+      await new Promise<void>((resolve, reject) => {
+        this.onPrompt = resolve;
+        this.onEnd = () => reject(new Error(`the shell has ended: ${this.printed}`));
+        this.giveLine({ line });
+      });
+    return this.printed;
+  }
+
+  async typeAll(...commands: readonly string[]): Promise<string> {
+    let printed = '';
+    for (const command of commands) printed = await this.type(command);
+    return printed;
+  }
+
+  /** Returns a function that brings back the labs' folders of this moment. */
+  checkpoint(): () => void {
+    const [labs, copy] = [join(this.home, 'labs'), join(this.folder, 'copy')];
+    const replace = (from: string, to: string) => {
+      rmSync(to, { recursive: true, force: true });
+      cpSync(from, to, { recursive: true });
+    };
+    replace(labs, copy);
+    return () => replace(copy, labs);
+  }
+}

@@ -1,3 +1,0 @@
-import { sampleFiles, testLint, translations } from './builtInLabs';
-
-testLint(translations.filter((name) => !sampleFiles.includes(name)));

@@ -1,0 +1,60 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { expect, onTestFinished } from 'vitest';
+import { Sandbox } from '../../../process/sandbox';
+
+const { createCluster } = createRequire(import.meta.url)('kafka-lab');
+
+const init = 'kafka-lab init --seed 7 --quiet --clock script';
+const create = 'kafka-topics --bootstrap-server localhost:9094 --create --topic pay --replica-assignment 1:2:3,2:3:1';
+/** With a seed, the computer's zone must not show. */
+const computer = { TZ: 'America/Lima', LC_ALL: 'C' };
+
+export async function newCluster(options = {}) {
+  const cluster = await createCluster({ seed: 7, clock: 'script', ...options });
+  onTestFinished(cluster.close);
+  await cluster.run(create);
+  return cluster;
+}
+
+export function newSandbox(): Sandbox {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  return sandbox;
+}
+
+export function inBash(cluster: { env: object }, script: string, cwd?: string) {
+  const env = { ...process.env, ...computer, ...cluster.env };
+  const { stdout, stderr, status } = spawnSync('bash', ['-c', script], { cwd, env, encoding: 'utf8' });
+  return { stdout, stderr, exitCode: status };
+}
+
+/** The output of a script as a runbook's command. A mark keeps the spaces at the ends of its lines. */
+export function inRunbook(script: string, { options = '', start = init } = {}): string {
+  const sandbox = newSandbox();
+  const file = join(sandbox.folder, 'runbook.md');
+  const command = `(\n${script}\n) 2>&1 | sed 's/$/¶/'`.replaceAll('\n', '\n> ');
+  writeFileSync(file, `\`\`\`console\n$ ${start}\n$ ${create}\n$ ${command}\n\`\`\`\n`);
+  expect(sandbox.run(`kafka-lab lab run runbook.md --yes --update ${options}`.trim(), computer).stderr).toBe('');
+  return Array.from(readFileSync(file, 'utf8').matchAll(/^(.*)¶$/gm), ([, line]) => `${line}\n`).join('');
+}
+
+/** Runs a script on the topic `pay` in all four ways, expects the same bytes, and returns them. */
+export async function outputInFourWays(text: string): Promise<string> {
+  const script = `B='--bootstrap-server localhost:9094'\n${text}`;
+  const result = await (await newCluster()).shell(script);
+  expect(result).toMatchObject({ stderr: '', exitCode: 0 });
+  expect(inRunbook(script), 'a runbook').toBe(result.stdout);
+
+  const sandbox = newSandbox();
+  const folder = join(sandbox.folder, 'env');
+  mkdirSync(folder);
+  expect(inBash(await newCluster(), script, folder), 'cluster.env').toEqual(result);
+
+  for (const command of [init, create]) sandbox.run(command);
+  writeFileSync(join(sandbox.folder, 'job.sh'), script);
+  expect(sandbox.shell('kafka-lab shell job.sh', computer), 'kafka-lab shell').toEqual(result);
+  return result.stdout;
+}
