@@ -11,6 +11,19 @@ import { namesIn, pathsBelow } from './projectFiles';
 /** The groups of src. A group may import only from groups on earlier lines. */
 const layers = [['base'], ['sim'], ['host'], ['storage', 'kafka'], ['features'], ['cli'], ['site']];
 
+/** The groups of src/features. A group may import only from earlier ones. */
+const featureGroups = ['common', 'otherClusters', 'views', 'operations', 'advice', 'course', 'waysIn'];
+
+const importsFromLaterGroups = [
+  // `explain` names the lab that teaches a term.
+  'advice/explain/glossary/termPage -> course/labs/catalog/labCatalog',
+  // These commands print a note about a setting.
+  'operations/docker/up -> advice/explain/hints/notices',
+  'operations/setup/init -> advice/explain/glossary/entries',
+  // In a lab, `export` includes the learner's progress.
+  'operations/snapshots/transfer -> course/labs/attempt/packedLab',
+];
+
 /** The parts of store that deal with files as a whole. Code reads a cluster through model/storedCluster. */
 const clusterFiles = ['store/clusterFile', 'store/fileSummary'].map((part) => `storage/${part}`);
 
@@ -332,6 +345,16 @@ describe('the folders of src', () => {
     expect(wrong.map(({ path, target }) => `${path} -> ${target}`)).toEqual([]);
   });
 
+  test('of features are grouped, also in test, and a group imports only from earlier groups', () => {
+    for (const top of ['src', 'test'])
+      expect(namesIn(join(projectFolder, top, 'features')).sort()).toEqual([...featureGroups].sort());
+    const rankOf = (path: string) => featureGroups.findIndex((group) => isIn(path, [`features/${group}`]));
+    const backwards = imports
+      .filter(({ path, target }) => isIn(path, ['features']) && rankOf(target) > rankOf(path))
+      .map(({ path, target }) => `${path} -> ${target}`.replaceAll('features/', ''));
+    expect(backwards.sort()).toEqual(importsFromLaterGroups);
+  });
+
   test('import only what the table allows', () => {
     expect(files.filter(({ folder }) => folder !== '' && !allowedImports[folder]).map(({ path }) => path)).toEqual([]);
     const wrong = imports.filter(
@@ -341,11 +364,11 @@ describe('the folders of src', () => {
     expect(wrong.map(({ path, target }) => `${path} -> ${target}`)).toEqual([]);
   });
 
-  test('are all in docs/ARCHITECTURE.md, except the single features', () => {
+  test('are all in docs/ARCHITECTURE.md', () => {
     const page = readFileSync(join(projectFolder, 'docs/ARCHITECTURE.md'), 'utf8');
     const isNamed = (folder: string) => page.includes(`\`${basename(folder)}\``);
-    const folders = Object.keys(allowedImports).filter((folder) => !folder.startsWith('features/'));
-    expect([...layers.flat(), ...folders].filter((folder) => !isNamed(folder))).toEqual([]);
+    const folders = Object.keys(allowedImports).filter((folder) => folder.split('/').length <= 3);
+    expect([...layers.flat(), ...featureGroups, ...folders].filter((folder) => !isNamed(folder))).toEqual([]);
   });
 
   test('no file imports itself through other files, also not for types', () => {
