@@ -16,6 +16,7 @@ import { mayChangeClockMode, scriptClockCommand } from './host/process/scriptClo
 import { capturingStreams, type Streams } from './host/terminal/streams';
 import { toolNames } from './kafka/tools/registry';
 import { runCli } from './runCli';
+import { runTool } from './runTool';
 import { runToolWithHint } from './runToolWithHint';
 import { addStepRun, outcomeOfRun } from './storage/files/stepRuns';
 import { activeLab, clusterHome, currentPaths } from './storage/locations/clusterPaths';
@@ -99,6 +100,11 @@ export async function cliContext(
   };
 }
 
+/** Only a terminal gets hints, so a script need not load their code. */
+function toolRunnerFor(streams: Streams): typeof runToolWithHint {
+  return streams.isTerminal(2) ? runToolWithHint : runTool;
+}
+
 /** A lab's shell gets a command's output only at its end, so `docker exec k yes` would never end. In characters. */
 const maxCallOutput = 50_000_000;
 
@@ -166,7 +172,7 @@ export async function runCommand(name: string, argv: readonly string[], streams:
     });
     const exitCode = await withRecorder(recorder, () =>
       isTool
-        ? runToolWithHint(name, argv, recorder.listeningTo(streams), (own) => cliContext(argv, own, words))
+        ? toolRunnerFor(streams)(name, argv, recorder.listeningTo(streams), (own) => cliContext(argv, own, words))
         : runCli(argv, streams, (pager) => cliContext(argv, streams, words, pager)),
     );
     if (isTool || argv[0] !== 'lab') noteRunInLab(words, exitCode);

@@ -71,16 +71,15 @@ function checkPath(
   } catch {
     return undefined;
   }
-  const trustHint: Message = ['if you trust it: export KAFKA_LAB_TRUST={0}', shellQuote(path)];
   for (const { uid } of [entry, target])
     if (uid !== user.uid && uid !== 0 && uid !== user.sudoUid && uid !== user.programFile?.uid)
-      return ['{0} belongs to another user (uid {1}) and is not used; {2}', path, uid, trustHint];
+      return ['{0} belongs to another user (uid {1}) and is not used; {2}', path, uid, trustHint(path)];
   if (!isWriteAccessHarmless(target) && isWritableByOthers(target, user))
     return [
       '{0} is not used, because other users can write to it; remove that permission: chmod go-w {1}, or {2}',
       path,
       shellQuote(path),
-      trustHint,
+      trustHint(path),
     ];
   return undefined;
 }
@@ -105,8 +104,12 @@ export function requireKeptRights(created: string, folder: string): void {
   throw new ClusterFileError([
     '{0} is on a disk that lets other users write to every new file. Use a folder on another disk, or {1}',
     folder,
-    ['if you trust it: export KAFKA_LAB_TRUST={0}', shellQuote(folder)],
+    trustHint(folder),
   ]);
+}
+
+function trustHint(path: string): Message {
+  return ['if you trust it: export KAFKA_LAB_TRUST={0}', shellQuote(path)];
 }
 
 /** Why a cluster must not be used or created here (see requireTrusted); undefined if it is safe. */

@@ -27,13 +27,13 @@ export const nodeFiles: FileSystem = {
   rename: (from, to) => fs.renameSync(from, to),
   placeNew,
   remove: (path) => fs.unlinkSync(path),
-  removeIfExists,
+  removeIfExists: (path) => removeIfExists(path),
 
   list: (folder, options) => fs.readdirSync(folder, { ...options, encoding: 'utf8' }),
   makeFolder: (path, options) => void fs.mkdirSync(path, options),
   makeUniqueFolder: (prefix) => fs.mkdtempSync(prefix),
   removeEmptyFolder: (path) => fs.rmdirSync(path),
-  removeTree,
+  removeTree: (path) => removeTree(path),
   watch: (folder, onChange, onError) => {
     // On macOS, Node watches a folder with FSEvents. That may report a write only when the writer closes the file,
     // and a producer keeps its journal open.

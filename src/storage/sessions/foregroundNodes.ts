@@ -20,6 +20,7 @@ import type { ClusterSession } from './clusterSession';
  */
 
 type ServerId = number | 'zookeeper';
+type Signal = 'kill' | 'pause' | 'resume';
 
 /** A server whose life depends on its start script in the foreground. */
 export interface ForegroundNode {
@@ -76,7 +77,7 @@ export function followScripts(
   const { processes } = currentHost();
   const files = fileSystem();
   for (const { file, id, role, start, identity, aliveMs } of tiesIn(folderOf(clusterPath))) {
-    const send = (signal: keyof typeof nodeSignals, words: readonly string[], untilMs = Number.POSITIVE_INFINITY) => {
+    const send = (signal: Signal, words: readonly string[], untilMs = Number.POSITIVE_INFINITY) => {
       useAndClose(open(words, untilMs), (session) =>
         session.change({ kind: 'command', words }, (turn) => {
           if (lastStartOf(turn, id) === start) signalServer(turn, id, signal);
@@ -98,21 +99,18 @@ export function followScripts(
   }
 }
 
-const nodeSignals = { kill: killNode, pause: pauseNode, resume: resumeNode } as const;
-
-function signalServer(turn: Turn, id: ServerId, signal: keyof typeof nodeSignals): void {
+function signalServer(turn: Turn, id: ServerId, signal: Signal): void {
   if (typeof id !== 'number') {
     const followsScript = turn.migration().phase === 'not-started' && !projectOf(turn) && !isZooKeeperStopped(turn);
     if (followsScript) setZooKeeperProcess(turn, processAfter[signal]);
     return;
   }
   const node = turn.node(id);
+  const nodeSignals = { kill: killNode, pause: pauseNode, resume: resumeNode };
   if (node && hasProcess(node)) nodeSignals[signal](turn, node);
 }
 
 type Tie = ForegroundNode & { readonly identity: string; readonly file: string; readonly aliveMs: number };
-
-const tieName = new RegExp(`^(?:\\d+|zookeeper)-(${writerIdPattern})\\.json$`);
 
 /** A script in another container counts as running until it has given no sign of life for this time. */
 const maxSilenceMs = 10_000;
@@ -120,6 +118,7 @@ const maxSilenceMs = 10_000;
 /** The script that was stopped first comes first, because the cluster's clock cannot go back. */
 function tiesIn(folder: string): readonly Tie[] {
   if (!fileSystem().exists(folder)) return [];
+  const tieName = new RegExp(`^(?:\\d+|zookeeper)-(${writerIdPattern})\\.json$`);
   const names = unlessFailed(() => fileSystem().list(folder)) ?? [];
   const ties = names.flatMap((name) => {
     const file = join(folder, name);
