@@ -13,8 +13,8 @@ test('the commands need nothing of Node, and use socket files only after require
   expect(importers.sort()).toEqual([
     'src/features/course/labs/real/brokerRequests.ts',
     'src/features/otherClusters/copies/original.ts',
+    'src/features/views/picture/serve.ts',
     'src/features/waysIn/serve/serve.ts',
     'src/features/waysIn/serve/wireServer.ts',
-    'src/features/views/picture/serve.ts',
   ]);
 });
