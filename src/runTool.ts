@@ -10,7 +10,6 @@ import { scriptSleep, scriptWithSleepers } from './features/common/command/scrip
 import { toolInput } from './features/common/command/toolInput';
 import { toolWaits } from './features/common/command/toolWaits';
 import type { ToolWatcher } from './features/common/command/toolWatcher';
-import { hintAtSimulation, mayConfuseWithRealKafka } from './features/common/commandsOnPath/realToolHints';
 import { currentCommand, unseededRandom } from './host/process/commandState';
 import type { Streams } from './host/terminal/streams';
 import { missingToolMessage, runClassHint, tools } from './kafka/tools/registry';
@@ -48,7 +47,6 @@ export async function runTool(
 ): Promise<number> {
   const { output, isTerminal } = streams;
   const tool = await tools[name]?.();
-  if (tool && mayConfuseWithRealKafka(streams)) await hintAtSimulation(name, () => openContext(streams));
   if (tool?.runsWithoutCluster?.(argv) && !pathExists(currentPaths.path)) return runBeforeInit(tool, argv, streams);
   const script = waitingCall.test([name, ...argv].join(' ')) ? await scriptWithSleepers(streams) : undefined;
   const clusterPath = currentPaths.path;

@@ -3,6 +3,7 @@ import { ignoreFailedSearch, printHintLine, showsHints } from './features/common
 import { localized } from './features/common/command/language';
 import { reportFailure } from './features/common/command/reportFailure';
 import { type ToolRun, type ToolUse, ToolWatcher } from './features/common/command/toolWatcher';
+import { hintAtSimulation, mayConfuseWithRealKafka } from './features/common/commandsOnPath/realToolHints';
 import { clockDistanceHint } from './features/operations/clock/clockDistance';
 import { NoClusterError } from './host/files/fileErrors';
 import type { Streams } from './host/terminal/streams';
@@ -47,6 +48,7 @@ export async function runToolWithHint(
     async (use) => (hidesHints ? undefined : findNotice(use).catch(ignoreFailedSearch)),
   );
   try {
+    if (tools[name] && mayConfuseWithRealKafka(streams)) await hintAtSimulation(name, () => openContext(streams));
     const exitCode = await runTool(name, argv, streams, openContext, watcher);
     await watcher.atEnd(exitCode, openSessions().at(-1));
     const clock = exitCode === 0 && absoluteTime.test(argv.join(' ')) ? openSessions().at(-1)?.clock() : undefined;
