@@ -5,6 +5,7 @@ import { knowledgeOf } from '../../../../sim/model/knowledge';
 import type { RecordWithFate } from '../../../../sim/model/ledger';
 import { isDownWithSession, servingBrokerIds } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { isZooKeeperEmptied } from '../../../../sim/model/zooKeeperState';
 import { zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { causeOfLastElection } from '../../../common/checks/reasons';
@@ -143,7 +144,8 @@ export function waitForLeader(
       partition !== undefined &&
       accepts(partition.leader) &&
       hasActiveLeader(session.view, partition) &&
-      servingBrokerIds(session.view).has(partition.leader)
+      // An emptied ZooKeeper gives no broker a session, but cannot replace a leader either.
+      (servingBrokerIds(session.view).has(partition.leader) || isZooKeeperEmptied(session.view))
     );
   };
   const isLeaderless = () => !hasActiveLeader(session.view, findPartition(session.view, name)!);

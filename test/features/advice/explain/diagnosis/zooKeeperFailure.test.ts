@@ -87,3 +87,10 @@ test.each([
   expect(log).toContain(reason);
   expect(log).not.toMatch(others);
 });
+
+test('a frozen leader can be woken although ZooKeeper has lost its data', async () => {
+  const { lab, data } = await clusterAfter(['fault pause 2', ...emptying]);
+  const { waysOut } = await data('kafka-lab explain t-0');
+  expect(waysOut.map(({ command }) => command.join(' '))).toEqual(['kafka-lab fault resume 2']);
+  expect(await lab('fault resume 2', 'produce t a --acks 1')).toContain('Wrote 1 record');
+});
