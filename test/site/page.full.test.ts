@@ -130,7 +130,7 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.waitForText(suggestion, 'kafka-lab status');
   });
 
-  test('folds no text of a lesson, and shows a conclusion that the learner has passed over', async () => {
+  test('folds a conclusion only until its commands have run, and shows one that the learner has passed over', async () => {
     const visitor = new Visitor(await browser.open());
     const { page, guide, terminal } = visitor;
     await terminal.run('kafka-lab lab start 1');
@@ -146,8 +146,14 @@ describe.skipIf(!browserPath)('the page', () => {
     await terminal.run('kafka-lab lab start 9');
     await visitor.press('Begin the lab');
     await guide.locator('.site-lab').waitFor();
-    expect(await guide.locator('details .site-prose').count()).toBe(0);
+    const conclusion = guide.getByText('because by default one copy is enough');
+    expect([await conclusion.count(), await conclusion.isVisible()]).toEqual([1, false]);
     expect(await accessibilityProblems(page)).toEqual([]);
+    for (const line of ['produce payments one', 'broker stop 3', 'produce payments two three'])
+      await terminal.run(`kafka-lab ${line}`);
+    await terminal.run('kafka-topics --bootstrap-server localhost:9092 --describe --topic payments');
+    await conclusion.waitFor();
+    expect(await guide.locator('details .site-prose').count()).toBe(0);
   });
 
   test('has its rare entries in a menu that works with the keyboard', async () => {
