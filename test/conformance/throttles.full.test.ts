@@ -54,7 +54,9 @@ test.each(recordings(join(import.meta.dirname, '../../fixtures/throttles')))(
     expect(differing).toEqual(name === 'throttle-progress' ? [looks[2]] : []);
     const total = looks.at(-1)!.real;
     const realEnd = looks.find(({ real }) => real === total)!.second;
-    const ourEnd = looks.find(({ ours }) => ours === total)!.second;
+    expect(looks.at(-1)!.ours).toBe(total);
+    const lastChange = lab.withSession(({ view }) => [...view.history(['PartitionChangeRecord'])].at(-1)!);
+    const ourEnd = (lastChange.timeMs - start!.ms) / 1000;
     expect(Math.abs(ourEnd - realEnd)).toBeLessThanOrEqual(realEnd / 5);
   },
 );
