@@ -83,6 +83,7 @@ const kraft: readonly Step[] = [
   'kafka-lab broker list',
   'kafka-lab controller list',
   'kafka-lab clock show',
+  'kafka-lab clock script',
   'kafka-lab clock manual',
   ['kafka-lab broker stop 3', 'whole-cluster'],
   'kafka-lab undo',
