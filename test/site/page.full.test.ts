@@ -130,7 +130,7 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.waitForText(suggestion, 'kafka-lab status');
   });
 
-  test('folds a conclusion only until its commands have run, and shows one that the learner has passed over', async () => {
+  test('folds a conclusion until its commands have run, and shows one that was passed over', async () => {
     const visitor = new Visitor(await browser.open());
     const { page, guide, terminal } = visitor;
     await terminal.run('kafka-lab lab start 1');
