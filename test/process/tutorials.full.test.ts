@@ -63,7 +63,7 @@ test('signals reach a ZooKeeper in the foreground, and an open shell loses it an
     trap 'kill -9 $zk 2> /dev/null || true' EXIT
     start() {
       bin/zookeeper-server-start.sh config/zookeeper.properties > zk.log & zk=$!
-      until ls .kafka-lab/foreground/zookeeper-$zk.*alive &> /dev/null; do kill -0 $zk; sleep 0.1; done
+      until ls .kafka-lab/foreground/zookeeper-$zk[!0-9]*alive &> /dev/null; do kill -0 $zk; sleep 0.1; done
     }
     ask() {
       kafka-lab broker list > /dev/null
