@@ -2,6 +2,7 @@ import { unlessFailed } from '../../base/unlessFailed';
 import { currentHost, fileSystem } from '../host';
 import type { FileLock, SystemError } from '../interfaces/files';
 import { currentCommand } from '../process/commandState';
+import { pollUntil } from '../process/pollUntil';
 import { wallClock } from '../process/wallClock';
 import { isUnseenWriter, ownWriterId } from './writerId';
 
@@ -29,6 +30,17 @@ export function tryToLock(path: string): FileLock | undefined {
     if (isAbandoned(path)) removeAbandoned(path);
     return undefined;
   }
+}
+
+/** Like `tryToLock`, but tries again for `waitMs` of real time. @throws SystemError */
+export function waitForLock(path: string, waitMs: number, clock: () => number = wallClock): FileLock | undefined {
+  let lock: FileLock | undefined;
+  const tryToTake = (): boolean => {
+    lock = tryToLock(path);
+    return lock !== undefined;
+  };
+  pollUntil(tryToTake, waitMs, clock);
+  return lock;
 }
 
 /** Only one waiter at a time may check and remove a lock. Otherwise it could remove one that another has just taken. */

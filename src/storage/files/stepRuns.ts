@@ -2,14 +2,11 @@ import { jsonValueOf } from '../../base/schemas';
 import { unlessFailed } from '../../base/unlessFailed';
 import { withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
-import { tryToLock } from '../../host/files/processLock';
+import { waitForLock } from '../../host/files/processLock';
 import { replaceText } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
-import type { FileLock } from '../../host/interfaces/files';
 import type { CommandState } from '../../host/interfaces/processes';
 import { join } from '../../host/paths';
-import { pollUntil } from '../../host/process/pollUntil';
-import { wallClock } from '../../host/process/wallClock';
 import { clusterFileIn, labFolder } from '../locations/clusterPaths';
 
 // A command that only reads leaves nothing in the cluster. So a lab's folder has a list of the commands that the
@@ -66,7 +63,7 @@ export function resetStepRuns(folder: string): void {
 /** Adds a run if the lab collects them. A full list begins again, because half of it could show only a failure. */
 export function addStepRun(home: string, labId: string, run: StepRun): void {
   const folder = labFolder(home, labId);
-  if (!stepRunsIn(folder)) return;
+  if (!fileSystem().exists(fileIn(folder))) return;
   requireTrusted(clusterFileIn(folder), home);
   whileLocked(fileIn(folder), () => {
     const runs = stepRunsIn(folder);
@@ -81,12 +78,7 @@ const lockWaitMs = 3000;
  * suspended command or a folder without symbolic links must not stop the lab.
  */
 function whileLocked(path: string, change: () => void): void {
-  let lock: FileLock | undefined;
-  const tryToTake = (): boolean => {
-    lock = tryToLock(`${path}.lock`);
-    return lock !== undefined;
-  };
-  unlessFailed(() => pollUntil(tryToTake, lockWaitMs, wallClock));
+  const lock = unlessFailed(() => waitForLock(`${path}.lock`, lockWaitMs));
   try {
     change();
   } finally {

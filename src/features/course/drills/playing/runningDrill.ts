@@ -2,11 +2,10 @@ import { thisRelease, unnamedReleases } from '../../../../base/oldEffects';
 import { unlessFailed, unlessThrown } from '../../../../base/unlessFailed';
 import { ClusterFileError, NoClusterError, withFileErrors } from '../../../../host/files/fileErrors';
 import { requireTrusted } from '../../../../host/files/ownership';
-import { tryToLock } from '../../../../host/files/processLock';
+import { waitForLock } from '../../../../host/files/processLock';
 import { replaceText } from '../../../../host/files/wholeText';
 import { fileSystem } from '../../../../host/host';
 import type { FileLock } from '../../../../host/interfaces/files';
-import { pollUntil } from '../../../../host/process/pollUntil';
 import { makeTrustedFolder } from '../../../../storage/files/createCluster';
 import { activeLab, clusterFileIn, setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { drillFolder, drillLabId, isDrillRunning, runningDrillFile } from '../../../../storage/locations/drillFolder';
@@ -251,12 +250,7 @@ const lockWaitMs = 60_000;
 function takeMoveLock({ home, wallClock }: CliContext): FileLock {
   requireRunningDrill(home);
   const path = `${runningDrillFile(home)}.lock`;
-  let lock: FileLock | undefined;
-  const tryToTake = () => {
-    lock = withFileErrors(path, 'written', () => tryToLock(path));
-    return lock !== undefined;
-  };
-  if (!pollUntil(tryToTake, lockWaitMs, wallClock))
-    throw new CliRefusal(['Another command of this drill is still running']);
-  return lock!;
+  const lock = withFileErrors(path, 'written', () => waitForLock(path, lockWaitMs, wallClock));
+  if (!lock) throw new CliRefusal(['Another command of this drill is still running']);
+  return lock;
 }
