@@ -8,7 +8,7 @@ import type { SystemError } from '../interfaces/files';
 import type { CommandState } from '../interfaces/processes';
 import { basename, dirname } from '../paths';
 import { currentCommand, pathToOpen } from '../process/commandState';
-import { hasWriterEnded, ownWriterId } from './writerId';
+import { draftsIn, hasWriterEnded, ownWriterId } from './writerId';
 
 const pieceBytes = 1 << 16;
 
@@ -103,14 +103,9 @@ export function replaceText(path: string, text: string): void {
   fileSystem().rename(draft, path);
 }
 
-function removeAbandonedDraftsOf(path: string): void {
-  const start = basename(path) + draftMark;
-  for (const name of fileSystem().list(dirname(path))) {
-    if (!name.startsWith(start)) continue;
-    const id = name.slice(start.length);
-    const draft = path + draftMark + id;
-    const entry = fileSystem().entryIfExists(draft);
+function removeAbandonedDraftsOf(file: string): void {
+  for (const { path, writerId, entry } of draftsIn(dirname(file), basename(file) + draftMark)) {
     // This process may have got the id of a killed one.
-    if (entry && (id === ownWriterId() || hasWriterEnded(id, entry.mtimeMs))) fileSystem().removeIfExists(draft);
+    if (writerId === ownWriterId() || hasWriterEnded(writerId, entry.mtimeMs)) fileSystem().removeIfExists(path);
   }
 }

@@ -1,4 +1,6 @@
-import { currentHost } from '../host';
+import { currentHost, fileSystem } from '../host';
+import type { FileStatus } from '../interfaces/files';
+import { join } from '../paths';
 import { wallClock } from '../process/wallClock';
 
 // A temporary file has its writer's id in its name, so that a later command can delete what a killed one has left.
@@ -25,4 +27,24 @@ export function isUnseenWriter(writerId: string): boolean {
 export function hasWriterEnded(writerId: string, writtenMs: number): boolean {
   if (isUnseenWriter(writerId)) return wallClock() - writtenMs > maxUnseenMs;
   return !currentHost().processes.exists(Number.parseInt(writerId, 10));
+}
+
+export interface Draft {
+  readonly path: string;
+  readonly writerId: string;
+  readonly entry: FileStatus;
+}
+
+/** The entries of a folder whose names are `prefix` and a writer's id, and SQLite's journals for them. */
+export function draftsIn(folder: string, prefix: string): readonly Draft[] {
+  const ending = new RegExp(`^(${writerIdPattern})(?:-journal)?$`);
+  return fileSystem()
+    .list(folder)
+    .flatMap((name) => {
+      const writerId = name.startsWith(prefix) && ending.exec(name.slice(prefix.length))?.[1];
+      if (!writerId) return [];
+      const path = join(folder, name);
+      const entry = fileSystem().entryIfExists(path);
+      return entry ? [{ path, writerId, entry }] : [];
+    });
 }
