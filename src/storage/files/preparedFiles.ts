@@ -20,14 +20,19 @@ const maxFileBytes = 1_000_000;
 /** Whether a name is that of a plain file on every system. */
 const isPlainName = (name: string): boolean => /^[\p{L}\p{N}_][\p{L}\p{N}_. -]{0,99}$/u.test(name);
 
+function readSmallFile(path: string): Uint8Array | undefined {
+  return unlessFailed(() => {
+    const entry = fileSystem().entryIfExists(path);
+    return entry?.isFile() && entry.size <= maxFileBytes ? fileSystem().read(path) : undefined;
+  });
+}
+
 /** The small plain files directly in a folder. */
 export function plainFilesIn(folder: string): NamedFiles {
   const files = new Map<string, Uint8Array>();
   const names = unlessFailed(() => fileSystem().list(folder)) ?? [];
   for (const name of names.filter(isPlainName).sort().slice(0, maxFiles)) {
-    const path = join(folder, name);
-    const entry = fileSystem().entryIfExists(path);
-    const bytes = entry?.isFile() && entry.size <= maxFileBytes && unlessFailed(() => fileSystem().read(path));
+    const bytes = readSmallFile(join(folder, name));
     if (bytes) files.set(name, bytes);
   }
   return files;
@@ -51,7 +56,8 @@ export function readPreparedText(typed: string, encoding?: 'utf8' | 'latin1'): s
   const name = typed.replace(/^\.[\\/]/, '');
   const home = clusterHome();
   const id = activeLab(home);
-  const bytes = id === undefined ? undefined : plainFilesIn(join(labFolder(home, id), preparedFolderName)).get(name);
+  if (id === undefined || !isPlainName(name)) return undefined;
+  const bytes = readSmallFile(join(labFolder(home, id), preparedFolderName, name));
   if (!bytes) return undefined;
   reportFileRead(typed, bytes);
   return toText(bytes, encoding);
