@@ -70,8 +70,8 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
     const failure: StartFailure = isOtherCluster ? { reason: 'other-cluster' } : { reason: 'wrong-storage', message };
     return cannotStart(['{0} {1}', message, formatAdvice(turn, node, storageError)], failure);
   }
-  const problem = waitsForZooKeeper ? undefined : turn.controller.sessions.startProblem(turn, node);
-  if (problem !== undefined) return refused(problem, { reason: 'id-taken' });
+  const idRefusal = waitsForZooKeeper ? undefined : takenIdRefusal(turn, node);
+  if (idRefusal) return idRefusal;
   const addressError = addressProblem(turn, node);
   if (addressError) return cannotStart(addressError.message, addressError.failure);
   loadDirectoryId(turn, node);
@@ -81,8 +81,12 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
 
 /** Why a starting broker exits when it reaches ZooKeeper: it finds another cluster's id, or its own old znode. */
 export function zooKeeperStartRefusal(view: ClusterView, broker: ClusterNode): Refusal | undefined {
-  const znodeProblem = view.controller.sessions.startProblem(view, broker);
-  return earlierClusterProblem(view, broker) ?? (znodeProblem && refused(znodeProblem, { reason: 'id-taken' }));
+  return earlierClusterProblem(view, broker) ?? takenIdRefusal(view, broker);
+}
+
+function takenIdRefusal(view: ClusterView, node: ClusterNode): Refusal | undefined {
+  const problem = view.controller.sessions.startProblem(view, node);
+  return problem && refused(problem, { reason: 'id-taken' });
 }
 
 /** Refuses a second process with a broker's id. If its registration would conflict, the message is Kafka's. */

@@ -1,7 +1,7 @@
 import { type ClusterNode, noLeader } from './cluster';
 import type { Cut } from './faults';
 import { cutSinceMs } from './links';
-import { isBroker, isSameIncarnation } from './liveness';
+import { isBroker, lastHeartbeatMs } from './liveness';
 import type { LoggedRecord } from './records';
 
 /*
@@ -112,12 +112,6 @@ function beginOfUnheardControllers(broker: ClusterNode, state: LinkState): Momen
     begin = election;
   }
   return begin;
-}
-
-/** Cluster time (ms) of the last heartbeat from a broker's registered incarnation. */
-function lastHeartbeatMs(node: ClusterNode, cutMs: number): number {
-  // A process that still runs sent heartbeats until the cut. Otherwise the heartbeats may have ended earlier.
-  return isSameIncarnation(node) ? cutMs : Math.min(node.lastContactMs, cutMs);
 }
 
 function at(timeMs: number | undefined): Moment | undefined {

@@ -19,6 +19,11 @@ export function isHeartbeating(node: ClusterNode): boolean {
   return isSameIncarnation(node) && node.sessionCutSinceMs === undefined;
 }
 
+/** Cluster time (ms) of a broker's last heartbeat, if none has arrived since `blockedMs`. */
+export function lastHeartbeatMs(node: ClusterNode, blockedMs: number): number {
+  return isHeartbeating(node) ? blockedMs : Math.min(node.lastContactMs, blockedMs);
+}
+
 /** The broker may lead and serve. This stays true after its process has died, until its session expires. */
 export function isConsideredAlive(node: ClusterNode): boolean {
   return node.registered && !node.fenced;

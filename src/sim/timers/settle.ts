@@ -21,13 +21,15 @@ type Change = 'leader' | 'isr' | 'other';
 const listAllLogsThreshold = 5000;
 
 const typesThatAffectCopies: ReadonlySet<ClusterRecord['type']> = new Set([
-  ...(['PartitionChangeRecord', 'RemoveTopicRecord', 'ConfigRecord', 'FaultRecord', 'NodeProcessRecord'] as const),
-  ...([
-    'RegisterBrokerRecord',
-    'UnregisterBrokerRecord',
-    'BrokerRegistrationChangeRecord',
-    'ControllerChangeRecord',
-  ] as const),
+  'PartitionChangeRecord',
+  'RemoveTopicRecord',
+  'ConfigRecord',
+  'FaultRecord',
+  'NodeProcessRecord',
+  'RegisterBrokerRecord',
+  'UnregisterBrokerRecord',
+  'BrokerRegistrationChangeRecord',
+  'ControllerChangeRecord',
 ]);
 
 interface ChangedLog {

@@ -1,6 +1,6 @@
 import { hasOldEffect } from '../../../base/oldEffects';
 import type { ProcessState } from '../../model/cluster';
-import { hasProcess, isHeartbeating } from '../../model/liveness';
+import { hasProcess, lastHeartbeatMs } from '../../model/liveness';
 import { faultRecord } from '../../model/records';
 import type { Turn } from '../../model/turn';
 import {
@@ -58,7 +58,7 @@ function isUsedByBrokers(turn: Turn): boolean {
 function endOverdueSessions(turn: Turn, frozenMs: number): void {
   if (isZooKeeperEmptied(turn)) return;
   const overdue = turn.nodes().filter((broker) => {
-    const lastContactMs = isHeartbeating(broker) ? frozenMs : Math.min(broker.lastContactMs, frozenMs);
+    const lastContactMs = lastHeartbeatMs(broker, frozenMs);
     return broker.registered && znodeExpiryMs(turn, { ...broker, lastContactMs }) <= turn.nowMs;
   });
   for (const { id } of overdue) turn.emit({ type: 'UnregisterBrokerRecord', brokerId: id });
