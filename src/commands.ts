@@ -130,12 +130,12 @@ export async function runCaptured(
   const { name, argv, input, inScript, language, shownColumns, noteFailure, noteProblem } = call;
   const texts: { stream: 1 | 2; text: string }[] = [];
   let length = 0;
-  const captured = capturingStreams(input, (stream, text) => {
+  const collect = (stream: 1 | 2, text: string): void => {
     length += text.length;
     if (length > maxLength) throw Object.assign(new Error('Broken pipe'), { code: 'EPIPE' });
     texts.push({ stream, text });
-  });
-  const streams = inScript?.streams ?? captured;
+  };
+  const streams = inScript?.streams ?? capturingStreams(input, collect);
   const exitCode = await runWithState(state, () => runCommand(name, argv, { ...streams, language, shownColumns }));
   streams.output.flush();
   if (state.toolFailure) noteFailure?.(state.toolFailure);

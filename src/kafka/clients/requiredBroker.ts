@@ -56,7 +56,10 @@ export function findBroker(
   }
 }
 
-/** Like `findBroker`, for whichever broker is the controller (KafkaAdminClient.ControllerNodeProvider). */
+/**
+ * Connects to whichever broker is the controller (KafkaAdminClient.ControllerNodeProvider). Unlike `findBroker`, it
+ * prints no warning for a failed attempt, so it tries again only when the cluster changes.
+ */
 export function findController(
   client: ClientContext,
   connectedNode: NodeConnection,

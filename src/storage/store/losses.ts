@@ -38,7 +38,7 @@ interface DestroyedLog {
   /** See `PartitionHistory`. */
   readonly lastServed: ServedLogs | undefined;
   readonly wasLeader: boolean;
-  /** The history offset of the first later change of a log while this log's broker was the working leader. */
+  /** If `wasLeader`: the history offset of the first later change of a log while its broker was the working leader. */
   ledAgainAt?: number;
 }
 
@@ -220,7 +220,8 @@ export class LossCauses {
   private noteLogChange(partition: number, offset: number): void {
     const history = this.partitions.get(partition);
     if (!history || history.lastServed) return;
-    for (const copy of history.destroyed) if (copy.log.broker === history.state.leader) copy.ledAgainAt ??= offset;
+    for (const copy of history.destroyed)
+      if (copy.wasLeader && copy.log.broker === history.state.leader) copy.ledAgainAt ??= offset;
   }
 
   /** @param later the changes of the same record that count as later ones */

@@ -1,5 +1,6 @@
 import { byRules } from '../../../../base/orderedRules';
 import { profiles } from '../../../../base/profiles/profiles';
+import { groupBy } from '../../../../base/protocol/perTopic';
 import type { Partition } from '../../../../sim/model/cluster';
 import { minIsrForWrites } from '../../../../sim/rules/writes';
 import { type Member, maxSpareControllers, type Shape } from '../model/shape';
@@ -94,8 +95,9 @@ export class ShapeSurvey {
     if (!places.hasRacks) return spare.slice(0, maxSpareControllers);
     // Racks without a replica or a voter are all alike.
     const usedRacks = new Set([...replicas, ...places.separateIds].map((id) => places.rackOf(id)));
-    const racks = spare.map((id) => (usedRacks.has(places.rackOf(id)) ? places.rackOf(id) : undefined));
-    const firstOfRacks = spare.filter((_, index) => racks.indexOf(racks[index]) === index);
+    const firstOfRacks = firstOfEachKind(spare, (id) =>
+      usedRacks.has(places.rackOf(id)) ? places.rackOf(id) : undefined,
+    );
     return [...new Set([...firstOfRacks, ...spare])].slice(0, Math.max(maxSpareControllers, firstOfRacks.length));
   }
 
@@ -116,8 +118,7 @@ export class ShapeSurvey {
         ? [[id]]
         : others.filter((other) => reader.isCut(id, other) || reader.isCut(other, id)).map((other) => [id, other]);
     const candidates = [...spare.map((id) => [id]), ...others.flatMap(cutEndsOf)];
-    const kinds = candidates.map((ids) => ids.map(kindOf).join(' and '));
-    const firstOfKinds = candidates.filter((_, index) => kinds.indexOf(kinds[index]!) === index);
+    const firstOfKinds = firstOfEachKind(candidates, (ids) => ids.map(kindOf).join(' and '));
     return [...new Set(firstOfKinds.flat())].filter((id) => !spare.includes(id));
   }
 
@@ -148,4 +149,8 @@ export class ShapeSurvey {
       };
     });
   }
+}
+
+function firstOfEachKind<T>(items: readonly T[], kindOf: (item: T) => unknown): readonly T[] {
+  return [...groupBy(items, kindOf).values()].map(([first]) => first!);
 }
