@@ -3,6 +3,7 @@ import { afterAll, expect, test } from 'vitest';
 import { replayedReleaseMeta } from '../../src/base/oldEffects';
 import { isLong } from '../long';
 import { Console } from './console';
+import { runFaultSteps } from './faultSteps';
 
 // Unlike in `fates`, all brokers can be down at once. With ZooKeeper, a leader then returns without an election.
 
@@ -23,13 +24,8 @@ async function countLostBy(profile: string, steps: readonly string[]): Promise<n
     `kafka-lab init --force --seed 7 --profile ${profile}`,
     `kafka-topics ${servers} --create --topic t --replica-assignment 1:2:3`,
   );
-  const acknowledged: string[] = [];
   const recovery = [1, 2, 3].flatMap((id) => ['clock advance 30s', `broker start ${id}`]);
-  for (const [index, words] of ['produce', ...steps, ...recovery, 'clock advance 1m'].entries()) {
-    const { exitCode, err } = await shell.run(`kafka-lab ${words.replace('produce', `produce t v${index} --acks 1`)}`);
-    expect(err).not.toContain('bug in kafka-lab');
-    if (words === 'produce' && exitCode === 0) acknowledged.push(`v${index}`);
-  }
+  const acknowledged = await runFaultSteps(shell, '1', ['produce', ...steps, ...recovery, 'clock advance 1m']);
   const { out } = await shell.run(
     `kafka-console-consumer ${servers} --topic t --partition 0 --offset earliest --timeout-ms 1000`,
   );

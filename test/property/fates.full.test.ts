@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { RecordWithFate } from '../../src/sim/model/ledger';
 import { isLong } from '../long';
 import { Console } from './console';
+import { runFaultSteps } from './faultSteps';
 
 const servers = '--bootstrap-server localhost:9092';
 
@@ -307,12 +308,7 @@ async function valuesLostBy(profile: string, steps: readonly string[]): Promise<
       `kafka-topics ${servers} --create --topic t --replica-assignment 2:3:4 --config min.insync.replicas=2`,
     );
     const { acknowledged } = walk.judge;
-    for (const [index, words] of steps.entries()) {
-      const line = words === 'produce' ? `produce t v${index} --acks all` : words;
-      const { exitCode, err } = await walk.shell.run(`kafka-lab ${line}`);
-      expect(err).not.toContain('bug in kafka-lab');
-      if (words === 'produce' && exitCode === 0) acknowledged.add(`v${index}`);
-    }
+    for (const value of await runFaultSteps(walk.shell, 'all', steps)) acknowledged.add(value);
     await walk.take(recover);
     const lost = [...acknowledged].filter((value) => walk.judge.verdict(value) === 'lost');
     const check = await walk.shell.run(`kafka-lab assert records␠t␠lost␠${lost.length}`);

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isLong } from '../long';
 import { Console } from './console';
+import { runFaultSteps } from './faultSteps';
 
 const broker = fc.integer({ min: 1, max: 3 });
 const on = (...verbs: string[]) => fc.tuple(fc.constantFrom(...verbs), broker).map((words) => words.join(' '));
@@ -31,9 +32,7 @@ async function lostAfter(profile: string, acks: string, steps: readonly string[]
         `--config min.insync.replicas=${minIsr}`,
     );
     let lost: string[] = [];
-    for (const [index, words] of ['produce', ...steps, ...recovery].entries()) {
-      const { err } = await lab.run(`kafka-lab ${words === 'produce' ? `produce t v${index} --acks ${acks}` : words}`);
-      expect(err).not.toContain('bug in kafka-lab');
+    await runFaultSteps(lab, acks, ['produce', ...steps, ...recovery], (place) => {
       const [fates, [count = 0]] = lab.withSession((session) =>
         session.read(
           ({ ledger }) => [[...ledger.fates(session.view.topic('t')!)], [...ledger.lostCounts().values()]] as const,
@@ -42,13 +41,13 @@ async function lostAfter(profile: string, acks: string, steps: readonly string[]
       const lostNow = fates.filter(({ fate }) => fate === 'lost');
       const before = lost;
       lost = lostNow.map(({ record }) => Buffer.from(record.value!).toString());
-      expect(lost, `after step ${index}, ${words}`).toEqual(expect.arrayContaining(before));
+      expect(lost, place).toEqual(expect.arrayContaining(before));
       expect(count).toBe(lost.length);
       for (const { partition, heldBy, lostBy } of lostNow) {
         expect(heldBy.filter((id) => partition.isr.includes(id))).toEqual([]);
         expect(lostBy).toBeDefined();
       }
-    }
+    });
     return lost.length;
   } finally {
     lab.remove();
