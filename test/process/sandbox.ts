@@ -104,6 +104,9 @@ export class Sandbox {
       env: this.environment({ PATH: path, ...environment }),
       encoding: 'utf8',
       maxBuffer: 1 << 29,
+      // Vitest cannot end a test that waits here.
+      timeout: 600_000,
+      killSignal: 'SIGKILL',
     });
     return { stdout, stderr, exitCode: status };
   }
