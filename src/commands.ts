@@ -117,6 +117,7 @@ export function answerCall(call: ToolCall): Promise<ToolResult> {
   const { folder, home, from, inScript } = call;
   const environment = { ...(inScript?.environment ?? inherited), KAFKA_LAB_HOME: home, KAFKA_LAB_FROM: from };
   const state = innerCommandState({ folder, environment, ownsProcess });
+  state.givesUpAfterMs = call.givesUpAfterMs;
   if (inScript) Object.assign(state, { sleep: inScript.sleep, script: inScript.script });
   return runCaptured(state, call, maxCallOutput);
 }

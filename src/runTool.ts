@@ -1,3 +1,4 @@
+import { LimitReached } from './base/jvm/limit';
 import { defaultProfileId, profiles } from './base/profiles/profiles';
 import { english } from './base/text/phrase';
 import { reachableCluster } from './features/common/command/commandEnvironment';
@@ -76,6 +77,8 @@ export async function runTool(
     return pause(streams, ms, isWoken);
   };
   const cluster = reachableCluster(session, [name, ...argv], (line) => printLine(2, line));
+  const { clock } = cluster.environment;
+  const giveUpMs = state.givesUpAfterMs && clock.ownMs + state.givesUpAfterMs;
   const context: ToolContext = {
     argv,
     profile,
@@ -90,6 +93,7 @@ export async function runTool(
       ...cluster.environment,
       noteError: () => {
         state.hasLoggedError = true;
+        if (giveUpMs && clock.ownMs >= giveUpMs) throw new LimitReached('The tool keeps failing.');
       },
       noteClient: watcher?.noteClient,
       noteRead: watcher && !streams.hidesHints ? readRecorder(session) : undefined,

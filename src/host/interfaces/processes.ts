@@ -29,6 +29,8 @@ export interface CommandState {
   readonly runWithinLimit?: <T>(calculate: () => T) => T;
   /** Limits a command of a link or a hand-in. Commands that run inside it share the budget. */
   readonly workBudget?: WorkBudget | undefined;
+  /** A tool ends if it logs an error after this much simulated time. */
+  givesUpAfterMs?: number | undefined;
   /** The file in which a migration has kept the old cluster. The command reports it at its end. */
   keptOldFile?: string | undefined;
   /** The exception with which a tool of Kafka has ended. */

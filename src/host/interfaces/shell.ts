@@ -54,6 +54,8 @@ export interface ToolCall {
   readonly language?: string;
   /** The width for kafka-lab's own output; no limit if it is not set. */
   readonly shownColumns?: number;
+  /** See `CommandState`. */
+  readonly givesUpAfterMs?: number;
   /** Gets the exception with which a tool of Kafka ends. */
   readonly noteFailure?: (thrown: JavaException) => void;
   /** Gets what went wrong, as a lab notes it for a learner's command. */

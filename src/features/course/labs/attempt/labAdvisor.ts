@@ -23,6 +23,12 @@ const endlessCommand = /\bkafka-lab (?:serve|shell|tour|watch|web)\b/;
 
 const maxReportedTypos = 3;
 
+/**
+ * A trial ends a tool that still fails after this much simulated time, as a learner would with Ctrl-C. A producer whose
+ * bootstrap server is down waits a minute for each of its records, and may have thousands.
+ */
+const givesUpAfterMs = 10 * 60_000;
+
 type Problems = readonly (string | undefined)[] | undefined;
 
 /** After an error, the prompt and the page need these at each further line of the step. */
@@ -161,8 +167,12 @@ export class LabAdvisor {
     action: (sandbox: Sandbox) => Promise<T>,
   ): Promise<T | undefined> {
     if (steps.length === 0 || !this.endByThemselves(steps)) return undefined;
+    const host: SandboxHost = {
+      ...withShell(this.host, false),
+      runCall: (call) => this.host.runCall({ ...call, givesUpAfterMs }),
+    };
     try {
-      return await Sandbox.use(withShell(this.host, false), async (sandbox) => {
+      return await Sandbox.use(host, async (sandbox) => {
         if (!(await restoreShell(sandbox, this.lab, this.scenario, earlier))) return undefined;
         sandbox.copyClusterFrom(cluster);
         return action(sandbox);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { newTally, takeLab } from './learner';
+import { TypedShell } from './prompt';
 
 test.each([
   ['9', 'en'],
@@ -11,4 +12,10 @@ test.each([
   expect([...tally.missed, ...tally.falseAlarms]).toEqual([]);
   expect(tally.otherWays).toBeGreaterThan(5);
   expect(tally.remarks).toBeGreaterThan(10);
+});
+
+test('a trial does not wait for a producer whose bootstrap server the learner has killed', async () => {
+  const shell = await TypedShell.open();
+  await shell.typeAll('kafka-lab lab start 42', 'kafka-lab lab answer 1');
+  expect(await shell.type('kafka-lab broker kill 2')).toContain('$ kafka-lab broker start 2');
 });

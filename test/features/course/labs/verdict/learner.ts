@@ -23,7 +23,7 @@ import { TypedShell } from './prompt';
 // also runs in a checkout of an earlier release.
 
 export const host = {
-  runCall: answerCall,
+  runCall: (call) => answerCall({ ...call, givesUpAfterMs: 15 * 60_000 }),
   withCluster: (path, action) => withSession(path, new Output(() => {}), action),
   wallClock: Date.now,
   packageFolder: projectFolder,
