@@ -65,7 +65,12 @@ while (!hasInputEnded) {
   console.log(`written ${++written}`);
   await sleep(30);
 }
+// A failed test prints these lines, which show where the program has hung.
+console.log(`waits for the reader, which has ${seen.size} of ${written} numbers`);
 while (seen.size < written) await sleep(50);
 hasReadAll = true;
+console.log('closes the reader');
 await reading;
+console.log('closes the writer');
 await producer.close();
+console.log('has closed both');
