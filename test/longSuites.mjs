@@ -14,33 +14,28 @@ const inOwnNetwork = (argv) => ['unshare', '-rn', 'sh', '-c', 'ip link set lo up
 const chromium = ['chromium', 'chromium-browser', 'google-chrome'];
 const firefox = ['firefox-esr', 'firefox'];
 
-const testsIn = (...folders) =>
-  folders
-    .flatMap((folder) => readdirSync(join(projectFolder, folder)).map((name) => `${folder}/${name}`))
+const testsBelow = (folder) =>
+  readdirSync(join(projectFolder, folder), { recursive: true })
+    .map((name) => `${folder}/${name}`)
     .filter((path) => path.endsWith('.test.ts') && !path.includes('/._'));
 
 /** The test files that do more in a long run. `.ci/run` has already done all that the others do. */
-function largerTestsIn(...folders) {
+function largerTestsBelow(folder) {
   const growsWithSize = (path) => /isLong|testedProfiles/.test(readFileSync(join(projectFolder, path), 'utf8'));
-  return testsIn(...folders).filter(growsWithSize);
+  return testsBelow(folder).filter(growsWithSize);
 }
+
+const drillsFolder = 'test/features/course/drills';
+const hasOwnSuite = (path) => [drillsFolder, 'test/released', 'test/site'].some((each) => path.startsWith(`${each}/`));
 
 /** `needs` has a list for each needed program, with the names under which it may be installed. */
 const suites = {
   stress: {
     description: 'random commands, kills and big clusters',
-    argv: vitest(
-      ...largerTestsIn(
-        'test/process',
-        'test/property',
-        'test/host/shell',
-        'test/sim/log',
-        'test/features/advice/tolerance',
-      ),
-    ),
+    argv: vitest(...largerTestsBelow('test').filter((path) => !hasOwnSuite(path))),
     needs: [['strace'], ['unshare']],
   },
-  drills: { description: 'all trials of all drills', argv: vitest(...largerTestsIn('test/features/course/drills')) },
+  drills: { description: 'all trials of all drills', argv: vitest(...largerTestsBelow(drillsFolder)) },
   learner: {
     description: 'slips at the prompt of every lab',
     argv: vitest('test/features/course/labs/verdict/learner.long'),
@@ -53,7 +48,9 @@ const suites = {
   fuzz: { description: 'random requests to kafka-lab serve', argv: node('features/common/wire/fuzz.ts') },
   page: {
     description: "the page's layouts, terminals and saving",
-    argv: vitest(...testsIn('test/site', 'test/site/frames').filter((path) => path.endsWith('.long.test.ts'))),
+    argv: vitest(
+      ...testsBelow('test/site').filter((path) => path.endsWith('.long.test.ts') && !path.includes('/sameBytes/')),
+    ),
     needs: [chromium, firefox, ['WebKitWebDriver'], ['xvfb-run']],
   },
   site: {

@@ -26,7 +26,7 @@ export function testLint(names: readonly string[]): void {
     const answer = sandbox.run(['kafka-lab', 'lab', 'lint', join(labsFolder, name)], { STEPS_FOLDER: steps });
     expect(answer).toMatchObject({ stderr: '', exitCode: 0 });
     if (translations.includes(name)) return;
-    // Only the long run shows the clusters of every profile and variant.
+    // KAFKA_LAB_LONG=1 shows the clusters of every profile and variant.
     for (const scenario of namesIn(steps).slice(isLong ? 0 : -1))
       for (const step of namesIn(join(steps, scenario))) expectToBeShown(sandbox, join(steps, scenario, step));
     rmSync(steps, { recursive: true });
