@@ -41,8 +41,8 @@ describe.each(testedProfiles)('a timer does not repeat forever: %s', (profile) =
       'kafka-lab broker start 3',
       'kafka-lab clock advance 1m',
     );
-    // 4.3 treats a partition without a leader as deleted. It writes no marker, and the transaction ends at once.
-    const writesMarker = profile !== '4.3-kraft';
+    // 4.3 and 4.4 treat a partition without a leader as deleted. They write no marker, and end the transaction at once.
+    const writesMarker = !['4.3-kraft', '4.4-kraft'].includes(profile);
     expect(transaction()).toEqual(
       writesMarker ? { state: 'PrepareAbort', endOfB: 2 } : { state: 'CompleteAbort', endOfB: 1 },
     );
