@@ -21,9 +21,12 @@ async function retryUntil(path, isDone, request) {
 
 for (const each of wanted) {
   const headers = { 'Content-Type': 'application/json' };
-  // Only 201 (Created) ends the retries. The worker answers 409 before a rebalance of its group. It also answers 409 if
-  // an earlier request timed out but still created the connector.
-  await retryUntil('', ({ status }) => status === 201, { method: 'POST', headers, body: JSON.stringify(each) });
+  // A request that timed out may still have created the connector. A repeated POST would then be refused for ever.
+  await retryUntil(`/${each.name}/config`, ({ ok }) => ok, {
+    method: 'PUT',
+    headers,
+    body: JSON.stringify(each.config),
+  });
   const runs = (_, body) => body?.tasks?.length > 0 && body.tasks.every(({ state }) => state === 'RUNNING');
   await retryUntil(`/${each.name}/status`, runs);
   console.log(`${each.name} runs`);
