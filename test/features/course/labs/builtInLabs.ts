@@ -1,7 +1,6 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { isLong } from '../../../long';
 import { projectFolder, Sandbox } from '../../../process/sandbox';
 import { namesIn } from '../../../projectFiles';
 import { hasFailedToShow, showingCommands, statusCommand } from '../../../showing';
@@ -17,7 +16,7 @@ export const originals = files.filter((name) => !translations.includes(name));
 export const sampleFiles = ['06-falling-behind.md', '06-falling-behind.ko.md', '12-controller-in-zookeeper.md'];
 
 /** Defines a test for each file. `lab lint` runs the lab, its checks and hints, and the detours. */
-export function testLint(names: readonly string[]): void {
+export function testLint(names: readonly string[], { showsEveryVariant = false } = {}): void {
   const sandbox = new Sandbox();
   afterAll(() => sandbox.remove());
 
@@ -26,8 +25,7 @@ export function testLint(names: readonly string[]): void {
     const answer = sandbox.run(['kafka-lab', 'lab', 'lint', join(labsFolder, name)], { STEPS_FOLDER: steps });
     expect(answer).toMatchObject({ stderr: '', exitCode: 0 });
     if (translations.includes(name)) return;
-    // KAFKA_LAB_LONG=1 shows the clusters of every profile and variant.
-    for (const scenario of namesIn(steps).slice(isLong ? 0 : -1))
+    for (const scenario of namesIn(steps).slice(showsEveryVariant ? 0 : -1))
       for (const step of namesIn(join(steps, scenario))) expectToBeShown(sandbox, join(steps, scenario, step));
     rmSync(steps, { recursive: true });
   });

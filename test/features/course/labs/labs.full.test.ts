@@ -1,3 +1,5 @@
+import { isLong } from '../../../long';
 import { originals, sampleFiles, testLint } from './builtInLabs';
 
-testLint(originals.filter((name) => !sampleFiles.includes(name)));
+const names = isLong ? originals : originals.filter((name) => !sampleFiles.includes(name));
+testLint(names, { showsEveryVariant: isLong });
