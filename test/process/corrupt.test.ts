@@ -1,4 +1,5 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { isLong, printFigure } from '../long';
 import { corrupted } from './corrupted';
@@ -79,6 +80,16 @@ describe.each(profiles)('corrupted files of %s', (profile) => {
   );
 });
 
+test('after verify has found a damaged table, the same process can replace the cluster', ({ onTestFinished }) => {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  sandbox.run('kafka-lab init');
+  new Database(sandbox.file).exec('DROP TABLE cleaned_batch').close();
+
+  expect(findProblem(sandbox, 'kafka-lab verify')).toBeUndefined();
+  expect(sandbox.run('kafka-lab init --force')).toMatchObject({ stderr: '', exitCode: 0 });
+});
+
 /** The four commands that `npm test` runs on one file. They rotate with the seed, so that every command is used. */
 function someReadingCommands(seed: number): readonly string[] {
   const few = 4;
@@ -93,6 +104,7 @@ function findProblem(sandbox: Sandbox, command: string): string | undefined {
   } catch (error) {
     return `crashes, or does not end: ${error}`;
   }
+  if (existsSync(`${sandbox.file}-wal`)) return 'leaves the file open';
   const { stdout, stderr, exitCode } = answer;
   if (/bug in kafka-lab itself|SQLITE|in JSON|JSON at|no such (?:table|column)|malformed/i.test(stderr + stdout))
     return `shows its insides: ${stderr}`;

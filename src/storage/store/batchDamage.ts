@@ -10,10 +10,11 @@ import type { StateView } from './stateView';
 
 /** Finds damaged batches among all that were ever written, and gaps in the replicas' logs. */
 export function* batchDamage(view: StateView): Iterable<BatchDamage> {
+  const wasCompacted = view.sql('SELECT EXISTS (SELECT 1 FROM cleaned_batch)').pluck().get() === 1;
+  // Nothing may throw between `iterate` and the loop: SQLite cannot close a file with an unfinished read.
   const rows = view
     .sql('SELECT b.*, t.name AS topicName FROM batch b LEFT JOIN topic t ON t.key = b.topic ORDER BY b.id')
     .iterate() as Iterable<BatchRow & { topic: number; partition: number; topicName: string | null; bytes: number }>;
-  const wasCompacted = view.sql('SELECT EXISTS (SELECT 1 FROM cleaned_batch)').pluck().get() === 1;
   for (const row of rows) {
     const batch = batchFromRow(row);
     const copies = wasCompacted ? cleanedCopies(view, { topicKey: row.topic, partition: row.partition }, batch) : [];
