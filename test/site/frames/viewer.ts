@@ -95,8 +95,7 @@ export class Viewer extends Visitor {
     const { guide, page, terminal } = this;
     const name = `lab${number}`;
     const lab = async () => (await this.lesson()) as LabLesson;
-    await terminal.run(`kafka-lab lab start ${number}`);
-    await guide.locator('.site-guide-text:not(.site-lab) + .site-guide-foot .site-primary').click();
+    await this.beginLab(number);
     for (const step of (await lab()).steps) {
       if (step.number > 1) await terminal.run('kafka-lab lab next');
       await guide.locator('h3', { hasText: new RegExp(`^${step.number}\\. `) }).waitFor();
@@ -106,6 +105,17 @@ export class Viewer extends Visitor {
       for (const part of (await lab()).step.solution)
         if (part.kind === 'console') for (const { command } of part.entries) await terminal.run(command);
       await this.viewNewFrames(name);
+    }
+  }
+
+  private async beginLab(number: number): Promise<void> {
+    const { guide, terminal } = this;
+    await terminal.run(`kafka-lab lab start ${number}`);
+    try {
+      await guide.locator('.site-guide-text:not(.site-lab) + .site-guide-foot .site-primary').click();
+    } catch (cause) {
+      const screen = `Terminal: ${await terminal.text()}\nGuide: ${await guide.textContent()}`;
+      throw new Error(`The guide does not offer to begin lab ${number}.\n${screen}`, { cause });
     }
   }
 
