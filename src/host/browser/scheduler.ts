@@ -5,6 +5,7 @@ import { announceProcess, findAnnouncedProcesses, isAnnounced } from './otherTab
 
 // All commands of a tab share one thread. Only one of these *processes* runs at a time, and it gives way only in the
 // waits of this file. So the running code always belongs to `running`, also after an `await`.
+// Code outside a process must not use the host. It would get that of the running process, which may be in a box.
 
 /** Where a process runs. */
 export interface ProcessPlace {

@@ -1,4 +1,4 @@
-import { succeeds } from '../../base/unlessFailed';
+import { unlessFailed } from '../../base/unlessFailed';
 import { fileSystem } from '../host';
 
 /** Wakes a sleeping command when a watched folder changes, or when other code calls `trigger` (after a key press). */
@@ -9,6 +9,10 @@ export class WakeUp {
 
   readonly trigger = (): void => this.wake();
 
+  get isWatching(): boolean {
+    return this.watcher !== undefined;
+  }
+
   /** Resolves at the next call of `trigger`. */
   next(): Promise<void> {
     return new Promise((resolve) => {
@@ -16,14 +20,12 @@ export class WakeUp {
     });
   }
 
-  /** Calls `trigger` at each change in a folder. Returns false if the folder cannot be watched. */
-  tryToWatch(folder: string): boolean {
-    if (this.watcher && folder === this.folder) return true;
+  /** Calls `trigger` at each change in a folder, if the folder can be watched. */
+  tryToWatch(folder: string): void {
+    if (this.watcher && folder === this.folder) return;
     this.stop();
     this.folder = folder;
-    return succeeds(() => {
-      this.watcher = fileSystem().watch(folder, this.trigger, () => this.stop());
-    });
+    this.watcher = unlessFailed(() => fileSystem().watch(folder, this.trigger, () => this.stop()));
   }
 
   stop(): void {

@@ -1,10 +1,9 @@
 import { type Remote, releaseProxy } from 'comlink';
 import { translatorFor } from '../../base/text/language';
 import { type ClusterAccess, PictureFeed, type PictureUpdate } from '../../features/views/picture/feed';
-import { homeFolder } from '../../host/browser/browserHost';
+import { homeFolder, packageFolder } from '../../host/browser/browserHost';
 import { runProcess } from '../../host/browser/scheduler';
 import { WakeUp } from '../../host/files/wakeUp';
-import { currentHost } from '../../host/host';
 import { Output } from '../../host/terminal/output';
 import { currentPaths } from '../../storage/locations/clusterPaths';
 import { withSession } from '../../storage/sessions/openSessions';
@@ -35,7 +34,7 @@ export class PictureService {
   follow(language: string, listener: UpdateListener): void {
     const isReplaced = (): boolean => this.feed !== feed;
     const feed = new PictureFeed({
-      packageFolder: currentHost().packageFolder,
+      packageFolder,
       wallClock: Date.now,
       maxLogRecords,
       translate: translatorFor(language),

@@ -9,7 +9,7 @@ import { isDrillRunning } from '../../../storage/locations/drillFolder';
 import { pathExists } from '../../../storage/store/clusterFile';
 import type { CliContext } from '../../common/command/context';
 import { lastReadOffsets } from '../../common/command/lastRead';
-import { sleepUntilChange } from '../../common/command/sleepUntilChange';
+import { sleepUntilWoken, watchCluster } from '../../common/command/sleepUntilChange';
 import { Film, type FilmPart } from './film';
 import { type Scene, sceneOf } from './scene';
 
@@ -37,7 +37,10 @@ export interface FeedOwner extends Pick<CliContext, 'packageFolder' | 'pause' | 
   readonly hasTopic?: ((name: string) => boolean) | undefined;
   /** The log lines of one command cannot be read in slices. If it has more records than this, no lines are shown. */
   readonly maxLogRecords?: number;
-  /** Runs a short piece of the feed's work while no command runs. It may skip the work: the feed asks again. */
+  /**
+   * Runs a short piece of the feed's work while no command runs. It may skip the work: the feed asks again. Only this
+   * work may use the host, because in the site a command in a box may run at any other time.
+   */
   runSlice(work: (access: ClusterAccess) => void): Promise<void>;
   send(update: PictureUpdate): void;
 }
@@ -80,8 +83,12 @@ export class PictureFeed {
   /** Runs until a pause of the owner is interrupted. */
   async run(): Promise<void> {
     const wakeUp = new WakeUp();
+    const slice = (access: ClusterAccess): void => {
+      this.work(access);
+      watchCluster(wakeUp, this.present?.kind === 'missing' ? undefined : this.path);
+    };
     try {
-      do await this.owner.runSlice((access) => this.work(access));
+      do await this.owner.runSlice(slice);
       while (await this.sleep(wakeUp));
     } finally {
       wakeUp.stop();
@@ -95,10 +102,7 @@ export class PictureFeed {
 
   private async sleep(wakeUp: WakeUp): Promise<boolean> {
     const { owner } = this;
-    if (this.isAllSent) {
-      const fileToWatch = this.present?.kind === 'missing' ? undefined : this.path;
-      if (!(await sleepUntilChange(owner, wakeUp, fileToWatch, this.dueMs - owner.wallClock()))) return false;
-    }
+    if (this.isAllSent && !(await sleepUntilWoken(owner, wakeUp, this.dueMs - owner.wallClock()))) return false;
     return (await owner.pause(Math.max(1, this.restUntilMs - owner.wallClock()))) === 'slept';
   }
 

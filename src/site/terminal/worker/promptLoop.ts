@@ -38,9 +38,10 @@ export class PromptLoop {
   private readonly coach = new LabCoach();
   private language = '';
 
+  /** Call it inside a process, and `run` outside. */
   constructor(
     private readonly link: PageLink,
-    { folder, environment }: TerminalPlace = { folder: homeFolder, environment: {} },
+    { folder, environment }: TerminalPlace,
   ) {
     this.terminal = new PageTerminal(link);
     // The host's other parts, such as its terminal, exist only inside a process.

@@ -1,11 +1,16 @@
+import { homeFolder } from '../../../host/browser/browserHost';
+import { runProcess } from '../../../host/browser/scheduler';
 import type { Terminals } from '../messages';
 import { PageLink } from './pageLink';
 
 /** The service `terminals`. */
 export const terminals: Terminals = {
-  open(port, settings, place) {
+  open(port, settings, place = { folder: homeFolder, environment: {} }) {
     const link = new PageLink(port, settings);
-    // Some modules of the commands use the host while they load.
-    import('./promptLoop').then(({ PromptLoop }) => new PromptLoop(link, place).run());
+    runProcess(place, async () => {
+      // Some modules of the commands use the host while they load.
+      const { PromptLoop } = await import('./promptLoop');
+      return new PromptLoop(link, place);
+    }).then((loop) => loop.run());
   },
 };

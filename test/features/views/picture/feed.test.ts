@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { english } from '../../../../src/base/text/phrase';
 import {
   type ClusterAccess,
@@ -8,6 +8,7 @@ import {
   type PictureUpdate,
 } from '../../../../src/features/views/picture/feed';
 import { nothingReceived, sceneAt, withUpdate } from '../../../../src/features/views/picture/page/story';
+import { currentHost, useHost } from '../../../../src/host/host';
 import { innerCommandState, runWithState } from '../../../../src/host/process/commandState';
 import { Output } from '../../../../src/host/terminal/output';
 import { currentPaths } from '../../../../src/storage/locations/clusterPaths';
@@ -159,4 +160,27 @@ test("only a later command makes a button's answer outdated, also if the picture
     sandbox.run(`kafka-lab ${typed}`);
     await soon(() => expect(present()?.commandSeenMs, typed).toBeGreaterThan(answerMs));
   }
+});
+
+test('the feed uses no file between its slices, because in the page a command in a box may run then', async () => {
+  let isInSlice = false;
+  const calls = { inSlice: [], between: [] };
+  const host = currentHost();
+  const noteCall = (files, name) => {
+    calls[isInSlice ? 'inSlice' : 'between'].push(name);
+    return files[name];
+  };
+  useHost(Object.create(host, { files: { value: new Proxy(host.files, { get: noteCall }) } }));
+  onTestFinished(() => useHost(host));
+  startFeed({
+    runSlice: async (work) => {
+      isInSlice = true;
+      withAccess(work);
+      isInSlice = false;
+    },
+  });
+  await soon(() => expect(Object.values(calls).flat()).toContain('watch'));
+  await soon(() => expect(received().story.isComplete).toBe(true));
+  await stopFeed();
+  expect(calls.between).toEqual([]);
 });
