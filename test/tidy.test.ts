@@ -514,8 +514,8 @@ describe('the folders of src', () => {
     expect(fields).toContain('kafkaVersion');
     const outside = files
       .filter(({ folder }) => folder !== 'base/profiles')
-      .map(({ folder, text }) => ({ folder, text: withoutComments(text) }));
-    const readersOf = (field: string) => outside.filter(({ text }) => new RegExp(`\\b${field}\\b`).test(text));
+      .map(({ folder, text }) => ({ folder, words: new Set(withoutComments(text).match(/\w+/g)) }));
+    const readersOf = (field: string) => outside.filter(({ words }) => words.has(field));
     const wrong = fields.filter((field) =>
       readersOf(field).every(({ folder }) => folder === 'kafka/tools' || folder === 'kafka/clients'),
     );
@@ -644,11 +644,8 @@ function isIn(path: string, places: readonly string[]): boolean {
 
 /** The row of `allowedImports` for a file. Empty for a file directly in src. */
 function folderOf(path: string): string {
-  const ownRow = Object.keys(allowedImports)
-    .filter((row) => row.split('/').length > 2 && isIn(path, [row]))
-    .sort()
-    .at(-1);
-  if (ownRow !== undefined) return ownRow;
+  for (const names = path.replace(/\.tsx?$/, '').split('/'); names.length > 2; names.pop())
+    if (names.join('/') in allowedImports) return names.join('/');
   const folders = path.split('/').slice(0, -1);
   return folders.slice(0, isIn(path, ['host', 'cli', 'site']) ? 1 : 2).join('/');
 }

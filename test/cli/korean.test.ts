@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { splitShellWords } from '../../src/base/text/typedWords';
 import { Sandbox } from '../process/sandbox';
 
 const sandbox = new Sandbox();
@@ -46,7 +47,8 @@ test.each([
   ['lab start wrong.md', 1, 'wrong.md:1: title 필드가 없습니다'],
   ['destroy', 1, '영구히 삭제합니다'],
 ])('kafka-lab %s ends with %i and a Korean message', (command, exitCode, message) => {
-  expect(inKorean(command)).toEqual({ stdout: '', stderr: expect.stringContaining(message), exitCode });
+  const answer = sandbox.runInLanguage('ko', ['kafka-lab', ...splitShellWords(command).words]);
+  expect(answer).toEqual({ stdout: '', stderr: expect.stringContaining(message), exitCode });
 });
 
 test("errors about the cluster's file and about size limits are Korean, except in Kafka's tools", () => {

@@ -21,6 +21,7 @@ interface CommandRequest {
   readonly argv: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
   readonly input?: string;
+  readonly language?: string;
 }
 
 /** The processor time of a command in seconds, and the highest memory use of the process so far in megabytes. */

@@ -68,6 +68,11 @@ export class Sandbox {
     return this.answer(command, { KAFKA_LAB_HOME: '', ...environment }, folder)[0];
   }
 
+  /** Like `run`, in the language that a new process would take from its locale. */
+  runInLanguage(language: string, command: Command): Answer {
+    return this.answer(command, {}, this.folder, { language })[0];
+  }
+
   /** Like `run`, and also returns the command's processor time and the peak memory of all measured commands. */
   measure(command: string): readonly [Answer, ResourceUsage] {
     // Other options give these commands a process of their own.
@@ -79,13 +84,13 @@ export class Sandbox {
     command: Command,
     environment: Readonly<Record<string, string>>,
     folder: string,
-    uid?: number,
+    { uid, language }: { readonly uid?: number; readonly language?: string } = {},
   ): readonly [Answer, ResourceUsage] {
     // Some tests delete the folder after each command.
     mkdirSync(this.folder, { recursive: true });
     const [name, ...argv] = typeof command === 'string' ? command.split(' ') : command;
     const { KAFKA_LAB_HOME: home = this.home, NODE_OPTIONS: options, ...others } = environment;
-    const call = { folder, home, name: name!, argv, environment: others };
+    const call = { folder, home, name: name!, argv, language, environment: others };
     const { texts, exitCode, used } = answerInOneProcess(call, { ...(uid && { uid }), ...(options && { options }) });
     const printed = (wanted: 1 | 2) =>
       texts
@@ -151,7 +156,7 @@ export class Sandbox {
 
   /** Runs a command as the user "nobody". The tests must run as root. */
   asNobody(command: string, environment: Readonly<Record<string, string>> = {}): Answer {
-    return this.answer(command, environment, '/', nobodyId)[0];
+    return this.answer(command, environment, '/', { uid: nobodyId })[0];
   }
 
   /** Changes the owner of the folder and its content. Only root can do this. */

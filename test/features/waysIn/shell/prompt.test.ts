@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { displayWidth } from '../../../../src/base/text/columns';
 import { TypedShell } from '../../course/labs/verdict/prompt';
@@ -9,6 +11,18 @@ const trimmed = (text: string) => text.replace(/ +$/gm, '');
 async function inLab6(...commands: readonly string[]): Promise<TypedShell> {
   const shell = await TypedShell.open();
   await shell.typeAll('kafka-lab lab start 6', ...commands);
+  return shell;
+}
+
+/** A lab with the topic of lab 6, but no solution. So the prompt need not search for a dead end after each command. */
+async function inFreeLab(...commands: readonly string[]): Promise<TypedShell> {
+  const shell = await TypedShell.open();
+  const file = join(shell.folder, 'free.md');
+  const create = `kafka-topics ${server} --create --topic orders --replica-assignment 1:2:3`;
+  const front = ['id: free', 'title: Free', 'minutes: 1', 'profiles: [4.3-kraft]', 'setup:', `  - ${create}`];
+  writeFileSync(file, ['---', ...front, '---', '## 1. Play', 'Try anything.', ''].join('\n'));
+  expect(await shell.type(`kafka-lab lab start '${file}' --yes`)).toContain('Try anything.');
+  await shell.typeAll(...commands);
   return shell;
 }
 
@@ -58,7 +72,7 @@ describe('the drawing', () => {
   });
 
   test('strikes out a lost record, also after its last copy is gone', async () => {
-    const shell = await inLab6(
+    const shell = await inFreeLab(
       'kafka-lab produce orders paid',
       'kafka-lab broker stop 2 3',
       'kafka-lab produce orders late --acks 1',
@@ -72,7 +86,7 @@ describe('the drawing', () => {
   });
 
   test('fits many and long records into 80 columns', async () => {
-    const shell = await inLab6('kafka-lab produce orders a b', 'kafka-lab fault slow-follower 3');
+    const shell = await inFreeLab('kafka-lab produce orders a b', 'kafka-lab fault slow-follower 3');
     const printed = await shell.type(`kafka-lab produce orders $(seq 100) ${'가'.repeat(99)} $'\\e[2J' --acks 1`);
     const rows = trimmed(printed).match(/^ {4}broker.*/gm)!;
     expect(rows[0]).toMatch(/\(offsets 0-\d+\) .*\[100\] \[가{6}…\] \[\\x1b\[2J\]$/);
