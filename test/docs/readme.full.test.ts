@@ -72,6 +72,12 @@ test('the README works from top to bottom', () => {
   expect(snapshot).toContain('Leader: 2\tReplicas: 1,2,3\tIsr: 2,3');
 });
 
+test('the last example of the Korean README shows the real output', () => {
+  const blocks = readFileSync(join(projectFolder, 'README.ko.md'), 'utf8').match(/```console[^`]*```/g);
+  const [, command, shown] = /^\$ (.*)\n([^`]*)/m.exec(blocks.at(-1));
+  expect(sandbox.shell(command).stdout).toBe(shown);
+});
+
 test.each([
   ['global', /kafka-lab-app/],
   ['prefix', /^npm install --global ~/],

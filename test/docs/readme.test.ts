@@ -41,11 +41,9 @@ test('the console blocks of the README show the real output (lab run --yes --she
 test('the Korean README has the same commands and output', () => {
   expect(linesOf('README.ko.md').map((line) => line.replace(/(?: --)? --lang ko/, ''))).toEqual(linesOf('README.md'));
   const fencedBlocks = (readme) => read(readme).match(/```console[^`]*```/g);
-  // Only the last example is in Korean.
+  // Only the last example is in Korean. readme.full.test.ts runs it.
   const blocks = fencedBlocks('README.ko.md');
   expect(blocks.slice(0, -1)).toEqual(fencedBlocks('README.md').slice(0, -1));
-  const [, command] = /^\$ (.*)/m.exec(blocks.at(-1));
-  expect(blocks.at(-1)).toContain(`${command}\n${sandbox.shell(command).stdout}`);
 });
 
 test('nothing recommends npx for kafka-lab, which would rebuild a checkout or ask the registry for it', () => {

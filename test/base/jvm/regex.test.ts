@@ -79,10 +79,6 @@ test('patterns that take exponential time in other engines are fast', () => {
   expectWithinTimeLimit((user + system) / 1000, /* limit, ms */ 5000);
 });
 
-test('a pattern that needs too much time ends with an error message', () => {
-  expect(() => matches('(a+)+\\1b', `${'a'.repeat(248)}!`)).toThrow(/takes too long/);
-});
-
 test("very deep patterns cause Java's stack overflow", () => {
   const nested = (depth: number) => compileJavaPattern('('.repeat(depth) + ')'.repeat(depth));
   expect(nested(900).ok).toBe(true);

@@ -94,3 +94,13 @@ export class TypedShell {
     return () => replace(copy, labs);
   }
 }
+
+export const skips = (count: number) => Array.from({ length: count }, () => 'kafka-lab lab skip');
+export const oneLine = (text: string) => text.replace(/ \\\n\s+/g, ' ').replace(/\s+/g, ' ');
+
+/** A shell in a step of a built-in lab, after these commands. */
+export async function shellIn(lab: number, step: number, ...commands: readonly string[]): Promise<TypedShell> {
+  const shell = await TypedShell.open();
+  await shell.typeAll(`kafka-lab lab start ${lab}`, ...skips(step - 1), ...commands);
+  return shell;
+}

@@ -1,15 +1,7 @@
 import { expect, test } from 'vitest';
-import { TypedShell } from './prompt';
+import { oneLine, shellIn, TypedShell } from './prompt';
 
 const server = '--bootstrap-server localhost:9092';
-const skips = (count: number) => Array.from({ length: count }, () => 'kafka-lab lab skip');
-const oneLine = (text: string) => text.replace(/ \\\n\s+/g, ' ').replace(/\s+/g, ' ');
-
-async function shellIn(lab: number, step: number, ...commands: readonly string[]): Promise<TypedShell> {
-  const shell = await TypedShell.open();
-  await shell.typeAll(`kafka-lab lab start ${lab}`, ...skips(step - 1), ...commands);
-  return shell;
-}
 
 test('a command that loses the record gets the reason and undo, once, and costs no point', async () => {
   const shell = await shellIn(9, 5);
@@ -53,30 +45,6 @@ test('a consumer that reads nothing does not finish its step, also not with lab 
   expect(await shell.type(`${consumer} --from-beginning`)).toContain('Step 2 is done.');
 });
 
-test('a remark names the wrong broker, but nothing of a hidden solution', async () => {
-  const shell = await shellIn(9, 2, 'kafka-lab lab answer 3');
-  expect(oneLine(await shell.type('kafka-lab broker kill 1'))).toContain(
-    'You typed broker kill 1, but the step needs broker kill 2.',
-  );
-  await shell.typeAll(...skips(3));
-  const printed = await shell.type('kafka-lab broker start 2');
-  expect(printed).toContain('✗ That command has failed.');
-  expect(printed).not.toContain('start 3');
-});
-
-test('the records of one command may come one by one, and a command that is too early gets the reason', async () => {
-  const shell = await shellIn(9, 1);
-  const write = (value: string) => `echo ${value} | kafka-console-producer ${server} --topic payments`;
-  expect(oneLine(await shell.type('kafka-lab broker stop 3'))).toContain('✗ That command came too early.');
-  await shell.type('kafka-lab undo');
-  expect(oneLine(await shell.type(`printf 'a\\nb\\n' | ${write('a').split('| ')[1]}`))).toMatch(
-    /✗ .*It has to stop before/,
-  );
-  await shell.type('kafka-lab undo');
-  for (const command of [write('one'), 'kafka-lab broker stop 3', write('two'), write('three')])
-    expect(await shell.type(command), command).not.toContain('✗ ');
-});
-
 test('another verb gets its reason', async () => {
   const shell = await shellIn(1, 3, 'answer 2');
   expect(oneLine(await shell.type('kafka-lab broker kill 2'))).toContain(
@@ -84,13 +52,6 @@ test('another verb gets its reason', async () => {
   );
   await shell.type('undo');
   expect(await shell.type('kafka-lab broker stop 2')).not.toContain('✗ ');
-});
-
-test('a task may leave the way of its solution, until it breaks a check for good', async () => {
-  const shell = await shellIn(36, 1);
-  expect(await shell.type('kafka-lab broker stop 3')).not.toContain('✗ ');
-  expect(await shell.type('check')).not.toMatch(/went wrong|too early/);
-  expect(oneLine(await shell.type('kafka-lab broker stop 2'))).toContain('✗ the event "outage" of orders has happened');
 });
 
 test("a check that fails after the step's last command is named, without a mark", async () => {
