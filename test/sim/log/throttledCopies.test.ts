@@ -18,14 +18,19 @@ const pass = (time: string) => `kafka-lab clock advance ${time}`;
 const write = (count: number, perSecond = -1) =>
   `kafka-producer-perf-test ${server} --topic big --num-records ${count} --record-size 9928 --throughput ${perSecond}`;
 
+let fileWith40Batches: Buffer | undefined;
+
 async function clusterWith40Batches() {
   const lab = new Console((path) => planOf(path.slice('plan:'.length)));
   onTestFinished(() => lab.remove());
-  await lab.ok(
-    'kafka-lab init --seed 7 --broker-config replica.fetch.max.bytes=10000',
-    `kafka-topics ${server} --create --topic big --replica-assignment 1`,
-    write(40),
-  );
+  if (fileWith40Batches) lab.restore(fileWith40Batches);
+  else
+    await lab.ok(
+      'kafka-lab init --seed 7 --broker-config replica.fetch.max.bytes=10000',
+      `kafka-topics ${server} --create --topic big --replica-assignment 1`,
+      write(40),
+    );
+  fileWith40Batches ??= lab.save();
   return lab;
 }
 
