@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { projectFolder, Sandbox } from '../process/sandbox';
+import { testConsoleBlocks } from './consoleBlocks';
 import { linesOf } from './pageExamples';
 
 const sandbox = new Sandbox();
@@ -25,18 +26,7 @@ test('the README has the story and lab 1 before tolerance', () => {
   expect(text).toMatch(/is the tour.*Leader: none.*1 lost.*none of these lost.*lab start 1.*kafka-lab tolerance/s);
 });
 
-test('the console blocks of the README show the real output (lab run --yes --shell --update writes it)', () => {
-  const answer = sandbox.run([
-    'kafka-lab',
-    'lab',
-    'run',
-    join(projectFolder, 'README.md'),
-    '--yes',
-    '--shell',
-    '--strict',
-  ]);
-  expect(answer, answer.stdout).toMatchObject({ stderr: '', exitCode: 0 });
-});
+testConsoleBlocks(sandbox, ['README.md']);
 
 test('the Korean README has the same commands and output', () => {
   expect(linesOf('README.ko.md').map((line) => line.replace(/(?: --)? --lang ko/, ''))).toEqual(linesOf('README.md'));

@@ -2,17 +2,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { displayWidth } from '../../../../src/base/text/columns';
-import { TypedShell } from '../../course/labs/verdict/prompt';
+import { shellIn, TypedShell } from '../../course/labs/verdict/prompt';
 
 const server = '--bootstrap-server localhost:9092';
 const describeOrders = `kafka-topics ${server} --describe --topic orders`;
 const trimmed = (text: string) => text.replace(/ +$/gm, '');
-
-async function inLab6(...commands: readonly string[]): Promise<TypedShell> {
-  const shell = await TypedShell.open();
-  await shell.typeAll('kafka-lab lab start 6', ...commands);
-  return shell;
-}
 
 /** A lab with the topic of lab 6, but no solution. So the prompt need not search for a dead end after each command. */
 async function inFreeLab(...commands: readonly string[]): Promise<TypedShell> {
@@ -28,7 +22,7 @@ async function inFreeLab(...commands: readonly string[]): Promise<TypedShell> {
 
 describe('short words', () => {
   test('run the commands of the lab, also in a list', async () => {
-    const shell = await inLab6('kafka-lab lab answer 1');
+    const shell = await shellIn(6, 1, 'kafka-lab lab answer 1');
     expect(await shell.type('hint')).toContain('First slow broker 3 down');
     expect(await shell.type('check || next')).toMatch(/not done yet.*not done yet/s);
     expect(await shell.type('check >/dev/null; echo "a; next b"')).toBe('a; next b\n');
@@ -56,7 +50,7 @@ describe('short words', () => {
 
 describe('the drawing', () => {
   test('follows only a change of the partition, and comes before the verdict', async () => {
-    const shell = await inLab6('kafka-lab lab answer 1');
+    const shell = await shellIn(6, 1, 'kafka-lab lab answer 1');
     expect(await shell.type('kafka-lab fault slow-follower 3')).not.toContain('(the leader)');
     const rows = ['broker 1 (the leader)  [one] [two]', 'broker 2 (follower)    [one] [two]', 'broker 3 (follower)'];
     expect(trimmed(await shell.type('kafka-lab produce orders one two --acks 1'))).toContain(
@@ -100,14 +94,14 @@ describe('a guess', () => {
     [1, 'That is right.'],
     [2, 'The right answer is'],
   ])('%i is judged after the experiment', async (choice, verdict) => {
-    const shell = await inLab6();
+    const shell = await shellIn(6, 1);
     expect(await shell.type(`kafka-lab lab answer ${choice}`)).toMatch(/^Your guess: [^✓✗]*$/);
     await shell.typeAll('kafka-lab fault slow-follower 3', 'kafka-lab produce orders one two --acks 1');
     expect(await shell.type(describeOrders)).toContain(verdict);
   });
 
   test('is judged if its step is skipped', async () => {
-    const shell = await inLab6('kafka-lab lab answer 2');
+    const shell = await shellIn(6, 1, 'kafka-lab lab answer 2');
     expect(await shell.type('kafka-lab lab skip')).toMatch(/^You said .*The right answer is.*Step 1 is skipped/s);
   });
 });
