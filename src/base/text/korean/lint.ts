@@ -128,4 +128,6 @@ export const lintSentences = {
     '{0} 변수는 준비 과정에만 있습니다. 단계의 명령에서도 설정하세요',
   "the set-up writes {0}, but the learner's folder does not get it. Write it in a step's commands":
     '준비 과정이 만든 {0} 파일은 학습자의 폴더에 생기지 않습니다. 단계의 명령에서 파일을 만드세요',
+  'put the checks above this goal under a goal too': '이 목표 위에 있는 검사도 목표 아래에 넣으세요',
+  'this goal has no check below it': '이 목표 아래에 검사가 없습니다',
 } as const;

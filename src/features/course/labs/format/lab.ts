@@ -63,6 +63,8 @@ export interface ConsoleBlock {
 export interface ConsoleGroup {
   readonly kind: 'console';
   readonly blocks: readonly ConsoleBlock[];
+  /** The learner writes these commands, and sees them only after asking for help. */
+  readonly isHidden: boolean;
 }
 
 export interface Prose {
@@ -91,6 +93,12 @@ export interface Hint {
   readonly triggerCommands: readonly string[];
 }
 
+/** A sentence of a task, and the checks that test it. */
+export interface Goal {
+  readonly markdown: string;
+  readonly checks: readonly Check[];
+}
+
 export interface Step {
   /** From 1. */
   readonly number: number;
@@ -98,6 +106,8 @@ export interface Step {
   readonly line: number;
   readonly parts: readonly Part[];
   readonly checks: readonly Check[];
+  /** If there are any, each of `checks` belongs to one of them. */
+  readonly goals: readonly Goal[];
   readonly hints: readonly Hint[];
   /** The section "Solution". Undefined if there is none: then the console blocks in `parts` are the solution. */
   readonly solution: readonly Part[] | undefined;

@@ -8,6 +8,7 @@ import {
   type ConsoleBlock,
   type ConsoleGroup,
   consoleGroupsOf,
+  type Goal,
   type Hint,
   type Lab,
   type Part,
@@ -17,6 +18,10 @@ import {
 } from './lab';
 import { type Fence, fenceOf, lineAt, type MarkdownBlock, markdownBlocksOf, nestedConsoleBlocks } from './markdown';
 import { NestedTooDeeply } from './nesting';
+
+const hiddenMark = 'hidden';
+/** In a `check` block, such a line is a goal's sentence. */
+const goalMark = '- ';
 
 /** The result of parsing a lab's file: the parts that could be parsed, and the errors. */
 export interface ParsedLab {
@@ -110,14 +115,14 @@ class LabParser {
         ]);
     }
     const body = [...before, ...questions.flatMap((section) => section.pieces), ...watchPieces];
-    const checks = fencesOf(body, 'check').flatMap(({ fence, line: at }) => this.checks(fence, at));
+    const { checks, goals } = this.checks(body);
     const setup = fencesOf(body, 'setup').flatMap(({ fence }) => commandsOfFence(fence));
     const parts = [...this.body(before), ...questions.flatMap((section) => this.questionParts(section))];
-    const watchParts = this.body(watchPieces);
+    const watchParts = this.body(watchPieces.filter((piece) => !isFenceOf(piece, 'check')));
     if (consoleGroupsOf(watchParts).length > 0)
       this.report(watchPieces[0]!.line, ['"### Watch" takes only text. Put the commands before it']);
     const watch = watchParts[0]?.kind === 'prose' ? watchParts[0].markdown.trim() : undefined;
-    return { number, title, line, parts, checks, hints, solution, setup, watch, shownWhenDone: after };
+    return { number, title, line, parts, checks, goals, hints, solution, setup, watch, shownWhenDone: after };
   }
 
   /**
@@ -130,9 +135,14 @@ class LabParser {
     for (const piece of pieces) {
       const last = parts.at(-1);
       const block = this.consoleBlock(piece);
+      const isHidden = fenceOf(piece)?.words.includes(hiddenMark) === true;
       if (block && last?.kind === 'console' && !followsProse && block.labels.length > 0)
-        parts[parts.length - 1] = { kind: 'console', blocks: [...last.blocks, block] };
-      else if (block) parts.push({ kind: 'console', blocks: [block] });
+        parts[parts.length - 1] = {
+          kind: 'console',
+          blocks: [...last.blocks, block],
+          isHidden: last.isHidden || isHidden,
+        };
+      else if (block) parts.push({ kind: 'console', blocks: [block], isHidden });
       else if (last?.kind === 'prose')
         parts[parts.length - 1] = { kind: 'prose', markdown: last.markdown + piece.token.raw };
       else if (piece.token.type !== 'space') parts.push({ kind: 'prose', markdown: piece.token.raw });
@@ -145,14 +155,31 @@ class LabParser {
     const fence = fenceOf(piece);
     if (fence?.words[0] !== 'console') return undefined;
     const { start, end } = fence;
-    return { labels: fence.words.slice(1), entries: parseConsoleEntries(fence.text), start, end, line: piece.line };
+    const labels = fence.words.slice(1).filter((word) => word !== hiddenMark);
+    return { labels, entries: parseConsoleEntries(fence.text), start, end, line: piece.line };
   }
 
-  private checks(fence: Fence, line: number): readonly Check[] {
-    return fence.text.split('\n').flatMap((text, index) => {
-      if (text.trim() === '' || text.startsWith('#')) return [];
-      return this.check(text, line + 1 + index) ?? [];
-    });
+  private checks(pieces: readonly MarkdownBlock[]): Pick<Step, 'checks' | 'goals'> {
+    const checks: Check[] = [];
+    const goals: (Goal & { checks: Check[]; line: number })[] = [];
+    const lines = fencesOf(pieces, 'check').flatMap(({ fence, line }) =>
+      fence.text.split('\n').map((text, index) => ({ text, line: line + 1 + index })),
+    );
+    for (const { text, line } of lines) {
+      if (text.trim() === '' || text.trim().startsWith('#')) continue;
+      if (text.startsWith(goalMark)) {
+        if (goals.length === 0 && checks.length > 0)
+          this.report(line, ['put the checks above this goal under a goal too']);
+        goals.push({ markdown: text.slice(goalMark.length).trim(), checks: [], line });
+        continue;
+      }
+      const check = this.check(text.trim(), line);
+      if (!check) continue;
+      checks.push(check);
+      goals.at(-1)?.checks.push(check);
+    }
+    for (const goal of goals) if (goal.checks.length === 0) this.report(goal.line, ['this goal has no check below it']);
+    return { checks, goals };
   }
 
   private check(text: string, line: number): Check | undefined {
@@ -172,7 +199,8 @@ class LabParser {
   }
 
   private body(pieces: readonly MarkdownBlock[]): readonly Part[] {
-    return this.parts(pieces.filter((piece) => !isFenceOf(piece, 'check') && !isFenceOf(piece, 'setup')));
+    const withoutSetup = pieces.filter((piece) => !isFenceOf(piece, 'setup'));
+    return this.parts(withoutSetup.flatMap((piece) => (isFenceOf(piece, 'check') ? listOfGoals(piece) : [piece])));
   }
 
   /** A question, and the text that the learner reads after the answer. */
@@ -210,6 +238,13 @@ class LabParser {
     this.report(piece.line + 1, parsed.error);
     return undefined;
   }
+}
+
+/** The learner reads the goals of a `check` block as a list in its place. */
+function listOfGoals(piece: MarkdownBlock): readonly MarkdownBlock[] {
+  const lines = fenceOf(piece)!.text.split('\n');
+  const raw = lines.filter((text) => text.startsWith(goalMark)).join('\n');
+  return raw === '' ? [] : [{ ...piece, token: { type: 'goals', raw: `${raw}\n` } }];
 }
 
 function splitSections(

@@ -66,6 +66,10 @@ function translatedStep(step: Step, translation: Step): Step {
     ...step,
     title: translation.title,
     parts: mergeParts(translation.parts, step.parts),
+    goals: step.goals.map((goal, index) => ({
+      ...goal,
+      markdown: translation.goals[index]?.markdown ?? goal.markdown,
+    })),
     hints: step.hints.map((hint, index) => {
       const match = translation.hints[index];
       return match ? { ...hint, parts: mergeParts(match.parts, hint.parts) } : hint;
@@ -116,7 +120,7 @@ export function translationProblems(original: Lab, translation: Lab): readonly P
     }
     const { line } = match;
     compare(line, ['console blocks are'], commandsKey(step.parts), commandsKey(match.parts));
-    compare(line, ['checks are'], checksKey(step.checks), checksKey(match.checks));
+    compare(line, ['checks are'], checksKey(step), checksKey(match));
     compare(line, ['commands of its setup are'], step.setup, match.setup);
     compare(
       line,
@@ -143,8 +147,8 @@ export function translationProblems(original: Lab, translation: Lab): readonly P
 /** A block's `labels` name the profiles and variants to which the block applies. */
 function commandsKey(parts: readonly Part[]): string {
   return JSON.stringify(
-    consoleGroupsOf(parts).map(({ blocks }) =>
-      blocks.map(({ labels, entries }) => [labels, entries.map(({ command }) => command)]),
+    consoleGroupsOf(parts).map(({ blocks, isHidden }) =>
+      blocks.map(({ labels, entries }) => [isHidden, labels, entries.map(({ command }) => command)]),
     ),
   );
 }
@@ -159,6 +163,6 @@ function questionKey({ choices, query }: Question): unknown {
   return [choices.map(({ isRight }) => isRight), query?.text];
 }
 
-function checksKey(checks: Step['checks']): unknown {
-  return checks.map(({ text }) => text);
+function checksKey({ checks, goals }: Step): unknown {
+  return [checks.map(({ text }) => text), goals.map((goal) => goal.checks.length)];
 }
