@@ -44,6 +44,8 @@ const oldFiles = [
   [13, 'version13-1.6.0.zookeeper'],
   [14, 'version14.kraft'],
   [14, 'version14.zookeeper'],
+  [15, 'version15.kraft'],
+  [15, 'version15.zookeeper'],
 ] as const;
 
 /** Replaces the wording of earlier releases by today's. All values must still be the same. */
