@@ -70,9 +70,9 @@ export async function cliContext(
       const state = innerCommandState({ folder, environment, ownsProcess });
       return runCaptured(state, { name, argv: words, input: new Uint8Array() });
     },
-    nextKey: async () => {
+    nextKey: async (options) => {
       flushBeforeWait(streams);
-      return currentHost().terminal.readKey();
+      return currentHost().terminal.readKey(options);
     },
     withCluster: (path, action) => withSession(path, output, action),
     flush: () => flushBeforeWait(streams),

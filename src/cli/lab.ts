@@ -126,7 +126,7 @@ function addLearnerCommands(lab: Command, context: CliContext): void {
       (await import('../features/course/labs/commands/start')).start(context, name, options),
     );
   add('status', 'show the current step')
-    .option('--full', 'on a terminal, also show the sample output and its explanation')
+    .option('--full', 'also show the hidden commands, the sample output and its explanation')
     .action(async (options) => (await learnerActions()).status(context, options));
   add(
     'check',
@@ -134,7 +134,7 @@ function addLearnerCommands(lab: Command, context: CliContext): void {
     'kafka-lab lab check || echo not yet',
   ).action(async (options: FormatOption) => (await learnerActions()).check(context, options));
   add('hint', 'show the next hint').action(async (options: FormatOption) =>
-    (await learnerActions()).hint(context, options),
+    (await import('../features/course/labs/commands/hint')).hint(context, options),
   );
   add('solution', 'show the commands that solve the step').action(async (options: FormatOption) =>
     (await learnerActions()).solution(context, options),

@@ -51,6 +51,10 @@ export class Visitor {
   async runNext(label = 'Run'): Promise<void> {
     const ticks = this.guide.locator('[data-state="finished"], [data-state="failed"]');
     const count = await ticks.count();
+    if (await this.guide.locator('[data-state="next"] > .site-own-command').isVisible()) {
+      await this.press(/^(?:Which tool\?|도구 힌트)$/);
+      await this.press(/^(?:Show the command|명령 보기)$/);
+    }
     await this.press(label);
     await ticks.nth(count).waitFor();
   }

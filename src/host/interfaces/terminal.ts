@@ -68,7 +68,7 @@ export interface Terminal {
   /** Shows the prompt and reads a line; undefined at the end of input. */
   readLine(prompt: string, meanwhile?: RepeatedWork): Promise<string | undefined>;
   /** Waits for a key. Returns 'end' for q, Escape, Ctrl-C and Ctrl-D, and 'on' (continue) for other keys. */
-  readKey(): Promise<'on' | 'end'>;
+  readKey(options?: KeyOptions): Promise<Key>;
   /** @throws an Error with the name ExitPromptError after Ctrl-C */
   ask(questions: readonly TerminalQuestion[]): Promise<Readonly<Record<string, unknown>>>;
   openPrompt(history: LineHistory, completer: Completer): Prompt;
@@ -76,4 +76,11 @@ export interface Terminal {
   openScreen(onEvent: () => void): Screen & { close(): void };
   /** The pager for a command of kafka-lab; undefined if its output is printed directly. */
   pagerFor(argv: readonly string[]): Pager | undefined;
+}
+
+export type Key = 'on' | 'end' | 'text';
+
+export interface KeyOptions {
+  /** The beginning of a command gives 'text' instead of 'on', and stays in the input for the next reader. */
+  readonly keepsText?: boolean;
 }

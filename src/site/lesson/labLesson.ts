@@ -1,12 +1,14 @@
+import { translatorFor } from '../../base/text/language';
 import { isGuess } from '../../features/course/labs/attempt/answers';
+import { hintCountOf, toolHint } from '../../features/course/labs/attempt/hiddenBlocks';
 import type { LabAttempt } from '../../features/course/labs/attempt/labAttempt';
 import { dueCards } from '../../features/course/labs/attempt/review';
 import { outcomeOf } from '../../features/course/labs/attempt/score';
 import { textIfUsable } from '../../features/course/labs/catalog/labCatalog';
 import { withoutBackticksAndFullStop } from '../../features/course/labs/commands/askLearner';
-import { blockFor, type Part, type Question, questionsOf } from '../../features/course/labs/format/lab';
-import { StepCommands } from '../../features/course/labs/verdict/stepCommands';
-import type { LabLesson, QuestionPart, ShownPart, ShownStep } from './lesson';
+import { blockFor, isReached, type Part, type Question, questionsOf } from '../../features/course/labs/format/lab';
+import { type StepCommand, StepCommands } from '../../features/course/labs/verdict/stepCommands';
+import type { LabLesson, QuestionPart, ShownEntry, ShownPart, ShownStep } from './lesson';
 import { inlineRichText, richText, visibleText } from './richText';
 
 /** What the guide shows of a started lab. */
@@ -40,7 +42,10 @@ function shownStep(attempt: LabAttempt, commands: StepCommands): ShownStep {
   const isDone = stepProgress.doneMs !== null;
   const parts = unansweredQuestion ? step.parts.slice(0, step.parts.indexOf(unansweredQuestion) + 1) : step.parts;
   const solution = step.solution ?? step.parts.filter(({ kind }) => kind === 'console');
-  const states = commands.all.filter(({ isShown }) => isShown).map(({ state }) => state);
+  const asked = commands.all.filter(({ isAsked }) => isAsked);
+  const toWrite = asked.filter(({ isHidden, state }) => isHidden && !isDone && state !== 'worked');
+  const states = asked.map((command) => (toWrite.includes(command) ? 'open' : command.state));
+  const toolHints = toolHintsFor(attempt, toWrite);
   const ticks = [...states.keys()].filter((at) => states[at] === 'worked' || states[at] === 'failed');
   const failedCommands = ticks.filter((at) => states[at] === 'failed');
   const awaitsCheck =
@@ -51,16 +56,36 @@ function shownStep(attempt: LabAttempt, commands: StepCommands): ShownStep {
     title: visibleText(step.title),
     startedMs: stepProgress.startedMs,
     watch: step.watch === undefined ? undefined : inlineRichText(step.watch),
-    parts: shownParts(attempt, parts),
+    parts: shownParts(attempt, parts).map((part, index) => {
+      if (part.kind !== 'console') return part;
+      const own = asked.filter(({ block }) => block === parts[index]);
+      return { ...part, entries: part.entries.map((entry, at) => (toWrite.includes(own[at]!) ? hiddenEntry : entry)) };
+    }),
     awaits: unansweredQuestion ? 'answer' : afterAnswers,
     isDone,
     failedChecks: stepProgress.failedChecks,
     ticks,
     failedCommands,
-    hints: stepProgress.hints.map((index) => shownParts(attempt, step.hints[index]?.parts ?? [])),
+    goals: checkedGoals(attempt),
+    hints: [...stepProgress.hints.map((index) => shownParts(attempt, step.hints[index]?.parts ?? [])), ...toolHints],
+    hasToolHint: toolHints.length > 0,
     solution: stepProgress.hasSolution ? shownParts(attempt, solution) : [],
     conclusion: isDone ? shownParts(attempt, step.shownWhenDone) : [],
   };
+}
+
+const hiddenEntry: ShownEntry = { command: '', expectedOutput: '', isHidden: true };
+
+function toolHintsFor(attempt: LabAttempt, toWrite: readonly StepCommand[]): readonly (readonly ShownPart[])[] {
+  const hinted = toWrite.filter(({ block }) => hintCountOf(attempt, block) > 0).map(({ text }) => text);
+  if (hinted.length === 0) return [];
+  return [[{ kind: 'prose', text: richText(toolHint(hinted, translatorFor(attempt.progress.language))) }]];
+}
+
+function checkedGoals({ step, stepProgress: { checks } }: LabAttempt): ShownStep['goals'] {
+  if (checks.length === 0) return [];
+  const failedChecks = checks.filter(({ holds }) => !holds).map(({ check }) => check);
+  return step.goals.map((goal) => ({ text: inlineRichText(goal.markdown), isReached: isReached(goal, failedChecks) }));
 }
 
 /** Parts of a lab's text, for the profile and the variant of the attempt. */

@@ -8,6 +8,7 @@ import { AfterLab } from './course';
 import { commandsIn, type LabLesson, type ShownPart, type ShownStep } from './lesson';
 import { Parts } from './parts';
 import { StepParts } from './stepParts';
+import { InlineText } from './text';
 
 /** The steps whose conclusion the guide has shown. `lab next` can finish a step and leave it at once. */
 const concludedSteps = new Set<string>();
@@ -58,6 +59,7 @@ export function LabView({ lab, isPlaying }: { readonly lab: LabLesson; readonly 
           {step.number}. {step.title}
         </h3>
         <StepParts step={step} next={next} />
+        {step.goals.length > 0 && <Goals key={step.failedChecks} goals={step.goals} />}
         <StepHelp step={step} />
         {actions}
       </div>
@@ -136,16 +138,20 @@ function Intro({ lab, label, onClose }: IntroProps) {
 
 interface StepButtonsProps {
   readonly step: ShownStep;
-  /** The step's next command. */
+  /** The step's next command. Empty if the learner must write it. */
   readonly command: string | undefined;
   readonly isPlaying: boolean;
 }
 
-function StepButtons({ step: { awaits, isDone, failedChecks }, command, isPlaying }: StepButtonsProps) {
+function StepButtons({ step: { awaits, isDone, failedChecks, hasToolHint }, command, isPlaying }: StepButtonsProps) {
   const hasCommand = command !== undefined && !isDone && !isPlaying;
+  const mustWrite = hasCommand && command === '';
   return (
     <>
-      {hasCommand && <RunButton command={command} label={['Run']} look="primary" />}
+      {hasCommand && !mustWrite && <RunButton command={command} label={['Run']} look="primary" />}
+      {mustWrite && (
+        <RunButton command="kafka-lab lab hint" label={[hasToolHint ? 'Show the command' : 'Which tool?']} />
+      )}
       {awaits === 'answer' ? (
         <button type="button" class={hasCommand ? undefined : 'site-primary'} onClick={focusQuestion}>
           {translate(['Go to the question'])}
@@ -160,7 +166,7 @@ function StepButtons({ step: { awaits, isDone, failedChecks }, command, isPlayin
       {isPlaying && <span class="site-faint">{translate(['Watch the picture…'])}</span>}
       {!isDone && !isPlaying && (
         <>
-          <RunButton command="kafka-lab lab hint" label={['Hint']} look="quiet" />
+          {!mustWrite && <RunButton command="kafka-lab lab hint" label={['Hint']} look="quiet" />}
           <RunButton command="kafka-lab lab solution" label={['Solution']} look="quiet" />
           {failedChecks > 0 && (
             <p class="site-faint site-whole-line">{translate(['The last check failed. The terminal shows why.'])}</p>
@@ -175,6 +181,20 @@ function focusQuestion(): void {
   largePane.set('guide');
   document.querySelector('.site-open-question')?.scrollIntoView({ block: 'nearest' });
   document.querySelector<HTMLElement>('.site-open-question :is(.site-choice, input)')?.focus({ preventScroll: true });
+}
+
+function Goals({ goals }: Pick<ShownStep, 'goals'>) {
+  return (
+    <div class="site-card site-stack site-goals" data-news>
+      <h4>{translate(['The last check'])}</h4>
+      {goals.map(({ text, isReached }, index) => (
+        <p key={index}>
+          <strong class={isReached ? 'site-good' : 'site-bad'}>{isReached ? '✓' : '✗'}</strong>{' '}
+          <InlineText text={text} />
+        </p>
+      ))}
+    </div>
+  );
 }
 
 /** What the learner has opened or earned in this step. The terminal says that the step is done. */

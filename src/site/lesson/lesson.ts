@@ -37,9 +37,14 @@ export interface ShownAnswer extends Pick<GivenAnswer, 'isRight'> {
   readonly rightAnswer: string | undefined;
 }
 
+/** The command of a hidden entry is empty. */
+export interface ShownEntry extends ConsoleEntry {
+  readonly isHidden?: true;
+}
+
 export type ShownPart =
   | { readonly kind: 'prose'; readonly text: RichText }
-  | { readonly kind: 'console'; readonly entries: readonly ConsoleEntry[] }
+  | { readonly kind: 'console'; readonly entries: readonly ShownEntry[] }
   | QuestionPart;
 
 export interface LabLesson {
@@ -76,7 +81,11 @@ export interface ShownStep {
   readonly ticks: readonly number[];
   /** Those of them that have ended only with an error which the step does not expect. */
   readonly failedCommands: readonly number[];
+  /** The result of the last check. Empty before the first one. */
+  readonly goals: readonly { readonly text: RichText; readonly isReached: boolean }[];
   readonly hints: readonly (readonly ShownPart[])[];
+  /** A hint has named the tool of a hidden command, so the next one shows the command. */
+  readonly hasToolHint: boolean;
   /** Empty until the learner opens the solution. */
   readonly solution: readonly ShownPart[];
   /** Empty until the step is done. */

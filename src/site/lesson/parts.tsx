@@ -1,10 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import { shellText } from '../../base/text/shell';
-import type { ConsoleEntry } from '../../features/course/labs/format/lab';
 import { translate } from '../page/preferences';
-import { runInTerminal } from '../terminal/page/openTerminals';
+import { focusTerminal, runInTerminal } from '../terminal/page/openTerminals';
 import { Command, Folded, withFields } from './commands';
-import type { QuestionPart, ShownPart } from './lesson';
+import type { QuestionPart, ShownEntry, ShownPart } from './lesson';
 import type { RichText } from './richText';
 import { SampleOutput } from './sampleOutput';
 import { InlineText, Prose } from './text';
@@ -33,14 +32,24 @@ function Part({ part }: { readonly part: ShownPart }) {
 }
 
 interface EntryProps {
-  readonly entry: ConsoleEntry;
+  readonly entry: ShownEntry;
   /** Only for the commands of a step. */
   readonly state?: 'finished' | 'failed' | 'next' | 'later';
   readonly children?: ComponentChildren;
 }
 
 /** A command with its folded sample output. A finished or a later command has one line, until the user opens it. */
-export function ConsoleEntryView({ entry: { command, expectedOutput }, state, children }: EntryProps) {
+export function ConsoleEntryView({ entry: { command, expectedOutput, isHidden }, state, children }: EntryProps) {
+  if (isHidden) {
+    return (
+      <div class="site-console" data-state={state} data-news={state === 'next' || undefined}>
+        <button type="button" class="site-own-command" onClick={focusTerminal}>
+          {translate(['Write this command yourself'])}
+        </button>
+        {children}
+      </div>
+    );
+  }
   const sample = expectedOutput !== '' && <SampleOutput text={expectedOutput} />;
   if (state !== undefined && state !== 'next') {
     return (

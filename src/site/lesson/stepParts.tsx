@@ -37,7 +37,11 @@ export function StepParts({ step: { parts, watch, isDone, ticks, failedCommands 
               const endState = failedCommands.includes(position) ? 'failed' : 'finished';
               const state = ticks.includes(position) ? endState : 'later';
               return (
-                <ConsoleEntryView key={`${offset} ${isNext}`} entry={entry} state={isNext ? 'next' : state}>
+                <ConsoleEntryView
+                  key={`${offset} ${isNext} ${entry.isHidden}`}
+                  entry={entry}
+                  state={isNext ? 'next' : state}
+                >
                   {isNext && watchSentence}
                 </ConsoleEntryView>
               );

@@ -62,6 +62,8 @@ export interface StepProgress {
   readonly doneMs: number | null;
   /** Indices of the hints that were shown. */
   readonly hints: readonly number[];
+  /** For each hint about a hidden block: the block's position among those of the step, from 0. */
+  readonly blockHints?: readonly number[];
   readonly hasSolution: boolean;
   /** How often the learner went back to the beginning of the step (`kafka-lab lab reset`). */
   readonly resets: number;
@@ -137,6 +139,7 @@ const stepSchema = object({
   startedMs: finiteNumber,
   doneMs: nullable(finiteNumber),
   hints: array(finiteNumber),
+  blockHints: optional(array(finiteNumber)),
   hasSolution: boolean(),
   resets: finiteNumber,
   failedChecks: finiteNumber,

@@ -64,7 +64,6 @@ export const helpSentences = {
   "run the lab's set-up commands without asking": '실습의 준비 명령을 묻지 않고 실행합니다',
   "allow the lab's set-up to run other programs": '실습의 준비 과정에서 다른 프로그램 실행을 허용합니다',
   'show the current step': '현재 단계를 보여 줍니다',
-  'on a terminal, also show the sample output and its explanation': '터미널에서도 출력 예시와 그 설명을 보여 줍니다',
   'check whether the step is done: exit code 0, or 1 with the reason':
     '현재 단계를 마쳤는지 검사합니다. 마쳤으면 종료 코드 0, 아니면 이유와 함께 1',
   'show the next hint': '다음 힌트를 보여 줍니다',
@@ -180,4 +179,5 @@ export const helpSentences = {
   'a file that kafka-lab export wrote': 'kafka-lab export로 만든 파일',
   'For Korean, add --lang ko to a command of kafka-lab, or set LANG=ko_KR.UTF-8':
     '언어 선택: kafka-lab 명령에 --lang ko 또는 --lang en을 붙이세요',
+  'also show the hidden commands, the sample output and its explanation': '숨겨진 명령, 예시 출력과 그 설명도 표시',
 } as const;

@@ -25,20 +25,12 @@ export const labSentences = {
     '다 했으면: kafka-lab lab check    막히면: kafka-lab lab hint',
   'Go on: kafka-lab lab next': '다음으로: kafka-lab lab next',
   '-- Press Enter to read on --': '-- 계속 읽으려면 Enter --',
-  'Stuck? kafka-lab lab hint    Sample output: kafka-lab lab status --full':
-    '막히면: kafka-lab lab hint    출력 예시: kafka-lab lab status --full',
-  'Type each command that follows a $. Then: {0}': '$ 뒤의 명령을 차례로 입력하세요. 그다음: {0}',
-  'Type each command that follows a $. Then see the question: {0}':
-    '$ 뒤의 명령을 차례로 입력하세요. 그다음 질문 보기: {0}',
-  'If the commands scroll away, show them again: kafka-lab lab status':
-    '명령이 화면 밖으로 밀려나면 다시 보기: kafka-lab lab status',
   'A prompt that checks your work after each command: {0}': '명령마다 자동으로 확인해 주는 프롬프트: {0}',
   'A command of this step has not worked yet. Run:': '이 단계의 명령이 아직 성공하지 않았습니다. 다음을 실행하세요:',
   'Then: kafka-lab lab check    Or go on without it: kafka-lab lab next':
     '그다음: kafka-lab lab check    그냥 넘어가려면: kafka-lab lab next',
   'A command of step {0} did not work. To try it again: {1}': '{0}단계의 명령이 실패했습니다. 다시 해 보려면: {1}',
   'When you are ready: {0}': '준비되면: {0}',
-  'All commands of this step:': '이 단계의 명령 전체:',
   'repeated warnings left out: {0}': '반복되는 경고 {0}개를 생략했습니다',
   'Step {0} is done.': '{0}단계를 마쳤습니다.',
   '"{0}" is done.': '"{0}" 실습을 마쳤습니다.',
@@ -169,8 +161,6 @@ export const labSentences = {
   'uses the network': '네트워크를 사용합니다',
   "needs the user's terminal": '사용자의 터미널이 필요합니다',
   'Then see the question: {0}': '그다음 질문 보기: {0}',
-  "The step's explanation assumes these commands, which you did not run:":
-    '이 단계의 설명은 실행하지 않은 다음 명령도 전제로 합니다:',
   'answer the open question': '질문에 답하기',
   'Everything that you changed in the cluster during this step is taken back.':
     '이 단계에서 클러스터에 직접 변경한 내용은 모두 되돌렸습니다.',
@@ -187,4 +177,17 @@ export const labSentences = {
   'That blocks this step.': '이대로는 이 단계를 끝낼 수 없습니다.',
   'That blocks step {0}.': '이대로는 {0}단계를 진행할 수 없습니다.',
   'That command came too early.': '이 명령을 너무 일찍 실행했습니다.',
+  'Use {0}.': '{0} 명령을 사용하세요.',
+  'Use {0} with {1}.': '{0} 명령에 {1} 옵션을 사용하세요.',
+  'Type this:': '다음과 같이 입력하세요:',
+  'So far, so good. The step ends after:': '여기까지 잘했습니다. 다음 명령까지 실행하면 단계가 끝납니다:',
+  'Now see the question: {0}': '이제 질문을 보세요: {0}',
+  'The explanation is about the output of commands that you did not run:':
+    '아래 설명은 아직 실행하지 않은 다음 명령의 출력을 다룹니다:',
+  '{0} … (write it yourself, or: kafka-lab lab hint)': '{0} … (직접 작성하세요. 도움: kafka-lab lab hint)',
+  '… (write this command yourself)': '… (명령을 직접 작성하세요)',
+  '… (write these {0} commands yourself)': '… (명령 {0}개를 직접 작성하세요)',
+  'Stuck? kafka-lab lab hint': '도움: kafka-lab lab hint',
+  'The text was still waiting for Enter, so this has not run: {0}':
+    'Enter를 기다리던 중이어서 이 명령은 실행되지 않았습니다: {0}',
 } as const;

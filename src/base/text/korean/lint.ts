@@ -130,4 +130,6 @@ export const lintSentences = {
     '준비 과정이 만든 {0} 파일은 학습자의 폴더에 생기지 않습니다. 단계의 명령에서 파일을 만드세요',
   'put the checks above this goal under a goal too': '이 목표 위에 있는 검사도 목표 아래에 넣으세요',
   'this goal has no check below it': '이 목표 아래에 검사가 없습니다',
+  '{0} is hidden, but neither this lab nor a required one has shown it':
+    '{0}{을/를} 숨겼지만, 이 실습이나 선수 실습에서 보여 준 적이 없습니다',
 } as const;

@@ -220,4 +220,8 @@ export const siteSentences = {
   'Racks without power': '랙 정전',
   'Racks cut off': '랙 단절',
   'Any, also cuts': '단절 포함 모든 장애',
+  'Write this command yourself': '명령을 직접 작성하세요',
+  'Show the command': '명령 보기',
+  'Which tool?': '도구 힌트',
+  'The last check': '마지막 검사 결과',
 } as const;

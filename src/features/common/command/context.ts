@@ -1,6 +1,7 @@
 import { english, type Message, PhraseError, type ReplacedSentences } from '../../../base/text/phrase';
 import type { ColourCodes } from '../../../base/text/visible';
 import type { ToolCall, ToolResult } from '../../../host/interfaces/shell';
+import type { Key, KeyOptions } from '../../../host/interfaces/terminal';
 import type { ProgressReport } from '../../../host/terminal/progress';
 import type { Streams } from '../../../host/terminal/streams';
 import type { CommandCause } from '../../../sim/model/causes';
@@ -57,7 +58,7 @@ export interface CliContext {
   /** Undefined if the output has no colours. */
   readonly colour: ColourCodes | undefined;
   /** Waits for a key. Returns 'end' for q, Escape, Ctrl-C and Ctrl-D, and 'on' (continue) for other keys. */
-  readonly nextKey: () => Promise<'on' | 'end'>;
+  readonly nextKey: (options?: KeyOptions) => Promise<Key>;
   /** Columns of the terminal; undefined if there is none. */
   readonly columns: number | undefined;
   /** The language of the locale, such as "ko"; undefined for none. */

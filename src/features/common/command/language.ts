@@ -2,6 +2,7 @@ import { translatorFor } from '../../../base/text/language';
 import { type Phrase, type Translator, withSentences } from '../../../base/text/phrase';
 import { unlessThrown } from '../../../base/unlessFailed';
 import { ClusterFileError } from '../../../host/files/fileErrors';
+import { currentCommand } from '../../../host/process/commandState';
 import { progressOfLab } from '../../../storage/files/labProgress';
 import { activeLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId, languageOfDrill } from '../../../storage/locations/drillFolder';
@@ -21,9 +22,15 @@ export function userTranslator(context: CliContext): Translator {
   return replacedSentences ? (phrase) => translate(withSentences(phrase, replacedSentences)) : translate;
 }
 
-/** The language of --lang, or else of the active lab, or else of the locale. */
+/** The language of --lang, or else of the active lab, of `shell --lang`, or of the locale. */
 export function userLanguage(context: CliContext): string {
-  return context.chosenLanguage ?? languageOfLab(context) ?? context.language ?? 'en';
+  return (
+    context.chosenLanguage ??
+    languageOfLab(context) ??
+    currentCommand().environment.KAFKA_LAB_PROMPT_LANG ??
+    context.language ??
+    'en'
+  );
 }
 
 function languageOfLab(context: CliContext): string | undefined {

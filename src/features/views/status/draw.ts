@@ -41,12 +41,10 @@ const maxOffsetProblems = 3;
 const maxRisks = 2;
 
 /**
- * An overview as lines for a terminal: cluster, clock, controller and problems, then brokers, partitions, groups and
- * the latest events. The parts for groups and events are left out if they are empty.
+ * The cluster, its clock, its controller and its problems.
  * @param canvas the terminal's colours (`paint`), language and width (`columns`; undefined for no limit)
  */
-export function* overviewLines(overview: ClusterOverview, canvas: Canvas, advice: Advice): Iterable<string> {
-  const { brokers, groups, events } = overview;
+export function* summaryLines(overview: ClusterOverview, canvas: Canvas, advice: Advice): Iterable<string> {
   const { paint, translate, columns } = canvas;
   const allEffects = advice.effects ?? [];
   // A pipe gets an effect only in place of a "no problems" that would be wrong. An unused topic stops no transaction.
@@ -64,7 +62,12 @@ export function* overviewLines(overview: ClusterOverview, canvas: Canvas, advice
   if (overview.compose) yield* repairLines(overview.compose, translate);
   for (const text of overview.compose ? remarkTexts(overview.compose, !keepsOldText(canvas)).map(translate) : [])
     yield* columns === undefined ? [text] : wrapWords(text, columns);
-  yield '';
+}
+
+/** Brokers, partitions, groups and the latest events. The last two are left out if they are empty. */
+export function* detailLines(overview: ClusterOverview, canvas: Canvas, advice: Advice): Iterable<string> {
+  const { brokers, groups, events } = overview;
+  const { paint, translate } = canvas;
   yield* brokerTable(brokers, canvas);
   const absentIds = brokers
     .filter(({ id, process }) => process === 'killed' && overview.copy?.absentBrokers.includes(id))

@@ -24,7 +24,7 @@ import { type StaleLeader, staleLeaders } from './staleLeaders';
 
 /**
  * An overview of the cluster at one moment. It is plain data that can be serialized as JSON. `kafka-lab status` prints
- * it as text (`overviewLines` in draw.ts) or with `--format json`. `watch` and the web page draw the same object
+ * it as text (draw.ts) or with `--format json`. `watch` and the web page draw the same object
  * repeatedly. Times are cluster time in ms since the epoch.
  */
 export interface ClusterOverview extends PartitionCounts {

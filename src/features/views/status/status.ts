@@ -1,6 +1,7 @@
 import { wrapWords } from '../../../base/text/columns';
 import { printEnvelope } from '../../../base/text/envelope';
 import type { Phrase } from '../../../base/text/phrase';
+import { currentHost } from '../../../host/host';
 import type { ClusterView } from '../../../sim/model/turn';
 import { type Canvas, terminalCanvas } from '../../common/command/canvas';
 import { inEnglish } from '../../common/command/claimData';
@@ -9,7 +10,7 @@ import { keepsOldText } from '../../common/command/oldText';
 import type { FormatOption } from '../../common/command/output';
 import { suggestedServer } from '../../common/command/suggestedServer';
 import { requireTopic, type TopicPattern } from '../../common/command/topicPattern';
-import { overviewLines } from './draw';
+import { detailLines, summaryLines } from './draw';
 import { clusterEffects } from './effects';
 import { notableRisks } from './layoutRisks';
 import { offsetProblems } from './offsetProblems';
@@ -84,10 +85,20 @@ export async function printStatus(
         risks,
       };
       const events = overview.events.map((each) => (isComplete ? withTimerPlan(view, each, canvas.translate) : each));
-      for (const line of overviewLines({ ...overview, events }, canvas, advice)) context.out(line);
-      if (notEnforced.length > 0) for (const line of ['', ...notEnforcedLines(notEnforced, canvas)]) context.out(line);
+      const summary = [...summaryLines(overview, canvas, advice)];
+      const details = [...detailLines({ ...overview, events }, canvas, advice)];
+      if (notEnforced.length > 0) details.push('', ...notEnforcedLines(notEnforced, canvas));
+      const [first, last] = scrollsAway(context, summary.length + 1 + details.length)
+        ? [details, summary]
+        : [summary, details];
+      for (const line of [...first, '', ...last]) context.out(line);
     }
   });
+}
+
+/** Whether the first of so many lines has left the screen when the prompt returns. */
+function scrollsAway({ streams }: CliContext, lineCount: number): boolean {
+  return streams.isTerminal(1) && lineCount >= (currentHost().terminal.rows || Number.POSITIVE_INFINITY);
 }
 
 /** Listeners, ACLs and users come first, because they stand for most of the security settings. */

@@ -24,6 +24,8 @@ export async function runShell(context: CliContext, ownHelp: OwnHelp): Promise<v
   if (!context.isInteractive) return runScript(context, await context.readInput());
   // For `LabOutput`. A variable also reaches the tools that run as processes of their own.
   Object.assign(currentCommand().environment, { KAFKA_LAB_PROMPT: '1' });
+  if (context.chosenLanguage)
+    Object.assign(currentCommand().environment, { KAFKA_LAB_PROMPT_LANG: context.chosenLanguage });
   const tools = shellTools(context);
   return currentHost().shell.withPromptShell(tools, (bash) => promptLoop(ownHelp, context, bash, tools));
 }

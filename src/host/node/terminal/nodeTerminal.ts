@@ -26,9 +26,9 @@ export const nodeTerminal: Terminal = {
     const timer = meanwhile && setInterval(meanwhile.run, meanwhile.intervalMs);
     return readTerminalLine(prompt).finally(() => clearInterval(timer));
   },
-  readKey: () => {
+  readKey: (options) => {
     takeKeyboard();
-    return readTerminalKey();
+    return readTerminalKey(options);
   },
   ask: async (questions) => {
     takeKeyboard();

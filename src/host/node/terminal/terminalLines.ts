@@ -1,4 +1,5 @@
 import { createInterface } from 'node:readline';
+import type { Key, KeyOptions } from '../../interfaces/terminal';
 import { endAtCtrlZ } from './windowsConsole';
 
 /** Lines entered so far, for the arrow keys. */
@@ -24,14 +25,18 @@ export function readTerminalLine(prompt: string): Promise<string | undefined> {
 }
 
 /** Waits for a key press. Returns 'end' for q, Escape, Ctrl-C and Ctrl-D, and 'on' (continue) for other keys. */
-export function readTerminalKey(): Promise<'on' | 'end'> {
+export function readTerminalKey({ keepsText }: KeyOptions = {}): Promise<Key> {
   const { stdin } = process;
   stdin.setRawMode(true);
   return new Promise((resolve) => {
     stdin.once('data', (bytes: Buffer) => {
       stdin.setRawMode(false);
       stdin.pause();
-      resolve(/^(?:q|\u001b|\u0003|\u0004)$/.test(bytes.toString()) ? 'end' : 'on');
+      const typed = bytes.toString();
+      if (/^(?:q|\u001b|\u0003|\u0004)$/.test(typed)) return resolve('end');
+      if (!keepsText || !/^\s*[!-~]/.test(typed)) return resolve('on');
+      stdin.unshift(bytes);
+      return resolve('text');
     });
     stdin.resume();
   });

@@ -31,6 +31,7 @@ function learnerAt(lab, step, language = 'en', scenario = scenariosOf(lab)[0]) {
     columns: size.columns,
     isInteractive: true,
     packageFolder: projectFolder,
+    home: '/nowhere/.kafka-lab',
     wallClock: () => 0,
     streams: { isTerminal: () => true, output: { write: () => {} } },
     out: (line) => pages.at(-1).push(line),
@@ -68,7 +69,14 @@ async function walk({ attempt, printer, read }) {
       while (heightOf(screen, size) >= size.rows) screen.shift();
       expect(screen.at(-1)).toMatch(/: kafka-lab lab (?:check|next|answer)$/);
       expect(displayWidth(screen.at(-1))).toBeLessThanOrEqual(size.columns);
-      for (const { command } of blocksIn(step.parts.slice(from, to), progress).flatMap(({ entries }) => entries))
+      const parts = step.parts.slice(from, to);
+      // For a hidden block, the learner needs the paragraph that asks for it.
+      const firstPlaceholder = screen.findIndex((line) => line.includes('$ …'));
+      const placeholders = screen.filter((line) => line.includes('$ …'));
+      const hasWholeRequest = firstPlaceholder < 0 || screen.indexOf('') < firstPlaceholder - 1;
+      if (placeholders.length < parts.filter(({ isHidden }) => isHidden).length || !hasWholeRequest) hidden.push('…');
+      const shownParts = parts.filter(({ isHidden }) => !isHidden);
+      for (const { command } of blocksIn(shownParts, progress).flatMap(({ entries }) => entries))
         if (!wordsOf(screen.join('\n')).includes(wordsOf(command))) hidden.push(command);
       if (!question) break;
       printer.printOpenQuestion(question);

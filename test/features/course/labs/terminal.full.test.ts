@@ -47,3 +47,28 @@ test("an author's text survives --update, lint names a bash block, and quit know
   sandbox.run('kafka-lab lab next');
   expect(sandbox.run('kafka-lab lab quit').stdout).toContain('You left the finished lab');
 });
+
+const smallScreen = 'stty rows 12 cols 80';
+
+test.runIf(hasScript)(
+  'a command that is typed at the pager runs at our prompt, in the language of the shell',
+  async () => {
+    const shown = await sandbox.onTerminal(`${smallScreen}; kafka-lab shell --lang ko`, [
+      ['Ctrl-D', 'kafka-lab lab start 1\r'],
+      ['Enter', 'echo $((6 * 7))x\r'],
+      ['42x', 'exit\r'],
+    ]);
+    expect(shown).toMatch(/파티션.*--replica-assignment 1:2:3.*42x/s);
+  },
+);
+
+test.runIf(hasScript)("in the user's shell, the pager says that such a command has not run", async () => {
+  const shown = await sandbox.onTerminal(`${smallScreen}; kafka-lab lab start 1`, [['Enter', 'ls -l\r']]);
+  expect(shown).toMatch(/--replica-assignment 1:2:3.*has not run: ls -l/s);
+});
+
+test.runIf(hasScript)('status ends with its summary if it is taller than the screen', async () => {
+  sandbox.run('kafka-lab lab start 22');
+  expect(await sandbox.onTerminal(`${smallScreen}; kafka-lab status`, [])).toMatch(/Leads.*no problems/s);
+  expect(await sandbox.onTerminal('stty rows 70 cols 80; kafka-lab status', [])).toMatch(/no problems.*Leads/s);
+});

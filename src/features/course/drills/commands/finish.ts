@@ -8,7 +8,7 @@ import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { isBesideGuide } from '../../../common/command/guide';
 import { keepsOldText } from '../../../common/command/oldText';
 import type { FormatOption } from '../../../common/command/output';
-import { waitForNextPage } from '../../labs/commands/pages';
+import { showPages } from '../../labs/commands/pages';
 import { DrillCatalog } from '../format/catalog';
 import { causeOfDrill } from '../format/drill';
 import { fill } from '../incident/scenario';
@@ -69,10 +69,8 @@ export async function finishDrill(context: CliContext, { format, giveUp, full }:
 
 async function printSummary(context: CliContext, language: string, result: Result, hints: number): Promise<void> {
   const printer = await DrillPrinter.create(context, language);
-  for (const [index, page] of summaryPages(printer, result, hints).entries()) {
-    if (index > 0 && context.isInteractive && !(await waitForNextPage(context, printer.translate))) return;
-    printer.lines(...page);
-  }
+  const pages = summaryPages(printer, result, hints);
+  await showPages(context, context.isInteractive ? pages : [pages.flat()], printer.translate);
 }
 
 /** It does not say what is still wrong, because that would be a hint that no hand-in counts. */

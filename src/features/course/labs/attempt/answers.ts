@@ -12,6 +12,15 @@ export interface AnswerResult {
   readonly rightAnswer: string;
 }
 
+const numberWords = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
+
+function withDigits(text: string): string {
+  return text.replace(/[a-z]+/gi, (word) => {
+    const number = numberWords.indexOf(word.toLowerCase());
+    return number < 0 ? word : String(number);
+  });
+}
+
 /**
  * Reads an answer to a question: the number or text of a choice, or a value.
  * @returns the text of the selected choice, or the value
@@ -30,6 +39,7 @@ export function parseAnswer(question: Question | undefined, text: string): strin
   if (choices.length > 0 && !choice) throw new LabError(['Answer with a number from 1 to {0}', choices.length]);
   const formatError = question.query && answerFormatError(question.query, input);
   if (!formatError) return choice?.text ?? input;
+  if (withDigits(input) !== input) return parseAnswer(question, withDigits(input));
   // PowerShell passes 1,2,3 as three words.
   const list = input.replaceAll(' ', ',');
   if (!/^\d+(?: \d+)+$/.test(input) || answerFormatError(question.query, list)) throw new LabError(formatError);

@@ -9,12 +9,17 @@ function applies(view: StoredCluster, { condition }: Hint): boolean {
 /**
  * Index of the first hint of a step that applies and was not shown yet; -1 if there is none.
  * @param shown the indices of the hints that were shown
- * @param isStuck true if the step's solution no longer works. Then only hints about a learner's mistake apply. These
- * are the hints that have `triggerCommands`, the commands that cause the mistake
+ * @param onlyAboutMistakes only hints that have `triggerCommands`, the commands that cause the mistake
  */
-export function nextHint(view: StoredCluster, { hints }: Step, shown: readonly number[], isStuck: boolean): number {
+export function nextHint(
+  view: StoredCluster,
+  { hints }: Step,
+  shown: readonly number[],
+  onlyAboutMistakes: boolean,
+): number {
   return hints.findIndex(
-    (hint, index) => !shown.includes(index) && (!isStuck || hint.triggerCommands.length > 0) && applies(view, hint),
+    (hint, index) =>
+      !shown.includes(index) && (!onlyAboutMistakes || hint.triggerCommands.length > 0) && applies(view, hint),
   );
 }
 

@@ -1,14 +1,15 @@
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { newStep, type Progress, type ReviewCard, type StepProgress } from '../../../../storage/files/labProgress';
 import { resetStepRuns } from '../../../../storage/files/stepRuns';
-import { type CheckResult, checkResultText, evaluateCheck } from '../../../common/checks/check';
-import { type Hint, type Lab, type Question, questionsOf, type Step } from '../format/lab';
+import { type Check, type CheckResult, checkResultText, evaluateCheck } from '../../../common/checks/check';
+import { type ConsoleGroup, type Hint, type Lab, type Question, questionsOf, type Step } from '../format/lab';
 import { createLabCluster } from '../running/labCluster';
 import { commandsBefore, LabError, runSetup, type Setup } from '../running/preparation';
 import { type SandboxHost, withShell } from '../running/sandbox';
 import { ShellRefusal } from '../running/shellRefusal';
 import { StepCommands } from '../verdict/stepCommands';
 import { type AnswerResult, gradeAnswers, isRightChoice, parseAnswer } from './answers';
+import { blockNumberOf } from './hiddenBlocks';
 import { nextHint } from './hints';
 import { LabAdvisor, type Stuck } from './labAdvisor';
 import { LabFolder } from './labFolder';
@@ -120,9 +121,7 @@ export class LabAttempt {
    */
   async check(): Promise<StepResult> {
     if (this.unansweredQuestion) throw new LabError(['There is a question to answer first: kafka-lab lab answer']);
-    const checkResults = this.read((view) => this.step.checks.map((check) => evaluateCheck(view, check))).map(
-      (result) => (this.lab.frontMatter.reasons ? result : { ...result, reasons: [] }),
-    );
+    const checkResults = this.evaluate(this.step.checks);
     const passesAllChecks = checkResults.every(({ passed }) => passed);
     const stuck = await this.findDeadEnd();
     const isDone = passesAllChecks && !stuck;
@@ -211,14 +210,18 @@ export class LabAttempt {
     this.updateStep({ failedChecks: this.stepProgress.failedChecks + 1 });
   }
 
-  /** Returns the next hint, if any, and records it as shown. `isStuck`: the step's solution no longer works. */
-  hint(isStuck: boolean): Hint | undefined {
+  /** Returns the next hint, if any, and records it as shown. */
+  hint({ onlyAboutMistakes }: { readonly onlyAboutMistakes: boolean }): Hint | undefined {
     const { hints } = this.stepProgress;
-    const index = this.read((view) => nextHint(view, this.step, hints, isStuck));
+    const index = this.read((view) => nextHint(view, this.step, hints, onlyAboutMistakes));
     const hint = this.step.hints[index];
     if (!hint) return undefined;
     this.updateStep({ hints: [...hints, index] });
     return hint;
+  }
+
+  countHintAbout(block: ConsoleGroup): void {
+    this.updateStep({ blockHints: [...(this.stepProgress.blockHints ?? []), blockNumberOf(this.step, block)] });
   }
 
   /** Returns advice if the lab's solutions do not work from here, also not in the learner's own order. */
@@ -230,6 +233,11 @@ export class LabAttempt {
     const hasOwnOrder = commands.all.some(({ state }, at) => state === 'worked' && commands.skippedBefore(at));
     const pending = commands.pending.map(({ text }) => text);
     return hasOwnOrder && (await advisor.canFinishWith(folder, step, pending)) ? undefined : stuck;
+  }
+
+  evaluate(checks: readonly Check[]): readonly CheckResult[] {
+    const results = this.read((view) => checks.map((check) => evaluateCheck(view, check)));
+    return this.lab.frontMatter.reasons ? results : results.map((result) => ({ ...result, reasons: [] }));
   }
 
   get passesAllChecks(): boolean {

@@ -1,9 +1,11 @@
 import { printEnvelope } from '../../../../base/text/envelope';
 import { checkResultJson } from '../../../common/checks/check';
 import type { CliContext } from '../../../common/command/context';
+import { isStillHidden } from '../attempt/hiddenBlocks';
 import type { LabAttempt, StepResult } from '../attempt/labAttempt';
 import { outcomeOf } from '../attempt/score';
-import { blocksIn, questionsOf } from '../format/lab';
+import { questionsOf } from '../format/lab';
+import { commandsIn } from '../running/solutions';
 
 /**
  * Prints the active lab as JSON.
@@ -11,6 +13,7 @@ import { blocksIn, questionsOf } from '../format/lab';
  */
 export function printLabJson(context: CliContext, attempt: LabAttempt, result?: StepResult): void {
   const { lab, progress, step, unansweredQuestion } = attempt;
+  const hiddenBlocks = step.parts.filter((part) => isStillHidden(attempt, part));
   printEnvelope(context.print, 'lab', {
     lab: lab.frontMatter.id,
     title: lab.frontMatter.title,
@@ -26,9 +29,8 @@ export function printLabJson(context: CliContext, attempt: LabAttempt, result?: 
       text: textOf(
         step.parts.slice(0, unansweredQuestion ? step.parts.indexOf(unansweredQuestion) : step.parts.length),
       ),
-      commands: unansweredQuestion
-        ? []
-        : blocksIn(step.parts, progress).flatMap(({ entries }) => entries.map(({ command }) => command)),
+      commands: unansweredQuestion ? [] : commandsIn(step.parts, progress),
+      ...(hiddenBlocks.length > 0 && !unansweredQuestion && { hiddenCommands: commandsIn(hiddenBlocks, progress) }),
       question: unansweredQuestion
         ? { text: unansweredQuestion.markdown.trim(), choices: unansweredQuestion.choices.map(({ text }) => text) }
         : null,

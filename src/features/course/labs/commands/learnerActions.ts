@@ -11,13 +11,12 @@ import { keepsOldText } from '../../../common/command/oldText';
 import type { FormatOption } from '../../../common/command/output';
 import { gradeGuesses } from '../attempt/answers';
 import { commandsToRepeat } from '../attempt/failedCommand';
-import { earlierHint } from '../attempt/hints';
 import { LabAttempt, type StepResult } from '../attempt/labAttempt';
 import type { Question } from '../format/lab';
 import { LabError } from '../running/preparation';
 import { clusterFingerprint, solutionOf, writesFileFor } from '../running/solutions';
-import { StepCommands } from '../verdict/stepCommands';
-import { mayBeOwnWay } from '../verdict/stepMoment';
+import type { AdvisedCommand } from '../verdict/stepCommands';
+import { commandsWithUnseenOutput } from '../verdict/unseenOutput';
 import { answerPlaceholder, askQuestion } from './askLearner';
 import type { ConsentOptions } from './consent';
 import { printLabJson, textOf } from './labJson';
@@ -26,7 +25,7 @@ import { printerFor } from './screenPrinter';
 
 // The option --shell (`shell`) allows the commands of a lab to run programs other than Kafka Lab's own tools.
 
-interface LabContext {
+export interface LabContext {
   readonly attempt: LabAttempt;
   readonly printer: LabPrinter;
 }
@@ -48,7 +47,7 @@ export function requireAttempt(context: CliContext): LabAttempt {
 }
 
 /** Runs `action` with the active lab. A LabError becomes a CliRefusal in the lab's language. */
-async function withActiveLab<T>(context: CliContext, action: (lab: LabContext) => T | Promise<T>): Promise<T> {
+export async function withActiveLab<T>(context: CliContext, action: (lab: LabContext) => T | Promise<T>): Promise<T> {
   const attempt = requireAttempt(context);
   const printer = await printerFor(context, attempt);
   try {
@@ -171,44 +170,6 @@ export function returnToStep(
   });
 }
 
-/** `kafka-lab lab hint`: shows the next hint. */
-export function hint(context: CliContext, { format }: FormatOption): Promise<void> {
-  return withActiveLab(context, async ({ attempt, printer }) => {
-    const stuck = await attempt.findDeadEnd();
-    const isGoalReached =
-      !stuck && !attempt.unansweredQuestion && attempt.step.checks.length > 0 && attempt.passesAllChecks;
-    const nextHint = isGoalReached
-      ? undefined
-      : attempt.hint(/* isStuck */ stuck !== undefined && !mayBeOwnWay(attempt));
-    if (format === 'json')
-      return printEnvelope(context.print, 'lab-hint', {
-        step: attempt.step.number,
-        hint: nextHint ? textOf(nextHint.parts) : null,
-        repair: stuck?.repair ?? null,
-      });
-    // A step without checks is done when the learner has answered its questions.
-    const isDone = !stuck && attempt.step.checks.length === 0 && attempt.stepProgress.doneMs !== null;
-    if (isGoalReached || (isDone && !nextHint))
-      return printer.print(['You have reached the goal of this step. Go on: kafka-lab lab next']);
-    printer.printTypoWarnings(); // The learner may have mistyped the name of a topic or a setting.
-    if (nextHint) printer.printHint(nextHint);
-    if (stuck) return printer.printRecovery(stuck);
-    if (nextHint) return printer.print(['Still stuck? kafka-lab lab hint']);
-    // Show the remaining commands of the solution only to a learner who has already seen them.
-    const remaining = printer.hasSeenSolution
-      ? await attempt.advisor.remainingCommands(attempt.folder, attempt.step)
-      : undefined;
-    if (remaining?.length) return printer.printCommands(['To finish the step from here, run:'], remaining);
-    // There is no new hint. Repeat the last shown hint that still applies.
-    const earlier = attempt.read((view) => earlierHint(view, attempt.step, attempt.stepProgress.hints));
-    if (earlier) printer.printHint(earlier);
-    if (attempt.unansweredQuestion) return printer.print(['There is a question to answer first: kafka-lab lab answer']);
-    return printer.print([
-      'No other hint now. Show the solution: kafka-lab lab solution    Start the step again: kafka-lab lab reset',
-    ]);
-  });
-}
-
 /** `kafka-lab lab solution`: shows the solution of the step. */
 export function solution(context: CliContext, { format }: FormatOption): Promise<void> {
   return withActiveLab(context, ({ attempt, printer }) => {
@@ -298,14 +259,13 @@ async function failedCommands(
   context: CliContext,
   attempt: LabAttempt,
   format: FormatOption['format'],
-): Promise<readonly string[]> {
+): Promise<readonly AdvisedCommand[]> {
   return format === 'json' || keepsOldText(context) ? [] : commandsToRepeat(attempt);
 }
 
-/** No check can see a command that only reads or fails. But a step's conclusion may speak of its output. */
 async function leftOutCommands(context: CliContext, attempt: LabAttempt): Promise<readonly string[]> {
-  if (keepsOldText(context) || attempt.step.solution || attempt.stepProgress.doneMs !== null) return [];
-  return [...new Set((await StepCommands.of(attempt)).leftOut.map(({ text }) => text))];
+  if (keepsOldText(context) || attempt.stepProgress.doneMs !== null || !attempt.passesAllChecks) return [];
+  return commandsWithUnseenOutput(attempt);
 }
 
 async function reportsFailedCommand(

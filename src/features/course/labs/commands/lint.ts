@@ -8,7 +8,7 @@ import { absolutePath } from '../../../../host/process/commandState';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { localized } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/output';
-import { bundledLabsFolder, frontMattersIn, isBundledLab } from '../catalog/labCatalog';
+import { bundledLabsFolder, isBundledLab, labHeadsIn } from '../catalog/labCatalog';
 import type { Finding } from '../format/finding';
 import { commandsOf, consoleGroupsOf, type Lab, type Problem, type Question, variantOf } from '../format/lab';
 import { readLab } from '../format/readLab';
@@ -168,13 +168,13 @@ async function verdictOn(
     return { errors, warnings: [...warnings, ...guessableQuestions({ lab })], questions };
   }
 
-  const frontMattersOf = (folder: string) => frontMattersIn(folder, 'en');
-  const neighbours = frontMattersOf(dirname(absolutePath(file)));
+  const neighbours = labHeadsIn(dirname(absolutePath(file)), 'en');
   const isBuiltIn = isBundledLab(file, context.packageFolder);
   const builtInLabs = isBuiltIn
-    ? neighbours.filter(({ id }) => id !== lab.frontMatter.id)
-    : frontMattersOf(bundledLabsFolder(context.packageFolder));
-  const missingLabs = unknownLabs(lab, [...builtInLabs, ...neighbours]).map(
+    ? neighbours.filter(({ front }) => front.id !== lab.frontMatter.id)
+    : labHeadsIn(bundledLabsFolder(context.packageFolder), 'en');
+  const allLabs = [...builtInLabs, ...neighbours].map(({ front }) => front);
+  const missingLabs = unknownLabs(lab, allLabs).map(
     (id): Problem => ({ line: 1, message: ['it requires {0}, and there is no such lab', id] }),
   );
   await requireConsent(context, file, commandsOf(lab), options);

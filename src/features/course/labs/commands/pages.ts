@@ -1,7 +1,10 @@
 import { displayWidth } from '../../../../base/text/columns';
 
 import type { Translator } from '../../../../base/text/phrase';
+import { currentHost } from '../../../../host/host';
+import type { Key } from '../../../../host/interfaces/terminal';
 import type { CliContext } from '../../../common/command/context';
+import { canOfferShell } from '../../../common/command/shellOffer';
 
 export interface ScreenSize {
   readonly columns: number;
@@ -35,11 +38,33 @@ export function pagesOf(lines: readonly string[], size: ScreenSize, rowsBelow: n
   return pages;
 }
 
-/** Waits for a key between two pages. Returns false if the learner quits with q or Ctrl-C. */
-export async function waitForNextPage({ streams, nextKey }: CliContext, translate: Translator): Promise<boolean> {
+/** Prints pages, and waits for a key between them. Returns false if the learner quits, or begins the next command. */
+export async function showPages(
+  context: CliContext,
+  pages: readonly (readonly string[])[],
+  translate: Translator,
+): Promise<boolean> {
+  for (const [index, page] of pages.entries()) {
+    const key = index === 0 ? 'on' : await waitForKey(context, translate);
+    if (key === 'text') await leaveForCommand(context, pages.slice(index).flat(), translate);
+    if (key !== 'on') return false;
+    for (const line of page) context.out(line);
+  }
+  return true;
+}
+
+async function waitForKey({ streams, nextKey }: CliContext, translate: Translator): Promise<Key> {
   const prompt = translate(['-- Press Enter to read on --']);
   streams.output.write(1, prompt);
-  const key = await nextKey();
+  const key = await nextKey({ keepsText: true });
   streams.output.write(1, `\r${' '.repeat(displayWidth(prompt))}\r`);
-  return key === 'on';
+  return key;
+}
+
+/** Our own prompt gets the typed text. Nothing can hand it back to the user's shell, which would run only its end. */
+async function leaveForCommand(context: CliContext, unread: readonly string[], translate: Translator): Promise<void> {
+  context.flush();
+  const command = canOfferShell() ? await currentHost().terminal.readLine('') : undefined;
+  for (const line of unread) context.out(line);
+  if (command) context.out(translate(['The text was still waiting for Enter, so this has not run: {0}', command]));
 }

@@ -11,20 +11,25 @@ import { isBesideGuide } from '../../../common/command/guide';
 import { keepsOldText } from '../../../common/command/oldText';
 import { ShownCommands } from '../../../common/command/shownCommands';
 import { type AnswerResult, isGuess, isRightChoice } from '../attempt/answers';
+import { isStillHidden } from '../attempt/hiddenBlocks';
 import type { Stuck } from '../attempt/labAdvisor';
 import type { LabAttempt, StepResult } from '../attempt/labAttempt';
 import { dueCards, type QuestionPlace } from '../attempt/review';
 import { outcomeOf, scoreText } from '../attempt/score';
 import { courseLabs, labAfter, startCommand } from '../catalog/course';
+import { withLabProgress } from '../catalog/listedLab';
 import {
   blockFor,
   type ConsoleEntry,
+  type Goal,
   type Hint,
+  isReached,
   type Part,
   type Question,
   questionsOf,
   type Step,
 } from '../format/lab';
+import type { AdvisedCommand } from '../verdict/stepCommands';
 import { mayBeOwnWay } from '../verdict/stepMoment';
 import { answerPlaceholder, withoutBackticksAndFullStop } from './askLearner';
 
@@ -40,7 +45,7 @@ export class LabPrinter {
   private readonly shown = new ShownCommands();
   /** In the page, the guide shows the lab's text and asks its questions. The terminal gets only results. */
   readonly isBesideGuide: boolean;
-  /** The learner has asked for the sample output and its explanation. A pipe always gets them. */
+  /** Also print the hidden commands, the sample output and its explanation. A pipe always gets the last two. */
   showsAll = false;
 
   constructor(
@@ -146,7 +151,12 @@ export class LabPrinter {
   ): void {
     const { translate, paint, attempt } = this;
     // The page's terminal is short, and passed checks would push the result of the learner's command out of it.
-    const shownResults = checkResults.filter(({ passed }) => !passed || !this.isBesideGuide);
+    let shownResults = checkResults.filter(({ passed }) => !passed || !this.isBesideGuide);
+    if (this.showsGoalsOf(step) && checkResults.length > 0) {
+      const failedChecks = checkResults.filter(({ passed }) => !passed).map(({ check }) => check);
+      for (const goal of step.goals) this.printGoal(goal, isReached(goal, failedChecks));
+      shownResults = [];
+    }
     // After a mistake, omit the reasons: their advice could contradict the recovery command.
     const lines = shownResults.map((verdict) =>
       verdict.passed
@@ -174,6 +184,30 @@ export class LabPrinter {
     this.printEnd();
   }
 
+  /** Prints the first goals that are not reached, each with its failed checks. */
+  printOpenGoals(maxCount: number): void {
+    const { attempt, translate } = this;
+    const open = attempt.step.goals
+      .map((goal) => ({ goal, failed: attempt.evaluate(goal.checks).filter(({ passed }) => !passed) }))
+      .filter(({ failed }) => failed.length > 0);
+    for (const { goal, failed } of open.slice(0, maxCount)) {
+      this.printGoal(goal, false);
+      for (const text of new Set(failed.map((each) => checkResultText(each, translate))))
+        this.print(...wrapLine(text, this.columns - codeIndent.length).map((line) => codeIndent + line));
+    }
+    if (open.length > 0) this.print('');
+  }
+
+  protected showsGoalsOf({ goals }: Step): boolean {
+    return goals.length > 0 && !keepsOldText(this.context);
+  }
+
+  private printGoal({ markdown }: Goal, hasPassed: boolean): void {
+    const mark = hasPassed ? this.paint.good('✓') : this.paint.bad('✗');
+    const lines = markdownLines(markdown, this.columns - '✓ '.length, this.paint);
+    this.print(...lines.map((line, at) => `${at === 0 ? mark : ' '} ${line}`));
+  }
+
   printAnswerResults(answerResults: readonly AnswerResult[]): void {
     const { translate, paint } = this;
     for (const { givenAnswer, isRight, rightAnswer } of answerResults)
@@ -185,8 +219,8 @@ export class LabPrinter {
       );
   }
 
-  /** Whether the learner has already seen the commands that solve the step. If so, advice may repeat them. */
-  get hasSeenSolution(): boolean {
+  /** Whether the commands that solve the step cost the learner no point. */
+  get mayShowSolution(): boolean {
     const { step, unansweredQuestion, stepProgress } = this.attempt;
     // Without a section "Solution", the step's own text has the commands. An open question may hide a part of it.
     return stepProgress.hasSolution || (!step.solution && !unansweredQuestion);
@@ -211,8 +245,16 @@ export class LabPrinter {
       [repair.includes(' undo ') ? 'Take back that command and the changes after it:' : 'To go on, run:'],
       [repair],
     );
-    if (this.hasSeenSolution) this.printCommands(['Then finish the step:'], remaining);
+    if (this.mayShowSolution && !this.hidesCommands) this.printCommands(['Then finish the step:'], remaining);
     this.print(['Or start the step again: {0}', wayBack]);
+  }
+
+  protected get hidesCommands(): boolean {
+    return this.attempt.step.parts.some((part) => this.hides(part));
+  }
+
+  protected hides(part: Part): boolean {
+    return !this.showsAll && isStillHidden(this.attempt, part);
   }
 
   printMistake(what: Phrase, hint: Hint | undefined): void {
@@ -221,7 +263,7 @@ export class LabPrinter {
   }
 
   printLeftOut(commands: readonly string[]): void {
-    this.printPastCommands(["The step's explanation assumes these commands, which you did not run:"], commands);
+    this.printPastCommands(['The explanation is about the output of commands that you did not run:'], commands);
   }
 
   printUnfinished({ message }: CheckResult): void {
@@ -233,7 +275,7 @@ export class LabPrinter {
     this.print(...this.attempt.advisor.typos(this.attempt.folder, this.attempt.step));
   }
 
-  printHint({ parts }: Hint): void {
+  printHint({ parts }: Pick<Hint, 'parts'>): void {
     if (this.isBesideGuide) return this.print(['The guide shows the hint.']);
     this.printSection(['Hint'], parts);
     return this.print('');
@@ -250,9 +292,13 @@ export class LabPrinter {
     this.print(title, ...commands.flatMap((command) => bashLines(command, this.columns, this.paint)));
   }
 
-  printCommands(title: Phrase, commands: readonly string[]): void {
+  printCommands(title: Phrase, commands: readonly AdvisedCommand[]): void {
     if (commands.length === 0) return;
-    const lines = commands.flatMap((command) => this.commandLines(command));
+    const lines = commands.flatMap((command) => {
+      if (typeof command === 'string') return this.commandLines(command);
+      if (!command.isHidden) return this.commandLines(command.text);
+      return [this.placeholderLine(['{0} … (write it yourself, or: kafka-lab lab hint)', command.shape.tool ?? ''])];
+    });
     this.print(title, ...lines, ...this.noteLines());
   }
 
@@ -274,7 +320,9 @@ export class LabPrinter {
     ]);
     const dueCount = dueCards(progress, this.context.wallClock()).length;
     if (dueCount > 0) this.print(['Missed questions to review: {0}    Review them: kafka-lab lab review', dueCount]);
-    const labs = courseLabs(this.context.packageFolder, 'en');
+    const labs = withLabProgress(this.context, courseLabs(this.context.packageFolder, 'en'))
+      .filter(({ lab, state }) => state !== 'done' || lab.front.id === id)
+      .map(({ lab }) => lab);
     const coreLabs = labs.filter(({ isCore }) => isCore);
     const nextCore = labAfter(coreLabs, id);
     // On a terminal, a learner on the core path gets only the next lab of that path.
@@ -365,14 +413,19 @@ export class LabPrinter {
     return [`${codeIndent}${this.paint.good('$')} ${line}`];
   }
 
+  private placeholderLine(text: Phrase): string {
+    return `${codeIndent}${this.paint.good('$')} ${this.paint.faint(this.translate(text))}`;
+  }
+
   private linesOf(part: Part): readonly string[] {
     if (part.kind === 'prose') return this.markdownLines(part.markdown);
     if (part.kind === 'console') {
       const block = blockFor(part, this.attempt.progress); // The commands for this attempt's profile and variant.
-      return (block?.entries ?? []).flatMap((entry) => [
-        ...this.commandLines(entry.command),
-        ...this.sampleLines(entry),
-      ]);
+      const entries = block?.entries ?? [];
+      if (this.hides(part) && entries.length === 1) return [this.placeholderLine(['… (write this command yourself)'])];
+      if (this.hides(part) && entries.length > 1)
+        return [this.placeholderLine(['… (write these {0} commands yourself)', entries.length])];
+      return entries.flatMap((entry) => [...this.commandLines(entry.command), ...this.sampleLines(entry)]);
     }
     const given = this.attempt.stepProgress.answers[questionsOf(this.attempt.step).indexOf(part)];
     if (given)

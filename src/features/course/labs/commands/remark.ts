@@ -7,6 +7,11 @@ import { printerFor } from './screenPrinter';
 export async function printRemark(context: CliContext, attempt: LabAttempt, verdict: Verdict): Promise<void> {
   const printer = await printerFor(context, attempt);
   if (verdict.kind === 'unfinished') printer.printUnfinished(verdict.failedCheck);
+  // The page's guide marks the next command, and shows the question.
+  if (verdict.kind === 'commandsRemain' && !printer.isBesideGuide)
+    printer.printCommands(['So far, so good. The step ends after:'], verdict.commands);
+  if (verdict.kind === 'questionRemains' && !printer.isBesideGuide)
+    printer.print(['Now see the question: {0}', 'kafka-lab lab answer']);
   if (verdict.kind === 'wrong') {
     printer.printMistake(verdict.what, verdict.hint);
     if (verdict.next.length > 0) printer.printCommands(['To go on, run:'], verdict.next);

@@ -6,8 +6,8 @@ import { isBesideGuide } from '../../../common/command/guide';
 import { canOfferShell, shellOffer } from '../../../common/command/shellOffer';
 import { isGuess } from '../attempt/answers';
 import type { LabAttempt, StepResult } from '../attempt/labAttempt';
-import { blocksIn, type ConsoleEntry, type Part, type Question, type Step } from '../format/lab';
-import { heightOf, pagesOf, type ScreenSize, waitForNextPage } from './pages';
+import type { ConsoleEntry, Part, Question, Step } from '../format/lab';
+import { heightOf, pagesOf, type ScreenSize, showPages } from './pages';
 import { LabPrinter } from './printer';
 
 /** The rows of a menu besides its choices: the prompt, "Answer later", a blank row and the keys. */
@@ -29,8 +29,6 @@ export class ScreenPrinter extends LabPrinter {
   private sections: string[][] = [[]];
   /** The text explains output above it, which the next section would push off the screen. */
   private explainsOutput = false;
-  /** The commands that the learner should type now, and the line of the last section at which they begin. */
-  private toType: { readonly commands: readonly string[]; readonly line: number } | undefined;
   private hidesSamples = false;
 
   constructor(
@@ -57,13 +55,14 @@ export class ScreenPrinter extends LabPrinter {
       : sections.flatMap((lines, index) => pagesOf(lines, size, index === sections.length - 1 ? rowsBelow : 1));
     this.sections = [[]];
     this.explainsOutput = false;
-    for (const [index, page] of pages.entries()) {
-      if (index > 0 && Number.isFinite(size.rows) && !(await waitForNextPage(context, this.translate))) {
-        context.out(this.translate(['Show the step again: kafka-lab lab status']));
-        throw new CliExit(0);
-      }
-      for (const line of page) context.out(line);
-    }
+    if (await showPages(context, Number.isFinite(size.rows) ? pages : [pages.flat()], this.translate)) return;
+    context.out(this.translate(['Show the step again: kafka-lab lab status']));
+    throw new CliExit(0);
+  }
+
+  override printIntro(): void {
+    super.printIntro();
+    if (canOfferShell()) this.print('', this.paint.faint(this.translate([shellOffer, 'kafka-lab shell'])));
   }
 
   override get asksAtOnce(): boolean {
@@ -90,8 +89,9 @@ export class ScreenPrinter extends LabPrinter {
       ({ question, isRight }) => question.query || !isRight || isGuess(step, question),
     );
     const shownWhenDone = [...explanationOf(step), ...step.shownWhenDone];
+    const checkResults = this.showsGoalsOf(step) ? result.checkResults : [];
     this.explainsOutput = shownWhenDone.length > 0;
-    return super.printChecks({ ...result, checkResults: [], answerResults }, { ...step, shownWhenDone });
+    return super.printChecks({ ...result, checkResults, answerResults }, { ...step, shownWhenDone });
   }
 
   protected override beginSection(): void {
@@ -99,22 +99,11 @@ export class ScreenPrinter extends LabPrinter {
   }
 
   protected override printStepParts(parts: readonly Part[]): void {
-    const { step, unansweredQuestion, progress } = this.attempt;
-    this.toType = undefined;
+    const { step, unansweredQuestion } = this.attempt;
     if (this.showsAll) return this.printParts(parts);
     const end = unansweredQuestion ? endOfCommands(parts.slice(0, -1)) : parts.length - explanationOf(step).length;
-    const shown = parts.slice(0, end);
-    const lastQuestion = shown.findLastIndex(({ kind }) => kind === 'question');
-    const firstBlock = shown.findIndex(({ kind }, index) => kind === 'console' && index > lastQuestion);
     this.hidesSamples = true;
-    this.printParts(firstBlock < 0 ? shown : shown.slice(0, firstBlock));
-    if (firstBlock > 0) this.print('');
-    if (firstBlock >= 0) {
-      const rest = shown.slice(firstBlock);
-      const commands = blocksIn(rest, progress).flatMap(({ entries }) => entries.map(({ command }) => command));
-      this.toType = { commands, line: this.lines.length };
-      this.printParts(rest);
-    }
+    this.printParts(parts.slice(0, end));
     this.hidesSamples = false;
     return undefined;
   }
@@ -126,40 +115,20 @@ export class ScreenPrinter extends LabPrinter {
   protected override printNextAction(): void {
     const { step, unansweredQuestion } = this.attempt;
     if (unansweredQuestion && this.asksAtOnce) return this.print('');
-    let verb = step.checks.length > 0 || this.hasTextAfter(step) ? 'check' : 'next';
-    if (unansweredQuestion) verb = 'answer';
-    const command = this.paint.good(`kafka-lab lab ${verb}`);
-    const ending = ['', ...(step === this.attempt.lab.steps[0] ? this.instructions(command) : this.reminder(command))];
-    if (this.toType) this.repeatCommands(this.toType.commands, this.lines.slice(this.toType.line), ending);
-    return this.print(...ending);
+    const offersHint = step === this.attempt.lab.steps[0] || step.solution !== undefined || this.hidesCommands;
+    const help = offersHint ? this.paint.faint(this.translate(['Stuck? kafka-lab lab hint'])) : '';
+    const footer = [help, this.translate(this.wayOn())].filter((text) => text !== '').join('    ');
+    return footer === '' ? this.print('') : this.print('', footer);
   }
 
-  /** The first step says how a lab works. */
-  private instructions(command: string): readonly string[] {
-    const notes: Phrase[] = [['Stuck? kafka-lab lab hint    Sample output: kafka-lab lab status --full']];
-    if (this.toType && this.toType.commands.length > 2)
-      notes.push(['If the commands scroll away, show them again: kafka-lab lab status']);
-    if (canOfferShell()) notes.unshift([shellOffer, 'kafka-lab shell']);
-    let action: Phrase = ['When you are ready: {0}', command];
-    if (this.attempt.unansweredQuestion)
-      action = ['Type each command that follows a $. Then see the question: {0}', command];
-    else if (this.toType) action = ['Type each command that follows a $. Then: {0}', command];
-    return [...notes.map((note) => this.paint.faint(this.translate(note))), this.translate(action)];
-  }
-
-  /** A later step names only the command that goes on. `kafka-lab shell` runs the check by itself. */
-  private reminder(command: string): readonly string[] {
+  /** Empty if `kafka-lab shell` runs the check by itself. */
+  private wayOn(): Phrase {
     const { step, unansweredQuestion } = this.attempt;
-    if (unansweredQuestion) return [this.translate(['Then see the question: {0}', command])];
-    const endsByItself = !canOfferShell() && (step.checks.length > 0 || (this.toType && !step.solution));
-    return endsByItself ? [] : [this.translate(['When you are ready: {0}', command])];
-  }
-
-  /** Lists the commands again if the text between them is too long, and if that brings all of them on the screen. */
-  private repeatCommands(commands: readonly string[], text: readonly string[], ending: readonly string[]): void {
-    const fits = (lines: readonly string[]) => heightOf([...lines, ...ending], this.size) < this.size.rows;
-    const list = commands.flatMap((command) => this.commandLines(command));
-    if (!fits(text) && fits(list)) this.print('', ['All commands of this step:'], ...list);
+    const command = (verb: string): string => this.paint.good(`kafka-lab lab ${verb}`);
+    if (unansweredQuestion) return ['Then see the question: {0}', command('answer')];
+    const endsWithCommands = endOfCommands(step.parts) !== undefined && !step.solution;
+    if (!canOfferShell() && (step.checks.length > 0 || endsWithCommands)) return '';
+    return ['When you are ready: {0}', command(step.checks.length > 0 || this.hasTextAfter(step) ? 'check' : 'next')];
   }
 
   private get lines(): string[] {

@@ -142,6 +142,11 @@ export function questionsOf({ parts }: Pick<Step, 'parts'>): readonly Question[]
   return parts.filter((part): part is Question => part.kind === 'question');
 }
 
+/** @param failedChecks the texts of the checks that fail */
+export function isReached({ checks }: Goal, failedChecks: readonly string[]): boolean {
+  return !checks.some(({ text }) => failedChecks.includes(text));
+}
+
 /** The profile and the variant in which a lab runs. */
 export interface Scenario {
   /** Empty if `runFile` runs the console blocks of a Markdown file that is not a lab. Such a file has no profile. */

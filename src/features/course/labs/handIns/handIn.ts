@@ -102,7 +102,7 @@ export function resultOf({ name, progress, questions }: Omit<HandIn, 'commands'>
     stepsBegun: steps.length,
     stepsSkipped,
     finished: isCompleted(progress),
-    hints: sum(({ hints }) => hints.length),
+    hints: sum(({ hints, blockHints = [] }) => hints.length + blockHints.length),
     solutions,
     failedChecks: sum(({ failedChecks }) => failedChecks),
     rightAnswers: sum(

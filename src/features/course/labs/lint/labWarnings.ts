@@ -1,18 +1,21 @@
 import { differentLetters } from '../../../../base/text/nearestWord';
 import { type Message, PhraseError } from '../../../../base/text/phrase';
+import { type LabHead, textIfUsable } from '../catalog/labCatalog';
 import { isReservedId, ownId } from '../catalog/ownId';
 import type { Finding } from '../format/finding';
 import { splitFrontMatter } from '../format/frontMatter';
-import { type FrontMatter, type Lab, scenariosOf } from '../format/lab';
+import { consoleGroupsOf, type Lab, scenariosOf } from '../format/lab';
 import { fenceOf, markdownBlocksOf } from '../format/markdown';
+import { readLab } from '../format/readLab';
 import { Sandbox, type SandboxHost } from '../running/sandbox';
 import { commandsIn, runAll } from '../running/solutions';
 import { inScenario } from '../running/verifyLab';
 import { choiceQuestionsOf, guessingWarnings } from './guessing';
+import { hiddenBeforeShown } from './hiddenCommands';
 import { findShortcuts } from './keyCommands';
 import { findDeadEnds } from './mistakes';
 import { missingAtPrompt } from './setupUse';
-import { untaughtTerms } from './terms';
+import { untaughtTerms, withPrerequisites } from './terms';
 
 /** A lab that `kafka-lab lab lint` checks, and the labs around it. */
 export interface LintedLab {
@@ -21,9 +24,9 @@ export interface LintedLab {
   readonly text: string;
   readonly isBuiltIn: boolean;
   /** The labs of the package, without `lab` itself. */
-  readonly builtInLabs: readonly FrontMatter[];
+  readonly builtInLabs: readonly LabHead[];
   /** The labs in the folder of `lab`. */
-  readonly neighbours: readonly FrontMatter[];
+  readonly neighbours: readonly LabHead[];
   /** False if running the lab has found errors. */
   readonly worksAsWritten: boolean;
 }
@@ -39,6 +42,7 @@ const rules: readonly Rule[] = [
   skippedBlocks,
   ({ lab }) => missingAtPrompt(lab),
   wordsBeforeTheirLab,
+  commandsBeforeTheirLab,
   guessableQuestions,
   shortcuts,
   deadEnds,
@@ -88,7 +92,20 @@ function nearestFence(word: string): string | undefined {
 }
 
 function wordsBeforeTheirLab({ lab, builtInLabs, neighbours }: LintedLab): readonly Finding[] {
-  return untaughtTerms(lab, [...builtInLabs, ...neighbours]).map(aboutWholeLab);
+  const allLabs = [...builtInLabs, ...neighbours].map(({ front }) => front);
+  return untaughtTerms(lab, allLabs).map(aboutWholeLab);
+}
+
+/** A lab without `requires` belongs to no course, so we cannot know what its learners have seen. */
+function commandsBeforeTheirLab({ lab, builtInLabs, neighbours }: LintedLab): readonly Finding[] {
+  const hidesCommands = lab.steps.some(({ parts }) => consoleGroupsOf(parts).some(({ isHidden }) => isHidden));
+  if (!hidesCommands || lab.frontMatter.requires.length === 0) return [];
+  const heads = [...builtInLabs, ...neighbours];
+  const allLabs = heads.map(({ front }) => front);
+  const required = withPrerequisites(lab.frontMatter, allLabs);
+  const paths = new Set(heads.filter(({ front }) => required.includes(front)).map(({ path }) => path));
+  const requiredLabs = [...paths].map((path) => readLab(textIfUsable(path) ?? '').lab).filter((each) => !!each);
+  return hiddenBeforeShown(lab, requiredLabs);
 }
 
 /** The only rule that also applies to a translation, whose choices have other lengths. */

@@ -54,6 +54,7 @@ function isNeededInFolder(file: string, command: string): boolean {
     const words = part.split(/[\s'"=()]+|(?<=<)|(?=<)/).filter(Boolean);
     const at = words.findIndex((word) => word === file || word === `./${file}`);
     if (at < 0) return false;
-    return file.includes('/') || words[at - 1] === '<' || toolsIn(words[0]!).length === 0;
+    // The tool may follow words such as `while`, `!` or `timeout 5`.
+    return file.includes('/') || words[at - 1] === '<' || toolsIn(words.slice(0, at).join(' ')).length === 0;
   });
 }

@@ -41,7 +41,7 @@ export function unknownLabs(lab: Lab, allLabs: readonly LabTerms[]): readonly st
 }
 
 /** A lab, and all labs that it requires directly or indirectly. */
-function withPrerequisites(
+export function withPrerequisites(
   lab: LabTerms,
   allLabs: readonly LabTerms[],
   seen: readonly string[] = [],

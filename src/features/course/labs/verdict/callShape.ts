@@ -32,7 +32,7 @@ interface Option extends Argument {
 /** `--verify` removes the throttles of a reassignment. */
 const changingOption = /^--(?:create|delete|alter|execute|verify|cancel|reset-offsets|delete-offsets)$/;
 const showingOption = /^--(?:describe|list|generate|help|version)$/;
-const targetOption = /^--(?:topic|partition|group|entity-name|election-type|id)$/;
+const targetOption = /^--(?:topic|partition|group|broker|entity-name|election-type|id)$/;
 const serverOption = /^--(?:bootstrap-server|broker-list|zookeeper)$/;
 const changingTool = /producer|election|server-st|delete-records| (?:format|unregister|upgrade|downgrade)$/;
 const showingVerb = / (?:list|config|show|status)$/;
@@ -68,6 +68,15 @@ export function callOf(command: string): readonly string[] {
 
 export const shapeOfCommand = (command: string): CallShape => shapeOf(callOf(command));
 
+/** A command without its values: the tool with its verbs, such as "kafka-lab broker stop", and the options' names. */
+export function outlineOf(command: string): { readonly tool: string; readonly options: readonly string[] } {
+  const call = callOf(command);
+  const { tool, plainWords } = shapeOf(call);
+  if (tool === undefined) return { tool: simpleCommandsOf(command).flat()[0] ?? '', options: [] };
+  const options = call.filter((word) => word.startsWith('--')).map((word) => word.split('=')[0]!);
+  return { tool: [tool, ...splitPlainWords(tool, plainWords).verbs].join(' '), options: [...new Set(options)] };
+}
+
 export function shapeOf([typedName = '', ...argv]: readonly string[]): CallShape {
   const name = commandNameIn(typedName);
   const words = argv.flatMap((word) => /^(--[\w.-]+)=(.*)$/s.exec(word)?.slice(1) ?? [word]);
@@ -102,16 +111,17 @@ export function shapeOf([typedName = '', ...argv]: readonly string[]): CallShape
 
 /** An option with several spellings gets one name. */
 function optionsIn(words: readonly string[]): readonly Option[] {
-  const isAboutTopic = words.join(' ').includes('--entity-type topics');
+  const entity = /--entity-type (topic|broker)s\b/.exec(words.join(' '))?.[1];
   const options: Option[] = [];
   for (const [at, name] of words.entries()) {
-    if (!name.startsWith('--') || (isAboutTopic && name === '--entity-type')) continue;
+    if (!name.startsWith('--') || (entity && name === '--entity-type')) continue;
     const next = words[at + 1] ?? '';
     const value = next.startsWith('--') ? '' : next;
     const text = `${name} ${value}`.trim();
     const acks = /(?:-acks |-property acks=)(.*)/.exec(text)?.[1];
     if (acks !== undefined) options.push({ name: '--acks', value: acks.replace('-1', 'all'), text });
-    else if (isAboutTopic && name === '--entity-name') options.push({ name: '--topic', value, text });
+    else if (entity && name === '--entity-name') options.push({ name: `--${entity}`, value, text });
+    else if (entity && name === '--entity-default') options.push({ name: `--${entity}-defaults`, value, text });
     else if (name === '--election-type') options.push({ name, value: value.toLowerCase(), text });
     else options.push({ name: name.replace(/^--\w+-property$/, '--property'), value, text });
   }

@@ -22,9 +22,9 @@ export interface JudgedLine {
 /** A run that has failed, or that has changed another thing than the text names. A look at another topic is none. */
 export function missIn({ matches, commands }: JudgedLine): Match | undefined {
   return matches.find(({ hasWorked, run, typed, position }) => {
-    const { state, isShown } = commands.all[position]!;
+    const { state, isAsked } = commands.all[position]!;
     if (hasWorked || state === 'worked') return false;
-    return run.problem !== undefined || (typed.changes && isShown);
+    return run.problem !== undefined || (typed.changes && isAsked);
   });
 }
 
@@ -33,7 +33,7 @@ export function missPhrase({ commands }: JudgedLine, { run, slip, position }: Ma
   if (run.problem === undefined) return slipPhrase(slip!);
   const failure: Phrase =
     run.problem === readNothing ? ['The consumer has read no record.'] : ['That command has failed.'];
-  return slip && (commands.all[position]!.isShown || slip.kind === 'server')
+  return slip && (commands.all[position]!.isAsked || slip.kind === 'server')
     ? ['{0} {1}', failure, slipPhrase(slip)]
     : failure;
 }
@@ -63,7 +63,7 @@ export function differenceFromText({ commands, runs, matches }: JudgedLine): Phr
     ({ shape }) => shape.changes && node && shape.targets.get('')?.value === node,
   );
   const command = position === undefined ? otherVerb : commands.all[position];
-  if (!command?.isShown) return undefined;
+  if (!command?.isAsked) return undefined;
   const slip =
     otherTarget(typed, command.shape) ?? otherValue(typed, command.shape) ?? missingOption(typed, command.shape);
   if (slip?.kind !== 'target' && commands.skippedBefore(position ?? 0)) return ['That command came too early.'];
@@ -72,7 +72,7 @@ export function differenceFromText({ commands, runs, matches }: JudgedLine): Phr
   return found && slipPhrase(found);
 }
 
-function slipPhrase(slip: Slip): Phrase {
+export function slipPhrase(slip: Slip): Phrase {
   if (slip.kind === 'missing') return ["The step's command also has {0}.", slip.option];
   return ['You typed {0}, but the step needs {1}.', slip.typed, slip.meant];
 }

@@ -3,7 +3,9 @@ import type { Stuck } from '../attempt/labAdvisor';
 import type { LabAttempt } from '../attempt/labAttempt';
 import type { Hint } from '../format/lab';
 import type { Match } from './matchRuns';
-import { hintAbout, type JudgedLine, missPhrase } from './reasons';
+import { hintAbout, type JudgedLine, missPhrase, slipPhrase } from './reasons';
+import { otherValue } from './slips';
+import type { AdvisedCommand } from './stepCommands';
 
 /** What a line has done wrong, and the commands with which the learner goes on. */
 export interface Remark {
@@ -11,7 +13,7 @@ export interface Remark {
   readonly what: Phrase;
   /** The lab's own explanation of this mistake. */
   readonly hint?: Hint | undefined;
-  readonly next: readonly string[];
+  readonly next: readonly AdvisedCommand[];
 }
 
 /** The remark on a mistake after which the solution no longer works. Without `reason`, the lab's hint has one. */
@@ -27,12 +29,12 @@ export async function remarkOnMiss(attempt: LabAttempt, line: JudgedLine, miss: 
   const { commands, before, after } = line;
   const command = commands.all[miss.position]!;
   const what = missPhrase(line, miss);
-  if (!command.isShown) return { kind: 'wrong', what, next: [] };
+  if (!command.isAsked) return { kind: 'wrong', what, next: [] };
   if (miss.run.problem === undefined)
     return {
       kind: 'wrong',
       what,
-      next: [...(after.position === before.position ? [] : ['kafka-lab undo']), command.text],
+      next: [...(after.position === before.position ? [] : ['kafka-lab undo']), command],
     };
   // The right command may have come too early.
   const skipped = miss.slip ? undefined : commands.skippedBefore(miss.position);
@@ -42,6 +44,20 @@ export async function remarkOnMiss(attempt: LabAttempt, line: JudgedLine, miss: 
     what,
     next: commands.withItsFile(skipped && remaining?.includes(skipped.text) ? skipped : command),
   };
+}
+
+/** Kafka accepts a wrong value in a command that the learner has written. Only the end of the step would show it. */
+export async function remarkOnValue(
+  { advisor, folder, step }: LabAttempt,
+  { matches, commands }: JudgedLine,
+): Promise<Remark | undefined> {
+  const match = matches.find(({ typed, hasWorked, isRepeated }) => typed.changes && hasWorked && !isRepeated);
+  const command = match && commands.all[match.position];
+  if (!match || !command?.isAsked || !command.block.isHidden) return undefined;
+  const slip = otherValue(match.typed, command.shape);
+  const pending = commands.pending.map(({ text }) => text);
+  if (!slip || (await advisor.canFinishWith(folder, step, pending))) return undefined;
+  return { kind: 'wrong', what: slipPhrase(slip), next: ['kafka-lab undo', command] };
 }
 
 /** Kafka creates a topic at its first use, so a write to a mistyped name gives no error. */

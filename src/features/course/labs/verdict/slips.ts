@@ -44,7 +44,9 @@ export function otherValue(typed: CallShape, meant: CallShape): Slip | undefined
   for (const { name, value, text } of comparableOptions(typed, meant)) {
     if (value === meant.server || isFileName(value) || value.includes('$') || has(typed, name, value)) continue;
     const other = typed.options.find((each) => each.name === name && !has(meant, name, each.value));
-    if (other) return { kind: 'value', typed: other.text, meant: text };
+    // A learner may change several settings one by one.
+    if (other && !(name.endsWith('-config') && other.value.split(',').every((each) => value.split(',').includes(each))))
+      return { kind: 'value', typed: other.text, meant: text };
   }
   return undefined;
 }

@@ -2,13 +2,14 @@ import { storedWords } from '../../../../base/secrets/storedWords';
 import { simpleCommandsOf } from '../../../../base/text/typedWords';
 import { Addresses } from '../../../../sim/model/addresses';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import type { Progress } from '../../../../storage/files/labProgress';
+import type { Progress, StepProgress } from '../../../../storage/files/labProgress';
 import { addStepRun, type StepRun, stepRunsIn } from '../../../../storage/files/stepRuns';
 import { clientLocation } from '../../../../storage/sessions/clientPlace';
+import { isStillHidden } from '../attempt/hiddenBlocks';
 import type { LabAdvisor } from '../attempt/labAdvisor';
 import type { LabFolder } from '../attempt/labFolder';
-import type { Lab, Question, Step } from '../format/lab';
-import { commandsIn, solutionOf, writesFileFor } from '../running/solutions';
+import { blockFor, type ConsoleGroup, consoleGroupsOf, type Lab, type Question, type Step } from '../format/lab';
+import { solutionOf, writesFileFor } from '../running/solutions';
 import { type CallShape, callOf, shapeOf, shapeOfCommand } from './callShape';
 import { type CommandState, type Match, matchRuns } from './matchRuns';
 import { isSameCall } from './slips';
@@ -19,6 +20,7 @@ interface CurrentStep {
   readonly step: Step;
   readonly unansweredQuestion: Question | undefined;
   readonly progress: Progress;
+  readonly stepProgress: StepProgress;
   readonly folder: LabFolder;
   readonly advisor: LabAdvisor;
   read<T>(action: (view: StoredCluster) => T): T;
@@ -28,10 +30,17 @@ interface CurrentStep {
 export interface StepCommand {
   readonly text: string;
   readonly shape: CallShape;
-  /** False for a command of a section "Solution", and for one that an open question hides. */
-  readonly isShown: boolean;
+  readonly block: ConsoleGroup;
+  readonly hasOutput: boolean;
+  /** The step's text asks for it. False for a command of a section "Solution", or after an open question. */
+  readonly isAsked: boolean;
+  /** The learner must write it. */
+  readonly isHidden: boolean;
   readonly state: CommandState;
 }
+
+/** A command in a piece of advice. Of a hidden one, the learner sees only the tool. */
+export type AdvisedCommand = string | StepCommand;
 
 /** The commands of the current step, and what the learner has run of them. */
 export class StepCommands {
@@ -44,10 +53,18 @@ export class StepCommands {
 
   static async of(attempt: CurrentStep): Promise<StepCommands> {
     const { step, progress, folder, advisor, unansweredQuestion } = attempt;
-    const shownParts = unansweredQuestion ? step.parts.slice(0, step.parts.indexOf(unansweredQuestion)) : step.parts;
-    const shownCount = commandsIn(shownParts, progress).length;
-    const texts = solutionOf(step, progress);
-    const shapes = texts.map(shapeOfCommand);
+    const askedParts = unansweredQuestion ? step.parts.slice(0, step.parts.indexOf(unansweredQuestion)) : step.parts;
+    const commands = consoleGroupsOf([...step.parts, ...(step.solution ?? [])]).flatMap((block) =>
+      (blockFor(block, progress)?.entries ?? []).map(({ command, expectedOutput }) => ({
+        text: command,
+        shape: shapeOfCommand(command),
+        block,
+        hasOutput: expectedOutput !== '',
+        isAsked: askedParts.includes(block),
+        isHidden: isStillHidden(attempt, block),
+      })),
+    );
+    const shapes = commands.map(({ shape }) => shape);
     const runs = stepRunsIn(folder.path) ?? [];
     const matchWith = (expectedProblems: readonly (string | undefined)[] | undefined) =>
       matchRuns(shapes, runs, { expectedProblems, isLiveServer: (list) => isLiveServer(attempt, list) });
@@ -56,7 +73,7 @@ export class StepCommands {
       ({ run, hasWorked }) => hasWorked && run.problem !== undefined,
     );
     const { states, matches } = matchWith(needsTrial ? await advisor.problemsOfSolution(folder, step) : []);
-    const all = texts.map((text, at) => ({ text, shape: shapes[at]!, isShown: at < shownCount, state: states[at]! }));
+    const all = commands.map((command, at) => ({ ...command, state: states[at]! }));
     return new StepCommands(attempt, all, runs, matches);
   }
 
@@ -65,12 +82,15 @@ export class StepCommands {
     return this.all.filter(({ state }) => state !== 'worked');
   }
 
-  /** The calls in the step's text that the learner has not run in any form. One wait may stand for several. */
-  get leftOut(): readonly StepCommand[] {
-    const done = this.matches.filter(({ hasWorked }) => hasWorked).map(({ position }) => this.all[position]!.shape);
-    const isDone = (shape: CallShape) =>
-      done.some((each) => isSameCall(each, shape) || (each.action === 'wait' && shape.action === 'wait'));
-    return this.pending.filter(({ isShown, shape }) => isShown && shape.tool && !isDone(shape));
+  /** The pending commands after the last change that has worked. */
+  get ahead(): readonly StepCommand[] {
+    const lastChange = this.all.findLastIndex(({ shape, state }) => shape.changes && state === 'worked');
+    return this.all.slice(lastChange + 1).filter(({ state }) => state !== 'worked');
+  }
+
+  /** The commands after the step's last change. They show its result. */
+  get finalLooks(): readonly StepCommand[] {
+    return this.all.slice(this.all.findLastIndex(({ shape }) => shape.changes) + 1);
   }
 
   /** The first change before this position that the learner has left out. Another command may have replaced it. */
@@ -80,21 +100,20 @@ export class StepCommands {
 
   /** The first shown command whose result no check can see, and that the learner has tried only without success. */
   get firstFailed(): StepCommand | undefined {
-    const lastChecked = this.attempt.step.checks.length > 0 ? this.all.findLastIndex(({ shape }) => shape.changes) : -1;
-    return this.all
-      .slice(lastChecked + 1)
-      .find(({ isShown, state }) => isShown && (state === 'failed' || state === 'mistyped'));
+    return (this.attempt.step.checks.length > 0 ? this.finalLooks : this.all).find(
+      ({ isAsked, state }) => isAsked && (state === 'failed' || state === 'mistyped'),
+    );
   }
 
   /** The command, after the one that writes its file. */
-  withItsFile(command: StepCommand): readonly string[] {
+  withItsFile(command: StepCommand): readonly AdvisedCommand[] {
     const { lab, step, progress } = this.attempt;
     const earlier = [
       ...lab.steps.slice(0, lab.steps.indexOf(step)).flatMap((each) => solutionOf(each, progress)),
       ...this.all.slice(0, this.all.indexOf(command)).map(({ text }) => text),
     ];
     const writer = earlier.findLast((each) => !each.startsWith('kafka-') && writesFileFor(each, [command.text]));
-    return writer === undefined ? [command.text] : [writer, command.text];
+    return writer === undefined ? [command] : [writer, command];
   }
 }
 

@@ -4,14 +4,15 @@ import type { LabAttempt } from '../attempt/labAttempt';
 import { shapeOf, shapeOfCommand } from './callShape';
 import type { Match } from './matchRuns';
 import { damageBy, differenceFromText, hintAbout, type JudgedLine, missIn, missPhrase } from './reasons';
-import { type Remark, remarkOnDeadEnd, remarkOnMiss, remarkOnTypo } from './remarks';
+import { type Remark, remarkOnDeadEnd, remarkOnMiss, remarkOnTypo, remarkOnValue } from './remarks';
 import { isSameCall } from './slips';
-import { noteAsRun, noteTypedLine, StepCommands } from './stepCommands';
+import { noteAsRun, noteTypedLine, type StepCommand, StepCommands } from './stepCommands';
 import { momentOf, type StepMoment } from './stepMoment';
 
 /** What a typed line means for the lab's step. It is `unfinished` if a check fails after the step's last command. */
 export type Verdict =
-  | { readonly kind: 'done' | 'nothing' }
+  | { readonly kind: 'done' | 'nothing' | 'questionRemains' }
+  | { readonly kind: 'commandsRemain'; readonly commands: readonly StepCommand[] }
   | { readonly kind: 'unfinished'; readonly failedCheck: CheckResult }
   | Remark;
 
@@ -39,7 +40,7 @@ export class LineJudge {
       return nothing;
     }
     this.stuckAt = undefined;
-    return (await this.findMistake(attempt, line)) ?? unfinished(attempt, line);
+    return (await this.findMistake(attempt, line)) ?? whatRemains(attempt, line) ?? unfinished(attempt, line);
   }
 
   private async findMistake(attempt: LabAttempt, line: JudgedLine): Promise<Remark | undefined> {
@@ -51,14 +52,15 @@ export class LineJudge {
       return undefined;
     }
     const [damage, difference] = [damageBy(line), differenceFromText(line)];
-    const shownMiss = miss && line.commands.all[miss.position]!.isShown ? missPhrase(line, miss) : undefined;
-    const isMistake = Boolean(shownMiss ?? damage ?? hintAbout(line));
+    const askedMiss = miss && line.commands.all[miss.position]!.isAsked ? missPhrase(line, miss) : undefined;
+    const isMistake = Boolean(askedMiss ?? damage ?? hintAbout(line));
     const stuck = isMistake || difference ? await deadEndOf(attempt) : undefined;
     if (stuck && (isMistake || (await hasCaused(attempt, line, stuck)))) {
       this.stuckAt = line.after.position;
-      return remarkOnDeadEnd(line, stuck, shownMiss ?? difference ?? damage);
+      return remarkOnDeadEnd(line, stuck, askedMiss ?? difference ?? damage);
     }
-    return miss ? remarkOnMiss(attempt, line, miss) : remarkOnTypo(attempt, line);
+    if (miss) return remarkOnMiss(attempt, line, miss);
+    return remarkOnTypo(attempt, line) ?? remarkOnValue(attempt, line);
   }
 }
 
@@ -75,6 +77,23 @@ function isDone({ step, unansweredQuestion }: LabAttempt, { commands, matches, b
   if (last.state === 'worked' || worked.some(({ shape }) => isSameCall(shape, last.shape))) return true;
   // The learner may reach the goal with another command than the last one.
   return (last.shape.changes || !last.shape.tool) && !passes(before) && worked.length === 0;
+}
+
+/** Speaks only at a moment in which the learner may think that the step is done. */
+function whatRemains(attempt: LabAttempt, { commands, matches, before, after }: JudgedLine): Verdict | undefined {
+  const worked = matches.filter(({ hasWorked }) => hasWorked).map(({ position }) => commands.all[position]!);
+  const lastAsked = commands.all.findLast(({ isAsked }) => isAsked);
+  const hasRunLast = worked.some((each) => each === lastAsked);
+  const hasReachedGoal = passes(after) && !passes(before);
+  if (attempt.unansweredQuestion) return hasRunLast || hasReachedGoal ? { kind: 'questionRemains' } : undefined;
+  if (attempt.step.solution || !passes(after)) return undefined;
+  const { ahead, pending, finalLooks } = commands;
+  const hasRunLastChange = worked.some(({ shape }) => shape.changes) && !ahead.some(({ shape }) => shape.changes);
+  if (!hasRunLast && !hasReachedGoal && !hasRunLastChange) return undefined;
+  // Another way to the goal has replaced the step's changes.
+  let remaining = worked.length === 0 ? finalLooks : ahead;
+  if (attempt.step.checks.length === 0) remaining = pending.filter(({ shape }) => shape.tool);
+  return remaining.length > 0 ? { kind: 'commandsRemain', commands: remaining } : undefined;
 }
 
 function unfinished({ step, unansweredQuestion }: LabAttempt, { commands, matches, after }: JudgedLine): Verdict {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { oneLine, shellIn, TypedShell } from './prompt';
+import { oneLine, shellIn, skips, TypedShell } from './prompt';
 
 const server = '--bootstrap-server localhost:9092';
 
@@ -90,4 +90,14 @@ test('settle in place of a wait prints no colour code as text', async () => {
   const printed = await shell.typeAll('kafka-lab lab start 4', 'kafka-lab broker kill 2', 'kafka-lab settle');
   expect(printed).toContain('clean election');
   expect(printed).not.toContain('x1b[');
+});
+
+test('a number may be a word', async () => {
+  const shell = await shellIn(1, 2);
+  expect(oneLine(await shell.type('answer broker two'))).toContain('You said "2". That is right.');
+});
+
+test('the next lab is none that the learner has finished', async () => {
+  const shell = await shellIn(2, 1, 'answer 1', 'next', ...skips(4), 'kafka-lab lab start 1');
+  expect(await shell.typeAll(...skips(5))).toContain('The next one: kafka-lab lab start 3');
 });

@@ -1,0 +1,82 @@
+import { printEnvelope } from '../../../../base/text/envelope';
+import type { CliContext } from '../../../common/command/context';
+import type { FormatOption } from '../../../common/command/output';
+import { isStillHidden, toolHint } from '../attempt/hiddenBlocks';
+import { earlierHint } from '../attempt/hints';
+import type { Hint } from '../format/lab';
+import { commandsIn } from '../running/solutions';
+import { StepCommands } from '../verdict/stepCommands';
+import { mayBeOwnWay } from '../verdict/stepMoment';
+import { textOf } from './labJson';
+import { type LabContext, withActiveLab } from './learnerActions';
+
+/** `kafka-lab lab hint`: shows the next hint. */
+export function hint(context: CliContext, { format }: FormatOption): Promise<void> {
+  return withActiveLab(context, async ({ attempt, printer }) => {
+    const stuck = await attempt.findDeadEnd();
+    const isGoalReached =
+      !stuck && !attempt.unansweredQuestion && attempt.step.checks.length > 0 && attempt.passesAllChecks;
+    let nextHint = stuck ? undefined : await hintAboutHiddenBlock({ attempt, printer });
+    if (!isGoalReached) nextHint ??= attempt.hint({ onlyAboutMistakes: stuck !== undefined && !mayBeOwnWay(attempt) });
+    if (format === 'json')
+      return printEnvelope(context.print, 'lab-hint', {
+        step: attempt.step.number,
+        hint: nextHint ? textOf(nextHint.parts) : null,
+        repair: stuck?.repair ?? null,
+        commands: commandsIn(nextHint?.parts ?? [], attempt.progress),
+      });
+    // A step without checks is done when the learner has answered its questions.
+    const isDone = !stuck && attempt.step.checks.length === 0 && attempt.stepProgress.doneMs !== null;
+    if ((isGoalReached || isDone) && !nextHint)
+      return printer.print(['You have reached the goal of this step. Go on: kafka-lab lab next']);
+    printer.printTypoWarnings(); // The learner may have mistyped the name of a topic or a setting.
+    // The details give away what the learner should discover, so they grow with the hints.
+    printer.printOpenGoals(nextHint ? 1 : attempt.step.goals.length);
+    if (nextHint) printer.printHint(nextHint);
+    if (stuck) return printer.printRecovery(stuck);
+    if (nextHint) return printer.print(['Still stuck? kafka-lab lab hint']);
+    return printLastAdvice({ attempt, printer });
+  });
+}
+
+/** Records the hint as shown. The lab's own hint about a mistake comes first. */
+async function hintAboutHiddenBlock({ attempt, printer }: LabContext): Promise<Pick<Hint, 'parts'> | undefined> {
+  const { step, stepProgress, progress } = attempt;
+  if (!step.parts.some((part) => isStillHidden(attempt, part))) return undefined;
+  const { passesAllChecks } = attempt;
+  if (stepProgress.doneMs !== null && passesAllChecks) return undefined;
+  const aboutMistake = passesAllChecks ? undefined : attempt.hint({ onlyAboutMistakes: true });
+  if (aboutMistake) return aboutMistake;
+  const { all, ahead, pending } = await StepCommands.of(attempt);
+  // A change may have worked with a wrong value.
+  const doubtful = passesAllChecks ? [] : all.filter(({ shape }) => shape.changes);
+  const block = [...ahead, ...doubtful, ...pending].find(({ isAsked, isHidden }) => isAsked && isHidden)?.block;
+  if (!block) return undefined;
+  attempt.countHintAbout(block);
+  if (isStillHidden(attempt, block))
+    return { parts: [{ kind: 'prose', markdown: toolHint(commandsIn([block], progress), printer.translate) }] };
+  const blocks = block.blocks.map((each) => ({
+    ...each,
+    entries: each.entries.map((entry) => ({ ...entry, expectedOutput: '' })),
+  }));
+  return {
+    parts: [
+      { kind: 'prose', markdown: printer.translate(['Type this:']) },
+      { ...block, blocks },
+    ],
+  };
+}
+
+async function printLastAdvice({ attempt, printer }: LabContext): Promise<void> {
+  const remaining = printer.mayShowSolution
+    ? await attempt.advisor.remainingCommands(attempt.folder, attempt.step)
+    : undefined;
+  if (remaining?.length) return printer.printCommands(['To finish the step from here, run:'], remaining);
+  // There is no new hint. Repeat the last shown hint that still applies.
+  const earlier = attempt.read((view) => earlierHint(view, attempt.step, attempt.stepProgress.hints));
+  if (earlier) printer.printHint(earlier);
+  if (attempt.unansweredQuestion) return printer.print(['There is a question to answer first: kafka-lab lab answer']);
+  return printer.print([
+    'No other hint now. Show the solution: kafka-lab lab solution    Start the step again: kafka-lab lab reset',
+  ]);
+}
