@@ -23,7 +23,7 @@ export function LabView({ lab, isPlaying }: { readonly lab: LabLesson; readonly 
   const [showsSummary, setShowsSummary] = useState(end !== undefined);
   useEffect(
     () => largePane.set('guide'),
-    [step.awaits === 'answer', step.hints.length, step.solution.length, showsSummary],
+    [step.awaits === 'answer', step.hints.length, step.solution.length, showsSummary, hasReadIntro],
   );
   useEffect(() => {
     // The picture has finished its replay, but the learner may still be reading the terminal.

@@ -1,15 +1,18 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { english } from '../../../../src/base/text/phrase';
 import { bundledLab } from '../../../../src/features/course/labs/catalog/labCatalog';
 import { readLab } from '../../../../src/features/course/labs/format/readLab';
 import { translationProblems } from '../../../../src/features/course/labs/format/translation';
 import { hiddenBeforeShown } from '../../../../src/features/course/labs/lint/hiddenCommands';
 import { missingAtPrompt } from '../../../../src/features/course/labs/lint/setupUse';
-import { projectFolder } from '../../../process/sandbox';
+import { projectFolder, Sandbox } from '../../../process/sandbox';
 import { originals } from './builtInLabs';
 import { oneLine, TypedShell } from './verdict/prompt';
+
+const sandbox = new Sandbox();
+afterAll(() => sandbox.remove());
 
 const server = '--bootstrap-server localhost:9092';
 const alter = `kafka-configs ${server} --alter --topic pay --add-config min.insync.replicas=2`;
@@ -41,14 +44,15 @@ async function shellWith(text: string) {
   const shell = await TypedShell.open();
   writeFileSync(join(shell.folder, 'work', 'mine.md'), text);
   const type = async (line: string) => oneLine(await shell.type(line));
-  return { type, firstScreen: await type('kafka-lab lab start mine.md --yes') };
+  const inPipe = (line: string) => sandbox.run(line, { KAFKA_LAB_HOME: shell.home }).stdout;
+  return { type, inPipe, firstScreen: await type('kafka-lab lab start mine.md --yes') };
 }
 
 describe('a hidden block', () => {
   test('is shown only by --full, and by the second hint, which costs no point', async () => {
-    const { type, firstScreen } = await shellWith(asking);
+    const { type, inPipe, firstScreen } = await shellWith(asking);
     expect(firstScreen).toMatch(/in sync\. \$ … \(write this command yourself\) Look at/);
-    expect(await type('kafka-lab lab status | cat')).not.toMatch(/--alter|Completed/);
+    expect(inPipe('kafka-lab lab status')).toMatch(/in sync\.\s+\$ … .*\s+Look at/);
     expect(await type('kafka-lab lab status --full')).toContain(alter);
     expect(await type('hint')).toMatch(
       /kafka-configs\W+with\W+--bootstrap-server\W+--alter\W+--topic\W+--add-config[^=]*$/,
@@ -104,11 +108,11 @@ describe('goals', () => {
   const goals = ['- One is down.', '  broker 3 stopped', '  pay-0 isr 1,2', '- All is kept.', '  no record lost'];
 
   test('answer for their checks on a terminal. A hint and a pipe have the details', async () => {
-    const { type, firstScreen } = await shellWith(labWith(block('check', ...goals)));
+    const { type, inPipe, firstScreen } = await shellWith(labWith(block('check', ...goals)));
     expect(firstScreen).toMatch(/One is down\. . All is kept\./);
     expect(await type('check')).toMatch(/^✗ One is down\. ✓ All is kept\. The step is not done/);
     expect(await type('hint')).toMatch(/^✗ One is down\. .*broker 3.*pay-0/);
-    expect(await type('kafka-lab lab check | cat')).toMatch(/^✗ [^✗]*broker 3.*✗ .*pay-0/);
+    expect(inPipe('kafka-lab lab check')).toMatch(/^✗ .*broker 3.*\n✗ .*pay-0/);
     expect(await type('kafka-lab broker stop 3')).toContain('✓ One is down. ✓ All is kept. Step 1 is done.');
   });
 

@@ -138,7 +138,7 @@ export function Stage({ stepMs, hasTopicOption, suggestsTopic, ...setting }: Sta
           />
         ))}
       </div>
-      {scene.partitionCount === 0 && !suggestsTopic && <p class="note">{translate(['No topics yet.'])}</p>}
+      {scene.partitionCount === 0 && !suggestsTopic && <p class="note no-topics">{translate(['No topics yet.'])}</p>}
       {scene.partitionCount === 0 && suggestsTopic && (
         <p class="note">
           {translate(['No topics yet. Create one:'])}
