@@ -125,6 +125,11 @@ export const checkSentences = {
   'number of stored records{0}': '남아 있는{0} 레코드 수',
   'number of written records{0}': '쓴{0} 레코드 수',
   'number of acknowledged records{0}': '성공 응답을 받은{0} 레코드 수',
+  'number of acknowledged acks=all records{0}': 'acks=all로 성공 응답을 받은{0} 레코드 수',
+  'number of removed records{0}': '삭제된{0} 레코드 수',
+  'number of throttle settings': '스로틀 설정 수',
+  'number of topics that do not accept writes with acks=all': 'acks=all 쓰기가 안 되는 토픽 수',
+  'own settings of topic {0}': '토픽 {0}에 직접 지정한 설정',
   'number of lost acknowledged records{0}': '성공 응답 후 유실된{0} 레코드 수',
   'number of duplicate records{0}': '두 번 들어 있는{0} 레코드 수',
   ' of {0}': ' {0}',
@@ -152,8 +157,20 @@ export const checkSentences = {
   'expired session': '세션 만료',
   truncation: '로그 잘라 내기(truncation)',
   'lost disk': '디스크 유실',
+  restart: '재시작',
+  'topic deletion': '토픽 삭제',
+  'unthrottled copy': '스로틀 없는 복제',
 
   // Reasons.
+  '{0} is set for topic {1}': '토픽 {1}에 {0} 설정이 있음',
+  '{0} is set for broker {1}': '브로커 {1}에 {0} 설정이 있음',
+  '{0} is set as the default of all brokers': '모든 브로커의 기본값에 {0} 설정이 있음',
+  '{0} is compacted, but has records without a key': '{0} 토픽은 컴팩션 대상인데 키 없는 레코드가 있음',
+  'no client can reach the leader of {0}': '어느 클라이언트도 {0}의 리더에 접속할 수 없음',
+  'the ISR size of {0} is {1}, but min.insync.replicas requires {2}':
+    '{0}의 ISR 크기는 {1}인데 min.insync.replicas에 따라 {2} 이상이어야 함',
+  '{0} refuses a batch of {1} bytes: {2}': '{0}에서 {1}바이트 배치가 거부됨: {2}',
+  'a write to {0} waits for broker {1}': '{0} 쓰기가 브로커 {1}의 복제를 기다림',
   'broker {0} has been the leader since the topic was created': '토픽을 만든 뒤로 계속 브로커 {0}{이/가} 리더임',
   'broker {0} is in sync again, but no preferred election has run since then':
     '브로커 {0}{이/가} ISR에 돌아온 뒤 선호 리더 선출이 아직 실행되지 않음',

@@ -1,5 +1,25 @@
+import type { Phrase } from '../../../base/text/phrase';
 import { knowledgeOf } from '../../../sim/model/knowledge';
-import type { SubjectKind } from './aspect';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import type { Aspect, SubjectKind } from './aspect';
+import { isTooHigh } from './pattern';
+import { throttleSettings } from './throttles';
+import { unwritableTopics } from './unwritableTopics';
+
+const maxReasons = 3;
+
+/** An aspect that counts findings. If there are too many, the first ones are the reasons. */
+function findingsAspect(label: Phrase, find: (view: StoredCluster) => readonly Phrase[]): Aspect<undefined> {
+  return {
+    kind: 'number',
+    label: () => label,
+    read: (view) => find(view).length,
+    explainFailure: (view, _subject, pattern) => {
+      const findings = find(view);
+      return isTooHigh(findings.length, pattern) ? findings.slice(0, maxReasons) : [];
+    },
+  };
+}
 
 /** The properties of the whole cluster that a check can read. */
 export const clusterChecks: SubjectKind<undefined> = {
@@ -21,6 +41,8 @@ export const clusterChecks: SubjectKind<undefined> = {
       label: () => ['the phase of the migration'],
       read: (view) => view.migration().phase,
     },
+    throttles: findingsAspect(['number of throttle settings'], throttleSettings),
+    unwritable: findingsAspect(['number of topics that do not accept writes with acks=all'], unwritableTopics),
   },
   states: { copied: { aspect: 'origin', value: 'a copy' } },
 };

@@ -1,12 +1,14 @@
 import type { Phrase } from '../../../base/text/phrase';
 import { noLeader } from '../../../sim/model/cluster';
 import type { FaultKind } from '../../../sim/model/faults';
+import { PastConfigs } from '../../../sim/model/pastConfigs';
 import type { ClusterRecord } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { applyChange, initialPartitionState, type PartitionState } from '../../../sim/story/partitionStory';
 import type { Aspect } from './aspect';
 import { requireKnownNode, requireKnownTopic, requireKnownTopicOrPartition } from './knownNames';
 import { NotFoundError } from './notFoundError';
+import { wasThrottled } from './throttles';
 
 /** Selects the events that a check counts. */
 export interface EventFilter {
@@ -24,6 +26,10 @@ interface Transition {
   readonly previous?: ClusterRecord | undefined;
   readonly before: PartitionState | undefined;
   readonly after: PartitionState | undefined;
+  /** The record starts a node whose process had ended. */
+  readonly isRestart?: boolean;
+  /** A new replica of a reassignment joins the ISR, and no throttle applies to it. */
+  readonly isUnthrottledCopy?: boolean;
 }
 
 const isElection = ({ before, after }: Transition) =>
@@ -58,6 +64,9 @@ export const eventMatchers = {
   'zookeeper outage': ({ record, previous }) =>
     beginsFault(record, 'zookeeper-down') && !(previous?.type === 'FaultRecord' && previous.isReplaced),
   'zookeeper data loss': ({ record }) => beginsFault(record, 'zookeeper-emptied'),
+  restart: ({ isRestart }) => isRestart === true,
+  'topic deletion': ({ record }) => record.type === 'RemoveTopicRecord',
+  'unthrottled copy': ({ isUnthrottledCopy }) => isUnthrottledCopy === true,
 } as const satisfies Readonly<Record<string, (change: Transition) => boolean>>;
 
 export type EventName = keyof typeof eventMatchers;
@@ -78,8 +87,10 @@ function requireKnownSubject(view: StoredCluster, { name, subjectName }: EventFi
     case 'lost disk':
       return requireKnownNode(view, 'broker', subjectName);
     case 'power failure':
+    case 'restart':
       return requireKnownNode(view, 'node', subjectName);
     case 'throttle':
+    case 'topic deletion':
       return requireKnownTopic(view, subjectName);
     default:
       return requireKnownTopicOrPartition(view, subjectName);
@@ -125,33 +136,51 @@ function powerFailures(view: StoredCluster): readonly number[] {
   return [...failures.values()];
 }
 
-function nodeNamesOf(record: ClusterRecord): readonly string[] {
+function subjectNamesOf(record: ClusterRecord): readonly string[] {
+  if (record.type === 'ConfigRecord') return [record.resourceName];
+  if (record.type === 'RemoveTopicRecord') return [record.name];
   if (record.type === 'ControllerChangeRecord') return [String(record.controllerId)];
-  if (record.type === 'NodeProcessRecord') return [String(record.id)];
   return 'brokerId' in record ? [String(record.brokerId)] : [];
+}
+
+function endsUnthrottledCopy(
+  configs: PastConfigs,
+  topic: string,
+  before: PartitionState,
+  after: PartitionState,
+): boolean {
+  const { partition, leader, addingReplicas, isr } = before;
+  const joined = addingReplicas.filter((id) => after.isr.includes(id) && !isr.includes(id));
+  return joined.some((follower) => !wasThrottled(configs, { topic, partition, leader, follower }));
 }
 
 /** Each record of the history, with the names of its subjects: ["orders", "orders-0"], ["2"] for broker 2, or []. */
 function* transitionsOf(view: StoredCluster): Iterable<readonly [Transition, readonly string[]]> {
   const names = new Map<string, string>();
   const states = new Map<string, PartitionState>();
+  const configs = new PastConfigs(view.profile);
+  const hasEnded = new Map<number, boolean>();
   for (const { record } of view.past.records()) {
+    configs.apply(record);
     if (record.type === 'TopicRecord') names.set(record.topicId, record.name);
-    if (record.type === 'ConfigRecord') {
-      yield [{ record, before: undefined, after: undefined }, [record.resourceName]];
+    if (record.type === 'NodeProcessRecord') {
+      const isRestart = record.process === 'running' && hasEnded.get(record.id) === true;
+      hasEnded.set(record.id, record.process === 'stopped' || record.process === 'killed');
+      yield [{ record, before: undefined, after: undefined, isRestart }, [String(record.id)]];
       continue;
     }
     if (!('partitionId' in record)) {
-      yield [{ record, before: undefined, after: undefined }, nodeNamesOf(record)];
+      yield [{ record, before: undefined, after: undefined }, subjectNamesOf(record)];
       continue;
     }
     const topic = names.get(record.topicId) ?? '';
     const key = `${topic}-${record.partitionId}`;
-    const before = states.get(key);
+    const before = record.type === 'PartitionRecord' ? undefined : states.get(key);
     let after = before;
     if (record.type === 'PartitionRecord') after = initialPartitionState(record);
     else if (record.type === 'PartitionChangeRecord' && before) after = applyChange(before, record);
     if (after) states.set(key, after);
-    yield [{ record, before: record.type === 'PartitionRecord' ? undefined : before, after }, [topic, key]];
+    const isUnthrottledCopy = before !== undefined && endsUnthrottledCopy(configs, topic, before, after!);
+    yield [{ record, before, after, isUnthrottledCopy }, [topic, key]];
   }
 }

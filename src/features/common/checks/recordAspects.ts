@@ -31,7 +31,7 @@ function topicsOf(view: StoredCluster, { topic: name, partition }: RecordScope):
  * Every record that was ever written, with its fate: its present state, such as 'committed' or 'lost'.
  * @throws NotFoundError if the topic does not exist, or if its records are damaged and cannot be read
  */
-function* writtenRecords(view: StoredCluster, scope: RecordScope): Iterable<RecordWithFate> {
+export function* writtenRecords(view: StoredCluster, scope: RecordScope): Iterable<RecordWithFate> {
   try {
     for (const topic of topicsOf(view, scope))
       for (const entry of view.ledger.fates(topic))
@@ -57,7 +57,7 @@ const isInLog = ({ fate, transaction, isMissingOnLeader }: RecordWithFate) =>
   (fate === 'lost' && transaction === 'commit lost');
 
 /** The word before "records" in the label of a check. */
-type RecordKind = 'stored' | 'uncommitted' | 'written' | 'acknowledged';
+type RecordKind = 'stored' | 'uncommitted' | 'written' | 'acknowledged' | 'acknowledged acks=all' | 'removed';
 
 function countAspect(kind: RecordKind, matches: (record: RecordWithFate) => boolean): Aspect<RecordScope> {
   return {
@@ -158,6 +158,8 @@ export const recordChecks: SubjectKind<RecordScope> = {
       read: (view, scope) => [...refusalsIn(view, scope)].filter((refusal) => !missedLeader(refusal)).length,
     },
     acknowledged: countAspect('acknowledged', ({ batch }) => batch.isAcknowledged),
+    'acks-all': countAspect('acknowledged acks=all', ({ batch }) => batch.isAcknowledged && batch.acks === -1),
+    removed: countAspect('removed', ({ fate }) => fate === 'deleted' || fate === 'compacted'),
     lost: {
       kind: 'number',
       onlyGrows: true,

@@ -82,6 +82,19 @@ function retentionOf(text: string): number {
   return text === '-1' ? Number.POSITIVE_INFINITY : Number(text);
 }
 
+/** A setting as a number, so that a check can use "at least" and "at most". */
+function numberSettingAspect(config: string, parse: (text: string) => number): Aspect<string> {
+  return {
+    kind: 'number',
+    label: (name) => ['{0} of topic {1}', config, name],
+    read: (view, name) => parse(configOf(view, name, config)),
+    readFromRealCluster: async (cluster, name) => {
+      await realTopicOf(cluster, name);
+      return parse(await realConfig(cluster, 'topic', name, config));
+    },
+  };
+}
+
 /**
  * The properties (aspects) of a topic that a check can read. The subject is the topic's name. `read` gets the value
  * from the simulated cluster, and `readFromRealCluster` gets it from a real Kafka cluster.
@@ -120,14 +133,16 @@ export const topicChecks: SubjectKind<string> = {
         return realConfig(cluster, 'topic', name, config);
       },
     },
-    'retention-ms': {
-      kind: 'number',
-      label: (name) => ['{0} of topic {1}', 'retention.ms', name],
-      read: (view, name) => retentionOf(configOf(view, name, 'retention.ms')),
-      readFromRealCluster: async (cluster, name) => {
-        await realTopicOf(cluster, name);
-        return retentionOf(await realConfig(cluster, 'topic', name, 'retention.ms'));
-      },
+    'retention-ms': numberSettingAspect('retention.ms', retentionOf),
+    'min-isr': numberSettingAspect('min.insync.replicas', Number),
+    overrides: {
+      kind: 'text',
+      isPlural: true,
+      label: (name) => ['own settings of topic {0}', name],
+      read: (view, name) =>
+        Array.from(view.configs('topic', topicOf(view, name).name), (entry) => entry.join('='))
+          .sort()
+          .join(),
     },
   },
   // The short checks "topic orders exists" and "topic orders gone".

@@ -2,10 +2,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { readLab } from '../../../../src/features/course/labs/format/readLab';
+import { parseDirectCall } from '../../../../src/features/course/labs/running/directCall';
+import { solutionOf } from '../../../../src/features/course/labs/running/solutions';
 import { Sandbox } from '../../../process/sandbox';
 import { namesIn } from '../../../projectFiles';
 import { labsFolder } from './builtInLabs';
+import { nearMisses, rightWays, type Way } from './taskWays';
 
+const { tracks } = parse(readFileSync(join(labsFolder, 'tracks.yaml'), 'utf8'));
 let sandbox: Sandbox | undefined;
 afterEach(() => sandbox?.remove());
 
@@ -15,7 +20,6 @@ function textOf(lab: number): string {
 }
 
 test('each track ends with a task that shows commands only in its solutions', () => {
-  const { tracks } = parse(readFileSync(join(labsFolder, 'tracks.yaml'), 'utf8'));
   for (const { id, labs } of tracks) {
     const sections = textOf(labs.at(-1)).split(/^(?=##)/m);
     const headings = sections.filter((each) => each.includes('```console')).map((each) => each.split('\n')[0]);
@@ -28,33 +32,55 @@ test('"True or false?" has about as many true claims as false ones', () => {
   expect(answers.filter((answer) => answer === 'True').length / answers.length).toBeCloseTo(0.5, 1);
 });
 
-test.each([
-  [35, 'records without a key', / --reader-property.*/, '', 'records payments-2 count at least 3'],
-  [35, 'two replicas', '--replication-factor 3', '--replication-factor 2', 'payments-* isr 1,2,3'],
-  [36, 'restarts before the follower has caught up', 'fault clear', 'broker stop 2', 'happened outage of orders none'],
-  [
-    37,
-    'an unclean election for all topics',
-    'kafka-lab broker start 2',
-    'kafka-leader-election --bootstrap-server localhost:9092 --election-type unclean --all-topic-partitions\n$&',
-    'no record of payments lost',
-  ],
-  [38, 'a controller of the rack without power', 'start 104', 'start 101', 'node 101 killed'],
-  [39, 'no election', /^kafka-leader-election.*/, 'true', 'orders-1 leader 2'],
-  [40, 'no move of the offsets', /,\{"topic":"__consumer[^}]*\}/, '', '__consumer_offsets-0 replicas without 3'],
-  [40, 'no --verify', '--verify', '--help', 'topic orders config leader.replication.throttled.replicas none'],
-  [
-    41,
-    'localhost for the containers',
-    'INTERNAL://kafka-3',
-    'INTERNAL://localhost',
-    'brokers reachable-from inside 1,2,3',
-  ],
-])('task %i is not done with %s', (lab, _shortcut, part, replacement, failedCheck) => {
+const stepsOf = (lab: number) => readLab(textOf(lab)).lab!.steps;
+
+test('each goal of each task has a near miss', () => {
+  const goals = tracks.flatMap(({ labs }) =>
+    stepsOf(labs.at(-1)).flatMap((step) => {
+      expect(step.goals, step.title).not.toEqual([]);
+      expect(
+        step.checks.map(({ text }) => text),
+        step.title,
+      ).toContain('cluster unwritable none');
+      return step.goals.map((_, index) => `${labs.at(-1)}.${step.number} goal ${index + 1}`);
+    }),
+  );
+  expect(new Set(nearMisses.map(([step, goal]) => `${step} goal ${goal}`))).toEqual(new Set(goals));
+});
+
+/** Each command must work, so that a typing error cannot be the reason why a goal fails. */
+function run(command: string): void {
+  const call = parseDirectCall(command);
+  const isPlain = call && 'name' in call && call.input === '';
+  const { exitCode, stdout, stderr } = isPlain ? sandbox!.run([call.name, ...call.argv]) : sandbox!.shell(command);
+  expect(exitCode, `${command}\n${stdout}${stderr}`).toBe(0);
+}
+
+/** The numbers of the goals that are not reached after this way through a step such as "35.2". */
+function failedGoals(place: string, way: Way): readonly number[] {
+  const [lab, number] = place.split('.').map(Number) as [number, number];
+  const steps = stepsOf(lab).slice(0, number);
   sandbox = new Sandbox();
-  sandbox.run(`kafka-lab lab start ${lab}`);
-  const { commands } = JSON.parse(sandbox.run('kafka-lab lab solution --format json').stdout).data;
-  sandbox.shell(commands.map((command) => command.replace(part, replacement)).join('\n'));
-  expect(textOf(lab)).toContain(`\n${failedCheck}\n`);
-  expect(sandbox.shell(`kafka-lab assert '${failedCheck}'`).stdout).toMatch(/^✗ .*(should|has happened)/);
+  run(`kafka-lab lab start ${lab}`);
+  for (const step of steps) {
+    const solution = solutionOf(step, { profile: '4.3-kraft', variant: 0 }).join('\n');
+    const script = step.number === number ? way(solution) : `${solution}\nkafka-lab lab next`;
+    expect(script).not.toBe(solution);
+    for (const command of script.split('\n').filter(Boolean)) run(command);
+  }
+  return steps.at(-1)!.goals.flatMap(({ checks }, index) => {
+    const { stdout } = sandbox!.run(['kafka-lab', 'assert', ...checks.map(({ text }) => text), '--format', 'json']);
+    return JSON.parse(stdout).data.every(({ holds }) => holds) ? [] : [index + 1];
+  });
+}
+
+test.each(nearMisses.map(([step, goal, name, way, others = []]) => [step, goal, name, way, others] as const))(
+  'step %s fails at goal %i with %s',
+  (step, goal, _name, way, others) => {
+    expect(failedGoals(step, way)).toEqual([goal, ...others].sort());
+  },
+);
+
+test.each(rightWays)('step %s is done with %s', (step, _name, way) => {
+  expect(failedGoals(step, way)).toEqual([]);
 });
