@@ -130,6 +130,7 @@ export const checkSentences = {
   'number of throttle settings': '스로틀 설정 수',
   'number of topics that do not accept writes with acks=all': 'acks=all 쓰기가 안 되는 토픽 수',
   'own settings of topic {0}': '토픽 {0}에 직접 지정한 설정',
+  'paused brokers': '일시 정지된 브로커',
   'number of lost acknowledged records{0}': '성공 응답 후 유실된{0} 레코드 수',
   'number of duplicate records{0}': '두 번 들어 있는{0} 레코드 수',
   ' of {0}': ' {0}',

@@ -185,6 +185,12 @@ export const brokersChecks: SubjectKind<undefined> = {
         return brokerIds.filter((_, index) => processes[index] === 'running');
       },
     },
+    paused: {
+      kind: 'ids',
+      isPlural: true,
+      label: () => ['paused brokers'],
+      read: (view) => brokerIdsWhere(view, ({ process }) => process === 'paused'),
+    },
     'reachable-from': {
       kind: 'ids',
       isPlural: true,

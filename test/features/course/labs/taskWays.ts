@@ -40,7 +40,8 @@ const move = (topic: string, partition: number, replicas: readonly number[]) =>
   ].join('\n');
 const deleteRecords = (topic: string, partition: number) =>
   `${planFile({ topic, partition, offset: -1 })}\nkafka-delete-records ${server} --offset-json-file own.json`;
-const pay = `echo ann:10 | kafka-console-producer ${server} --topic payments --reader-property parse.key=true --reader-property key.separator=:`;
+const withKeys = '--reader-property parse.key=true --reader-property key.separator=:';
+const pay = `echo ann:10 | kafka-console-producer ${server} --topic payments ${withKeys}`;
 const throttled = swap('--execute', '--execute --throttle 1000000');
 const tinyLimit = 'max.message.bytes=100';
 
@@ -117,6 +118,7 @@ export const nearMisses: readonly NearMiss[] = [
   ['39.1', 7, 'a default rate', before(setDefault('follower.replication.throttled.rate=1000000'))],
 
   ['40.1', 1, 'a broker that is still registered', without('unregister')],
+  ['40.1', 1, 'a frozen broker', swap('broker stop 3', 'fault pause 3')],
   ['40.1', 2, 'no move of the offsets', swap(/,\{"topic":"__consumer[^}]*\}/, ''), [3]],
   ['40.1', 3, 'fewer replicas', swap('[2,4,1]', '[2,1]')],
   ['40.1', 4, 'a stop before the move', before(lab('broker stop 3', 'broker start 3'))],
@@ -172,6 +174,7 @@ export const rightWays: readonly (readonly [step: string, name: string, way: Way
   ['39.1', 'a throttle that --verify removes', throttled],
   ['39.1', 'a deleted test topic', before(topics('--create --topic test'), topics('--delete --topic test'))],
   ['40.1', '--verify after the stop', swap(/(.*--verify.*)\n(.*)/, '$2\n$1')],
+  ['40.1', 'broker remove', swap(/.*unregister.*/, lab('broker remove 3'))],
   ['40.1', 'a low throttle that is raised', swap(/(.* --throttle) \d+/, '$1 1\n$& --additional')],
   ['41.2', 'six partitions', swap('--partitions 4', '--partitions 6')],
 ];
