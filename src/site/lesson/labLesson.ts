@@ -6,7 +6,14 @@ import { dueCards } from '../../features/course/labs/attempt/review';
 import { outcomeOf } from '../../features/course/labs/attempt/score';
 import { textIfUsable } from '../../features/course/labs/catalog/labCatalog';
 import { withoutBackticksAndFullStop } from '../../features/course/labs/commands/askLearner';
-import { blockFor, isReached, type Part, type Question, questionsOf } from '../../features/course/labs/format/lab';
+import {
+  blockFor,
+  isReached,
+  type Part,
+  partsUpTo,
+  type Question,
+  questionsOf,
+} from '../../features/course/labs/format/lab';
 import { type StepCommand, StepCommands } from '../../features/course/labs/verdict/stepCommands';
 import type { LabLesson, QuestionPart, ShownEntry, ShownPart, ShownStep } from './lesson';
 import { inlineRichText, richText, visibleText } from './richText';
@@ -40,7 +47,7 @@ export function needsInstalledTool(path: string): boolean {
 function shownStep(attempt: LabAttempt, commands: StepCommands): ShownStep {
   const { step, stepProgress, unansweredQuestion } = attempt;
   const isDone = stepProgress.doneMs !== null;
-  const parts = unansweredQuestion ? step.parts.slice(0, step.parts.indexOf(unansweredQuestion) + 1) : step.parts;
+  const parts = partsUpTo(step, unansweredQuestion);
   const solution = step.solution ?? step.parts.filter(({ kind }) => kind === 'console');
   const asked = commands.all.filter(({ isAsked }) => isAsked);
   const toWrite = asked.filter(({ isHidden, state }) => isHidden && !isDone && state !== 'worked');

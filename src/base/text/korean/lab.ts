@@ -180,7 +180,6 @@ export const labSentences = {
   'Use {0}.': '{0} 명령을 사용하세요.',
   'Use {0} with {1}.': '{0} 명령에 {1} 옵션을 사용하세요.',
   'Type this:': '다음과 같이 입력하세요:',
-  'So far, so good. The step ends after:': '여기까지 잘했습니다. 다음 명령까지 실행하면 단계가 끝납니다:',
   'Now see the question: {0}': '이제 질문을 보세요: {0}',
   'The explanation is about the output of commands that you did not run:':
     '아래 설명은 아직 실행하지 않은 다음 명령의 출력을 다룹니다:',
@@ -190,4 +189,6 @@ export const labSentences = {
   'Stuck? kafka-lab lab hint': '도움: kafka-lab lab hint',
   'The text was still waiting for Enter, so this has not run: {0}':
     'Enter를 기다리던 중이어서 이 명령은 실행되지 않았습니다: {0}',
+  'So far, so good. Still to run:': '여기까지 잘했습니다. 남은 명령:',
+  'Then read on: {0}': '이어서 읽기: {0}',
 } as const;

@@ -65,8 +65,8 @@ describe('a hidden block', () => {
 
   test('is named when it remains, and has hints after the checks pass', async () => {
     const { type } = await shellWith(asking);
-    expect(await type(alter)).toContain('The step ends after: $ kafka-topics … (write it yourself');
-    expect(await type('ls')).not.toContain('The step ends');
+    expect(await type(alter)).toContain('Still to run: $ kafka-topics … (write it yourself');
+    expect(await type('ls')).not.toContain('Still to run');
     expect(await type('hint')).toMatch(/Use \W?kafka-topics/);
     expect(await type('hint')).toContain(look);
   });

@@ -4,7 +4,7 @@ import { loadPaint } from '../../../../src/base/text/paint';
 import { bundledLab, inLanguage, labHeadsIn } from '../../../../src/features/course/labs/catalog/labCatalog';
 import { heightOf, pagesOf } from '../../../../src/features/course/labs/commands/pages';
 import { ScreenPrinter } from '../../../../src/features/course/labs/commands/screenPrinter';
-import { blocksIn, questionsOf, scenariosOf } from '../../../../src/features/course/labs/format/lab';
+import { blocksIn, consoleGroupsOf, questionsOf, scenariosOf } from '../../../../src/features/course/labs/format/lab';
 import { projectFolder } from '../../../process/sandbox';
 import { labsFolder } from './builtInLabs';
 
@@ -49,7 +49,20 @@ function learnerAt(lab, step, language = 'en', scenario = scenariosOf(lab)[0]) {
 
 const wordsOf = (text) => text.replaceAll(/[\s\\]+/g, ' ').trim();
 
-/** Reads a step and answers its questions. Returns the commands that are off the screen when they must be typed. */
+/** How many of these blocks the screen has, from the first on. A hidden one needs the whole paragraph before it. */
+function countOnScreen(blocks, screen, scenario) {
+  let rest = wordsOf(screen.slice(blocks[0]?.isHidden ? screen.indexOf('') : 0).join('\n'));
+  for (const [count, block] of blocks.entries()) {
+    const commands = blocksIn([block], scenario).flatMap(({ entries }) => entries.map(({ command }) => command));
+    for (const text of block.isHidden ? [' $ …'] : commands.map(wordsOf)) {
+      if (!rest.includes(text)) return count;
+      rest = rest.slice(rest.indexOf(text) + text.length);
+    }
+  }
+  return blocks.length;
+}
+
+/** Reads a step and answers its questions. Returns the blocks that are off the screen when they must be typed. */
 async function walk({ attempt, printer, read }) {
   const { step, progress, lab } = attempt;
   const readPages = async (question) => {
@@ -65,19 +78,19 @@ async function walk({ attempt, printer, read }) {
     const question = attempt.unansweredQuestion;
     const to = question ? step.parts.indexOf(question) : step.parts.length;
     if (!question || !printer.asksAtOnce) {
-      const screen = await readPages();
-      while (heightOf(screen, size) >= size.rows) screen.shift();
-      expect(screen.at(-1)).toMatch(/: kafka-lab lab (?:check|next|answer)$/);
-      expect(displayWidth(screen.at(-1))).toBeLessThanOrEqual(size.columns);
-      const parts = step.parts.slice(from, to);
-      // For a hidden block, the learner needs the paragraph that asks for it.
-      const firstPlaceholder = screen.findIndex((line) => line.includes('$ …'));
-      const placeholders = screen.filter((line) => line.includes('$ …'));
-      const hasWholeRequest = firstPlaceholder < 0 || screen.indexOf('') < firstPlaceholder - 1;
-      if (placeholders.length < parts.filter(({ isHidden }) => isHidden).length || !hasWholeRequest) hidden.push('…');
-      const shownParts = parts.filter(({ isHidden }) => !isHidden);
-      for (const { command } of blocksIn(shownParts, progress).flatMap(({ entries }) => entries))
-        if (!wordsOf(screen.join('\n')).includes(wordsOf(command))) hidden.push(command);
+      let blocks = consoleGroupsOf(step.parts.slice(from, to));
+      for (;;) {
+        const screen = await readPages();
+        while (heightOf(screen, size) >= size.rows) screen.shift();
+        expect(screen.at(-1)).toMatch(/: kafka-lab lab (?:check|next|answer|status)$/);
+        expect(displayWidth(screen.at(-1))).toBeLessThanOrEqual(size.columns);
+        const count = countOnScreen(blocks, screen, progress);
+        blocks = blocks.slice(count);
+        if (count === 0 || !screen.at(-1).endsWith('status')) break;
+        printer.nextBlock = blocks[0];
+        printer.printStep();
+      }
+      hidden.push(...blocks);
       if (!question) break;
       printer.printOpenQuestion(question);
     }

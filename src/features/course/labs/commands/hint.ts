@@ -39,15 +39,16 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
   });
 }
 
-/** Records the hint as shown. The lab's own hint about a mistake comes first. */
+/** Records the hint as shown. The lab's own hints come first after a mistake, and before the block's turn. */
 async function hintAboutHiddenBlock({ attempt, printer }: LabContext): Promise<Pick<Hint, 'parts'> | undefined> {
   const { step, stepProgress, progress } = attempt;
   if (!step.parts.some((part) => isStillHidden(attempt, part))) return undefined;
   const { passesAllChecks } = attempt;
   if (stepProgress.doneMs !== null && passesAllChecks) return undefined;
-  const aboutMistake = passesAllChecks ? undefined : attempt.hint({ onlyAboutMistakes: true });
-  if (aboutMistake) return aboutMistake;
   const { all, ahead, pending } = await StepCommands.of(attempt);
+  const next = ahead.find(({ block, shape }) => block.isHidden || shape.changes);
+  const ownHint = passesAllChecks ? undefined : attempt.hint({ onlyAboutMistakes: next?.block.isHidden === true });
+  if (ownHint) return ownHint;
   // A change may have worked with a wrong value.
   const doubtful = passesAllChecks ? [] : all.filter(({ shape }) => shape.changes);
   const block = [...ahead, ...doubtful, ...pending].find(({ isAsked, isHidden }) => isAsked && isHidden)?.block;

@@ -15,7 +15,7 @@ import { LabAttempt, type StepResult } from '../attempt/labAttempt';
 import type { Question } from '../format/lab';
 import { LabError } from '../running/preparation';
 import { clusterFingerprint, solutionOf, writesFileFor } from '../running/solutions';
-import type { AdvisedCommand } from '../verdict/stepCommands';
+import { type AdvisedCommand, StepCommands } from '../verdict/stepCommands';
 import { commandsWithUnseenOutput } from '../verdict/unseenOutput';
 import { answerPlaceholder, askQuestion } from './askLearner';
 import type { ConsentOptions } from './consent';
@@ -68,6 +68,7 @@ export function status(
     if (format === 'json') return printLabJson(context, attempt);
     if (attempt.isFinished) return printer.printEnd();
     printer.showsAll = full === true;
+    if (context.isInteractive) printer.nextBlock = (await StepCommands.of(attempt)).nextBlock;
     printer.printStep();
     return askOpenQuestion(context, { attempt, printer });
   });

@@ -21,10 +21,12 @@ import { withLabProgress } from '../catalog/listedLab';
 import {
   blockFor,
   type ConsoleEntry,
+  type ConsoleGroup,
   type Goal,
   type Hint,
   isReached,
   type Part,
+  partsUpTo,
   type Question,
   questionsOf,
   type Step,
@@ -47,6 +49,8 @@ export class LabPrinter {
   readonly isBesideGuide: boolean;
   /** Also print the hidden commands, the sample output and its explanation. A pipe always gets the last two. */
   showsAll = false;
+  /** The block that the learner has come to. Undefined at the beginning of the step. */
+  nextBlock: ConsoleGroup | undefined;
 
   constructor(
     protected readonly context: CliContext,
@@ -85,8 +89,7 @@ export class LabPrinter {
       paint.faint(`  (${translate(['step {0} of {1}', step.number, lab.steps.length])})`);
     if (this.isBesideGuide) return this.print(heading, paint.faint(translate(['The guide shows this step.'])));
     this.print('', heading, '');
-    const question = attempt.unansweredQuestion;
-    this.printStepParts(question ? step.parts.slice(0, step.parts.indexOf(question) + 1) : step.parts);
+    this.printStepParts(partsUpTo(step, attempt.unansweredQuestion));
     return this.printNextAction();
   }
 
@@ -359,6 +362,11 @@ export class LabPrinter {
   /** Prints what the learner needs to see above the menu of `kafka-lab lab answer`. */
   printOpenQuestion(_question: Question): void {}
 
+  /** Prints the next portion of a long step, if that begins with this block. Returns whether it does. */
+  printPortionAt(_block: ConsoleGroup): boolean {
+    return false;
+  }
+
   /** Whether `kafka-lab lab next` prints the end of this step even without checks and questions. */
   hasTextAfter(_step: Step): boolean {
     return false;
@@ -417,7 +425,7 @@ export class LabPrinter {
     return `${codeIndent}${this.paint.good('$')} ${this.paint.faint(this.translate(text))}`;
   }
 
-  private linesOf(part: Part): readonly string[] {
+  protected linesOf(part: Part): readonly string[] {
     if (part.kind === 'prose') return this.markdownLines(part.markdown);
     if (part.kind === 'console') {
       const block = blockFor(part, this.attempt.progress); // The commands for this attempt's profile and variant.

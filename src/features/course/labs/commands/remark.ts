@@ -8,8 +8,10 @@ export async function printRemark(context: CliContext, attempt: LabAttempt, verd
   const printer = await printerFor(context, attempt);
   if (verdict.kind === 'unfinished') printer.printUnfinished(verdict.failedCheck);
   // The page's guide marks the next command, and shows the question.
-  if (verdict.kind === 'commandsRemain' && !printer.isBesideGuide)
-    printer.printCommands(['So far, so good. The step ends after:'], verdict.commands);
+  if (verdict.kind === 'commandsRemain' && !printer.isBesideGuide) {
+    const hasNewText = verdict.nextBlock && printer.printPortionAt(verdict.nextBlock);
+    if (!hasNewText) printer.printCommands(['So far, so good. Still to run:'], verdict.commands);
+  }
   if (verdict.kind === 'questionRemains' && !printer.isBesideGuide)
     printer.print(['Now see the question: {0}', 'kafka-lab lab answer']);
   if (verdict.kind === 'wrong') {

@@ -6,12 +6,23 @@ import { isBesideGuide } from '../../../common/command/guide';
 import { canOfferShell, shellOffer } from '../../../common/command/shellOffer';
 import { isGuess } from '../attempt/answers';
 import type { LabAttempt, StepResult } from '../attempt/labAttempt';
-import type { ConsoleEntry, Part, Question, Step } from '../format/lab';
+import {
+  type ConsoleEntry,
+  type ConsoleGroup,
+  consoleGroupsOf,
+  type Part,
+  partsUpTo,
+  type Question,
+  type Step,
+} from '../format/lab';
 import { heightOf, pagesOf, type ScreenSize, showPages } from './pages';
+import { inPortions } from './portions';
 import { LabPrinter } from './printer';
 
 /** The rows of a menu besides its choices: the prompt, "Answer later", a blank row and the keys. */
 const menuRows = 4;
+/** A blank row, the footer and the prompt. */
+const footerRows = 3;
 
 /** The printer that fits the command's streams. Call its `show` before the command asks a question or ends. */
 export async function printerFor(context: CliContext, attempt: LabAttempt): Promise<LabPrinter> {
@@ -30,6 +41,7 @@ export class ScreenPrinter extends LabPrinter {
   /** The text explains output above it, which the next section would push off the screen. */
   private explainsOutput = false;
   private hidesSamples = false;
+  private hasFurtherPortion = false;
 
   constructor(
     context: CliContext,
@@ -99,13 +111,41 @@ export class ScreenPrinter extends LabPrinter {
   }
 
   protected override printStepParts(parts: readonly Part[]): void {
-    const { step, unansweredQuestion } = this.attempt;
     if (this.showsAll) return this.printParts(parts);
+    const portions = this.portionsOf(parts);
+    const current = portions.find((each) => this.nextBlock && each.includes(this.nextBlock)) ?? portions[0]!;
+    this.hasFurtherPortion = current !== portions.at(-1);
+    return this.withoutSamples(() => this.printParts(current));
+  }
+
+  override printPortionAt(block: ConsoleGroup): boolean {
+    const { step, unansweredQuestion } = this.attempt;
+    const later = this.portionsOf(partsUpTo(step, unansweredQuestion)).slice(1);
+    const portion = later.find((each) => consoleGroupsOf(each)[0] === block);
+    if (!portion) return false;
+    this.print('');
+    this.withoutSamples(() => this.printParts(portion));
+    return true;
+  }
+
+  /** What the learner reads before typing. If the commands do not fit one screen, they come in portions that do. */
+  private portionsOf(parts: readonly Part[]): readonly (readonly Part[])[] {
+    const { step, unansweredQuestion, progress } = this.attempt;
     const end = unansweredQuestion ? endOfCommands(parts.slice(0, -1)) : parts.length - explanationOf(step).length;
+    const rowsOf = (part: Part): number =>
+      1 +
+      heightOf(
+        this.withoutSamples(() => this.linesOf(part)),
+        this.size,
+      );
+    return inPortions(parts.slice(0, end), progress, { rowsOf, maxRows: this.size.rows - footerRows });
+  }
+
+  private withoutSamples<T>(action: () => T): T {
     this.hidesSamples = true;
-    this.printParts(parts.slice(0, end));
+    const result = action();
     this.hidesSamples = false;
-    return undefined;
+    return result;
   }
 
   protected override sampleLines(entry: ConsoleEntry): readonly string[] {
@@ -125,6 +165,7 @@ export class ScreenPrinter extends LabPrinter {
   private wayOn(): Phrase {
     const { step, unansweredQuestion } = this.attempt;
     const command = (verb: string): string => this.paint.good(`kafka-lab lab ${verb}`);
+    if (this.hasFurtherPortion) return canOfferShell() ? ['Then read on: {0}', command('status')] : '';
     if (unansweredQuestion) return ['Then see the question: {0}', command('answer')];
     const endsWithCommands = endOfCommands(step.parts) !== undefined && !step.solution;
     if (!canOfferShell() && (step.checks.length > 0 || endsWithCommands)) return '';

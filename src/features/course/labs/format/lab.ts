@@ -142,6 +142,11 @@ export function questionsOf({ parts }: Pick<Step, 'parts'>): readonly Question[]
   return parts.filter((part): part is Question => part.kind === 'question');
 }
 
+/** The text that the learner may read while this question is open. It ends with the question. */
+export function partsUpTo({ parts }: Step, question: Question | undefined): readonly Part[] {
+  return question ? parts.slice(0, parts.indexOf(question) + 1) : parts;
+}
+
 /** @param failedChecks the texts of the checks that fail */
 export function isReached({ checks }: Goal, failedChecks: readonly string[]): boolean {
   return !checks.some(({ text }) => failedChecks.includes(text));

@@ -8,7 +8,15 @@ import { clientLocation } from '../../../../storage/sessions/clientPlace';
 import { isStillHidden } from '../attempt/hiddenBlocks';
 import type { LabAdvisor } from '../attempt/labAdvisor';
 import type { LabFolder } from '../attempt/labFolder';
-import { blockFor, type ConsoleGroup, consoleGroupsOf, type Lab, type Question, type Step } from '../format/lab';
+import {
+  blockFor,
+  type ConsoleGroup,
+  consoleGroupsOf,
+  type Lab,
+  partsUpTo,
+  type Question,
+  type Step,
+} from '../format/lab';
 import { solutionOf, writesFileFor } from '../running/solutions';
 import { type CallShape, callOf, shapeOf, shapeOfCommand } from './callShape';
 import { type CommandState, type Match, matchRuns } from './matchRuns';
@@ -53,7 +61,7 @@ export class StepCommands {
 
   static async of(attempt: CurrentStep): Promise<StepCommands> {
     const { step, progress, folder, advisor, unansweredQuestion } = attempt;
-    const askedParts = unansweredQuestion ? step.parts.slice(0, step.parts.indexOf(unansweredQuestion)) : step.parts;
+    const askedParts = partsUpTo(step, unansweredQuestion);
     const commands = consoleGroupsOf([...step.parts, ...(step.solution ?? [])]).flatMap((block) =>
       (blockFor(block, progress)?.entries ?? []).map(({ command, expectedOutput }) => ({
         text: command,
@@ -86,6 +94,14 @@ export class StepCommands {
   get ahead(): readonly StepCommand[] {
     const lastChange = this.all.findLastIndex(({ shape, state }) => shape.changes && state === 'worked');
     return this.all.slice(lastChange + 1).filter(({ state }) => state !== 'worked');
+  }
+
+  /** The block that the learner has come to. It stays at the last one. */
+  get nextBlock(): ConsoleGroup | undefined {
+    const asked = this.all.filter(({ isAsked }) => isAsked);
+    const rest = asked.slice(asked.findLastIndex(({ state }) => state === 'worked') + 1);
+    const skippedChange = this.ahead.find(({ isAsked, shape }) => isAsked && shape.changes);
+    return asked.find((each) => each === skippedChange || each === (rest[0] ?? asked.at(-1)))?.block;
   }
 
   /** The commands after the step's last change. They show its result. */

@@ -1,6 +1,7 @@
 import type { CheckResult } from '../../../common/checks/check';
 import type { Stuck } from '../attempt/labAdvisor';
 import type { LabAttempt } from '../attempt/labAttempt';
+import type { ConsoleGroup } from '../format/lab';
 import { shapeOf, shapeOfCommand } from './callShape';
 import type { Match } from './matchRuns';
 import { damageBy, differenceFromText, hintAbout, type JudgedLine, missIn, missPhrase } from './reasons';
@@ -12,7 +13,13 @@ import { momentOf, type StepMoment } from './stepMoment';
 /** What a typed line means for the lab's step. It is `unfinished` if a check fails after the step's last command. */
 export type Verdict =
   | { readonly kind: 'done' | 'nothing' | 'questionRemains' }
-  | { readonly kind: 'commandsRemain'; readonly commands: readonly StepCommand[] }
+  | {
+      readonly kind: 'commandsRemain';
+      /** Empty unless the learner may think that the step is done. */
+      readonly commands: readonly StepCommand[];
+      /** Set if the line has finished the block before it. */
+      readonly nextBlock: ConsoleGroup | undefined;
+    }
   | { readonly kind: 'unfinished'; readonly failedCheck: CheckResult }
   | Remark;
 
@@ -79,21 +86,27 @@ function isDone({ step, unansweredQuestion }: LabAttempt, { commands, matches, b
   return (last.shape.changes || !last.shape.tool) && !passes(before) && worked.length === 0;
 }
 
-/** Speaks only at a moment in which the learner may think that the step is done. */
-function whatRemains(attempt: LabAttempt, { commands, matches, before, after }: JudgedLine): Verdict | undefined {
+function whatRemains(attempt: LabAttempt, line: JudgedLine): Verdict | undefined {
+  const { commands, matches, before, after } = line;
+  const { ahead, nextBlock } = commands;
   const worked = matches.filter(({ hasWorked }) => hasWorked).map(({ position }) => commands.all[position]!);
-  const lastAsked = commands.all.findLast(({ isAsked }) => isAsked);
-  const hasRunLast = worked.some((each) => each === lastAsked);
+  const hasRunLast = worked.some((each) => each === commands.all.findLast(({ isAsked }) => isAsked));
   const hasReachedGoal = passes(after) && !passes(before);
-  if (attempt.unansweredQuestion) return hasRunLast || hasReachedGoal ? { kind: 'questionRemains' } : undefined;
-  if (attempt.step.solution || !passes(after)) return undefined;
-  const { ahead, pending, finalLooks } = commands;
+  if (attempt.unansweredQuestion && (hasRunLast || (hasReachedGoal && !ahead[0]?.isAsked)))
+    return { kind: 'questionRemains' };
   const hasRunLastChange = worked.some(({ shape }) => shape.changes) && !ahead.some(({ shape }) => shape.changes);
-  if (!hasRunLast && !hasReachedGoal && !hasRunLastChange) return undefined;
-  // Another way to the goal has replaced the step's changes.
-  let remaining = worked.length === 0 ? finalLooks : ahead;
-  if (attempt.step.checks.length === 0) remaining = pending.filter(({ shape }) => shape.tool);
-  return remaining.length > 0 ? { kind: 'commandsRemain', commands: remaining } : undefined;
+  const seemsDone = passes(after) && (hasRunLast || hasReachedGoal || hasRunLastChange);
+  const remaining = seemsDone ? awaitedCommands(attempt, line).filter(({ isAsked }) => isAsked) : [];
+  const isBlockDone = worked.some(({ block }) => block !== nextBlock);
+  if (remaining.length === 0 && !isBlockDone) return undefined;
+  return { kind: 'commandsRemain', commands: remaining, nextBlock: isBlockDone ? nextBlock : undefined };
+}
+
+/** What `isDone` waits for although the checks pass. */
+function awaitedCommands({ step }: LabAttempt, { commands, matches }: JudgedLine): readonly StepCommand[] {
+  if (step.checks.length === 0) return commands.pending.filter(({ shape }) => shape.tool);
+  // Another way to the goal replaces the step's changes.
+  return matches.some(({ hasWorked }) => hasWorked) ? commands.ahead : commands.finalLooks;
 }
 
 function unfinished({ step, unansweredQuestion }: LabAttempt, { commands, matches, after }: JudgedLine): Verdict {

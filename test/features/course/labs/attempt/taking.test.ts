@@ -97,7 +97,8 @@ describe('a lab', () => {
   test('gives hints in order, and conditional ones only while their condition holds', () => {
     runAll(...toStep3, 'kafka-lab lab answer 1');
     expect(runAll('kafka-lab lab hint')).toContain('Broker 2 is still running');
-    // The hint's condition still holds, so the hint is shown again.
+    expect(runAll('kafka-lab lab hint')).toContain('Use `kafka-topics`');
+    expect(runAll('kafka-lab lab hint')).toContain('--describe --topic orders');
     expect(runAll('kafka-lab lab hint')).toMatch(/finish the step from here.*broker stop 2/s);
     runAll('kafka-lab lab reset', 'kafka-lab broker stop 2', 'kafka-lab lab next');
     expect(runAll('kafka-lab lab hint')).toContain('Broker 2 is stopped');
