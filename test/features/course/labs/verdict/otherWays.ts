@@ -9,6 +9,7 @@ const broker = (...lines: Commands): Commands => lines.map((line) => `kafka-lab 
 const restart = (id: number): Commands =>
   broker(`stop ${id}`, `start ${id} --broker-config replica.lag.time.max.ms=20000`);
 const elect = `kafka-leader-election --bootstrap-server ${liveServer} --election-type preferred --all-topic-partitions`;
+const stopBroker2First = (all: Commands): Commands => [all[0]!, ...broker('stop 2', 'stop 3'), ...all.slice(3)];
 const instead =
   (...first: Commands) =>
   (solution: Commands): Commands => [...first, ...solution.slice(1)];
@@ -21,10 +22,13 @@ export const choices: Readonly<Record<string, readonly ((solution: Commands) => 
   ],
   '4.4': [instead('kafka-lab fault clear', 'kafka-lab settle')],
   '6.4': [instead('kafka-lab fault cut 1 2')],
+  '23.3': [instead('kafka-lab broker start 1')],
   '36.1': [
     () => [...restart(1), ...restart(3), 'kafka-lab fault clear', 'kafka-lab settle', ...restart(2), elect],
     () => ['kafka-lab fault clear', 'kafka-lab settle', ...[3, 2, 1].flatMap(restart), 'kafka-lab clock advance 5m'],
   ],
+  '43.3': [stopBroker2First],
+  '43.4': [stopBroker2First],
   '44.4': [
     instead('kafka-lab controller stop 101 103'),
     instead('kafka-lab controller stop 102 103'),
