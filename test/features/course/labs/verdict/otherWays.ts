@@ -22,7 +22,7 @@ export const choices: Readonly<Record<string, readonly ((solution: Commands) => 
   ],
   '4.4': [instead('kafka-lab fault clear', 'kafka-lab settle')],
   '6.4': [instead('kafka-lab fault cut 1 2')],
-  '23.3': [instead('kafka-lab broker start 1')],
+  '23.3': [instead('kafka-lab broker start 1'), instead('kafka-lab broker start 1', 'kafka-lab clock advance 10m')],
   '36.1': [
     () => [...restart(1), ...restart(3), 'kafka-lab fault clear', 'kafka-lab settle', ...restart(2), elect],
     () => ['kafka-lab fault clear', 'kafka-lab settle', ...[3, 2, 1].flatMap(restart), 'kafka-lab clock advance 5m'],
