@@ -191,4 +191,7 @@ export const labSentences = {
     'Enter를 기다리던 중이어서 이 명령은 실행되지 않았습니다: {0}',
   'So far, so good. Still to run:': '여기까지 잘했습니다. 남은 명령:',
   'Then read on: {0}': '이어서 읽기: {0}',
+  'You have run that command too often.': '이 명령을 필요한 횟수보다 많이 실행했습니다.',
+  '{0} does not answer. Use a broker that runs, such as {1}.':
+    '{0}에서 응답이 없습니다. {1}처럼 실행 중인 브로커를 사용하세요.',
 } as const;

@@ -54,12 +54,12 @@ async function hintAboutHiddenBlock({ attempt, printer }: LabContext): Promise<P
   const block = [...ahead, ...doubtful, ...pending].find(({ isAsked, isHidden }) => isAsked && isHidden)?.block;
   if (!block) return undefined;
   attempt.countHintAbout(block);
+  const open = pending.filter((each) => each.block === block).map(({ text }) => text);
+  const commands = open.length > 0 ? open : commandsIn([block], progress);
   if (isStillHidden(attempt, block))
-    return { parts: [{ kind: 'prose', markdown: toolHint(commandsIn([block], progress), printer.translate) }] };
-  const blocks = block.blocks.map((each) => ({
-    ...each,
-    entries: each.entries.map((entry) => ({ ...entry, expectedOutput: '' })),
-  }));
+    return { parts: [{ kind: 'prose', markdown: toolHint(commands, printer.translate) }] };
+  const entries = commands.map((command) => ({ command, expectedOutput: '' }));
+  const blocks = block.blocks.map((each) => ({ ...each, entries }));
   return {
     parts: [
       { kind: 'prose', markdown: printer.translate(['Type this:']) },

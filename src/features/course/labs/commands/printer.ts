@@ -31,6 +31,7 @@ import {
   questionsOf,
   type Step,
 } from '../format/lab';
+import { outlineOf } from '../verdict/callShape';
 import type { AdvisedCommand } from '../verdict/stepCommands';
 import { mayBeOwnWay } from '../verdict/stepMoment';
 import { answerPlaceholder, withoutBackticksAndFullStop } from './askLearner';
@@ -180,7 +181,7 @@ export class LabPrinter {
     }
     this.printAnswerResults(answerResults);
     this.print(paint.good(translate(['Step {0} is done.', step.number])));
-    this.printParagraph(step.shownWhenDone);
+    this.printConclusion(step.shownWhenDone);
     if (!isLastStep) return;
     this.beginSection();
     this.printParagraph(attempt.lab.closing);
@@ -300,7 +301,9 @@ export class LabPrinter {
     const lines = commands.flatMap((command) => {
       if (typeof command === 'string') return this.commandLines(command);
       if (!command.isHidden) return this.commandLines(command.text);
-      return [this.placeholderLine(['{0} … (write it yourself, or: kafka-lab lab hint)', command.shape.tool ?? ''])];
+      return [
+        this.placeholderLine(['{0} … (write it yourself, or: kafka-lab lab hint)', outlineOf(command.text).tool]),
+      ];
     });
     this.print(title, ...lines, ...this.noteLines());
   }
@@ -370,6 +373,10 @@ export class LabPrinter {
   /** Whether `kafka-lab lab next` prints the end of this step even without checks and questions. */
   hasTextAfter(_step: Step): boolean {
     return false;
+  }
+
+  protected printConclusion(parts: readonly Part[]): void {
+    this.printParagraph(parts);
   }
 
   /** Marks a place at which a new page may begin. */

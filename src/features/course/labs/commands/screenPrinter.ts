@@ -106,6 +106,16 @@ export class ScreenPrinter extends LabPrinter {
     return super.printChecks({ ...result, checkResults, answerResults }, { ...step, shownWhenDone });
   }
 
+  /** Our prompt checks the step at once. A long conclusion would push away the output that the learner has not read. */
+  protected override printConclusion(parts: readonly Part[]): void {
+    const rows = heightOf(
+      parts.flatMap((part) => ['', ...this.linesOf(part)]),
+      this.size,
+    );
+    if (!canOfferShell() && rows > this.size.rows / 2) this.beginSection();
+    super.printConclusion(parts);
+  }
+
   protected override beginSection(): void {
     this.sections.push([]);
   }

@@ -56,7 +56,7 @@ export function differenceFromText({ commands, runs, matches }: JudgedLine): Phr
   const run = runs.findLast(({ words }) => shapeOf(words).changes);
   if (!run) return undefined;
   const typed = shapeOf(run.words);
-  const position = matches.find((each) => each.run === run)?.position;
+  const { position, isRepeated } = matches.find((each) => each.run === run) ?? {};
   // Such as `broker kill 2` for `broker stop 2`.
   const node = typed.targets.get('')?.value;
   const otherVerb = commands.pending.find(
@@ -67,12 +67,15 @@ export function differenceFromText({ commands, runs, matches }: JudgedLine): Phr
   const slip =
     otherTarget(typed, command.shape) ?? otherValue(typed, command.shape) ?? missingOption(typed, command.shape);
   if (slip?.kind !== 'target' && commands.skippedBefore(position ?? 0)) return ['That command came too early.'];
-  const found = slip ?? otherServer(typed, command.shape);
+  const found = slip ?? (run.problem === undefined ? undefined : otherServer(typed, command.shape));
+  if (!found && isRepeated) return ['You have run that command too often.'];
   if (found?.kind === 'missing') return ['You left out {0}.', found.option];
   return found && slipPhrase(found);
 }
 
 export function slipPhrase(slip: Slip): Phrase {
   if (slip.kind === 'missing') return ["The step's command also has {0}.", slip.option];
+  if (slip.kind === 'server')
+    return ['{0} does not answer. Use a broker that runs, such as {1}.', slip.typed, slip.meant];
   return ['You typed {0}, but the step needs {1}.', slip.typed, slip.meant];
 }

@@ -28,7 +28,7 @@ test('a step waits for the output that it explains', async () => {
   ];
   for (const command of [...firstHalf, 'ls']) expect(await shell.type(command), command).not.toMatch(/✗ |is done/);
   expect(oneLine(await shell.type(describePayments.replace('9092', '9093')))).toContain(
-    '✗ That command has failed. You typed localhost:9093, but the step needs localhost:9092. ' +
+    '✗ That command has failed. localhost:9093 does not answer. Use a broker that runs, such as localhost:9092. ' +
       'To go on, run: $ kafka-topics …',
   );
   expect(await shell.type('ls')).not.toMatch(/✗ |is done/);
