@@ -76,7 +76,7 @@ export async function runTool(
     if (ms > 0 && watcher?.mayHintBeforeWait) await watcher.beforeWait();
     return pause(streams, ms, isWoken);
   };
-  const cluster = reachableCluster(session, [name, ...argv], (line) => printLine(2, line));
+  const cluster = reachableCluster(session, [name, ...argv], (line) => printLine(2, line), watcher?.trace);
   const { clock } = cluster.environment;
   const giveUpMs = state.givesUpAfterMs && clock.ownMs + state.givesUpAfterMs;
   const context: ToolContext = {

@@ -31,11 +31,13 @@ export async function runToolWithHint(
   const findHint = async (run: ToolRun) => {
     const { hintForTool } = await import('./features/advice/explain/hints/hints');
     const { helpOf } = await import('./kafka/tools/withoutCluster');
-    const context = await openContext(streams);
+    const { labHidesCause } = await import('./features/course/labs/attempt/hiddenCause');
+    const hidesCluster = hidesHints || labHidesCause();
+    const context = await openContext(hidesCluster ? { ...streams, hidesHints: true } : streams);
     const hint = await hintForTool(context, run, async (profile, subcommand) =>
       helpOf(await tools[name]!(), profile, subcommand),
     );
-    const view = name === 'kafka-topics' && !hidesHints ? openSessions().at(-1)?.view : undefined;
+    const view = name === 'kafka-topics' && !hidesCluster ? openSessions().at(-1)?.view : undefined;
     const advice = view && (await import('./features/operations/servers/keptDisks')).keptDisksAdvice(view, argv);
     return advice ? localized(context, advice) : hint;
   };

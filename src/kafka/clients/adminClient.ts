@@ -258,6 +258,7 @@ export class AdminClient {
     const leader = described.brokers.find(({ brokerId }) => brokerId === described.controllerId);
     const connection = leader && this.environment.network.connect(leader);
     if (connection) return ok(connection);
+    this.environment.noteSetback?.({ kind: 'controller', id: undefined });
     if (leader) warnUnreachable(this.identity, leader.brokerId, leader);
     this.environment.clock.sleep(limitMs);
     return err('noNodeTimeout');

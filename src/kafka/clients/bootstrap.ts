@@ -84,6 +84,7 @@ export function resolveBootstrap(
     logNow(environment, 'WARN', message, 'org.apache.kafka.clients.ClientUtils');
   }
   if (!parsed.error && parsed.addresses.length > 0) return ok(parsed.addresses);
+  environment.noteSetback?.({ kind: 'bootstrap' });
   const cause = parsed.error ?? configException('No resolvable bootstrap urls given in bootstrap.servers');
   return err(failureMessage === undefined ? cause : kafkaException(failureMessage, cause));
 }
@@ -159,6 +160,8 @@ export function connectToAny(
         [lastWarningMs, warnAfterMs] = [clock.nowMs, Math.min(2 * warnAfterMs, setupTimeoutMaxMs)];
       }
     }
+    for (const { nodeId: id } of nodes)
+      environment.noteSetback?.(id < 0 ? { kind: 'bootstrap' } : { kind: 'broker', id });
     if (!deadline.waitForNextAttempt(backoffMs)) return undefined;
   }
 }
@@ -191,6 +194,7 @@ export function warnUnreachable(
   const { network, log, profile } = environment;
   const version = clientVersions[profile.toolVersion];
   const { ip, dropsPackets } = network.lookUp(address);
+  if (nodeId >= 0) environment.noteSetback?.({ kind: 'broker', id: nodeId });
   if (dropsPackets) return;
   const message =
     ip === undefined

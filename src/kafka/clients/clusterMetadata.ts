@@ -154,7 +154,10 @@ export class ClusterMetadata {
     const address = this.findNode(nodeId);
     const connection = address && this.clientContext.environment.network.connect(address);
     if (address && !connection) this.warnOfAttempts(address);
-    if (!connection || !isAnswering(this.clientContext, connection)) return undefined;
+    if (!connection || !isAnswering(this.clientContext, connection)) {
+      this.clientContext.environment.noteSetback?.({ kind: 'broker', id: nodeId });
+      return undefined;
+    }
     this.failedConnects.delete(nodeId);
     this.connections.set(nodeId, connection);
     return { nodeId, connection };

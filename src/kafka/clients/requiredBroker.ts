@@ -43,6 +43,7 @@ export function findBroker(
     if (!knownBrokers) return undefined;
     const broker = knownBrokers.find((each) => each.nodeId === nodeId);
     if (!broker) {
+      client.environment.noteSetback?.({ kind: 'broker', id: nodeId });
       if (!waitsForReturn) return 'left';
       // Waits until the cluster changes. It returns false if no time is left.
       if (!deadline.pauseUntilChange()) return 'noNodeTimeout';
@@ -51,6 +52,7 @@ export function findBroker(
     const connection = client.environment.network.connect(broker);
     if (!connection) warnUnreachable(client, nodeId, broker);
     else if (isAnswering(client, connection)) return connection;
+    client.environment.noteSetback?.({ kind: 'broker', id: nodeId });
     const pauseMs = connection ? requestTimeoutMs : reconnectPauseMs(failures);
     if (!deadline.waitForNextAttempt(pauseMs)) return connection ? 'noSendTimeout' : whyNotSent(client, [broker]);
   }
@@ -74,6 +76,7 @@ export function findController(
     if (!controller) return ok(connectedNode);
     const connection = client.environment.network.connect(controller);
     if (connection && isAnswering(client, connection)) return ok(connection);
+    client.environment.noteSetback?.({ kind: 'controller', id: controllerId });
     const isOutdated = metadata === firstMetadata;
     if (!isOutdated && !deadline.pauseUntilChange()) return err(connection ? 'noSendTimeout' : 'noNodeTimeout');
   }

@@ -30,6 +30,18 @@ const briefPollMs = 100;
 /** Any node can answer these requests. So they do not time out on one slow link: a client would ask another node. */
 const anyNodeApis: ReadonlySet<ApiName> = new Set(['Metadata', 'InitProducerId', 'FindCoordinator']);
 
+/** A request to a node. `response` is set when the node answers. */
+export type Exchange = {
+  [A in ApiName]: {
+    readonly kind: 'exchange';
+    readonly nodeId: number;
+    readonly apiKey: A;
+    readonly request: Request<A>;
+    readonly timeoutMs: number;
+    response: Response<A> | undefined;
+  };
+}[ApiName];
+
 class SentRequest<T> implements InFlight<T> {
   private hasWaitedForClients = false;
 
@@ -93,6 +105,7 @@ export class CommandNetwork implements Network, ClientClock {
     cause: CommandCause,
     /** Where the tool runs. 'here' is this computer, outside of any container. */
     private readonly place: ClientLocation = 'here',
+    private readonly noteExchange?: (exchange: Exchange) => void,
   ) {
     this.brokers = new Brokers(host, cause);
   }
@@ -231,6 +244,9 @@ export class CommandNetwork implements Network, ClientClock {
   ): SentRequest<T> {
     spendWork(workUnitsPer.request);
     this.trackMember(apiKey, request);
+    const response = undefined as Response<A> | undefined;
+    const exchange = { kind: 'exchange', nodeId: connection.nodeId, apiKey, request, timeoutMs, response };
+    this.noteExchange?.(exchange as Exchange);
     const apiVersion = this.versions.get(apiKey) ?? newestApiVersion(this.host.view.profile.id, apiKey);
     this.versions.set(apiKey, apiVersion);
     const header = { apiKey, apiVersion, clientId, correlationId, deadlineMs: this.nowMs + timeoutMs, createdMs };
@@ -244,7 +260,10 @@ export class CommandNetwork implements Network, ClientClock {
       return new SentRequest(neverAnswered);
     }
     if (tripMs > 0 && !isPacedWrite) this.sleep(Math.min(tripMs, timeoutMs));
-    const answer = this.brokers.answer(connection, header, request, extract);
+    const answer = this.brokers.answer(connection, header, request, (received) => {
+      exchange.response = received;
+      return extract(received);
+    });
     return new SentRequest(
       tripMs > 0 && isPacedWrite ? arrivingAt(this.nowMs + tripMs, answer) : answer,
       answer.kind === 'closed' ? () => this.brokers.noteUnread(connection, header, request, 'dead') : undefined,

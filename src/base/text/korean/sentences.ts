@@ -36,6 +36,7 @@ import { statusSentences } from './status';
 import { storySentences } from './story';
 import { terminalSentences } from './terminal';
 import { toleranceSentences } from './tolerance';
+import { toolReasonSentences } from './toolReasons';
 import { tourSentences } from './tour';
 import { verdictSentences } from './verdicts';
 import { windowsPathSentences } from './windowsPath';
@@ -51,6 +52,7 @@ export const korean = {
   ...checkSentences,
   ...explainSentences,
   ...findingSentences,
+  ...toolReasonSentences,
   ...labSentences,
   ...drillSentences,
   ...engineSentences,

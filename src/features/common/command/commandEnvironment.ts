@@ -15,6 +15,7 @@ import { ZooKeeperServer } from '../../../sim/zookeeper/zooKeeperServer';
 import { clusterHome } from '../../../storage/locations/clusterPaths';
 import { clientLocation } from '../../../storage/sessions/clientPlace';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
+import type { RequestTrace } from './requestTrace';
 
 /**
  * The network, clock and random generator for the clients of one command. If a client waits, the cluster's clock moves.
@@ -26,9 +27,10 @@ export function commandEnvironment(
   session: ClusterSession,
   words: readonly string[],
   log: (line: string) => void,
+  trace?: RequestTrace,
 ): ClientEnvironment {
   const cause = { kind: 'command', words } as const;
-  const network = new CommandNetwork(session, cause, existingLocation(session));
+  const network = new CommandNetwork(session, cause, existingLocation(session), trace?.noteExchange);
   return {
     profile: session.view.profile,
     hasOldEffect: (effect) => hasOldEffect(session.view, effect),
@@ -40,6 +42,8 @@ export function commandEnvironment(
       bytes: (count) => session.change(cause, (turn) => turn.random.bytes(count)),
     },
     log,
+    noteSetback: trace?.noteSetback,
+    noteConsumer: trace?.noteConsumer,
   };
 }
 
@@ -69,13 +73,14 @@ export function reachableCluster(
   session: ClusterSession,
   words: readonly string[],
   log: (line: string) => void,
+  trace?: RequestTrace,
 ): ReachableCluster {
   const location = clientLocation();
   let disks: Disks | undefined;
   let zooKeeper: ZooKeeperServer | undefined;
   return {
     profile: session.view.profile,
-    environment: commandEnvironment(session, words, log),
+    environment: commandEnvironment(session, words, log, trace),
     // Most tools need neither, and start faster without their code.
     get disks() {
       disks ??= new Disks(

@@ -4,11 +4,12 @@ import type { FailedActionEntry } from '../../../sim/model/failedActions';
 import { isBroker, isDownWithSession } from '../../../sim/model/liveness';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { printHintLine } from './hint';
+import { RequestTrace } from './requestTrace';
 
 /** What a tool has done so far. */
-export interface ToolRun {
-  /** The command line as typed. */
-  readonly words: readonly [name: string, ...argv: string[]];
+export interface ToolRun extends ToolUse {
+  readonly trace: RequestTrace;
+  readonly hasEnded: boolean;
   /** The tool's first lines since the last search for a hint. */
   readonly lines: readonly string[];
   /** The tool has failed, has logged a problem, or waits without a result. */
@@ -24,7 +25,8 @@ export interface ToolRun {
 
 /** What a tool may have set or used, although the simulation does not enforce it. */
 export interface ToolUse {
-  readonly words: ToolRun['words'];
+  /** The command line as typed. */
+  readonly words: readonly [name: string, ...argv: string[]];
   readonly clients: readonly (StartedClient | 'zookeeper-client')[];
   /** The offset in the history of the first record that the tool could write. */
   readonly firstOffset: number;
@@ -42,6 +44,8 @@ const signalBase = 128;
  * if the tool has set or used something without an effect.
  */
 export class ToolWatcher {
+  readonly trace = new RequestTrace();
+  private hasEnded = false;
   private lines: string[] = [];
   private hasLoggedProblem = false;
   private hasReadRecords = false;
@@ -117,6 +121,7 @@ export class ToolWatcher {
 
   /** @param session undefined if the tool has no open cluster */
   async atEnd(exitCode: number, session: ClusterSession | undefined): Promise<void> {
+    this.hasEnded = true;
     // A start script that has failed has used nothing.
     if (this.notice !== 'printed' && (exitCode === 0 || this.clients.length > 0)) await this.printNotice();
     if (this.printedHint !== undefined && this.heldHint === undefined) {
@@ -124,7 +129,7 @@ export class ToolWatcher {
       return;
     }
     const hasFailed = (exitCode !== 0 && exitCode < signalBase) || this.heldHint !== undefined;
-    const isStuck = hasFailed || (this.hasLoggedProblem && !this.hasReadRecords);
+    const isStuck = hasFailed || (!this.hasReadRecords && (this.hasLoggedProblem || this.trace.lacksAnswer));
     await this.printHint(isStuck, isStuck || this.followsFailure || (session !== undefined && waitsForClock(session)));
   }
 
@@ -137,6 +142,10 @@ export class ToolWatcher {
     const run = {
       words,
       lines,
+      trace: this.trace,
+      hasEnded: this.hasEnded,
+      clients: this.clients,
+      firstOffset: this.firstOffset,
       isStuck,
       hasReadRecords,
       unreadFile,

@@ -92,6 +92,11 @@ export function askLeaders<P extends TopicPartition, R>(
   }
   // Kafka sends the requests in parallel, with one shared timeout. These calls use up that time, so they come last.
   for (const call of callsToUnreachableLeaders) call();
+  for (const [index, { topic, partition }] of partitions.entries()) {
+    const answer = answers[index];
+    if (isFailure(answer) && answer.errorCode !== 'NONE')
+      admin.environment.noteSetback?.({ kind: 'leader', topic, partition });
+  }
   return answers;
 }
 

@@ -42,6 +42,8 @@ const commitBackoffMs = 100;
 /** org.apache.kafka.clients.consumer.KafkaConsumer, with either group protocol. */
 export class ConsumerClient {
   private positions: readonly Position[] = [];
+  /** The positions before the consumer left its group. */
+  private lastPositions: readonly Position[] | undefined;
   private readonly commits: CommitSchedule;
   private readonly metadata: TopicMetadata;
   private readonly membership: GroupCoordinatorClient;
@@ -74,6 +76,12 @@ export class ConsumerClient {
     this.fetcher = new Fetcher(cluster, settings);
     this.offsetFetcher = new OffsetFetcher(cluster, this.metadata, settings);
     if (subscription.kind === 'partition') this.positions = [newPosition(subscription, subscription.offset)];
+    environment.noteConsumer?.(() => ({
+      subscription,
+      group,
+      settings,
+      positions: this.lastPositions ?? this.positions,
+    }));
   }
 
   /** Creates a consumer. Returns an exception if a setting is invalid or bootstrap.servers has no usable address. */
@@ -162,6 +170,7 @@ export class ConsumerClient {
     const consumed = offsetsOf(this.positions);
     // Offsets that are committed already get one attempt, so that the end of a consumer does not move the clock far.
     if (this.settings.isAutoCommitEnabled) this.commitSync(consumed, this.commits.isCommitted(consumed) ? 0 : limitMs);
+    this.lastPositions = this.positions;
     this.membership.leave();
     if (!this.settings.isAutoCommitEnabled) this.environment.noteRead?.(consumed, true);
   }

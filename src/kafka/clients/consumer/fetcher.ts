@@ -107,6 +107,7 @@ export class Fetcher {
         partitionMaxBytes,
       })).map(([topic, partitions]) => ({ topic, partitions })),
     };
+    for (const position of positions) position.firstOffset ??= position.offset;
     const sent: InFlight<FetchResponse> = this.cluster.send(
       node.connection,
       'Fetch',

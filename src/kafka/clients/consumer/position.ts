@@ -21,6 +21,8 @@ export interface OffsetToCommit extends TopicPartition {
 export interface Position extends TopicPartition {
   /** Offset of the next record; undefined until the start is known. */
   offset: number | undefined;
+  /** The offset of the first fetch. */
+  firstOffset?: number | undefined;
   /** Leader epoch of the record before `offset`; -1 if not known. */
   leaderEpoch: number;
   /** The leader for which the offset is valid; undefined until metadata has one. */

@@ -60,6 +60,7 @@ export class ProducerMetadata {
       const error = answer?.errorCode ?? 'UNKNOWN_TOPIC_OR_PARTITION';
       this.cluster.warnOfTopicErrors(correlationId, `${topic}=${error}`);
       if (error === 'INVALID_TOPIC_EXCEPTION') return this.markInvalid(topic);
+      this.cluster.clientContext.environment.noteSetback?.({ kind: 'topic', topic });
       const hasTimeToRetry = deadline.waitForNextAttempt(metadataBackoffMs);
       if (hasTimeToRetry) continue;
       const { toolVersion } = this.cluster.clientContext.environment.profile;
@@ -78,7 +79,10 @@ export class ProducerMetadata {
     const partitionName = `${topic}-${partition}`;
     const known = this.leaders.get(partitionName) ?? this.findLeader(topic, partition);
     if (known) this.leaders.set(partitionName, known);
-    else this.metadataSource = undefined;
+    else {
+      this.metadataSource = undefined;
+      this.cluster.clientContext.environment.noteSetback?.({ kind: 'leader', topic, partition });
+    }
     return known;
   }
 

@@ -80,8 +80,11 @@ function printOneTopic(
     return failWith(`Topic ${topic} does not have any of the requested partitions ${[...new Set(requested)].join()}`);
   for (const id of new Set(requested))
     if (!found.some(({ partition }) => partition === id)) context.err(`Error: partition ${id} does not exist`);
-  for (const { leader, partition } of found)
-    if (leader < 0) context.err(`Error: partition ${partition} does not have a leader. Skip getting offsets`);
+  for (const { leader, partition } of found) {
+    if (leader >= 0) continue;
+    context.environment.noteSetback?.({ kind: 'leader', topic, partition });
+    context.err(`Error: partition ${partition} does not have a leader. Skip getting offsets`);
+  }
   const withLeader = found.filter(({ leader }) => leader >= 0);
   if (typeof time === 'number' && time < 0 && withLeader[0]) {
     const target = `The target time for partition ${partitionText(withLeader[0])} is ${time}`;

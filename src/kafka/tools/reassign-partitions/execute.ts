@@ -71,8 +71,10 @@ function requireBrokers(session: AdminSession, targets: readonly PartitionAssign
     partitionSetOrder(session.version, targets).flatMap(({ replicas }) => replicas),
   );
   const unknown = targetIds.find((id) => !liveIds.has(id));
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
+    session.context.environment.noteSetback?.({ kind: 'broker', id: unknown });
     throw commandFailed(session.context.profile, `Unknown broker id ${unknown}`, undefined, {
       unknownBrokerId: unknown,
     });
+  }
 }

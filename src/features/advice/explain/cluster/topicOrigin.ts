@@ -8,6 +8,7 @@ import type { RecordCause } from '../../../../sim/model/records';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { causePhrase, commandOrReason } from '../../../../sim/story/causeText';
+import { suggestedServer } from '../../../common/command/suggestedServer';
 
 /** Only ZooKeeper mode has this state. */
 export const deletionText: Phrase = [
@@ -72,4 +73,19 @@ function matchesDefaults(view: StoredCluster, partitions: number, replicas: numb
         brokerSetting(view, broker, 'num.partitions') === partitions &&
         brokerSetting(view, broker, 'default.replication.factor') === replicas,
     );
+}
+
+/** What a user should know who wanted to create this topic. Undefined if it does not exist. */
+export function existingTopic(
+  view: StoredCluster,
+  name: string,
+): { readonly sentences: readonly Phrase[]; readonly command: string } | undefined {
+  const topic = view.topic(name);
+  if (!topic) return undefined;
+  const count = countPhrase(view.partitionCount(topic), 'partition');
+  const size: Phrase = ['Topic {0} has {1}. With --if-not-exists, it would stay as it is.', name, count];
+  return {
+    sentences: [...automaticCreation(view, topic), size],
+    command: `kafka-topics --bootstrap-server ${suggestedServer(view)} --describe --topic ${name}`,
+  };
 }

@@ -1,18 +1,15 @@
 import { countPhrase, nodePhrase, type Phrase } from '../../../../base/text/phrase';
 import { updateContainer } from '../../../../sim/cluster/containers/storedProject';
-import { dirsWithFault } from '../../../../sim/cluster/fullDisks';
 import { effectiveMinIsr } from '../../../../sim/log/replication';
-import { isByCommand } from '../../../../sim/model/causes';
 import { type ClusterNode, type Partition, targetReplicas } from '../../../../sim/model/cluster';
 import { containerOfNode, projectOf } from '../../../../sim/model/containers';
 import { type Fault, parseFault } from '../../../../sim/model/faults';
-import { isPartOfCopying, throttledReplicasConfigs } from '../../../../sim/model/knowledge';
+import { throttledReplicasConfigs } from '../../../../sim/model/knowledge';
 import { endpointText, hostKind } from '../../../../sim/model/listeners';
 import { isBroker } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { startContainers, stopContainers } from '../../../../sim/operations/containers';
 import { endFault } from '../../../../sim/operations/repairs';
-import { commandOrReason } from '../../../../sim/story/causeText';
 import { Reachability } from '../../../../sim/story/reachability';
 import { zooKeeperFailureOf, zooKeeperProblem, zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
 import { clientPlace } from '../../../../storage/sessions/clientPlace';
@@ -24,7 +21,7 @@ import { type ReplacedBroker, replacedBrokers } from '../../../views/status/repl
 import { unreachableBroker } from '../cluster/broker';
 import { type CommandStep, commandStep, type RepairStep, stepsThatStart } from '../repairs/repairSteps';
 import { alterTopic, brokerRepair, downVoters, restartWith } from '../repairs/repairs';
-import { failedStarts } from './failedStarts';
+import { linkCondition, nodeCondition } from './conditions';
 import type { Symptom } from './symptoms';
 import { trialCause } from './trials';
 
@@ -90,13 +87,6 @@ function involvedIds(view: StoredCluster, partition: Partition, kind: Symptom['k
   return kind === 'waiting-move' ? [partition.leader, ...targetReplicas(partition)] : partition.replicas;
 }
 
-const peers = {
-  all: ['all others'],
-  clients: ['the clients'],
-  controllers: ['the controllers'],
-  zookeeper: 'ZooKeeper',
-} as const;
-
 /** @param absent the return of these brokers includes their disks */
 function faultSuspect(view: StoredCluster, fault: Fault, absent: readonly ClusterNode[]): readonly Suspect[] {
   const name = (id: number) => nodePhrase(view.node(id)?.role ?? 'broker', id);
@@ -113,9 +103,7 @@ function faultSuspect(view: StoredCluster, fault: Fault, absent: readonly Cluste
   };
   if (fault.kind === 'cut' || fault.kind === 'delay') {
     const { kind, node, other } = fault;
-    const sentence = kind === 'cut' ? '{0} is cut off from {1}' : 'the link between {0} and {1} is slow';
-    const text: Phrase = [sentence, name(node), typeof other === 'number' ? name(other) : peers[other]];
-    return suspect(kind, typeof other === 'number' ? [node, other] : [node], text);
+    return suspect(kind, typeof other === 'number' ? [node, other] : [node], linkCondition(view, fault));
   }
   if (fault.kind !== 'slow-follower' && (fault.kind !== 'full-disk' || absent.some(({ id }) => id === fault.broker)))
     return [];
@@ -145,26 +133,11 @@ function nodeSuspect(
   commands: readonly CommandStep[],
   isVoter = false,
 ): Suspect {
-  const { id, role, process } = node;
-  const [name, cause] = [nodePhrase(role, id), view.events.lastOfNode(id)?.cause];
-  const suspect = (kind: Suspect['kind'], fact: Phrase): Suspect => {
-    const text: Phrase = isVoter ? ['{0}, so the quorum has no majority', fact] : fact;
-    // `broker start` uses the node's last working settings, so the compose file would fail again.
-    const needsEdit = containerOfNode(view, id)?.exit?.setting !== undefined;
-    return { kind, nodes: [id], text, ...(needsEdit ? { removal: commands } : { commands }) };
-  };
-  if (process !== 'paused' && dirsWithFault(view, 'full-disk', node).length > 0)
-    return suspect('full-disk', ['{0} has a full disk', name]);
-  if (process === 'running')
-    return suspect('failed-dir', ['the log directory with the replica of broker {0} has failed', id]);
-  if (failedStarts(view).some(({ nodeId }) => nodeId === id))
-    return suspect('not-running', ['{0} is not running, and its start has failed (kafka-lab log {1})', name, id]);
-  const state: Phrase = [process === 'paused' ? '{0} is frozen' : '{0} is not running', name];
-  const isTyped = cause && isByCommand(cause) && !isPartOfCopying(cause);
-  return suspect(
-    process === 'paused' ? 'frozen' : 'not-running',
-    isTyped ? ['{0} ({1})', state, commandOrReason(cause)] : state,
-  );
+  const { kind, text: fact } = nodeCondition(view, node);
+  const text: Phrase = isVoter ? ['{0}, so the quorum has no majority', fact] : fact;
+  // `broker start` uses the node's last working settings, so the compose file would fail again.
+  const needsEdit = containerOfNode(view, node.id)?.exit?.setting !== undefined;
+  return { kind, nodes: [node.id], text, ...(needsEdit ? { removal: commands } : { commands }) };
 }
 
 /** The trial lets the broker advertise the address at which the clients or the other brokers do reach it. */

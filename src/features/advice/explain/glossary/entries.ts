@@ -62,8 +62,6 @@ export interface ToolError extends EntryText, Translations<EntryText>, ProfileFi
   readonly isGeneral?: boolean;
   /** A tool may print no line for this problem, so the `hints` are also tried without one. */
   readonly isOftenSilent?: boolean;
-  /** A wrong address can cause this error. After any other error, no hint blames an address. */
-  readonly mayBeAboutAddress?: boolean;
   /** For an option of another release: the options that may replace it, without dashes. */
   readonly replacedOptions?: Readonly<Record<string, readonly string[]>>;
   /** Searches the cluster for the cause. What it finds is also the hint on a terminal. */
@@ -133,7 +131,6 @@ export interface IndexedEntry {
   readonly hasHints: boolean;
   readonly finds: Finder | undefined;
   readonly isOftenSilent: boolean;
-  readonly mayBeAboutAddress: boolean;
   /** Parses the whole entry. */
   readonly read: () => LogSubject | ToolError;
 }
@@ -149,7 +146,6 @@ export function readIndex(packageFolder: string, name: 'logs' | 'errors'): reado
       hasHints: source.includes('\n  hints:'),
       finds: /\n {2}finds: (\S+)/.exec(source)?.[1] as Finder | undefined,
       isOftenSilent: source.includes('\n  isOftenSilent: true'),
-      mayBeAboutAddress: source.includes('\n  mayBeAboutAddress: true'),
       read: () => (parse(source) as readonly (LogSubject | ToolError)[])[0]!,
     };
   });

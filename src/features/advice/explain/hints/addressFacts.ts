@@ -5,6 +5,7 @@ import { type ClientLocation, clientPlaces, inContainer } from '../../../../sim/
 import type { ClusterNode } from '../../../../sim/model/cluster';
 import { containersOf, projectOf } from '../../../../sim/model/containers';
 import type { FailedStart } from '../../../../sim/model/failedActions';
+import { isOpenToClients } from '../../../../sim/model/linkedNodes';
 import { addressText, hostKind } from '../../../../sim/model/listeners';
 import { isBroker, isController } from '../../../../sim/model/liveness';
 import { zooKeeperPort } from '../../../../sim/model/ports';
@@ -24,7 +25,10 @@ const isRunning = (node: ClusterNode): boolean => node.process === 'running';
 
 /** The first addresses that a client can use, one for each running broker; undefined if there is none. */
 export function brokerAddresses(view: ClusterView, from: ClientLocation = clientLocation()): string | undefined {
-  return addressList(new Addresses(view).usableAddresses(from));
+  const addresses = new Addresses(view);
+  const answers = (address: Address) =>
+    nodesAt(addresses, addressText(address), from, false).every(({ id }) => isOpenToClients(view, id));
+  return addressList(addresses.usableAddresses(from).filter(answers));
 }
 
 function controllerAddresses(view: ClusterView, addresses: Addresses): string | undefined {
@@ -48,30 +52,61 @@ function typedAddresses(list: string, defaultPort?: number): readonly Address[] 
   });
 }
 
-/** The facts about the bootstrap addresses in a command line. */
-export function bootstrapFacts({ words }: ToolRun, view: ClusterView, failedStarts: readonly FailedStart[]): Facts {
+/** The bootstrap addresses in a command line. */
+interface TypedServers {
+  readonly typed: string;
+  readonly wantsController: boolean;
+  /** The nodes at these addresses, also those that do not run. */
+  readonly nodes: readonly ClusterNode[];
+  /** The same option with addresses that work. */
+  readonly otherAddresses: string | undefined;
+}
+
+export function typedServers({ words }: ToolRun, view: ClusterView): TypedServers | undefined {
   const [, option, typed] =
     /(--bootstrap-server|--bootstrap-controller|--broker-list|bootstrap\.servers)[ =](\S+)/.exec(words.join(' ')) ?? [];
-  if (option === undefined || typed === undefined) return {};
+  if (option === undefined || typed === undefined) return undefined;
   const wantsController = option === '--bootstrap-controller';
-  const [addresses, location, list] = [new Addresses(view), clientLocation(), typedAddresses(typed)];
-  const nodesReachedFrom = (from: ClientLocation, asController = wantsController) =>
-    list.flatMap((address) => {
-      const { end } = addresses.route(from, address, /* assumesAllRun */ true);
-      // A controller's listener has no name.
-      return typeof end === 'object' && (end.name === undefined) === asController ? [end.node] : [];
-    });
-  const reached = nodesReachedFrom(location);
-  if (wantsController ? reached.some(isRunning) : list.some((each) => addresses.isUsable(location, each))) return {};
-
+  const addresses = new Addresses(view);
   const working = wantsController ? controllerAddresses(view, addresses) : brokerAddresses(view);
   const otherAddresses = working && `${option}${option.startsWith('-') ? ' ' : '='}${working}`;
-  const containerFacts = wantsController || working ? undefined : noAddressFacts(view);
+  return {
+    typed,
+    wantsController,
+    otherAddresses,
+    nodes: nodesAt(addresses, typed, clientLocation(), wantsController),
+  };
+}
+
+function nodesAt(
+  addresses: Addresses,
+  list: string,
+  from: ClientLocation,
+  asController: boolean,
+): readonly ClusterNode[] {
+  return typedAddresses(list).flatMap((address) => {
+    const { end } = addresses.route(from, address, /* assumesAllRun */ true);
+    // A controller's listener has no name.
+    return typeof end === 'object' && (end.name === undefined) === asController ? [end.node] : [];
+  });
+}
+
+/** The facts about bootstrap addresses that are wrong. */
+export function bootstrapFacts(run: ToolRun, view: ClusterView, failedStarts: readonly FailedStart[]): Facts {
+  const servers = typedServers(run, view);
+  if (!servers) return {};
+  const { typed, wantsController, otherAddresses, nodes: reached } = servers;
+  const [addresses, location, list] = [new Addresses(view), clientLocation(), typedAddresses(typed)];
+  const nodesReachedFrom = (from: ClientLocation, asController = wantsController) =>
+    nodesAt(addresses, typed, from, asController);
+  if (wantsController ? reached.some(isRunning) : list.some((each) => addresses.isUsable(location, each))) return {};
+
+  const containerFacts = wantsController || otherAddresses ? undefined : noAddressFacts(view);
   if (containerFacts) return containerFacts;
-  if (reached.some(isRunning)) return { otherListener: typed, otherAddresses };
+  if (reached.some((node) => isRunning(node) && isOpenToClients(view, node.id)))
+    return { otherListener: typed, otherAddresses };
 
   const nodes = view.nodes().filter(wantsController ? isController : isBroker);
-  const down = reached[0] ?? (nodes.some(isRunning) ? undefined : nodes[0]);
   const isAttempted = failedStarts.some(({ attempt }) =>
     list.some(({ host, port }) => port === attempt?.port && hostKind(host) === 'loopback'),
   );
@@ -82,8 +117,6 @@ export function bootstrapFacts({ words }: ToolRun, view: ClusterView, failedStar
     otherAddresses,
     ...(isWrong && (worksElsewhere ? { unreachableAddress: typed } : { wrongAddress: typed })),
     otherRole: isWrong && nodesReachedFrom(location, !wantsController).length > 0 ? typed : undefined,
-    downNode: down && String(down.id),
-    startNode: down && !isZooKeeperStopped(view) && !zooKeeperFailureOf(view) ? startCommand(down) : undefined,
     startScript: nodes.length === 0 && !wantsController && !projectOf(view) ? 'kafka-server-start' : undefined,
   };
 }
@@ -98,11 +131,6 @@ function noAddressFacts(view: ClusterView): Facts | undefined {
     if (innerAddress) return { toolContainer: name, innerAddress };
   }
   return undefined;
-}
-
-function startCommand({ id, role, process }: ClusterNode): string {
-  if (process === 'paused') return `kafka-lab fault resume ${id}`;
-  return `kafka-lab ${role === 'controller' ? role : 'broker'} start ${id}`;
 }
 
 /** The facts about a ZooKeeper that does not run, or is not at the address in the command line. */

@@ -65,7 +65,7 @@ export function fileFacts({ words, unreadFile }: ToolRun, view: StoredCluster | 
 /** A lab stops nodes on purpose, and needs its cluster. So only the lab may advise to change them. */
 export function fittedToLab(facts: Facts, { words }: ToolRun): Facts {
   if (!isInLab()) return facts;
-  const { startNode, startBrokers, lowerReplicas, zooKeeperReturn, replaceByKafkaHome, ...others } = facts;
+  const { lowerReplicas, zooKeeperReturn, replaceByKafkaHome, ...others } = facts;
   const ownStart = words[0] === 'zookeeper-server-start' ? 'kafka-lab zookeeper start' : 'kafka-lab broker start ID';
   return {
     ...others,
@@ -88,7 +88,7 @@ function profileForFile(commandLine: string, current: Profile | undefined): Prof
 export function clusterFacts(
   run: ToolRun,
   view: StoredCluster,
-  { isClockManual, mayBlameAddress }: { readonly isClockManual: boolean; readonly mayBlameAddress: boolean },
+  { isClockManual, hasReason }: { readonly isClockManual: boolean; readonly hasReason: boolean },
 ): Facts {
   const [name] = run.words;
   const facts = { version: view.profile.kafkaVersion, tool: name };
@@ -98,14 +98,21 @@ export function clusterFacts(
     return { ...facts, toolProfile: nearestProfiles(view.profile).find(hasTool) };
   }
   if (isServerScript(name) || name === 'kafka-storage') return { ...facts, ...diskFacts(run, view) };
+  const entries = run.isStuck ? run.trace.all : [];
+  // No broker can start without ZooKeeper.
+  const needsZooKeeper =
+    run.clients.includes('zookeeper-client') ||
+    entries.some(({ kind }) => kind === 'zookeeper') ||
+    (entries.length > 0 && !view.nodes().some(isRunning));
+  const needsGroup = entries.some((each) => each.kind === 'exchange' && each.apiKey === 'FindCoordinator');
   return {
     ...facts,
-    ...(run.isStuck &&
-      mayBlameAddress && { ...bootstrapFacts(run, view, failedStarts(view)), ...zooKeeperFacts(run, view) }),
-    ...(run.isStuck && name.includes('consumer') && offsetsTopicFacts(view)),
+    ...(run.isStuck && run.trace.lacksAnswer && bootstrapFacts(run, view, failedStarts(view))),
+    ...(run.isStuck && needsZooKeeper && zooKeeperFacts(run, view)),
+    ...(needsGroup && name.includes('consumer') && offsetsTopicFacts(view)),
     ...(name === 'kafka-run-class' && movedClassFacts(run, view.profile)),
-    ...failedStartFacts(run, view),
-    ...(isClockManual && clockFacts(view)),
+    ...(!hasReason && failedStartFacts(run, view)),
+    ...(isClockManual && !run.isStuck && clockFacts(view)),
   };
 }
 
@@ -123,14 +130,12 @@ export function offsetsTopicFacts(view: StoredCluster): Facts {
   if (!impossible) return {};
   const { replicationFactor, brokers: count, setting } = impossible;
   const brokers = view.nodes().filter(isBroker);
-  const stopped = brokers.filter((node) => !hasProcess(node));
   const ids = idsOf(brokers.filter(isRunning));
   const facts = { offsetsReplicas: String(replicationFactor), brokerCount: String(count) };
   const advice = adviceForMistakes(view);
   const isMistake = advice?.mistakes.some((each) => each.kind === 'replication' && each.setting === setting);
   if (advice && isMistake) return { ...facts, replicasFile: advice.file };
-  if (brokers.length >= replicationFactor)
-    return stopped.length > 0 ? { ...facts, startBrokers: `kafka-lab broker start ${idsOf(stopped)}` } : {};
+  if (brokers.length >= replicationFactor) return {};
   // No way to join two commands works in both cmd and PowerShell 5.
   if (usesWindowsShell() || ids === '') return facts;
   const restart = `kafka-lab broker stop ${ids} && kafka-lab broker start ${ids}`;

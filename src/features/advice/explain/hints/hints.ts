@@ -9,16 +9,18 @@ import { printHintLine } from '../../../common/command/hint';
 import { localized, userLanguage } from '../../../common/command/language';
 import type { ToolRun } from '../../../common/command/toolWatcher';
 import { type IndexedEntry, readIndex } from '../glossary/entries';
-import { findingFor } from '../logLines/findings';
 import { errorIn } from '../logLines/lines';
 import { brokerAddresses, type Facts } from './addressFacts';
 import { clusterFacts, fileFacts, fittedToLab, offsetsTopicFacts } from './hintFacts';
 import { type HelpReader, optionFacts } from './optionFacts';
-import { unreadRecords } from './usualSlips';
+import { toolReason } from './reasons/toolReason';
 
 const placeholder = /\{(\w+)\}/g;
 
-/** The way out for the user of a tool, from the `hints` of errors.yaml and logs.yaml. Undefined if none fits. */
+/**
+ * The hint for the user of a tool. A wrong option, address or file gets one of the `hints` of errors.yaml and logs.yaml.
+ * A failure in the cluster gets its reason.
+ */
 export async function hintForTool(
   context: CliContext,
   run: ToolRun,
@@ -30,11 +32,10 @@ export async function hintForTool(
   // The cluster of a drill stays hidden, also between the tasks of an exam.
   if (context.streams.hidesHints || activeLab(context.home) === drillLabId)
     return view && run.isStuck ? optionHint(context, run, view, errors, readHelp) : undefined;
-  const situation = { isClockManual: isClockManual(), mayBlameAddress: mayBlameAddress(run, errors) };
+  const reason = view && run.isStuck ? toolReason(view, run) : undefined;
+  const situation = { isClockManual: isClockManual(), hasReason: reason !== undefined };
   const facts = fittedToLab({ ...fileFacts(run, view), ...(view && clusterFacts(run, view, situation)) }, run);
   const lines = [...(run.isStuck ? run.lines : []), facts.startFailure ?? ''];
-  const found = view && findingHint(context, view, [...errors, ...logs], lines);
-  if (found !== undefined) return found;
   const withHints = [...errors, ...logs].filter(({ hasHints }) => hasHints);
   const matching = lines.flatMap((line) => errorIn(withHints, line) ?? []);
   for (const entry of new Set([...matching, ...withHints.filter(({ isOftenSilent }) => isOftenSilent)])) {
@@ -46,8 +47,7 @@ export async function hintForTool(
     const hint = firstComplete(hints, { ...facts, ...options });
     if (hint !== undefined) return hint;
   }
-  const unread = view && run.isStuck && unreadRecords(run, view);
-  return unread ? localized(context, unread) : undefined;
+  return reason && localized(context, reason);
 }
 
 /** The hint for an option that this release lacks. It says nothing about the cluster, and suggests no other release. */
@@ -65,24 +65,6 @@ async function optionHint(
   return firstComplete(hints, { ...facts, version: profile.kafkaVersion, otherProfile: undefined });
 }
 
-function findingHint(
-  context: CliContext,
-  view: StoredCluster,
-  entries: readonly IndexedEntry[],
-  lines: readonly string[],
-): string | undefined {
-  const withFinders = entries.filter(({ finds }) => finds);
-  for (const line of lines) {
-    const finder = errorIn(withFinders, line)?.finds;
-    const finding = finder && findingFor(view, finder, line);
-    // The entries have their own hints for addresses and for missing topics.
-    if (!finding || (finder !== 'existing-topic' && !finding.symptom?.partition)) continue;
-    const text = finding.sentences.map((sentence) => localized(context, sentence)).join(' ');
-    return localized(context, ['{0} See: {1}', text, finding.command]);
-  }
-  return undefined;
-}
-
 /** Prints a hint if a new cluster has too few brokers for the offsets topic. */
 export function warnOfFewBrokers(context: CliContext): void {
   if (isReplayed()) return;
@@ -94,13 +76,6 @@ export function warnOfFewBrokers(context: CliContext): void {
     .flatMap((entry) => (translationOf(entry, userLanguage(context)) ?? entry).hints ?? []);
   const hint = firstComplete(hints, facts);
   if (hint !== undefined) printHintLine(context.streams, hint);
-}
-
-/** Whether a wrong address can have caused what the tool has printed. */
-function mayBlameAddress({ lines }: ToolRun, errors: readonly IndexedEntry[]): boolean {
-  const specific = errors.filter(({ isGeneral }) => !isGeneral);
-  const found = lines.map((line) => errorIn(specific, line)).filter((entry) => entry !== undefined);
-  return found.length === 0 || found.some(({ mayBeAboutAddress }) => mayBeAboutAddress);
 }
 
 function isClockManual(): boolean {

@@ -2,9 +2,6 @@ import { configCatalog } from '../../../../base/profiles/configs/configCatalog';
 import type { Profile } from '../../../../base/profiles/profile';
 import { nearestWord } from '../../../../base/text/nearestWord';
 import type { Phrase } from '../../../../base/text/phrase';
-import { leaderLog } from '../../../../sim/log/read';
-import { hasActiveLeader } from '../../../../sim/log/replication';
-import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ToolRun } from '../../../common/command/toolWatcher';
 import { configNames } from '../glossary/configFacts';
 import { readTable } from '../glossary/entries';
@@ -60,26 +57,4 @@ function nearestOfNodes(name: string, words: readonly string[], profile: Profile
 function nearestOfClients(name: string, packageFolder: string, { toolVersion, id }: Profile): string | undefined {
   const known = clientSettings(readTable(packageFolder, 'settings'), toolVersion, id);
   return known.has(name) ? name : nearestWord(name, known.keys(), maxClientDifference);
-}
-
-/** Says why a healthy console consumer has read nothing from a topic that has records. */
-export function unreadRecords({ words, lines, hasReadRecords }: ToolRun, view: StoredCluster): Phrase | undefined {
-  const choosesStart = words.some((word) => /^--(?:from-b|offset)|auto\.offset\.reset/.test(word));
-  const hasOnlyWaited = lines.every((line) =>
-    /terminating consumer|TimeoutException$|^Processed a|deprecated|KIP-848|^$/.test(line),
-  );
-  if (words[0] !== 'kafka-console-consumer' || hasReadRecords || choosesStart || !hasOnlyWaited) return undefined;
-  const topic = view.topic(valuesOf(words, /^--topic$/)[0] ?? '');
-  const logs = (topic ? view.partitions(topic) : [])
-    .filter((each) => hasActiveLeader(view, each))
-    .map((each) => leaderLog(view, each));
-  if (!topic || logs.every(({ startOffset, highWatermark }) => highWatermark <= startOffset)) return undefined;
-  // A group's committed offsets override the option.
-  const hasGroup = words.some((word) => /^--group|group\.id=/.test(word));
-  return [
-    hasGroup
-      ? 'the group reads only new records of {0}. To read the earlier ones, use a new group and add --from-beginning'
-      : 'the consumer reads only new records of {0}. To read the earlier ones, add --from-beginning',
-    topic.name,
-  ];
 }

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../../base/protocol/perTopic';
 import { partitionText } from '../../../../base/protocol/topicPartition';
-import { countPhrase, type Phrase } from '../../../../base/text/phrase';
+import type { Phrase } from '../../../../base/text/phrase';
 import { dirsWithFault } from '../../../../sim/cluster/fullDisks';
 import { maxMessageBytes } from '../../../../sim/log/append';
 import { hasActiveLeader } from '../../../../sim/log/replication';
@@ -14,7 +14,7 @@ import { suggestedServer } from '../../../common/command/suggestedServer';
 import { nameList } from '../../../views/status/effects';
 import { impossibleTopics } from '../../../views/status/internalTopics';
 import { type OffsetProblem, offsetProblems } from '../../../views/status/offsetProblems';
-import { automaticCreation } from '../cluster/topicOrigin';
+import { existingTopic } from '../cluster/topicOrigin';
 import { failedStarts, failedStartText, lastStartIfFailed } from '../diagnosis/failedStarts';
 import {
   absenceSymptom,
@@ -224,12 +224,5 @@ export function findingFor(
   const missing = ['leader', 'timeout', 'writes'].includes(finder) ? missingTopic(view, line) : [];
   if (missing.length > 0)
     return { sentences: missing, command: `kafka-topics --bootstrap-server ${suggestedServer(view)} --list` };
-  const topic = view.topic(/Topic '([\w.-]+)' already exists/.exec(line)?.[1] ?? '');
-  if (!topic) return undefined;
-  const count = countPhrase(view.partitionCount(topic), 'partition');
-  const size: Phrase = ['Topic {0} has {1}. With --if-not-exists, it would stay as it is.', topic.name, count];
-  return {
-    sentences: [...automaticCreation(view, topic), size],
-    command: `kafka-topics --bootstrap-server ${suggestedServer(view)} --describe --topic ${topic.name}`,
-  };
+  return existingTopic(view, /Topic '([\w.-]+)' already exists/.exec(line)?.[1] ?? '');
 }

@@ -21,7 +21,7 @@ test.each(['2.8-zk', '4.3-kraft'])('a usual slip gets one note in %s, and a righ
     [`${consume} pay`, 'ones, add --from-beginning'],
     [`${consume} pay --group g`, 'use a new group and add --from-beginning'],
     [`${consume} pay --from-beginning`],
-    [`${consume} empty`],
+    [`${consume} empty`, 'empty has no records. See: kafka-lab explain empty'],
     [`${alter} --topic pay --add-config cleanup.policy=[compact,delete],retention.ms=900000`],
   ]) {
     const { hints, err } = await run(line!);

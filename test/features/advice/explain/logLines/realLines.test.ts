@@ -27,7 +27,6 @@ test.each(['logs', 'errors'] as const)('the index of %s.yaml has what the YAML p
       isGeneral: entry.isGeneral ?? false,
       hasHints: entry.hints !== undefined,
       isOftenSilent: entry.isOftenSilent ?? false,
-      mayBeAboutAddress: entry.mayBeAboutAddress ?? false,
     })),
   );
 });

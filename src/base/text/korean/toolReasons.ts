@@ -1,0 +1,62 @@
+/** Why one of Kafka's tools has failed. */
+export const toolReasonSentences = {
+  '{0} Use: {1}': '{0} 사용할 주소: {1}',
+  '{0} Bring it back: {1}': '{0} 다시 실행하세요: {1}',
+  '{0} Use {1}, or bring it back: {2}': '{0} {1} 주소를 쓰거나 노드를 다시 실행하세요: {2}',
+  'The tool could not use node {0}': '노드 {0}{을/를} 사용할 수 없었습니다',
+  'No controller is active': '활성 컨트롤러가 없습니다',
+  'No controller is active, because the quorum has no majority': '쿼럼이 과반수를 잃어 활성 컨트롤러가 없습니다',
+  'The broker that the tool asked is isolated': '요청을 받은 브로커가 고립되어 있습니다',
+  '{0} replicas need as many registered brokers': '레플리카 {0}개를 두기에는 등록된 브로커가 부족합니다',
+  '{0} cannot be created.': '{0} 토픽을 만들 수 없습니다.',
+  "The group's coordinator fails.": '그룹 코디네이터가 동작하지 않습니다.',
+  'The transaction coordinator fails.': '트랜잭션 코디네이터가 동작하지 않습니다.',
+  'The deletion of {0} waits': '{0} 토픽의 삭제가 끝나지 않았습니다',
+  'The leader of {0} does not answer': '{0}의 리더가 응답하지 않습니다',
+  '{0}, and no controller can elect another': '{0}. 새 리더를 선출할 컨트롤러도 없습니다',
+  '{0} has no leader, because none of its in-sync replicas can lead':
+    'ISR의 어느 레플리카도 리더가 될 수 없어 {0}에 리더가 없습니다',
+  '{0} has no leader, because its only in-sync replica cannot lead':
+    'ISR에 하나 남은 레플리카가 리더가 될 수 없어 {0}에 리더가 없습니다',
+  '{0} has no leader, because its only replica cannot lead':
+    '하나뿐인 레플리카가 리더가 될 수 없어 {0}에 리더가 없습니다',
+  '{0} has no leader': '{0}에 리더가 없습니다',
+  '{0} has no leader, because no replica is known to be in sync.':
+    '동기화가 확인된 레플리카가 없어 {0}에 리더가 없습니다.',
+  'The ISR of {0} is smaller than min.insync.replicas={1}': '{0}의 ISR이 min.insync.replicas={1}보다 작습니다',
+  'its replication factor is only {0}': '복제 계수가 {0}뿐입니다',
+  'the others are still catching up': '나머지 레플리카가 아직 따라잡는 중입니다',
+  'The leader of {0} waits for a follower in the ISR': '{0}의 리더가 ISR의 팔로워를 기다립니다',
+  'followers fetch only with kafka-lab clock step': 'kafka-lab clock step을 실행해야 팔로워가 복제합니다',
+  'The write to {0} waited until a replica left the ISR': '레플리카가 ISR에서 빠질 때까지 {0} 쓰기가 대기했습니다',
+  'The preferred leader of {0} cannot take over': '{0}의 선호 리더가 리더를 맡을 수 없습니다',
+  'The preferred leader of {0} is not in the ISR': '{0}의 선호 리더가 ISR에 없습니다',
+  'No replica of {0} can lead': '{0}에 리더가 될 수 있는 레플리카가 없습니다',
+  'The request {0} got no answer': '{0} 요청에 응답이 없었습니다',
+  'The leader of {0} got the write, but the fault lose-ack dropped its answer.':
+    '{0}의 리더는 쓰기를 받았지만 lose-ack 장애로 응답이 유실되었습니다.',
+  'The assignment cannot be used': '이 레플리카 배치는 사용할 수 없습니다',
+  'The batch is larger than {0} of the topic {1}.': '배치가 {1} 토픽의 {0}보다 큽니다.',
+  '{0} is compacted, so each record needs a key.': '{0} 토픽은 컴팩션을 사용하므로 모든 레코드에 키가 필요합니다.',
+  'No topic matches the pattern.': '패턴에 맞는 토픽이 없습니다.',
+  'There is no partition {0}.': '{0} 파티션이 없습니다.',
+  'The consumer has no partition. Its group has other members.':
+    '이 컨슈머에 할당된 파티션이 없습니다. 그룹에 다른 멤버가 있습니다.',
+  'The consumer ended before its group had given it a partition.':
+    '그룹에서 파티션을 할당받기 전에 컨슈머가 종료되었습니다.',
+  'An open transaction holds read_committed at offset {1} of {0}.':
+    '열린 트랜잭션 때문에 read_committed 컨슈머는 {0}의 오프셋 {1}부터 읽지 못합니다.',
+  'Records of {0} wait above the high watermark.': '{0}의 레코드가 하이 워터마크 이후의 오프셋에서 커밋을 기다립니다.',
+  'read_committed skips the aborted records of {0}.':
+    'read_committed 컨슈머는 {0}에서 중단된 트랜잭션의 레코드를 건너뜁니다.',
+  'The consumer began at offset {1}, but {0} has only the offsets {2} to {3}.':
+    '컨슈머는 오프셋 {1}에서 시작했지만 {0}에는 오프셋 {2}~{3}만 있습니다.',
+  '{0} has lost its records from offset {1} on: {2}.': '{0}의 오프셋 {1}부터 레코드가 유실되었습니다: {2}.',
+  '{0} has no records.': '{0}에 레코드가 없습니다.',
+  'A write to it was refused with {0}.': '쓰기가 {0} 오류로 거부된 적이 있습니다.',
+  'An earlier topic of this name was deleted.': '같은 이름의 이전 토픽은 삭제되었습니다.',
+  'A client has created it by asking for this name.': '클라이언트가 이 이름을 요청해서 자동으로 생성된 토픽입니다.',
+  'The tool may have got outdated metadata': '오래된 메타데이터를 받았을 수 있습니다',
+  'The answers come late': '응답이 늦게 도착합니다',
+  'The controller does not answer': '컨트롤러가 응답하지 않습니다',
+} as const;

@@ -1,0 +1,37 @@
+import { joinPhrases, type Phrase } from '../../../../../base/text/phrase';
+import { shellText } from '../../../../../base/text/shell';
+import { isBroker } from '../../../../../sim/model/liveness';
+import type { StoredCluster } from '../../../../../sim/model/storedCluster';
+import { isZooKeeperStopped } from '../../../../../sim/model/zooKeeperState';
+import { zooKeeperFailureOf } from '../../../../../sim/story/zooKeeperFailure';
+import { isInLab } from '../../../../common/command/labAdvice';
+import type { ToolRun } from '../../../../common/command/toolWatcher';
+import { nodeCondition } from '../../diagnosis/conditions';
+import { commandsOf, stepsThatStart } from '../../repairs/repairSteps';
+import { typedServers } from '../addressFacts';
+import { ofConnection } from './blockers';
+import { explained, type Reason } from './reason';
+
+/** Why no node of the bootstrap list has answered. */
+export function bootstrapReason(view: StoredCluster, run: ToolRun): Reason | undefined {
+  const servers = run.trace.all.some(({ kind }) => kind === 'bootstrap') ? typedServers(run, view) : undefined;
+  if (!servers) return undefined;
+  const { otherAddresses } = servers;
+  // If no broker runs, a wrong address is the smaller problem.
+  const nodes = servers.nodes.length > 0 || otherAddresses ? servers.nodes : view.nodes().filter(isBroker).slice(0, 1);
+  const blockers = nodes.map(({ id }) => ofConnection(view, id));
+  const cause = joinPhrases(blockers.flat());
+  if (cause === undefined || blockers.some(({ length }) => length === 0)) return undefined;
+  const fact: Phrase = ['{0}.', cause];
+  const first = nodes[0]!;
+  // A lab stops nodes on purpose.
+  const needsOnlyStart =
+    !isInLab() &&
+    ['not-running', 'frozen'].includes(nodeCondition(view, first).kind) &&
+    !isZooKeeperStopped(view) &&
+    !zooKeeperFailureOf(view);
+  if (!needsOnlyStart) return otherAddresses ? { text: ['{0} Use: {1}', fact, otherAddresses] } : explained(fact);
+  const start = shellText(commandsOf(stepsThatStart([first]))[0]!);
+  if (otherAddresses === undefined) return { text: ['{0} Bring it back: {1}', fact, start] };
+  return { text: ['{0} Use {1}, or bring it back: {2}', fact, otherAddresses, start] };
+}

@@ -1,0 +1,40 @@
+import { english, joinPhrases, type Phrase } from '../../../../../base/text/phrase';
+import type { Blockers } from './blockers';
+
+/** Why a tool has failed, and one next command. No trial has run, so it promises no repair. */
+export interface Reason {
+  /** Whole sentences. */
+  readonly text: Phrase;
+  /** Undefined if the text says what to do. */
+  readonly command?: string | undefined;
+}
+
+const maxBlockers = 3;
+
+/** @param subject what `kafka-lab explain` takes to show more */
+export const explained = (text: Phrase, subject = ''): Reason => ({
+  text,
+  command: `kafka-lab explain ${subject}`.trim(),
+});
+
+/** An effect with its causes. Undefined if nothing is in the way. */
+export function blockedBy(effect: Phrase, blockers: Blockers, subject = ''): Reason | undefined {
+  const distinct = [...new Map(blockers.map((each) => [english(each), each])).values()];
+  const named = joinPhrases(distinct.slice(0, maxBlockers));
+  if (named === undefined) return undefined;
+  const causes: Phrase =
+    distinct.length > maxBlockers ? ['{0}, and {1} more', named, distinct.length - maxBlockers] : named;
+  return explained(['{0}.', ['{0}: {1}', effect, causes]], subject);
+}
+
+export function firstReason<T>(items: Iterable<T>, reasonOf: (item: T) => Reason | undefined): Reason | undefined {
+  for (const item of items) {
+    const reason = reasonOf(item);
+    if (reason) return reason;
+  }
+  return undefined;
+}
+
+export function inOneText(sentences: readonly Phrase[]): Phrase {
+  return sentences.reduce((text, sentence) => ['{0} {1}', text, sentence]);
+}

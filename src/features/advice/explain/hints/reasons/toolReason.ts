@@ -1,0 +1,76 @@
+import type { Phrase } from '../../../../../base/text/phrase';
+import type { Setback } from '../../../../../kafka/clients/environment';
+import { findPartition } from '../../../../../sim/model/findPartition';
+import { hasStaleMetadata } from '../../../../../sim/model/linkedNodes';
+import type { StoredCluster } from '../../../../../sim/model/storedCluster';
+import type { ToolRun } from '../../../../common/command/toolWatcher';
+import { keyedWrites } from '../../diagnosis/symptoms';
+import { cutsToController, firstOf, ofBroker, ofController, slowLinks } from './blockers';
+import { bootstrapReason } from './bootstrapReason';
+import { brokerReason, controllerReason, missingTopicReason } from './clusterReasons';
+import { leaderReason } from './partitionReasons';
+import { blockedBy, firstReason, inOneText, type Reason } from './reason';
+import { exchangeReason } from './requestReasons';
+import { fetchReason, noRecordsReason } from './unreadRecords';
+
+/** Why a tool has failed, from its requests and from what stands in their way. Undefined if that is not known. */
+export function toolReason(view: StoredCluster, run: ToolRun): Phrase | undefined {
+  const reason = bootstrapReason(view, run) ?? reasonAfterBootstrap(view, run);
+  return reason?.command === undefined ? reason?.text : ['{0} See: {1}', reason.text, reason.command];
+}
+
+function reasonAfterBootstrap(view: StoredCluster, run: ToolRun): Reason | undefined {
+  const { all, lacksAnswer } = run.trace;
+  const exchanges = all.filter((entry) => entry.kind === 'exchange');
+  const askedIds = exchanges.filter(({ apiKey }) => apiKey === 'Metadata').map(({ nodeId }) => nodeId);
+  if (exchanges.length === 0) return undefined;
+  const consumer = run.hasReadRecords ? undefined : run.trace.consumer?.();
+  // A partition or a request says more than the broker that was needed for it.
+  const entries = all.toSorted((one, other) => Number(one.kind === 'broker') - Number(other.kind === 'broker'));
+  const failure =
+    (consumer && fetchReason(view, consumer, askedIds)) ??
+    firstReason(entries, (entry) =>
+      entry.kind === 'exchange'
+        ? exchangeReason(view, entry, run.firstOffset)
+        : setbackReason(view, run, entry, askedIds),
+    );
+  if (failure || !(consumer || lacksAnswer)) return failure;
+  const stale = askedIds.filter((id) => hasStaleMetadata(view, id));
+  const staleCauses = stale.flatMap((id) => firstOf(cutsToController(view, id), ofController(view)));
+  const slow = exchanges.flatMap(({ nodeId }) => slowLinks(view, 'clients', nodeId));
+  const inNetwork =
+    blockedBy(['The tool may have got outdated metadata'], staleCauses) ?? blockedBy(['The answers come late'], slow);
+  if (!consumer) return inNetwork;
+  const inLogs = noRecordsReason(view, consumer, run.hasEnded);
+  return consumer.positions.length === 0 ? (inNetwork ?? inLogs) : (inLogs ?? inNetwork);
+}
+
+function setbackReason(
+  view: StoredCluster,
+  { clients }: ToolRun,
+  setback: Setback,
+  askedIds: readonly number[],
+): Reason | undefined {
+  switch (setback.kind) {
+    case 'bootstrap':
+    case 'zookeeper':
+      return undefined;
+    case 'broker':
+      return brokerReason(view, setback.id);
+    case 'controller': {
+      const unreachable = setback.id === undefined ? [] : ofBroker(view, setback.id);
+      return blockedBy(['The controller does not answer'], unreachable) ?? controllerReason(view, askedIds);
+    }
+    case 'topic':
+      return missingTopicReason(view, setback.topic, askedIds);
+    case 'leader': {
+      const partition = findPartition(view, setback);
+      const reason = missingTopicReason(view, setback.topic, []) ?? (partition && leaderReason(view, partition));
+      const isProducer = clients.some((client) => typeof client === 'object' && client.kind === 'producer');
+      if (!reason || !partition || !isProducer) return reason;
+      return { ...reason, text: inOneText([reason.text, ...keyedWrites(view, partition)]) };
+    }
+    default:
+      return setback satisfies never;
+  }
+}
