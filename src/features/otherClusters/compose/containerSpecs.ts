@@ -2,7 +2,7 @@ import { parseProperties } from '../../../base/jvm/properties';
 import { storedSetting } from '../../../base/secrets/storedSettings';
 import type { Message } from '../../../base/text/phrase';
 import { generatedHostName, type KafkaProgram, type PublishedPort } from '../../../sim/model/containers';
-import { imageScripts, type ScriptResult, type Settings } from './imageScripts';
+import { dockerHost, imageScripts, type ScriptResult, type Settings } from './imageScripts';
 import { type KafkaImage, kafkaImageOf, type Release, zooKeeperImageOf } from './images';
 import type { PlannedContainer } from './plannedProject';
 import { type PlannedTopic, topicsInScript, topicsInVariable } from './plannedTopics';
@@ -147,7 +147,7 @@ function kafkaImageProgram(service: Service, image: KafkaImage, place: Place, pr
     project.note(line, ['The command of {0} is not run. Kafka starts with the settings of the file.', service.name]);
   for (const [name, each] of environment)
     if (name.endsWith('_COMMAND') && image.family === 'wurstmeister')
-      project.note(each.line ?? line, ['{0} is not run. Addresses use {1}.', name, 'host.docker.internal']);
+      project.note(each.line ?? line, ['{0} is not run. Addresses use {1}.', name, dockerHost]);
   const release = image.release ?? project.latestRelease;
   const mountedSettings = (path: string) => settingsInFile(service, path, project);
   const result = withOwnCommand(

@@ -230,4 +230,5 @@ function wurstmeister({ service, hostname, publishedPort }: ScriptInput): Script
   return { settings, failure: firstMissing(environment, required) };
 }
 
-const dockerHost = 'host.docker.internal';
+/** The user's computer in Docker's default network. Both containers and the computer itself reach this address. */
+export const dockerHost = '172.17.0.1';

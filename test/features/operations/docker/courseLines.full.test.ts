@@ -164,7 +164,7 @@ test('advice names no file that the container does not mount', async () => {
     image: wurstmeister/kafka
     ports: ['7001:${port}']
     environment: {KAFKA_ZOOKEEPER_CONNECT: 'zk:2181', KAFKA_ADVERTISED_PORT: 7001,
-      HOSTNAME_COMMAND: 'echo 172.17.0.1'${settings}}`;
+      KAFKA_ADVERTISED_HOST_NAME: host.docker.internal${settings}}`;
   const user = await userWith(file(''));
   const check = async () => JSON.parse(await user.ok('kafka-lab status --format json')).data.compose;
   const edits: { section: string; name?: string; value: string }[] = (await check()).edits;
