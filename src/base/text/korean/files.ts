@@ -69,6 +69,13 @@ export const fileSentences = {
     '영문자, 숫자, 점, 하이픈, 밑줄로 100자까지 쓸 수 있습니다.',
 
   // env, shell, tour, and files that commands write.
+  '{0} is not simulated. Use this instead: {1}': '{0} 명령은 시뮬레이션하지 않습니다. 대신 쓸 명령: {1}',
+  'jps is not simulated. To list the brokers: {0}. To kill one: {1}':
+    'jps는 시뮬레이션하지 않습니다. 브로커 목록: {0}. 강제 종료: {1}',
+  '{0} is not simulated. Run {1}, and then type {2} in its place.':
+    '{0} 명령은 시뮬레이션하지 않습니다. 먼저 {1} 명령을 실행한 뒤 {2} 명령을 대신 쓰세요.',
+  'jps and ps do not show this simulated node. To kill it:':
+    '시뮬레이션 노드는 jps나 ps에 나오지 않습니다. 강제 종료하려면:',
   '{0} reaches the cluster only while this runs: kafka-lab serve &':
     '{0} 접속은 다음 명령이 실행 중일 때만 됩니다: kafka-lab serve &',
   'Tab completes. Leave with exit or Ctrl-D.': 'Tab은 자동 완성, exit이나 Ctrl-D는 종료.',

@@ -21,6 +21,8 @@ import { waitForJoin } from '../../../sim/operations/nodes';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { lastStartOf, noteSignOfLife } from '../../../storage/sessions/foregroundNodes';
 import { closeSessions, isReplayed } from '../../../storage/sessions/openSessions';
+import { printHintLine, showsHints } from '../../common/command/hint';
+import { localized } from '../../common/command/language';
 import { missingMajority } from '../../common/command/missingMajority';
 import { readerOf } from '../../views/logs';
 import { waitForOtherServer, waitTimeoutMs } from './awaitedServer';
@@ -70,11 +72,13 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
   // The next command may bring ZooKeeper back, before the broker gives up.
   if (zooKeeperOutage(session.view)) hintAtWait(script, session.view, node);
   else waitForStart(script, session, node.id);
-  if (!log) return 0;
+  if (!log) {
+    hintAtKill(script, session, node, before);
+    return 0;
+  }
   showMainClass(script);
   const untie = session.read((view) => {
-    const role = node.role === 'controller' ? node.role : 'broker';
-    const result = tieToScript(script, { id: node.id, role, start: lastStartOf(view, node.id) });
+    const result = tieToScript(script, { id: node.id, role: roleOf(node), start: lastStartOf(view, node.id) });
     log.printNewLines(view);
     return result;
   });
@@ -82,6 +86,31 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
   // The caller of an inner command waits for its end, and could never use the node.
   if (currentCommand().isInner) return 0;
   return runInForeground(script, node.id, log).finally(untie);
+}
+
+const roleOf = (node: Pick<NodeDescription, 'role'> | undefined): 'broker' | 'controller' =>
+  node?.role === 'controller' ? 'controller' : 'broker';
+
+/**
+ * Courses kill a daemon by its process id, but it has none. The first broker and the first controller get the hint.
+ * @param before the last record before this start
+ */
+function hintAtKill({ cli }: ScriptContext, session: ClusterSession, node: NodeDescription, before: number): void {
+  if (!showsHints(cli.streams)) return;
+  const needsHint = session.read(
+    (view) =>
+      view.node(node.id)?.process === 'running' &&
+      ![...view.past.records({ type: 'NodeProcessRecord', lastOffset: before })].some(
+        ({ record, cause }) =>
+          record.type === 'NodeProcessRecord' &&
+          roleOf(view.node(record.id)) === roleOf(node) &&
+          cause.kind === 'command' &&
+          cause.words.includes('-daemon'),
+      ),
+  );
+  if (!needsHint) return;
+  const text = localized(cli, ['jps and ps do not show this simulated node. To kill it:']);
+  printHintLine(cli.streams, text, `kafka-lab ${roleOf(node)} kill ${node.id}`);
 }
 
 function hintAtWait(script: ScriptContext, view: ClusterView, node: NodeDescription): void {

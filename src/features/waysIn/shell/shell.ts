@@ -8,12 +8,13 @@ import { activeLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId } from '../../../storage/locations/drillFolder';
 import { type CliContext, CliExit } from '../../common/command/context';
 import { fileBytes } from '../../common/command/fileBytes';
-import { printHintLine } from '../../common/command/hint';
+import { printHintLine, showsHints } from '../../common/command/hint';
 import { localized } from '../../common/command/language';
 import { printOtherFolders } from '../../common/command/noCluster';
 import type { OwnHelp } from '../completion/commandLine';
 import { completer } from './completer';
 import { LabCoach } from './labCoach';
+import { missingProgramHints } from './missingPrograms';
 import { withOwnHelp } from './promptHelp';
 import { readCommand } from './promptSteps';
 import { shortWords, withLongCommands } from './shortWords';
@@ -58,6 +59,7 @@ async function promptLoop(ownHelp: OwnHelp, context: CliContext, bash: PromptShe
     if (call && !bash.runsEveryTool && runsAtPrompt(call)) exitCode = await context.runAttached(call.name, call.argv);
     else exitCode = await bash.run(line, exitCode);
     if (exitCode !== 0) hintAtServe(context, line);
+    hintAtMissingPrograms(context, line);
     await coach.afterLine(context, line, exitCode);
   }
 }
@@ -79,8 +81,16 @@ async function runScript(context: CliContext, input: Uint8Array, file?: ScriptFi
   const bytes = isConverted ? toBytes(decodedText(input)) : input;
   // A script may wait for ever, so the hint comes first.
   hintAtServe(context, toText(bytes));
+  hintAtMissingPrograms(context, toText(bytes));
   const exitCode = await currentHost().shell.runScript({ bytes, isConverted, file }, shellTools(context));
   if (exitCode !== 0) throw new CliExit(exitCode);
+}
+
+/** The exit code does not show a missing program, because a pipe such as `jps | wc -l` succeeds. */
+function hintAtMissingPrograms(context: CliContext, commands: string): void {
+  if (!showsHints(context.streams)) return;
+  for (const hint of missingProgramHints(commands)) printHintLine(context.streams, localized(context, hint));
+  context.streams.output.flush();
 }
 
 /** The computer's programs need real ports. Comments and the commands of containers do not count. */
