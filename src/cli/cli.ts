@@ -186,6 +186,13 @@ function addLanguageOption(command: Command, context: CliContext): void {
   });
 }
 
+/** kafka-lab with all its commands. */
+export function wholeProgram(context: CliContext): Command {
+  const program = addCommands(emptyProgram(), context);
+  addLanguageOption(program, context);
+  return program;
+}
+
 /** The options and subcommands of every command, for a prompt that is no command of kafka-lab itself. */
 export function helpOfAllCommands(context: CliContext): OwnHelp {
   return (names) => cliHelp(addCommands(emptyProgram(), context, names[0]), names, context);
@@ -226,7 +233,7 @@ export async function cli(context: CliContext): Promise<number> {
       getOutHelpWidth: () => context.columns ?? defaultHelpWidth,
       getErrHelpWidth: () => context.columns ?? defaultHelpWidth,
       // The error message can suggest any command, so `usageError` gets a second program with all commands.
-      outputError: (text) => failUsage(usageError(text, addCommands(emptyProgram(), context), context)),
+      outputError: (text) => failUsage(usageError(text, wholeProgram(context), context)),
     })
     .configureHelp(helpWithMainTools(context))
     .hook('preAction', (_, command) => refuseIfClosedByExam(namesOf(command)))

@@ -11,7 +11,8 @@ const learningRows: readonly Row[] = [
 
 const clusterRows: readonly Row[] = [
   ['kafka-lab init', ['create a cluster of three brokers in this folder']],
-  ['kafka-lab broker stop 1', ['stop a broker; also: start, kill']],
+  // The tools below connect to broker 1.
+  ['kafka-lab broker stop 2', ['stop a broker; also: start, kill']],
   ['kafka-lab status', ['show problems, brokers and leaders']],
   ['kafka-lab explain isr', ['explain a term, a partition or a message']],
 ];

@@ -27,6 +27,8 @@ export function translatedHelp(context: CliContext): HelpConfiguration {
     word === '[options]' || word === '[command]' ? translate(word) : word;
   return {
     displayWidth,
+    // By default, commander leaves a column of less than 40 characters to the terminal, which breaks inside words.
+    minWidthToWrap: 10,
     styleTitle: translate,
     styleOptionText: translatePlaceholder,
     styleArgumentText: translatePlaceholder,

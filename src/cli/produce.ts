@@ -18,7 +18,7 @@ export function addProduceCommand(program: Command, context: CliContext): void {
     .description('write records; with --transactional-id, write them in one transaction')
     .addOption(
       new Option('--acks <acks>', 'which replicas the producer waits for: none, the leader, or all in the ISR').choices(
-        ['0', '1', 'all'],
+        ['0', '1', 'all', '-1'],
       ),
     )
     .option('--key <key>', 'key of all records')
@@ -43,7 +43,8 @@ export function addProduceCommand(program: Command, context: CliContext): void {
         'kafka-lab produce orders late --transactional-id pay --epoch 0 || echo fenced',
       ),
     )
-    .action((topic: string, values: readonly string[], options: ProduceOptions, command: Command) => {
+    .action((topic: string, values: readonly string[], typed: ProduceOptions, command: Command) => {
+      const options = typed.acks === '-1' ? { ...typed, acks: 'all' } : typed;
       const given = ['end', 'epoch'].filter((name) => command.getOptionValueSource(name) === 'cli');
       if (options.transactionalId === undefined) warnOfTransactionOptions(context, given);
       produceRecords(context, topic, values, options);

@@ -2,8 +2,7 @@ import type { Command } from 'commander';
 import type { Sentence } from '../base/text/korean/sentences';
 import type { Phrase } from '../base/text/phrase';
 import type { CliContext } from '../features/common/command/context';
-import { suggestedServerHere } from '../features/common/command/suggestedServer';
-import { toolNames } from '../kafka/tools/registry';
+import { suggestCommands } from './suggestions';
 
 const maxSuggestions = 3;
 
@@ -49,11 +48,8 @@ export function usageError(text: string, program: Command, context: CliContext):
   if (kind === 'option') return withSuggestions(["unknown option '{0}'", word], similarNames);
   const problem: Phrase = ["unknown command '{0}'", word];
   const parent = program.commands.find((command) => command.name() === argv[0]);
-  const rest = argv.slice(argv.indexOf(word) + 1);
-  const isElection = !parent && /^(?:elect|election|elect-leaders?|preferred|unclean)$/.test(word);
-  const suggestions = isElection
-    ? [electionCommand([word, ...rest], context)]
-    : suggestCommands(word, rest, program, parent);
+  const rest = argv.slice(argv.indexOf(word, parent ? 1 : 0) + 1);
+  const suggestions = suggestCommands(word, rest, parent ?? program, context);
   if (parent && suggestions.length + similarNames.length === 0)
     return ['{0}. Choose one of: {1}', problem, subcommandNames(parent).join(', ')];
   return withSuggestions(problem, suggestions.length > 0 ? suggestions : similarNames);
@@ -79,39 +75,3 @@ function withSuggestions(problem: Phrase, suggestions: readonly Phrase[]): Phras
 }
 
 const subcommandNames = ({ commands }: Command): readonly string[] => commands.map((command) => command.name());
-
-/**
- * The command lines that the user may have meant by an unknown word.
- * @param rest the words after the unknown word
- * @param parent the command before the unknown word, if there is one
- */
-function suggestCommands(word: string, rest: readonly string[], program: Command, parent?: Command): readonly string[] {
-  const line = (...words: readonly string[]) => [program.name(), ...words, ...rest].join(' ');
-  if (parent) {
-    const [name, subcommands] = [parent.name(), subcommandNames(parent)];
-    if (word === 'restart' && subcommands.includes('stop')) return [`${line(name, 'stop')} && ${line(name, 'start')}`];
-    if (word === 'restart' && subcommands.includes('reset')) return [line(name, 'reset')];
-    if (subcommands.includes(word)) return [line(name, word)];
-    // The user swapped two words, as in "broker 1 stop".
-    if (subcommands.includes(rest[0] ?? '')) return [[program.name(), name, rest[0], word, ...rest.slice(1)].join(' ')];
-    const completions = subcommands.filter((each) => word !== '' && each.startsWith(word));
-    if (completions.length > 0) return completions.map((each) => line(name, each));
-    if (subcommandNames(program).includes(word)) return [line(word)];
-  }
-  const object = parent ? undefined : program.commands.find((each) => each.name() === rest[0]?.replace(/s$/, ''));
-  // The user put the verb first, as in "stop broker 1".
-  const swapped = object && (subcommandNames(object).includes(word) || word === 'restart');
-  if (swapped) return suggestCommands(word, rest.slice(1), program, object);
-  const names = [word, `kafka-${word}`, `kafka-${word}s`];
-  const tool = toolNames.find((each) => names.includes(each));
-  if (tool !== undefined) return [[tool, ...rest].join(' ')];
-  return program.commands.filter((each) => subcommandNames(each).includes(word)).map((each) => line(each.name(), word));
-}
-
-/** An unclean election can lose records, so its suggestion does not name all partitions. */
-function electionCommand(words: readonly string[], context: CliContext): string {
-  const options = words.some((word) => /unclean/i.test(word))
-    ? 'unclean --topic TOPIC --partition 0'
-    : 'preferred --all-topic-partitions';
-  return `kafka-leader-election --bootstrap-server ${suggestedServerHere(context)} --election-type ${options}`;
-}

@@ -40,6 +40,19 @@ describe('kafka-lab --help', () => {
     expect((await help('', language)).match(/[a-z-]+/g)).toEqual(expect.arrayContaining(Object.keys(tools)));
   });
 
+  test.each([70, 80])('wraps every description at %i columns', async (columns) => {
+    for (const name of commands) {
+      const lines = (await help(name, 'en', columns))
+        .split(/^Examples?:/m)[0]!
+        .split('\n')
+        .slice(1);
+      expect(
+        lines.filter((line) => line.length > columns && /\S \S+$/.test(line)),
+        name,
+      ).toEqual([]);
+    }
+  });
+
   test.each(commands)('%s: every option and argument has a description', (name) => {
     const parts = sections(helps.get(name)!);
     const entries = [...(parts.get('Options:') ?? []), ...(parts.get('Arguments:') ?? [])];

@@ -3,11 +3,12 @@ import { cli } from '../../src/cli/cli';
 import type { CliContext } from '../../src/features/common/command/context';
 
 /** Runs kafka-lab in this process to get the help text of a command, such as "broker stop". */
-export async function help(command: string, language = 'en'): Promise<string> {
+export async function help(command: string, language = 'en', columns = 80): Promise<string> {
   const lines: string[] = [];
   const context = {
     argv: `${command} --help`.trim().split(' '),
     language,
+    columns,
     out: (line: string) => lines.push(line),
     err: (line: string) => lines.push(line),
   } as unknown as CliContext;

@@ -128,10 +128,10 @@ test.each([
   ['restart broker 2', '(Did you mean kafka-lab broker stop 2 && kafka-lab broker start 2?)'],
   ['elect preferred', 'localhost:9092 --election-type preferred --all-topic-partitions?)'],
   ['unclean', 'localhost:9092 --election-type unclean --topic TOPIC --partition 0?)'],
-  ['topic --list', '(Did you mean kafka-topics --list?)'],
+  ['topic --list', '(Did you mean kafka-topics --bootstrap-server localhost:9092 --list?)'],
   ['fault slow 3', '(Did you mean kafka-lab fault slow-follower 3?)'],
   ['lab undo', '(Did you mean kafka-lab undo?)'],
-  ['topics --list', '(Did you mean kafka-topics --list?)'],
+  ['topics --list', '(Did you mean kafka-topics --bootstrap-server localhost:9092 --list?)'],
   ['clock 20s', 'Choose one of: show, advance,'],
 ])('"kafka-lab %s" gets one suggestion', async (typed, advice) => {
   const { err } = await console.run(`kafka-lab ${typed}`);
