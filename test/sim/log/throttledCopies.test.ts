@@ -112,7 +112,7 @@ test('a move ends under slower producers, but not under faster ones, and explain
   for (const line of ['kafka-lab explain', 'kafka-lab explain big-0']) {
     const text = (await faster.ok(line)).replaceAll(/\s+/g, ' ');
     expect(text).toContain('never catches up');
-    expect(text).not.toContain('ends by itself');
+    expect(text).not.toMatch(/ends by itself|lasts until/);
   }
 });
 

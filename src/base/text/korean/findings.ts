@@ -87,7 +87,34 @@ export const findingSentences = {
     'read_committed 컨슈머는 {1}의 오프셋 {0}에서 멈춥니다. {2}의 트랜잭션에 종료 마커가 없는데, 코디네이터가 이 트랜잭션을 몰라서 타임아웃도 되지 않습니다.',
   '{0} has lost {1} after an acknowledgement: {2}.': '{0}에서 성공 응답을 받은 {1}{이/가} 유실되었습니다: {2}.',
 
+  // Preferred leaders that do not lead.
+  'The preferred leader does not lead in {0}:': '{0}에서 선호 리더가 아닌 브로커가 리더입니다:',
+  'It must first return to the ISR of {0}.': '{0}에서는 선호 리더가 먼저 ISR에 복귀해야 합니다.',
+  'The controller does not move leaders back, because of {0}.':
+    '{0} 설정 때문에 컨트롤러가 리더를 자동으로 되돌리지 않습니다.',
+  'The controller moves leaders back at its periodic check ({0}).':
+    '컨트롤러는 주기적으로 확인해서 리더를 되돌립니다({0}).',
+  '{0} It skips a broker whose imbalance is not above {1}.': '{0} 불균형 비율이 {1} 이하인 브로커는 건너뜁니다.',
+  'Without a command, it leads from {0} on.': '그대로 두면 {0}에 선호 리더로 돌아갑니다.',
+  'On a copy, waiting has not made it the leader of {0}.':
+    '사본에서 기다려 보아도 선호 리더로 돌아가지 않은 파티션: {0}',
+  'An election makes it the leader of {0} now, tested on a copy:':
+    '다음 명령으로 {0}의 리더를 바로 되돌릴 수 있습니다(사본에서 확인):',
+
+  // Replicas on brokers that are gone.
+  '{0} is assigned to {1}, which this cluster does not have': '{0}의 레플리카가 클러스터에 없는 {1}에 할당되어 있음',
+  '{0}, and it is not registered': '{0}, 클러스터에 등록되어 있지도 않음',
+  'It has never had a leader, so it has no records.': '리더가 선출된 적이 없어서 레코드도 없습니다.',
+  'Replace {0} with a reassignment. Other partitions may need that too.':
+    '재할당으로 {0}의 레플리카를 다른 브로커로 옮기세요. 다른 파티션도 옮겨야 할 수 있습니다.',
+  'Remove {0} with a reassignment, which lowers the replication factor.':
+    '재할당으로 {0}의 레플리카를 빼세요. 레플리카 수가 줄어듭니다.',
+
   // Predictions and repairs.
+  '{0}. A throttle also limits {1}': '{0}. {1}에도 스로틀이 걸려 있음',
+  'a throttle will limit how fast {0} can catch up': '{0}{이/가} 복제를 재개해도 스로틀 때문에 따라잡는 속도가 제한됨',
+  'Without a command, the symptom lasts until {0}. A fix ends it sooner.':
+    '그대로 두면 증상이 {0}까지 이어집니다. 아래 방법을 쓰면 더 빨리 끝납니다.',
   'It ends by itself at {0}.': '그대로 두면 {0}에 끝납니다.',
   'It is in sync, but a preferred election has failed on a copy of this cluster.':
     'ISR에는 있지만, 이 클러스터의 사본에서 선호 리더 선출을 실행해 보니 실패했습니다.',

@@ -12,6 +12,7 @@ import type { ExplainOptions } from '../options';
 import { ExplainPrinter } from '../printer';
 import { adviceForMistakes, printAdvice } from '../repairs/composeFile';
 import { clusterNotes } from './clusterNotes';
+import { displacedLeaders, printDisplacedLeaders } from './displacedLeaders';
 
 const indent = 2;
 const maxEvents = 20;
@@ -26,6 +27,7 @@ const maxSuggestedPartitions = 3;
 export async function explainCluster(context: CliContext, { format, lang }: ExplainOptions): Promise<void> {
   const printer = await ExplainPrinter.open(context, lang);
   const diagnoses = await diagnose(context, clusterSymptoms);
+  const displaced = await displacedLeaders(context);
   context.open().read((view) => {
     const last = view.past.lastCommand(format === 'json' ? english : printer.translate);
     const advice = adviceForMistakes(view);
@@ -40,6 +42,7 @@ export async function explainCluster(context: CliContext, { format, lang }: Expl
         command: last.words,
         diagnoses: inEnglish(diagnoses),
         ...(notes.length > 0 && { notes: notes.map(english) }),
+        ...(displaced && { displacedLeaders: inEnglish(displaced) }),
         events: eventsAfter(last).map(({ first, count }) => ({ ...first, count })),
       });
       return;
@@ -49,6 +52,7 @@ export async function explainCluster(context: CliContext, { format, lang }: Expl
     if (advice) printAdvice(printer, advice);
     if ((advice || diagnoses.length > 0) && notes.length > 0) printer.printHeading(['Other problems:']);
     for (const note of notes) printer.printText(note, indent);
+    if (displaced) printDisplacedLeaders(printer, displaced);
     if (last) printHistory(printer, last, hasProblems ? maxEventsAfterProblems : maxEvents);
   });
 }

@@ -22,6 +22,7 @@ import { lossNotes, openTransactionNotes } from '../partition/partitionNotes';
 import { retentionOf } from '../partition/retention';
 import { ExplainPrinter } from '../printer';
 import { unreachableLeader } from './broker';
+import { type DisplacedLeaders, displacedLeaders, printDisplacedLeaders } from './displacedLeaders';
 import { automaticCreation, deletionText } from './topicOrigin';
 
 const indent = 2;
@@ -36,13 +37,19 @@ export async function explainTopic(
 ): Promise<void> {
   const printer = await ExplainPrinter.open(context, lang);
   const diagnoses = await diagnose(context, (view) => partitionSymptom(view, view.partitions(view.topic(name)!)));
+  const displaced = await displacedLeaders(context, name);
   context.open().read((view) => {
     const cluster = new ExampleCluster(view.profile, view);
     const summaryOf = (setting: string) =>
       settingSummary(context.packageFolder, cluster, setting, format === 'json' ? 'en' : lang);
     const answer = inspectTopic(view, view.topic(name)!, summaryOf);
-    if (format === 'json') printEnvelope(context.print, 'explain', inEnglish({ ...answer, diagnoses }));
-    else printTopic(printer, answer, diagnoses);
+    if (format === 'json')
+      printEnvelope(
+        context.print,
+        'explain',
+        inEnglish({ ...answer, diagnoses, ...(displaced && { displacedLeaders: displaced }) }),
+      );
+    else printTopic(printer, answer, diagnoses, displaced);
   });
 }
 
@@ -96,6 +103,7 @@ function printTopic(
   printer: ExplainPrinter,
   answer: ReturnType<typeof inspectTopic>,
   diagnoses: readonly Diagnosis[],
+  displaced: DisplacedLeaders | undefined,
 ): void {
   const { topic, partitionCount, replicationFactors, settings, problems } = answer;
   printer.printHeading([
@@ -120,6 +128,7 @@ function printTopic(
     printer.printHeading(['The cause for {0}:', each.subject]);
     printDiagnosis(printer, each);
   }
+  if (displaced) printDisplacedLeaders(printer, displaced);
   printer.printHeading(['Replicas:']);
   for (const { broker, rack, partitions, leads } of answer.brokers) {
     const place: Phrase = rack === null ? ['Broker {0}', broker] : ['Broker {0} in rack {1}', broker, rack];

@@ -6,7 +6,7 @@ import { acknowledgedLosses, lossCount, type NextLeader } from '../partition/new
 import { type Damage, damageIn } from '../repairs/damage';
 import type { Repair } from '../repairs/repairs';
 import { leaderRepairs, waitForLeader } from '../repairs/solutions';
-import { testedRepairs } from '../repairs/testedRepairs';
+import { fasterRepairs, testedRepairs } from '../repairs/testedRepairs';
 import { provedCauses } from './provedCauses';
 import type { Suspect } from './suspects';
 import { caseOf, type SymptomCase } from './symptomCase';
@@ -88,13 +88,13 @@ async function byTrials(runTrial: RunTrial, known: SymptomCase, damage: Damage):
   const ownEndMs = (await trials.endAfter([]))?.atMs ?? null;
   const endsAtMs = known.lastsBecause.length > 0 ? null : ownEndMs;
   const lasts = endsAtMs === null;
-  const proved = await provedCauses(trials, known, ownEndMs ?? Infinity);
+  const proved = await provedCauses(trials.before(ownEndMs ?? Infinity), known);
   const possible = lasts ? known.likelySuspects : known.awaitedSuspects;
   return {
     ...withoutTrials(known),
     endsAtMs,
     causes: proved.length > 0 ? proved.map(asProvedCause) : possible.map(asPossibleCause),
-    repairs: lasts ? await testedRepairs(trials, known, proved) : [],
+    repairs: lasts ? await testedRepairs(trials, known, proved) : await fasterRepairs(trials, known, proved, endsAtMs),
   };
 }
 

@@ -16,12 +16,21 @@ export function printDiagnosis(
   diagnosis: Diagnosis,
   linesAbove: readonly Phrase[] = [],
 ): void {
-  const { endsAtMs, lastsBecause = [], next } = diagnosis;
+  const { endsAtMs, lastsBecause = [], next, repairs } = diagnosis;
   printCauses(printer, diagnosis, linesAbove);
   for (const reason of lastsBecause) printer.printText(reason, indent);
   if (next)
     printer.printText(['Without a command, broker {0} leads from {1} on.', next.leader, timeText(next.atMs)], indent);
-  else if (endsAtMs && next === undefined) printer.printText(['It ends by itself at {0}.', timeText(endsAtMs)], indent);
+  else if (endsAtMs && next === undefined)
+    printer.printText(
+      [
+        repairs.length > 0
+          ? 'Without a command, the symptom lasts until {0}. A fix ends it sooner.'
+          : 'It ends by itself at {0}.',
+        timeText(endsAtMs),
+      ],
+      indent,
+    );
   if (next && next.lost.length > 0) printer.printText(lossText(next.lost, topicOf(diagnosis)), indent);
   printRepairs(printer, diagnosis, indent);
 }
@@ -45,19 +54,23 @@ export function printCauses(
 
 export function printRepairs(printer: ExplainPrinter, diagnosis: Diagnosis, margin: number): void {
   for (const [index, repair] of diagnosis.repairs.entries()) {
-    const { commands, plan, newLeader } = repair;
+    const { newLeader } = repair;
     if (!newLeader) printer.printText(introductionOf(repair), margin);
     else if (!diagnosis.repairs[index - 1]?.newLeader)
       printer.printText(['Fixes, tested on a copy of this cluster:'], margin);
-    printer.printCommands([...(plan ? [`echo '${plan}' > ${planFile}`] : []), ...commands.map(shellText)], margin + 2);
+    printer.printCommands(commandLines(repair), margin + 2);
     const outcome = newLeader ? [outcomeText(newLeader, topicOf(diagnosis))] : [];
     for (const text of [...outcome, ...priceTexts(repair)]) printer.printText(text, margin + 4);
   }
 }
 
+export function commandLines({ commands, plan }: Pick<Repair, 'commands' | 'plan'>): readonly string[] {
+  return [...(plan ? [`echo '${plan}' > ${planFile}`] : []), ...commands.map(shellText)];
+}
+
 function introductionOf({ text = ['Remove the cause.'], kind, isSafe, price }: Repair): Phrase {
   if (isSafe) return ['A safe fix, tested on a copy: {0}', text];
-  const makesLossLikelier = ['broker-settings', 'lower-min-isr', 'acks-1'].includes(kind);
+  const makesLossLikelier = ['broker-settings', 'fewer-replicas', 'lower-min-isr', 'acks-1'].includes(kind);
   return [
     makesLossLikelier || price?.lostRecords
       ? 'A fix that can lose records, tested on a copy: {0}'

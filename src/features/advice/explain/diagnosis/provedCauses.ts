@@ -1,3 +1,4 @@
+import { longWaitMs } from '../partition/nextLeader';
 import type { Suspect } from './suspects';
 import type { SymptomCase } from './symptomCase';
 import type { SymptomEnd, SymptomTrials } from './symptomTrials';
@@ -12,16 +13,12 @@ type Prove = (removed: readonly Suspect[]) => Promise<Proof | undefined>;
 
 /**
  * A smallest set whose removal ends the symptom, and the suspects that can take the place of one of its members.
- * @param ownEndMs when the symptom ends by itself. The removal of a cause must end it sooner
+ * @param trials if the symptom ends by itself, they must accept only an earlier end
  */
-export async function provedCauses(
-  trials: SymptomTrials,
-  known: SymptomCase,
-  ownEndMs: number,
-): Promise<readonly Suspect[]> {
+export async function provedCauses(trials: SymptomTrials, known: SymptomCase): Promise<readonly Suspect[]> {
   const prove: Prove = async (removed) => {
     const end = removed.length > 0 ? await trials.endWithout(removed) : undefined;
-    return end && end.atMs < ownEndMs ? { removed, end } : undefined;
+    return end && { removed, end };
   };
   const first = await firstProof(prove, known.suspects);
   if (!first) return [];
@@ -48,15 +45,21 @@ async function firstProof(prove: Prove, all: readonly Suspect[]): Promise<Proof 
 
 async function withoutNeedless(prove: Prove, first: Proof): Promise<Proof> {
   let proof = first;
-  for (const suspect of first.removed.toReversed()) proof = (await prove(without(proof.removed, suspect))) ?? proof;
+  for (const suspect of first.removed.toReversed()) {
+    const smaller = await prove(without(proof.removed, suspect));
+    // A throttle never blocks a replica. It is a cause if it adds a long wait.
+    if (smaller && (suspect.kind !== 'throttle' || smaller.end.atMs - proof.end.atMs < longWaitMs)) proof = smaller;
+  }
   return proof;
 }
 
 /** Whether the proof also holds with this suspect in the place of a member, like the second of two dead followers. */
 async function canStandIn(prove: Prove, suspect: Suspect, proof: Proof, { leadership }: SymptomCase): Promise<boolean> {
-  if (suspect.nodes.length === 0) return false;
+  if (suspect.nodes.length === 0 && suspect.kind !== 'throttle') return false;
   for (const member of proof.removed) {
     const other = await prove([...without(proof.removed, member), suspect]);
+    // Without the help of this suspect, a throttled replica still catches up, but late.
+    if (other && member.kind === 'throttle' && other.end.atMs - proof.end.atMs >= longWaitMs) continue;
     // A broker that returns and takes the leadership only hides what is wrong with the present leader.
     if (other && (leadership !== 'led' || other.end.leader === proof.end.leader)) return true;
   }

@@ -1,6 +1,8 @@
 import { countPhrase, nodePhrase, type Phrase } from '../../../../base/text/phrase';
 import { updateContainer } from '../../../../sim/cluster/containers/storedProject';
-import { effectiveMinIsr } from '../../../../sim/log/replication';
+import { missingBytes } from '../../../../sim/log/partialCopy';
+import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
+import { throttledFetchRate } from '../../../../sim/log/replicationThrottle';
 import { type ClusterNode, type Partition, targetReplicas } from '../../../../sim/model/cluster';
 import { containerOfNode, projectOf } from '../../../../sim/model/containers';
 import { type Fault, parseFault } from '../../../../sim/model/faults';
@@ -10,6 +12,7 @@ import { isBroker } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { startContainers, stopContainers } from '../../../../sim/operations/containers';
 import { endFault } from '../../../../sim/operations/repairs';
+import { brokersPhrase } from '../../../../sim/story/basicEvents';
 import { Reachability } from '../../../../sim/story/reachability';
 import { zooKeeperFailureOf, zooKeeperProblem, zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
 import { clientPlace } from '../../../../storage/sessions/clientPlace';
@@ -20,8 +23,16 @@ import { creationSettings, fittingSettings } from '../../../views/status/interna
 import { type ReplacedBroker, replacedBrokers } from '../../../views/status/replacedBrokers';
 import { unreachableBroker } from '../cluster/broker';
 import { type CommandStep, commandStep, type RepairStep, stepsThatStart } from '../repairs/repairSteps';
-import { alterTopic, brokerRepair, downVoters, restartWith } from '../repairs/repairs';
+import {
+  alterTopic,
+  brokerRepair,
+  downVoters,
+  replicaReplacement,
+  restartWith,
+  stepsWithPlan,
+} from '../repairs/repairs';
 import { linkCondition, nodeCondition } from './conditions';
+import { isUnregistered, unknownReplicas, unknownReplicasText } from './goneBrokers';
 import type { Symptom } from './symptoms';
 import { trialCause } from './trials';
 
@@ -34,6 +45,7 @@ export interface Suspect {
         | 'not-running'
         | 'frozen'
         | 'changed-id'
+        | 'missing-broker'
         | 'throttle'
         | 'forgotten-move'
         | 'few-replicas'
@@ -42,6 +54,8 @@ export interface Suspect {
       );
   readonly nodes: readonly number[];
   readonly text: Phrase;
+  /** It is too unlikely to be named as a possible cause. */
+  readonly needsProof?: boolean;
   /** How the sentences of a symptom say the same. */
   readonly otherWordings?: readonly Phrase[] | undefined;
   /** The commands with which a user removes it. Missing if that takes a decision, or an edit of a file. */
@@ -73,7 +87,8 @@ export function suspectsFor(view: StoredCluster, { kind, partition, topic, broke
     ...voters.map((node) => nodeSuspect(view, node, stepsThatStart([node]), lostMajority(view).length > 0)),
     ...absent.map((node) => ({
       ...nodeSuspect(view, node, brokerRepair(view, partition, [node.id])),
-      otherWordings: node.process === 'running' ? undefined : [nodeProblem(view, node.id)!],
+      otherWordings:
+        node.process === 'running' || isUnregistered(view, node) ? undefined : [nodeProblem(view, node.id)!],
     })),
     ...nodes.filter(isBroker).flatMap((node) => addressSuspect(view, node)),
     ...replaced.map((each) => idSuspect(view, each)),
@@ -133,7 +148,8 @@ function nodeSuspect(
   commands: readonly CommandStep[],
   isVoter = false,
 ): Suspect {
-  const { kind, text: fact } = nodeCondition(view, node);
+  const { kind, text: state } = nodeCondition(view, node);
+  const fact: Phrase = isUnregistered(view, node) ? ['{0}, and it is not registered', state] : state;
   const text: Phrase = isVoter ? ['{0}, so the quorum has no majority', fact] : fact;
   // `broker start` uses the node's last working settings, so the compose file would fail again.
   const needsEdit = containerOfNode(view, node.id)?.exit?.setting !== undefined;
@@ -189,19 +205,18 @@ function idSuspect(view: StoredCluster, { old, successor, settings, text, advice
 }
 
 function* partitionSuspects(view: StoredCluster, partition: Partition, kind: Symptom['kind']): Iterable<Suspect> {
-  const { topic, replicas, isr } = partition;
-  const throttle = replicas.map((id) => !isr.includes(id) && throttleText(view, partition, id)).find(Boolean);
-  const lists = throttledReplicasConfigs.filter((name) => view.configs('topic', topic).has(name));
-  if (throttle)
-    yield {
-      kind: 'throttle',
-      nodes: [],
-      text: throttle,
-      commands: [commandStep(alterTopic(view, partition, '--delete-config', lists.join()))],
-    };
+  const { replicas } = partition;
+  yield* throttleSuspect(view, partition);
+  yield* missingBrokerSuspect(view, partition);
   if (kind === 'waiting-move' && !view.controller.quorum.brokersUseKraft) {
     const commands = [commandStep(['zookeeper-shell', 'localhost:2181', 'delete', '/controller'])];
-    yield { kind: 'forgotten-move', nodes: [], text: ['the controller does not look at the move again'], commands };
+    yield {
+      kind: 'forgotten-move',
+      nodes: [],
+      text: ['the controller does not look at the move again'],
+      commands,
+      needsProof: true,
+    };
   }
   const limit = unmeetableSizeLimit(view, partition);
   if (limit !== undefined) {
@@ -216,6 +231,41 @@ function* partitionSuspects(view: StoredCluster, partition: Partition, kind: Sym
     text: ['the replication factor is {0}, so the ISR never reaches min.insync.replicas={1}', replicas.length, minIsr],
     removal: [commandStep(alterTopic(view, partition, '--add-config', `min.insync.replicas=${replicas.length}`))],
   };
+}
+
+/** One command removes the throttle of all replicas, so they are one suspect. */
+function throttleSuspect(view: StoredCluster, partition: Partition): readonly Suspect[] {
+  if (!hasActiveLeader(view, partition)) return [];
+  const ids = partition.replicas.filter(
+    (id) =>
+      view.node(id) && throttledFetchRate(view, partition, id) !== undefined && missingBytes(view, partition, id) > 0,
+  );
+  if (ids.length === 0) return [];
+  const fetching = ids.filter((id) => throttleText(view, partition, id));
+  const [first] = fetching.map((id) => throttleText(view, partition, id));
+  const present: Phrase | undefined =
+    first && fetching.length > 1 ? ['{0}. A throttle also limits {1}', first, brokersPhrase(fetching.slice(1))] : first;
+  const lists = throttledReplicasConfigs.filter((name) => view.configs('topic', partition.topic).has(name));
+  return [
+    {
+      kind: 'throttle',
+      nodes: [],
+      text: present ?? ['a throttle will limit how fast {0} can catch up', brokersPhrase(ids)],
+      needsProof: !present,
+      commands: [commandStep(alterTopic(view, partition, '--delete-config', lists.join()))],
+    },
+  ];
+}
+
+function missingBrokerSuspect(view: StoredCluster, partition: Partition): readonly Suspect[] {
+  const nodes = unknownReplicas(view, partition);
+  const move = nodes.length > 0 && replicaReplacement(view, partition);
+  if (!move) return [];
+  const removal = stepsWithPlan(move).map(
+    (step): RepairStep =>
+      typeof step === 'function' ? { kind: 'change', apply: step } : { kind: 'command', words: step, mayRepeat: true },
+  );
+  return [{ kind: 'missing-broker', nodes, text: unknownReplicasText(partition, nodes), removal }];
 }
 
 function settingSuspect(view: StoredCluster, topic: string): readonly Suspect[] {

@@ -13,6 +13,7 @@ import { allowsTrials } from './trials';
 /** All that a diagnosis needs from the cluster itself. It is read first, because a trial closes the cluster. */
 export interface SymptomCase {
   readonly symptom: Symptom;
+  readonly nowMs: number;
   readonly sentences: readonly Phrase[];
   /** Why the symptom lasts, although it may end on a copy, which has no producers. */
   readonly lastsBecause: readonly Phrase[];
@@ -40,10 +41,11 @@ export function caseOf(view: StoredCluster, symptom: Symptom): SymptomCase {
   const suspects = suspectsFor(view, symptom);
   const { involvedIds, awaitedIds } = nodesOf(view, symptom);
   const likelySuspects = suspects
-    .filter(({ kind }) => kind !== 'forgotten-move')
+    .filter(({ needsProof }) => !needsProof)
     .filter((suspect) => suspect.nodes.length === 0 || concerns(suspect, involvedIds));
   return {
     symptom,
+    nowMs: view.nowMs,
     sentences: symptom.factsIn(view),
     lastsBecause: partition && waitsForFollower(view, symptom.kind, partition) ? endlessCopies(view, partition) : [],
     suspects,

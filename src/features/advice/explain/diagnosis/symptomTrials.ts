@@ -23,7 +23,13 @@ export class SymptomTrials {
     private readonly known: SymptomCase,
     /** The damage of the cluster itself. */
     readonly damageBefore: Damage,
+    private readonly deadlineMs = Infinity,
   ) {}
+
+  /** The same trials, in which an end counts only before this cluster time. */
+  before(deadlineMs: number): SymptomTrials {
+    return new SymptomTrials(this.runTrial, this.known, this.damageBefore, deadlineMs);
+  }
 
   endAfter(steps: readonly TrialStep[]): Promise<SymptomEnd | undefined> {
     return this.runTrial(steps, (copy) => this.waitForEnd(copy));
@@ -42,7 +48,7 @@ export class SymptomTrials {
     const { kind, factsIn, partition } = this.known.symptom;
     const isGone = () => factsIn(copy.view).length === 0;
     const limitMs = waitLimitMs(copy.view);
-    if (!copy.advanceUntil(isGone, limitMs)) return undefined;
+    if (!copy.advanceUntil(isGone, limitMs) || copy.view.nowMs >= this.deadlineMs) return undefined;
     const atMs = copy.view.nowMs;
     const leader = partition && findPartition(copy.view, partition)?.leader;
     // The next preferred election can bring the symptom back.

@@ -27,6 +27,7 @@ import { leaderCandidates } from '../partition/nextLeader';
 import { retentionOf } from '../partition/retention';
 import { copiedOutsideIsr } from './causes';
 import { failedStarts } from './failedStarts';
+import { unknownReplicaNotes } from './goneBrokers';
 
 /** Something that fails. It names no cause, because only a trial can prove one. */
 export interface Symptom {
@@ -55,7 +56,11 @@ const partitionFacts = {
   'no-leader'(view, partition) {
     const { leader } = partition;
     const name = partitionText(partition);
-    const notes = [...killedCandidates(view, partition), ...keyedWrites(view, partition)];
+    const notes = [
+      ...unknownReplicaNotes(view, partition),
+      ...killedCandidates(view, partition),
+      ...keyedWrites(view, partition),
+    ];
     if (leader === noLeader) return [['{0} has no leader.', name], ...whyNoneTakesOver(view, partition), ...notes];
     if (hasActiveLeader(view, partition)) return [];
     return [['Broker {0} leads {1}, but does not answer.', leader, name], ...unreachableBroker(view, leader), ...notes];

@@ -18,7 +18,8 @@ import { cancelPendingInCopy } from '../../../operations/faults/schedule';
 export type Words = readonly string[];
 
 /** A command, or a change for which no command exists. `folder` is the working directory of the commands. */
-export type TrialStep = Words | ((session: ClusterSession, folder: string) => void);
+export type TrialStep = Words | TrialChange;
+export type TrialChange = (session: ClusterSession, folder: string) => void;
 
 /** The cause of a change in a copy that no command makes. */
 export const trialCause: CommandCause = { kind: 'command', words: [] };
@@ -32,7 +33,7 @@ export function allowsTrials(view: ClusterView): boolean {
 }
 
 /** The step that writes a file for the later commands. */
-export function writePlan(name: string, text: string): TrialStep {
+export function writePlan(name: string, text: string): TrialChange {
   return (_, folder) => fileSystem().write(join(folder, name), text);
 }
 

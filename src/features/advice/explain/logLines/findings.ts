@@ -114,6 +114,18 @@ const placement: Search = (view, line) => {
   return [...internal.flatMap(({ topic }) => coordinatorSymptom(view, topic)), ...placementSymptom(view, replicas)];
 };
 
+/** What keeps a first replica out of the ISR. A replica that a move adds is not missing there yet. */
+const preferredLeader: Search = (view, line) => {
+  const partitions = partitionsIn(view, line) ?? usablePartitions(view);
+  const behind = partitions.filter(({ replicas, isr }) => !isr.includes(replicas[0]!));
+  const moving = behind.filter(({ replicas, addingReplicas }) => addingReplicas.includes(replicas[0]!));
+  return [
+    ...partitionSymptom(view, partitions, ['no-leader']),
+    ...partitionSymptom(view, moving, ['waiting-move']),
+    ...partitionSymptom(view, behind, ['small-isr']),
+  ];
+};
+
 const searches = {
   'existing-topic': inPartitions('deletion'),
   writes,
@@ -121,6 +133,7 @@ const searches = {
   placement,
   leader,
   isr: inPartitions('no-leader', 'small-isr'),
+  'preferred-leader': preferredLeader,
   // A partition that is offline needs a leader before it can move.
   move: (view, line) =>
     inPartitions('waiting-move')(view, line).flatMap(({ partition }) =>

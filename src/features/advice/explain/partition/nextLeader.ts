@@ -1,5 +1,6 @@
 import type { Address } from '../../../../base/protocol/network';
 import type { TopicPartition } from '../../../../base/protocol/topicPartition';
+import type { Phrase } from '../../../../base/text/phrase';
 import type { Partition } from '../../../../sim/model/cluster';
 import { controllerSetting } from '../../../../sim/model/effectiveConfig';
 import { isOpenToClients } from '../../../../sim/model/linkedNodes';
@@ -11,6 +12,29 @@ import { suggestedAddress } from '../../../common/command/suggestedServer';
 /** How long (ms of cluster time) a trial waits. The controller checks for leaders once in an interval. */
 export function waitLimitMs(view: ClusterView): number {
   return 2 * controllerSetting(view, 'leader.imbalance.check.interval.seconds') * 1000 + 120_000;
+}
+
+/** A wait of this length (ms) is worth a repair, even if it ends by itself. */
+export const longWaitMs = 60_000;
+
+/** Says when the controller elects preferred leaders by itself. */
+export function rebalanceRule(view: ClusterView): Phrase {
+  if (!controllerSetting(view, 'auto.leader.rebalance.enable'))
+    return ['The controller does not move leaders back, because of {0}.', 'auto.leader.rebalance.enable=false'];
+  const [interval, share] = [
+    'leader.imbalance.check.interval.seconds',
+    'leader.imbalance.per.broker.percentage',
+  ] as const;
+  const check: Phrase = [
+    'The controller moves leaders back at its periodic check ({0}).',
+    `${interval}=${controllerSetting(view, interval)}`,
+  ];
+  if (view.controller.quorum.brokersUseKraft) return check;
+  return [
+    '{0} It skips a broker whose imbalance is not above {1}.',
+    check,
+    `${share}=${controllerSetting(view, share)}`,
+  ];
 }
 
 /** The address of this broker, or of a running one if clients are cut off from this one. */

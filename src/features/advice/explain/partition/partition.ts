@@ -22,6 +22,7 @@ import { type StaleLeader, staleLeaders } from '../../../views/status/staleLeade
 import { linkWarnings, unreachableLeader } from '../cluster/broker';
 import { type Causes, causesOf, copiedOutsideIsr } from '../diagnosis/causes';
 import { type Diagnosis, diagnose } from '../diagnosis/diagnosis';
+import { unknownReplicaNotes } from '../diagnosis/goneBrokers';
 import { keyedWrites, killedCandidates, partitionSymptom } from '../diagnosis/symptoms';
 import { allowsTrials, type Words, withTrials } from '../diagnosis/trials';
 import { completeReplicas, needsNoCommand, waitForLeader } from '../repairs/solutions';
@@ -88,6 +89,8 @@ export interface WayOut extends NewLeader {
   readonly command: Words;
   /** Commands to run after the first one. */
   readonly then?: readonly Words[];
+  /** The content of plan.json, which a command reads. */
+  readonly plan?: string;
 }
 
 /** The explanation of a partition: the causes of its state, its problems, and what happens next. */
@@ -230,7 +233,12 @@ function inspectPartition(
     ...(stale.length > 0 && { staleLeaders: stale }),
     linkWarnings: isOffline ? [] : [...linkWarnings(view, leader, replicas)],
     unreachable: unreachableLeader(view, leader, replicas),
-    notes: [...killedCandidates(view, partition), ...keyedWrites(view, partition), ...partitionNotes(view, partition)],
+    notes: [
+      ...unknownReplicaNotes(view, partition),
+      ...killedCandidates(view, partition),
+      ...keyedWrites(view, partition),
+      ...partitionNotes(view, partition),
+    ],
     writes: writeStatus(view, partition, isOffline),
     retention: retentionOf(view, partition),
     effects: [...metadataOutage(view), ...coordinatorEffects(view, [partition])],
@@ -270,11 +278,12 @@ function inspectPartition(
 function waysOutIn(diagnoses: readonly Diagnosis[], { leader }: Partition): Pick<PartitionAnswer, 'next' | 'waysOut'> {
   const { next, repairs = [] } = diagnoses.find(({ kind }) => kind === 'no-leader') ?? {};
   if (next === undefined) return {};
-  if (needsNoCommand(leader, next)) return { next };
+  if (needsNoCommand(leader, next) && repairs.length === 0) return { next };
   const waysOut: WayOut[] = [];
-  for (const { commands, newLeader } of repairs) {
+  for (const { commands, plan, newLeader } of repairs) {
     const [command, ...then] = commands;
-    if (command && newLeader) waysOut.push({ command, ...(then.length > 0 && { then }), ...newLeader });
+    if (command && newLeader)
+      waysOut.push({ command, ...(then.length > 0 && { then }), ...(plan && { plan }), ...newLeader });
   }
   return { next, waysOut };
 }

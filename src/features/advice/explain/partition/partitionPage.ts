@@ -127,7 +127,7 @@ function mergeByEvent(explanations: readonly Explanation[]): Iterable<Explanatio
 
 function* offlineLines(answer: PartitionAnswer, offline: OfflineStatus): Iterable<Phrase> {
   const { partition, next } = answer;
-  const { lastInIsr, mayLead, outside: aliveOutOfSync, uncleanElection, hasController } = offline;
+  const { outside: aliveOutOfSync, uncleanElection, hasController } = offline;
   if (partition.leader !== noLeader) {
     yield whyStillListed(answer, offline);
     if (next) yield* nextLeaderTexts(next, answer);
@@ -135,13 +135,7 @@ function* offlineLines(answer: PartitionAnswer, offline: OfflineStatus): Iterabl
     return;
   }
   if (!hasController) yield noControllerText(answer);
-  yield lastInIsr.length > 0
-    ? ['Last in the ISR: {0}.', brokersPhrase(lastInIsr)]
-    : ['The copy does not know which broker was last in the ISR.'];
-  if (answer.copy) yield ['The copy does not know which records the real disks have.'];
-  else if (mayLead.length === 0) yield ['No disk has all committed records, so every leader lacks some.'];
-  else if (mayLead.length === partition.replicas.length) yield ['Every replica has all committed records.'];
-  else yield ['Only {0} can lead without losing committed records.', brokersPhrase(mayLead)];
+  yield* lastIsrLines(answer, offline);
   const removed = partition.isr.filter((id) => !partition.replicas.includes(id));
   if (removed.length > 0)
     yield [
@@ -164,6 +158,17 @@ function* offlineLines(answer: PartitionAnswer, offline: OfflineStatus): Iterabl
   }
   if (next) yield* nextLeaderTexts(next, answer);
   else if (next === null) yield ['The partition stays offline until you act.'];
+}
+
+function* lastIsrLines({ partition, copy }: PartitionAnswer, { lastInIsr, mayLead }: OfflineStatus): Iterable<Phrase> {
+  if (lastInIsr.length === 0 && !copy) return yield ['It has never had a leader, so it has no records.'];
+  yield lastInIsr.length > 0
+    ? ['Last in the ISR: {0}.', brokersPhrase(lastInIsr)]
+    : ['The copy does not know which broker was last in the ISR.'];
+  if (copy) yield ['The copy does not know which records the real disks have.'];
+  else if (mayLead.length === 0) yield ['No disk has all committed records, so every leader lacks some.'];
+  else if (mayLead.length === partition.replicas.length) yield ['Every replica has all committed records.'];
+  else yield ['Only {0} can lead without losing committed records.', brokersPhrase(mayLead)];
 }
 
 /** Why the controller has not replaced a leader that does not answer. */

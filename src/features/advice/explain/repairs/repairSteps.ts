@@ -1,15 +1,14 @@
 import { shellText } from '../../../../base/text/shell';
 import type { ClusterNode } from '../../../../sim/model/cluster';
-import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
-import type { TrialStep, Words } from '../diagnosis/trials';
+import type { TrialChange, TrialStep, Words } from '../diagnosis/trials';
 
 /** A step of a repair that a user can type. */
 export type CommandStep =
-  | { readonly kind: 'command'; readonly words: Words }
+  | { readonly kind: 'command'; readonly words: Words; readonly mayRepeat?: true }
   | { readonly kind: 'start'; readonly role: 'broker' | 'controller'; readonly ids: readonly string[] };
 
 /** Only a trial can make a `change`, because no command does exactly that. */
-export type RepairStep = CommandStep | { readonly kind: 'change'; readonly apply: (copy: ClusterSession) => void };
+export type RepairStep = CommandStep | { readonly kind: 'change'; readonly apply: TrialChange };
 
 /** A command that is never joined with another one. */
 export const commandStep = (words: Words): CommandStep => ({ kind: 'command', words });
@@ -47,7 +46,8 @@ function wordsOf(step: CommandStep): Words {
 function joined(steps: readonly RepairStep[]): readonly RepairStep[] {
   const result: RepairStep[] = [];
   for (const step of steps) {
-    if (result.some((earlier) => isSameCommand(earlier, step))) continue;
+    const mayRepeat = step.kind === 'command' && step.mayRepeat;
+    if (!mayRepeat && result.some((earlier) => isSameCommand(earlier, step))) continue;
     const last = result.at(-1);
     if (step.kind === 'start' && last?.kind === 'start' && last.role === step.role) {
       result[result.length - 1] = { ...last, ids: [...last.ids, ...step.ids] };

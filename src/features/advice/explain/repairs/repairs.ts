@@ -1,9 +1,10 @@
 import { groupBy } from '../../../../base/protocol/perTopic';
 import type { Phrase } from '../../../../base/text/phrase';
 import { dirsWithFault } from '../../../../sim/cluster/fullDisks';
-import { nextBrokerId } from '../../../../sim/cluster/membership';
-import { effectiveMinIsr } from '../../../../sim/log/replication';
-import type { ClusterNode, Partition } from '../../../../sim/model/cluster';
+import { addNodeProblem, nextBrokerId } from '../../../../sim/cluster/membership';
+import { reassignmentZnode } from '../../../../sim/cluster/zookeeper/reassignmentZnode';
+import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
+import { type ClusterNode, type Partition, targetReplicas } from '../../../../sim/model/cluster';
 import { addressText } from '../../../../sim/model/listeners';
 import {
   hasProcess,
@@ -15,14 +16,16 @@ import {
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import type { ClusterView } from '../../../../sim/model/turn';
+import { brokersPhrase } from '../../../../sim/story/basicEvents';
 import { suggestedServer } from '../../../common/command/suggestedServer';
 import { creationSettings, fittingSettings } from '../../../views/status/internalTopics';
 import type { OffsetProblem } from '../../../views/status/offsetProblems';
 import { unreachableBroker } from '../cluster/broker';
+import { goneReplicas } from '../diagnosis/goneBrokers';
 import type { Symptom } from '../diagnosis/symptoms';
-import type { Words } from '../diagnosis/trials';
+import { type TrialStep, type Words, writePlan } from '../diagnosis/trials';
 import type { NewLeader } from '../partition/newLeader';
-import { addressForElection } from '../partition/nextLeader';
+import { addressForElection, electionCommand } from '../partition/nextLeader';
 import type { Price } from './damage';
 import { type CommandStep, commandStep, commandsOf, stepsThatStart } from './repairSteps';
 
@@ -40,6 +43,8 @@ export interface Repair {
     | 'unclean-election'
     | 'earlier-id'
     | 'more-replicas'
+    | 'replace-replicas'
+    | 'fewer-replicas'
     | 'more-brokers'
     | 'broker-settings'
     | 'lower-min-isr'
@@ -63,7 +68,9 @@ export function* repairsBesidesRestoring(
   { kind, partition, topic, offsets }: Symptom,
 ): Iterable<Repair> {
   if (offsets) yield offsetReset(view, offsets);
-  const additions = (count: number) => Array.from({ length: count }, () => ['kafka-lab', 'broker', 'add']);
+  // `leaderRepairs` tries the replacement for a partition without a leader.
+  const replacement = partition && hasActiveLeader(view, partition) && replicaReplacement(view, partition);
+  if (replacement) yield replacement;
   const brokers = view.nodes().filter(isBroker);
   if (topic !== undefined) {
     const settings = creationSettings(view, topic);
@@ -90,20 +97,12 @@ export function* repairsBesidesRestoring(
   const newIds = additions(missing).map((_, index) => nextBrokerId(view) + index);
   // One replica more than the minimum lets a broker restart.
   const added = [...spare.slice(0, minIsr - size + 1), ...newIds];
-  const target = { topic: partition.topic, partition: partition.partition, replicas: [...replicas, ...added] };
-  const move = [
-    'kafka-reassign-partitions',
-    ...serverOptions(view, leader),
-    '--execute',
-    '--reassignment-json-file',
-    planFile,
-  ];
   if (added.length > 0 && missing < maxAdditions)
     yield {
       kind: 'more-replicas',
       text: ['Add replicas with a reassignment. Other partitions of the topic may need them too.'],
-      commands: [...additions(missing), move],
-      plan: JSON.stringify({ version: 1, partitions: [target] }),
+      commands: [...additions(missing), moveCommand(view, partition)],
+      plan: planFor(partition, [...replicas, ...added]),
       isSafe: true,
     };
   const lowering = alterTopic(view, partition, '--add-config', `min.insync.replicas=${size}`);
@@ -117,6 +116,64 @@ export function* repairsBesidesRestoring(
 }
 
 const maxAdditions = 5;
+
+const additions = (count: number): readonly Words[] =>
+  Array.from({ length: count }, () => ['kafka-lab', 'broker', 'add']);
+
+/** A running broker, if possible the leader. */
+const contactFor = (view: StoredCluster, { leader }: Partition): number =>
+  view.node(leader)?.process === 'running' ? leader : ([...servingBrokerIds(view)][0] ?? leader);
+
+const planFor = ({ topic, partition }: Partition, replicas: readonly number[]): string =>
+  JSON.stringify({ version: 1, partitions: [{ topic, partition, replicas }] });
+
+const isAnyMoving = (view: StoredCluster): boolean => [...view.reassigningPartitions()].some((page) => page.length > 0);
+
+function moveCommand(view: StoredCluster, partition: Partition, isAdditional = isAnyMoving(view)): Words {
+  const options = ['--execute', ...(isAdditional ? ['--additional'] : []), '--reassignment-json-file', planFile];
+  return ['kafka-reassign-partitions', ...serverOptions(view, contactFor(view, partition)), ...options];
+}
+
+/** The new replicas have no leader to copy from, so one is elected. The second request then ends the move. */
+function moveWithoutLeader(view: StoredCluster, partition: Partition, plan: string): readonly Words[] {
+  // Brokers do not know a partition that has never had a leader, so the tool cannot find it.
+  const start =
+    partition.leaderEpoch < 0
+      ? ['zookeeper-shell', 'localhost:2181', 'create', reassignmentZnode, plan]
+      : moveCommand(view, partition);
+  const election = electionCommand(addressForElection(view, contactFor(view, partition)), partition, 'UNCLEAN');
+  return [start, election, moveCommand(view, partition, true)];
+}
+
+/** Moves the replicas of brokers that are gone. Undefined if there are none, or if another replica must lead first. */
+export function replicaReplacement(view: StoredCluster, partition: Partition): Repair | undefined {
+  const [gone, wanted] = [goneReplicas(view, partition), targetReplicas(partition)];
+  const isLed = hasActiveLeader(view, partition);
+  const areAllGone = partition.replicas.every((id) => gone.includes(id) || partition.addingReplicas.includes(id));
+  if (!(isLed ? wanted.some((id) => gone.includes(id)) : areAllGone)) return undefined;
+  const spare = [...servingBrokerIds(view)].filter((id) => !wanted.includes(id));
+  const lacking = Math.max(0, wanted.filter((id) => gone.includes(id)).length - spare.length);
+  const newCount = addNodeProblem(view) || lacking >= maxAdditions ? 0 : lacking;
+  const free = [...spare, ...additions(newCount).map((_, index) => nextBrokerId(view) + index)];
+  const replicas = wanted.flatMap((id) => (gone.includes(id) ? (free.shift() ?? []) : id));
+  const plan = planFor(partition, replicas);
+  const move = isLed ? [moveCommand(view, partition)] : moveWithoutLeader(view, partition, plan);
+  const isSafe = replicas.length === wanted.length;
+  const sentence = isSafe
+    ? 'Replace {0} with a reassignment. Other partitions may need that too.'
+    : 'Remove {0} with a reassignment, which lowers the replication factor.';
+  return {
+    kind: isSafe ? 'replace-replicas' : 'fewer-replicas',
+    text: [sentence, brokersPhrase(gone)],
+    commands: [...additions(newCount), ...move],
+    plan,
+    isSafe,
+  };
+}
+
+export function stepsWithPlan({ commands, plan }: Pick<Repair, 'commands' | 'plan'>): readonly TrialStep[] {
+  return plan ? [writePlan(planFile, plan), ...commands] : commands;
+}
 
 /** @param problems of one group */
 function offsetReset(view: StoredCluster, problems: readonly OffsetProblem[]): Repair {

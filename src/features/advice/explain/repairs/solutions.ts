@@ -19,10 +19,25 @@ import {
   type NextLeader,
   type RecordAtRisk,
 } from '../partition/newLeader';
-import { addressForElection, electionCommand, leaderCandidates, waitLimitMs } from '../partition/nextLeader';
+import {
+  addressForElection,
+  electionCommand,
+  leaderCandidates,
+  longWaitMs,
+  waitLimitMs,
+} from '../partition/nextLeader';
 import { type Damage, damageIn, isFree, priceOf } from './damage';
 import { commandsOf } from './repairSteps';
-import { brokerRepair, commandsThatStart, downVoters, faultClearing, type Repair, settleCommand } from './repairs';
+import {
+  brokerRepair,
+  commandsThatStart,
+  downVoters,
+  faultClearing,
+  type Repair,
+  replicaReplacement,
+  settleCommand,
+  stepsWithPlan,
+} from './repairs';
 
 /** A repair that gives a partition a leader again. */
 type Solution = Repair & { readonly newLeader: NewLeader };
@@ -33,6 +48,9 @@ export interface SolutionPlan {
   readonly returns: readonly { readonly parts: readonly Part[]; readonly commands: readonly Words[] }[];
   /** The unclean election, if a running replica could win it. */
   readonly election: readonly Words[] | undefined;
+  /** The move to other brokers, if those of all replicas are gone. */
+  readonly replacement: Repair | undefined;
+  readonly nowMs: number;
   /** The replicas on dead voters. The election starts them too. */
   readonly votingReplicas: readonly Part[];
   /** For each replica: how many acknowledged records it lacks, and attempts to elect it. The shortest comes first. */
@@ -97,6 +115,8 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
       .slice(0, maxTrials * (faults.length + 1))
       .map((parts) => ({ parts, commands: restore(parts) })),
     election: serving && [...restore(votingReplicas), ...electVia(serving.id)],
+    replacement: serving ? undefined : replicaReplacement(view, partition),
+    nowMs: view.nowMs,
     votingReplicas,
     forcedElections: replicas.map(({ id }) => {
       // An election takes the first running replica. The others can return once this one leads.
@@ -174,22 +194,39 @@ export function needsNoCommand(leader: number, next: NextLeader | null): boolean
 export async function leaderRepairs(
   runTrial: RunTrial,
   partition: Partition,
-  { returns, election, votingReplicas, forcedElections, records, hasEarlierLoss, completeInOriginal }: SolutionPlan,
+  {
+    returns,
+    election,
+    replacement,
+    nowMs,
+    votingReplicas,
+    forcedElections,
+    records,
+    hasEarlierLoss,
+    completeInOriginal,
+  }: SolutionPlan,
   next: NextLeader | null,
   damageBefore: Damage,
 ): Promise<readonly Solution[]> {
-  if (needsNoCommand(partition.leader, next)) return [];
+  const isLongWait = next !== null && next.atMs - nowMs >= longWaitMs;
+  if (needsNoCommand(partition.leader, next) && !isLongWait) return [];
   const inspect = (copy: ClusterSession) => {
     const elected = waitForLeader(copy, partition, records);
     if (!elected) return undefined;
     copy.advance(waitLimitMs(copy.view));
     return { ...elected, price: priceOf(damageBefore, copy.read(damageIn), partition) };
   };
-  const attempt = async (kind: Repair['kind'], commands: readonly Words[]): Promise<Solution | undefined> => {
-    const outcome = commands.length > 0 && (await runTrial(commands, inspect));
+  const attempt = async (
+    kind: Repair['kind'],
+    commands: readonly Words[],
+    plan?: string,
+  ): Promise<Solution | undefined> => {
+    const steps = { commands, ...(plan && { plan }) };
+    const outcome = commands.length > 0 && (await runTrial(stepsWithPlan(steps), inspect));
     if (!outcome) return undefined;
     const { leader, lost, atMs, price } = outcome;
-    const isSooner = next && partition.leader === noLeader && atMs < next.atMs && lost.length === next.lost.length;
+    const isSooner =
+      next && (partition.leader === noLeader || isLongWait) && atMs < next.atMs && lost.length === next.lost.length;
     if (next && !isSooner && lost.length >= next.lost.length) return undefined;
     const newLeader: NewLeader = {
       leader,
@@ -198,7 +235,13 @@ export async function leaderRepairs(
       ...(hasEarlierLoss && { hasEarlierLoss }),
       ...(completeInOriginal && { isInCopy: true }),
     };
-    return { kind, commands, isSafe: lost.length === 0 && !completeInOriginal && isFree(price), price, newLeader };
+    return {
+      kind,
+      ...steps,
+      isSafe: kind !== 'fewer-replicas' && lost.length === 0 && !completeInOriginal && isFree(price),
+      price,
+      newLeader,
+    };
   };
   const returned = new Map<readonly Part[], Solution>();
   for (const { parts, commands } of returns) {
@@ -226,7 +269,8 @@ export async function leaderRepairs(
       break;
     }
   }
-  return found;
+  const moved = replacement && (await attempt(replacement.kind, replacement.commands, replacement.plan));
+  return moved ? [...found, moved] : found;
 }
 
 const lossOf = ({ newLeader }: Solution): number => lossCount(newLeader);

@@ -2,10 +2,11 @@ import { joinPhrases } from '../../../../base/text/phrase';
 import type { Suspect } from '../diagnosis/suspects';
 import type { SymptomCase } from '../diagnosis/symptomCase';
 import type { SymptomEnd, SymptomTrials } from '../diagnosis/symptomTrials';
-import { type Words, writePlan } from '../diagnosis/trials';
+import type { Words } from '../diagnosis/trials';
+import { longWaitMs } from '../partition/nextLeader';
 import { type Damage, isFree, priceOf } from './damage';
 import { commandsOf } from './repairSteps';
-import { planFile, type Repair } from './repairs';
+import { type Repair, stepsWithPlan } from './repairs';
 
 /** The repairs that end the symptom on a copy. */
 export async function testedRepairs(
@@ -22,6 +23,18 @@ export async function testedRepairs(
     if (repair) repairs.push(repair);
   }
   return repairs;
+}
+
+/** The repairs for a symptom that ends by itself at `endsAtMs`. Saving time is not worth a weaker setting. */
+export async function fasterRepairs(
+  trials: SymptomTrials,
+  known: SymptomCase,
+  causes: readonly Suspect[],
+  endsAtMs: number,
+): Promise<readonly Repair[]> {
+  if (endsAtMs - known.nowMs < longWaitMs) return [];
+  const otherRepairs = known.otherRepairs.filter(({ isSafe }) => isSafe);
+  return testedRepairs(trials.before(endsAtMs), { ...known, otherRepairs }, causes);
 }
 
 function removingCommands(causes: readonly Suspect[]): readonly Words[] {
@@ -54,7 +67,7 @@ async function testOther(
 ): Promise<Repair | undefined> {
   if (repair.kind === 'acks-1') return (await trials.deliversWithAcks1()) ? repair : undefined;
   const commands = [...preparation, ...repair.commands];
-  const end = await trials.endAfter(repair.plan ? [writePlan(planFile, repair.plan), ...commands] : commands);
+  const end = await trials.endAfter(stepsWithPlan({ ...repair, commands }));
   if (!end) return undefined;
   const { isSafe, price } = judged(trials, end);
   return { ...repair, commands, isSafe: repair.isSafe && isSafe, price };

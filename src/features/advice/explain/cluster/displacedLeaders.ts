@@ -1,0 +1,134 @@
+import { partitionText } from '../../../../base/protocol/topicPartition';
+import { countPhrase, type Phrase } from '../../../../base/text/phrase';
+import { timeText } from '../../../../base/text/timeText';
+import { hasActiveLeader } from '../../../../sim/log/replication';
+import type { Partition } from '../../../../sim/model/cluster';
+import { findPartition } from '../../../../sim/model/findPartition';
+import { addressText } from '../../../../sim/model/listeners';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { isInternalTopic } from '../../../../sim/model/topicNames';
+import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
+import type { CliContext } from '../../../common/command/context';
+import { nameList } from '../../../views/status/effects';
+import { commandLines } from '../diagnosis/diagnosisPage';
+import { allowsTrials, withTrials } from '../diagnosis/trials';
+import { addressForElection, electionCommand, rebalanceRule, waitLimitMs } from '../partition/nextLeader';
+import type { ExplainPrinter } from '../printer';
+import { planFile, type Repair, stepsWithPlan } from '../repairs/repairs';
+
+const indent = 2;
+/** A longer plan would fill the screen. */
+const maxInPlan = 12;
+
+/** Partitions whose preferred leader runs, but does not lead. `--format json` prints these fields. */
+export interface DisplacedLeaders {
+  readonly partitions: readonly string[];
+  /** Those whose preferred leader is not in the ISR. */
+  readonly notInSync: readonly string[];
+  /** When the controller elects preferred leaders by itself. */
+  readonly text: Phrase;
+  /** The cluster time (ms) at which all lead without a command. Null if some do not, and missing without a trial. */
+  readonly endsAtMs?: number | null;
+  /** Those that still have another leader at the end of that trial. */
+  readonly lasting?: readonly string[];
+  /** It has worked on a copy. */
+  readonly election?: Election;
+}
+
+type Election = Pick<Repair, 'commands' | 'plan'> & { readonly partitionCount: number };
+
+const isDisplaced = ({ leader, replicas }: Partition): boolean => leader !== replicas[0];
+const isInSync = ({ isr, replicas }: Partition): boolean => isr.includes(replicas[0]!);
+
+/** It closes the sessions of this process. @param topic the default is all topics */
+export async function displacedLeaders(context: CliContext, topic?: string): Promise<DisplacedLeaders | undefined> {
+  const found = context.open().read((view) => inspect(view, topic));
+  if (!found?.canTry) return found?.facts;
+  const { facts, partitions, electable, election } = found;
+  return withTrials(context, async (runTrial) => {
+    const forecast = await runTrial([], (copy) => waitForReturn(copy, partitions));
+    const areElected = ({ view }: ClusterSession): boolean =>
+      stillDisplaced(view, electable.slice(0, election?.partitionCount)).length === 0;
+    const works = election && (await runTrial(stepsWithPlan(election), areElected));
+    return { ...facts, ...forecast, ...(works && { election }) };
+  });
+}
+
+interface Inspection {
+  readonly facts: DisplacedLeaders;
+  readonly partitions: readonly Partition[];
+  readonly electable: readonly Partition[];
+  readonly election: Election | undefined;
+  readonly canTry: boolean;
+}
+
+function inspect(view: StoredCluster, topic: string | undefined): Inspection | undefined {
+  if (!view.hasPartitionWithoutPreferredLeader()) return undefined;
+  const all = view.topics().flatMap((each) => (each.deleting ? [] : view.partitions(each).filter(isDisplaced)));
+  // An outage, a broker that is down, and a replica that a move adds have their own diagnoses.
+  const partitions = all
+    .filter((each) => (topic ?? each.topic) === each.topic && hasActiveLeader(view, each))
+    .filter(
+      ({ replicas: [id], addingReplicas }) => view.node(id!)?.process === 'running' && !addingReplicas.includes(id!),
+    )
+    .sort((one, other) => Number(isInternalTopic(one.topic)) - Number(isInternalTopic(other.topic)));
+  if (partitions.length === 0) return undefined;
+  const electable = partitions.filter(isInSync);
+  const notInSync = partitions.filter((each) => !isInSync(each)).map(partitionText);
+  return {
+    facts: { partitions: partitions.map(partitionText), notInSync, text: rebalanceRule(view) },
+    partitions,
+    electable,
+    election: electionOf(view, electable, electable.length === all.length),
+    canTry: allowsTrials(view),
+  };
+}
+
+/** @param areAll an election in the whole cluster would concern no other partition */
+function electionOf(view: StoredCluster, partitions: readonly Partition[], areAll: boolean): Election | undefined {
+  const [first] = partitions;
+  if (!first) return undefined;
+  const address = addressForElection(view, first.leader);
+  if (partitions.length === 1) return { commands: [electionCommand(address, first, 'PREFERRED')], partitionCount: 1 };
+  const tool = ['kafka-leader-election', '--bootstrap-server', addressText(address), '--election-type', 'PREFERRED'];
+  if (areAll) return { commands: [[...tool, '--all-topic-partitions']], partitionCount: partitions.length };
+  const listed = partitions.slice(0, maxInPlan).map(({ topic, partition }) => ({ topic, partition }));
+  return {
+    commands: [[...tool, '--path-to-json-file', planFile]],
+    plan: JSON.stringify({ partitions: listed }),
+    partitionCount: listed.length,
+  };
+}
+
+function stillDisplaced(view: StoredCluster, partitions: readonly Partition[]): readonly Partition[] {
+  return partitions.flatMap((each) => findPartition(view, each) ?? []).filter(isDisplaced);
+}
+
+function waitForReturn(
+  copy: ClusterSession,
+  partitions: readonly Partition[],
+): Pick<DisplacedLeaders, 'endsAtMs' | 'lasting'> {
+  const ends = copy.advanceUntil(() => stillDisplaced(copy.view, partitions).length === 0, waitLimitMs(copy.view));
+  return { endsAtMs: ends ? copy.view.nowMs : null, lasting: stillDisplaced(copy.view, partitions).map(partitionText) };
+}
+
+export function printDisplacedLeaders(
+  printer: ExplainPrinter,
+  { partitions, notInSync, text: rule, endsAtMs, lasting = [], election }: DisplacedLeaders,
+): void {
+  const print = (text: Phrase): void => printer.printText(text, indent);
+  printer.printHeading(['The preferred leader does not lead in {0}:', countPhrase(partitions.length, 'partition')]);
+  print(nameList(partitions));
+  if (notInSync.length > 0) print(['It must first return to the ISR of {0}.', nameList(notInSync)]);
+  print(rule);
+  if (endsAtMs) print(['Without a command, it leads from {0} on.', timeText(endsAtMs)]);
+  else if (lasting.length > 0) print(['On a copy, waiting has not made it the leader of {0}.', nameList(lasting)]);
+  if (election) {
+    print([
+      'An election makes it the leader of {0} now, tested on a copy:',
+      countPhrase(election.partitionCount, 'partition'),
+    ]);
+    printer.printCommands(commandLines(election), 2 * indent);
+  } else if (endsAtMs !== undefined && notInSync.length < partitions.length)
+    print(['It is in sync, but a preferred election has failed on a copy of this cluster.']);
+}
