@@ -20,7 +20,10 @@ export function terminalFolder() {
       language = 'en',
     } = {},
   ) => {
-    const [name = '', ...argv] = line.match(/"[^"]*"|\S+/g)!.map((word) => word.replaceAll('"', ''));
+    // JSON keeps its quotes.
+    const [name = '', ...argv] = line
+      .match(/"[^"]*"|\S+/g)!
+      .map((word) => (word.startsWith('{') ? word : word.replaceAll('"', '')));
     const printed = { 1: '', 2: '' };
     const streams = capturingStreams(new TextEncoder().encode(input), (stream, text) => {
       printed[stream] += text;

@@ -16,7 +16,9 @@ async function cluster(options: string, ...setup: string[]) {
   const run = async (...lines: string[]) => {
     let out = '';
     for (const line of lines)
-      ({ out } = await folder.succeed(line.startsWith('kafka-') ? line : `kafka-lab ${line}`, { isTerminal: false }));
+      ({ out } = await folder.succeed(/^(kafka|zookeeper)-/.test(line) ? line : `kafka-lab ${line}`, {
+        isTerminal: false,
+      }));
     return out.replace(/\s+/g, ' ');
   };
   await run(`init --seed 7 ${options}`, ...setup);

@@ -80,7 +80,10 @@ test('a container that returns with another id is the cause, and its address is 
   );
   await init('--compose compose.yaml', create('1001'), 'produce t tea');
   await run('docker compose stop kafka', 'docker compose rm -f kafka', 'docker compose up -d');
-  expect(await diagnosis('t-0')).toEqual({ causes: ['changed-id 1001 1002'], repairs: ['earlier-id'] });
+  expect(await diagnosis('t-0')).toEqual({
+    causes: ['changed-id 1001 1002'],
+    repairs: ['earlier-id', 'replace-replicas'],
+  });
   expect(await run('explain t-0')).toContain('No disk has all committed records');
   expect(await run('status')).not.toMatch(/wrong address|advertises/);
 });
@@ -105,6 +108,7 @@ test('a broker that returns on this computer with another id is stopped, and the
       ],
       isSafe: true,
     },
+    expect.objectContaining({ kind: 'replace-replicas' }),
   ]);
 });
 
