@@ -102,8 +102,9 @@ export const findingSentences = {
     '다음 명령으로 {0}의 리더를 바로 되돌릴 수 있습니다(사본에서 확인):',
 
   // Replicas on brokers that are gone.
-  '{0} is assigned to {1}, which this cluster does not have': '{0}의 레플리카가 클러스터에 없는 {1}에 할당되어 있음',
-  '{0}, and it is not registered': '{0}, 클러스터에 등록되어 있지도 않음',
+  '{0} is assigned to {1}, which this cluster does not have':
+    '{0}의 레플리카가 클러스터에 없는 {1}에 할당되어 있습니다',
+  '{0}, and it is not registered': '{0}. 클러스터에 등록되어 있지도 않습니다',
   'It has never had a leader, so it has no records.': '리더가 선출된 적이 없어서 레코드도 없습니다.',
   'Replace {0} with a reassignment. Other partitions may need that too.':
     '재할당으로 {0}의 레플리카를 다른 브로커로 옮기세요. 다른 파티션도 옮겨야 할 수 있습니다.',
@@ -111,8 +112,9 @@ export const findingSentences = {
     '재할당으로 {0}의 레플리카를 빼세요. 레플리카 수가 줄어듭니다.',
 
   // Predictions and repairs.
-  '{0}. A throttle also limits {1}': '{0}. {1}에도 스로틀이 걸려 있음',
-  'a throttle will limit how fast {0} can catch up': '{0}{이/가} 복제를 재개해도 스로틀 때문에 따라잡는 속도가 제한됨',
+  '{0}. A throttle also limits {1}': '{0}. {1}에도 스로틀이 걸려 있습니다',
+  'a throttle will limit how fast {0} can catch up':
+    '{0}{이/가} 복제를 재개해도 스로틀 때문에 따라잡는 속도가 제한됩니다',
   'Without a command, the symptom lasts until {0}. A fix ends it sooner.':
     '그대로 두면 증상이 {0}까지 이어집니다. 아래 방법을 쓰면 더 빨리 끝납니다.',
   'It ends by itself at {0}.': '그대로 두면 {0}에 끝납니다.',

@@ -5,7 +5,9 @@ const server = '--bootstrap-server localhost:9092';
 const create = (replicas: string, topic = 't') =>
   `kafka-topics ${server} --create --topic ${topic} --replica-assignment ${replicas}`;
 const restart = ['broker stop 3', 'broker start 3'];
-const fill = `kafka-producer-perf-test --topic t --num-records 300 --record-size 100000 --throughput -1 --producer-props bootstrap.servers=localhost:9092`;
+const fill =
+  'kafka-producer-perf-test --topic t --num-records 300 --record-size 100000 --throughput -1 ' +
+  '--producer-props bootstrap.servers=localhost:9092';
 const throttle = [
   `kafka-configs ${server} --alter --topic t --add-config follower.replication.throttled.replicas=0:3`,
   `kafka-configs ${server} --alter --broker 3 --add-config follower.replication.throttled.rate=10`,
