@@ -44,9 +44,9 @@ const fault = (commands: string, nodes: number[], words: string): Fault => ({
 });
 
 const brokerFaults = (id: number) => [
-  fault(`broker stop ${id}`, [id], `broker ${id} is not running`),
-  fault(`broker kill ${id}`, [id], `broker ${id} is not running`),
-  fault(`fault power-off ${id}`, [id], `broker ${id} is not running`),
+  fault(`broker stop ${id}`, [id], `broker ${id} was stopped`),
+  fault(`broker kill ${id}`, [id], `broker ${id} was killed`),
+  fault(`fault power-off ${id}`, [id], `broker ${id} is down after a power`),
   fault(`broker stop ${id}; fault lose-disk ${id}; broker start ${id}`, [id], `disk|broker ${id}`),
   fault(`fault pause ${id}`, [id], `broker ${id} is frozen`),
   fault(`fault fill-disk ${id}`, [id], `broker ${id} has a full disk`),
@@ -69,8 +69,8 @@ const ofZooKeeper = [
 ];
 const ofQuorum = [
   ...cutsFrom('controllers'),
-  fault('controller stop 103', [103], 'controller 103 is not running'),
-  fault('controller kill 101 102', [101, 102], 'controller 10[12] is not running'),
+  fault('controller stop 103', [103], 'controller 103 was stopped'),
+  fault('controller kill 101 102', [101, 102], 'controller 10[12] was killed'),
   fault('fault pause 101 102', [101, 102], 'controller 10[12] is frozen'),
   fault('fault cut 101; fault cut 102', [101, 102], 'controller 10[12] is cut off'),
 ];
@@ -78,7 +78,7 @@ const clusters = {
   '--profile 2.8-zk': [...everywhere, ...ofZooKeeper],
   '--profile 3.9-zk': [...everywhere, ...ofZooKeeper],
   '--profile 4.3-kraft': [...everywhere, ...ofQuorum],
-  '--profile 3.9-kraft --combined': [...everywhere, fault('broker stop 2 3', [2, 3], 'broker [23] is not running')],
+  '--profile 3.9-kraft --combined': [...everywhere, fault('broker stop 2 3', [2, 3], 'broker [23] was stopped')],
 };
 
 /** Broker 4 has no replica, and no tool needs it. So its fault is never the cause. */
@@ -101,7 +101,7 @@ function flawOf(hint: string | undefined, planted: readonly Fault[]): string | u
 
 test('the judge finds a missing hint, a symptom, an innocent node and a missing command', () => {
   const planted = [brokerFaults(3)[0]];
-  const hints = [undefined, 'pay-0 has no leader.', 'broker 3 is not running; broker 2 too', 'broker 3 is not running'];
+  const hints = [undefined, 'pay-0 has no leader.', 'broker 3 was stopped; broker 2 too', 'broker 3 was stopped'];
   expect(hints.map((hint) => flawOf(hint, planted))).toEqual([
     'no hint',
     'no planted cause',
@@ -109,6 +109,8 @@ test('the judge finds a missing hint, a symptom, an innocent node and a missing 
     'no next command',
   ]);
 });
+
+const sharesNode = (one: Fault, other: Fault) => one === other || one.nodes.some((id) => other.nodes.includes(id));
 
 const tally = { clusters: 0, failures: 0 };
 
@@ -132,25 +134,36 @@ async function flawsIn(options: string, cases: readonly (readonly [Fault[], stri
   ])
     await succeed(line);
   copy('.kafka-lab', 'healthy');
-  const flaws: string[] = [];
-  for (const [planted, wait] of cases) {
+  /** The failed tools with their hints. Undefined if the first fault of a pair prevents the second. */
+  const failuresAfter = async (planted: readonly Fault[], wait: string, lines = tools) => {
     copy('healthy', '.kafka-lab');
-    const commands = [...planted.flatMap((each) => each.commands), `clock advance ${wait}`];
-    let isPlanted = true;
-    for (const command of commands) isPlanted &&= (await run(`kafka-lab ${command}`)).exitCode === 0;
-    // The first fault of a pair may prevent the second.
-    expect(isPlanted || planted.length > 1, commands.join('; ')).toBe(true);
-    if (!isPlanted) continue;
-    tally.clusters++;
+    for (const command of [...planted.flatMap((each) => each.commands), `clock advance ${wait}`])
+      if ((await (planted.length > 1 ? run : succeed)(`kafka-lab ${command}`)).exitCode !== 0) return undefined;
     copy('.kafka-lab', 'broken');
-    for (const tool of tools) {
+    const failures = new Map<string, string | undefined>();
+    for (const tool of lines) {
       copy('broken', '.kafka-lab');
       const result = await run(tool, { input: 'second\n' });
-      if (!hasFailed(tool, result)) continue;
-      tally.failures++;
-      const flaw = flawOf(result.hints[0], planted);
-      const said = result.hints[0] ?? `${result.out}${result.err}`.slice(-200);
-      if (flaw) flaws.push(`${flaw}: ${commands.join('; ')}; ${tool.replace(server, '')}: ${said}`);
+      if (hasFailed(tool, result)) failures.set(tool, result.hints[0]);
+    }
+    return failures;
+  };
+  const flaws: string[] = [];
+  for (const [planted, wait] of cases) {
+    const failures = await failuresAfter(planted, wait);
+    if (!failures) continue;
+    tally.clusters++;
+    tally.failures += failures.size;
+    const alone = [];
+    for (const each of planted.length > 1 ? planted : [])
+      alone.push(await failuresAfter([each], wait, [...failures.keys()]));
+    for (const [tool, hint] of failures) {
+      // If one fault of a pair is enough for this failure, the hint must not be only about another node.
+      const enough = planted.filter((_, at) => alone[at]?.has(tool));
+      const concerned = planted.filter((each) => enough.length === 0 || enough.some((one) => sharesNode(one, each)));
+      const isBesidePoint = !concerned.some(({ words }) => words.test(hint ?? ''));
+      const flaw = flawOf(hint, planted) ?? (isBesidePoint ? 'only the other fault' : undefined);
+      if (flaw) flaws.push(`${flaw}: ${planted.flatMap((each) => each.commands)}, ${wait}, ${tool}: ${hint}`);
     }
   }
   return flaws;

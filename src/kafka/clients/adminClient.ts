@@ -280,6 +280,7 @@ export class AdminClient {
 
   private reportWrongEndpoint(failure: Failure): CallFailed {
     const thrown = exceptionOf(failure);
+    this.environment.noteSetback?.({ kind: 'bootstrap' });
     this.warn(this.versions.mismatchedEndpointMessage, thrown);
     return new CallFailed(thrown);
   }

@@ -1,11 +1,9 @@
 import type { OldEffect } from '../../base/oldEffects';
 import type { Profile } from '../../base/profiles/profile';
+import type { ConsumerState, Setback } from '../../base/protocol/clientNeeds';
 import type { Address, ClientClock, Network } from '../../base/protocol/network';
 import type { PartitionOffset } from '../../base/protocol/topicPartition';
 import { logLine } from '../../base/text/logLine';
-import type { ConsumerSettings } from './consumer/consumerSettings';
-import type { Position } from './consumer/position';
-import type { Subscription } from './consumer/topicMetadata';
 
 /**
  * Everything that a Kafka client uses: its release, a network, a clock, random numbers and a log. It has no other
@@ -28,22 +26,6 @@ export interface ClientEnvironment {
   readonly noteRead?: ((offsets: readonly PartitionOffset[], hasEnded: boolean) => void) | undefined;
   readonly noteSetback?: ((setback: Setback) => void) | undefined;
   readonly noteConsumer?: ((readState: () => ConsumerState) => void) | undefined;
-}
-
-/** What a client has needed for a request, and has not found. So the request was not sent. */
-export type Setback =
-  | { readonly kind: 'bootstrap' | 'zookeeper' }
-  | { readonly kind: 'broker'; readonly id: number }
-  | { readonly kind: 'controller'; readonly id: number | undefined }
-  | { readonly kind: 'topic'; readonly topic: string }
-  | { readonly kind: 'leader'; readonly topic: string; readonly partition: number };
-
-/** What a consumer wants to read, and how far it has come. */
-export interface ConsumerState {
-  readonly subscription: Subscription;
-  readonly group: string;
-  readonly settings: ConsumerSettings;
-  readonly positions: readonly Position[];
 }
 
 /** A client of a tool, with all its settings. */

@@ -59,4 +59,8 @@ export const toolReasonSentences = {
   'The tool may have got outdated metadata': '오래된 메타데이터를 받았을 수 있습니다',
   'The answers come late': '응답이 늦게 도착합니다',
   'The controller does not answer': '컨트롤러가 응답하지 않습니다',
+  '{0} is down after a power failure': '{0}의 전원이 꺼졌습니다',
+  '{0} has exited with an error': '{0}{이/가} 오류로 종료되었습니다',
+  '{0} was stopped': '{0}{이/가} 종료되었습니다',
+  '{0} was killed': '{0}{이/가} 강제 종료되었습니다',
 } as const;

@@ -1,4 +1,4 @@
-import type { ConsumerState, Setback } from '../../../kafka/clients/environment';
+import type { ConsumerState, Setback } from '../../../base/protocol/clientNeeds';
 import type { Exchange } from '../../../sim/broker/commandNetwork';
 
 /** What the clients of a tool have asked, and what they have not got. A hint takes its reason from here. */

@@ -1,4 +1,5 @@
 import { illegalArgument, type JavaException } from '../../../base/jvm/exception';
+import type { Subscription } from '../../../base/protocol/clientNeeds';
 import type { NodeConnection } from '../../../base/protocol/network';
 import { err, ok, type Result } from '../../../base/result';
 import { warnOfStaticBackoff } from '../backoff';
@@ -31,7 +32,7 @@ import {
 } from './groupCoordinatorClient';
 import { OffsetFetcher } from './offsetFetcher';
 import { newPosition, type OffsetToCommit, offsetsOf, outOfRangeError, type Position } from './position';
-import { type Subscription, TopicMetadata } from './topicMetadata';
+import { TopicMetadata } from './topicMetadata';
 
 /** The longest time for one attempt of `poll` to connect to any node. */
 const bootstrapTimeoutMs = 60_000;

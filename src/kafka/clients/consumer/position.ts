@@ -1,4 +1,5 @@
 import type { JavaException } from '../../../base/jvm/exception';
+import type { ConsumerPosition } from '../../../base/protocol/clientNeeds';
 import type { MetadataResponseBroker } from '../../../base/protocol/messages/metadata';
 import type { LogRecord } from '../../../base/protocol/records';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
@@ -18,11 +19,7 @@ export interface OffsetToCommit extends TopicPartition {
 }
 
 /** A consumer's position in a partition (SubscriptionState.FetchPosition). */
-export interface Position extends TopicPartition {
-  /** Offset of the next record; undefined until the start is known. */
-  offset: number | undefined;
-  /** The offset of the first fetch. */
-  firstOffset?: number | undefined;
+export interface Position extends ConsumerPosition {
   /** Leader epoch of the record before `offset`; -1 if not known. */
   leaderEpoch: number;
   /** The leader for which the offset is valid; undefined until metadata has one. */

@@ -1,3 +1,4 @@
+import type { TopicSubscription } from '../../../base/protocol/clientNeeds';
 import { brokerIdList } from '../../../base/protocol/fields';
 import type { MetadataResponsePartition, MetadataResponseTopic } from '../../../base/protocol/messages/metadata';
 import type { NodeConnection } from '../../../base/protocol/network';
@@ -5,20 +6,6 @@ import type { ClusterMetadata, ConnectedNode } from '../clusterMetadata';
 import { ConsumerFailure } from './consumerFailure';
 import type { ConsumerSettings } from './consumerSettings';
 import type { LeaderAndEpoch } from './position';
-
-export type TopicSubscription =
-  | { readonly kind: 'topics'; readonly topics: readonly string[] }
-  | { readonly kind: 'pattern'; readonly matches: (topic: string) => boolean };
-
-/** A consumer's source: topics by name or pattern through its group, or one partition without a group. */
-export type Subscription =
-  | TopicSubscription
-  | {
-      readonly kind: 'partition';
-      readonly topic: string;
-      readonly partition: number;
-      readonly offset: 'earliest' | 'latest' | 'committed' | number;
-    };
 
 /** A consumer's metadata about topics (org.apache.kafka.clients.consumer.internals.ConsumerMetadata). */
 export class TopicMetadata {

@@ -1,10 +1,10 @@
 import type { JavaException } from '../../../base/jvm/exception';
 import { compileJavaPattern } from '../../../base/jvm/pattern';
+import type { Subscription } from '../../../base/protocol/clientNeeds';
 import { readText } from '../../clients/configDef';
 import { ConsumerClient } from '../../clients/consumer/consumerClient';
 import { ConsumerFailure } from '../../clients/consumer/consumerFailure';
 import type { ConsumedRecord } from '../../clients/consumer/fetcher';
-import type { Subscription } from '../../clients/consumer/topicMetadata';
 import { failAsJvmDoes } from '../failures';
 import { skipToGroupTimer } from '../groupTimer';
 import { classLoadingException } from '../namedClass';

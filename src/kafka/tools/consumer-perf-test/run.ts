@@ -1,11 +1,11 @@
 import { compileJavaPattern } from '../../../base/jvm/pattern';
 import { simpleDateFormat } from '../../../base/jvm/simpleDateFormat';
+import type { Subscription } from '../../../base/protocol/clientNeeds';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
 import { ConsumerClient } from '../../clients/consumer/consumerClient';
 import { ConsumerFailure } from '../../clients/consumer/consumerFailure';
 import type { ConsumedRecord } from '../../clients/consumer/fetcher';
 import { without } from '../../clients/consumer/groupCoordinatorClient';
-import type { Subscription } from '../../clients/consumer/topicMetadata';
 import { initialMetrics, type MetricGroup, metricLines, nodeMetricGroups } from '../../clients/metrics/metricLines';
 import {
   consumerMetrics,

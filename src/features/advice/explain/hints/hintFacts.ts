@@ -102,7 +102,7 @@ export function clusterFacts(
   // No broker can start without ZooKeeper.
   const needsZooKeeper =
     run.clients.includes('zookeeper-client') ||
-    entries.some(({ kind }) => kind === 'zookeeper') ||
+    entries.some(({ kind }) => kind === 'zookeeper-server') ||
     (entries.length > 0 && !view.nodes().some(isRunning));
   const needsGroup = entries.some((each) => each.kind === 'exchange' && each.apiKey === 'FindCoordinator');
   return {

@@ -18,8 +18,8 @@ import { toolReason } from './reasons/toolReason';
 const placeholder = /\{(\w+)\}/g;
 
 /**
- * The hint for the user of a tool. A wrong option, address or file gets one of the `hints` of errors.yaml and logs.yaml.
- * A failure in the cluster gets its reason.
+ * The hint for the user of a tool. A wrong option, address or file gets one of the `hints` of errors.yaml and
+ * logs.yaml. A failure in the cluster gets its reason.
  */
 export async function hintForTool(
   context: CliContext,

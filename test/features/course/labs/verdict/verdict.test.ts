@@ -78,7 +78,7 @@ test('general advice leaves the nodes and the cluster to the lab', async () => {
   const shell = await TypedShell.open({ KAFKA_LAB_NO_HINTS: '' });
   await shell.typeAll('kafka-lab lab start 44', 'kafka-lab broker stop 3');
   const list = await shell.type('kafka-topics --bootstrap-server localhost:9094 --list');
-  expect(oneLine(list)).toContain('node 3 does not run. A running one is at');
+  expect(oneLine(list)).toContain('broker 3 was stopped. Use: --bootstrap-server');
   await shell.type('kafka-lab zookeeper stop');
   expect(oneLine(await shell.type(`kafka-topics ${server} --create --topic a`))).not.toContain('zookeeper start');
   const start = await shell.type('zookeeper-server-start -daemon config/zookeeper.properties');

@@ -1,4 +1,4 @@
-import type { Phrase } from '../../../../../base/text/phrase';
+import { nodePhrase, type Phrase } from '../../../../../base/text/phrase';
 import { voters } from '../../../../../sim/cluster/kraft/quorum';
 import type { Partition } from '../../../../../sim/model/cluster';
 import { roundTripMs } from '../../../../../sim/model/linkedNodes';
@@ -10,6 +10,7 @@ import { zooKeeperFailureOf, zooKeeperProblem } from '../../../../../sim/story/z
 import { clientPlace } from '../../../../../storage/sessions/clientPlace';
 import { nodeProblem, obstacleOf } from '../../../../common/command/obstacles';
 import { linkCondition, nodeCondition } from '../../diagnosis/conditions';
+import { failedStarts } from '../../diagnosis/failedStarts';
 
 // Each function follows one way of a request, and returns the faults on that way. So a fault elsewhere is never named.
 
@@ -21,10 +22,20 @@ export const firstOf = (...lists: readonly Blockers[]): Blockers => lists.find((
 
 const listOf = (text: Phrase | undefined): Blockers => (text === undefined ? [] : [text]);
 
+const states = { stopped: '{0} was stopped', killed: '{0} was killed', paused: '{0} is frozen' } as const;
+
 function ofProcess(view: StoredCluster, id: number): Blockers {
   const node = view.node(id);
   if (!node) return [['there is no broker {0}', id]];
-  return node.process === 'running' ? [] : [nodeCondition(view, node).text];
+  if (node.process === 'running') return [];
+  const { kind, text } = nodeCondition(view, node);
+  if (kind === 'full-disk' || failedStarts(view).some(({ nodeId }) => nodeId === id)) return [text];
+  // `explain` adds the command that has ended the process. That is too long here, and may name other nodes.
+  const name = nodePhrase(node.role, id);
+  const { hasLostPower, hasExitedWithError } = view.lastProcessRecord(id) ?? {};
+  if (hasLostPower) return [['{0} is down after a power failure', name]];
+  if (hasExitedWithError) return [['{0} has exited with an error', name]];
+  return [[states[node.process], name]];
 }
 
 function cutsBetween(view: StoredCluster, from: LinkEnd | undefined, to: LinkEnd | undefined): Blockers {
@@ -89,7 +100,9 @@ export function ofMembership(view: StoredCluster, id: number): Blockers {
 /** Why a replica's process or disk does not work. */
 export function ofReplica(view: StoredCluster, partition: Partition, id: number): Blockers {
   const node = view.node(id);
-  return node && view.isOffline(partition, id) ? [nodeCondition(view, node).text] : ofProcess(view, id);
+  return node?.process === 'running' && view.isOffline(partition, id)
+    ? [nodeCondition(view, node).text]
+    : ofProcess(view, id);
 }
 
 /** Why a follower does not keep up, or does not join the ISR. */

@@ -17,8 +17,10 @@ export function bootstrapReason(view: StoredCluster, run: ToolRun): Reason | und
   const servers = run.trace.all.some(({ kind }) => kind === 'bootstrap') ? typedServers(run, view) : undefined;
   if (!servers) return undefined;
   const { otherAddresses } = servers;
+  // The address may be that of a failed start, which has its own hint.
+  if (servers.nodes.length === 0 && (otherAddresses || run.followsFailure)) return undefined;
   // If no broker runs, a wrong address is the smaller problem.
-  const nodes = servers.nodes.length > 0 || otherAddresses ? servers.nodes : view.nodes().filter(isBroker).slice(0, 1);
+  const nodes = servers.nodes.length > 0 ? servers.nodes : view.nodes().filter(isBroker).slice(0, 1);
   const blockers = nodes.map(({ id }) => ofConnection(view, id));
   const cause = joinPhrases(blockers.flat());
   if (cause === undefined || blockers.some(({ length }) => length === 0)) return undefined;

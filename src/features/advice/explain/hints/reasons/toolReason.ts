@@ -1,5 +1,5 @@
+import type { Setback } from '../../../../../base/protocol/clientNeeds';
 import type { Phrase } from '../../../../../base/text/phrase';
-import type { Setback } from '../../../../../kafka/clients/environment';
 import { findPartition } from '../../../../../sim/model/findPartition';
 import { hasStaleMetadata } from '../../../../../sim/model/linkedNodes';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
@@ -53,7 +53,7 @@ function setbackReason(
 ): Reason | undefined {
   switch (setback.kind) {
     case 'bootstrap':
-    case 'zookeeper':
+    case 'zookeeper-server':
       return undefined;
     case 'broker':
       return brokerReason(view, setback.id);

@@ -1,6 +1,6 @@
+import type { ConsumerState } from '../../../../../base/protocol/clientNeeds';
 import { partitionText } from '../../../../../base/protocol/topicPartition';
 import type { Phrase } from '../../../../../base/text/phrase';
-import type { ConsumerState } from '../../../../../kafka/clients/environment';
 import { leaderLog, readableEndOffset } from '../../../../../sim/log/read';
 import type { Partition, Topic } from '../../../../../sim/model/cluster';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
@@ -35,8 +35,9 @@ export function fetchReason(
   consumer: ConsumerState,
   askedIds: readonly number[],
 ): Reason | undefined {
-  const { positions, group, settings } = consumer;
-  const needsGroup = positions.every(({ offset, startAt }) => offset === undefined && startAt === 'committed');
+  const { subscription, positions, group, settings } = consumer;
+  const usesGroup = subscription.kind !== 'partition' || subscription.offset === 'committed';
+  const needsGroup = usesGroup && positions.every(({ offset }) => offset === undefined);
   const creatorIds = settings.allowsAutoCreateTopics ? askedIds : [];
   return (
     firstReason(topicNamesOf(view, consumer), (name) => missingTopicReason(view, name, creatorIds)) ??
