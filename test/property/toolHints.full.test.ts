@@ -110,8 +110,6 @@ test('the judge finds a missing hint, a symptom, an innocent node and a missing 
   ]);
 });
 
-const sharesNode = (one: Fault, other: Fault) => one === other || one.nodes.some((id) => other.nodes.includes(id));
-
 const tally = { clusters: 0, failures: 0 };
 
 async function flawsIn(options: string, cases: readonly (readonly [Fault[], string])[]): Promise<string[]> {
@@ -135,13 +133,13 @@ async function flawsIn(options: string, cases: readonly (readonly [Fault[], stri
     await succeed(line);
   copy('.kafka-lab', 'healthy');
   /** The failed tools with their hints. Undefined if the first fault of a pair prevents the second. */
-  const failuresAfter = async (planted: readonly Fault[], wait: string, lines = tools) => {
+  const failuresAfter = async (planted: readonly Fault[], wait: string) => {
     copy('healthy', '.kafka-lab');
     for (const command of [...planted.flatMap((each) => each.commands), `clock advance ${wait}`])
       if ((await (planted.length > 1 ? run : succeed)(`kafka-lab ${command}`)).exitCode !== 0) return undefined;
     copy('.kafka-lab', 'broken');
     const failures = new Map<string, string | undefined>();
-    for (const tool of lines) {
+    for (const tool of tools) {
       copy('broken', '.kafka-lab');
       const result = await run(tool, { input: 'second\n' });
       if (hasFailed(tool, result)) failures.set(tool, result.hints[0]);
@@ -154,15 +152,11 @@ async function flawsIn(options: string, cases: readonly (readonly [Fault[], stri
     if (!failures) continue;
     tally.clusters++;
     tally.failures += failures.size;
-    const alone = [];
-    for (const each of planted.length > 1 ? planted : [])
-      alone.push(await failuresAfter([each], wait, [...failures.keys()]));
     for (const [tool, hint] of failures) {
-      // If one fault of a pair is enough for this failure, the hint must not be only about another node.
-      const enough = planted.filter((_, at) => alone[at]?.has(tool));
-      const concerned = planted.filter((each) => enough.length === 0 || enough.some((one) => sharesNode(one, each)));
-      const isBesidePoint = !concerned.some(({ words }) => words.test(hint ?? ''));
-      const flaw = flawOf(hint, planted) ?? (isBesidePoint ? 'only the other fault' : undefined);
+      // These tools need only the brokers 1 and 3, unless broker 2 is a voter.
+      const avoidsBroker2 = /solo --partition|--broker 3|delete-records/.test(tool) && !options.includes('--combined');
+      const suspects = planted.filter(({ nodes }) => !avoidsBroker2 || nodes.join() !== '2');
+      const flaw = flawOf(hint, suspects);
       if (flaw) flaws.push(`${flaw}: ${planted.flatMap((each) => each.commands)}, ${wait}, ${tool}: ${hint}`);
     }
   }

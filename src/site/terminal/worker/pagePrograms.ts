@@ -2,6 +2,7 @@ import { translatorFor } from '../../../base/text/language';
 import type { Message, Translator } from '../../../base/text/phrase';
 import { decodedText } from '../../../base/text/textEncoding';
 import { commandNames } from '../../../features/common/commandsOnPath/links';
+import { missingProgramHints } from '../../../features/waysIn/shell/missingPrograms';
 import { type HelpRow, helpLines } from '../../../features/waysIn/shell/promptHelp';
 import { fileSystem } from '../../../host/host';
 import { dirname } from '../../../host/paths';
@@ -83,6 +84,8 @@ function editableText(path: string): string | undefined {
 export async function unknownCommandAdvice(line: string, knownNames: readonly string[]): Promise<Message | undefined> {
   const name = /^([\p{L}\d-]+)(?:\.sh)?(?:\s|$)/u.exec(line)?.[1];
   if (name === undefined || knownNames.includes(name)) return undefined;
+  const [instead] = missingProgramHints(line);
+  if (instead) return instead;
   const { similarNames } = await import('../../../features/advice/explain/glossary/entries');
   // Each short word is a part of some tool's name.
   const [similar] = name.length > 'kafka'.length ? similarNames([], commandNames, name) : [];

@@ -17,7 +17,10 @@ it('each step that Kafka would refuse gets one notice, but only on a terminal', 
       'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer\n',
   );
   await succeed('kafka-storage format --standalone -c config/server.properties -t MkU3OEVBNTcwNTJENDM2Qg');
-  expect(await hints('kafka-server-start -daemon config/server.properties')).toEqual(notice('keystore.*JAAS.*ACLs'));
+  expect(await hints('kafka-server-start -daemon config/server.properties')).toEqual([
+    expect.stringContaining('To kill it'),
+    ...notice('keystore.*JAAS.*ACLs'),
+  ]);
   await succeed(`kafka-topics ${server} --create --topic t`);
 
   const onSslPort = 'kafka-topics --bootstrap-server localhost:9094 --list';

@@ -101,7 +101,17 @@ function onItsWay(refusal: Refusal): Reason | undefined {
   }
   // A broker gets its producer ids from the controller, and waits without an answer if it needs ZooKeeper.
   const isLocal = handlerOf(apiKey, request).answeredBy.startsWith('receiving-node') && apiKey !== 'InitProducerId';
-  return isLocal && exchange.response ? undefined : controllerReason(view, [nodeId]);
+  if (isLocal && exchange.response) return undefined;
+  return controllerReason(view, [nodeId]) ?? (topicApis.includes(apiKey) ? inChangedTopic(refusal) : undefined);
+}
+
+/** With ZooKeeper, these requests wait until each partition has a leader, or until the topic is deleted. */
+const topicApis: readonly ApiName[] = ['CreateTopics', 'CreatePartitions', 'DeleteTopics'];
+
+function inChangedTopic({ view, topic: name = '' }: Refusal): Reason | undefined {
+  const topic = view.topic(name);
+  const partitions = topic ? view.partitions(topic) : [];
+  return deletionReason(view, name) ?? firstReason(partitions, (each) => leaderReason(view, each));
 }
 
 function inNewTopic({ view, topic, exchange: { apiKey, request } }: Refusal): Reason | undefined {
