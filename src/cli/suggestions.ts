@@ -70,7 +70,7 @@ function bestLines(commands: readonly (Command | undefined)[], rest: readonly st
 
 /** These tools take --bootstrap-server first. Then come only options, or a subcommand. */
 const toolWithOptions =
-  /^kafka-(?:topics|configs|acls|log-dirs|get-offsets|leader-election|reassign-partitions|delete-records|.*groups|console-.*)$/;
+  /^kafka-(?:topics|configs|acls|log-dirs|get-offsets|leader-.*|reassign-.*|delete-.*|.*groups|console-.*)$/;
 const toolWithSubcommands = /^kafka-(?:features|metadata-quorum|transactions)$/;
 
 function toolLine(tool: string, typed: readonly string[], context: CliContext): string {

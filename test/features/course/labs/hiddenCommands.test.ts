@@ -77,6 +77,16 @@ describe('a hidden block', () => {
     expect(await type(alter.replace('=2', '=3'))).toMatch(/✗ You typed .*=3, .* undo \$ kafka-configs …/);
   });
 
+  test.each(['--unavailable-partitions', '--exclude-internal'])(
+    'does not take %s for its own filter',
+    async (other) => {
+      const all = `kafka-topics ${server} --describe`;
+      const { type } = await shellWith(labWith(block('console hidden', `$ ${all} --under-replicated-partitions`)));
+      expect(await type(`${all} ${other}`)).toContain(`✗ ${other} leaves out what the step asks for.`);
+      expect(await type(all)).toContain('Step 1 is done.');
+    },
+  );
+
   test.each([
     ['ls', true],
     ['kafka-lab status', false],

@@ -31,7 +31,7 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
       return printer.print(['You have reached the goal of this step. Go on: kafka-lab lab next']);
     printer.printTypoWarnings(); // The learner may have mistyped the name of a topic or a setting.
     // The details give away what the learner should discover, so they grow with the hints.
-    printer.printOpenGoals(nextHint ? 1 : attempt.step.goals.length);
+    printer.printOpenGoals(nextHint ? attempt.stepProgress.hints.length : attempt.step.goals.length);
     if (nextHint) printer.printHint(nextHint);
     if (stuck) return printer.printRecovery(stuck);
     if (nextHint) return printer.print(['Still stuck? kafka-lab lab hint']);

@@ -199,7 +199,7 @@ export class LabPrinter {
       for (const text of new Set(failed.map((each) => checkResultText(each, translate))))
         this.print(...wrapLine(text, this.columns - codeIndent.length).map((line) => codeIndent + line));
     }
-    if (open.length > 0) this.print('');
+    if (open.length > 0 && maxCount > 0) this.print('');
   }
 
   protected showsGoalsOf({ goals }: Step): boolean {
@@ -300,10 +300,9 @@ export class LabPrinter {
     if (commands.length === 0) return;
     const lines = commands.flatMap((command) => {
       if (typeof command === 'string') return this.commandLines(command);
-      if (!command.isHidden) return this.commandLines(command.text);
-      return [
-        this.placeholderLine(['{0} … (write it yourself, or: kafka-lab lab hint)', outlineOf(command.text).tool]),
-      ];
+      const { tool } = outlineOf(command.text);
+      if (!command.isHidden || tool === command.text) return this.commandLines(command.text);
+      return [this.placeholderLine(['{0} … (write it yourself, or: kafka-lab lab hint)', tool])];
     });
     this.print(title, ...lines, ...this.noteLines());
   }

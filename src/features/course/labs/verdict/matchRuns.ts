@@ -1,6 +1,6 @@
 import type { StepRun } from '../../../../storage/files/stepRuns';
 import { type CallShape, shapeOf } from './callShape';
-import { distance, missingOption, otherServer, otherTarget, type Slip } from './slips';
+import { distance, missingOption, otherFilter, otherServer, otherTarget, type Slip } from './slips';
 
 /** A command that is `mistyped` has failed with a slip. One that has `failed` was typed as the step has it. */
 export type CommandState = 'open' | 'mistyped' | 'failed' | 'worked';
@@ -103,7 +103,7 @@ function compare(
   position: number,
   { expectedProblems, isLiveServer }: StepFacts,
 ): Pick<Match, 'hasWorked' | 'slip'> {
-  const target = otherTarget(typed, meant);
+  const target = otherTarget(typed, meant) ?? otherFilter(typed, meant);
   if (target || problem === undefined) return { hasWorked: !target, slip: target };
   const server = otherServer(typed, meant);
   if (server && !isLiveServer(typed.server!)) return { hasWorked: false, slip: server };

@@ -21,10 +21,11 @@ export interface JudgedLine {
 
 /** A run that has failed, or that has changed another thing than the text names. A look at another topic is none. */
 export function missIn({ matches, commands }: JudgedLine): Match | undefined {
-  return matches.find(({ hasWorked, run, typed, position }) => {
+  return matches.find(({ hasWorked, run, typed, position, slip }) => {
     const { state, isAsked } = commands.all[position]!;
     if (hasWorked || state === 'worked') return false;
-    return run.problem !== undefined || (typed.changes && isAsked);
+    const missesNextLook = slip?.kind === 'filter' && commands.ahead[0] === commands.all[position];
+    return run.problem !== undefined || ((typed.changes || missesNextLook) && isAsked);
   });
 }
 
@@ -75,6 +76,7 @@ export function differenceFromText({ commands, runs, matches }: JudgedLine): Phr
 
 export function slipPhrase(slip: Slip): Phrase {
   if (slip.kind === 'missing') return ["The step's command also has {0}.", slip.option];
+  if (slip.kind === 'filter') return ['{0} leaves out what the step asks for.', slip.typed];
   if (slip.kind === 'server')
     return ['{0} does not answer. Use a broker that runs, such as {1}.', slip.typed, slip.meant];
   return ['You typed {0}, but the step needs {1}.', slip.typed, slip.meant];

@@ -2,7 +2,7 @@ import { type CallShape, isFileName } from './callShape';
 
 /** A difference between a typed call and the lab's one. It is a mistake only if the result is wrong too. */
 export type Slip =
-  | { readonly kind: 'target' | 'server' | 'value'; readonly typed: string; readonly meant: string }
+  | { readonly kind: 'target' | 'server' | 'value' | 'filter'; readonly typed: string; readonly meant: string }
   | { readonly kind: 'missing'; readonly option: string };
 
 /** A target that the two calls name differently. A call without a target, such as `--describe`, covers all of them. */
@@ -14,6 +14,19 @@ export function otherTarget(typed: CallShape, meant: CallShape): Slip | undefine
       return { kind: 'target', typed: target.text, meant: text };
   }
   return undefined;
+}
+
+const filterOption = /^--(?:under-replicated|under-min-isr|at-min-isr|unavailable)-partitions$/;
+
+/** An option of `--describe` that leaves out what the lab's command is there to show. */
+export function otherFilter(typed: CallShape, meant: CallShape): Slip | undefined {
+  const filtersOf = ({ options }: CallShape, pattern: RegExp) =>
+    options.map(({ name }) => name).filter((name) => pattern.test(name));
+  const [chosen, [needed]] = [filtersOf(typed, filterOption), filtersOf(meant, filterOption)];
+  if (chosen[0] && needed && !chosen.includes(needed)) return { kind: 'filter', typed: chosen[0], meant: needed };
+  const [exclusion] = filtersOf(typed, /^--exclude-internal$/);
+  const isAboutAllTopics = filtersOf(meant, /^--(?:exclude-internal|topic)$/).length === 0;
+  return exclusion && isAboutAllTopics ? { kind: 'filter', typed: exclusion, meant: meant.action } : undefined;
 }
 
 /** A learner may stop several brokers at once, or one after the other. */
