@@ -122,6 +122,8 @@ export interface ShellClock {
   readonly nowMs: number;
   /** It applies if the variable TZ is not set. Default: the computer's. */
   readonly timeZone?: string | undefined;
+  /** The cluster's file. */
+  readonly path?: string;
   /** The cluster's seed. */
   readonly seed?: string | undefined;
   readonly isLive?: boolean;

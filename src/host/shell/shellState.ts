@@ -104,6 +104,17 @@ export interface ShellState {
   startMs: number;
 }
 
+const reservedNames = [
+  'GROUPS',
+  'DIRSTACK',
+  'FUNCNAME',
+  'HISTCMD',
+  'BASH_ARGC',
+  'BASH_ARGV',
+  'BASH_LINENO',
+  'BASH_SOURCE',
+];
+
 /** The state of a shell that has just started. */
 export function newState(system: SessionSystem, folder: string, environment: Environment): ShellState {
   const variables = Variables.fromEnvironment(environment);
@@ -125,7 +136,9 @@ export function newState(system: SessionSystem, folder: string, environment: Env
     EUID: userId,
   };
   for (const [name, value] of Object.entries(defaults)) if (!variables.find(name)) variables.set(name, value);
-  for (const name of ['PPID', 'UID', 'EUID', 'SHELLOPTS', 'BASHOPTS']) variables.change(name).isReadOnly = true;
+  for (const name of ['PPID', 'UID', 'EUID', 'SHELLOPTS', 'BASHOPTS', 'BASH_VERSINFO'])
+    variables.change(name).isReadOnly = true;
+  for (const name of reservedNames) if (!variables.find(name)) variables.reserve(name);
   return {
     system,
     folder,
@@ -159,12 +172,12 @@ export function showCalls(state: ShellState, calls: readonly Call[]): void {
   const { variables } = state;
   state.calls = calls;
   const isInFunction = calls.some(({ name, line }) => name !== 'source' && line > 0);
-  variables.setList('FUNCNAME', isInFunction ? calls.map(({ name }) => name) : []);
-  variables.setList(
+  variables.reserve('FUNCNAME', isInFunction ? calls.map(({ name }) => name) : []);
+  variables.reserve(
     'BASH_SOURCE',
     calls.map(({ file }) => file),
   );
-  variables.setList(
+  variables.reserve(
     'BASH_LINENO',
     calls.map(({ line }) => String(line)),
   );

@@ -16,7 +16,8 @@ export class ShellTime {
   private readonly startMs = stopwatchMs();
   /** The time that has passed without a real wait. */
   private skippedMs = 0;
-  private counted: ShellClock | undefined;
+  /** The last counted clock of each cluster's file. */
+  private readonly counted = new Map<string | undefined, ShellClock>();
   private cached: { readonly place: string; readonly clock: ShellClock } | undefined;
 
   /** @param isSimulated no wait takes real time, and only the shell's own tools change the cluster */
@@ -41,9 +42,10 @@ export class ShellTime {
 
   /** The script's time, for timers. It follows the clock, but neither back nor to the time of another cluster. */
   scriptMs(place: Place): number {
-    const [before, now] = [this.counted, this.clock(place)];
+    const now = this.clock(place);
+    const before = this.counted.get(now.path);
     if (before && before.seed === now.seed) this.skippedMs += Math.max(0, now.nowMs - before.nowMs);
-    this.counted = now;
+    this.counted.set(now.path, now);
     return this.skippedMs;
   }
 

@@ -47,7 +47,8 @@ const missing = /^(?:BASH_(?:ALIASES|ARGC|ARGV0?|CMDS)|DIRSTACK|GROUPS|HOSTTYPE|
 export function specialValue(context: Context, name: string): string | undefined {
   const { parameters, variables } = context.state;
   if (computed.has(name)) return computed.get(name)!(context)?.toString();
-  if (missing.test(name) && !variables.find(name)) throw new Unsupported(`$${name}`);
+  if (missing.test(name) && (!variables.find(name) || variables.find(name)?.isReserved))
+    throw new Unsupported(`$${name}`);
   return /^\d/.test(name) ? parameters[Number(name) - 1] : undefined;
 }
 

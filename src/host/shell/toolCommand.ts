@@ -52,6 +52,7 @@ export async function runTool(context: Context, name: string, args: readonly str
   const kind = channels.get(1)?.sink instanceof Pipe ? 'pipe' : 'file';
   const call = { name, argv, ...place, umask: 0o022, output: streams.isTerminal(1) ? 'terminal' : kind } as const;
   const { time } = context.state.system;
+  countTime(context);
   task.scheduler.timers.noteProgress();
   try {
     return await runWithState(command, () => session.tools.run(call, streams));
@@ -59,9 +60,13 @@ export async function runTool(context: Context, name: string, args: readonly str
     streams.output.flush();
     task.scheduler.timers.noteProgress();
     time.forgetClock();
-    // The script's time follows a new cluster from its start.
-    if (time.isSimulated && name === 'kafka-lab' && args[0] === 'init') time.scriptMs(context.state);
+    countTime(context);
   }
+}
+
+/** A tool may replace the cluster or set its clock back, and the time that has passed until then must still count. */
+function countTime({ state }: Context): void {
+  if (state.system.time.isSimulated || state.scriptName !== undefined) state.system.time.elapsedMs(state);
 }
 
 /** A tool opens its files through the host, which does not know the shell's devices. */

@@ -1,5 +1,5 @@
 import { toBytes } from '../../base/bytes';
-import { CommandError, LineError } from './errors';
+import { CommandError, LineError, Unsupported } from './errors';
 
 /** A variable of the shell. A text is stored like an array with the one key "0". */
 export interface Variable {
@@ -7,6 +7,8 @@ export interface Variable {
   values: Map<string, string>;
   isExported?: boolean;
   isReadOnly?: boolean;
+  /** bash would ignore a script's assignment to it. */
+  isReserved?: boolean;
   isInteger?: boolean;
   isLowerCase?: boolean;
   isUpperCase?: boolean;
@@ -102,10 +104,11 @@ export class Variables {
     return last === '' ? 0n : BigInt(last) + 1n;
   }
 
-  /** Returns a variable in order to change it. A new one is global. @throws LineError */
+  /** Returns a variable in order to change it. A new one is global. @throws LineError, Unsupported */
   change(name: string): Variable {
     if (name !== '' && this.resolve(name) === '') throw new LineError(`${name}: circular name reference`);
     const variable = this.find(name) ?? addVariable(this.scopes[0]!, this.resolve(name));
+    if (variable.isReserved) throw reserved(this.resolve(name));
     if (variable.isReadOnly) throw new LineError(`${name}: readonly variable`);
     return variable;
   }
@@ -122,6 +125,16 @@ export class Variables {
     variable.kind = 'indexed';
     variable.isAssigned = true;
     variable.values = new Map(values.map((value, index) => [String(index), value]));
+  }
+
+  /** Sets a global array that only the shell itself may change. */
+  reserve(name: string, values?: readonly string[]): void {
+    this.scopes[0]!.variables.set(name, {
+      kind: 'indexed',
+      values: new Map(values?.map((value, index) => [String(index), value])),
+      isAssigned: values !== undefined,
+      isReserved: true,
+    });
   }
 
   export(name: string, value: string): void {
@@ -148,6 +161,7 @@ export class Variables {
     }
     const [hidden, hiddenKind] = [this.findOwn(name), this.scopeOf(name)?.kind];
     if (hidden?.isReadOnly && hiddenKind === 'global') throw new CommandError(`${name}: readonly variable`);
+    if (hidden?.isReserved) throw reserved(name);
     const values = new Map(hiddenKind === 'command' ? hidden?.values : []);
     // In `name=value function`, the local variable takes the place of the given one.
     this.scopes[this.scopes.indexOf(this.functionScope!) - 1]!.variables.delete(name);
@@ -189,6 +203,8 @@ export class Variables {
     return this.scopes.findLast(({ variables }) => variables.has(name));
   }
 }
+
+const reserved = (name: string): Unsupported => new Unsupported(`an assignment to bash's own variable ${name}`);
 
 function addVariable({ variables }: Scope, name: string): Variable {
   const variable: Variable = { kind: 'text', values: new Map() };

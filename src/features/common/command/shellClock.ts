@@ -41,6 +41,7 @@ function clusterClock(output: Output, movedBySleep: readonly ClockMode[]): Shell
     return withSession(path, output, (session) => {
       const { mode } = session.clock();
       return {
+        path,
         nowMs: session.view.nowMs,
         timeZone: session.view.meta('timeZone'),
         seed: session.view.meta('seed'),

@@ -37,6 +37,41 @@ test.each([
   expect(inRunbook(script)).toBe(stdout);
 });
 
+test.each(['snapshot restore a', 'undo', 'init --force --seed 7', 'init --force --seed 8'])(
+  '$SECONDS keeps the time before kafka-lab %s, whether or not the script has read it',
+  async (command) => {
+    for (const read of [':', ': $SECONDS']) {
+      const script = `set -e; kafka-lab snapshot save a >&2; sleep 100; ${read}; kafka-lab ${command} >&2; ${read}
+        kafka-lab clock advance 5s >&2; echo $SECONDS`;
+      expect(await (await newCluster()).shell(script)).toMatchObject({ stdout: '105\n' });
+    }
+  },
+);
+
+test.each([
+  'GROUPS=$(echo a)',
+  'GROUPS=()',
+  'export GROUPS=a',
+  'f() { local GROUPS=a; }; f',
+  'read GROUPS <<< a',
+  'read -a GROUPS <<< a',
+  'mapfile GROUPS <<< a',
+  'for GROUPS in a; do :; done',
+  'printf -v GROUPS a',
+  '((GROUPS = 1))',
+  'FUNCNAME=a',
+  'f() { BASH_SOURCE=a; }; f',
+  'DIRSTACK=a',
+])('%s stops a script, because bash would not assign the value', async (line) => {
+  const stderr = expect.stringContaining("an assignment to bash's own variable");
+  expect(await (await newCluster()).shell(`${line}; echo on`)).toMatchObject({ stdout: '', stderr, exitCode: 2 });
+});
+
+test('as in bash, GROUPS is an ordinary variable after unset, or from the environment', async () => {
+  const script = "env GROUPS=a bash -c 'GROUPS+=b; echo $GROUPS'; unset GROUPS; GROUPS=c; echo $GROUPS";
+  expect(await (await newCluster()).shell(script)).toMatchObject({ stdout: 'ab\nc\n', stderr: '' });
+});
+
 test("random numbers follow the seed, and leave the cluster's choices alone", async () => {
   const draw = `echo $RANDOM <(:); mktemp; shuf -i 1-99 -n 3; seq 5 | sort -R; head -c 4 /dev/urandom | base64
     awk 'BEGIN { srand(); print rand() }'`;
