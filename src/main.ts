@@ -1,12 +1,10 @@
 import { basename, dirname } from 'node:path';
 import { answerCall, runAsProgram, runCaptured } from './commands';
 import { withCommasRestored } from './features/common/commandsOnPath/powerShellLists';
-import type { ProgramSupport } from './features/waysIn/api/programEnvironment';
 import { type Api, createTestCluster } from './features/waysIn/api/testCluster';
 import { useHost } from './host/host';
 import { nodeHost } from './host/node/nodeHost';
-import { writeClockPrograms } from './host/node/shell/clockPrograms';
-import { DockerGuard } from './host/node/shell/dockerGuard';
+import { programSupport } from './host/node/shell/programSupport';
 import { processStreams } from './host/node/terminal/processStreams';
 import { clusterHomeOfTool } from './storage/locations/kafkaHome';
 
@@ -36,13 +34,9 @@ function endProcess(exitCode: number): void {
 /** The entry point for a program that imports kafka-lab. src/features/waysIn/api/entry calls it. */
 export function loadApi(): Api {
   useHost(nodeHost(dirname(__dirname)));
-  const programs: ProgramSupport = {
-    nodePath: process.execPath,
-    writeClockPrograms: (pathFolder, launcher) => writeClockPrograms(pathFolder, launcher, { runsTools: false }),
-    guardDocker: (...settings) => new DockerGuard(...settings),
-  };
   return {
-    createTestCluster: (options, warn) => createTestCluster({ runCaptured, runAsProgram, programs }, options, warn),
+    createTestCluster: (options, warn) =>
+      createTestCluster({ runCaptured, runAsProgram, programs: programSupport }, options, warn),
   };
 }
 

@@ -23,6 +23,7 @@ export const hasTablePrograms =
   versionOf('awk').includes('GNU Awk') && ['jq', 'bc', 'column'].every((program) => versionOf(program) !== '');
 
 export const hasZsh = versionOf('zsh') !== '';
+export const hasBats = versionOf('bats') !== '';
 export const hasFish = versionOf('fish') !== '';
 
 /** Whether /dev/full exists. Every write to it fails as on a full disk. */

@@ -1,13 +1,16 @@
 import { type Command, Option } from 'commander';
 import type { CliContext } from '../features/common/command/context';
+import { printClockLines, printClockVariables } from '../features/common/commandsOnPath/clockEnv';
 import { type EnvOptions, printEnv } from '../features/common/commandsOnPath/env';
 import { envShells, usesScripts } from '../features/common/commandsOnPath/userShell';
+import { wholeNumber } from './arguments';
 import { example } from './help';
 
 const unixExamples = [
   'eval "$(bin/kafka-lab.cjs env)"',
   'eval "$(node_modules/.bin/kafka-lab env)"',
   'eval "$(kafka-lab env --shell fish)"',
+  'eval "$(kafka-lab env --clock)"',
   'kafka-lab env --bin kafka/bin',
 ];
 /** The output says how to run it, which differs between PowerShell and cmd. */
@@ -24,6 +27,14 @@ export function addEnvCommand(program: Command, context: CliContext): void {
         envShells,
       ),
     )
+    .addOption(
+      new Option('--clock', 'for a test script: sleep, date and timeout also use a script clock').conflicts('bin'),
+    )
+    .addOption(new Option('--clock-for <pid>').argParser(wholeNumber(1)).hideHelp())
     .addHelpText('after', example(...(usesScripts() ? windowsExamples : unixExamples)))
-    .action((options: EnvOptions) => printEnv(context, options));
+    .action((options: EnvOptions & { clock?: true; clockFor?: number }) => {
+      if (options.clockFor !== undefined) printClockVariables(context, options.clockFor);
+      else if (options.clock) printClockLines(context, options.shell);
+      else printEnv(context, options);
+    });
 }

@@ -4,6 +4,7 @@ import { defaultProfileId, profiles } from '../base/profiles/profiles';
 import { printNoticeForNodes } from '../features/advice/explain/hints/notices';
 import type { CliContext } from '../features/common/command/context';
 import { showsHints } from '../features/common/command/hint';
+import { printClockHint } from '../features/common/commandsOnPath/clockEnv';
 import { type InitOptions, initCluster } from '../features/operations/setup/init';
 import { maxBrokers, maxControllers } from '../sim/cluster/newNodes';
 import { isHostName } from '../sim/model/hostNames';
@@ -117,6 +118,7 @@ export function addInitCommand(program: Command, context: CliContext): void {
         isProfileGuessed: command.getOptionValueSource('profile') === 'default',
       });
       if (options.brokerConfig || options.compose) printNoticeForNodes(context);
+      if (options.clock === 'script' && !options.quiet) printClockHint(context);
       const hasChosenBrokers = !(options.empty || options.kafkaHome || options.from || options.like || options.compose);
       if (hasChosenBrokers && !options.quiet && showsHints(context.streams))
         (await import('../features/advice/explain/hints/hints')).warnOfFewBrokers(context);

@@ -72,7 +72,8 @@ function commandsInMarkdown(text: string): readonly string[] {
   const commands: string[] = [];
   marked.walkTokens(marked.lexer(text), (token) => {
     if (token.type === 'codespan' && isCommand(token.text)) commands.push(token.text);
-    if (token.type !== 'code') return;
+    // The reader saves a script with a first line such as #!/bin/sh, and does not paste it.
+    if (token.type !== 'code' || token.text.startsWith('#!')) return;
     const [language = ''] = (token.lang ?? '').split(' ');
     if (language === 'console') commands.push(...parseConsoleEntries(token.text).map(({ command }) => command));
     if (['', 'sh', 'bash'].includes(language) && token.text.split('\n').some(isCommand)) commands.push(token.text);

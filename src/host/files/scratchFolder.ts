@@ -4,7 +4,7 @@ import type { SystemError } from '../interfaces/files';
 import { basename, join } from '../paths';
 import { currentCommand } from '../process/commandState';
 import { ClusterFileError, DiskFullError, NoClusterError } from './fileErrors';
-import { hasWriterEnded, ownWriterId, writerIdPattern } from './writerId';
+import { hasWriterEnded, ownWriterId, writerIdOf, writerIdPattern } from './writerId';
 
 /**
  * Runs an action with a temporary folder, which is deleted afterwards. It is also deleted if the user ends the process.
@@ -43,6 +43,12 @@ export async function inScratchFolder<T>(
     removeScratchFolder(folder);
     await releaseSignals();
   }
+}
+
+/** Creates a temporary folder for another process. The first call after the end of that process deletes it. */
+export function makeScratchFolderFor(purpose: string, processId: number): string {
+  removeAbandonedFolders(purpose);
+  return makeScratchFolder(`${purpose}-${writerIdOf(processId)}`);
 }
 
 const folderPattern = (purpose: string): RegExp => new RegExp(`^kafka-lab-${purpose}-(${writerIdPattern})-\\w{6}$`);

@@ -12,9 +12,11 @@ export const writerIdPattern = String.raw`\d+(?:n\d+)?`;
 /** After this time without a change, a file of another container counts as abandoned. */
 const maxUnseenMs = 24 * 60 * 60 * 1000;
 
-export function ownWriterId(): string {
-  const { ownId, namespace } = currentHost().processes;
-  return namespace === undefined ? `${ownId}` : `${ownId}n${namespace}`;
+export const ownWriterId = (): string => writerIdOf(currentHost().processes.ownId);
+
+export function writerIdOf(processId: number): string {
+  const { namespace } = currentHost().processes;
+  return namespace === undefined ? `${processId}` : `${processId}n${namespace}`;
 }
 
 /** Whether the writer is in another container, so that this process cannot see whether it runs. */

@@ -97,10 +97,27 @@ export interface Processes {
   beforeSignalEnd(cleanUp: () => void): () => Promise<void>;
   /** The script that has given a command this PATH. */
   scriptOnPath?(path: string): BashScript | undefined;
+  programSupport?(): ProgramSupport;
   /** Replaces what `ps` shows for this process. A text that is longer than the real command line is cut. */
   setCommandLine?(text: string): void;
   /** A hint to collect garbage whenever the heap has grown by this much. */
   limitHeapGrowth(percent: number): void;
+}
+
+/** What the commands on the PATH of a user's own program need from Node. */
+export interface ProgramSupport {
+  /** The path of the running Node. The PATH may have another one, or none. */
+  readonly nodePath: string;
+  /** It separates the folders of the PATH. */
+  readonly delimiter: string;
+  isExecutable(path: string): boolean;
+  writeClockPrograms(pathFolder: string, launcher: string, shellId: number | undefined): void;
+  guardDocker(folder: string, pathFolder: string, launcher: string): DockerOnPath;
+}
+
+export interface DockerOnPath {
+  putOnPath(names: readonly string[]): void;
+  noteCompose(): void;
 }
 
 /** The user who runs kafka-lab. */

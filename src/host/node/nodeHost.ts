@@ -21,6 +21,7 @@ import {
 } from './runningProcess';
 import { scriptOnPath } from './shell/clockPrograms';
 import { LabBash } from './shell/labBash';
+import { programSupport } from './shell/programSupport';
 import { isOpenInBash, PromptBash, runBashScript } from './shell/userBash';
 import { unixShell, windowsShell } from './shell/withoutBash';
 import { beforeSignalEnd, forgetInterrupt, sleepUntilSignal } from './signals';
@@ -137,6 +138,7 @@ const processes: Processes = {
       cleanUp();
     }),
   scriptOnPath: (path) => scriptOnPath(path),
+  programSupport: () => programSupport,
   setCommandLine: (text) => {
     // On Windows, this would rename the console's window.
     if (!isWindows) process.title = text;

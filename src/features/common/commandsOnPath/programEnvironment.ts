@@ -1,55 +1,44 @@
-import { accessSync, constants } from 'node:fs';
-import { delimiter } from 'node:path';
 import { PhraseError } from '../../../base/text/phrase';
 import { shellQuote } from '../../../base/text/shell';
-import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost, fileSystem } from '../../../host/host';
-import type { Environment } from '../../../host/interfaces/processes';
+import type { DockerOnPath, Environment, ProgramSupport } from '../../../host/interfaces/processes';
 import { dirname, join } from '../../../host/paths';
 import { dockerNames } from '../../../host/process/dockerNames';
 import { toolNames } from '../../../kafka/tools/registry';
-import { usesScripts } from '../../common/commandsOnPath/userShell';
-import { writeScriptsOf } from '../../common/commandsOnPath/windowsScripts';
+import { usesScripts } from './userShell';
+import { writeScriptsOf } from './windowsScripts';
 
-/** What a test's programs need from Node. main.ts provides it. */
-export interface ProgramSupport {
-  /** The path of the Node that runs the test. The PATH may have another one, or none. */
-  readonly nodePath: string;
-  readonly writeClockPrograms: (pathFolder: string, launcher: string) => void;
-  readonly guardDocker: (folder: string, pathFolder: string, launcher: string) => DockerOnPath;
-}
-
-interface DockerOnPath {
-  putOnPath(names: readonly string[]): void;
-  noteCompose(): void;
-}
-
-/** The commands and variables behind `cluster.env`. */
+/** The commands and variables behind `cluster.env` and `kafka-lab env --clock`. */
 export class ProgramEnvironment {
+  readonly folderForSh: string;
   private readonly launcher: string;
   private readonly guard: DockerOnPath | undefined;
 
   /**
    * Writes the commands.
-   * @param folder a folder for them in the cluster's temporary folder
+   * @param folder a folder for them in a temporary folder
    * @param variables select the cluster. Each program gets them
    * @param ownVariables only kafka-lab gets them, because other programs read them too
+   * @param shellId the process of the shell that gets the commands. Default: the programs that this process starts
    */
   constructor(
     private readonly folder: string,
     private readonly support: ProgramSupport,
     private readonly variables: Readonly<Record<string, string>>,
     ownVariables: Readonly<Record<string, string>>,
+    shellId?: number,
   ) {
+    this.folderForSh = join(folder, 'sh');
+    const { delimiter } = support;
     const files = fileSystem();
     files.removeTree(folder);
-    files.makeFolder(join(folder, 'sh'), { recursive: true });
+    files.makeFolder(this.folderForSh, { recursive: true });
     this.launcher = join(folder, 'start.cjs');
     files.write(this.launcher, launcherText(variables, ownVariables));
     const script = join(folder, 'start.sh');
     files.write(script, scriptText(support.nodePath, this.launcher), { mode: 0o700 });
     // A shell would skip commands that it cannot run, and find the real Kafka or Docker.
-    if (folder.includes(delimiter) || !isExecutable(script)) {
+    if (folder.includes(delimiter) || !support.isExecutable(script)) {
       const { tempFolder, tempVariable = 'TMPDIR' } = currentHost().user;
       throw new PhraseError([
         'Commands in {0} cannot be on the PATH. Set {1} to a folder that allows programs, with no {2} in its path',
@@ -58,15 +47,15 @@ export class ProgramEnvironment {
         `'${delimiter}'`,
       ]);
     }
-    support.writeClockPrograms(join(folder, 'sh'), join(folder, 'sh', 'kafka-lab'));
+    support.writeClockPrograms(this.folderForSh, join(this.folderForSh, 'kafka-lab'), shellId);
     const commands = ['kafka-lab', ...toolNames];
     if (usesScripts()) {
       this.writeForWindows(commands);
       return;
     }
     for (const name of commands.flatMap((each) => [each, `${each}.sh`]))
-      files.makeLink(script, join(folder, 'sh', name));
-    this.guard = support.guardDocker(join(folder, 'docker'), join(folder, 'sh'), script);
+      files.makeLink(script, join(this.folderForSh, name));
+    this.guard = support.guardDocker(join(folder, 'docker'), this.folderForSh, script);
     // A script may run `kafka-lab init --compose` on a computer without Docker.
     this.guard.putOnPath(dockerNames.filter((name) => name !== 'sudo'));
   }
@@ -79,7 +68,7 @@ export class ProgramEnvironment {
 
   /** The test may have given the cluster another clock. */
   forgetClockMode(): void {
-    currentHost().processes.scriptOnPath?.(join(this.folder, 'sh'))?.forgetClockMode();
+    currentHost().processes.scriptOnPath?.(this.folderForSh)?.forgetClockMode();
   }
 
   /** The variables that a program needs in addition to the caller's. */
@@ -90,9 +79,9 @@ export class ProgramEnvironment {
     const inherited = callers[names[0]!];
     // cmd would pick a script for sh if it came first. The scripts of Windows search for Node on the PATH.
     const folders = usesScripts()
-      ? [join(this.folder, 'cmd'), join(this.folder, 'sh'), inherited, dirname(this.support.nodePath)]
-      : [join(this.folder, 'sh'), inherited ?? '/usr/bin:/bin'];
-    const path = folders.filter(Boolean).join(delimiter);
+      ? [join(this.folder, 'cmd'), this.folderForSh, inherited, dirname(this.support.nodePath)]
+      : [this.folderForSh, inherited ?? '/usr/bin:/bin'];
+    const path = folders.filter(Boolean).join(this.support.delimiter);
     return { ...this.variables, ...Object.fromEntries(names.map((name) => [name, path])) };
   }
 
@@ -100,10 +89,6 @@ export class ProgramEnvironment {
     for (const shell of ['cmd', 'sh'] as const)
       writeScriptsOf(commands, join(this.folder, shell), shell, this.launcher);
   }
-}
-
-function isExecutable(path: string): boolean {
-  return unlessFailed(() => accessSync(path, constants.X_OK) ?? true) ?? false;
 }
 
 /** It starts the command that its first argument names. The cluster stays selected if a program drops variables. */

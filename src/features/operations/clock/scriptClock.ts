@@ -1,14 +1,11 @@
-import { shellText } from '../../../base/text/shell';
 import { unlessFailed } from '../../../base/unlessFailed';
-import { currentHost } from '../../../host/host';
-import type { ShellClock } from '../../../host/interfaces/shell';
 import { currentCommand } from '../../../host/process/commandState';
 import { realProgramCodes } from '../../../host/process/scriptClock';
 import { durationMs } from '../../../host/shell/commands/options';
-import { ShellSession } from '../../../host/shell/shellSession';
 import type { Streams } from '../../../host/terminal/streams';
 import { bashScriptAround } from '../../common/command/scriptSleep';
 import { shellClocks } from '../../common/command/shellClock';
+import { runDate } from './scriptDate';
 
 /** A loop that its script has left behind must not run at full speed. */
 const leftBehindWaitMs = 1000;
@@ -25,7 +22,7 @@ export async function runClockProgram(
   const clock = shellClocks.user(streams.output);
   if (!clock?.advance) return realProgramCodes.otherClock;
   if (args.includes('--help') || args.includes('--version')) return realProgramCodes.onlyThisCall;
-  if (name === 'date') return date(clock, args, streams);
+  if (name === 'date') return runDate(clock, args, streams);
   const ms = unlessFailed(() => args.map((each) => durationMs(each)).reduce((sum, each) => sum + each));
   const sleeper = bashScriptAround()?.newSleeper(() => clock.nowMs);
   if (!sleeper || ms === undefined || !Number.isFinite(ms)) return realProgramCodes.onlyThisCall;
@@ -43,12 +40,4 @@ export async function runClockProgram(
   } finally {
     sleeper.end();
   }
-}
-
-/** The computer's `date` would count "5 minutes ago" from the real time. */
-function date(clock: ShellClock, args: readonly string[], streams: Streams): Promise<number> {
-  const { folder, environment } = currentCommand();
-  const tools = { names: [], run: async () => 0, clock: () => clock };
-  const session = new ShellSession({ system: currentHost(), folder, environment: { TZ: environment.TZ }, tools });
-  return session.run(shellText(['date', ...args]), streams);
 }

@@ -138,6 +138,7 @@ const processCommands = ['shell', 'web', 'watch', 'env', 'complete', 'accompany'
 
 /** Whether a call cannot run inside the test's process. */
 export function needsProcess({ name, argv }: Call): boolean {
+  if (argv.join(' ') === 'env --clock') return false;
   return name === 'kafka-lab' && !argv.includes('--help') && ['serve', ...processCommands].includes(argv[0] ?? '');
 }
 

@@ -3,7 +3,7 @@ import { PhraseError, phraseOf, verbatim } from '../../../base/text/phrase';
 import type { SimulatedComputer } from '../../../host/box/computer';
 import { makeScratchFolder } from '../../../host/files/scratchFolder';
 import { currentHost, fileSystem } from '../../../host/host';
-import type { CommandState, Environment } from '../../../host/interfaces/processes';
+import type { CommandState, Environment, ProgramSupport } from '../../../host/interfaces/processes';
 import type { ToolCall, ToolResult } from '../../../host/interfaces/shell';
 import { join } from '../../../host/paths';
 import { currentCommand, innerCommandState, runWithState } from '../../../host/process/commandState';
@@ -14,6 +14,7 @@ import { homeFolderName } from '../../../storage/locations/clusterPaths';
 import { useKeptFile } from '../../../storage/sessions/openSessions';
 import { KeptFile } from '../../../storage/store/sqliteStore';
 import { shellClocks } from '../../common/command/shellClock';
+import { ProgramEnvironment } from '../../common/commandsOnPath/programEnvironment';
 import { clusterKind } from '../../operations/docker/clusterKind';
 import {
   type Call,
@@ -28,7 +29,6 @@ import {
 } from './arguments';
 import { ClusterPorts } from './clusterPorts';
 import { commandError } from './commandError';
-import { ProgramEnvironment, type ProgramSupport } from './programEnvironment';
 import { ScriptTimeout } from './scriptLimit';
 import { readInRun, testComputer } from './testComputer';
 import { runTestScript, scriptText } from './testScript';

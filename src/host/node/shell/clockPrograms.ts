@@ -6,6 +6,7 @@ import type { BashScript } from '../../interfaces/processes';
 import { notFoundExitCode } from '../../process/exitCodes';
 import { realProgramCodes, scriptClockCommand } from '../../process/scriptClock';
 import { removeIfExists } from '../removal';
+import { isCallOfBats } from './batsCalls';
 import type { ScriptOwner } from './scriptProcesses';
 import { Sleeper } from './sleeper';
 
@@ -17,12 +18,17 @@ const otherClockName = 'other-clock';
 /**
  * Puts a `sleep` and a `date` into a folder of a bash's PATH. Without a script clock, they become the computer's.
  * @param launcher starts kafka-lab
- * @param runsTools this process runs the script's tools, so it is a part of the script
+ * @param id the process of the script's owner
+ * @param runsTools the owner runs the script's tools, so it is a part of the script
  */
-export function writeClockPrograms(pathFolder: string, launcher: string, { runsTools }: { runsTools: boolean }): void {
+export function writeClockPrograms(
+  pathFolder: string,
+  launcher: string,
+  { runsTools, id = process.pid }: { runsTools: boolean; id?: number },
+): void {
   const folder = join(pathFolder, folderName);
   mkdirSync(join(folder, 'sleepers'), { recursive: true });
-  writeFileSync(join(folder, 'owner'), JSON.stringify({ id: process.pid, runsTools } satisfies ScriptOwner));
+  writeFileSync(join(folder, 'owner'), JSON.stringify({ id, runsTools } satisfies ScriptOwner));
   for (const name of ['sleep', 'date']) {
     writeFileSync(join(pathFolder, name), programText(name, folder, launcher), { mode: 0o700 });
   }
@@ -33,7 +39,7 @@ export function scriptOnPath(path: string): BashScript | undefined {
   // The programs are always in one of our temporary folders.
   const folders = path
     .split(delimiter)
-    .filter((each) => /kafka-lab-(?:shell|test|run)-/.test(each))
+    .filter((each) => /kafka-lab-(?:shell|test|run|env)-/.test(each))
     .map((each) => join(each, folderName));
   const folder = folders.find((each) => isAbsolute(each) && existsSync(each));
   if (folder === undefined) return undefined;
@@ -50,7 +56,7 @@ function programText(name: string, folder: string, launcher: string): string {
 { set +aeux; } 2>/dev/null
 _kl_file=${shellQuote(join(folder, otherClockName))} _kl_place="$PWD:$KAFKA_LAB_HOME" _kl_known=
 { IFS= read -r _kl_known <"$_kl_file"; } 2>/dev/null
-if [ "$_kl_known" != "$_kl_place" ]; then
+if [ "$_kl_known" != "$_kl_place" ] && ! { ${isCallOfBats(name)}; }; then
   ${shellQuote(launcher)} ${scriptClockCommand} ${name} $$ "$@"
   _kl_code=$?
   case $_kl_code in

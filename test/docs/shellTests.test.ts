@@ -1,0 +1,29 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { newSandbox } from '../features/operations/clock/fourWays';
+import { hasBats } from '../machine';
+import type { Answer } from '../process/sandbox';
+import { tokensOf } from './pageExamples';
+
+const blocksIn = (wanted: string): string[] =>
+  tokensOf('docs/guide/testing.md')
+    .filter(({ lang }) => lang === wanted)
+    .map(({ text }) => `${text}\n`);
+
+function runWith(files: Readonly<Record<string, string>>, line: string): Answer {
+  const sandbox = newSandbox();
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(sandbox.folder, name), text);
+  return sandbox.shell(`hash kafka-lab; ${line}`, { TZ: 'America/Lima', TMPDIR: sandbox.folder });
+}
+
+test('the snapshot test of docs/guide/testing.md passes', () => {
+  const [script, line] = blocksIn('sh');
+  const files = { 'failover.sh': script!, 'failover.golden': blocksIn('text')[0]! };
+  expect(runWith(files, line!)).toEqual({ stdout: '', stderr: '', exitCode: 0 });
+});
+
+test.runIf(hasBats)('the bats file of docs/guide/testing.md passes', () => {
+  const answer = runWith({ 'failover.bats': blocksIn('bats')[0]! }, 'bats failover.bats');
+  expect(answer).toEqual({ stdout: expect.stringMatching(/^1\.\.1\nok 1 /), stderr: '', exitCode: 0 });
+});

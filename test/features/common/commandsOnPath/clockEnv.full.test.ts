@@ -1,0 +1,81 @@
+import { readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { shellQuote } from '../../../../src/base/text/shell';
+import { hasBats, hasScript, hasZsh } from '../../../machine';
+import type { Answer } from '../../../process/sandbox';
+import { newSandbox, outputInFourWays } from '../../operations/clock/fourWays';
+
+const line = 'eval "$(kafka-lab env --clock)"';
+const init = 'kafka-lab init --seed 7 --clock script --quiet';
+const printed = (stdout: string): Answer => ({ stdout, stderr: '', exitCode: 0 });
+
+function run(script: string, shell = 'sh', sandbox = newSandbox()): Answer {
+  return sandbox.shell(`${shell} -euc ${shellQuote(script)}`, { TZ: 'America/Lima', TMPDIR: sandbox.folder });
+}
+
+test.each(['sh', 'bash', ...(hasZsh ? ['zsh'] : [])])('%s gets the clock before and after init', (shell) => {
+  const inSeoul = `${init} --time-zone Asia/Seoul`;
+  const waits = "(sleep 120; date +%R) & sh -c 'sleep 60; date +%R'; wait";
+  for (const start of [`${line}; sleep 0; ${inSeoul}`, `sleep 0; ${inSeoul}; ${line}`])
+    expect(run(`${start}; ${waits}`, shell)).toEqual(printed('09:01\n09:02\n'));
+});
+
+test('saved lines work in another shell, where sleep leads to a failover', () => {
+  const script = `${init}; lines=$(kafka-lab env --clock)
+    kafka-topics --bootstrap-server localhost:9092 --create --topic pay --replica-assignment 1:2:3
+    sh -c "$lines; kafka-lab broker kill 1; sleep 120"; kafka-lab assert 'pay-0 leader 2'`;
+  expect(run(script)).toEqual(printed('Created topic pay.\n'));
+});
+
+test('a script with the line waits in turn with its caller', () => {
+  const script = `${line}; ${init}
+    sh -c '${line}; sleep 60; date +%R; sleep 120; date +%R' & sleep 120; date +%R; wait`;
+  expect(run(script)).toEqual(printed('00:01\n00:02\n00:03\n'));
+});
+
+test('the line changes nothing where a script has the clock already', async () => {
+  expect(await outputInFourWays(`set -e; ${line}; sleep 60 & sleep 120; date +%R`)).toBe('00:02\n');
+});
+
+test('a test does not wait for a busy test with another cluster', () => {
+  const script = `${line}; start() { export KAFKA_LAB_HOME=$PWD/$1; ${line}; ${init}; }
+    (start a; until [ -e finished ]; do :; done; sleep 60; date +%R) &
+    (trap ': > finished' EXIT; start b; sleep 7200; date +%R); wait`;
+  expect(run(script)).toEqual(printed('02:00\n00:01\n'));
+});
+
+test('only the folder of the last shell stays', () => {
+  const sandbox = newSandbox();
+  for (const end of ['kill -9 $$', 'exit 1', line]) run(`${line}; ${end}`, 'sh', sandbox);
+  expect(readdirSync(sandbox.folder).filter((name) => name.startsWith('kafka-lab-env-'))).toHaveLength(1);
+});
+
+test('the line fails if it cannot write its programs', () => {
+  const stderr = expect.stringContaining('Set TMPDIR');
+  expect(run(`TMPDIR=$PWD/missing; ${line}; echo on`)).toEqual({ stdout: '', stderr, exitCode: 1 });
+});
+
+test.each(['fish', 'powershell', 'cmd'])('%s is refused', (shell) => {
+  const stderr = expect.stringContaining('needs sh, bash or zsh');
+  expect(newSandbox().run(`kafka-lab env --clock --shell ${shell}`)).toEqual({ stdout: '', stderr, exitCode: 1 });
+});
+
+test.runIf(hasScript)('init names the line only on a terminal', async () => {
+  const command = 'kafka-lab init --clock script';
+  expect(await newSandbox().onTerminal(command, [])).toContain(`    ${line}\n`);
+  expect(JSON.stringify(newSandbox().run(command))).not.toContain('env --clock');
+});
+
+test.runIf(hasBats).each(['setup', 'setup_file'])('with the line in %s, bats keeps the real time', (place) => {
+  const sandbox = newSandbox();
+  const runBats = (seconds: number, body: string) => {
+    const text = `BATS_TEST_TIMEOUT=${seconds}\n${place}() { ${line}; }\n@test "a" {\n${body}\n}\n`;
+    writeFileSync(join(sandbox.folder, 'a.bats'), text);
+    return run(`${init} --force; bats --timing a.bats`, 'sh', sandbox).stdout;
+  };
+  expect(runBats(60, 'sleep 60; run sleep 480; sleep 60 >&3; [ $(date +%s%N) = 1767226200000000000 ]')).toMatch(
+    /^ok 1 a in \d{1,5}ms/m,
+  );
+  expect(runBats(3, '/bin/sleep 60')).toMatch(/^not ok 1 a .*timeout after 3/m);
+});
