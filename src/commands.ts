@@ -5,7 +5,8 @@ import { flushBeforeWait, pause, terminalColumns, wholeInput } from './features/
 import type { CliContext } from './features/common/command/context';
 import { reportOldFile } from './features/common/command/oldFileHint';
 import { reportFailure } from './features/common/command/reportFailure';
-import { bashScriptAround } from './features/common/command/scriptSleep';
+import { bashScriptAround, bashTimeoutAround } from './features/common/command/scriptSleep';
+import { shellClocks } from './features/common/command/shellClock';
 import { currentHost } from './host/host';
 import type { CommandState } from './host/interfaces/processes';
 import type { ToolCall, ToolResult } from './host/interfaces/shell';
@@ -118,7 +119,7 @@ export function answerCall(call: ToolCall): Promise<ToolResult> {
   const environment = { ...(inScript?.environment ?? inherited), KAFKA_LAB_HOME: home, KAFKA_LAB_FROM: from };
   const state = innerCommandState({ folder, environment, ownsProcess });
   state.givesUpAfterMs = call.givesUpAfterMs;
-  if (inScript) Object.assign(state, { sleep: inScript.sleep, script: inScript.script });
+  if (inScript) Object.assign(state, { sleep: inScript.sleep, script: inScript.script, timeLimit: inScript.timeLimit });
   return runCaptured(state, call, maxCallOutput);
 }
 
@@ -146,6 +147,21 @@ export async function runCaptured(
 
 /** Runs kafka-lab, a tool of Kafka or the simulated `docker`, and returns its exit code. Prints unexpected errors. */
 export async function runCommand(name: string, argv: readonly string[], streams: Streams): Promise<number> {
+  const command = currentCommand();
+  const timeout = command.timeLimit || argv[0] === scriptClockCommand ? undefined : bashTimeoutAround();
+  if (timeout) command.timeLimit = timeout;
+  // Another job may have moved the clock past the deadline.
+  if (timeout) timeout.isReached = (shellClocks.user(streams.output)?.nowMs ?? 0) > timeout.deadline.atMs;
+  const exitCode = timeout?.isReached ? 0 : await runNamedCommand(name, argv, streams);
+  const { timeLimit } = command;
+  if (timeout) command.timeLimit = undefined;
+  if (!timeLimit?.isReached) return exitCode;
+  streams.output.flush();
+  await timeout?.expire();
+  return timeLimit.deadline.signal;
+}
+
+async function runNamedCommand(name: string, argv: readonly string[], streams: Streams): Promise<number> {
   const isTool = toolNames.includes(name);
   const words = [isTool ? name : 'kafka-lab', ...argv];
   // A migration outside of any command, such as one for the picture, is not this command's.
@@ -159,7 +175,7 @@ export async function runCommand(name: string, argv: readonly string[], streams:
     }
     if (!isTool && argv[0] === scriptClockCommand) {
       const { runClockProgram } = await import('./features/operations/clock/scriptClock');
-      return await runClockProgram(argv.slice(1), streams, (own) => runCommand(name, own, streams));
+      return await runClockProgram(argv.slice(1), streams, (own) => runNamedCommand(name, own, streams));
     }
     if (isDrillRunning()) {
       if (isTool) streams = { ...streams, hidesHints: true };

@@ -7,7 +7,7 @@ import type { CliContext } from './features/common/command/context';
 import { printHintLine } from './features/common/command/hint';
 import { LabOutput } from './features/common/command/labOutput';
 import { readRecorder } from './features/common/command/lastRead';
-import { scriptSleep, scriptWithSleepers } from './features/common/command/scriptSleep';
+import { waitsInScript, waitsOfScript } from './features/common/command/scriptSleep';
 import { toolInput } from './features/common/command/toolInput';
 import { toolWaits } from './features/common/command/toolWaits';
 import type { ToolWatcher } from './features/common/command/toolWatcher';
@@ -49,12 +49,14 @@ export async function runTool(
   const { output, isTerminal } = streams;
   const tool = await tools[name]?.();
   if (tool?.runsWithoutCluster?.(argv) && !pathExists(currentPaths.path)) return runBeforeInit(tool, argv, streams);
-  const script = waitingCall.test([name, ...argv].join(' ')) ? await scriptWithSleepers(streams) : undefined;
+  const state = currentCommand();
+  const waitsLong = waitingCall.test([name, ...argv].join(' '));
+  const script = waitsLong || state.timeLimit ? waitsOfScript(streams) : undefined;
+  const aloneMs = waitsLong && script ? await script.msUntilOthersWake() : Number.POSITIVE_INFINITY;
   const clusterPath = currentPaths.path;
   const session = openSession(clusterPath, output, [name, ...argv]);
   watcher?.noteCluster(session);
   const labOutput = isTerminal(2) && !isReplayed() ? LabOutput.ifForLearner(streams) : undefined;
-  const state = currentCommand();
   const printLine = (stream: 1 | 2, line: string, end = '\n') => {
     session.finishSlice();
     const text = labOutput ? labOutput.textFor(stream, line) : line;
@@ -124,8 +126,7 @@ export async function runTool(
     },
     isClockManual: session.clock().mode !== 'live',
     canWaitInRealTime: !currentCommand().isInner,
-    joinScript: () =>
-      (script || isReplayed()) && session.beginPauses() ? scriptSleep(session, streams, script) : undefined,
+    ...waitsInScript(session, streams, script, aloneMs),
     beginPacing: (needsEvenRate) => session.beginPacing(context.canWaitInRealTime, needsEvenRate),
     groupWrites: (isOn) => session.useSlices(isOn),
     noteWaitingRecords: (areWaiting) => session.waitingWriters.noteOwn(areWaiting),

@@ -4,8 +4,9 @@ import { localized } from './features/common/command/language';
 import { reportFailure } from './features/common/command/reportFailure';
 import { type ToolRun, type ToolUse, ToolWatcher } from './features/common/command/toolWatcher';
 import { hintAtSimulation, mayConfuseWithRealKafka } from './features/common/commandsOnPath/realToolHints';
-import { clockDistanceHint } from './features/operations/clock/clockDistance';
+import { clockDistanceHint, clockJumpHint } from './features/operations/clock/clockDistance';
 import { NoClusterError } from './host/files/fileErrors';
+import { currentCommand } from './host/process/commandState';
 import type { Streams } from './host/terminal/streams';
 import { tools } from './kafka/tools/registry';
 import { type OpenContext, runTool } from './runTool';
@@ -52,7 +53,10 @@ export async function runToolWithHint(
   try {
     if (tools[name] && mayConfuseWithRealKafka(streams)) await hintAtSimulation(name, () => openContext(streams));
     const exitCode = await runTool(name, argv, streams, openContext, watcher);
-    await watcher.atEnd(exitCode, openSessions().at(-1));
+    const session = openSessions().at(-1);
+    const jump = session && (exitCode !== 0 || currentCommand().hasLoggedError) && clockJumpHint(session);
+    await watcher.atEnd(exitCode, session);
+    if (jump) printHintLine(hintStreams, localized(await openContext(streams), jump));
     const clock = exitCode === 0 && absoluteTime.test(argv.join(' ')) ? openSessions().at(-1)?.clock() : undefined;
     const distance = clock && clockDistanceHint(clock);
     if (distance) printHintLine(hintStreams, localized(await openContext(streams), distance));

@@ -1,4 +1,4 @@
-import { custom, type GenericSchema, is, maxValue, minValue, number, pipe, safeInteger } from 'valibot';
+import { custom, type GenericSchema, is, maxValue, minValue, number, object, pipe, safeInteger } from 'valibot';
 import { unlessFailed } from './unlessFailed';
 
 // Data from outside is checked with valibot. Only the commands that read such data load it.
@@ -19,3 +19,6 @@ export function withValues(schema: GenericSchema): GenericSchema {
 export function jsonValueOf(text: string): unknown {
   return unlessFailed(() => JSON.parse(text));
 }
+
+/** See `Deadline`. */
+export const deadlineSchema = object({ atMs: wholeNumber(0, Number.MAX_SAFE_INTEGER), signal: wholeNumber(1, 255) });

@@ -1,3 +1,4 @@
+import type { Deadline, TimeLimit } from '../../base/deadline';
 import type { JavaException } from '../../base/jvm/exception';
 import type { WorkBudget } from '../../base/workBudget';
 
@@ -23,6 +24,8 @@ export interface CommandState {
   readonly forgetInterrupt?: (() => void) | undefined;
   /** Set for a tool of a script whose `sleep` takes no real time. */
   readonly script?: ScriptWaits | undefined;
+  /** Set inside a `timeout` of such a script. */
+  timeLimit?: TimeLimit | undefined;
   /** Set for a tool of a script in the shell without bash. It ends that script with a message. */
   readonly stopScript?: (message: string) => void;
   /** Set for a test's script. It runs a calculation, and breaks it off at the script's time limit. */
@@ -47,8 +50,8 @@ export interface CommandState {
 
 /** Lets a tool wait like a `sleep` of its script, so that it does not move the clock past the script's other parts. */
 export interface ScriptWaits {
-  /** Lets the other parts work until they wait. Returns whether one of them waits for a time. */
-  hasOtherSleepers(): Promise<boolean>;
+  /** Lets the other parts work until they wait. Returns the time until the first one wakes, or Infinity. */
+  msUntilOthersWake(): Promise<number>;
   /** Returns when no other part can work before the end of this cluster time. The tool then moves the clock. */
   readonly sleep: CommandState['sleep'];
   /** The tool will not sleep again. */
@@ -59,8 +62,37 @@ export interface ScriptWaits {
 export interface BashScript {
   /** The next `sleep` or `date` must ask again whether the cluster has a script clock. */
   forgetClockMode(): void;
-  /** @param nowMs reads the cluster's time */
-  newSleeper(nowMs: () => number): BashSleeper;
+  /**
+   * @param nowMs reads the cluster's time
+   * @param onOverdue is called if a sleep ends in real time, because the script does not stop working
+   */
+  newSleeper(nowMs: () => number, onOverdue: () => void): BashSleeper;
+  /** No `sleep` moves the clock during the action, although this process looks idle. */
+  holdClock<T>(action: () => T): T;
+  /** The earliest `timeout` around a command with these variables and this cluster file. */
+  timeoutAround(environment: Environment, clusterPath: string): BashTimeout | undefined;
+  /** Watches the command that our `timeout` program runs, until its end. Returns the last signal that was due. */
+  watchTimeout(watch: TimeoutWatch): Promise<number | undefined>;
+}
+
+export interface BashTimeout extends TimeLimit {
+  /** Reports that the deadline has come, and returns when the signal is sent. */
+  expire(): Promise<void>;
+}
+
+export interface TimeoutWatch {
+  /** The process of the `timeout` program. */
+  readonly parentId: number;
+  readonly clusterPath: string;
+  /** The second one is that of --kill-after. */
+  readonly deadlines: readonly Deadline[];
+  /** The command's own children get no signal. */
+  readonly sparesChildren: boolean;
+  nowMs(): number;
+  startCommand(): void;
+  /** @param isOverdue the command has used up its real time */
+  moveClockTo(atMs: number, isOverdue: boolean): Promise<void>;
+  onSignal(signal: number): void;
 }
 
 /** This process as a part of a script in a real bash. After a sleep, the others wait until its next one or `end`. */

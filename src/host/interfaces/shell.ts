@@ -49,7 +49,9 @@ export interface ToolCall {
   /** All of standard input. */
   readonly input: Uint8Array;
   /** The tool runs beside the other parts of its script. It uses these streams instead of `input` and the result. */
-  readonly inScript?: Pick<CommandState, 'environment' | 'sleep' | 'script'> & { readonly streams: Streams };
+  readonly inScript?: Pick<CommandState, 'environment' | 'sleep' | 'script' | 'timeLimit'> & {
+    readonly streams: Streams;
+  };
   /** The language of kafka-lab's own output; English if it is not set. */
   readonly language?: string;
   /** The width for kafka-lab's own output; no limit if it is not set. */

@@ -6,3 +6,6 @@ export const realProgramCodes = { otherClock: 98, onlyThisCall: 99 } as const;
 
 /** The commands of kafka-lab after which a script may have another cluster, or a clock with another mode. */
 export const mayChangeClockMode = /^(?:init|import|open|snapshot|reset|lab|drill|exam|clock|serve|undo|redo)$/;
+
+/** This variable lists the files of the `timeout` programs around a command, the outermost first, as PATH does. */
+export const timeoutsVariable = 'KAFKA_LAB_TIMEOUTS';

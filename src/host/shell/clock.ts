@@ -1,6 +1,10 @@
+import type { TimeLimit } from '../../base/deadline';
+import { realTimeNote } from '../../base/text/realTimeNote';
 import type { ShellClock } from '../interfaces/shell';
-import type { Context } from './context';
+import { type Context, printError } from './context';
 import { CommandError } from './errors';
+import type { Limit } from './tasks';
+import { minBusyMs } from './timers';
 
 /** The cluster's clock if the shell uses it, and otherwise the computer's. */
 export function clockOf({ state }: Context): ShellClock {
@@ -12,26 +16,95 @@ export async function sleepFor(context: Context, ms: number): Promise<void> {
   const { state, task } = context;
   const { time } = state.system;
   const { advance, realWaitMs } = clockOf(context);
-  if (!time.isSimulated && !(advance && Number.isFinite(ms))) return task.waitUntil(() => false, ms);
-  const startMs = time.scriptMs(state);
-  if (realWaitMs !== undefined) await task.waitUntil(() => false, Math.min(ms, realWaitMs));
-  else await task.scheduler.timers.during(startMs, ms, (timer) => task.waitUntil(() => timer.isOver));
-  if (!Number.isFinite(ms)) return;
-  if (!advance) time.unmovedSleepMs += Math.max(0, startMs + ms - time.scriptMs(state));
-  await moveClockTo(context, startMs + ms);
+  if (!time.isSimulated && !(advance && (Number.isFinite(ms) || firstLimit(context))))
+    return task.waitUntil(() => false, ms);
+  const endMs = time.scriptMs(state) + ms;
+  // A sleep goes on after a `timeout` whose signal it ignores.
+  for (let untilMs = -1; untilMs < endMs; ) {
+    const startMs = time.scriptMs(state);
+    untilMs = Math.min(endMs, firstLimit(context)?.untilMs ?? endMs);
+    const lengthMs = Math.max(0, untilMs - startMs);
+    const timer = await (realWaitMs === undefined
+      ? task.scheduler.timers.during(startMs, lengthMs, (timer) => task.waitUntil(() => timer.isOver))
+      : task.waitUntil(() => false, Math.min(lengthMs, realWaitMs)));
+    if (!Number.isFinite(untilMs)) return;
+    if (!advance) time.unmovedSleepMs += Math.max(0, untilMs - time.scriptMs(state));
+    await moveClockTo(context, untilMs, timer?.isOverdue);
+    expireLimits(context, untilMs);
+    task.throwIfSignalled();
+  }
 }
 
-/** The wait of `timeout` and `read -t`. It ignores signals. */
+/** The `timeout` around the command that ends first. */
+function firstLimit({ task }: Context): Limit | undefined {
+  for (const limit of task.limits) limit.hasUsedClock = true;
+  return task.limits.filter(({ untilMs }) => Number.isFinite(untilMs)).sort((a, b) => a.untilMs - b.untilMs)[0];
+}
+
+/** Lets each `timeout` around the command send its signal, if that is due at this time of the script. */
+export function expireLimits({ task }: Context, nowMs: number): void {
+  for (const limit of task.limits) if (limit.untilMs <= nowMs) limit.expire();
+}
+
+/** The limit for a tool, with its end in the script's time. Undefined if `sleep` does not move the clock. */
+export function limitOfTool(context: Context): (TimeLimit & Pick<Limit, 'untilMs'>) | undefined {
+  const limit = firstLimit(context);
+  if (!limit || !clockOf(context).advance) return undefined;
+  const { untilMs, signal } = limit;
+  const leftMs = untilMs - context.state.system.time.scriptMs(context.state);
+  // Another job has moved the clock past the deadline.
+  if (leftMs < 0) {
+    limit.expire();
+    context.task.throwIfSignalled();
+    return limitOfTool(context);
+  }
+  return { untilMs, deadline: { atMs: clockOf(context).nowMs + Math.ceil(leftMs), signal } };
+}
+
+/** The wait of `timeout` in the script's time. The waits of its command usually reach the limit first. */
+export async function waitForLimit(context: Context, limit: Limit, isDone: () => boolean): Promise<void> {
+  const { state } = context;
+  const { time } = state.system;
+  const { scheduler } = context.task;
+  const { untilMs } = limit;
+  for (let hasMoved = true; hasMoved && !isDone(); ) {
+    const startMs = time.scriptMs(state);
+    const ms = untilMs - startMs;
+    const waitInRealTime = async () => {
+      await scheduler.wait(isDone, ms);
+      // A slow tool must not use up a short limit.
+      if (limit.hasUsedClock && ms > 0) await scheduler.wait(isDone, minBusyMs - ms);
+    };
+    // Only a simulated computer knows that no program and no key can end the command in time.
+    const { isOverdue = !time.isSimulated } = await (time.isSimulated
+      ? scheduler.timers.during(
+          startMs,
+          ms,
+          (timer) => scheduler.wait(() => timer.isOver || isDone(), Infinity),
+          'limit',
+        )
+      : scheduler.timers.during(startMs, ms, waitInRealTime, 'barrier'));
+    hasMoved = !time.isSimulated && ms > 0 && time.scriptMs(state) > startMs;
+    if (!hasMoved && !isDone()) await moveClockTo(context, untilMs, isOverdue);
+  }
+}
+
+/** See `realTimeNote`. */
+export function noteRealTime(context: Context): void {
+  printError(context, `${realTimeNote(context.session.own.streams.language)}\n`);
+}
+
+/** The wait of `watch` and `read -t`. It ignores signals. */
 export async function waitAtMost(context: Context, ms: number, isDone: () => boolean): Promise<void> {
   const { state, task } = context;
   const { scheduler } = task;
   if (isDone()) return;
   if (!state.system.time.isSimulated || !Number.isFinite(ms)) return scheduler.wait(isDone, ms);
   const startMs = state.system.time.scriptMs(state);
-  const isLate = await scheduler.timers.during(startMs, ms, (timer) =>
+  const { isOver, isOverdue } = await scheduler.timers.during(startMs, ms, (timer) =>
     scheduler.wait(() => timer.isOver || isDone(), Number.POSITIVE_INFINITY),
   );
-  if (isLate) await moveClockTo(context, startMs + ms);
+  if (isOver) await moveClockTo(context, startMs + ms, isOverdue);
 }
 
 /** Returns a function that gives the rest of a time limit for `waitAtMost`. */
@@ -44,13 +117,15 @@ export function countdown({ state }: Context, ms: number): () => number {
 }
 
 /** Other commands may have moved the clock during the wait. */
-async function moveClockTo(context: Context, untilMs: number): Promise<void> {
+async function moveClockTo(context: Context, untilMs: number, isOverdue = false): Promise<void> {
   const { time } = context.state.system;
   const restMs = Math.round(untilMs - time.scriptMs(context.state));
   if (restMs <= 0) return;
   const { advance } = clockOf(context);
   if (!advance) return time.skip(restMs);
+  if (isOverdue) noteRealTime(context);
   const exitCode = await context.runner.runWords(context, advance(restMs));
   context.task.throwIfSignalled();
-  if (exitCode !== 0) throw new CommandError("cannot move the cluster's clock");
+  if (exitCode !== 0 && time.scriptMs(context.state) < untilMs)
+    throw new CommandError("cannot move the cluster's clock");
 }

@@ -27,6 +27,8 @@ export function startJob(context: Context, text: string, action: (context: Conte
     session.jobTasks.delete(task);
     return exitCode;
   });
+  task.limits = context.task.limits;
+  for (const { jobs } of task.limits) jobs.push(task);
   session.jobTasks.set(task, subshell.channels);
   startProcess?.(async () => {
     host = currentCommand();

@@ -106,8 +106,8 @@ export class PortableLabShell implements LabShell {
     const words = { folder, home, from, name, argv };
     // With a manual clock and no jobs, a pipeline's tools run one after the other. Users' labs expect that order.
     if (this.session.time.isSimulated && (this.hasJobs || this.session.clock.advance)) {
-      const { sleep, script } = currentCommand();
-      const call = { ...words, input: new Uint8Array(), inScript: { environment, sleep, script, streams } };
+      const { sleep, script, timeLimit } = currentCommand();
+      const call = { ...words, input: new Uint8Array(), inScript: { environment, sleep, script, timeLimit, streams } };
       return (await runWithState(this.caller, () => this.runTool(call))).exitCode;
     }
     const namesInput = name === 'kafka-lab' && (argv.includes('-') || argv[0] === 'shell');

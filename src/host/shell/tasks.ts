@@ -149,11 +149,26 @@ function isOver(wait: Wait): boolean {
   return wait.isOver;
 }
 
+/** A running `timeout`. */
+export interface Limit {
+  /** The script's time of its next signal, or Infinity. */
+  untilMs: number;
+  signal: number;
+  /** A tool or a `sleep` has run inside it. */
+  hasUsedClock?: boolean;
+  /** The jobs that its command has started. */
+  readonly jobs: Task[];
+  /** Sends the signal. */
+  expire(): void;
+}
+
 /** What a process is for bash. Only the task's own code may call the methods that wait. */
 export class Task {
   /** Undefined while the task runs. */
   exitCode: number | undefined;
   signal: number | undefined;
+  /** The outermost is the first. */
+  limits: readonly Limit[] = [];
   private readonly children = new Set<Task>();
   private steps = 0;
 
@@ -162,6 +177,7 @@ export class Task {
   /** Starts a task that gets this task's signals too. Call `join` for it. */
   startChild(action: (task: Task) => Promise<number>): Task {
     const child = this.scheduler.start(action);
+    child.limits = this.limits;
     this.children.add(child);
     return child;
   }

@@ -3,11 +3,23 @@ export interface Timer {
   /** The script's time at which it ends. It is infinite for a tool that waits for other commands. */
   readonly untilMs: number;
   readonly lengthMs: number;
+  readonly kind: TimerKind;
+  /** It orders limits with the same time. */
+  readonly rank: number;
   isOver: boolean;
+  /** It has ended in real time. */
+  isOverdue?: boolean;
 }
 
+/** A 'limit' ends after the sleeps with the same time. A 'barrier' is a limit that only keeps later timers waiting. */
+type TimerKind = 'sleep' | 'limit' | 'barrier';
+
+const rankOf = ({ kind, rank }: Timer): number => (kind === 'sleep' ? -1 : rank);
+const isBefore = (one: Timer, other: Timer): boolean =>
+  (one.untilMs - other.untilMs || rankOf(one) - rankOf(other)) < 0;
+
 /** A loop without a `sleep` never waits. So a timer beside it ends in real time, but not sooner than this, ms. */
-const minBusyMs = 10_000;
+export const minBusyMs = 10_000;
 
 /** The simulated waits of a script. The earliest one ends when no part of the script can work. */
 export class Timers {
@@ -16,16 +28,24 @@ export class Timers {
   private readonly running = new Set<Timer>();
   private haveToolsLooked = false;
 
-  get hasSleepers(): boolean {
-    return Number.isFinite(this.earliest()?.untilMs);
+  /** The script's time at which the first sleep ends, or Infinity. */
+  get nextWakeMs(): number {
+    const sleeps = [...this.running].filter(({ kind, isOver }) => kind === 'sleep' && !isOver);
+    return Math.min(...sleeps.map(({ untilMs }) => untilMs));
   }
 
-  /** Runs `wait` with a new timer, and returns whether that has ended. */
-  async during(nowMs: number, lengthMs: number, wait: (timer: Timer) => Promise<unknown>): Promise<boolean> {
-    const timer = { untilMs: nowMs + lengthMs, lengthMs, isOver: false };
+  /** Runs `wait` with a new timer, and returns the timer. */
+  async during(
+    nowMs: number,
+    lengthMs: number,
+    wait: (timer: Timer) => Promise<unknown>,
+    kind: TimerKind = 'sleep',
+    rank = 0,
+  ): Promise<Timer> {
+    const timer = { untilMs: nowMs + lengthMs, lengthMs, kind, rank, isOver: false };
     this.running.add(timer);
     await wait(timer).finally(() => this.running.delete(timer));
-    return timer.isOver;
+    return timer;
   }
 
   /** A waiting tool may now have work. */
@@ -36,7 +56,7 @@ export class Timers {
   /** Wakes the waiting tools, or ends the earliest timer if they have found no work. False if there is no timer. */
   step(): boolean {
     const next = this.earliest();
-    if (!next) return false;
+    if (!next || next.kind === 'barrier') return false;
     this.haveToolsLooked = !this.haveToolsLooked;
     if (this.haveToolsLooked) this.round++;
     else next.isOver = true;
@@ -46,14 +66,15 @@ export class Timers {
   /** Ends the earliest timer if the script has worked for its whole length. Returns whether it has done so. */
   endOverdue(busyMs: number): boolean {
     const next = busyMs < minBusyMs ? undefined : this.earliest();
-    if (!next || busyMs < next.lengthMs) return false;
+    if (!next || next.kind === 'barrier' || busyMs < next.lengthMs) return false;
     next.isOver = true;
+    next.isOverdue = true;
     return true;
   }
 
   private earliest(): Timer | undefined {
     let first: Timer | undefined;
-    for (const each of this.running) if (!each.isOver && (!first || each.untilMs < first.untilMs)) first = each;
+    for (const each of this.running) if (!each.isOver && (!first || isBefore(each, first))) first = each;
     return first;
   }
 }

@@ -5,6 +5,7 @@ import { dockerNames } from '../process/dockerNames';
 import { Output } from '../terminal/output';
 import { InputInterrupted, type Streams } from '../terminal/streams';
 import { type Channels, Collector, isOwnOutput, isTerminal, nullChannel, OwnInput, Pipe } from './channels';
+import { expireLimits, limitOfTool } from './clock';
 import { type Context, readAll } from './context';
 import { brokenPipeExitCode } from './errors';
 import { scratchFile } from './scratchFiles';
@@ -42,10 +43,14 @@ export async function runTool(context: Context, name: string, args: readonly str
     task.signal = undefined;
     context.process.forgetInterrupt?.();
   };
+  const limit = limitOfTool(context);
+  // The shell of a container runs inside the limit of `docker exec`.
+  const outerLimit = context.process.timeLimit;
   const command: CommandState = {
     ...context.process,
     ...place,
-    ...waitsOfTool(context, sleepOf(context, [name, ...args])),
+    ...waitsOfTool(context, limit ? task.sleep : sleepOf(context, [name, ...args])),
+    timeLimit: limit ?? outerLimit,
     forgetInterrupt,
   };
   const streams = streamsOf(context);
@@ -61,6 +66,8 @@ export async function runTool(context: Context, name: string, args: readonly str
     task.scheduler.timers.noteProgress();
     time.forgetClock();
     countTime(context);
+    if (limit?.isReached) expireLimits(context, limit.untilMs);
+    if (outerLimit?.isReached) task.kill(outerLimit.deadline.signal);
   }
 }
 

@@ -1,6 +1,6 @@
 import type { CommandState, ScriptWaits } from '../interfaces/processes';
 import { interruptedExitCode } from '../process/exitCodes';
-import { clockOf } from './clock';
+import { clockOf, noteRealTime } from './clock';
 import type { Context } from './context';
 import type { Sleep } from './tasks';
 
@@ -25,33 +25,37 @@ function untilOthersWork({ task }: Context, sleep: Sleep): Sleep {
     if (ms <= 0) return sleep(0);
     const { round } = timers;
     let signal: number | undefined;
-    isAbandoned = await timers.during(0, forever, async (timer) => {
+    const { isOver } = await timers.during(0, forever, async (timer) => {
       signal = await sleep(forever, () => timer.isOver || round !== timers.round || (shouldWake?.() ?? false));
     });
+    isAbandoned = isOver;
     return signal ?? (isAbandoned ? interruptedExitCode : undefined);
   };
 }
 
 function scriptWaits(context: Context, sleep: Sleep): ScriptWaits {
-  const { state, task, session } = context;
+  const { state, task } = context;
   const { time } = state.system;
   const { timers } = task.scheduler;
   const sleepInScript: Sleep = async (ms, shouldWake) => {
+    const realWaitMs = time.isSimulated ? undefined : clockOf(context).realWaitMs;
+    if (realWaitMs !== undefined) return sleep(Math.min(ms, realWaitMs), shouldWake);
     time.forgetClock();
     timers.noteProgress();
     let signal: number | undefined;
-    await timers.during(time.scriptMs(state), ms, async (timer) => {
+    const { isOverdue } = await timers.during(time.scriptMs(state), ms, async (timer) => {
       signal = await sleep(forever, () => timer.isOver || (shouldWake?.() ?? false));
     });
+    if (isOverdue && ms > 0) noteRealTime(context);
     return signal;
   };
   return {
     sleep: sleepInScript,
-    hasOtherSleepers: async () => {
-      if (session.jobTasks.size === 0 || !(time.isSimulated || clockOf(context).advance)) return false;
+    msUntilOthersWake: async () => {
+      if (!(time.isSimulated || clockOf(context).advance)) return forever;
       const signal = await sleepInScript(0);
       // A killed tool notices its signal in its first wait.
-      return signal !== undefined || timers.hasSleepers;
+      return signal === undefined ? timers.nextWakeMs - time.scriptMs(state) : 0;
     },
   };
 }

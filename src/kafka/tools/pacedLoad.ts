@@ -4,6 +4,7 @@ import type { Pacing } from '../../sim/model/time';
 import { exponentialBackoffMs } from '../clients/backoff';
 import { type Properties, readText } from '../clients/configDef';
 import type { ProducerClient } from '../clients/producer/producerClient';
+import { pauseForInterval } from './pausingWork';
 import type { ScriptSleep, ToolContext } from './tool';
 
 /** The most that one run of a load tool writes. */
@@ -16,6 +17,7 @@ const tickMs = 100;
 /** The pause while a request waits for its answer. It is the precision of a latency. */
 const answerPollMs = 20;
 const longestPauseMs = 1000;
+const defaultDeliveryTimeoutMs = 120_000;
 /** A tool that is behind its rate prints and looks for a signal after this many records. */
 const recordsPerStopCheck = 5000;
 
@@ -23,8 +25,10 @@ const recordsPerStopCheck = 5000;
 export const recordsAtRateZero = 2;
 
 /** Chooses how a tool keeps its rate. The producer's linger.ms shows only at an even rate. */
-export function choosePacing(context: ToolContext, properties: Properties): Pacing {
-  const isInScript = context.isClockManual && context.joinScript?.() !== undefined;
+export function choosePacing(context: ToolContext, properties: Properties, plannedMs: number): Pacing {
+  const isCutShort = context.timeLimit !== undefined && context.timeLimit.lengthMs < plannedMs;
+  const retriesMs = Number(readText(properties, 'delivery.timeout.ms') ?? defaultDeliveryTimeoutMs);
+  const isInScript = isCutShort || (context.isClockManual && context.joinScript?.(plannedMs + retriesMs) !== undefined);
   const pacing = context.beginPacing(isInScript || Number(readText(properties, 'linger.ms')) > 0);
   return isInScript ? 'script-time' : pacing;
 }
@@ -45,7 +49,7 @@ export function finishSecond(producer: ProducerClient, endMs: (nowMs: number) =>
 export async function waitForSignal(context: ToolContext, producer: ProducerClient): Promise<number> {
   producer.flush();
   for (;;) {
-    const exitCode = await context.pause(longestPauseMs);
+    const exitCode = await pauseForInterval(context, longestPauseMs);
     if (exitCode !== undefined) return exitCode;
   }
 }
@@ -79,7 +83,10 @@ export class PacedLoad {
     pacing: Pacing,
   ): Promise<PacedLoad | undefined> {
     if (pacing === 'each-second') return undefined;
-    const sleepInScript = pacing === 'script-time' ? context.joinScript?.() : undefined;
+    const sleepInScript =
+      pacing === 'script-time'
+        ? (context.timeLimit?.sleep ?? context.joinScript?.(Number.POSITIVE_INFINITY))
+        : undefined;
     const load = new PacedLoad(context, producer, recordsPerSecond, pacing !== 'real-time', sleepInScript);
     producer.paceAt(recordsPerSecond);
     context.waitsInRealTime = !load.movesClock;

@@ -16,6 +16,8 @@ export type PausingWork<T> = Generator<Pause, T, number | undefined>;
  * its thread, as in a browser, a promise cannot continue meanwhile, but a generator can.
  */
 export async function runWithPauses<T>(context: ToolContext, work: PausingWork<T>): Promise<T> {
+  const { clock } = context.environment;
+  const startMs = clock.nowMs;
   let step = work.next();
   let pausedMs = 0;
   const errors: unknown[] = [];
@@ -36,9 +38,11 @@ export async function runWithPauses<T>(context: ToolContext, work: PausingWork<T
     while (!step.done) {
       const paused = step;
       const { ms, isWoken, sleep } = step.value;
-      const exitCode = sleep
-        ? await sleep(ms, { endsAtChange: true })
-        : await context.pause(ms, isWoken && (() => step !== paused || isWoken()));
+      // The pauses grow, so that a long `timeout` passes quickly.
+      const grownMs = Math.max(ms, Math.floor((clock.nowMs - startMs) / 8));
+      const exitCode = await (sleep?.(ms, { endsAtChange: true }) ??
+        (ms > 0 ? context.timeLimit?.sleep(grownMs, { endsAtChange: true }) : undefined) ??
+        context.pause(ms, isWoken && (() => step !== paused || isWoken())));
       if (errors.length > 0) throw errors[0];
       if (!step.done) proceed(exitCode);
     }
@@ -46,4 +50,9 @@ export async function runWithPauses<T>(context: ToolContext, work: PausingWork<T
   } finally {
     stopWorking?.();
   }
+}
+
+/** The pause of a tool that runs until a signal. Returns the exit code after that. */
+export function pauseForInterval(context: ToolContext, ms: number): Promise<number | undefined> {
+  return context.timeLimit?.sleep(Math.max(1, ms), { endsAtChange: false }) ?? context.pause(ms);
 }

@@ -6,6 +6,11 @@ import type { ScriptSleep, ToolContext } from './tool';
 /** The cluster's own timers wake no sleeper. So the consumer looks after this time, and later less often. */
 const firstPauseMs = 500;
 
+/** Joins the script if it can disturb the consumer, which waits once for its first record and once after its last. */
+export function joinScriptToPoll(context: ToolContext, timeoutMs: number): ScriptSleep | undefined {
+  return context.joinScript?.(2 * timeoutMs);
+}
+
 /**
  * A poll that waits beside the other parts of a script.
  * @returns the next record, undefined after the timeout, or the exit code after a signal

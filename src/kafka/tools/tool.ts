@@ -57,8 +57,10 @@ export interface ToolContext {
   readonly isClockManual: boolean;
   /** False in a lab file and in `cluster.run`, where a pause ends the tool. */
   readonly canWaitInRealTime: boolean;
-  /** Returns a sleep if other parts of the tool's script wait for a time. The tool must then wait only with it. */
-  joinScript?(): ScriptSleep | undefined;
+  /** Returns a sleep if another part of the script wakes within `longestMs`. The tool must then wait only with it. */
+  joinScript?(longestMs: number): ScriptSleep | undefined;
+  /** Set inside a `timeout` that counts the cluster's time. Every wait may then throw `DeadlineReached`. */
+  readonly timeLimit?: { readonly lengthMs: number; readonly sleep: ScriptSleep } | undefined;
   /** A tool with a rate calls this first. */
   beginPacing(needsEvenRate: boolean): Pacing;
   /** While it is on, many writes are faster, but the tool must await nothing. */

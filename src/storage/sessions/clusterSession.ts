@@ -1,3 +1,4 @@
+import { DeadlineReached, type TimeLimit } from '../../base/deadline';
 import type { ProfileId } from '../../base/profiles/profile';
 import { currentHost } from '../../host/host';
 import { pollUntil } from '../../host/process/pollUntil';
@@ -18,10 +19,11 @@ import { OwnTime, SessionTime } from './sessionTime';
 import { WaitingWriters } from './waitingWriters';
 import { type ChangeCounts, TransactionWriter } from './writer';
 
-/** What follows the transactions of a command, for `kafka-lab share` and `kafka-lab open`. */
+/** What follows the transactions of a command, for `kafka-lab share`, `kafka-lab open` and `timeout`. */
 export interface SessionHooks {
   readonly recorder?: CommandRecorder | undefined;
   readonly replay?: ReplayControl | undefined;
+  readonly timeLimit?: TimeLimit | undefined;
 }
 
 /** A write transaction that has run its due events. */
@@ -172,17 +174,17 @@ export class ClusterSession implements ClusterHost {
 
   /** Moves the clock by `ms`, at most 100 years, and runs the due events. @throws like `SessionTime.timeAfter` */
   advance(ms: number): void {
-    this.write((writer) => writer.advanceTo(this.time.timeAfter(ms)));
+    this.wait(ms, (writer, untilMs) => writer.advanceUntil(() => false, untilMs));
   }
 
   /** Like `advance`, but stops as soon as `done` is true. Returns whether it became true. */
   advanceUntil(done: (view: ClusterView) => boolean, limitMs: number): boolean {
-    return this.write((writer) => writer.advanceUntil(done, this.time.timeAfter(limitMs)));
+    return this.wait(limitMs, (writer, untilMs) => writer.advanceUntil(done, untilMs));
   }
 
   /** Like `advance`, but stops as soon as the cluster changes. */
   advanceUntilChange(limitMs: number): void {
-    this.write((writer) => writer.advanceUntil(() => writer.hasChanged, this.time.timeAfter(limitMs)));
+    this.wait(limitMs, (writer, untilMs) => writer.advanceUntil(() => writer.hasChanged, untilMs));
   }
 
   /** Waits for other processes until `done` is true, at most `wallMs` of real time. Returns whether it became true. */
@@ -199,7 +201,7 @@ export class ClusterSession implements ClusterHost {
 
   /** Moves the clock until only periodic events remain, and none of them would elect a leader. */
   settle(): void {
-    this.write((writer) => writer.settle());
+    if (!this.write((writer) => writer.settle(this.hooks.timeLimit?.deadline.atMs))) this.endAtDeadline();
   }
 
   /** In cluster time, a pending action needs an even rate too: its failure must find records on their way. */
@@ -268,8 +270,31 @@ export class ClusterSession implements ClusterHost {
     return this.ownTime.nowMs;
   }
 
+  /** How far this command has moved the clock. */
+  get jumpedMs(): number {
+    return this.ownTime.jumpedMs;
+  }
+
   close(): void {
     this.store.close();
+  }
+
+  /** @param advance returns whether the wait has ended early. @throws DeadlineReached after the commit */
+  private wait(ms: number, advance: (writer: TransactionWriter, untilMs: number) => boolean): boolean {
+    const atMs = this.hooks.timeLimit?.deadline.atMs ?? Number.POSITIVE_INFINITY;
+    const isDone = this.write((writer) =>
+      advance(writer, this.time.timeAfter(Math.min(ms, Math.max(0, atMs - this.view.nowMs)))),
+    );
+    if (!isDone && ms > 0 && this.view.nowMs >= atMs) this.endAtDeadline();
+    return isDone;
+  }
+
+  private endAtDeadline(): never {
+    const limit = this.hooks.timeLimit!;
+    limit.isReached = true;
+    // The process may live on, but its consumers must not.
+    this.runningMembers.forgetOwnMembers();
+    throw new DeadlineReached(limit.deadline.signal);
   }
 
   /** Begins a transaction. If another process has changed the file, the cached time of the next event is dropped. */

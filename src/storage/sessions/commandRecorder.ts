@@ -2,6 +2,7 @@ import { concatBytes, toBytes } from '../../base/bytes';
 import { contentOf } from '../../base/content';
 import { storedFile, storedInput } from '../../base/secrets/storedFiles';
 import { storedWords } from '../../base/secrets/storedWords';
+import { currentCommand } from '../../host/process/commandState';
 import type { InputChunk, Streams } from '../../host/terminal/streams';
 import type { ClusterStore } from '../../sim/model/store';
 import { maxStretchesSize, type StoredStretch, stretchesMetaName, stretchTotals, tooManyStretches } from './stretches';
@@ -51,6 +52,7 @@ class Draft {
  * cluster anyway, so a command that only reads leaves nothing.
  */
 export class CommandRecorder {
+  private readonly deadline = currentCommand().timeLimit?.deadline;
   private draft = new Draft(true);
   private unstored: Draft[] = [];
   private readSize = 0;
@@ -111,7 +113,7 @@ export class CommandRecorder {
     // The stretch's row lacks the input that came after its last change.
     if (this.draft.row && this.draft.input.length > this.storedChunks) this.continueInNewStretch();
     const { draft } = this;
-    if (draft.hasNews || this.isPaced) this.quietPolls = 0;
+    if (draft.hasNews || this.isPaced || this.deadline) this.quietPolls = 0;
     const isNeeded = draft.row === undefined && this.quietPolls < pollsToReact;
     const willBeStored = isNeeded && (this.unstored.length < maxUnstoredStretches || draft.input.length > 0);
     if (willBeStored && !this.unstored.at(-1)?.absorb(draft)) this.unstored.push(draft);
@@ -189,6 +191,7 @@ export class CommandRecorder {
             ...(from && { from }),
             ...(isTerminal?.() && { terminal: true }),
             ...(this.isPaced && { paced: true }),
+            ...(this.deadline && { deadline: this.deadline }),
             ...(!isEarlier && { random: this.firstRandom }),
           }
         : { of: this.firstStretchId ?? -1 }),

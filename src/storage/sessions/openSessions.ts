@@ -109,6 +109,8 @@ export function openSession(path: string, output: Output, words?: readonly strin
     const hooks = {
       recorder: words && (recorders.get(command) ?? new CommandRecorder(words)),
       replay: replays.get(command),
+      // A trial on a copy has no words, and takes none of the command's time.
+      timeLimit: words && command.timeLimit,
     };
     const session = new ClusterSession(store, wallClock, output.printMessage, words, hooks);
     openFiles.set(session, { path, command });

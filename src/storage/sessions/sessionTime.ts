@@ -75,6 +75,7 @@ const maxManualStepMs = 1000;
 
 /** Calculates `ClientClock.ownMs` for one command. */
 export class OwnTime {
+  jumpedMs = 0;
   private hasBegunLive: boolean | undefined;
   private leftOutMs = 0;
   /** The clock at the end of the command's last transaction. */
@@ -104,6 +105,7 @@ export class OwnTime {
   noteOwnJump(ms: number): void {
     const { last } = this;
     if (ms <= 0 || !last) return;
+    this.jumpedMs += ms;
     last.nowMs += ms;
     last.skippedMs += ms;
     if (last.mode === 'live') this.store.setMeta(skippedMetaName, String(last.skippedMs));

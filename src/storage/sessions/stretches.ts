@@ -1,11 +1,12 @@
 import type { Content } from '../../base/content';
+import type { Deadline } from '../../base/deadline';
 
 /**
  * What a command does between two waits, with everything that it has read. The history has only the results of
  * commands. With the stretches, the commands can run again, also if they ran at the same time.
  */
 export interface Stretch {
-  /** The command line. Only the first stretch of a command has it, and the next four fields. */
+  /** The command line. Only the first stretch of a command has it, and the next five fields. */
   readonly words?: readonly string[];
   /** The value of KAFKA_LAB_FROM. */
   readonly from?: string;
@@ -13,6 +14,7 @@ export interface Stretch {
   readonly terminal?: true;
   /** The tool kept its rate in real time. Without this mark, it has moved the clock, even a live one. */
   readonly paced?: true;
+  readonly deadline?: Deadline;
   /** The state of the cluster's random generator. */
   readonly random?: string;
   /** In a later stretch: the index of the command's first stretch. */

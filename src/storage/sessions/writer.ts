@@ -143,16 +143,21 @@ export class TransactionWriter {
     return false;
   }
 
-  /** Runs due events until only periodic ones are left, and none of them would elect a leader. */
-  settle(): void {
+  /**
+   * Runs due events until only periodic ones are left, and none of them would elect a leader. Returns false if the
+   * clock reaches `limitMs` first.
+   */
+  settle(limitMs?: number): boolean {
     for (;;) {
       const isEndless = (event: DueEvent) => event.periodic || this.heartbeatOf(event);
-      this.runDueEvents((remaining) => remaining.every(isEndless), lastInstantMs);
+      const isSettled = this.runDueEvents((remaining) => remaining.every(isEndless), lastInstantMs, limitMs);
+      if (limitMs !== undefined && !isSettled) return this.advanceUntil(() => false, limitMs);
       // 'elects' marks a periodic leader election. `lastInstantMs` is the latest time that the clock can show.
       const next = dueEvents(this.view).find(
         (event) => event.periodic === 'elects' && event.atMs <= lastInstantMs && this.wouldChange(event),
       );
-      if (!next) return;
+      if (!next) return true;
+      if (limitMs !== undefined && next.atMs > limitMs) return this.advanceUntil(() => false, limitMs);
       this.advanceTo(next.atMs);
     }
   }
@@ -180,9 +185,14 @@ export class TransactionWriter {
   /**
    * Runs due events until `isDone` is true for the remaining ones, and then returns true. Returns false if no more
    * event is due up to `limitMs`.
+   * @param horizonMs `isDone` sees the events up to this time
    * @throws EndlessEventsError when the events do not end
    */
-  private runDueEvents(isDone: (remaining: readonly DueEvent[]) => boolean, limitMs: number): boolean {
+  private runDueEvents(
+    isDone: (remaining: readonly DueEvent[]) => boolean,
+    horizonMs: number,
+    limitMs = horizonMs,
+  ): boolean {
     // An event that changed nothing is skipped until something else has changed.
     const noOpCauses = new Set<string>();
     const runEvent = (event: DueEvent, run: (turn: Turn) => void): void => {
@@ -196,7 +206,7 @@ export class TransactionWriter {
       if (!hasEmitted && !isThrottledFetch(event.cause)) noOpCauses.add(JSON.stringify(event.cause));
     };
     for (;;) {
-      const due = dueEvents(this.view, limitMs);
+      const due = dueEvents(this.view, horizonMs);
       const remaining = noOpCauses.size === 0 ? due : due.filter(({ cause }) => !noOpCauses.has(JSON.stringify(cause)));
       if (isDone(remaining)) return true;
       const [event] = remaining;

@@ -84,6 +84,10 @@ export const recordSentences = {
   '{0} (script: it stands still, and sleep in a script moves it)':
     '{0}, 스크립트(script): 멈춰 있으며 스크립트의 sleep으로 진행',
   '{0} (manual: it stands still between commands)': '{0}, 수동(manual): 명령으로 진행할 때까지 멈춰 있음',
+  "Real time has moved the cluster's clock, because a command took too long. Another run may give other results.":
+    '명령이 너무 오래 걸려서 실제 시간을 기준으로 클러스터 시계를 진행했습니다. 다시 실행하면 결과가 달라질 수 있습니다.',
+  "Instead of waiting, this command has moved the cluster's clock ahead by {0}.":
+    '이 명령은 실제로 기다리는 대신 클러스터 시계를 {0}만큼 진행했습니다.',
   "The cluster's clock is {0} ahead of this computer's, and so are the timestamps of new records.":
     '클러스터 시계가 이 컴퓨터보다 {0} 빠릅니다. 새 레코드의 타임스탬프도 그만큼 빠릅니다.',
   "The cluster's clock is {0} behind this computer's, and so are the timestamps of new records.":

@@ -1,3 +1,4 @@
+import { DeadlineReached } from '../../../base/deadline';
 import { translatorFor } from '../../../base/text/language';
 import type { Translator } from '../../../base/text/phrase';
 import { NoClusterError } from '../../../host/files/fileErrors';
@@ -17,6 +18,7 @@ export function reportFailure(
   translate: Translator,
 ): number {
   if (error instanceof BrokenPipeError) return 0;
+  if (error instanceof DeadlineReached) return error.signal;
   if (error instanceof InputInterrupted) return interruptedExitCode;
   if (error instanceof NoClusterError && isTerminal(2)) {
     const isNamed = currentCommand().environment.KAFKA_LAB_HOME;

@@ -19,7 +19,7 @@ import {
 import { releasePattern } from '../../../base/oldEffects';
 import type { ProfileId } from '../../../base/profiles/profile';
 import { profiles } from '../../../base/profiles/profiles';
-import { jsonValueOf, wholeNumber } from '../../../base/schemas';
+import { deadlineSchema, jsonValueOf, wholeNumber } from '../../../base/schemas';
 import type { Message } from '../../../base/text/phrase';
 import { succeeds } from '../../../base/unlessFailed';
 import { controllerOf } from '../../../sim/cluster/controllers';
@@ -89,6 +89,7 @@ const stretchSchema = object({
   from: optional(pipe(string(), check(isLocation))),
   terminal: mark,
   paced: mark,
+  deadline: optional(deadlineSchema),
   random: optional(digits),
   signal: optional(wholeNumber(1, 255)),
   input: optional(content),

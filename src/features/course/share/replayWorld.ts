@@ -42,12 +42,13 @@ export class ReplayWorld {
   /** The state of a command that sees nothing of the user's folder, environment and terminal. */
   newState(
     own: Partial<Pick<CommandState, 'readFile' | 'sleep'>> = {},
-    { from = '', paced }: Stretch = {},
+    { from = '', paced, deadline }: Stretch = {},
     onTransaction: () => void = () => undefined,
   ): CommandState {
     const { folder, identity, budget: workBudget } = this;
     const place = { folder, environment: { KAFKA_LAB_HOME: folder, KAFKA_LAB_FROM: from }, ownsProcess: false };
     const state: CommandState = { ...place, identity, workBudget, sleep: innerCommandState(place).sleep, ...own };
+    state.timeLimit = deadline && { deadline };
     useReplayControl(state, {
       isPaced: paced === true,
       beginTransaction: () => {

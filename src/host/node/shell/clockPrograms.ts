@@ -4,11 +4,13 @@ import { shellQuote } from '../../../base/text/shell';
 import { unlessFailed } from '../../../base/unlessFailed';
 import type { BashScript } from '../../interfaces/processes';
 import { notFoundExitCode } from '../../process/exitCodes';
-import { realProgramCodes, scriptClockCommand } from '../../process/scriptClock';
+import { realProgramCodes, scriptClockCommand, timeoutsVariable } from '../../process/scriptClock';
 import { removeIfExists } from '../removal';
 import { isCallOfBats } from './batsCalls';
 import type { ScriptOwner } from './scriptProcesses';
 import { Sleeper } from './sleeper';
+import { childFileOf, timeoutAround } from './timeoutFiles';
+import { passedSignals, TimeoutWatcher } from './timeoutWatcher';
 
 /** It is beside our `sleep` and `date`, and has their files. */
 const folderName = '.kafka-lab-clock';
@@ -16,7 +18,7 @@ const folderName = '.kafka-lab-clock';
 const otherClockName = 'other-clock';
 
 /**
- * Puts a `sleep` and a `date` into a folder of a bash's PATH. Without a script clock, they become the computer's.
+ * Puts `sleep`, `date` and `timeout` into a folder of the PATH. Without a script clock, they become the computer's.
  * @param launcher starts kafka-lab
  * @param id the process of the script's owner
  * @param runsTools the owner runs the script's tools, so it is a part of the script
@@ -32,6 +34,12 @@ export function writeClockPrograms(
   for (const name of ['sleep', 'date']) {
     writeFileSync(join(pathFolder, name), programText(name, folder, launcher), { mode: 0o700 });
   }
+  // Git Bash has process ids of its own, which Node cannot signal.
+  const folders = process.platform === 'win32' ? [] : ['/bin', ...(process.env.PATH ?? '').split(delimiter)];
+  const find = (name: string) => folders.map((each) => join(each, name)).find((path) => isAbsolute(path) && existsSync(path));
+  const bash = find('bash');
+  // macOS has no `timeout`, and portable scripts test for that.
+  if (bash && find('timeout')) writeFileSync(join(pathFolder, 'timeout'), timeoutText(bash, folder, launcher), { mode: 0o700 });
 }
 
 /** See `Processes`. */
@@ -43,10 +51,23 @@ export function scriptOnPath(path: string): BashScript | undefined {
     .map((each) => join(each, folderName));
   const folder = folders.find((each) => isAbsolute(each) && existsSync(each));
   if (folder === undefined) return undefined;
+  const newSleeper = (nowMs: () => number, onOverdue?: () => void) =>
+    new Sleeper(join(folder, 'sleepers'), JSON.parse(readFileSync(join(folder, 'owner'), 'utf8')), nowMs, onOverdue);
   return {
     forgetClockMode: () => unlessFailed(() => removeIfExists(join(folder, otherClockName))),
-    newSleeper: (nowMs) =>
-      new Sleeper(join(folder, 'sleepers'), JSON.parse(readFileSync(join(folder, 'owner'), 'utf8')), nowMs),
+    newSleeper,
+    holdClock: (action) => {
+      const sleeper = newSleeper(() => 0);
+      sleeper.holdAt(0);
+      try {
+        return action();
+      } finally {
+        sleeper.end();
+      }
+    },
+    timeoutAround,
+    watchTimeout: (watch) =>
+      new TimeoutWatcher(timeoutFile(folder, `${watch.parentId}`), newSleeper(watch.nowMs), watch).run(),
   };
 }
 
@@ -65,11 +86,52 @@ if [ "$_kl_known" != "$_kl_place" ] && ! { ${isCallOfBats(name)}; }; then
     *) exit $_kl_code ;;
   esac
 fi
-_kl_rest=$PATH:/usr/bin:/bin:
+${realProgramText(name)}`;
+}
+
+/**
+ * The program starts the command itself, because Node would close its descriptors, and dash would drop its exported
+ * functions. A `TimeoutWatcher` runs beside it, and prints two lines: see `runTimeout`. The program waits with `read`,
+ * because `wait` can lose a child that ends together with a trapped signal.
+ */
+function timeoutText(bash: string, folder: string, launcher: string): string {
+  return `#!${bash}
+{ _kl_options=\${-//[!aeux]}; set +aeux; } 2>/dev/null
+_kl_file=${shellQuote(join(folder, otherClockName))} _kl_place="$PWD:$KAFKA_LAB_HOME" _kl_known=
+{ IFS= read -r _kl_known <"$_kl_file"; } 2>/dev/null
+if [ "$_kl_known" != "$_kl_place" ]; then
+  exec 37< <(exec ${shellQuote(launcher)} ${scriptClockCommand} timeout $$ "$@" </dev/null)
+  read -r _kl_watcher _kl_count <&37
+  if [ "$_kl_count" ]; then
+    shift "$_kl_count"
+    _kl_file=${shellQuote(timeoutFile(folder, ''))}$$
+    export ${timeoutsVariable}="$${timeoutsVariable}:$_kl_file"
+    type -P -- "$1" >/dev/null || [ -e "$1" ] ||
+      { echo "timeout: failed to run command '$1': No such file or directory" >&2; exit ${notFoundExitCode}; }
+    exec 38>&2 2>/dev/null
+    (trap - INT QUIT; \${_kl_options:+set -$_kl_options}; exec -- "$@" 2>&38 37<&- 38>&-) <&0 &
+    echo $! >|"${childFileOf('$_kl_file')}" || kill -KILL $_kl_watcher
+    exec <&- >&-
+    for _kl_name in ${passedSignals.join(' ')}; do trap "kill -$_kl_name $_kl_watcher" $_kl_name; done
+    until read -r _kl_late <&37 || [ $? -lt 128 ]; do :; done
+    trap '' ${passedSignals.join(' ')}
+    wait $!
+    exit \${_kl_late:-$?}
+  fi
+  exec 37<&-
+  [ "$_kl_watcher" != ${realProgramCodes.otherClock} ] || { printf '%s\\n' "$_kl_place" >|"$_kl_file"; } 2>/dev/null
+fi
+${realProgramText('timeout', `\${_kl_options:+set -$_kl_options}; exec -a timeout "$_kl_in/timeout" "$@"`)}`;
+}
+
+const timeoutFile = (folder: string, id: string): string => join(folder, `timeout-${id}`);
+
+function realProgramText(name: string, start = `PATH=$_kl_in:$PATH; exec ${name} "$@"`): string {
+  return `_kl_rest=$PATH:/usr/bin:/bin:
 while [ "$_kl_rest" ]; do
   _kl_in=\${_kl_rest%%:*}; _kl_in=\${_kl_in:-.} _kl_rest=\${_kl_rest#*:}
   [ -e "$_kl_in/${folderName}" ] || [ ! -f "$_kl_in/${name}" ] || [ ! -x "$_kl_in/${name}" ] ||
-    { PATH=$_kl_in:$PATH; exec ${name} "$@"; }
+    { ${start}; }
 done
 echo "bash: ${name}: command not found" >&2
 exit ${notFoundExitCode}

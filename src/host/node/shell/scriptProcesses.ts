@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { unlessFailed } from '../../../base/unlessFailed';
 
 /** The process that has started a script, or whose `cluster.env` the script has. */
@@ -66,4 +66,31 @@ export function processesFromPs(): readonly ListedProcess[] {
   const rows = [...(stdout ?? '').matchAll(/^ *(\d+) +(\d+) +(\S)/gm)];
   const found = rows.map(([, id, parentId, state]) => ({ id: Number(id), parentId: Number(parentId), state: state! }));
   return found.filter(({ id }) => id !== pid);
+}
+
+/** The children of a process, except this one. Their own descendants follow, unless `onlyChildren` is true. */
+export function processesBelow(rootId: number, onlyChildren = false): readonly number[] {
+  const all = allProcesses().filter(({ id, state }) => id !== process.pid && state !== 'Z');
+  const childrenOf = (parent: number) => all.filter(({ parentId }) => parentId === parent).map(({ id }) => id);
+  const found = childrenOf(rootId);
+  if (!onlyChildren) for (const id of found) found.push(...childrenOf(id));
+  return found;
+}
+
+const toolLine = /(?:sh|node|\.cjs)[\0 ](?!-c)[^\0\n]*\/(?:kafka-|zookeeper-|docker)[\w-]*(?:\.sh|\.cjs)?(?:[\0 ]|$)/m;
+
+/** Whether one of these processes has the name of one of our commands, after that of sh or Node. */
+export function includesTool(ids: readonly number[]): boolean {
+  const lines = existsSync('/proc/self/stat')
+    ? ids.map((id) => unlessFailed(() => readFileSync(`/proc/${id}/cmdline`, 'utf8')) ?? '').join('\n')
+    : spawnSync('/bin/ps', ['-o', 'command=', '-p', ids.join()], { encoding: 'utf8' }).stdout;
+  return toolLine.test(lines ?? '');
+}
+
+/** Whether a pipe leads from the output of one process to the input of another. Only Linux shows that. */
+export function writesTo(writerId: number, readerId: number | undefined): boolean {
+  const [output, input] = [`${writerId}/fd/1`, `${readerId}/fd/0`].map((end) =>
+    unlessFailed(() => readlinkSync(`/proc/${end}`)),
+  );
+  return output === input && output?.startsWith('pipe:') === true;
 }

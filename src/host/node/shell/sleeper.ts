@@ -15,16 +15,22 @@ const pollMs = 10;
 /** One list of processes can miss the moment between two commands. */
 const quietPolls = 3;
 /** Beside a process that never waits, a sleep takes its real time, but at least this long. */
-const minPatienceMs = 10_000;
+export const minPatienceMs = 10_000;
 
 interface Sleep {
   readonly untilMs: number;
-  readonly sinceMs: number;
+  /** It orders sleeps with the same end. For a plain sleep, it is the start. */
+  readonly rank: number;
   readonly id: number;
+  /** It only keeps later sleeps waiting. */
+  readonly isBarrier: boolean;
 }
 
 const isBefore = (one: Sleep, other: Sleep): boolean =>
-  (one.untilMs - other.untilMs || one.sinceMs - other.sinceMs || one.id - other.id) < 0;
+  (one.untilMs - other.untilMs ||
+    Number(one.isBarrier) - Number(other.isBarrier) ||
+    one.rank - other.rank ||
+    one.id - other.id) < 0;
 
 /** See `BashSleeper`. */
 export class Sleeper implements BashSleeper {
@@ -36,6 +42,7 @@ export class Sleeper implements BashSleeper {
     private readonly folder: string,
     private readonly owner: ScriptOwner,
     private readonly nowMs: () => number,
+    private readonly onOverdue?: () => void,
   ) {}
 
   isInScript(parentId: number): boolean {
@@ -44,11 +51,24 @@ export class Sleeper implements BashSleeper {
     return process.ppid === parentId && otherProcessesOfScript(this.owner) !== undefined;
   }
 
-  async hasOtherSleepers(): Promise<boolean> {
+  async msUntilOthersWake(): Promise<number> {
     await this.waitForTurn(0, async () => false);
-    const hasOthers = this.otherSleeps().length > 0;
-    if (!hasOthers) this.end();
-    return hasOthers;
+    const sleeps = this.otherSleeps().filter(({ isBarrier }) => !isBarrier);
+    return Math.min(...sleeps.map(({ untilMs }) => untilMs)) - this.nowMs();
+  }
+
+  /** Sleeps that end after this time from now must wait. */
+  holdAt(ms: number): void {
+    this.announce(ms, /* barrierRank */ 0);
+  }
+
+  /**
+   * Like `holdAt`, and returns when no other part of the script can work before that time.
+   * @param rank of several barriers with the same time, that with the lowest rank is the first
+   */
+  letOthersWork(ms: number, endsEarly: () => boolean, rank = 0): Promise<void> {
+    this.sleepsAtTurn = undefined;
+    return this.waitForTurn(ms, async () => endsEarly(), rank);
   }
 
   readonly sleep: CommandState['sleep'] = async (ms, shouldWake) => {
@@ -69,8 +89,8 @@ export class Sleeper implements BashSleeper {
     this.ownFile = undefined;
   }
 
-  private async waitForTurn(ms: number, endsEarly: () => Promise<boolean>): Promise<void> {
-    const own = this.announce(ms);
+  private async waitForTurn(ms: number, endsEarly: () => Promise<boolean>, barrierRank?: number): Promise<void> {
+    const own = this.announce(ms, barrierRank);
     const last = { sleeps: '', changedMs: 0, awake: '' };
     for (let quiet = 0; !(await endsEarly()); ) {
       const sleeps = this.otherSleeps();
@@ -80,6 +100,7 @@ export class Sleeper implements BashSleeper {
       // A writer with a rate sleeps many times while the others stay asleep.
       const hasTurn = isFirst && (sleepsText === this.sleepsAtTurn || quiet >= quietPolls);
       if (hasTurn || performance.now() >= last.changedMs + Math.max(ms, minPatienceMs)) {
+        if (!hasTurn && ms > 0) this.onOverdue?.();
         this.sleepsAtTurn = sleepsText;
         return;
       }
@@ -93,22 +114,22 @@ export class Sleeper implements BashSleeper {
     }
   }
 
-  private announce(ms: number): Sleep {
-    const sinceMs = this.nowMs();
-    const untilMs = sinceMs + ms;
-    const file = join(this.folder, `${untilMs}_${sinceMs}_${process.pid}`);
+  private announce(ms: number, barrierRank?: number): Sleep {
+    const nowMs = this.nowMs();
+    const [untilMs, rank, isBarrier] = [nowMs + ms, barrierRank ?? nowMs, barrierRank !== undefined];
+    const file = join(this.folder, `${untilMs}_${rank}_${process.pid}_${Number(isBarrier)}`);
     // The folder is gone if the script has ended.
     unlessFailed(() => writeFileSync(file, ''));
     if (file !== this.ownFile) this.end();
     this.ownFile = file;
-    return { untilMs, sinceMs, id: process.pid };
+    return { untilMs, rank, id: process.pid, isBarrier };
   }
 
-  private otherSleeps(): readonly Sleep[] {
+  otherSleeps(): readonly Sleep[] {
     const names = unlessFailed(() => readdirSync(this.folder)) ?? [];
     const sleeps = names
       .map((name) => name.split('_').map(Number))
-      .map(([untilMs = 0, sinceMs = 0, id = 0]) => ({ untilMs, sinceMs, id }));
+      .map(([untilMs = 0, rank = 0, id = 0, barrier]) => ({ untilMs, rank, id, isBarrier: barrier === 1 }));
     return sleeps.filter(({ id }) => id !== process.pid && processExists(id));
   }
 }

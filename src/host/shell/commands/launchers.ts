@@ -3,35 +3,17 @@ import { isTerminal } from '../channels';
 import { sleepFor, waitAtMost } from '../clock';
 import { type Command, type Context, print, printLines } from '../context';
 import { CommandError, usageExitCode } from '../errors';
-import { exitCodeOfSignal } from '../jobs';
 import { runText } from '../parse';
 import { runToEnd, subshellOf } from '../subshell';
 import { durationMs, parseOptions } from './options';
+import { timeout } from './timeout';
 
-/** The exit codes of GNU's `timeout`. */
-const timeoutExitCodes = { timedOut: 124, wrongUse: 125 } as const;
 const clearScreen = '\u001b[H\u001b[2J';
 
 /** Runs a command as a program would start it. So it cannot change the shell. */
 function launch(subshell: Context, words: readonly string[]): Promise<number> {
   return runToEnd(subshell, () => subshell.runner.runWords(subshell, words));
 }
-
-const timeout: Command = async (context, args) => {
-  const longNames = { signal: 's', 'kill-after': 'k', 'preserve-status': 'p', foreground: 'f' };
-  const { options, operands } = parseOptions(args, 'fk:ps:', longNames);
-  const [limit = '', ...words] = operands;
-  if (words.length === 0) throw new CommandError('missing operand', timeoutExitCodes.wrongUse);
-  const limitMs = durationMs(limit, timeoutExitCodes.wrongUse) || Number.POSITIVE_INFINITY;
-  const signal = exitCodeOfSignal(options.get('s') ?? 'TERM');
-  const child = context.task.startChild((task) => launch(subshellOf(context, { task }), words));
-  // A signal reaches the child too, so this wait need not react to it.
-  await waitAtMost(context, limitMs, () => child.exitCode !== undefined);
-  const isLate = child.exitCode === undefined;
-  if (isLate) child.kill(signal);
-  const exitCode = await context.task.join(child);
-  return isLate && !options.has('p') && signal !== exitCodeOfSignal('KILL') ? timeoutExitCodes.timedOut : exitCode;
-};
 
 const env: Command = (context, args) => {
   const { options, operands } = parseOptions(args, 'iu:', { 'ignore-environment': 'i', unset: 'u' });

@@ -1,3 +1,4 @@
+import { caughtSignal, untilDeadline } from '../../../base/deadline';
 import type { JavaException } from '../../../base/jvm/exception';
 import { compileJavaPattern } from '../../../base/jvm/pattern';
 import type { Subscription } from '../../../base/protocol/clientNeeds';
@@ -10,7 +11,7 @@ import { skipToGroupTimer } from '../groupTimer';
 import { classLoadingException } from '../namedClass';
 import { printLog } from '../output';
 import { type PausingWork, runWithPauses } from '../pausingWork';
-import { pollInScript } from '../pollInScript';
+import { joinScriptToPoll, pollInScript } from '../pollInScript';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -19,9 +20,9 @@ import { type Formatter, formatterNamed } from './formatter';
 import { type ConsoleConsumerOptions, parseConsoleConsumerOptions } from './options';
 import { versions } from './versions';
 
-/** A consumer without --timeout-ms wakes up at least this often (real time), because it also has to commit. */
+/** A consumer that waits in real time wakes up at least this often, because it also has to commit. */
 const pollIntervalMs = 1000;
-/** Without --timeout-ms, the tool checks after this many records whether the user has stopped it. */
+/** Such a consumer checks after this many records whether the user has stopped it. */
 const recordsPerStopCheck = 1000;
 /** The value of --max-messages that means "no limit". */
 const unlimited = -1;
@@ -74,7 +75,7 @@ function* run(context: ToolContext, options: ConsoleConsumerOptions): PausingWor
   // Go back to the first record that was fetched but not consumed, so that `close` does not commit its offset.
   consumer.seekToUnconsumed();
   context.waitsInRealTime = false;
-  consumer.close();
+  untilDeadline(() => consumer.close());
   context.err(`Processed a total of ${result.count} messages`);
   const thrown = options.maxMessages.ok ? result.thrown : options.maxMessages.error;
   if (thrown) throw new Thrown(thrown);
@@ -98,16 +99,23 @@ function* consume(
   maxMessages: number,
   format: Formatter,
 ): PausingWork<ConsumeResult> {
-  const sleep = timeoutMs ? context.joinScript?.() : undefined;
+  const { clock } = context.environment;
+  // A person may write the records in another terminal.
+  const isLive = !!timeoutMs && context.isTerminal && context.beginPacing(/* needsEvenRate */ false) === 'real-time';
+  const sleep = timeoutMs && !isLive ? joinScriptToPoll(context, timeoutMs) : undefined;
+  const pollMs = isLive ? 0 : (timeoutMs ?? 0);
+  let idleSinceMs = clock.ownMs;
+  const leftMs = () => idleSinceMs + (timeoutMs ?? Number.POSITIVE_INFINITY) - clock.ownMs;
   let count = 0;
   while (maxMessages === unlimited || count < maxMessages) {
     let record: ConsumedRecord | number | undefined;
     try {
       // With a timeout of 0 the tool does not fetch anything.
       if (timeoutMs !== 0)
-        record = sleep ? yield* pollInScript(context, consumer, timeoutMs!, sleep) : consumer.poll(timeoutMs ?? 0);
+        record = sleep ? yield* pollInScript(context, consumer, timeoutMs!, sleep) : consumer.poll(pollMs);
+      if (!record && timeoutMs === undefined && skipToGroupTimer(context)) continue;
     } catch (error) {
-      if (!(error instanceof ConsumerFailure)) throw error;
+      if (!(error instanceof ConsumerFailure)) return { count, exitCode: caughtSignal(error) };
       logError(context, 'Error processing message, terminating consumer process: ', error.thrown);
       return { count, exitCode: 0 };
     }
@@ -115,21 +123,21 @@ function* consume(
     let exitCode: number | undefined;
     if (record) {
       count++;
+      idleSinceMs = clock.ownMs;
       const thrown = print(context, record, format);
       if (thrown && !skipsUnprintable) return { count, exitCode: 1, thrown };
       if (thrown) logError(context, 'Error processing message, skipping this message: ', thrown);
-      if (count % recordsPerStopCheck === 0 && timeoutMs === undefined) exitCode = yield { ms: 0 };
-    } else if (timeoutMs !== undefined) {
+      if (count % recordsPerStopCheck === 0 && pollMs === 0) exitCode = yield { ms: 0 };
+    } else if (isLive ? leftMs() <= 0 : timeoutMs !== undefined) {
       logError(context, 'Error processing message, terminating consumer process: ', {
         exception: 'org.apache.kafka.common.errors.TimeoutException',
         message: null,
       });
       return { count, exitCode: 0 };
     } else {
-      if (skipToGroupTimer(context)) continue;
       // Wait until another process changes the cluster.
       context.waitsInRealTime = true;
-      exitCode = yield { ms: pollIntervalMs, isWoken: () => context.hasChanged() };
+      exitCode = yield { ms: Math.min(pollIntervalMs, leftMs()), isWoken: () => context.hasChanged() };
     }
     if (exitCode !== undefined) return { count, exitCode };
     const hasOutputFailed = context.checkError();

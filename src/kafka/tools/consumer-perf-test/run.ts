@@ -17,7 +17,7 @@ import {
 import type { ToolVersion } from '../../parsing/toolVersion';
 import { nullPointerException } from '../javaExceptions';
 import { type PausingWork, runWithPauses } from '../pausingWork';
-import { pollInScript } from '../pollInScript';
+import { joinScriptToPoll, pollInScript } from '../pollInScript';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -124,7 +124,7 @@ function* readRecords(
 ): PausingWork<number | undefined> {
   const { clock } = context.environment;
   const isLive = context.beginPacing(/* needsEvenRate */ false) === 'real-time';
-  const sleep = context.isClockManual ? context.joinScript?.() : undefined;
+  const sleep = context.isClockManual ? joinScriptToPoll(context, timeoutMs) : undefined;
   try {
     // With a timeout of 0 no consumer can join its group.
     while (timeoutMs > 0 && progress.recordCount < numRecords) {

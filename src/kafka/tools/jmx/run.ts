@@ -3,6 +3,7 @@ import type { JmxServers } from '../../../sim/metrics/jmxServers';
 import { usageLines } from '../../parsing/commandLine';
 import { nullPointerException } from '../javaExceptions';
 import { printLines } from '../output';
+import { pauseForInterval } from '../pausingWork';
 import { runCommand } from '../runCommand';
 import { exitError, Thrown, ToolExit } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -38,7 +39,7 @@ async function report(context: ToolContext, options: JmxOptions): Promise<number
     if (values.size === expected + 1) printLines(context, reportLines(keys, values, format));
     if (intervalMs === undefined) return 0;
     context.waitsInRealTime = true;
-    const exitCode = await context.pause(intervalMs);
+    const exitCode = await pauseForInterval(context, intervalMs);
     if (exitCode !== undefined) return exitCode;
   }
 }

@@ -47,7 +47,8 @@ export const producerPerfTest: Tool = (context) =>
   );
 
 async function runTest(context: ToolContext, options: ProducerPerfTestOptions): Promise<number> {
-  const pacing = options.throughput > 0 ? choosePacing(context, options.producerProperties) : undefined;
+  const plannedMs = (1000 * options.numRecords) / options.throughput;
+  const pacing = options.throughput > 0 ? choosePacing(context, options.producerProperties, plannedMs) : undefined;
   const { payloadOf, meanBytes } = readPayloads(context, options);
   // A record larger than the heap needs no limit: the run fails before it writes (see `allocationError`).
   if (!canBeStopped(pacing) && meanBytes <= maxRecordBytesInHeap) checkLimits(options, meanBytes);

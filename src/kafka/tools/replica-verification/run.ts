@@ -10,6 +10,7 @@ import { CallFailed } from '../../clients/callFailures';
 import { openAdmin } from '../adminSession';
 import { runtimeException } from '../javaExceptions';
 import { printLog } from '../output';
+import { pauseForInterval } from '../pausingWork';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -45,7 +46,7 @@ async function verify(context: ToolContext, options: ReplicaVerificationOptions)
   context.out(`${now()}: verification process is started${finalPunctuation}`);
   context.waitsInRealTime = true;
   for (;;) {
-    const exitCode = await context.pause(options.reportIntervalMs);
+    const exitCode = await pauseForInterval(context, options.reportIntervalMs);
     if (exitCode !== undefined) return exitCode;
     const maxLag = findMaxLag(admin, partitions);
     if (maxLag)

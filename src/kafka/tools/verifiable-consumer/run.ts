@@ -1,4 +1,5 @@
 import { toText } from '../../../base/bytes';
+import { caughtSignal, untilDeadline } from '../../../base/deadline';
 import { groupBy } from '../../../base/protocol/perTopic';
 import { byTopicPartition, type TopicPartition } from '../../../base/protocol/topicPartition';
 import { ConsumerClient } from '../../clients/consumer/consumerClient';
@@ -49,10 +50,10 @@ function* consume(context: ToolContext, options: VerifiableConsumerOptions): Pau
   try {
     exitCode = yield* readRecords(context, consumer, options, printEvent);
   } catch (error) {
-    if (!(error instanceof ConsumerFailure)) throw error;
     const message = 'Error during processing, terminating consumer process: ';
     const logger = 'org.apache.kafka.tools.VerifiableConsumer';
-    printLog(context, 'ERROR', message, logger, error.thrown);
+    if (error instanceof ConsumerFailure) printLog(context, 'ERROR', message, logger, error.thrown);
+    else exitCode = caughtSignal(error);
   }
   const runShutdownHook = () => {
     if (versions[context.profile.toolVersion].printsShutdownRequested) printEvent('shutdown_requested');
@@ -62,7 +63,7 @@ function* consume(context: ToolContext, options: VerifiableConsumerOptions): Pau
   if (assigned.length > 0) listener.revoked(assigned);
   // From now on, waiting moves the cluster's clock.
   context.waitsInRealTime = false;
-  consumer.close();
+  untilDeadline(() => consumer.close());
   printEvent('shutdown_complete');
   if (!hasSignal) runShutdownHook();
   return exitCode;

@@ -1,4 +1,5 @@
 import { toBytes } from '../../../base/bytes';
+import { caughtSignal, untilDeadline } from '../../../base/deadline';
 import type { JavaException } from '../../../base/jvm/exception';
 import { LimitReached } from '../../../base/jvm/limit';
 import { javaDoubleText } from '../../../base/jvm/numbers';
@@ -83,7 +84,8 @@ async function produce(context: ToolContext, options: VerifiableProducerOptions)
   const stalls = throughput === 0 && (options.maxMessages < 0 || options.maxMessages >= recordsAtRateZero);
   const maxMessages = stalls ? recordsAtRateZero : options.maxMessages;
   const isEndless = maxMessages < 0 || maxMessages > loadLimits.records;
-  const pacing = throughput > 0 || isEndless ? choosePacing(context, options.properties) : undefined;
+  const plannedMs = isEndless ? Number.POSITIVE_INFINITY : (1000 * maxMessages) / throughput;
+  const pacing = throughput > 0 || isEndless ? choosePacing(context, options.properties, plannedMs) : undefined;
   if (isEndless && !canBeStopped(pacing))
     throw new LimitReached('A simulated producer cannot run forever. Set --max-messages to at most 1,000,000.');
   if (!canBeStopped(pacing)) spendWork(maxMessages * workUnitsPer.record);
@@ -100,7 +102,7 @@ async function produce(context: ToolContext, options: VerifiableProducerOptions)
   let timestampMs = options.createTimeMs === -1 ? undefined : options.createTimeMs;
   // After a signal, the real tool's shutdown hook does this.
   const shutDown = () => {
-    producer.flush();
+    untilDeadline(() => producer.flush());
     printEvent('shutdown_complete');
     const average = (1000 * acked) / Math.max(1, clock.ownMs - startMs);
     const counts = `"sent":${sent},"acked":${acked},"target_throughput":${throughput}`;
@@ -111,31 +113,34 @@ async function produce(context: ToolContext, options: VerifiableProducerOptions)
     if (error instanceof LimitReached && load?.isAtLimit) shutDown();
     throw error;
   };
+  const sendRecords = async () => {
+    for (; sent !== maxMessages; sent++) {
+      const { key, value } = recordAt(options, sent);
+      if (load && !(await load.waitToSend(topic, value.length).catch(shutDownAtLimit))) break;
+      const onCompletion = (thrown: JavaException | undefined, metadata?: RecordMetadata) => {
+        if (thrown) return printEvent('producer_send_error', failedFields(topic, key, value, thrown));
+        acked++;
+        printEvent('producer_send_success', {
+          key,
+          value,
+          offset: metadata?.offset ?? -1,
+          topic,
+          partition: metadata?.partition,
+        });
+      };
+      const record = { topic, key: key === null ? null : toBytes(key), value: toBytes(value), timestampMs };
+      const rejected = producer.send(record, onCompletion);
+      if (rejected) onCompletion(rejected);
+      // As in the real tool, the timestamp grows by the time since the start, not by the time since the last record.
+      if (timestampMs !== undefined) timestampMs += clock.ownMs - startMs;
+      // After every `throughput` records, move the clock by one second.
+      if (!load && throughput > 0 && (sent + 1) % throughput === 0) finishSecond(producer, (nowMs) => nowMs + 1000);
+    }
+    await load?.end();
+    return stalls ? waitForSignal(context, producer) : load?.exitCode;
+  };
   printEvent('startup_complete');
-  for (; sent !== maxMessages; sent++) {
-    const { key, value } = recordAt(options, sent);
-    if (load && !(await load.waitToSend(topic, value.length).catch(shutDownAtLimit))) break;
-    const onCompletion = (thrown: JavaException | undefined, metadata?: RecordMetadata) => {
-      if (thrown) return printEvent('producer_send_error', failedFields(topic, key, value, thrown));
-      acked++;
-      printEvent('producer_send_success', {
-        key,
-        value,
-        offset: metadata?.offset ?? -1,
-        topic,
-        partition: metadata?.partition,
-      });
-    };
-    const record = { topic, key: key === null ? null : toBytes(key), value: toBytes(value), timestampMs };
-    const rejected = producer.send(record, onCompletion);
-    if (rejected) onCompletion(rejected);
-    // As in the real tool, the timestamp grows by the time since the start, not by the time since the last record.
-    if (timestampMs !== undefined) timestampMs += clock.ownMs - startMs;
-    // After every `throughput` records, move the clock by one second.
-    if (!load && throughput > 0 && (sent + 1) % throughput === 0) finishSecond(producer, (nowMs) => nowMs + 1000);
-  }
-  await load?.end();
-  const exitCode = stalls ? await waitForSignal(context, producer) : load?.exitCode;
+  const exitCode = await sendRecords().catch(caughtSignal);
   shutDown();
   return exitCode ?? 0;
 }

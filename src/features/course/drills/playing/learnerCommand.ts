@@ -74,16 +74,18 @@ async function attempt(
     return bytes;
   };
   const from = currentCommand().environment.KAFKA_LAB_FROM;
+  const { timeLimit } = currentCommand();
   let exitCode = 0;
   const isMade = await RunningDrill.makeMove(context, async ({ play }) => {
     const { position } = play;
-    if (kindOf(words) !== 'wait') exitCode = await play.run(words, ownStreams, readFile, from);
+    if (kindOf(words) !== 'wait') exitCode = await play.run(words, ownStreams, readFile, from, timeLimit);
     if (hasAskedForInput && !input) return undefined;
     return {
       words,
       ...(readInput().length > 0 && { input: toText(readInput(), 'base64') }),
       ...(Object.keys(files).length > 0 && { files }),
       ...(from && { from }),
+      ...(timeLimit && { deadline: timeLimit.deadline }),
       wasRefused: exitCode !== 0 && play.position === position,
     };
   });

@@ -1,6 +1,7 @@
 import { array, is, object, optional, string } from 'valibot';
 import { toBytes, toText } from '../../../../base/bytes';
-import { withValues } from '../../../../base/schemas';
+import type { Deadline } from '../../../../base/deadline';
+import { deadlineSchema, withValues } from '../../../../base/schemas';
 import { shellText } from '../../../../base/text/shell';
 import { toolNames } from '../../../../kafka/tools/registry';
 import { parseDirectCall } from '../../labs/running/directCall';
@@ -15,6 +16,7 @@ export interface Move {
   readonly files?: Readonly<Record<string, string>>;
   /** The value of KAFKA_LAB_FROM. */
   readonly from?: string;
+  readonly deadline?: Deadline;
   /** The command failed, and left the cluster exactly as it was. It costs time, and a replay does not run it. */
   readonly wasRefused?: boolean;
   /** Only 1.4.0 wrote this: a list of servers has an empty entry, and the tool got it as typed. */
@@ -95,7 +97,13 @@ function asksForHelp(argv: readonly string[]): boolean {
 
 export function isMoveList(value: unknown): value is readonly Move[] {
   const text = optional(string());
-  const move = object({ words: array(string()), input: text, from: text, files: optional(withValues(string())) });
+  const move = object({
+    words: array(string()),
+    input: text,
+    from: text,
+    files: optional(withValues(string())),
+    deadline: optional(deadlineSchema),
+  });
   return is(array(move), value);
 }
 

@@ -1,4 +1,5 @@
 import { toBytes } from '../../../../base/bytes';
+import type { TimeLimit } from '../../../../base/deadline';
 import { releaseHad, releaseOf } from '../../../../base/oldEffects';
 import type { Message, Phrase } from '../../../../base/text/phrase';
 import { readFileFromDisk } from '../../../../host/files/wholeText';
@@ -101,10 +102,16 @@ export class Play {
    * Runs a command on this cluster. It cannot wait in real time, because a replay could not repeat that.
    * @param readFile replaces the files of the computer
    */
-  run([name = '', ...argv]: Move['words'], streams: Streams, readFile = readFileFromDisk, from = ''): Promise<number> {
+  run(
+    [name = '', ...argv]: Move['words'],
+    streams: Streams,
+    readFile = readFileFromDisk,
+    from = '',
+    timeLimit?: TimeLimit,
+  ): Promise<number> {
     const { folder, environment: inherited, ownsProcess } = currentCommand();
     const environment = { ...inherited, KAFKA_LAB_HOME: this.folder, KAFKA_LAB_FROM: from };
-    const state: CommandState = { ...innerCommandState({ folder, environment, ownsProcess }), readFile };
+    const state: CommandState = { ...innerCommandState({ folder, environment, ownsProcess }), readFile, timeLimit };
     shareHeldFile(state);
     return runWithState(state, () =>
       this.host.runAsProgram(name, argv, { ...streams, replacedSentences: sentencesInDrill }),
@@ -126,7 +133,7 @@ export class Play {
     const release = this.read(releaseOf);
     const removesEmptyServers = releaseHad(release, 'drillRemovesEmptyServers') && !move.keepsEmptyServers;
     const words = wordsWithEffectOf(release, removesEmptyServers ? withoutEmptyServers(move.words) : move.words);
-    const exitCode = await this.run(words, streams, readFile, move.from);
+    const exitCode = await this.run(words, streams, readFile, move.from, move.deadline && { deadline: move.deadline });
     return { exitCode, output };
   }
 

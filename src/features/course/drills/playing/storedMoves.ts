@@ -4,7 +4,16 @@ import { storedWords } from '../../../../base/secrets/storedWords';
 import { commandOf, type Move } from './moves';
 
 /** A move with only what the simulation has used of its words, its input and its files. */
-export function storedMove({ words, input, files, from, wasRefused, keepsEmptyServers, hadNewEffect }: Move): Move {
+export function storedMove({
+  words,
+  input,
+  files,
+  from,
+  deadline,
+  wasRefused,
+  keepsEmptyServers,
+  hadNewEffect,
+}: Move): Move {
   if (wasRefused) return { words: storedWords(words), wasRefused };
   const storedFiles = Object.entries(files ?? {}).map(([path, content]) => [
     path,
@@ -15,6 +24,7 @@ export function storedMove({ words, input, files, from, wasRefused, keepsEmptySe
     ...(input && { input: toText(storedInput(words, toBytes(input, 'base64')), 'base64') }),
     ...(storedFiles.length > 0 && { files: Object.fromEntries(storedFiles) }),
     ...(from && { from }),
+    ...(deadline && { deadline }),
     ...(keepsEmptyServers && { keepsEmptyServers }),
     ...(hadNewEffect && { hadNewEffect }),
   };

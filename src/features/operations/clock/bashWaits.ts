@@ -1,0 +1,104 @@
+import { realTimeNote } from '../../../base/text/realTimeNote';
+import { unlessFailed } from '../../../base/unlessFailed';
+import { currentHost } from '../../../host/host';
+import { currentCommand, runWithState } from '../../../host/process/commandState';
+import { realProgramCodes } from '../../../host/process/scriptClock';
+import { durationMs } from '../../../host/shell/commands/options';
+import { parseTimeout } from '../../../host/shell/commands/timeoutCall';
+import type { Streams } from '../../../host/terminal/streams';
+import { currentPaths } from '../../../storage/locations/clusterPaths';
+import { bashScriptAround, bashTimeoutAround } from '../../common/command/scriptSleep';
+import { shellClocks } from '../../common/command/shellClock';
+
+/** A call of our `sleep` or `timeout` program in a real bash. */
+interface WaitCall {
+  /** The program's process. */
+  readonly parentId: number;
+  readonly args: readonly string[];
+  readonly streams: Streams;
+  readonly runKafkaLab: (argv: readonly string[]) => Promise<number>;
+}
+
+/** A loop that its script has left behind must not run at full speed. */
+const leftBehindWaitMs = 1000;
+
+export async function runSleep(call: WaitCall, startMs: number): Promise<number> {
+  const ms = unlessFailed(() => call.args.map((each) => durationMs(each)).reduce((sum, each) => sum + each));
+  if (ms === undefined || !bashScriptAround()) return realProgramCodes.onlyThisCall;
+  return sleepUntil(call, startMs, startMs + Math.round(ms));
+}
+
+async function sleepUntil(call: WaitCall, startMs: number, endMs: number, isAfterSignal = false): Promise<number> {
+  const timeout = bashTimeoutAround();
+  const untilMs = Math.min(endMs, timeout?.deadline.atMs ?? endMs);
+  if (!Number.isFinite(untilMs)) return realProgramCodes.onlyThisCall;
+  let isOverdue = false;
+  const sleeper = bashScriptAround()!.newSleeper(
+    () => startMs,
+    () => (isOverdue = true),
+  );
+  const isLeftBehind = () => !sleeper.isInScript(call.parentId);
+  try {
+    const signal = await sleeper.sleep(Math.max(0, untilMs - startMs), isAfterSignal ? isLeftBehind : undefined);
+    if (signal !== undefined) return signal;
+    if (isLeftBehind()) {
+      sleeper.end();
+      return (await currentCommand().sleep(Math.min(endMs - startMs, leftBehindWaitMs))) ?? 0;
+    }
+    const exitCode = await moveClockTo(call, untilMs, isOverdue, untilMs - startMs);
+    if (exitCode !== 0 || timeout?.deadline.atMs !== untilMs) return exitCode;
+    await timeout.expire();
+  } finally {
+    sleeper.end();
+  }
+  // Node cannot see whether the script ignores the signal. If it does, the parent is still there.
+  const withoutSignals = { ...currentCommand(), sleep: async () => undefined };
+  return runWithState(withoutSignals, () => sleepUntil(call, untilMs, endMs, /* isAfterSignal */ true));
+}
+
+/**
+ * Prints two lines for the program. The first has this process's id and the number of words before the command, or one
+ * of `realProgramCodes`. The second has the exit code, unless the command's own applies.
+ */
+export async function runTimeout(call: WaitCall): Promise<number> {
+  const { output } = call.streams;
+  const print = (stream: 1 | 2, text: string) => {
+    output.write(stream, text);
+    output.flush();
+  };
+  const clock = shellClocks.user(output);
+  const script = bashScriptAround();
+  const timeout = unlessFailed(() => parseTimeout(call.args));
+  if (!clock || !script || !timeout) {
+    print(1, `${clock ? realProgramCodes.onlyThisCall : realProgramCodes.otherClock}\n`);
+    return 0;
+  }
+  const { ownId, exists } = currentHost().processes;
+  const lastSignal = await script.watchTimeout({
+    parentId: call.parentId,
+    clusterPath: currentPaths.path,
+    deadlines: timeout.signals.map(({ afterMs, signal }) => ({ atMs: clock.nowMs + afterMs, signal })),
+    sparesChildren: timeout.sparesChildren,
+    nowMs: () => (shellClocks.user(output) ?? clock).nowMs,
+    startCommand: () => print(1, `${ownId} ${call.args.length - timeout.words.length}\n`),
+    moveClockTo: async (atMs, isOverdue) => void (await moveClockTo(call, atMs, isOverdue)),
+    onSignal: (signal) => print(2, timeout.reportOf(signal)),
+  });
+  if (exists(call.parentId)) print(1, `${timeout.exitCodeAfter(lastSignal) ?? ''}\n`);
+  return 0;
+}
+
+/** Other commands may have moved the clock during the wait. */
+async function moveClockTo(
+  { streams, runKafkaLab }: WaitCall,
+  untilMs: number,
+  isOverdue: boolean,
+  maxMs = Number.POSITIVE_INFINITY,
+): Promise<number> {
+  const clock = shellClocks.user(streams.output);
+  const restMs = Math.min(maxMs, untilMs - (clock?.nowMs ?? untilMs));
+  if (!clock?.advance || restMs <= 0) return 0;
+  if (isOverdue) streams.output.printMessage(realTimeNote(streams.language));
+  streams.output.flush();
+  return runKafkaLab(clock.advance(restMs).slice(1));
+}
