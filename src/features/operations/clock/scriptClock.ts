@@ -1,7 +1,7 @@
-import { runSleep, runTimeout } from './bashWaits';
 import { realProgramCodes } from '../../../host/process/scriptClock';
 import type { Streams } from '../../../host/terminal/streams';
 import { shellClocks } from '../../common/command/shellClock';
+import { runSleep, runTimeout } from './bashWaits';
 import { runDate } from './scriptDate';
 
 /**

@@ -36,10 +36,12 @@ export function writeClockPrograms(
   }
   // Git Bash has process ids of its own, which Node cannot signal.
   const folders = process.platform === 'win32' ? [] : ['/bin', ...(process.env.PATH ?? '').split(delimiter)];
-  const find = (name: string) => folders.map((each) => join(each, name)).find((path) => isAbsolute(path) && existsSync(path));
+  const find = (name: string) =>
+    folders.map((each) => join(each, name)).find((path) => isAbsolute(path) && existsSync(path));
   const bash = find('bash');
   // macOS has no `timeout`, and portable scripts test for that.
-  if (bash && find('timeout')) writeFileSync(join(pathFolder, 'timeout'), timeoutText(bash, folder, launcher), { mode: 0o700 });
+  if (bash && find('timeout'))
+    writeFileSync(join(pathFolder, 'timeout'), timeoutText(bash, folder, launcher), { mode: 0o700 });
 }
 
 /** See `Processes`. */
