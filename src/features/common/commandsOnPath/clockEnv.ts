@@ -50,7 +50,6 @@ export function printClockVariables(context: CliContext, shellId: number): void 
     // A job that outlives the temporary folder must not find Kafka's real tools.
     context.out(putFirstInSh(shellQuote(`${writeCommands(shellId)}:${linkFolder(context)}`)));
   } else if (outer !== folders[0]) context.out(putFirstInSh(shellQuote(outer)));
-  bashScriptAround()?.forgetClockMode();
   context.out(`export ${homeVariable}=${shellQuote(home)}`);
   const zone = shellClocks.user(context.streams.output)?.timeZone;
   if (zone) context.out(`export TZ=${shellQuote(zone)}`);

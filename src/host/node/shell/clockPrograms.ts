@@ -31,8 +31,10 @@ export function writeClockPrograms(
   const folder = join(pathFolder, folderName);
   mkdirSync(join(folder, 'sleepers'), { recursive: true });
   writeFileSync(join(folder, 'owner'), JSON.stringify({ id, runsTools } satisfies ScriptOwner));
+  // The user's own shell asks at each call, because another terminal may change its cluster.
+  const otherClockFile = id === process.pid ? join(folder, otherClockName) : '/dev/null';
   for (const name of ['sleep', 'date']) {
-    writeFileSync(join(pathFolder, name), programText(name, folder, launcher), { mode: 0o700 });
+    writeFileSync(join(pathFolder, name), programText(name, otherClockFile, launcher), { mode: 0o700 });
   }
   // Git Bash has process ids of its own, which Node cannot signal.
   const folders = process.platform === 'win32' ? [] : ['/bin', ...(process.env.PATH ?? '').split(delimiter)];
@@ -41,7 +43,7 @@ export function writeClockPrograms(
   const bash = find('bash');
   // macOS has no `timeout`, and portable scripts test for that.
   if (bash && find('timeout'))
-    writeFileSync(join(pathFolder, 'timeout'), timeoutText(bash, folder, launcher), { mode: 0o700 });
+    writeFileSync(join(pathFolder, 'timeout'), timeoutText(bash, folder, otherClockFile, launcher), { mode: 0o700 });
 }
 
 /** See `Processes`. */
@@ -74,10 +76,10 @@ export function scriptOnPath(path: string): BashScript | undefined {
 }
 
 /** The computer's program starts by its plain name, because its messages begin with that. */
-function programText(name: string, folder: string, launcher: string): string {
+function programText(name: string, otherClockFile: string, launcher: string): string {
   return `#!/bin/sh
 { set +aeux; } 2>/dev/null
-_kl_file=${shellQuote(join(folder, otherClockName))} _kl_place="$PWD:$KAFKA_LAB_HOME" _kl_known=
+_kl_file=${shellQuote(otherClockFile)} _kl_place="$PWD:$KAFKA_LAB_HOME" _kl_known=
 { IFS= read -r _kl_known <"$_kl_file"; } 2>/dev/null
 if [ "$_kl_known" != "$_kl_place" ] && ! { ${isCallOfBats(name)}; }; then
   ${shellQuote(launcher)} ${scriptClockCommand} ${name} $$ "$@"
@@ -96,10 +98,10 @@ ${realProgramText(name)}`;
  * functions. A `TimeoutWatcher` runs beside it, and prints two lines: see `runTimeout`. The program waits with `read`,
  * because `wait` can lose a child that ends together with a trapped signal.
  */
-function timeoutText(bash: string, folder: string, launcher: string): string {
+function timeoutText(bash: string, folder: string, otherClockFile: string, launcher: string): string {
   return `#!${bash}
 { _kl_options=\${-//[!aeux]}; set +aeux; } 2>/dev/null
-_kl_file=${shellQuote(join(folder, otherClockName))} _kl_place="$PWD:$KAFKA_LAB_HOME" _kl_known=
+_kl_file=${shellQuote(otherClockFile)} _kl_place="$PWD:$KAFKA_LAB_HOME" _kl_known=
 { IFS= read -r _kl_known <"$_kl_file"; } 2>/dev/null
 if [ "$_kl_known" != "$_kl_place" ]; then
   exec 37< <(exec ${shellQuote(launcher)} ${scriptClockCommand} timeout $$ "$@" </dev/null)

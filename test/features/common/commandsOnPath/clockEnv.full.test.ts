@@ -1,4 +1,4 @@
-import { readdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { shellQuote } from '../../../../src/base/text/shell';
@@ -19,6 +19,28 @@ test.each(['sh', 'bash', ...(hasZsh ? ['zsh'] : [])])('%s gets the clock before 
   const waits = "(sleep 120; date +%R) & sh -c 'sleep 60; date +%R'; wait";
   for (const start of [`${line}; sleep 0; ${inSeoul}`, `sleep 0; ${inSeoul}; ${line}`])
     expect(run(`${start}; ${waits}`, shell)).toEqual(printed('09:01\n09:02\n'));
+});
+
+test('timeout uses the clock', () => {
+  const script = `${line}; ${init}; timeout 120 sh -c 'while sleep 50; do :; done' || echo $?; date +%T`;
+  expect(run(script)).toEqual(printed('124\n00:02:00\n'));
+});
+
+test('the shell notices a script clock that another terminal has set', () => {
+  const script = `before=$PATH; ${line}; sleep 0; PATH=$before ${init}; date +%FT%T`;
+  expect(run(script)).toEqual(printed('2026-01-01T00:00:00\n'));
+});
+
+test('docker is simulated only for a cluster from a compose file', () => {
+  const sandbox = newSandbox();
+  mkdirSync(join(sandbox.folder, 'mock'));
+  writeFileSync(join(sandbox.folder, 'mock/docker'), '#!/bin/sh\necho mock\n', { mode: 0o755 });
+  writeFileSync(
+    join(sandbox.folder, 'c.yaml'),
+    'services:\n  k:\n    image: apache/kafka:4.3.1\n    container_name: k\n',
+  );
+  const script = `PATH=$PWD/mock:$PATH; ${line}; docker ps; ${init} --compose c.yaml; docker exec k echo simulated`;
+  expect(run(script, 'sh', sandbox)).toEqual(printed('mock\nsimulated\n'));
 });
 
 test('saved lines work in another shell, where sleep leads to a failover', () => {
