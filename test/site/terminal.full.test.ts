@@ -23,6 +23,15 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
     await terminal.run('kafka-lab init --seed 7 --force; clear');
   });
 
+  test("timeout counts the cluster's time", async () => {
+    const timed = (command: string) => terminal.run(`clear; timeout ${command}; echo "code $? at $(date +%T)"`);
+    await terminal.run(`kafka-topics ${server} --create --topic t`);
+    expect(await timed(`5 kafka-console-consumer ${server} --topic t`)).toContain('code 124 at 00:00:05');
+    expect(await timed("1h bash -c 'while :; do sleep 40m; done'")).toContain('code 124 at 01:00:05');
+    await terminal.run('kafka-lab fault pause 1; kafka-lab fault resume 1 --after 20s');
+    expect(await timed(`5 kafka-topics ${server} --list`)).toContain('code 124 at 01:00:10');
+  });
+
   test('has completion, a history and the clipboard, and the keyboard can leave it', async () => {
     await terminal.type('kafka-topi\t--bootstrap-s\tlocalhost:9092 --cre\t--topic payments --replication-f\t3\n');
     await terminal.waitForText(`$ kafka-topics ${server} --create --topic payments --replication-factor 3\nCreated`);

@@ -22,6 +22,7 @@ interface RunOptions {
   readonly environment?: Environment;
   readonly language?: string;
   readonly sleep?: CommandState['sleep'];
+  readonly timeLimit?: CommandState['timeLimit'];
 }
 
 /** A user with an empty folder, which is deleted after the test. The commands run in this process. */
@@ -35,10 +36,11 @@ export class User {
     onTestFinished(() => rmSync(this.root, { recursive: true }));
   }
 
-  async run(line: string, { input = '', environment, language, sleep }: RunOptions = {}): Promise<Answer> {
+  async run(line: string, { input = '', environment, language, sleep, timeLimit }: RunOptions = {}): Promise<Answer> {
     const [name, ...argv] = splitShellWords(line).words;
     const variables = { XDG_DATA_HOME: join(this.root, 'data'), ...environment };
     const state = innerCommandState({ folder: this.folder, environment: variables, ownsProcess: false });
+    state.timeLimit = timeLimit;
     const call = { name: name!, argv, input: typeof input === 'string' ? toBytes(input) : input };
     const { texts, exitCode } = await runCaptured(sleep ? { ...state, sleep } : state, {
       ...call,

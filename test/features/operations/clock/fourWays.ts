@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { Sandbox } from '../../../process/sandbox';
+import { type Answer, launcherText, Sandbox } from '../../../process/sandbox';
 
 const { createCluster } = createRequire(import.meta.url)('kafka-lab');
 
@@ -57,4 +57,12 @@ export async function outputInFourWays(text: string): Promise<string> {
   writeFileSync(join(sandbox.folder, 'job.sh'), script);
   expect(sandbox.shell('kafka-lab shell job.sh', computer), 'kafka-lab shell').toEqual(result);
   return result.stdout;
+}
+
+/** The output of a script in `kafka-lab shell` without bash, as on Windows. */
+export function withoutBash(script: string): Answer {
+  const sandbox = newSandbox();
+  for (const command of [init, create]) sandbox.run(command);
+  writeFileSync(join(sandbox.folder, 'job.sh'), script);
+  return sandbox.shell(`PATH=/nothing ${launcherText} shell job.sh`, { ...computer, TZ: 'UTC' });
 }
