@@ -24,7 +24,7 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
   });
 
   test("timeout counts the cluster's time", async () => {
-    const timed = (command: string) => terminal.run(`clear; timeout ${command}; echo "code $? at $(date +%T)"`);
+    const timed = (command: string) => terminal.run(`timeout ${command}; echo "code $? at $(date +%T)"`);
     await terminal.run(`kafka-topics ${server} --create --topic t`);
     expect(await timed(`5 kafka-console-consumer ${server} --topic t`)).toContain('code 124 at 00:00:05');
     expect(await timed("1h bash -c 'while :; do sleep 40m; done'")).toContain('code 124 at 01:00:05');

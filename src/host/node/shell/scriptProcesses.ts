@@ -88,7 +88,7 @@ export function includesTool(ids: readonly number[]): boolean {
 }
 
 /** Whether a pipe leads from the output of one process to the input of another. Only Linux shows that. */
-export function writesTo(writerId: number, readerId: number | undefined): boolean {
+export function writesTo(writerId: number, readerId: number): boolean {
   const [output, input] = [`${writerId}/fd/1`, `${readerId}/fd/0`].map((end) =>
     unlessFailed(() => readlinkSync(`/proc/${end}`)),
   );

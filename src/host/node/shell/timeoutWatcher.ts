@@ -98,8 +98,10 @@ export class TimeoutWatcher {
       const sleeps = JSON.stringify(sleeper.otherSleeps());
       if (sleeps !== lastSleeps && watch.nowMs() !== nowMs) return undefined;
       lastSleeps = sleeps;
-      if (!includesTool(processesBelow(watch.parentId))) foreignMs += lookMs;
-      else if (sleeper.otherSleeps().some((each) => each.untilMs > untilMs && writesTo(each.id, this.childId))) {
+      const ids = processesBelow(watch.parentId);
+      const lateSleeps = sleeper.otherSleeps().filter((each) => !each.isBarrier && each.untilMs > untilMs);
+      if (!includesTool(ids)) foreignMs += lookMs;
+      else if (lateSleeps.some((writer) => ids.some((id) => writesTo(writer.id, id)))) {
         await sleeper.letOthersWork(leftMs, this.isOver);
         return this.isOver() ? undefined : 'no-input';
       }

@@ -26,6 +26,8 @@ test.each([
   ['timeout 0.3 /bin/sleep 900', '124', note],
   ['timeout 0.3 timeout 900 /bin/sleep 900', '124', note],
   [`timeout -k 0.3 1 bash -c 'trap "" TERM; /bin/sleep 900'`, '137', note + note],
+  ['timeout 60 timeout 900 /bin/sleep 0.5', '0', ''],
+  ['timeout 1 missing 2>/dev/null', '127', ''],
   ['sleep 1000 & timeout 60 /bin/sleep 0.5 && kill $!', '0', ''],
   [`timeout 0.2 kafka-topics ${server} --list`, 'pay\n0', ''],
   ["echo a | timeout 60 bash -c 'cat; cat <&3' 3< <(echo b)", 'a\nb\n0', ''],
