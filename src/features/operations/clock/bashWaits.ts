@@ -2,6 +2,7 @@ import { realTimeNote } from '../../../base/text/realTimeNote';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost } from '../../../host/host';
 import { currentCommand, runWithState } from '../../../host/process/commandState';
+import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { realProgramCodes } from '../../../host/process/scriptClock';
 import { durationMs } from '../../../host/shell/commands/options';
 import { parseTimeout } from '../../../host/shell/commands/timeoutCall';
@@ -48,6 +49,8 @@ async function sleepUntil(call: WaitCall, startMs: number, endMs: number, isAfte
     const exitCode = await moveClockTo(call, untilMs, isOverdue, untilMs - startMs);
     if (exitCode !== 0 || timeout?.deadline.atMs !== untilMs) return exitCode;
     await timeout.expire();
+    // A shell reacts to SIGINT only after its child has ended.
+    if ((await currentCommand().sleep(0)) === interruptedExitCode) return interruptedExitCode;
   } finally {
     sleeper.end();
   }

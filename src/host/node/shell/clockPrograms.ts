@@ -3,7 +3,7 @@ import { delimiter, isAbsolute, join } from 'node:path';
 import { shellQuote } from '../../../base/text/shell';
 import { unlessFailed } from '../../../base/unlessFailed';
 import type { BashScript } from '../../interfaces/processes';
-import { notFoundExitCode } from '../../process/exitCodes';
+import { interruptedExitCode, notFoundExitCode } from '../../process/exitCodes';
 import { realProgramCodes, scriptClockCommand, timeoutsVariable } from '../../process/scriptClock';
 import { removeIfExists } from '../removal';
 import { isCallOfBats } from './batsCalls';
@@ -87,6 +87,7 @@ if [ "$_kl_known" != "$_kl_place" ] && ! { ${isCallOfBats(name)}; }; then
   case $_kl_code in
     ${realProgramCodes.otherClock}) { printf '%s\\n' "$_kl_place" >|"$_kl_file"; } 2>/dev/null ;;
     ${realProgramCodes.onlyThisCall}) ;;
+    ${interruptedExitCode}) kill -INT $$; exit $_kl_code ;;
     *) exit $_kl_code ;;
   esac
 fi
