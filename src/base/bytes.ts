@@ -41,6 +41,7 @@ export function uninitializedBytes(length: number): Uint8Array {
 }
 
 export function equalBytes(first: Uint8Array, second: Uint8Array): boolean {
+  if (hasBuffer) return Buffer.compare(first, second) === 0;
   return first.length === second.length && first.every((byte, index) => byte === second[index]);
 }
 

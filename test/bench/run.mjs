@@ -8,6 +8,7 @@ const benchmarks = {
   failure: { file: 'bench/failure.mjs', description: 'measures the pause of a writer whose leader fails' },
   moves: { file: 'bench/moves.mjs', description: 'measures a jump of the clock while 1,000 partitions move' },
   producer: { file: 'bench/producer.ts', description: 'measures the load tool, also against a fetched Kafka' },
+  'big-load': { file: 'bench/bigLoad.mjs', description: 'measures a load of 1 GB, and the commands after it' },
   scale: { file: 'bench/scale.ts', description: 'measures every command with 100,000 partitions' },
   tolerance: { file: 'bench/tolerance.ts', description: 'measures the search for accidents' },
   site: { file: 'bench/site.ts', description: "measures the page's size and speed; needs Chromium" },

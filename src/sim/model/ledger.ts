@@ -124,6 +124,11 @@ export interface OffsetRange {
 export interface Ledger {
   /** Every record that was ever written, sorted by partition, then in the order of writing. @throws DamagedRecords */
   fates(topic: Topic, only?: OffsetRange): Iterable<RecordWithFate>;
+  /**
+   * Like `fates`, but much faster after a load, because it may leave out a batch whose records are all committed.
+   * @param countCommitted gets each such batch, without its records
+   */
+  notableFates(topic: Topic, countCommitted?: (batch: LedgerBatch) => void): Iterable<RecordWithFate>;
   refusedWrites(topic: Topic): Iterable<RefusedWrite>;
   /** By the batch's offset in the history. Only the retries of simulated producers are known. */
   retryEffects(topic: Topic): ReadonlyMap<number, RetryEffect>;

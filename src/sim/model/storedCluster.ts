@@ -59,6 +59,8 @@ export interface Audit {
   tablesThatDifferFromReplay(onRecord?: (entry: HistoryEntry) => void): readonly string[];
   /** Whether the storage has a problem, or a replay fails or gives another state. */
   isDamaged(): boolean;
+  /** The size of the records in all batches that were ever written. */
+  writtenBytes(): number;
   historyDigest(): string;
   /** A hash of the nodes, topics, settings and faults, and of the records of users' topics. It ignores all times. */
   stateDigest(): string;

@@ -1,5 +1,6 @@
 import { appendTimeFlag } from '../../base/protocol/recordBatch';
 import type { CleanedBatch, StoredBatch } from '../../sim/model/log';
+import { storedFormOf } from './batchRecipe';
 import type { Statements } from './connection';
 
 interface PartitionKey {
@@ -44,7 +45,7 @@ export function insertBatch(
       // As in Kafka's batch attributes, one bit beside the codec marks the timestamp type LogAppendTime.
       batch.compression | (batch.hasAppendTime ? appendTimeFlag : 0),
       batch.checksum,
-      batch.records,
+      storedFormOf(batch),
     );
 }
 

@@ -2,17 +2,19 @@ import { toText } from '../../base/bytes';
 import { recordsBeforeDamage } from '../../base/protocol/records';
 import { currentHost } from '../../host/host';
 import { isInternalTopic } from '../../sim/model/topicNames';
+import { causeDataSql, wholeRecord } from './historyRows';
 import { type BatchRow, batchFromRow } from './rows';
 import type { StateView } from './stateView';
 
-const historyQueries = [
-  // A link has no SCRAM password, so its replay derives other keys.
-  `SELECT time_ms, CASE type
+/** A link has no SCRAM password, so its replay derives other keys. */
+const recordsQuery = `SELECT time_ms, type, CASE type
       WHEN 'UserScramCredentialRecord' THEN json_remove(data, '$.storedKey', '$.serverKey')
       WHEN 'FormatDirectoryRecord' THEN json_remove(data, '$.bootstrap.credentials')
       ELSE data END
-    FROM record ORDER BY offset`,
-  'SELECT time_ms, data FROM cause ORDER BY id',
+    FROM record ORDER BY offset`;
+
+const historyQueries = [
+  `SELECT time_ms, ${causeDataSql} FROM cause c ORDER BY id`,
   'SELECT checksum FROM batch ORDER BY id',
   'SELECT time_ms, data FROM failed_action ORDER BY id',
 ];
@@ -38,12 +40,20 @@ const stateQueries = [
 
 /** A hash of the whole history, with all times. */
 export function historyDigest(view: StateView): string {
-  return digestOf(rowsOf(view, historyQueries));
+  return digestOf(recordRows(view), rowsOf(view, historyQueries));
 }
 
 /** A hash of the nodes, topics, settings and faults, and of the records of users' topics. It ignores all times. */
 export function stateDigest(view: StateView): string {
   return digestOf(rowsOf(view, stateQueries), userRecords(view));
+}
+
+function* recordRows(view: StateView): Iterable<unknown> {
+  for (const [timeMs, type, data] of view.db.prepare(recordsQuery).raw().iterate() as Iterable<
+    [number, string, string]
+  >)
+    yield [timeMs, type === 'ReplicaLogsRecord' ? JSON.stringify(wholeRecord(JSON.parse(data))) : data];
+  yield 'end';
 }
 
 function* rowsOf(view: StateView, queries: readonly string[]): Iterable<unknown> {

@@ -5,6 +5,7 @@ import type { StoryEvent } from '../../sim/story/event';
 import { brokersLeavingIsr } from '../../sim/story/partitionStory';
 import type { Statements } from './connection';
 import { causeOfText } from './history';
+import { causeDataSql } from './historyRows';
 
 /**
  * A row stores up to this many similar events of one cause, and only counts further ones. If a cause has more similar
@@ -87,9 +88,8 @@ interface EventRow {
   readonly data: string;
 }
 
-const select =
-  'SELECT e.id, e.cause, e.kind, e.shape, e.count, e.node, e.told, c.time_ms, c.data ' +
-  'FROM event e JOIN cause c ON c.id = e.cause';
+const select = `SELECT e.id, e.cause, e.kind, e.shape, e.count, e.node, e.told, c.time_ms, ${causeDataSql} AS data
+  FROM event e JOIN cause c ON c.id = e.cause`;
 
 /**
  * All events, oldest first, with similar events of one cause grouped. `topics` selects the events of these topics and

@@ -2,6 +2,7 @@ import { useAndClose } from '../../base/useAndClose';
 import { currentHost } from '../../host/host';
 import type { Cause } from '../../sim/model/causes';
 import { withJournalFallback } from './database';
+import { causeDataSql } from './historyRows';
 
 /** A summary of the state in a cluster's file. */
 export interface FileSummary {
@@ -29,7 +30,8 @@ export function readFileSummary(path: string): FileSummary {
       const meta = (name: string) =>
         db.prepare('SELECT value FROM meta WHERE name = ?').pluck().get(name) as string | undefined;
       const last = db
-        .prepare("SELECT data FROM cause WHERE data ->> 'kind' = 'command' ORDER BY id DESC LIMIT 1")
+        .prepare(`SELECT ${causeDataSql} AS data FROM cause c WHERE c.data ->> 'kind' = 'command'
+          ORDER BY id DESC LIMIT 1`)
         .pluck()
         .get() as string | undefined;
       const cause = last === undefined ? undefined : (JSON.parse(last) as Cause);

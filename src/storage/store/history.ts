@@ -4,6 +4,7 @@ import type { Chapter, HistoryEntry, HistoryFilter } from '../../sim/model/histo
 import type { ClusterRecord, RecordCause } from '../../sim/model/records';
 import { AbsentBrokers } from './absentBrokers';
 import type { Statements } from './connection';
+import { causeDataSql, wholeRecord } from './historyRows';
 
 /** A page of the history, with one list for each column. */
 type HistoryPage = readonly [offsets: number[], timesMs: number[], causeIds: number[], records: ClusterRecord[]];
@@ -45,15 +46,17 @@ export function* history(file: Statements, filter: HistoryFilter = {}): Iterable
     for (let at = 0; at < offsets.length; at++) {
       countWork();
       if (!cause || cause.id !== causeIds[at]) cause = causeOf(file, causeIds[at]!);
-      yield { offset: offsets[at]!, timeMs: timesMs[at]!, record: records[at]!, cause };
+      yield { offset: offsets[at]!, timeMs: timesMs[at]!, record: wholeRecord(records[at]!), cause };
     }
     if (offsets.length < pageSize) return;
     from = offsets.at(-1)! + 1;
   }
 }
 
+const causeQuery = `SELECT ${causeDataSql} FROM cause c WHERE id = ?`;
+
 function causeOf(file: Statements, id: number): RecordCause {
-  return causeOfText(id, (file.sql('SELECT data FROM cause WHERE id = ?').get(id) as { data: string }).data);
+  return causeOfText(id, file.sql(causeQuery).pluck().get(id) as string);
 }
 
 /** Parses a row of the table `cause`. A cause is the command or timer that wrote a record. */
@@ -88,7 +91,8 @@ interface CauseRow {
 export function chapters(file: Statements): readonly Chapter[] {
   const rows = file
     .sql(
-      `SELECT min(r.offset) AS first, max(r.offset) AS last, c.data FROM record r JOIN cause c ON c.id = r.cause
+      `SELECT min(r.offset) AS first, max(r.offset) AS last, ${causeDataSql} AS data
+       FROM record r JOIN cause c ON c.id = r.cause
        WHERE c.data ->> 'kind' = 'command' OR c.id IN (SELECT cause FROM event) GROUP BY r.cause ORDER BY first`,
     )
     .all() as CauseRow[];

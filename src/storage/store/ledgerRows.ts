@@ -3,32 +3,40 @@ import type { Topic } from '../../sim/model/cluster';
 import type { LedgerBatch, OffsetRange } from '../../sim/model/ledger';
 import type { RetryEffect } from '../../sim/model/records';
 import { offsetsTopic } from '../../sim/model/topicNames';
+import { isSealed } from './batchRecipe';
 import { type BatchRow, batchFromRow } from './rows';
 import type { StateView } from './stateView';
+
+type LedgerRow = BatchRow & { partition: number; record: number; acknowledged: number };
 
 /**
  * All batches that were ever written to a topic, sorted by partition, leader epoch and offset. The caller must not
  * write to the database until the iteration has ended, because SQLite would refuse the write.
  */
-export function* ledgerBatches(view: StateView, topic: Pick<Topic, 'key'>, only?: OffsetRange): Iterable<LedgerBatch> {
+export function ledgerRows(view: StateView, topic: Pick<Topic, 'key'>, only?: OffsetRange): Iterable<LedgerRow> {
   const inRange = only ? 'AND b.partition = ? AND b.last_offset >= ? AND b.base_offset < ?' : '';
   const values = only ? [topic.key, only.partition, only.from, only.to] : [topic.key];
-  const rows = view
+  return view
     .sql(
       `SELECT b.*, a.base_offset IS NOT NULL AS acknowledged FROM batch b
        LEFT JOIN acknowledged a ON a.topic = b.topic AND a.partition = b.partition AND a.leader_epoch = b.leader_epoch
        AND a.base_offset = b.base_offset
        WHERE b.topic = ? ${inRange} ORDER BY b.partition, b.leader_epoch, b.base_offset`,
     )
-    .iterate(...values) as Iterable<BatchRow & { partition: number; record: number; acknowledged: number }>;
-  for (const row of rows)
-    yield {
-      ...batchFromRow(row),
-      partition: row.partition,
-      // The offset of the batch's AppendRecord in the cluster's history.
-      record: row.record,
-      isAcknowledged: row.acknowledged === 1,
-    };
+    .iterate(...values) as Iterable<LedgerRow>;
+}
+
+export function ledgerBatch(row: LedgerRow): LedgerBatch {
+  // `record` is the offset of the batch's AppendRecord in the cluster's history.
+  const { partition, record, acknowledged } = row;
+  return Object.assign(batchFromRow(row), { partition, record, isAcknowledged: acknowledged === 1 });
+}
+
+/** A batch without its records, if it has an intact recipe. */
+export function sealedHeader(row: LedgerRow): LedgerBatch | undefined {
+  if (typeof row.records !== 'string') return undefined;
+  const header = ledgerBatch({ ...row, records: null });
+  return isSealed(header, row.records) ? header : undefined;
 }
 
 /** The values of an optional field in a topic's AppendRecords, each after its record's offset in the history. */

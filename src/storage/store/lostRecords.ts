@@ -16,7 +16,7 @@ import { fateOf } from '../../sim/rules/fate';
 import { epochRanges } from '../../sim/rules/lineage';
 import { DecidingLogs } from './decidingLogs';
 import { history } from './history';
-import { ledgerBatches } from './ledgerRows';
+import { ledgerBatch, ledgerRows } from './ledgerRows';
 import { type BatchPlace, descendsFrom, LossCauses } from './losses';
 import { recordFates } from './recordFates';
 import { type RemainingRecords, type RemovalCauses, remainingRecordsOf } from './removals';
@@ -176,7 +176,8 @@ export function* lossesOfDeletedTopics(view: StateView): Iterable<DeletedTopicLo
       return lostCommit && losses.causeOf(lostCommit);
     };
     let lost = 0;
-    for (const batch of isInternalTopic(name) ? [] : ledgerBatches(view, { key })) {
+    for (const row of isInternalTopic(name) ? [] : ledgerRows(view, { key })) {
+      const batch = ledgerBatch({ ...row, records: null });
       if (batch.control !== 'none') continue;
       const isMissing = isFinal(view, losses, batch) && (!hasOldRule || losses.isLostByOldRule(batch));
       const loss = isMissing ? losses.causeOf(batch) : lostCommitOf(batch);

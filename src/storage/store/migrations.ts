@@ -79,6 +79,8 @@ const migrations: Readonly<Record<number, Migration>> = {
   13: () => undefined,
   // Version 15 has the same tables. Earlier releases know neither its script clock nor its throttled copies.
   14: () => undefined,
+  // Version 16 has the same tables. Earlier releases cannot read its recipes and its short rows of history.
+  15: () => undefined,
 };
 
 /**

@@ -8,7 +8,7 @@ import type { ReplicaLog } from '../../sim/model/log';
 import { fateOf } from '../../sim/rules/fate';
 import { containsRecord } from '../../sim/rules/lineage';
 import { DecidingLogs } from './decidingLogs';
-import { ledgerBatches } from './ledgerRows';
+import { ledgerBatch, ledgerRows, sealedHeader } from './ledgerRows';
 import { type RemainingRecords, remainingRecordsOf } from './removals';
 import type { StateView } from './stateView';
 import type { TopicPast } from './topicPast';
@@ -50,6 +50,16 @@ class RecordClassifier {
   /** The records of a batch that remain after each cleaning. */
   remaining(batch: LedgerBatch): readonly RemainingRecords[] {
     return this.isCleaned ? remainingRecordsOf(this.view, this.partition, batch) : [];
+  }
+
+  /** False also if that depends on the records themselves. */
+  isWhollyCommitted(batch: LedgerBatch): boolean {
+    if (this.isCleaned) return false;
+    const log = this.logs.logOf(batch);
+    const end = log && batch.isTransactional ? this.transactions.endOf(batch, log) : undefined;
+    return [batch.baseOffset, batch.lastOffset].every(
+      (offset) => this.fate(batch, log, offset, [], end).fate === 'committed',
+    );
   }
 
   /** The brokers whose logs have the record. */
@@ -101,12 +111,19 @@ export function* recordFates(
   topic: Topic,
   past: TopicPast,
   only?: OffsetRange,
+  countCommitted?: (batch: LedgerBatch) => void,
 ): Iterable<RecordWithFate> {
   let classifier: RecordClassifier | undefined;
-  for (const batch of ledgerBatches(view, topic, only)) {
-    if (batch.control !== 'none') continue;
-    if (classifier?.partition.partition !== batch.partition)
-      classifier = new RecordClassifier(view, view.partition(topic, batch.partition)!, past);
+  for (const row of ledgerRows(view, topic, only)) {
+    if (row.control !== 'none') continue;
+    if (classifier?.partition.partition !== row.partition)
+      classifier = new RecordClassifier(view, view.partition(topic, row.partition)!, past);
+    const header = countCommitted && sealedHeader(row);
+    if (header && classifier.isWhollyCommitted(header)) {
+      countCommitted(header);
+      continue;
+    }
+    const batch = ledgerBatch(row);
     const { partition } = classifier;
     try {
       requireIntact(asRecordBatch(batch));

@@ -1,5 +1,6 @@
 import type { ClusterRecord } from '../../sim/model/records';
 import type { Statements } from './connection';
+import { recordData } from './historyRows';
 
 /** How many rows one statement adds. The overhead of one call to SQLite is as large as the work for one row. */
 const rowsPerInsert = 20;
@@ -17,7 +18,7 @@ export class RecordWriter {
 
   /** @param timeMs cluster time @param cause id of its row in table `cause` */
   add(offset: number, timeMs: number, record: ClusterRecord, cause: number): void {
-    this.buffered.push(offset, timeMs, record.type, JSON.stringify(record), cause);
+    this.buffered.push(offset, timeMs, record.type, recordData(record), cause);
     if (this.buffered.length < rowsPerInsert * columnCount) return;
     this.statements.sql(insertMany).run(...this.buffered);
     this.buffered = [];

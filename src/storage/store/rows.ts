@@ -3,6 +3,7 @@ import { appendTimeFlag } from '../../base/protocol/recordBatch';
 import type { Timestamp } from '../../base/protocol/timestamp';
 import type { ClusterNode, Partition, Topic } from '../../sim/model/cluster';
 import type { CleanedLog, EpochStart, ReplicaLog, StoredBatch } from '../../sim/model/log';
+import { recordsOfRecipe } from './batchRecipe';
 
 /** Columns of a PartitionRow, from table `partition` with the alias p. */
 export const partitionColumns =
@@ -138,7 +139,8 @@ export interface BatchRow {
   readonly transactional: number;
   readonly control: StoredBatch['control'];
   readonly acks: Acks;
-  readonly records: Uint8Array;
+  /** A text is a recipe. */
+  readonly records: Uint8Array | string | null;
   readonly checksum: number;
   readonly compression: number; // The codec's id, plus the bit `appendTimeFlag`.
   readonly segment: number;
@@ -199,8 +201,13 @@ export function logFromRow(row: LogRow): ReplicaLog {
   };
 }
 
-/** Used if the column `records` does not contain bytes, which can happen in a damaged file. */
+/** Used if the column `records` has neither bytes nor a recipe, which can happen in a damaged file. */
 const noBytes = new Uint8Array();
+
+function recordsIn(column: unknown): Uint8Array | undefined {
+  if (typeof column === 'string') return recordsOfRecipe(column);
+  return column instanceof Uint8Array ? column : undefined;
+}
 
 export function batchFromRow(row: BatchRow): StoredBatch {
   return {
@@ -215,7 +222,7 @@ export function batchFromRow(row: BatchRow): StoredBatch {
     isTransactional: row.transactional === 1,
     control: row.control,
     acks: row.acks,
-    records: row.records instanceof Uint8Array ? row.records : noBytes,
+    records: recordsIn(row.records) ?? noBytes,
     checksum: row.checksum,
     compression: row.compression & ~appendTimeFlag,
     hasAppendTime: (row.compression & appendTimeFlag) !== 0,

@@ -8,6 +8,7 @@ import { insertBatch, insertCleanedBatch } from './batchWriter';
 import { BeforeImages } from './beforeImages';
 import { EventWriter } from './eventRows';
 import { insertFailedAction } from './failedActions';
+import { sameCommandAs } from './historyRows';
 import type { LatestCommands, NewCommand } from './latestCommands';
 import type { Replay } from './replay';
 import type { StateView } from './stateView';
@@ -30,6 +31,8 @@ export class SqliteAppender implements Appender {
   private isDryRun = false;
   /** The command that begins in this transaction; undefined if none begins. */
   private command: NewCommand | undefined;
+  /** The last command that this transaction has stored in full. */
+  private lastCommand: { readonly cause: Cause; readonly id: number } | undefined;
 
   constructor(
     private readonly view: StoredView,
@@ -56,16 +59,24 @@ export class SqliteAppender implements Appender {
   append(cause: Cause, emitted: ClusterRecord, before?: Partition): void {
     const { view } = this;
     const record = storedRecord(emitted);
-    this.causeId ??= Number(
-      view.sql('INSERT INTO cause (time_ms, data) VALUES (?, ?)').run(view.nowMs, JSON.stringify(storedCause(cause)))
-        .lastInsertRowid,
-    );
+    this.causeId ??= this.insertCause(cause);
     // A dry run is rolled back, so it has no events.
     if (!this.isDryRun) this.story.addRecord(record, this.nextOffset, before);
     // `newRecords` is a buffer. Its `flush` writes the records to the history, and `drop` discards them.
     view.newRecords.add(this.nextOffset++, view.nowMs, record, this.causeId);
     this.images.saveRowsOf(record, before);
     this.replay.apply(record);
+  }
+
+  private insertCause(cause: Cause): number {
+    const { view, lastCommand } = this;
+    const isRepeated = cause === lastCommand?.cause;
+    const data = isRepeated ? sameCommandAs(lastCommand.id) : JSON.stringify(storedCause(cause));
+    const id = Number(
+      view.sql('INSERT INTO cause (time_ms, data) VALUES (?, ?)').run(view.nowMs, data).lastInsertRowid,
+    );
+    if (cause.kind === 'command' && !isRepeated && !this.isDryRun) this.lastCommand = { cause, id };
+    return id;
   }
 
   finishCause(): void {

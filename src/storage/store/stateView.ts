@@ -13,19 +13,14 @@ import type {
 } from '../../sim/model/clusterState';
 import type { Election } from '../../sim/model/elections';
 import type { ForwardedRequest } from '../../sim/model/forwardedRequest';
-import type {
-  ClusterRecord,
-  LoggedRecord,
-  MigrationPhase,
-  NodeProcessRecord,
-  RecordType,
-} from '../../sim/model/records';
+import type { LoggedRecord, MigrationPhase, NodeProcessRecord, RecordType } from '../../sim/model/records';
 import type { ClusterView, Controller } from '../../sim/model/turn';
 import type { StoredConfigType } from '../../sim/model/unusedConfigs';
 import { withoutZooKeeperSinceMs } from '../../sim/model/zooKeeperState';
 import { lastProcessRecord, partitionCounts, startOffset } from './countsAndStarts';
 import { EarlierPartitions } from './earlierPartitions';
 import { lastOffsetBefore } from './history';
+import { wholeRecord } from './historyRows';
 import { withLinkEffects } from './linkEffects';
 import { LogsView } from './logsView';
 import { RecentElections } from './recentElections';
@@ -300,7 +295,7 @@ export class StateView extends LogsView implements ClusterView {
       yield {
         offset: row.offset,
         timeMs: row.time_ms,
-        record: JSON.parse(row.data) as ClusterRecord,
+        record: wholeRecord(JSON.parse(row.data)),
         cause: row.cause,
       };
   }

@@ -63,6 +63,8 @@ export class StoredView extends StateView implements StoredCluster {
   /** What happened to the records that producers sent. A record's "fate" is committed, lost, deleted, and so on. */
   readonly ledger: Ledger = {
     fates: (topic, only) => recordFates(this, topic, this.pastOf(topic), only),
+    notableFates: (topic, countCommitted = () => {}) =>
+      recordFates(this, topic, this.pastOf(topic), undefined, countCommitted),
     refusedWrites: (topic) => refusedWrites(this, topic),
     retryEffects: (topic) => retryEffects(this, topic),
     lostCounts: (isCounted) => lostRecords(this, this.pastOf, isCounted),
@@ -78,6 +80,7 @@ export class StoredView extends StateView implements StoredCluster {
     batchDamage: () => batchDamage(this),
     tablesThatDifferFromReplay: (onRecord) => tablesThatDifferFromReplay(this, onRecord),
     isDamaged: () => isDamaged(this),
+    writtenBytes: () => this.sql('SELECT total(bytes) FROM batch').pluck().get() as number,
     historyDigest: () => historyDigest(this),
     stateDigest: () => stateDigest(this),
   };

@@ -1,8 +1,8 @@
-import type { ClusterRecord } from '../../sim/model/records';
 import type { UndoRedoCommand, UndoRedoResult } from '../../sim/model/store';
 import { BeforeImages } from './beforeImages';
 import { dropFailuresSinceUndo } from './failedActions';
 import { historyTables } from './fileLayout';
+import { wholeRecord } from './historyRows';
 import { type CommandStart, historyTableNames, metaRows } from './latestCommands';
 import type { Replay } from './replay';
 import { RowRestorer } from './rowRestorer';
@@ -98,7 +98,7 @@ function redoCommand(view: StateView, replay: Replay, row: UndoneRow, nextRow: U
   const images = new BeforeImages(view);
   const records = view.sql('SELECT data FROM record WHERE offset >= ? ORDER BY offset');
   for (const { data } of records.all(firstRowIds.record) as { data: string }[]) {
-    const record = JSON.parse(data) as ClusterRecord;
+    const record = wholeRecord(JSON.parse(data));
     images.saveRowsOf(record);
     replay.apply(record);
   }

@@ -6,6 +6,7 @@ import type { Message } from '../../../base/text/phrase';
 import { knowledgeOf } from '../../../sim/model/knowledge';
 import { parseStoredPlan } from '../../../storage/files/createCluster';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
+import { bytesPerUnit } from '../../../storage/sessions/replayControl';
 import {
   type StoredStretch,
   type Stretch,
@@ -75,6 +76,9 @@ async function testedLink(
 function readCluster(session: ClusterSession): { readonly link: ClusterLink; readonly history: string } {
   return session.read((view) => {
     const stretches = recordedStretches(session);
+    // The test of the link would find this too, but only after the digests have read every record.
+    if (view.audit.writtenBytes() / bytesPerUnit > linkLimits.work)
+      throw new NoLinkPossible(['its commands need more than {0} units of work', linkLimits.work]);
     const { check, history } = digestsOf(view);
     const running = session.runningMembers.hasOtherProcess || undefined;
     return {

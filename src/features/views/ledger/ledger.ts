@@ -5,6 +5,7 @@ import type { Topic } from '../../../sim/model/cluster';
 import {
   DamagedRecords,
   hasVanished,
+  type LedgerBatch,
   type LossEvent,
   missedLeader,
   type RecordWithFate,
@@ -65,7 +66,11 @@ export async function printLedger(
     // A stale leader does not know that it was replaced. That can happen only while a link is cut.
     const stale = staleLeaders(view, view.cuts().length > 0 ? topics.flatMap((each) => view.partitions(each)) : []);
     const isComplete = options.format === 'json' || !keepsOldText(canvas);
-    const entries = selectedEntries(ledgerEntries(view, topics, summaries, translate, isComplete), options);
+    const listsAll = !options.summary && !options.problems;
+    const entries = selectedEntries(
+      ledgerEntries(view, topics, summaries, translate, { isComplete, listsAll }),
+      options,
+    );
     const deletedTopics = (pattern ? [] : view.ledger.lossesOfDeletedTopics()).map((each) => ({
       ...each,
       lostBy: each.lostBy.map((loss) => translateLoss(loss, translate)),
@@ -119,7 +124,7 @@ function* ledgerEntries(
   topics: readonly Topic[],
   summaries: TopicSummary[],
   translate: Translator,
-  isComplete: boolean,
+  { isComplete, listsAll }: { readonly isComplete: boolean; readonly listsAll: boolean },
 ): Iterable<LedgerEntry> {
   for (const topic of topics) {
     const summary: TopicSummary = { topic: topic.name, records: 0, acknowledged: 0, lost: 0, refused: 0, lostBy: [] };
@@ -128,9 +133,15 @@ function* ledgerEntries(
     const missing = new Map<string, number>();
     const countMissing = (what: string) => missing.set(what, (missing.get(what) ?? 0) + 1);
     const retryEffects = isComplete ? view.ledger.retryEffects(topic) : undefined;
-    for (const entry of requireIntact(view.ledger.fates(topic))) {
-      summary.records++;
-      if (entry.batch.isAcknowledged) summary.acknowledged++;
+    const count = ({ isAcknowledged }: LedgerBatch, records: number, retry: RetryEffect | undefined): void => {
+      summary.records += records;
+      if (isAcknowledged) summary.acknowledged += records;
+      if (retry) summary[retry] = (summary[retry] ?? 0) + records;
+    };
+    const fates = listsAll
+      ? view.ledger.fates(topic)
+      : view.ledger.notableFates(topic, (batch) => count(batch, batch.recordCount, retryEffects?.get(batch.record)));
+    for (const entry of requireIntact(fates)) {
       if (entry.fate === 'lost') summary.lost++;
       const loss = entry.lostBy && translateLoss(entry.lostBy, translate);
       if (loss && !lostBy.has(loss.what + loss.timeMs)) lostBy.set(loss.what + loss.timeMs, loss);
@@ -143,7 +154,7 @@ function* ledgerEntries(
             : translate(['no leader has it']),
         );
       const retry = ['committed', 'waiting'].includes(entry.fate) ? retryEffects?.get(entry.batch.record) : undefined;
-      if (retry) summary[retry] = (summary[retry] ?? 0) + 1;
+      count(entry.batch, 1, retry);
       yield writtenEntry(entry, retry, translate);
     }
     for (const refused of view.ledger.refusedWrites(topic)) {

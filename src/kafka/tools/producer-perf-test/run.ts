@@ -1,6 +1,7 @@
 import { toBytes } from '../../../base/bytes';
 import { illegalArgument, type JavaException, stackTraceText } from '../../../base/jvm/exception';
 import { LimitReached } from '../../../base/jvm/limit';
+import { makeValue, nextState } from '../../../base/loadValues';
 import { spendWork, workUnitsPer } from '../../../base/workBudget';
 import { readText } from '../../clients/configDef';
 import { initialMetrics, type MetricGroup, metricLines, nodeMetricGroups } from '../../clients/metrics/metricLines';
@@ -238,28 +239,17 @@ function readPayloads(context: ToolContext, { payload, numRecords, randomSeed }:
 }
 
 function randomLetters(bytes: number, seed = 0): () => Uint8Array {
-  const letterA = 65;
-  let lastState = seed | 0;
-  // As in the real tool, all records use one array. The producer copies it into the batch at once.
-  let array: Uint8Array | undefined;
+  let state = seed | 0;
+  let tooLarge: Uint8Array | undefined;
   return () => {
-    array ??= new Uint8Array(bytes);
-    const payload = array;
     // A broker refuses a record of this size, so its content is never visible.
-    if (bytes > maxRequestBytes) return payload;
-    // A local variable stays in a register.
-    let state = lastState | 0;
-    for (let i = 0; i < bytes; i++) {
-      state = nextState(state);
-      payload[i] = letterA + ((state >>> 8) % 26);
-    }
-    lastState = state;
-    return payload;
+    if (bytes > maxRequestBytes) tooLarge ??= new Uint8Array(bytes);
+    if (tooLarge) return tooLarge;
+    const { letters, lastState } = makeValue(bytes, state);
+    state = lastState;
+    return letters;
   };
 }
-
-/** A linear congruential generator. */
-const nextState = (state: number): number => (Math.imul(state, 1664525) + 1013904223) | 0;
 
 /** Its default seed is fixed, as in the real tool. */
 function randomGenerator(seed = 0): () => number {

@@ -1,8 +1,8 @@
 /** ProducerPerformance.Stats, measured in the cluster's time. Only retries and faults cause latency. */
 export class PerfStats {
-  private readonly latenciesMs: number[] = [];
+  private readonly latencies = new Latencies();
+  private windowLatencies = new Latencies();
   private bytes = 0;
-  private windowRecords = 0;
   private windowBytes = 0;
   private windowStartMs: number;
 
@@ -16,9 +16,9 @@ export class PerfStats {
   }
 
   addRecord(bytes: number, latencyMs: number): void {
-    this.latenciesMs.push(latencyMs);
+    this.latencies.add(latencyMs);
+    this.windowLatencies.add(latencyMs);
     this.bytes += bytes;
-    this.windowRecords++;
     this.windowBytes += bytes;
   }
 
@@ -28,12 +28,13 @@ export class PerfStats {
    */
   intervalLine(nowMs: number): string | undefined {
     const elapsedMs = nowMs - this.windowStartMs;
-    if (elapsedMs < this.intervalMs || this.windowRecords === 0) return undefined;
+    const records = this.windowLatencies.count;
+    if (elapsedMs < this.intervalMs || records === 0) return undefined;
     const line =
-      `${this.windowRecords}${this.label} records sent, ${perSecond(this.windowRecords, elapsedMs).toFixed(1)} ` +
+      `${records}${this.label} records sent, ${perSecond(records, elapsedMs).toFixed(1)} ` +
       `records/sec (${megabytesPerSecond(this.windowBytes, elapsedMs)} MB/sec), ` +
-      `${latencyText(this.latenciesMs.slice(-this.windowRecords), /* decimals */ 1)}.`;
-    this.windowRecords = 0;
+      `${this.windowLatencies.text(/* decimals */ 1)}.`;
+    this.windowLatencies = new Latencies();
     this.windowBytes = 0;
     this.windowStartMs = nowMs;
     return line;
@@ -41,10 +42,9 @@ export class PerfStats {
 
   totalLine(nowMs: number, rateDecimals: number): string {
     const elapsedMs = Math.max(1, nowMs - this.startMs);
-    const sorted = Int32Array.from(this.latenciesMs).sort();
-    const records = sorted.length;
-    const latency = latencyText(this.latenciesMs, /* decimals */ 2);
-    const percentiles = [50, 95, 99, 99.9].map((n) => `${sorted[Math.floor((n / 100) * records)] ?? 0} ms ${n}th`);
+    const records = this.latencies.count;
+    const latency = this.latencies.text(/* decimals */ 2);
+    const percentiles = [50, 95, 99, 99.9].map((n) => `${this.latencies.percentile(n)} ms ${n}th`);
     return (
       `${records}${this.label} records sent, ${perSecond(records, elapsedMs).toFixed(rateDecimals)} records/sec ` +
       `(${megabytesPerSecond(this.bytes, elapsedMs)} MB/sec), ${latency}, ${percentiles.join(', ')}.`
@@ -52,10 +52,33 @@ export class PerfStats {
   }
 }
 
-function latencyText(latenciesMs: readonly number[], decimals: number): string {
-  const average = latenciesMs.reduce((sum, ms) => sum + ms, 0) / latenciesMs.length;
-  const longest = latenciesMs.reduce((max, ms) => Math.max(max, ms), 0);
-  return `${average.toFixed(decimals)} ms avg latency, ${longest.toFixed(decimals)} ms max latency`;
+/** Counts the records of each latency, so that a long load needs no more memory. */
+class Latencies {
+  count = 0;
+  private sumMs = 0;
+  private longestMs = 0;
+  private readonly countsByMs = new Map<number, number>();
+
+  add(ms: number): void {
+    this.count++;
+    this.sumMs += ms;
+    this.longestMs = Math.max(this.longestMs, ms);
+    this.countsByMs.set(ms | 0, (this.countsByMs.get(ms | 0) ?? 0) + 1);
+  }
+
+  percentile(percent: number): number {
+    let rank = Math.floor((percent / 100) * this.count);
+    for (const [ms, count] of [...this.countsByMs].sort(([one], [other]) => one - other)) {
+      rank -= count;
+      if (rank < 0) return ms;
+    }
+    return 0;
+  }
+
+  text(decimals: number): string {
+    const [average, longest] = [this.sumMs / this.count, this.longestMs];
+    return `${average.toFixed(decimals)} ms avg latency, ${longest.toFixed(decimals)} ms max latency`;
+  }
 }
 
 function perSecond(count: number, elapsedMs: number): number {
