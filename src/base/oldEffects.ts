@@ -127,6 +127,10 @@ export const oldEffects = {
   everyChangeAwaitsZooKeeper: '1.7.0',
   /** `kafka-configs --zookeeper` does not check a broker's settings. */
   zooKeeperToolStoresAnyBrokerSetting: '1.7.0',
+  /** `kafka-producer-perf-test` refuses more than a million records or 1 GB, also of random letters. */
+  allLoadsHaveOneLimit: '1.8.0',
+  /** `kafka-reassign-partitions` rounds a throttle above 2^53. */
+  throttleIsRounded: '1.8.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

@@ -59,6 +59,12 @@ export class CommandLine<N extends string> extends OptionsReader {
     return value === undefined ? undefined : Number(value);
   }
 
+  /** Like `number`, but it keeps all digits of a value above 2^53. */
+  long(name: N): number | bigint | undefined {
+    const value = this.valueOrFail(this.optionSet.valueOf(name));
+    return typeof value === 'string' ? Number(value) : value;
+  }
+
   override failWith(thrown: JavaException<string>): never {
     if (this.exceptionsShowUsage && !this.hasEndedOptionChecks) this.exitWithUsage(thrown.message);
     return super.failWith(thrown);

@@ -18,7 +18,8 @@ interface Occurrence {
 }
 
 /** An argument of an option, converted. */
-export type JoptValue = string | number;
+/** Only a Long that no JavaScript number can hold is a bigint. */
+export type JoptValue = string | number | bigint;
 
 /** The options of a command line. Their arguments are converted only when they are read (joptsimple.OptionSet). */
 export class OptionSet {
@@ -94,9 +95,9 @@ function convert(argument: JoptArgument, text: string): Result<JoptValue, JoptEx
   }
 }
 
-/** A Long above 2^53 becomes the nearest JavaScript number. */
-function numberOf(parsed: ParsedNumber<number | bigint>): Result<number, JoptException> {
-  return parsed.ok ? ok(Number(parsed.value)) : err(wrappedIn('joptsimple.internal.ReflectionException', parsed.error));
+function numberOf(parsed: ParsedNumber<number | bigint>): Result<number | bigint, JoptException> {
+  if (!parsed.ok) return err(wrappedIn('joptsimple.internal.ReflectionException', parsed.error));
+  return ok(Number.isSafeInteger(Number(parsed.value)) ? Number(parsed.value) : parsed.value);
 }
 
 /** Splits a list argument. Java's StringTokenizer drops empty items. A text with only separators stays unchanged. */

@@ -17,9 +17,9 @@ export interface ReassignPartitionsOptions extends BootstrapOptions {
   readonly brokerList: string | undefined;
   readonly rackAware: boolean;
   /** Bytes per second between brokers. -1 means no throttle. */
-  readonly throttle: number;
+  readonly throttle: number | bigint;
   /** Bytes per second between the directories of a broker. -1 means no throttle. */
-  readonly replicaAlterLogDirsThrottle: number;
+  readonly replicaAlterLogDirsThrottle: number | bigint;
   readonly timeoutMs: number;
   /** --additional: execute the plan even if other reassignments are in progress. */
   readonly additional: boolean;
@@ -137,8 +137,8 @@ export function parseReassignPartitionsOptions(
         topicsToMoveJsonFile: line.text('topics-to-move-json-file'),
         brokerList: line.text('broker-list'),
         rackAware: !line.has('disable-rack-aware'),
-        throttle: line.number('throttle')!,
-        replicaAlterLogDirsThrottle: line.number('replica-alter-log-dirs-throttle')!,
+        throttle: line.long('throttle')!,
+        replicaAlterLogDirsThrottle: line.long('replica-alter-log-dirs-throttle')!,
         timeoutMs: line.number('timeout')!,
         additional: line.has('additional'),
         preserveThrottles: line.has('preserve-throttles'),

@@ -20,13 +20,27 @@ export const reassignPartitions: Tool = (context) =>
   runCommand(
     context,
     parseReassignPartitionsOptions(context.argv, context.profile),
-    (options) => {
+    (given) => {
+      const options = withThrottlesOfRelease(context, given);
       if (options.bootstrapServer === undefined && options.zookeeper !== undefined)
         runOnZooKeeper(context, options.zookeeper, options);
       else getOrExecutionException(() => run(openSession(context, options), options));
     },
     fail,
   );
+
+function withThrottlesOfRelease(
+  { environment }: ToolContext,
+  options: ReassignPartitionsOptions,
+): ReassignPartitionsOptions {
+  const rate = (exact: number | bigint) =>
+    typeof exact === 'bigint' && environment.hasOldEffect?.('throttleIsRounded') ? Number(exact) : exact;
+  return {
+    ...options,
+    throttle: rate(options.throttle),
+    replicaAlterLogDirsThrottle: rate(options.replicaAlterLogDirsThrottle),
+  };
+}
 
 function openSession(context: ToolContext, options: ReassignPartitionsOptions): AdminSession {
   const { bootstrapController, bootstrapServer = '', commandConfig } = options;

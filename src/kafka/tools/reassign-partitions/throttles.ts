@@ -28,7 +28,11 @@ interface PartitionMove {
  * Throttles a reassignment (modifyReassignmentThrottle). Sets the throttled replicas of each topic, and the rate of
  * each broker in bytes per second.
  */
-export function throttleReassignment(session: Session, moves: readonly PartitionMove[], bytesPerSecond: number): void {
+export function throttleReassignment(
+  session: Session,
+  moves: readonly PartitionMove[],
+  bytesPerSecond: number | bigint,
+): void {
   for (const [topic, topicMoves] of groupByTopic(moves, (move) => move)) {
     session.alterConfigs(
       { resourceType: 'topic', resourceName: topic },
@@ -54,7 +58,7 @@ export function throttleReassignment(session: Session, moves: readonly Partition
 }
 
 /** Throttles moves between a broker's directories (modifyLogDirThrottle). */
-export function throttleLogDirs(session: Session, replicas: readonly Replica[], bytesPerSecond: number): void {
+export function throttleLogDirs(session: Session, replicas: readonly Replica[], bytesPerSecond: number | bigint): void {
   alterBrokers(
     session,
     brokerSetOrder(

@@ -117,7 +117,7 @@ function generate(session: Session, options: ReassignPartitionsOptions): void {
   printProposal(session, current, noLogDirs, brokersWithRacks(session, brokers, options.rackAware));
 }
 
-function execute(session: Session, zooKeeper: ZooKeeperClient, text: string, throttle: number): void {
+function execute(session: Session, zooKeeper: ZooKeeperClient, text: string, throttle: number | bigint): void {
   const { version } = session;
   const { targets, moves: logDirMoves } = readExecutablePlan(session.context, text);
   refuseLogDirMoves(session, logDirMoves);
