@@ -11,6 +11,7 @@ import { waitsInScript, waitsOfScript } from './features/common/command/scriptSl
 import { toolInput } from './features/common/command/toolInput';
 import { toolWaits } from './features/common/command/toolWaits';
 import type { ToolWatcher } from './features/common/command/toolWatcher';
+import { currentHost, fileSystem } from './host/host';
 import { currentCommand, unseededRandom } from './host/process/commandState';
 import type { Streams } from './host/terminal/streams';
 import { missingToolMessage, runClassHint, tools } from './kafka/tools/registry';
@@ -129,6 +130,8 @@ export async function runTool(
     ...waitsInScript(session, streams, script, aloneMs),
     beginPacing: (needsEvenRate) => session.beginPacing(context.canWaitInRealTime, needsEvenRate),
     groupWrites: (isOn) => session.useSlices(isOn),
+    bytesOnDisk: currentHost().isInstalled ? () => fileSystem().status(clusterPath).size : undefined,
+    reportProgress: (done, total) => streams.progress?.report({ task: ['Records sent'], done, total, isEven: true }),
     noteWaitingRecords: (areWaiting) => session.waitingWriters.noteOwn(areWaiting),
     ...toolInput(streams, watcher),
     checkError: () => output.checkError(),

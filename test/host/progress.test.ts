@@ -74,3 +74,11 @@ test.each([
   };
   expect((await written(command, { standardOutput: () => target })).includes('Working')).toBe(isShown);
 });
+
+test('even work says how long the rest takes', async () => {
+  const text = await written(({ work, progress }) => {
+    progress.report({ task: ['Records sent'], done: 100, total: 400, isEven: true });
+    work(2000);
+  });
+  expect(text).toContain(line('Records sent: 100 of 400 (about 6 s left)'));
+});

@@ -30,6 +30,8 @@ export interface ProgressReport {
   readonly task: Phrase;
   readonly done?: number;
   readonly total?: number;
+  /** Each unit takes about the same time, so the line can say how long the rest takes. */
+  readonly isEven?: boolean;
 }
 
 /**
@@ -88,8 +90,7 @@ export class Progress {
     this.nextDrawMs = nowMs + redrawMs;
     const columns = screen.columns();
     if (columns === undefined || this.wouldDisturbOutput()) return;
-    const seconds = Math.floor((nowMs - this.startMs) / 1000);
-    const line = translate(['{0} ({1} s)', reportPhrase(this.lastReport ?? { task: ['Working'] }), seconds]);
+    const line = translate(timedPhrase(this.lastReport ?? { task: ['Working'] }, (nowMs - this.startMs) / 1000));
     // A line that fills the terminal's width would wrap, and could not be erased.
     output.showStatus(cutLine(escapeControls(line), columns - 1));
   }
@@ -103,6 +104,12 @@ export class Progress {
     if (target === 'pipe') return printedBytes > 0 || !isAtLineStart;
     return target === 'device' && (hasJustPrinted || !isAtLineStart);
   }
+}
+
+function timedPhrase(report: ProgressReport, seconds: number): Phrase {
+  const { isEven, done, total } = report;
+  if (!isEven || !done || !total) return ['{0} ({1} s)', reportPhrase(report), Math.floor(seconds)];
+  return ['{0} (about {1} s left)', reportPhrase(report), Math.ceil((seconds * (total - done)) / done)];
 }
 
 function reportPhrase({ task, done, total }: ProgressReport): Phrase {

@@ -8,7 +8,14 @@ import { pauseForInterval } from './pausingWork';
 import type { ScriptSleep, ToolContext } from './tool';
 
 /** The most that one run of a load tool writes. */
-export const loadLimits = { records: 1_000_000, bytes: 1_000_000_000 } as const;
+export interface LoadLimits {
+  readonly records: number;
+  readonly bytes: number;
+  readonly recordsText: string;
+  readonly bytesText: string;
+}
+
+export const loadLimits: LoadLimits = { records: 1e6, bytes: 1e9, recordsText: '1,000,000', bytesText: '1 GB' };
 
 /** A real tool needs time to start. So `sleep 20` in a script sees at most the records of 20 seconds. */
 const startUpMs = 300;
@@ -61,6 +68,7 @@ export async function waitForSignal(context: ToolContext, producer: ProducerClie
 export class PacedLoad {
   /** Set when a signal has come. Then no method waits any more. */
   exitCode: number | undefined;
+  limits = loadLimits;
   private records = 0;
   private bytes = 0;
   private startMs = 0;
@@ -103,7 +111,10 @@ export class PacedLoad {
     this.bytes += bytes;
     if (this.isAtLimit) {
       if (!(await this.flush())) return false;
-      throw new LimitReached('The producer has stopped, because one run can write at most 1,000,000 records or 1 GB');
+      const { recordsText, bytesText } = this.limits;
+      throw new LimitReached(
+        `The producer has stopped, because one run can write at most ${recordsText} records or ${bytesText}`,
+      );
     }
     if (!this.movesClock || this.sleepInScript) spendWork(workUnitsPer.record + bytes * workUnitsPer.byte);
     if (!this.movesClock && this.records % recordsPerStopCheck === 0) await this.pause(1);
@@ -115,7 +126,7 @@ export class PacedLoad {
   }
 
   get isAtLimit(): boolean {
-    return this.records >= loadLimits.records || this.bytes > loadLimits.bytes;
+    return this.records >= this.limits.records || this.bytes > this.limits.bytes;
   }
 
   /** The producer cannot work while another command moves a live clock. So only its own time ends a transaction. */

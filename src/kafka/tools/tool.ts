@@ -65,6 +65,10 @@ export interface ToolContext {
   beginPacing(needsEvenRate: boolean): Pacing;
   /** While it is on, many writes are faster, but the tool must await nothing. */
   groupWrites?(isOn: boolean): void;
+  /** The size of the cluster's file. The page lacks it, because its files are in memory. */
+  readonly bytesOnDisk?: (() => number) | undefined;
+  /** Shows on a terminal how many records a load has sent, and how long the others take. */
+  reportProgress?(done: number, total: number): void;
   /** Tells `kafka-lab clock advance` whether the tool has unfinished records after its work at the present time. */
   noteWaitingRecords?(areWaiting: boolean): void;
   /** The text of a file, or undefined if it cannot be read. Java reads properties as ISO-8859-1 (`latin1`). */

@@ -56,7 +56,9 @@ export const commandSentences = {
   '{0}, gone': '{0}, 없음',
   'Wrote {0}': '{0}{을/를} 저장했습니다',
   // The progress of slow commands.
+  '{0} (about {1} s left)': '{0} (약 {1}초 남음)',
   '{0} ({1} s)': '{0} ({1}초)',
   '{0}: {1} of {2}': '{0}: {1}/{2}',
+  'Records sent': '보낸 레코드',
   Working: '작업 중',
 } as const;

@@ -45,7 +45,8 @@ export function needsOwnProcess({ name, argv }: Call): boolean {
   }
   if (name === 'kafka-console-consumer') return !has(/^--(?:max-messages|timeout-ms)/);
   const hasAmount = (option: string) => new RegExp(`--${option}[ =][^-]`).test(argv.join(' '));
-  if (name === 'kafka-producer-perf-test') return hasAmount('throughput');
+  const isBigLoad = /--num-records[ =]\d{6}/.test(argv.join(' '));
+  if (name === 'kafka-producer-perf-test') return hasAmount('throughput') || isBigLoad;
   if (name === 'kafka-verifiable-producer') return hasAmount('throughput') || !hasAmount('max-messages');
   if (name.endsWith('-server-start')) return argv[0] !== '-daemon';
   return endlessTools.has(name);

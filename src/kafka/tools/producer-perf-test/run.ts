@@ -1,8 +1,6 @@
 import { toBytes } from '../../../base/bytes';
 import { illegalArgument, type JavaException, stackTraceText } from '../../../base/jvm/exception';
-import { LimitReached } from '../../../base/jvm/limit';
 import { makeValue, nextState } from '../../../base/loadValues';
-import { spendWork, workUnitsPer } from '../../../base/workBudget';
 import { readText } from '../../clients/configDef';
 import { initialMetrics, type MetricGroup, metricLines, nodeMetricGroups } from '../../clients/metrics/metricLines';
 import { producerMetrics, producerTopicMetrics } from '../../clients/metrics/versions';
@@ -11,24 +9,16 @@ import { TransactionalProducer } from '../../clients/producer/transactionalProdu
 import type { ToolVersion } from '../../parsing/toolVersion';
 import { failAsJvmDoes } from '../failures';
 import { printLines } from '../output';
-import {
-  canBeStopped,
-  choosePacing,
-  finishSecond,
-  loadLimits,
-  PacedLoad,
-  recordsAtRateZero,
-  waitForSignal,
-} from '../pacedLoad';
+import { canBeStopped, choosePacing, finishSecond, PacedLoad, recordsAtRateZero, waitForSignal } from '../pacedLoad';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
+import { checkLimits, growthCheck, limitsOf } from './limits';
 import { type ProducerPerfTestOptions, parseProducerPerfTestOptions } from './options';
 import { PerfStats } from './stats';
 import { versions } from './versions';
 
-/** The longest run that moves the cluster's clock. */
-const maxSeconds = 10_000;
+const recordsPerReport = 64;
 const maxJavaArrayLength = 2147483645;
 /** About the largest record that fits into the real tool's heap of 512 MB. */
 const maxRecordBytesInHeap = 500_000_000;
@@ -51,8 +41,9 @@ async function runTest(context: ToolContext, options: ProducerPerfTestOptions): 
   const plannedMs = (1000 * options.numRecords) / options.throughput;
   const pacing = options.throughput > 0 ? choosePacing(context, options.producerProperties, plannedMs) : undefined;
   const { payloadOf, meanBytes } = readPayloads(context, options);
+  const limits = limitsOf(context, options);
   // A record larger than the heap needs no limit: the run fails before it writes (see `allocationError`).
-  if (!canBeStopped(pacing) && meanBytes <= maxRecordBytesInHeap) checkLimits(options, meanBytes);
+  if (!canBeStopped(pacing) && meanBytes <= maxRecordBytesInHeap) checkLimits(options, meanBytes, limits);
   const properties = new Map(options.producerProperties);
   if (options.transactionDurationMs !== undefined && !properties.has('transactional.id'))
     properties.set('transactional.id', `performance-producer-${context.environment.clock.nowMs}`);
@@ -65,6 +56,7 @@ async function runTest(context: ToolContext, options: ProducerPerfTestOptions): 
   throwIf(transactions?.init());
   throwIf(allocationError(options) ?? statisticsError(options.numRecords));
   const load = pacing && (await PacedLoad.start(context, producer, options.throughput, pacing));
+  if (load) load.limits = limits;
   const writer = { producer, transactions, load };
   const exitCode = await sendRecords(context, options, writer, payloadOf).finally(() => load?.endProtection());
   if (exitCode !== undefined) return exitCode;
@@ -91,16 +83,6 @@ function producerMetricGroups(
     },
     ...nodeMetricGroups('producer-node-metrics', metadata.cluster.nodeIds),
   ];
-}
-
-function checkLimits({ numRecords, throughput }: ProducerPerfTestOptions, recordBytes: number): void {
-  const bytes = Math.round(numRecords * recordBytes);
-  const seconds = throughput > 0 ? numRecords / throughput : 0;
-  const refusal = (excess: string) => new LimitReached(`This asks for ${excess}. Nothing was written.`);
-  if (numRecords > loadLimits.records) throw refusal(`${numRecords} records, but one run can write at most 1,000,000`);
-  if (bytes > loadLimits.bytes) throw refusal(`${bytes} bytes, but one run can write at most 1 GB`);
-  if (seconds > maxSeconds) throw refusal(`${Math.round(seconds)} seconds, but one run can last at most 10,000`);
-  if (numRecords > 0 && bytes >= 0) spendWork(numRecords * workUnitsPer.record + bytes * workUnitsPer.byte);
 }
 
 function throwIf(thrown: JavaException | undefined): void {
@@ -156,10 +138,13 @@ async function sendRecords(
     const report = stats.intervalLine(clock.ownMs);
     if (report !== undefined) context.out(report);
   };
+  const checkGrowth = growthCheck(context);
   context.groupWrites?.(!load && throughput !== 0);
   try {
     for (let index = 0; index < numRecords; index++) {
       const payload = payloadOf(index);
+      checkGrowth(index, payload.length);
+      if (!load && index % recordsPerReport === 0) context.reportProgress?.(index, numRecords);
       if (load && !(await load.waitToSend(options.topic, payload.length))) return load.exitCode;
       if (transactions && uncommittedCount === 0) {
         transactionStartMs = clock.ownMs;
