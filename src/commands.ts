@@ -4,9 +4,9 @@ import { ColourCodes } from './base/text/visible';
 import { flushBeforeWait, pause, terminalColumns, wholeInput } from './features/common/command/commandStreams';
 import type { CliContext } from './features/common/command/context';
 import { reportOldFile } from './features/common/command/oldFileHint';
-import { reportFailure } from './features/common/command/reportFailure';
-import { bashScriptAround, bashTimeoutAround } from './features/common/command/scriptSleep';
-import { shellClocks } from './features/common/command/shellClock';
+import { reportFailure, reportLostOutput } from './features/common/command/reportFailure';
+import { bashScriptAround } from './features/common/command/scriptSleep';
+import { runInTimeLimit } from './features/common/command/timeLimit';
 import { currentHost } from './host/host';
 import type { CommandState } from './host/interfaces/processes';
 import type { ToolCall, ToolResult } from './host/interfaces/shell';
@@ -147,18 +147,9 @@ export async function runCaptured(
 
 /** Runs kafka-lab, a tool of Kafka or the simulated `docker`, and returns its exit code. Prints unexpected errors. */
 export async function runCommand(name: string, argv: readonly string[], streams: Streams): Promise<number> {
-  const command = currentCommand();
-  const timeout = command.timeLimit || argv[0] === scriptClockCommand ? undefined : bashTimeoutAround();
-  if (timeout) command.timeLimit = timeout;
-  // Another job may have moved the clock past the deadline.
-  if (timeout) timeout.isReached = (shellClocks.user(streams.output)?.nowMs ?? 0) > timeout.deadline.atMs;
-  const exitCode = timeout?.isReached ? 0 : await runNamedCommand(name, argv, streams);
-  const { timeLimit } = command;
-  if (timeout) command.timeLimit = undefined;
-  if (!timeLimit?.isReached) return exitCode;
-  streams.output.flush();
-  await timeout?.expire();
-  return timeLimit.deadline.signal;
+  const { timeLimit, environment } = currentCommand();
+  const run = () => runNamedCommand(name, argv, streams);
+  return timeLimit || environment.KAFKA_LAB_TIMEOUTS ? runInTimeLimit(argv, streams, run) : run();
 }
 
 async function runNamedCommand(name: string, argv: readonly string[], streams: Streams): Promise<number> {
@@ -216,12 +207,7 @@ function noteRunInLab(words: readonly string[], exitCode: number): void {
 
 /** Like `runCommand`, but it also finishes the output. If a part of it is lost, the command fails. */
 export async function runAsProgram(name: string, argv: readonly string[], streams: Streams): Promise<number> {
-  const { output } = streams;
   const exitCode = await runCommand(name, argv, streams);
-  const writeError = output.finish();
-  if (writeError === undefined) return exitCode;
-  const note = exitCode === 0 ? '. Any changes that the command made are saved' : '';
-  output.printMessage(`kafka-lab: standard output cannot be written (${writeError}): some of its text is lost${note}`);
-  output.flush();
-  return exitCode === 0 ? 1 : exitCode;
+  const writeError = streams.output.finish();
+  return writeError === undefined ? exitCode : reportLostOutput(streams, writeError, exitCode);
 }

@@ -127,7 +127,7 @@ export async function runTool(
     },
     isClockManual: session.clock().mode !== 'live',
     canWaitInRealTime: !currentCommand().isInner,
-    ...waitsInScript(session, streams, script, aloneMs),
+    ...((script || state.timeLimit || isReplayed()) && waitsInScript(session, streams, script, aloneMs)),
     beginPacing: (needsEvenRate) => session.beginPacing(context.canWaitInRealTime, needsEvenRate),
     groupWrites: (isOn) => session.useSlices(isOn),
     bytesOnDisk: currentHost().isInstalled ? () => fileSystem().status(clusterPath).size : undefined,

@@ -17,8 +17,7 @@ interface Occurrence {
   readonly argument?: string;
 }
 
-/** An argument of an option, converted. */
-/** Only a Long that no JavaScript number can hold is a bigint. */
+/** An argument of an option, converted. Only a Long that no JavaScript number can hold is a bigint. */
 export type JoptValue = string | number | bigint;
 
 /** The options of a command line. Their arguments are converted only when they are read (joptsimple.OptionSet). */

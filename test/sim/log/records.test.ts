@@ -12,7 +12,7 @@ import { noLeader, type Partition } from '../../../src/sim/model/cluster';
 import { emptyLog } from '../../../src/sim/model/log';
 import { commonEndOffset, containsRecord } from '../../../src/sim/rules/lineage';
 import { history } from '../../../src/storage/store/history';
-import { ledgerBatches } from '../../../src/storage/store/ledgerRows';
+import { ledgerBatch, ledgerRows } from '../../../src/storage/store/ledgerRows';
 import { tablesThatDifferFromReplay } from '../../../src/storage/store/rebuild';
 import type { StateView } from '../../../src/storage/store/stateView';
 import { isLong } from '../../long';
@@ -242,7 +242,7 @@ class Scenario {
   private checkNothingLost(view: StateView, partition: Partition): void {
     const logs = view.replicaLogs(partition);
     const requiredReplicas = partition.leader === noLeader ? [...partition.isr, ...partition.elr] : [partition.leader];
-    for (const batch of ledgerBatches(view, view.topic(partition.topic)!)) {
+    for (const batch of Array.from(ledgerRows(view, view.topic(partition.topic)!), ledgerBatch)) {
       if (batch.partition !== partition.partition || batch.acks !== -1 || !batch.isAcknowledged) continue;
       for (const id of requiredReplicas)
         expect(

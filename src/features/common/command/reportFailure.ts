@@ -32,3 +32,11 @@ export function reportFailure(
     output.printMessage(isTerminal(2) ? withLabAdvice(translate(line)) : translate(line));
   return 1;
 }
+
+/** Returns the exit code of a command whose standard output could not be written. */
+export function reportLostOutput({ output }: Streams, writeError: string, exitCode: number): number {
+  const note = exitCode === 0 ? '. Any changes that the command made are saved' : '';
+  output.printMessage(`kafka-lab: standard output cannot be written (${writeError}): some of its text is lost${note}`);
+  output.flush();
+  return exitCode === 0 ? 1 : exitCode;
+}
