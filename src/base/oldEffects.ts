@@ -131,6 +131,10 @@ export const oldEffects = {
   allLoadsHaveOneLimit: '1.8.0',
   /** `kafka-reassign-partitions` rounds a throttle above 2^53. */
   throttleIsRounded: '1.8.0',
+  /** A leader's quota does not count its empty answers, so the lowest throttle allows a fetch every 11 s. */
+  emptyAnswersAreFree: '1.8.0',
+  /** A throttled copy ends only when its quotas have also allowed the bytes of the last fetch. */
+  copyPaysForLastFetch: '1.8.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

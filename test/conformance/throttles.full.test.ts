@@ -53,7 +53,12 @@ test.each(recordings(join(import.meta.dirname, '../../fixtures/throttles')))(
     // A listed difference: right after the rate is raised, Kafka also spends the new rate for the 11 s of its window.
     expect(differing).toEqual(name === 'throttle-progress' ? [looks[2]] : []);
     const total = looks.at(-1)!.real;
-    const realEnd = looks.find(({ real }) => real === total)!.second;
+    // The move has ended between two looks, which can be 30 s apart. The average rate so far tells when.
+    const unfinished = looks.findLast(({ real }) => real < total)!;
+    const realEnd = Math.min(
+      looks.find(({ real }) => real === total)!.second,
+      (unfinished.second * total) / unfinished.real,
+    );
     expect(looks.at(-1)!.ours).toBe(total);
     const lastChange = lab.withSession(({ view }) => [...view.history(['PartitionChangeRecord'])].at(-1)!);
     const ourEnd = (lastChange.timeMs - start!.ms) / 1000;

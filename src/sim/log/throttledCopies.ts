@@ -17,6 +17,7 @@ import {
   progressWithin,
   sharedRates,
 } from '../rules/throttle';
+import { isUsedUp } from './emptyAnswers';
 import { writeLogs } from './logChanges';
 import { copyPart, differsFromLeader, missingBytes, nextBatchBytes } from './partialCopy';
 import { hasActiveLeader, isFetchingFrom, isStepwise, replicate } from './replication';
@@ -59,6 +60,7 @@ export function fetchThrottled(turn: Turn, follower: number, { hasJustFetched = 
   const transfers = usage.transfers.filter((each) => each.follower !== follower && throttledIds.has(each.follower));
   const grown = new Set<Partition>();
   for (const [name, replicas] of groups) {
+    if (getsNothing(turn, replicas)) continue;
     const earlier = isFirstFetch ? undefined : usage.transfers.find((each) => each.name === name);
     const queue = rotated(replicas, earlier?.nextReplica ?? 0);
     const fresh = transferOf(turn, queue, 0);
@@ -87,6 +89,25 @@ export function fetchThrottled(turn: Turn, follower: number, { hasJustFetched = 
     for (const partition of partitions) if (!waiting.has(partition)) replicate(turn, partition, follower);
   planNextFetches(turn, { ...usage, transfers, nextFetchMs: { ...usage.nextFetchMs, [follower]: null } });
   return partitions.filter((partition) => grown.has(partition) || !waiting.has(partition));
+}
+
+/** @param replicas those of one transfer */
+function getsNothing(view: ClusterView, replicas: readonly ThrottledReplica[]): boolean {
+  return replicas.some((each) => each.missingBytes > 0) && replicas[0]!.quotas.some((quota) => isUsedUp(view, quota));
+}
+
+/** Lets the throttled brokers fetch now, so that a change of the cluster applies from now on, and not to the past. */
+export function wakeThrottledBrokers(turn: Turn): void {
+  const usage = quotaUsageOf(turn);
+  if (!usage) return;
+  const ids = throttledBrokerIds(turn).filter((id) => id in usage.nextFetchMs);
+  const freedIds = ids.filter((id) => lagsWithoutThrottle(turn, id));
+  storeQuotaUsage(turn, { ...usage, freedIds, nextFetchMs: Object.fromEntries(ids.map((id) => [id, turn.nowMs])) });
+}
+
+function lagsWithoutThrottle(view: ClusterView, follower: number): boolean {
+  const partitions = outOfSyncPartitions(view, follower);
+  return partitions.length > 0 && partitions.every((partition) => quotasOf(view, partition, follower).length === 0);
 }
 
 function fetchingReplicas(
@@ -175,7 +196,7 @@ function planNextFetches(turn: Turn, usage: QuotaUsage): void {
     for (const { follower } of transfers)
       nextFetchMs[follower] = turn.nowMs + Math.max(pauseMs, hasWrites ? minWindowMs : 0);
   }
-  storeQuotaUsage(turn, { ...usage, nextFetchMs });
+  storeQuotaUsage(turn, { ...usage, nextFetchMs, freedIds: usage.freedIds?.filter((id) => ids.includes(id)) });
 }
 
 /**

@@ -1,3 +1,4 @@
+import { hasOldEffect } from '../../base/oldEffects';
 import { groupBy } from '../../base/protocol/perTopic';
 import type { Partition } from '../model/cluster';
 import { brokerSetting } from '../model/effectiveConfig';
@@ -48,7 +49,8 @@ export function transferOf(view: ClusterView, replicas: readonly ThrottledReplic
   const requestedBytes = replicas.reduce((sum, each) => sum + Math.min(each.missingBytes, partitionBytes), 0);
   // A leader sends the first batch even if it exceeds the limits (KIP-74).
   const fetchBytes = Math.max(Math.min(requestedBytes, responseBytes), nextBatchBytes(view, partition, follower));
-  return { quotas, missingBytes, fetchBytes, creditBytes };
+  const transfer = { quotas, missingBytes, fetchBytes, creditBytes };
+  return hasOldEffect(view, 'copyPaysForLastFetch') ? { ...transfer, paysForLastFetch: true } : transfer;
 }
 
 /** How long these replicas need if nothing is written meanwhile, ms. */

@@ -20,6 +20,8 @@ export interface Transfer {
   readonly fetchBytes: number;
   /** The bytes that the quotas have allowed so far, less those that were fetched. Negative right after a fetch. */
   readonly creditBytes: number;
+  /** The old effect `copyPaysForLastFetch`. */
+  readonly paysForLastFetch?: true;
 }
 
 export interface RunningTransfer extends Transfer {
@@ -42,6 +44,8 @@ export interface QuotaUsage {
   readonly transfers: readonly RunningTransfer[];
   /** The time (ms) of each throttled broker's next fetch, by its id. Null if it cannot fetch. */
   readonly nextFetchMs: Readonly<Record<number, number | null>>;
+  /** The brokers whose throttle was deleted, until their next fetch. */
+  readonly freedIds?: readonly number[] | undefined;
 }
 
 /** Undefined if no throttled broker has fetched yet. */
@@ -60,12 +64,4 @@ export function throttledBrokerIds(view: ClusterView): readonly number[] {
 
 export function storeQuotaUsage(turn: Turn, usage: QuotaUsage): void {
   turn.setMeta(quotaUsageMeta, throttledBrokerIds(turn).length === 0 ? undefined : JSON.stringify(usage));
-}
-
-/** Lets the throttled brokers fetch now, so that a change of the cluster applies from now on, and not to the past. */
-export function wakeThrottledBrokers(turn: Turn): void {
-  const usage = quotaUsageOf(turn);
-  if (!usage) return;
-  const ids = throttledBrokerIds(turn).filter((id) => id in usage.nextFetchMs);
-  storeQuotaUsage(turn, { ...usage, nextFetchMs: Object.fromEntries(ids.map((id) => [id, turn.nowMs])) });
 }

@@ -35,21 +35,24 @@ export function pauseMs(bytes: number, rate: number): number {
 
 /**
  * How many bytes a follower fetches now. Kafka checks a quota before a fetch, not during it. So a copy is up to one
- * fetch ahead of its rate, and a small one ends at once. A larger one ends after about its size divided by its rate.
+ * fetch ahead of its rate, and a small one ends at once. A larger one ends with the start of its last fetch.
  * @param isStart the transfer has just begun, or its rate was just raised
  */
 export function allowedBytes(transfer: Transfer, isStart: boolean): number {
   const { quotas, missingBytes, fetchBytes, creditBytes } = transfer;
   if (bytesToWaitFor(transfer) < 1) return missingBytes;
   if (isStart) return creditBytes + Math.max(fetchBytes, allowedBurstBytes(lowestRate(quotas)));
+  if (!transfer.paysForLastFetch) return creditBytes + Math.min(fetchBytes, bytesToWaitFor(transfer));
   const isLastFetch = creditBytes + fetchBytes >= missingBytes;
   return creditBytes + (isLastFetch ? bytesToWaitFor(transfer) / 2 : fetchBytes);
 }
 
-/** The bytes that the quotas must still allow. Of the last fetch, they count only what fits into their window. */
-function bytesToWaitFor({ quotas, missingBytes, fetchBytes, creditBytes }: Transfer): number {
-  const uncountedBytes = Math.max(0, fetchBytes - (lowestRate(quotas) * maxWindowMs) / 1000);
-  return missingBytes - creditBytes - uncountedBytes;
+/** The bytes that the quotas must still allow before the last fetch. */
+function bytesToWaitFor({ quotas, missingBytes, fetchBytes, creditBytes, paysForLastFetch }: Transfer): number {
+  if (paysForLastFetch)
+    return missingBytes - creditBytes - Math.max(0, fetchBytes - (lowestRate(quotas) * maxWindowMs) / 1000);
+  const earlierFetches = missingBytes > 0 && fetchBytes > 0 ? Math.floor((missingBytes - 1) / fetchBytes) : 0;
+  return earlierFetches * fetchBytes - creditBytes;
 }
 
 /** The size of the fetch after which a transfer pauses. */
@@ -97,7 +100,7 @@ export function sharedRates(transfers: readonly Transfer[], inSync?: InSyncTraff
   return rates;
 }
 
-/** A quota forgets a fetch after its window. So even the lowest rate allows one fetch in each window. */
+/** A quota forgets a fetch after its window. So a rate that is not used up allows one fetch in each window. */
 function usableRate({ rate }: Quota, transfer: Transfer, inSyncRate: number): number {
   if (inSyncRate > rate) return 0;
   return Math.max(rate - inSyncRate, (pausingBytes(transfer) / maxWindowMs) * 1000);

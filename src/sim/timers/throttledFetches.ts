@@ -24,7 +24,12 @@ export function* throttledFetch(
   usage: QuotaUsage | undefined,
 ): Iterable<DueEvent> {
   const { id } = node;
-  const cause = { kind: 'due', rule: 'caught-up', throttled: true, ...causeBroker(id) } as const;
+  const cause = {
+    kind: 'due',
+    rule: 'caught-up',
+    throttled: !usage?.freedIds?.includes(id),
+    ...causeBroker(id),
+  } as const;
   const canJoin = canCatchUp(node) && view.controller.isAvailable(view);
   if (hasOldEffect(view, 'throttleIsOneDeadline')) {
     if (!canJoin) return;

@@ -1,8 +1,8 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import { recordImbalance } from '../../sim/cluster/leaderImbalance';
+import { wakeThrottledBrokers } from '../../sim/log/throttledCopies';
 import type { Cause } from '../../sim/model/causes';
 import type { Partition } from '../../sim/model/cluster';
-import { wakeThrottledBrokers } from '../../sim/model/quotaUsage';
 import type { ClusterRecord } from '../../sim/model/records';
 import type { Appender, ClusterStore } from '../../sim/model/store';
 import { lastInstantMs } from '../../sim/model/time';

@@ -50,23 +50,23 @@ const secondsToEnd = (lab: Console) =>
   });
 
 test.each([
-  ['one follower', [move('2')], 40],
-  ['two followers share the leader', [move('1,2,3')], 80],
-  ['a higher rate applies from now on', [move('2', 2000), pass('40s'), move('2')], 32],
-  ['a lower rate too', [move('2'), pass('30s'), move('2', 2000)], 50],
+  ['one follower', [move('2')], 39],
+  ['two followers share the leader', [move('1,2,3')], 78],
+  ['a higher rate applies from now on', [move('2', 2000), pass('40s'), move('2')], 31],
+  ['a lower rate too', [move('2'), pass('30s'), move('2', 2000)], 45],
   [
     'a restart keeps the copy',
     [move('2'), pass('20s'), 'kafka-lab broker stop 2', pass('1m'), 'kafka-lab broker start 2'],
-    19,
+    18,
   ],
   [
     'nothing arrives over a cut link',
     [move('2'), pass('20s'), 'kafka-lab fault cut 1 2', pass('1m'), 'kafka-lab fault clear'],
-    19,
+    18,
   ],
-  ['a cancelled move deletes the copy', [move('2'), pass('20s'), reassign('2', '--cancel'), move('2')], 40],
-  ['undo takes the progress back', [move('2'), pass('10s'), pass('20s'), 'kafka-lab undo'], 30],
-  ['redo brings it again', [move('2'), pass('10s'), pass('20s'), 'kafka-lab undo', 'kafka-lab redo'], 10],
+  ['a cancelled move deletes the copy', [move('2'), pass('20s'), reassign('2', '--cancel'), move('2')], 39],
+  ['undo takes the progress back', [move('2'), pass('10s'), pass('20s'), 'kafka-lab undo'], 29],
+  ['redo brings it again', [move('2'), pass('10s'), pass('20s'), 'kafka-lab undo', 'kafka-lab redo'], 9],
 ])('%s', async (_, lines, seconds) => {
   const lab = await clusterWith40Batches();
   await lab.ok(...lines);
@@ -122,10 +122,10 @@ test('a move that began under the rule of 1.7.0 keeps the time that it has waite
   await lab.ok(move('2'), pass('30s'));
   expect(kilobytesOn(lab, 2)).toBe(0);
   lab.withSession(({ store }) => store.setMeta(replayedReleaseMeta, undefined));
-  expect([kilobytesOn(lab, 2), secondsToEnd(lab)]).toEqual([310, 10]);
+  expect([kilobytesOn(lab, 2), secondsToEnd(lab)]).toEqual([310, 9]);
 });
 
-test.each([10_000, 1])('rehearse predicts the duration at %i bytes/s', async (rate) => {
+test.each([10_000, 100])('rehearse predicts the duration at %i bytes/s', async (rate) => {
   const lab = await clusterWith40Batches();
   writeFileSync(join(lab.home, 'plan.json'), planOf('1,2,3'));
   const rehearsed = await lab.ok(

@@ -23,6 +23,8 @@ export const findingSentences = {
     '키가 있는 레코드는 파티션이 정해져 있으므로, {0}에 속하는 키의 레코드는 실패합니다. 키가 없는 레코드는 리더가 있는 파티션으로 갑니다.',
 
   // Replicas and groups.
+  "broker {0} runs, but copies nothing, because the leader's empty answers use up the throttle ({1} on broker {2})":
+    '브로커 {0}{은/는} 실행 중이지만 리더의 빈 응답만으로 스로틀(브로커 {2}의 {1})이 소진되어 복제하지 못함',
   'broker {0} runs, but a throttle limits how fast it copies the missing {1} bytes ({2} on broker {3})':
     '브로커 {0}{은/는} 실행 중이지만 스로틀(브로커 {3}의 {2}) 때문에 남은 {1}바이트를 천천히 복제하는 중',
   'While producers write {1} bytes/s and the throttle allows only {2}, broker {0} never catches up.':

@@ -8,6 +8,8 @@ export const verdictSentences = {
     '브로커 {0}{은/는} 재할당 대상입니다. 텍스트만으로는 실행 중인지 알 수 없어 실행 중이라고 가정했습니다.',
   'These nodes lag behind the KRaft leader, or have stopped fetching: {0}. They may fail to vote or drop out.':
     'KRaft 리더보다 뒤처졌거나 fetch를 멈춘 노드: {0}. 투표할 수 있는지, 클러스터에 남아 있을지는 사본에서 알 수 없습니다.',
+  'At {0} bytes per second, broker {1} sends no records, because its empty answers to followers use up that rate.':
+    '초당 {0}바이트는 팔로워에게 보내는 빈 응답만으로 소진되므로 {1}번 브로커가 레코드를 보내지 못합니다.',
   'A replication throttle of {0} bytes per second can keep broker {1} out of the ISR of {2}. Remove it first.':
     '초당 {0}바이트의 복제 스로틀 때문에 브로커 {1}{이/가} {2}의 ISR에 오랫동안 들어오지 못할 수 있습니다. 스로틀을 먼저 제거하세요.',
   'As the leader of {0}, broker {1} refuses a write with acks=all: {2}':

@@ -6,6 +6,7 @@ import { fileSystem } from '../../../host/host';
 import type { ToolResult } from '../../../host/interfaces/shell';
 import { join } from '../../../host/paths';
 import { parseReassignments, type ZnodeReassignment } from '../../../sim/cluster/zookeeper/reassignmentZnode';
+import { canBeUsedUp, isUsedUp } from '../../../sim/log/emptyAnswers';
 import { missingBytes } from '../../../sim/log/partialCopy';
 import { copyDurationMs, type ThrottledReplica } from '../../../sim/log/transfers';
 import { Addresses } from '../../../sim/model/addresses';
@@ -85,7 +86,7 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     const { folder } = copy;
     const planFile = join(folder, 'plan.json');
     fileSystem().write(planFile, plan);
-    const { server, plannedMoves, brokers, copyMs, knowledge, faults, unknowns } = copy.use((session) => {
+    const { server, plannedMoves, brokers, copyMs, knowledge, faults, unknowns, isTiny } = copy.use((session) => {
       return session.read((view) => {
         const traffic = planTraffic(view, parseReassignments(toText(plan)), throttle);
         const ids = new Set(traffic.plannedMoves.flatMap(({ target, before }) => [...target.replicas, before.leader]));
@@ -98,7 +99,8 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
           ...unknownsOf(knowledge, keepsThrottles && !additional ? ['racks', 'throttles'] : ['racks']),
           ...quorumLagUnknowns(view, []),
         ];
-        return { server: reachableServer(view), knowledge, faults, unknowns, ...traffic };
+        const isTiny = throttle !== null && canBeUsedUp(view, throttle);
+        return { server: reachableServer(view), isTiny, knowledge, faults, unknowns, ...traffic };
       });
     });
     let failure: JavaException | undefined;
@@ -113,8 +115,9 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
         '--reassignment-json-file',
         planFile,
         // Setting a throttle can fail, so it is tested too. The tool gets the highest possible rate, to avoid
-        // simulating hours of fetching. The duration at the user's rate is `copyMs`.
-        ...(throttle ? ['--throttle', String(Number.MAX_SAFE_INTEGER)] : []),
+        // simulating hours of fetching. The duration at the user's rate is `copyMs`. Only a trial shows whether a tiny
+        // rate lets the moves end.
+        ...(throttle ? ['--throttle', String(isTiny ? throttle : Number.MAX_SAFE_INTEGER)] : []),
         ...(additional ? ['--additional'] : []),
       ],
       input: new Uint8Array(),
@@ -129,7 +132,11 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
       throw refusalOf({ failure, message: toolMessage(texts) }, file, plan, knowledge);
     const partitions = await copy.useLastTime((session) => {
       session.settle();
-      return session.read((view) => plannedMoves.map((move) => moveOf(view, move)));
+      return session.read((view) => {
+        const moves = plannedMoves.map((move) => moveOf(view, move));
+        if (throttle) faults.push(...tinyThrottleRisks(view, moves, throttle));
+        return moves;
+      });
     });
     const isComplete = partitions.every((move) => move.isComplete);
     const durationMs = isComplete ? copyMs : null;
@@ -229,6 +236,21 @@ interface PlannedMove {
   readonly target: ZnodeReassignment;
   readonly before: Partition;
   readonly bytes: number;
+}
+
+function tinyThrottleRisks(view: ClusterView, moves: readonly Move[], rate: number): readonly Phrase[] {
+  const leaders = new Set(
+    moves.filter(({ isComplete, bytes }) => !isComplete && bytes > 0).map(({ leader }) => leader),
+  );
+  const leader = [...leaders].find((broker) => isUsedUp(view, { side: 'leader', broker, rate }));
+  if (leader === undefined) return [];
+  return [
+    [
+      'At {0} bytes per second, broker {1} sends no records, because its empty answers to followers use up that rate.',
+      rate,
+      leader,
+    ],
+  ];
 }
 
 function newFollowers({ target, before }: PlannedMove): readonly Follower[] {

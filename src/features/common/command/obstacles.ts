@@ -2,9 +2,10 @@ import { partitionText } from '../../../base/protocol/topicPartition';
 import { nodePhrase, type Phrase } from '../../../base/text/phrase';
 import { dirsWithFault } from '../../../sim/cluster/fullDisks';
 import { maxMessageBytes } from '../../../sim/log/append';
+import { isUsedUp } from '../../../sim/log/emptyAnswers';
 import { missingBytes } from '../../../sim/log/partialCopy';
 import { effectiveMinIsr, hasActiveLeader, isFetchingFrom } from '../../../sim/log/replication';
-import { throttledFetchRate, throttleRate } from '../../../sim/log/replicationThrottle';
+import { quotasOf, throttledFetchRate, throttleRate } from '../../../sim/log/replicationThrottle';
 import { isByCommand } from '../../../sim/model/causes';
 import type { Partition } from '../../../sim/model/cluster';
 import { allowedLagMs } from '../../../sim/model/effectiveConfig';
@@ -102,6 +103,16 @@ export function throttleText(view: ClusterView, partition: Partition, id: number
   if (rate === undefined || !isFetchingFrom(view, partition, id)) return undefined;
   const bytes = missingBytes(view, partition, id);
   if (bytes === 0) return undefined;
+  const usedUp = quotasOf(view, partition, id).find((quota) => isUsedUp(view, quota));
+  if (usedUp) {
+    const setting = `leader.replication.throttled.rate=${usedUp.rate}`;
+    return [
+      "broker {0} runs, but copies nothing, because the leader's empty answers use up the throttle ({1} on broker {2})",
+      id,
+      setting,
+      usedUp.broker,
+    ];
+  }
   const side = throttleRate(view, partition, id, 'follower') === rate ? 'follower' : 'leader';
   return [
     'broker {0} runs, but a throttle limits how fast it copies the missing {1} bytes ({2} on broker {3})',
