@@ -25,7 +25,8 @@ import { type Diagnosis, diagnose } from '../diagnosis/diagnosis';
 import { unknownReplicaNotes } from '../diagnosis/goneBrokers';
 import { keyedWrites, killedCandidates, partitionSymptom } from '../diagnosis/symptoms';
 import { allowsTrials, type Words, withTrials } from '../diagnosis/trials';
-import { completeReplicas, needsNoCommand, waitForLeader } from '../repairs/solutions';
+import { completeReplicas } from '../repairs/recordsAtRisk';
+import { needsNoCommand, waitForLeader } from '../repairs/solutions';
 import type { NewLeader, NextLeader } from './newLeader';
 import { addressForElection, electionCommand, leaderCandidates } from './nextLeader';
 import { partitionNotes } from './partitionNotes';
@@ -155,7 +156,7 @@ export async function explainPartition(
     let result = answer;
     if (preferred) {
       const next = await runTrial([], (copy) =>
-        waitForLeader(copy, partition, new Map(), (id) => id === preferred.broker),
+        waitForLeader(copy, partition, /* before */ undefined, (id) => id === preferred.broker),
       );
       const isElected = () =>
         runTrial([preferred.election], ({ view }) => findPartition(view, partition)?.leader === preferred.broker);

@@ -2,23 +2,15 @@ import { hasActiveLeader } from '../../../../sim/log/replication';
 import { noLeader, type Partition } from '../../../../sim/model/cluster';
 import { findPartition } from '../../../../sim/model/findPartition';
 import { knowledgeOf } from '../../../../sim/model/knowledge';
-import type { RecordWithFate } from '../../../../sim/model/ledger';
 import { isDownWithSession, servingBrokerIds } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isZooKeeperEmptied } from '../../../../sim/model/zooKeeperState';
 import { zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { causeOfLastElection } from '../../../common/checks/reasons';
-import { recordText } from '../../../common/command/recordText';
 import { suggestedAddress } from '../../../common/command/suggestedServer';
 import type { RunTrial, Words } from '../diagnosis/trials';
-import {
-  acknowledgedLosses,
-  lossCount,
-  type NewLeader,
-  type NextLeader,
-  type RecordAtRisk,
-} from '../partition/newLeader';
+import { acknowledgedLosses, lossCount, type NewLeader, type NextLeader } from '../partition/newLeader';
 import {
   addressForElection,
   electionCommand,
@@ -27,6 +19,7 @@ import {
   waitLimitMs,
 } from '../partition/nextLeader';
 import { type Damage, damageIn, isFree, priceOf } from './damage';
+import { lostSince, type RecordsBefore, risksOf } from './recordsAtRisk';
 import { commandsOf } from './repairSteps';
 import {
   brokerRepair,
@@ -55,8 +48,8 @@ export interface SolutionPlan {
   readonly votingReplicas: readonly Part[];
   /** For each replica: how many acknowledged records it lacks, and attempts to elect it. The shortest comes first. */
   readonly forcedElections: readonly { readonly lacks: number; readonly attempts: readonly (readonly Words[])[] }[];
-  /** The partition's records before any solution is tried, by "epoch:offset". */
-  readonly records: ReadonlyMap<string, RecordAtRisk>;
+  /** The partition's records before any solution is tried. */
+  readonly records: RecordsBefore;
   readonly hasEarlierLoss: boolean;
   /** For a copy of a real cluster: the brokers that have all committed records. */
   readonly completeInOriginal: readonly number[] | undefined;
@@ -104,11 +97,7 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
     const mustWait = isRefused || replicas.some((other) => other.id !== id && isDownWithSession(other));
     return [...(mustWait ? [settleCommand] : []), electionCommand(address, partition, 'UNCLEAN')];
   };
-  const written = [...recordsOf(view, partition)];
-  // An unclean election can still save an acknowledged record that only a stopped replica has.
-  const atRisk = written.filter(
-    ([, each]) => !isGone(each) || (each.fate === 'lost' && each.heldBy.length > 0 && !each.transaction),
-  );
+  const { records, lacks, hasEarlierLoss } = risksOf(view, partition);
   const serving = running.find(({ id }) => servingBrokerIds(view).has(id));
   return {
     returns: subsetsOf([...missing, ...faults])
@@ -123,9 +112,7 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
       const rivals = running.filter((other) => other.id !== id).map((other) => String(other.id));
       const stops = rivals.length > 0 ? [[], [['kafka-lab', 'broker', 'stop', ...rivals]]] : [[]];
       return {
-        lacks: atRisk.filter(
-          ([, { batch, heldBy, removedBy }]) => batch.isAcknowledged && !removedBy && !heldBy.includes(id),
-        ).length,
+        lacks: lacks.get(id) ?? 0,
         attempts: stops.flatMap((stop) =>
           subsetsOf([...faults, ...votingReplicas.filter((other) => other !== id)]).map((parts) => [
             ...stop,
@@ -135,15 +122,8 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
         ),
       };
     }),
-    records: new Map(
-      atRisk.map(([key, { record, batch }]) => [
-        key,
-        { offset: record.offset, ...recordText(partition.topic, record), isAcknowledged: batch.isAcknowledged },
-      ]),
-    ),
-    hasEarlierLoss: written.some(
-      ([, { fate, heldBy, transaction }]) => transaction === 'commit lost' || (fate === 'lost' && heldBy.length === 0),
-    ),
+    records,
+    hasEarlierLoss,
     completeInOriginal: knowledgeOf(view) && [...partition.isr, ...partition.elr],
   };
 }
@@ -155,7 +135,7 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
 export function waitForLeader(
   session: ClusterSession,
   name: Partition,
-  before: SolutionPlan['records'],
+  before: RecordsBefore | undefined,
   accepts: (leader: number) => boolean = () => true,
 ): NextLeader | undefined {
   const hasLeader = () => {
@@ -173,8 +153,7 @@ export function waitForLeader(
     if (!session.advanceUntil(hasLeader, waitLimitMs(session.view))) return undefined;
     const elected = session.read((view) => {
       const partition = findPartition(view, name)!;
-      const after = before.size > 0 ? recordsOf(view, partition) : undefined;
-      const lost = [...before].filter(([key]) => isGone(after!.get(key)!)).map(([, record]) => record);
+      const lost = before ? lostSince(view, partition, before) : [];
       return { leader: partition.leader, atMs: view.nowMs, cause: causeOfLastElection(view, partition), lost };
     });
     if (!session.advanceUntil(isLeaderless, lastingMs)) return elected;
@@ -280,32 +259,4 @@ function subsetsOf(parts: readonly Part[]): readonly (readonly Part[])[] {
   let sets: (readonly Part[])[] = [[]];
   for (const part of parts) sets = [...sets, ...sets.map((set) => [...set, part])];
   return sets.sort((one, other) => one.length - other.length);
-}
-
-/** Whether a record is missing in every log that can become the leader's. Deleted and compacted records are not. */
-function isGone({ fate }: RecordWithFate): boolean {
-  return fate === 'lost' || fate === 'never acknowledged';
-}
-
-/** The records that were written to a partition, by "epoch:offset". */
-function recordsOf(view: StoredCluster, { topic, partition }: Partition): ReadonlyMap<string, RecordWithFate> {
-  const records = new Map<string, RecordWithFate>();
-  for (const each of view.ledger.fates(view.topic(topic)!)) {
-    if (each.partition.partition === partition) records.set(`${each.batch.leaderEpoch}:${each.record.offset}`, each);
-  }
-  return records;
-}
-
-/** The brokers whose disks have every committed record. The controller cannot read logs, so it may choose another. */
-export function completeReplicas(view: StoredCluster, partition: Partition): readonly number[] {
-  if (knowledgeOf(view)) return [...new Set([...partition.isr, ...partition.elr])];
-  const committed = [...recordsOf(view, partition).values()].filter(
-    ({ fate, batch }) =>
-      fate === 'committed' || (batch.isAcknowledged && (fate === 'lost' || (fate === 'waiting' && batch.acks === -1))),
-  );
-  const logs = view.replicaLogs(partition);
-  // A record that no disk has does not count once a later leader has gone on without it.
-  const lastEpoch = Math.max(-1, ...[...logs.values()].map(({ lineage }) => lineage.at(-1)?.epoch ?? -1));
-  const needed = committed.filter(({ heldBy, batch }) => heldBy.length > 0 || batch.leaderEpoch >= lastEpoch);
-  return partition.replicas.filter((id) => needed.every(({ heldBy }) => heldBy.includes(id)));
 }
