@@ -129,8 +129,8 @@ export const oldEffects = {
   zooKeeperToolStoresAnyBrokerSetting: '1.7.0',
   /** `kafka-producer-perf-test` refuses more than a million records or 1 GB, also of random letters. */
   allLoadsHaveOneLimit: '1.8.0',
-  /** `kafka-reassign-partitions` rounds a throttle above 2^53. */
-  throttleIsRounded: '1.8.0',
+  /** A throttle above 2^53 is rounded, and the sum of `--shift-by` does not overflow. */
+  longsAreRounded: '1.8.0',
   /** A leader's quota does not count its empty answers, so the lowest throttle allows a fetch every 11 s. */
   emptyAnswersAreFree: '1.8.0',
   /** A throttled copy ends only when its quotas have also allowed the bytes of the last fetch. */

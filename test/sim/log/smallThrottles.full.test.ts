@@ -97,8 +97,14 @@ test.each([
   expect((await lab.ok('kafka-lab events')).includes('under a throttle')).toBe(namesThrottle);
 });
 
-test('the largest throttle keeps its digits', async () => {
+test('the largest long keeps its digits', async () => {
   const lab = await clusterWith('1:2', '1', 10, 2);
   expect(await lab.ok(move('9223372036854775807'))).toContain('set to 9223372036854775807 B/s');
   expect(await lab.ok(`kafka-configs ${server} --describe --broker 1`)).toContain('rate=9223372036854775807 ');
+  const reset = (option) =>
+    lab.run(
+      `kafka-consumer-groups ${server} --reset-offsets --execute --group g --topic t ${option} 9223372036854775807`,
+    );
+  expect((await reset('--to-offset')).err).toContain('New offset (9223372036854775807) is higher');
+  expect((await reset('--shift-by')).err).toContain('New offset (-9223372036854775799) is lower');
 });

@@ -52,7 +52,7 @@ export function calculateOffsets(
       return clampToLog(
         session,
         rules,
-        withPartitions(offsets).map((each) => ({ ...each, offset: each.offset + scenario.shift })),
+        withPartitions(offsets).map((each) => ({ ...each, offset: shifted(session, each.offset, scenario.shift) })),
       );
     }
     case 'to-current': {
@@ -99,12 +99,12 @@ function offsetsAt(
 }
 
 /** If an offset is outside the log, warns and uses the log's start or end (ConsumerGroupService.checkOffsetsRange). */
-function clampToLog(session: Session, rules: OutputRules, requested: readonly NewOffset[]): readonly NewOffset[] {
+function clampToLog(session: Session, rules: OutputRules, requested: readonly RequestedOffset[]): readonly NewOffset[] {
   const ordered = inMapOrder(rules, requested);
   const starts = fetchOffsets(session, rules, ordered, 'earliest');
   const ends = fetchOffsets(session, rules, ordered);
   const { context } = session;
-  const clamp = (each: NewOffset, to: number, relation: string) => {
+  const clamp = (each: RequestedOffset, to: number, relation: string) => {
     context.err(
       logLine(
         context.environment.clock.nowMs,
@@ -119,8 +119,17 @@ function clampToLog(session: Session, rules: OutputRules, requested: readonly Ne
   return ordered.map((each, index) => {
     const [start, end] = [starts[index] ?? 0, ends[index] ?? 0];
     if (each.offset > end) return clamp(each, end, 'higher than latest');
-    return each.offset < start ? clamp(each, start, 'lower than earliest') : each;
+    return each.offset < start ? clamp(each, start, 'lower than earliest') : { ...each, offset: Number(each.offset) };
   });
+}
+
+/** The warning about an offset outside the log has all its digits. */
+type RequestedOffset = Omit<NewOffset, 'offset'> & { readonly offset: number | bigint };
+
+/** The sum overflows like a Java long. */
+function shifted({ context }: Session, offset: number, shift: bigint): bigint {
+  const sum = BigInt(offset) + shift;
+  return context.environment.hasOldEffect?.('longsAreRounded') ? sum : BigInt.asIntN(64, sum);
 }
 
 /**

@@ -19,8 +19,8 @@ import {
  * reset.
  */
 type ResetScenario =
-  | { readonly kind: 'to-offset'; readonly offset: number }
-  | { readonly kind: 'shift-by'; readonly shift: number }
+  | { readonly kind: 'to-offset'; readonly offset: bigint }
+  | { readonly kind: 'shift-by'; readonly shift: bigint }
   | { readonly kind: 'to-datetime'; readonly dateTime: string }
   | { readonly kind: 'by-duration'; readonly duration: string }
   | { readonly kind: 'from-file'; readonly path: string }
@@ -249,9 +249,9 @@ function readScenario(line: CommandLine<OptionName>): ResetScenario | undefined 
     case undefined:
       return undefined;
     case 'to-offset':
-      return { kind, offset: Number(target(kind)) };
+      return { kind, offset: BigInt(target(kind)) };
     case 'shift-by':
-      return { kind, shift: line.number(kind)! };
+      return { kind, shift: BigInt(line.long(kind)!) };
     case 'to-datetime':
       return { kind, dateTime: target(kind) };
     case 'by-duration':

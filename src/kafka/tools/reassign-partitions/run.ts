@@ -34,7 +34,7 @@ function withThrottlesOfRelease(
   options: ReassignPartitionsOptions,
 ): ReassignPartitionsOptions {
   const rate = (exact: number | bigint) =>
-    typeof exact === 'bigint' && environment.hasOldEffect?.('throttleIsRounded') ? Number(exact) : exact;
+    typeof exact === 'bigint' && environment.hasOldEffect?.('longsAreRounded') ? Number(exact) : exact;
   return {
     ...options,
     throttle: rate(options.throttle),
