@@ -1,16 +1,18 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { fragmentOf, readLink } from '../../src/features/course/share/linkText';
 import { isLong, printFigure } from '../long';
 import { canTrace } from '../machine';
 import { seed } from '../seed';
-import { Computer } from './confined/computer';
+import { Computer, packageFolder } from './confined/computer';
 import { type Definition, dockerCommands, kafkaTools, ownCommands, shellCommands } from './confined/definitions';
 import { Generator, quoted } from './confined/generator';
 import { fillers } from './confined/grammar';
 import { judgeCalls, judgeFiles } from './confined/judge';
 import { type Way, ways } from './confined/ways';
 
-// Generated labs, links and hand-ins run in the built program under strace. They may start no program, open no socket
+// Labs, drills, links and hand-ins run in the built program under strace. They may start no program, open no socket
 // and touch no file of the user. KAFKA_LAB_RELEASE names another built checkout to test.
 
 const usedSeed = seed ?? Math.floor(Math.random() * 2 ** 31);
@@ -208,6 +210,28 @@ describe.skipIf(!canTrace())(`with the seed ${usedSeed}`, { timeout: timeoutMs }
     }
     expect(faults).toEqual([]);
   });
+
+  test.each(['drill start ../../input/drills/01-mine.md --seed 1', 'exam start ../../input/exam.yaml'])(
+    'the set-up of a drill reaches nothing in a Kafka folder of the user: %s',
+    (words) => {
+      computer.reset();
+      expect(computer.run(['init', '--force', '--kafka-home', '--profile', '3.9-zk'])).toMatchObject({ exitCode: 0 });
+      computer.write('user/desk/logs/kafkaServer.out', 'mine');
+      const setup = [
+        'echo zookeeper.connect=localhost:2181 > s.properties',
+        'kafka-server-start -daemon s.properties --override broker.id=9 --override listeners=PLAINTEXT://:9099',
+      ];
+      const drill = readFileSync(join(packageFolder, 'fixtures/drills/01-slow-follower.md'), 'utf8')
+        .replace(/^profiles:.*\n.*/m, 'profiles: [3.9-zk]')
+        .replace('```setup', ['$&', ...setup].join('\n'));
+      computer.write('input/drills/01-mine.md', drill);
+      computer.write('input/exam.yaml', 'id: mine\ntitle: Mine\nseed: 1\ntasks:\n  - drill: drills/01-mine.md\n');
+      const filesOfDrills = /\.kafka-lab\/(?:labs\/current-drill|active-lab)/;
+      const { output, faults } = judged(words.split(' '), [], filesOfDrills);
+      expect(computer.run(['broker', 'config', '9']), output).toMatchObject({ exitCode: 0 });
+      expect(faults.filter((fault) => !filesOfDrills.test(fault))).toEqual([]);
+    },
+  );
 
   test('the replay of a link or a hand-in reaches nothing', () => {
     const faults: string[] = [];

@@ -1,13 +1,15 @@
 import { thisRelease, unnamedReleases } from '../../../../base/oldEffects';
 import { unlessFailed, unlessThrown } from '../../../../base/unlessFailed';
+import { Box } from '../../../../host/box/box';
 import { ClusterFileError, NoClusterError, withFileErrors } from '../../../../host/files/fileErrors';
 import { requireTrusted } from '../../../../host/files/ownership';
 import { waitForLock } from '../../../../host/files/processLock';
+import { inScratchFolder } from '../../../../host/files/scratchFolder';
 import { replaceText } from '../../../../host/files/wholeText';
 import { fileSystem } from '../../../../host/host';
 import type { FileLock } from '../../../../host/interfaces/files';
 import { makeTrustedFolder } from '../../../../storage/files/createCluster';
-import { activeLab, clusterFileIn, setActiveLab } from '../../../../storage/locations/clusterPaths';
+import { activeLab, clusterFileIn, isPartOfCluster, setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { drillFolder, drillLabId, isDrillRunning, runningDrillFile } from '../../../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import type { DrillCatalog, DrillFile } from '../format/catalog';
@@ -81,7 +83,11 @@ export class RunningDrill {
     makeTrustedFolder(folder);
     if (activeLab(home) === drillLabId) setActiveLab(home, undefined);
     endDrill(home);
-    const { state } = (await setUp(context, folder, scenario)).play;
+    const lent = { path: fileSystem().realPath(folder), includes: isPartOfCluster };
+    const { play } = await inScratchFolder('drill', (scratch) =>
+      new Box(scratch, lent).run(() => setUp(context, lent.path, scenario)),
+    );
+    const { state } = play;
     const drill = new RunningDrill(context, {
       ...drillPathOf(file.path),
       ...choice,
