@@ -26,8 +26,8 @@ export function portableShell({ withOwnInterrupt, startProcess, programs }: Prom
     userShell: 'bash',
     startsPrograms: false,
     needsMoreInput,
-    startForLab: (folder, tools, runTool, _linksFolder, timeoutMs, clock) =>
-      new PortableLabShell(currentHost(), folder, tools, runTool, timeoutMs, clock),
+    startForLab: (folder, tools, answerCall, _linksFolder, timeoutMs, clock) =>
+      new PortableLabShell(currentHost(), folder, tools, answerCall, timeoutMs, clock),
     runScript: ({ bytes, file }, tools) => {
       const session = sessionOf(tools, { isInteractive: false, programs });
       return file

@@ -188,7 +188,7 @@ export interface Shell {
   readonly startsPrograms: boolean;
   /**
    * @param folder a folder for the shell's files. The shell starts in its subfolder `work`
-   * @param tools names of the commands that `runTool` handles
+   * @param tools names of the commands that `answerCall` handles
    * @param linksFolder a folder for PATH with links to these commands, for programs that the shell starts. It is
    * used only with `startsPrograms`
    * @param timeoutMs time limit of a command, real time
@@ -197,7 +197,7 @@ export interface Shell {
   startForLab(
     folder: string,
     tools: ReadonlyMap<string, LabTool>,
-    runTool: (call: ToolCall) => Promise<ToolResult>,
+    answerCall: (call: ToolCall) => Promise<ToolResult>,
     linksFolder: string,
     timeoutMs?: number,
     clock?: ShellTools['clock'],

@@ -24,7 +24,7 @@ import { jobBuiltins } from './jobs';
 import { bytesOf } from './rawBytes';
 import { hasFolder, hostPath, searchFolders, shellPath } from './shellPaths';
 import { textPrograms } from './text/programs';
-import { runTool, toolNamed } from './toolCommand';
+import { runToolInShell, toolNamed } from './toolCommand';
 
 const builtins: ReadonlyMap<string, Command> = new Map(
   Object.entries({
@@ -68,7 +68,7 @@ export async function runWords(context: Context, [name = '', ...args]: readonly 
   const extra = context.session.extraPrograms.get(ownName);
   const builtin = builtins.get(ownName) ?? (extra ? undefined : missingBuiltins.get(name));
   const tool = toolNamed(context, name);
-  if (tool !== undefined) return runTool(context, tool, outsideArguments(context, name, args));
+  if (tool !== undefined) return runToolInShell(context, tool, outsideArguments(context, name, args));
   const command = extra ?? builtin ?? programs.get(ownName);
   try {
     if (command) return await command(context, args);

@@ -24,7 +24,7 @@ const defaultTimeoutMs = 60_000;
 /** The portable shell of a lab. See `Shell.startForLab`. */
 export class PortableLabShell implements LabShell {
   private readonly session: ShellSession;
-  /** The command that runs the lab. `runTool` belongs to it. */
+  /** The command that runs the lab. `answerCall` belongs to it. */
   private caller: CommandState = currentCommand();
   private hasEnded = false;
   private hasAbandonedJobs = false;
@@ -33,7 +33,7 @@ export class PortableLabShell implements LabShell {
     private readonly system: ShellSystem & { readonly processes: Processes },
     folder: string,
     private readonly tools: ReadonlyMap<string, { readonly readsInput: boolean }>,
-    private readonly runTool: (call: ToolCall) => Promise<ToolResult>,
+    private readonly answerCall: (call: ToolCall) => Promise<ToolResult>,
     private readonly timeoutMs = defaultTimeoutMs,
     clock?: ShellTools['clock'],
   ) {
@@ -108,13 +108,13 @@ export class PortableLabShell implements LabShell {
     if (this.session.time.isSimulated && (this.hasJobs || this.session.clock.advance)) {
       const { sleep, script, timeLimit } = currentCommand();
       const call = { ...words, input: new Uint8Array(), inScript: { environment, sleep, script, timeLimit, streams } };
-      return (await runWithState(this.caller, () => this.runTool(call))).exitCode;
+      return (await runWithState(this.caller, () => this.answerCall(call))).exitCode;
     }
     const namesInput = name === 'kafka-lab' && (argv.includes('-') || argv[0] === 'shell');
     const readsInput = namesInput || this.tools.get(name)?.readsInput;
     if (readsInput) await streams.waitForInput?.('readInput');
     const call = { ...words, input: readsInput ? streams.readInput() : new Uint8Array() };
-    const { texts, exitCode } = await runWithState(this.caller, () => this.runTool(call));
+    const { texts, exitCode } = await runWithState(this.caller, () => this.answerCall(call));
     for (const { stream, text } of texts) streams.output.write(stream, text);
     return exitCode;
   }

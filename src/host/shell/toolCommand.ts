@@ -33,7 +33,7 @@ function placeOf({ state }: Context): Pick<StubCall, 'folder' | 'environment'> {
 }
 
 /** Runs kafka-lab or one of Kafka's tools in this process. */
-export async function runTool(context: Context, name: string, args: readonly string[]): Promise<number> {
+export async function runToolInShell(context: Context, name: string, args: readonly string[]): Promise<number> {
   const { task, channels, session } = context;
   const argv: string[] = [];
   // The paths in a line for docker are those of a container.

@@ -100,7 +100,7 @@ export class ContainerShell {
     if (!this.files.files.statusIfExists(folder)?.isDirectory() && !this.isOnDisk(folder))
       return this.failToStart(`chdir to cwd ("${folder}") failed: no such file or directory`, cannotExecuteExitCode);
     const tool = this.findTool(program, this.start);
-    if (tool !== undefined) return this.runTool(tool, argv, this.start, streams, this.lifetime.sleep);
+    if (tool !== undefined) return this.runToolInContainer(tool, argv, this.start, streams, this.lifetime.sleep);
     const session = this.newSession();
     if (!this.hasProgram(session, program)) {
       const reason = program.includes('/') ? 'no such file or directory' : 'executable file not found in $PATH';
@@ -142,7 +142,7 @@ export class ContainerShell {
       .find((name) => name !== undefined);
   }
 
-  private async runTool(
+  private async runToolInContainer(
     name: string,
     argv: readonly string[],
     { folder, environment }: Place,
@@ -231,7 +231,7 @@ export class ContainerShell {
       tools: {
         names: [],
         find: (command, place) => this.findTool(command, place),
-        run: (call, streams) => this.runTool(call.name, call.argv, call, streams, currentCommand().sleep),
+        run: (call, streams) => this.runToolInContainer(call.name, call.argv, call, streams, currentCommand().sleep),
         disks: () => this.disks,
         clock: () => runWithState(this.outer, () => shellClocks.container(this.context.streams.output)),
       },

@@ -50,7 +50,7 @@ export async function runTestScript(runCall: RunCall, text: string, options: She
     simulatesTime: true,
     tools: {
       names: ['kafka-lab', ...toolNames],
-      run: (call, toolStreams) => runTool(runCall, call, toolStreams),
+      run: (call, toolStreams) => runToolOnTestCluster(runCall, call, toolStreams),
       simulatesDocker: () => true,
       disks: () => disksOf(shellDisks(output)),
       clock: () => inCluster(() => shellClocks.test(output)),
@@ -74,7 +74,7 @@ export async function runTestScript(runCall: RunCall, text: string, options: She
   throw new ScriptTimeout(reason, texts.stdout, texts.stderr);
 }
 
-async function runTool(runCall: RunCall, call: StubCall, streams: Streams): Promise<number> {
+async function runToolOnTestCluster(runCall: RunCall, call: StubCall, streams: Streams): Promise<number> {
   if (needsProcess(call)) {
     const refusal = ['kafka-lab {0} needs a process of its own. Start it with cluster.env', call.argv[0]!] as const;
     streams.output.printMessage(translatorFor(streams.language)(refusal));

@@ -43,7 +43,7 @@ export class LabBash implements LabShell {
   constructor(
     folder: string,
     tools: ReadonlyMap<string, LabTool>,
-    private readonly runTool: (call: ToolCall) => Promise<ToolResult>,
+    private readonly answerCall: (call: ToolCall) => Promise<ToolResult>,
     private readonly linksFolder: string,
     private readonly timeoutMs = defaultTimeoutMs,
     clock?: ShellTools['clock'],
@@ -148,7 +148,7 @@ export class LabBash implements LabShell {
     const words = readFileSync(`${pipePath}.words`, 'utf8').split('\0').slice(0, -1);
     const [hasInput, folder, home, from, name, ...argv] = words;
     const input = hasInput === 'true' ? readFileSync(`${pipePath}.input`) : new Uint8Array();
-    const { texts, exitCode } = await this.runTool({
+    const { texts, exitCode } = await this.answerCall({
       folder: folder!,
       home: home!,
       from: from!,

@@ -14,12 +14,12 @@ import { type OtherGroupsOptions, parseOtherGroupsOptions } from './options';
 import { type GroupKind, groupKinds } from './versions';
 
 /** kafka-share-groups (org.apache.kafka.tools.consumer.group.ShareGroupCommand). No share group is simulated. */
-export const shareGroups: Tool = (context) => runTool(context, 'share');
+export const shareGroups: Tool = (context) => runForGroupKind(context, 'share');
 
 /** kafka-streams-groups (org.apache.kafka.tools.streams.StreamsGroupCommand). No streams group is simulated. */
-export const streamsGroups: Tool = (context) => runTool(context, 'streams');
+export const streamsGroups: Tool = (context) => runForGroupKind(context, 'streams');
 
-function runTool(context: ToolContext, kind: GroupKind) {
+function runForGroupKind(context: ToolContext, kind: GroupKind) {
   return runCommand(
     context,
     parseOtherGroupsOptions(kind, context.argv, context.profile),

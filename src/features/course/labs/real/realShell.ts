@@ -67,7 +67,7 @@ function startInBox(folder: string, home: KafkaHome, answer: Answer): LabShell {
   const user = currentCommand();
   const box = new Box(folder);
   const toolState = { ...user, environment: { ...user.environment, TZ: 'UTC', LC_ALL: 'C.UTF-8' } };
-  const runTool: Answer = (call) =>
+  const runRealTool: Answer = (call) =>
     processes.runWithState(toolState, () =>
       call.name === 'kafka-lab'
         ? answer(call)
@@ -75,7 +75,7 @@ function startInBox(folder: string, home: KafkaHome, answer: Answer): LabShell {
     );
   const names = ['kafka-lab', ...officialScripts(home).map(withoutScriptEnding)];
   const tools = new Map(names.map((name) => [name, { readsInput: readsInput(name) }]));
-  const shell = box.run(() => currentHost().shell.startForLab(folder, tools, runTool, '', commandTimeoutMs));
+  const shell = box.run(() => currentHost().shell.startForLab(folder, tools, runRealTool, '', commandTimeoutMs));
   return {
     run: (command) => withRefusal(box, command, () => shell.run(command)),
     close: () => box.run(() => shell.close()),
