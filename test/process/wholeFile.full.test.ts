@@ -25,26 +25,26 @@ const expectOneFile = (what: string) => expect(readdirSync(sandbox.home), what).
 
 test('after the last command there is only one file, also after an error', () => {
   const commands = [
-    `${create} a --partitions 300 --replication-factor 2`,
-    list,
-    `kafka-topics ${brokers} --describe`,
-    'kafka-lab status',
-    'kafka-lab produce a hello',
-    'kafka-lab clock advance 1m',
-    'kafka-lab broker stop 2',
-    'kafka-lab verify',
+    [`${create} a --partitions 300 --replication-factor 2`, 0],
+    [list, 0],
+    [`kafka-topics ${brokers} --describe`, 0],
+    ['kafka-lab status', 0],
+    ['kafka-lab produce a hello', 0],
+    ['kafka-lab clock advance 1m', 0],
+    ['kafka-lab broker stop 2', 0],
+    ['kafka-lab verify', 0],
     // Commands that fail: some before and some after they have opened the cluster.
-    `${create} a`,
-    'kafka-lab broker stop 2',
-    'kafka-preferred-replica-election --zookeeper localhost:2181',
-    'kafka-lab broker stop nine',
-    'kafka-topics --nonsense',
-    // Two steps of a migration to KRaft, which may be refused too.
-    'kafka-lab migrate next',
-    'kafka-lab migrate next',
+    [`${create} a`, 1],
+    ['kafka-lab broker stop 2', 1],
+    ['kafka-preferred-replica-election --zookeeper localhost:2181', 1],
+    ['kafka-lab broker stop nine', 2],
+    ['kafka-topics --nonsense', 1],
+    // Two steps of a migration to KRaft. The second is refused.
+    ['kafka-lab migrate next', 0],
+    ['kafka-lab migrate next', 1],
   ];
-  for (const command of commands) {
-    expect(sandbox.run(command).exitCode, command).not.toBeNull();
+  for (const [command, exitCode] of commands) {
+    expect(sandbox.run(command).exitCode, command).toBe(exitCode);
     expectOneFile(command);
   }
 });
