@@ -12,13 +12,19 @@ export interface SentBatch {
   isStoredAsDropped: boolean;
 }
 
+/** Only the requests in flight can overtake a retry. So a long load need not remember all writes of a partition. */
+const keptWrites = 200;
+
 /**
  * Recognizes the batches of one command, for the ledger. Equal bytes do not prove a retry, because a user may
  * write the same record twice. But a simulated producer retries with the very same array.
  */
 export class SentBatches {
   private readonly byBytes = new WeakMap<Uint8Array, SentBatch>();
-  private readonly writes: { readonly number: number; readonly position: WritePosition }[] = [];
+  private readonly writesByPartition = new Map<
+    string,
+    { readonly number: number; readonly position: WritePosition }[]
+  >();
   private count = 0;
 
   noteAttempt(bytes: Uint8Array | null): SentBatch {
@@ -29,18 +35,17 @@ export class SentBatches {
   }
 
   noteWrite({ number }: SentBatch, position: WritePosition): void {
-    this.writes.push({ number, position });
+    const key = `${position.topicId} ${position.partition}`;
+    const writes = this.writesByPartition.get(key) ?? [];
+    writes.push({ number, position });
+    this.writesByPartition.set(key, writes.length > 2 * keptWrites ? writes.slice(-keptWrites) : writes);
   }
 
   /** What it would mean to append this batch to the leader's log now. */
   effectOf(batch: SentBatch, topicId: string, partition: number, log: ReplicaLog): RetryEffect | undefined {
     if (batch.attempts <= 1) return undefined;
-    const inLog = this.writes.filter(
-      ({ number, position }) =>
-        number >= batch.number &&
-        position.partition === partition &&
-        position.topicId === topicId &&
-        epochAt(log, position.baseOffset) === position.leaderEpoch,
+    const inLog = (this.writesByPartition.get(`${topicId} ${partition}`) ?? []).filter(
+      ({ number, position }) => number >= batch.number && epochAt(log, position.baseOffset) === position.leaderEpoch,
     );
     if (inLog.length === 0) return undefined;
     return inLog.some(({ number }) => number === batch.number) ? 'doubled' : 'reordered';
