@@ -96,16 +96,7 @@ function getsNothing(view: ClusterView, replicas: readonly ThrottledReplica[]): 
   return replicas.some((each) => each.missingBytes > 0) && replicas[0]!.quotas.some((quota) => isUsedUp(view, quota));
 }
 
-/** Lets the throttled brokers fetch now, so that a change of the cluster applies from now on, and not to the past. */
-export function wakeThrottledBrokers(turn: Turn): void {
-  const usage = quotaUsageOf(turn);
-  if (!usage) return;
-  const ids = throttledBrokerIds(turn).filter((id) => id in usage.nextFetchMs);
-  const freedIds = ids.filter((id) => lagsWithoutThrottle(turn, id));
-  storeQuotaUsage(turn, { ...usage, freedIds, nextFetchMs: Object.fromEntries(ids.map((id) => [id, turn.nowMs])) });
-}
-
-function lagsWithoutThrottle(view: ClusterView, follower: number): boolean {
+export function lagsWithoutThrottle(view: ClusterView, follower: number): boolean {
   const partitions = outOfSyncPartitions(view, follower);
   return partitions.length > 0 && partitions.every((partition) => quotasOf(view, partition, follower).length === 0);
 }

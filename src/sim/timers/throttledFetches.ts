@@ -2,10 +2,10 @@ import { hasOldEffect } from '../../base/oldEffects';
 import { joinIsrs } from '../cluster/isr';
 import { replicate } from '../log/replication';
 import { throttledFetchMs } from '../log/throttleDeadline';
-import { fetchThrottled, hasThrottledCopy } from '../log/throttledCopies';
+import { fetchThrottled, hasThrottledCopy, lagsWithoutThrottle } from '../log/throttledCopies';
 import type { ClusterNode } from '../model/cluster';
 import { canCatchUp } from '../model/liveness';
-import type { QuotaUsage } from '../model/quotaUsage';
+import { type QuotaUsage, quotaUsageOf, storeQuotaUsage, throttledBrokerIds } from '../model/quotaUsage';
 import type { ClusterView, DueEvent, Turn } from '../model/turn';
 import { causeBroker } from './eventCauses';
 
@@ -15,6 +15,15 @@ export function beginThrottledFetches(turn: Turn, brokerId: number): void {
     ? throttledFetchMs(turn, brokerId) !== null
     : hasThrottledCopy(turn, brokerId);
   if (isThrottled) turn.emit({ type: 'ThrottledFetchRecord', brokerId, sinceMs: turn.nowMs });
+}
+
+/** Lets the throttled brokers fetch now, so that a change of the cluster applies from now on, and not to the past. */
+export function wakeThrottledBrokers(turn: Turn): void {
+  const usage = quotaUsageOf(turn);
+  if (!usage) return;
+  const ids = throttledBrokerIds(turn).filter((id) => id in usage.nextFetchMs);
+  const freedIds = ids.filter((id) => lagsWithoutThrottle(turn, id));
+  storeQuotaUsage(turn, { ...usage, freedIds, nextFetchMs: Object.fromEntries(ids.map((id) => [id, turn.nowMs])) });
 }
 
 /** The next fetch of a throttled broker. Its replicas that have caught up then join the ISR. */

@@ -1,6 +1,5 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import { recordImbalance } from '../../sim/cluster/leaderImbalance';
-import { wakeThrottledBrokers } from '../../sim/log/throttledCopies';
 import type { Cause } from '../../sim/model/causes';
 import type { Partition } from '../../sim/model/cluster';
 import type { ClusterRecord } from '../../sim/model/records';
@@ -10,6 +9,7 @@ import { isInternalTopic } from '../../sim/model/topicNames';
 import type { ClusterView, DueEvent, Turn } from '../../sim/model/turn';
 import { dueEvents } from '../../sim/timers/dueEvents';
 import { PendingBrokerWork, startCatchUps } from '../../sim/timers/settle';
+import { wakeThrottledBrokers } from '../../sim/timers/throttledFetches';
 import { isTick } from '../../sim/timers/ticks';
 import type { EndlessEventsGuard } from './endlessEvents';
 import { bytesPerUnit, type ReplayControl } from './replayControl';

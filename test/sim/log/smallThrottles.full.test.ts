@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { Console } from '../../property/console';
 
 const server = '--bootstrap-server localhost:9092';
+const lists = 'leader.replication.throttled.replicas,follower.replication.throttled.replicas';
 const never = 'never';
 const move = (rate) =>
   `kafka-reassign-partitions ${server} --execute --additional --reassignment-json-file plan: --throttle ${rate}`;
@@ -82,10 +83,7 @@ test('a higher rate is never slower', async () => {
 
 test.each([
   [move(1000), true],
-  [
-    `kafka-configs ${server} --alter --topic t --delete-config leader.replication.throttled.replicas,follower.replication.throttled.replicas`,
-    false,
-  ],
+  [`kafka-configs ${server} --alter --topic t --delete-config ${lists}`, false],
 ])('explain names what holds a move, which ends after %s', async (repair, namesThrottle) => {
   const lab = await clusterWith('1:2', '1', 10, 2);
   await lab.ok(move(1), 'kafka-lab settle');
