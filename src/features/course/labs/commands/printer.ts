@@ -31,6 +31,7 @@ import {
   questionsOf,
   type Step,
 } from '../format/lab';
+import { commandsIn } from '../running/solutions';
 import { outlineOf } from '../verdict/callShape';
 import type { AdvisedCommand } from '../verdict/stepCommands';
 import { mayBeOwnWay } from '../verdict/stepMoment';
@@ -249,7 +250,13 @@ export class LabPrinter {
       [repair.includes(' undo ') ? 'Take back that command and the changes after it:' : 'To go on, run:'],
       [repair],
     );
-    if (this.mayShowSolution && !this.hidesCommands) this.printCommands(['Then finish the step:'], remaining);
+    const { step, progress } = this.attempt;
+    const shown = commandsIn(
+      step.parts.filter((part) => !this.hides(part)),
+      progress,
+    );
+    const advised = remaining.map((text) => ({ text, isHidden: this.hidesCommands && !shown.includes(text) }));
+    if (this.mayShowSolution) this.printCommands(['Then finish the step:'], advised);
     this.print(['Or start the step again: {0}', wayBack]);
   }
 

@@ -48,7 +48,7 @@ export interface StepCommand {
 }
 
 /** A command in a piece of advice. Of a hidden one, the learner sees only the tool. */
-export type AdvisedCommand = string | StepCommand;
+export type AdvisedCommand = string | Pick<StepCommand, 'text' | 'isHidden'>;
 
 /** The commands of the current step, and what the learner has run of them. */
 export class StepCommands {

@@ -14,18 +14,24 @@ function goToStep(lab: number, step: number): void {
   while (JSON.parse(run('kafka-lab lab status --format json').stdout).data.step.question) run('kafka-lab lab answer 1');
 }
 
+/** The step's own hint, and the two of its hidden block. */
+function takeHints(): void {
+  for (let count = 0; count < 3; count++) expect(run('kafka-lab lab hint').stdout).toContain('Still stuck?');
+}
+
 const setRetention =
   'kafka-configs --bootstrap-server localhost:9092 --alter --entity-type topics --add-config retention.ms=3600000';
 
 /** The commands that a lab's output shows, without their line breaks. */
 const commandsIn = (page: string) =>
-  Array.from(page.replace(/ \\\n\s+/g, ' ').matchAll(/^ {4}\$ (.*)$/gm), ([, command]) => command!);
+  Array.from(page.replace(/ \\\n\s+/g, ' ').matchAll(/^ {4}\$ (.*)$/gm), ([, command]) => command!).filter(
+    (command) => !command.includes('write it yourself'),
+  );
 
 test.each([
   [1, 1, ['kafka-topics --bootstrap-server localhost:9092 --create --topic orders'], '--delete --topic orders'],
   [1, 3, ['kafka-lab broker stop 1'], 'undo'],
   [4, 1, ['kafka-lab broker stop 2', 'kafka-lab clock advance 20s'], 'undo 2'],
-  [4, 2, ['kafka-lab fault slow-follower 1'], 'fault clear 1'],
   [6, 1, ['kafka-lab produce orders one two', 'kafka-lab fault slow-follower 3'], 'undo 2'],
   [6, 2, ['kafka-lab fault pause 2'], 'fault resume 2'],
   [7, 1, ['kafka-lab fault slow-follower 2'], 'fault clear 2'],
@@ -44,6 +50,17 @@ test.each([
   },
 );
 
+test('the way out of a mistake names only the tool of a hidden command', () => {
+  goToStep(4, 2);
+  run('kafka-lab fault slow-follower 1');
+  const { stdout } = run('kafka-lab lab check');
+  expect(stdout).toContain('kafka-lab broker start … (write it yourself');
+  const [repair, ...shown] = commandsIn(stdout);
+  expect(repair).toContain('fault clear 1');
+  for (const command of [repair, 'kafka-lab broker start 2', ...shown]) expect(run(command).exitCode, command).toBe(0);
+  expect(run('kafka-lab lab check').exitCode).toBe(0);
+});
+
 test("a hint gives the lab's reason for a mistake, then the commands to continue with", () => {
   goToStep(6, 1);
   run('kafka-lab produce orders one two --acks 1');
@@ -55,7 +72,7 @@ test("a hint gives the lab's reason for a mistake, then the commands to continue
 test('after the last hint, lab hint shows the remaining commands, and at the goal it shows no hint', () => {
   goToStep(6, 1);
   run('kafka-lab fault slow-follower 3');
-  run('kafka-lab lab hint');
+  takeHints();
   const remaining = commandsIn(run('kafka-lab lab hint').stdout);
   expect(remaining[0]).toBe('kafka-lab produce orders one two --acks 1');
   run(remaining[0]!);
@@ -64,7 +81,7 @@ test('after the last hint, lab hint shows the remaining commands, and at the goa
 
 test('hints do not show a solution that the learner should find', () => {
   goToStep(19, 3);
-  run('kafka-lab lab hint');
+  takeHints();
   expect(run('kafka-lab lab hint').stdout).toContain('No other hint now');
 });
 
@@ -75,6 +92,7 @@ test('a hint names a command that helps, also after a mistake that the lab does 
   expect(JSON.parse(run('kafka-lab lab hint --format json').stdout).data).toEqual({
     step: 1,
     hint: null,
+    commands: [],
     repair: 'kafka-lab broker start 1',
   });
   run('kafka-lab broker start 1');
