@@ -50,7 +50,10 @@ test.each([
 });
 
 const page = readFileSync(join(projectFolder, 'docs/guide/follow-a-course.md'), 'utf8');
-const examples = [...page.matchAll(/^```sh\n(.*?)^```/gms)].map(([, lines]) => lines);
+// cli/ownAdvice runs the example that starts no server by hand.
+const examples = [...page.matchAll(/^```sh\n(.*?)^```/gms)]
+  .map(([, lines]) => lines)
+  .filter((lines) => lines.includes('kafka-server-start'));
 
 test.each(examples.map((lines, index) => [index + 1, lines]))('example %i of the page works', (number, lines) => {
   expect(outputOf(lines)).toContain('Created topic orders.');
