@@ -26,7 +26,7 @@ const clientHosts = { here: '/127.0.0.1', inside: '/172.18.0.200', outside: '/19
 
 /** Connects clients to the simulated nodes, and answers their requests. */
 export class Brokers {
-  private readonly sentBatches = new SentBatches();
+  private sentBatches: SentBatches | undefined;
 
   constructor(
     readonly host: ClusterHost,
@@ -63,7 +63,7 @@ export class Brokers {
     if (!isSupported(this.host.view.profile.id, connection, header.apiKey)) return { kind: 'unsupported' };
     const handler = handlerOf(header.apiKey, request);
     const retry = () => this.answer(connection, header, request, extract);
-    const call: RequestContext<A> = { connection, header, sentBatches: this.sentBatches };
+    const call = this.contextOf(connection, header);
     const received = { host: this.host, cause: this.cause, connection, header, request, extract, retry };
     const isCutOff = (view: ClusterView): boolean => view.node(connection.nodeId)?.sessionCutSinceMs !== undefined;
     const waitForController = (view: ClusterView): Answer<T> | undefined => {
@@ -101,8 +101,15 @@ export class Brokers {
   ): void {
     const handler = handlerOf(header.apiKey, request);
     const onUnread = handler.answeredBy === 'receiving-node' ? handler.onUnreadRequest : undefined;
-    const call = { connection, header, sentBatches: this.sentBatches };
+    const call = this.contextOf(connection, header);
     if (onUnread) this.host.change(this.cause, (turn) => onUnread(turn, request, call, reason));
+  }
+
+  /** A command that writes no records need not load the code for its batches. */
+  private contextOf<A extends ApiName>(connection: BrokerConnection, header: RequestHeader<A>): RequestContext<A> {
+    if (header.apiKey !== 'Produce') return { connection, header };
+    this.sentBatches ??= new SentBatches();
+    return { connection, header, sentBatches: this.sentBatches };
   }
 
   private toAnswer<A extends ApiName, T>(
