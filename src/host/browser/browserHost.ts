@@ -3,9 +3,12 @@ import type { Programs } from '../interfaces/processes';
 import { posixPaths } from '../memory/posixPaths';
 import { portableShell } from '../portableShell';
 import { notFoundExitCode } from '../process/exitCodes';
-import { currentPlace, scheduledProcesses } from './scheduler';
+import { currentPlace, type ProcessPlace, scheduledProcesses } from './scheduler';
 
 export const homeFolder = '/home/learner';
+
+/** Where a process runs that belongs to no terminal. */
+export const homePlace: ProcessPlace = { folder: homeFolder, environment: {} };
 
 /** The folder with package.json and the fixtures. The worker fills it at each start, so it is never saved. */
 export const packageFolder = '/package';
@@ -21,7 +24,7 @@ const noPrograms: Programs = {
   runCompanion: async () => undefined,
 };
 
-/** The host of the site's worker. Its commands must run inside `runProcess`. */
+/** The host of the site's worker. Outside `runProcess`, `currentHost` throws. */
 export function browserHost(given: Pick<Host, 'files' | 'databases' | 'algorithms'>): Host {
   given.files.makeFolder(tempFolder, { recursive: true });
   return {

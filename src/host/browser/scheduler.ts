@@ -5,7 +5,8 @@ import { announceProcess, findAnnouncedProcesses, isAnnounced } from './otherTab
 
 // All commands of a tab share one thread. Only one of these *processes* runs at a time, and it gives way only in the
 // waits of this file. So the running code always belongs to `running`, also after an `await`.
-// Code outside a process must not use the host. It would get that of the running process, which may be in a box.
+// Code outside a process could get the host of the running one, which may be in a box. A browser cannot tell whose code
+// runs. So there is no host between processes, and such code fails the first time that it runs alone.
 
 /** Where a process runs. */
 export interface ProcessPlace {
@@ -264,7 +265,7 @@ export const scheduledProcesses: Processes = {
   get ownCommand() {
     return runningProcess().ownState;
   },
-  innerCommand: () => running?.state,
+  innerCommand: () => runningProcess().state,
   runWithState,
   sleepSync,
   workWhileOthersBlock: (work) => {

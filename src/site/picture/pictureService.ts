@@ -1,7 +1,7 @@
 import { type Remote, releaseProxy } from 'comlink';
 import { translatorFor } from '../../base/text/language';
 import { type ClusterAccess, PictureFeed, type PictureUpdate } from '../../features/views/picture/feed';
-import { homeFolder, packageFolder } from '../../host/browser/browserHost';
+import { homePlace, packageFolder } from '../../host/browser/browserHost';
 import { runProcess } from '../../host/browser/scheduler';
 import { WakeUp } from '../../host/files/wakeUp';
 import { Output } from '../../host/terminal/output';
@@ -25,7 +25,7 @@ const clusterAccess: ClusterAccess = {
 /** The worker's side of the picture. It shows the cluster that commands in the active terminal use. */
 export class PictureService {
   private feed: PictureFeed | undefined;
-  private place: NonNullable<Place> = { folder: homeFolder, environment: {} };
+  private place: NonNullable<Place> = homePlace;
   private isVisible = false;
   /** Lets a feed continue that waits while the picture is hidden. */
   private readonly wakeUp = new WakeUp();

@@ -1,5 +1,5 @@
 import { proxy, type Remote } from 'comlink';
-import { homeFolder } from '../../host/browser/browserHost';
+import { homeFolder, homePlace } from '../../host/browser/browserHost';
 import { listenToOtherTabs } from '../../host/browser/otherTabs';
 import type { KeeperLink } from '../../host/browser/saving/fileKeeper';
 import { SavingHooks } from '../../host/browser/saving/savingHooks';
@@ -20,7 +20,7 @@ export async function startSaving(files: MemoryFiles, vfs: MemoryVfs, page: Remo
       save: (changes) => page.save(changes),
       release: () => page.release(),
     },
-    runEmptyProcess: () => runProcess({ folder: homeFolder, environment: {} }, wakeSleepers),
+    runEmptyProcess: () => runProcess(homePlace, wakeSleepers),
   });
   useSchedulerHooks(hooks);
   await hooks.load();

@@ -2,7 +2,7 @@ import { err, ok, type Result } from '../../base/result';
 import { type Phrase, PhraseError, verbatim } from '../../base/text/phrase';
 import { cliContext, runCaptured } from '../../commands';
 import type { CliContext } from '../../features/common/command/context';
-import { homeFolder } from '../../host/browser/browserHost';
+import { homePlace } from '../../host/browser/browserHost';
 import { runProcess } from '../../host/browser/scheduler';
 import type { CommandState } from '../../host/interfaces/processes';
 import { currentCommand, innerCommandState } from '../../host/process/commandState';
@@ -18,7 +18,7 @@ export function asCommand<T>(
   place: Place,
   action: (context: CliContext) => T | Promise<T>,
 ): Promise<Result<T, Phrase>> {
-  return runProcess(place ?? { folder: homeFolder, environment: {} }, async () => {
+  return runProcess(place ?? homePlace, async () => {
     try {
       const streams = capturingStreams(new Uint8Array(), () => undefined);
       return ok(await action(await cliContext([], streams, ['kafka-lab'])));

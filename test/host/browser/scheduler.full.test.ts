@@ -9,6 +9,16 @@ beforeEach(useBrowserHost);
 const at = (folder: string, signal?: AbortSignal) => ({ folder, environment: {}, ...(signal && { signal }) });
 const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 120_000 });
 
+test('code outside a process gets no host, also while a process waits', async () => {
+  expect(currentHost).toThrow('must run inside runProcess');
+  let wake = (): void => undefined;
+  const waiting = runProcess(at('/'), () => giveWay(new Promise<void>((resolve) => (wake = resolve))));
+  expect(await runProcess(at('/'), () => currentHost().isInstalled)).toBe(false);
+  expect(currentHost).toThrow('must run inside runProcess');
+  wake();
+  await waiting;
+});
+
 describe('a process', () => {
   test('runs alone until it gives way, and then gets its state back', async () => {
     const seen: string[] = [];

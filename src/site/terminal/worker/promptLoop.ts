@@ -44,7 +44,7 @@ export class PromptLoop {
     { folder, environment }: TerminalPlace,
   ) {
     this.terminal = new PageTerminal(link);
-    // The host's other parts, such as its terminal, exist only inside a process.
+    // The host's terminal belongs to one process, so the session must not keep it.
     const { files, paths, user, processes } = currentHost();
     this.session = new ShellSession({
       system: { files, paths, user, processes, generators },
@@ -150,15 +150,22 @@ export class PromptLoop {
     const { link } = this;
     const input = new TypedInput(link);
     const streams = terminalStreams(link, this.terminal, input);
+    const { output } = streams;
     try {
-      return await runProcess(this.foregroundPlace(), () => action(streams).finally(closeSessions));
+      return await runProcess(this.foregroundPlace(), async () => {
+        const result = await action(streams).finally(closeSessions);
+        output.flush();
+        return result;
+      });
     } catch (error) {
-      if (!(error instanceof ProcessInterrupted))
-        streams.output.printMessage(translatorFor(link.settings.language)(phraseOf(error)));
+      await runProcess(this.place(), () => {
+        if (!(error instanceof ProcessInterrupted))
+          output.printMessage(translatorFor(link.settings.language)(phraseOf(error)));
+        output.flush();
+      });
       return undefined;
     } finally {
       input.end();
-      streams.output.flush();
       link.stopReading();
     }
   }

@@ -1,11 +1,11 @@
-import { homeFolder } from '../../../host/browser/browserHost';
+import { homePlace } from '../../../host/browser/browserHost';
 import { runProcess } from '../../../host/browser/scheduler';
 import type { Terminals } from '../messages';
 import { PageLink } from './pageLink';
 
 /** The service `terminals`. */
 export const terminals: Terminals = {
-  open(port, settings, place = { folder: homeFolder, environment: {} }) {
+  open(port, settings, place = homePlace) {
     const link = new PageLink(port, settings);
     runProcess(place, async () => {
       // Some modules of the commands use the host while they load.
