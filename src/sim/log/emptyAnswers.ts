@@ -17,16 +17,10 @@ function idleRate(view: ClusterView, followers: Iterable<number>): number {
 
 /** False if the rate is enough for a leader that every broker follows. */
 export function canBeUsedUp(view: ClusterView, rate: number): boolean {
-  const nodes = view.nodes();
+  const ids = view.nodes().map(({ id }) => id);
   // No follower gets more than one answer each millisecond. That spares usual rates the reading of settings.
-  if (rate >= nodes.length * emptyAnswerBytes * 1000 || hasOldEffect(view, 'emptyAnswersAreFree')) return false;
-  return (
-    rate <
-    idleRate(
-      view,
-      nodes.map(({ id }) => id),
-    )
-  );
+  if (rate >= ids.length * emptyAnswerBytes * 1000 || hasOldEffect(view, 'emptyAnswersAreFree')) return false;
+  return rate < idleRate(view, ids);
 }
 
 /** Whether a leader's empty answers to its in-sync followers, of any topic, exceed its quota. */

@@ -35,6 +35,14 @@ export interface RunningTransfer extends Transfer {
   readonly startMs: number;
 }
 
+/** When a throttled broker fetches next. */
+export type NextFetch =
+  /** At once, because it has not fetched under its throttle yet. */
+  | { readonly kind: 'first' }
+  | { readonly kind: 'planned'; readonly atMs: number; readonly isThrottleDeleted?: boolean }
+  /** It cannot fetch until the cluster changes, or it waits for the plan of the last broker that fetches now. */
+  | { readonly kind: 'unplanned' };
+
 export interface QuotaUsage {
   /** The credit of the transfers is counted up to this cluster time (ms), and up to this offset of the history. */
   readonly countedMs: number;
@@ -42,16 +50,33 @@ export interface QuotaUsage {
   /** Producers have used the quotas, or given the transfers more to copy, in the last counted period. */
   readonly hasWrites: boolean;
   readonly transfers: readonly RunningTransfer[];
-  /** The time (ms) of each throttled broker's next fetch, by its id. Null if it cannot fetch. */
+  /** By the broker's id. Read it with `nextFetchOf`. */
+  readonly nextFetches: ReadonlyMap<number, NextFetch>;
+}
+
+/** The form in a cluster's file. */
+interface StoredUsage extends Omit<QuotaUsage, 'nextFetches'> {
+  /** Null for an unplanned fetch. A first fetch has no entry. */
   readonly nextFetchMs: Readonly<Record<number, number | null>>;
-  /** The brokers whose throttle was deleted, until their next fetch. */
-  readonly freedIds?: readonly number[] | undefined;
+  /** The brokers with `isThrottleDeleted`. */
+  readonly freedIds?: readonly number[];
 }
 
 /** Undefined if no throttled broker has fetched yet. */
 export function quotaUsageOf(view: ClusterView): QuotaUsage | undefined {
   const text = view.meta(quotaUsageMeta);
-  return text === undefined ? undefined : (JSON.parse(text) as QuotaUsage);
+  if (text === undefined) return undefined;
+  const { nextFetchMs, freedIds = [], ...counts } = JSON.parse(text) as StoredUsage;
+  const nextFetches = new Map<number, NextFetch>();
+  for (const [id, atMs] of Object.entries(nextFetchMs)) {
+    const isThrottleDeleted = freedIds.includes(Number(id));
+    nextFetches.set(Number(id), atMs === null ? { kind: 'unplanned' } : { kind: 'planned', atMs, isThrottleDeleted });
+  }
+  return { ...counts, nextFetches };
+}
+
+export function nextFetchOf(usage: QuotaUsage | undefined, brokerId: number): NextFetch {
+  return usage?.nextFetches.get(brokerId) ?? { kind: 'first' };
 }
 
 /** The brokers that have a throttled replica to copy. */
@@ -62,6 +87,21 @@ export function throttledBrokerIds(view: ClusterView): readonly number[] {
     .map(({ id }) => id);
 }
 
+/** Leaves out the next fetches of brokers that are no longer throttled. */
 export function storeQuotaUsage(turn: Turn, usage: QuotaUsage): void {
-  turn.setMeta(quotaUsageMeta, throttledBrokerIds(turn).length === 0 ? undefined : JSON.stringify(usage));
+  const ids = throttledBrokerIds(turn);
+  turn.setMeta(quotaUsageMeta, ids.length === 0 ? undefined : JSON.stringify(storedForm(usage, ids)));
+}
+
+function storedForm({ nextFetches, ...counts }: QuotaUsage, brokerIds: readonly number[]): StoredUsage {
+  const nextFetchMs: Record<number, number | null> = {};
+  const freedIds: number[] = [];
+  for (const id of brokerIds) {
+    const next = nextFetches.get(id);
+    if (next?.kind === 'unplanned') nextFetchMs[id] = null;
+    if (next?.kind !== 'planned') continue;
+    nextFetchMs[id] = next.atMs;
+    if (next.isThrottleDeleted) freedIds.push(id);
+  }
+  return { ...counts, nextFetchMs, freedIds };
 }

@@ -5,7 +5,14 @@ import { throttledFetchMs } from '../log/throttleDeadline';
 import { fetchThrottled, hasThrottledCopy, lagsWithoutThrottle } from '../log/throttledCopies';
 import type { ClusterNode } from '../model/cluster';
 import { canCatchUp } from '../model/liveness';
-import { type QuotaUsage, quotaUsageOf, storeQuotaUsage, throttledBrokerIds } from '../model/quotaUsage';
+import {
+  type NextFetch,
+  nextFetchOf,
+  type QuotaUsage,
+  quotaUsageOf,
+  storeQuotaUsage,
+  throttledBrokerIds,
+} from '../model/quotaUsage';
 import type { ClusterView, DueEvent, Turn } from '../model/turn';
 import { causeBroker } from './eventCauses';
 
@@ -21,9 +28,12 @@ export function beginThrottledFetches(turn: Turn, brokerId: number): void {
 export function wakeThrottledBrokers(turn: Turn): void {
   const usage = quotaUsageOf(turn);
   if (!usage) return;
-  const ids = throttledBrokerIds(turn).filter((id) => id in usage.nextFetchMs);
-  const freedIds = ids.filter((id) => lagsWithoutThrottle(turn, id));
-  storeQuotaUsage(turn, { ...usage, freedIds, nextFetchMs: Object.fromEntries(ids.map((id) => [id, turn.nowMs])) });
+  const nextFetches = new Map<number, NextFetch>();
+  for (const id of throttledBrokerIds(turn)) {
+    if (nextFetchOf(usage, id).kind === 'first') continue;
+    nextFetches.set(id, { kind: 'planned', atMs: turn.nowMs, isThrottleDeleted: lagsWithoutThrottle(turn, id) });
+  }
+  storeQuotaUsage(turn, { ...usage, nextFetches });
 }
 
 /** The next fetch of a throttled broker. Its replicas that have caught up then join the ISR. */
@@ -33,12 +43,9 @@ export function* throttledFetch(
   usage: QuotaUsage | undefined,
 ): Iterable<DueEvent> {
   const { id } = node;
-  const cause = {
-    kind: 'due',
-    rule: 'caught-up',
-    throttled: !usage?.freedIds?.includes(id),
-    ...causeBroker(id),
-  } as const;
+  const next = nextFetchOf(usage, id);
+  const throttled = !(next.kind === 'planned' && next.isThrottleDeleted);
+  const cause = { kind: 'due', rule: 'caught-up', throttled, ...causeBroker(id) } as const;
   const canJoin = canCatchUp(node) && view.controller.isAvailable(view);
   if (hasOldEffect(view, 'throttleIsOneDeadline')) {
     if (!canJoin) return;
@@ -46,14 +53,13 @@ export function* throttledFetch(
     yield { atMs, cause, run: (turn) => fetchEverything(turn, id) };
     return;
   }
-  const plannedMs = usage?.nextFetchMs[id];
-  if (plannedMs === null) return;
+  if (next.kind === 'unplanned') return;
   const run = (turn: Turn): void => {
     const partitions = fetchThrottled(turn, id);
     if (canJoin) joinIsrs(turn, id, partitions);
     else if (partitions.length > 0) turn.brokersToCatchUp.add(id);
   };
-  yield { atMs: Math.max(plannedMs ?? 0, view.nowMs), cause, run };
+  yield { atMs: next.kind === 'first' ? view.nowMs : Math.max(next.atMs, view.nowMs), cause, run };
 }
 
 function fetchEverything(turn: Turn, brokerId: number): void {
