@@ -1,12 +1,14 @@
 import { storedWords } from './base/secrets/storedWords';
 import { english } from './base/text/phrase';
 import { ColourCodes } from './base/text/visible';
+import { printNoticeForNodes } from './features/advice/explain/hints/notices';
 import { flushBeforeWait, pause, terminalColumns, wholeInput } from './features/common/command/commandStreams';
 import type { CliContext } from './features/common/command/context';
 import { reportOldFile } from './features/common/command/oldFileHint';
 import { reportFailure, reportLostOutput } from './features/common/command/reportFailure';
 import { bashScriptAround } from './features/common/command/scriptSleep';
 import { runInTimeLimit } from './features/common/command/timeLimit';
+import type { DockerContext } from './features/operations/docker/call';
 import { currentHost } from './host/host';
 import type { CommandState } from './host/interfaces/processes';
 import type { ToolCall, ToolResult } from './host/interfaces/shell';
@@ -101,6 +103,16 @@ export async function cliContext(
   };
 }
 
+async function dockerContext(
+  argv: readonly string[],
+  streams: Streams,
+  words: readonly string[],
+): Promise<DockerContext> {
+  const context = await cliContext(argv, streams, words);
+  // A copy would read the context's getters too early.
+  return Object.assign(context, { printNoticeForNodes: () => printNoticeForNodes(context) });
+}
+
 /** Only a terminal gets hints, so a script need not load their code. */
 function toolRunnerFor(streams: Streams): typeof runToolWithHint {
   return streams.isTerminal(2) ? runToolWithHint : runTool;
@@ -162,7 +174,7 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
   try {
     if (name === clusterKindCommand || dockerNames.includes(name)) {
       const { runDockerProgram } = await import('./features/operations/docker/programs');
-      return await runDockerProgram(name, argv, streams, (own, ownWords) => cliContext(own, streams, ownWords));
+      return await runDockerProgram(name, argv, streams, (own, ownWords) => dockerContext(own, streams, ownWords));
     }
     if (!isTool && argv[0] === scriptClockCommand) {
       const { runClockProgram } = await import('./features/operations/clock/scriptClock');

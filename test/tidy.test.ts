@@ -14,16 +14,6 @@ const layers = [['base'], ['sim'], ['host'], ['storage', 'kafka'], ['features'],
 /** The groups of src/features. A group may import only from earlier ones. */
 const featureGroups = ['common', 'otherClusters', 'views', 'operations', 'advice', 'course', 'waysIn'];
 
-const importsFromLaterGroups = [
-  // `explain` names the lab that teaches a term.
-  'advice/explain/glossary/termPage -> course/labs/catalog/labCatalog',
-  // These commands print a note about a setting.
-  'operations/docker/up -> advice/explain/hints/notices',
-  'operations/setup/init -> advice/explain/glossary/entries',
-  // In a lab, `export` includes the learner's progress.
-  'operations/snapshots/transfer -> course/labs/attempt/packedLab',
-];
-
 /** The parts of store that deal with files as a whole. Code reads a cluster through model/storedCluster. */
 const clusterFiles = ['store/clusterFile', 'store/fileSummary'].map((part) => `storage/${part}`);
 
@@ -180,12 +170,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/views/watch': [...forCommands, 'features/views/status'],
 
   'features/operations/clock': [...forCommands, 'features/views/status'],
-  'features/operations/docker': [
-    ...forCommands,
-    'features/otherClusters/compose',
-    'features/advice/explain/hints/notices',
-    'features/views/logs',
-  ],
+  'features/operations/docker': [...forCommands, 'features/otherClusters/compose', 'features/views/logs'],
   'features/operations/faults': forCommands,
   'features/operations/migration': forCommands,
   'features/operations/nodes': [...forCommands, 'features/views/status'],
@@ -194,22 +179,16 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/operations/setup': [
     ...forCommands,
     'features/otherClusters/compose',
-    'features/advice/explain/glossary/entries',
     'features/otherClusters/copies',
     'features/common/commandsOnPath',
     'features/operations/snapshots',
   ],
-  'features/operations/snapshots': [
-    ...forCommands,
-    'features/otherClusters/compose',
-    'features/course/labs/attempt/packedLab',
-  ],
+  'features/operations/snapshots': [...forCommands, 'features/otherClusters/compose'],
   'features/operations/undo': forCommands,
 
   'features/advice/explain': [
     ...forCommands,
     'features/operations/faults/schedule',
-    'features/course/labs',
     'features/views/status',
     'kafka/clients/exceptionFacts',
     'kafka/tools/run-class/versions',
@@ -221,7 +200,11 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/course/drillLinks': [...forCommands, 'features/course/drills', 'features/course/share'],
   'features/course/drills': [...forCommands, 'features/course/labs', 'features/views/status', 'kafka/clients'],
   'features/course/exams': [...forCommands, 'features/course/drills', 'features/course/labs'],
-  'features/course/labs': [...forCommands, 'features/common/wire/brokerConnection'],
+  'features/course/labs': [
+    ...forCommands,
+    'features/common/wire/brokerConnection',
+    'features/operations/snapshots/transfer',
+  ],
   'features/course/share': [
     ...forCommands,
     'features/otherClusters/compose',
@@ -352,7 +335,7 @@ describe('the folders of src', () => {
     const backwards = imports
       .filter(({ path, target }) => isIn(path, ['features']) && rankOf(target) > rankOf(path))
       .map(({ path, target }) => `${path} -> ${target}`.replaceAll('features/', ''));
-    expect(backwards.sort()).toEqual(importsFromLaterGroups);
+    expect(backwards).toEqual([]);
   });
 
   test('import only what the table allows', () => {

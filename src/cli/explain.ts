@@ -28,7 +28,8 @@ export function addExplainCommand(program: Command, context: CliContext): void {
     )
     .action(async (names: readonly string[], options: ExplainOptions) => {
       const { explain } = await import('../features/advice/explain/names');
-      const errorText = await explain(context, names.join(' ').trim(), options);
+      const { labThatTeaches } = await import('../features/course/labs/catalog/labCatalog');
+      const errorText = await explain(context, names.join(' ').trim(), { ...options, labThatTeaches });
       if (errorText !== undefined) throw new CliUsageError(verbatim(errorText));
     });
 }

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../features/common/command/context';
-import { exportToFile, type ForceOption, importFromFile } from '../features/operations/snapshots/transfer';
+import { exportLabOrCluster, importLabOrCluster } from '../features/course/labs/commands/transfer';
+import type { ForceOption } from '../features/operations/snapshots/transfer';
 import { example } from './help';
 
 /** `kafka-lab export`: writes the cluster, or the active lab, to one file. */
@@ -11,7 +12,7 @@ export function addExportCommand(program: Command, context: CliContext): void {
     .description('write the whole cluster, or the active lab, into a file')
     .option('--force', 'replace an earlier export; other files are never replaced')
     .addHelpText('after', example('kafka-lab export broken.klab'))
-    .action((file: string, options: ForceOption) => exportToFile(context, file, options));
+    .action((file: string, options: ForceOption) => exportLabOrCluster(context, file, options));
 }
 
 /** `kafka-lab import`: reads an exported cluster, or an exported lab in progress. */
@@ -22,5 +23,5 @@ export function addImportCommand(program: Command, context: CliContext): void {
     .description('load an exported cluster into this folder, or continue an exported lab')
     .option('--force', 'replace the existing cluster')
     .addHelpText('after', example('kafka-lab export broken.klab', 'kafka-lab import --force broken.klab'))
-    .action((file: string, options: ForceOption) => importFromFile(context, file, options));
+    .action((file: string, options: ForceOption) => importLabOrCluster(context, file, options));
 }

@@ -17,16 +17,20 @@ import { explainGroup, findGroup } from './cluster/group';
 import { explainTopic } from './cluster/topic';
 import { coordinatorSymptom } from './diagnosis/symptoms';
 import { configNames } from './glossary/configFacts';
-import { findName, findTerms, readTable, similarNames } from './glossary/entries';
+import { findName, findTerms, readTable, similarTerms, termMatcher } from './glossary/entries';
 import { ExampleCluster } from './glossary/exampleCluster';
 import { clientSettings } from './glossary/readers';
 import { settingPages } from './glossary/settings';
-import { labThatTeaches, printTerm, termAnswer } from './glossary/termPage';
+import { printTerm, type TermAnswer, termAnswer } from './glossary/termPage';
 import { explainLine, isKnownLine } from './logLines/lines';
 import type { ExplainOptions } from './options';
 import { explainPartition } from './partition/partition';
 import { printPartition } from './partition/partitionPage';
 import { ExplainPrinter } from './printer';
+
+interface NameOptions extends ExplainOptions {
+  labThatTeaches(packageFolder: string, meansTerm: (spelling: string) => boolean, language: string): TermAnswer['lab'];
+}
 
 /** Matches names such as orders-0, the format that parsePartitionName parses. */
 const looksLikePartition = /^.+-\d{1,9}$/;
@@ -35,7 +39,7 @@ const looksLikePartition = /^.+-\d{1,9}$/;
  * `kafka-lab explain`: explains a line that a tool printed, or a name. With neither, it explains the cluster.
  * @returns an error message if the command line is wrong
  */
-export async function explain(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
+export async function explain(context: CliContext, name: string, options: NameOptions): Promise<string | undefined> {
   if (options.line !== undefined) return explainLine(context, options.line, options);
   if (name !== '') return explainSubject(context, subjectOf(name), options);
   refuseDuringDrill();
@@ -73,7 +77,7 @@ function subjectOf(text: string): string {
 }
 
 /** A topic may share its name with a group or a term. Then the text explains both, and "topic NAME" only the topic. */
-async function explainSubject(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
+async function explainSubject(context: CliContext, name: string, options: NameOptions): Promise<string | undefined> {
   // The escapes spell 토픽, which is "topic" in Korean.
   const topic = /^(?:topic|\ud1a0\ud53d) (\S+)$/i.exec(name)?.[1] ?? name;
   if (!ExampleCluster.use(context, (cluster) => cluster.hasTopic(topic))) return explainName(context, name, options);
@@ -101,7 +105,7 @@ function isSettingName(context: CliContext, name: string): boolean {
  * @returns an error message if the name is unknown
  * @throws CliRefusal if the partition does not exist
  */
-async function explainName(context: CliContext, name: string, options: ExplainOptions): Promise<string | undefined> {
+async function explainName(context: CliContext, name: string, options: NameOptions): Promise<string | undefined> {
   // The escapes spell 브로커, which is "broker" in Korean.
   const brokerId = /^(?:broker|\ube0c\ub85c\ucee4) (\d{1,10})$/i.exec(name)?.[1];
   const isPartition = looksLikePartition.test(name) && partitionExists(context, name);
@@ -141,7 +145,7 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
         existingPartition(context.open().view, parsePartitionName(name)!);
       }
       const clientConfigs = clientSettings(readTable(context.packageFolder, 'settings'), cluster.profile.toolVersion);
-      const suggestions = similarNames(glossary, new Set([...configNames(id), ...clientConfigs.keys()]), name);
+      const suggestions = similarTerms(glossary, new Set([...configNames(id), ...clientConfigs.keys()]), name);
       if (suggestions.length === 0) refuseDuringDrill();
       const unknown: Phrase = [
         '{0} is not a partition such as orders-0, a group, a setting, an error or a term that kafka-lab knows',
@@ -156,7 +160,7 @@ async function explainName(context: CliContext, name: string, options: ExplainOp
     }
     const term = found[0] && {
       ...termAnswer(found, cluster, language),
-      lab: labThatTeaches(found[0], context.packageFolder, language),
+      lab: options.labThatTeaches(context.packageFolder, termMatcher(found[0]), language),
     };
     if (options.format === 'json') {
       printEnvelope(context.print, 'explain', Object.assign({ word: term }, ...pages.map(({ data }) => data)));

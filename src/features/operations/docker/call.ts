@@ -9,6 +9,11 @@ import { defaultFiles, defaultOverrides, isEnabled } from '../../otherClusters/c
 import { type DockerLine, type OptionTable, type ParsedWords, parseWords } from './commandLine';
 import { withToolsContainer } from './refusals';
 
+export interface DockerContext extends CliContext {
+  /** Says on a terminal which settings of the running nodes have no effect here. */
+  printNoticeForNodes(): void;
+}
+
 /** One call of the simulated `docker`. */
 export class DockerCall {
   /** Such as "docker compose stop". */
@@ -17,7 +22,7 @@ export class DockerCall {
 
   /** @param project as it was when the call began */
   constructor(
-    readonly context: CliContext,
+    readonly context: DockerContext,
     readonly line: DockerLine,
     readonly project: Project,
   ) {

@@ -1,9 +1,9 @@
 import { notFoundExitCode } from '../../../host/process/exitCodes';
 import { projectOf } from '../../../sim/model/containers';
 import { RefusedOperation } from '../../../sim/operations/operation';
-import { type CliContext, CliRefusal } from '../../common/command/context';
+import { CliRefusal } from '../../common/command/context';
 import { localized } from '../../common/command/language';
-import { DockerCall } from './call';
+import { DockerCall, type DockerContext } from './call';
 import { parseLine } from './commandLine';
 import { config } from './config';
 import { copy } from './copy';
@@ -78,7 +78,7 @@ const [dockerVersion, composeVersion] = ['28.0.0, build kafka-lab', 'v2.40.0-kaf
  * The simulated `docker`. It never starts a program of the computer. Returns the exit code.
  * @param argv undefined for a line of `sudo` that starts something else
  */
-export async function runDocker(context: CliContext, argv: readonly string[] | undefined): Promise<number> {
+export async function runDocker(context: DockerContext, argv: readonly string[] | undefined): Promise<number> {
   const project = context.withCluster(context.path, (session) => session.read(projectOf));
   if (!project) {
     context.err(localized(context, ['docker and sudo exist only for a cluster from: kafka-lab init --compose FILE']));

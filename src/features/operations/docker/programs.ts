@@ -4,10 +4,10 @@ import { notFoundExitCode } from '../../../host/process/exitCodes';
 import type { Streams } from '../../../host/terminal/streams';
 import { CommandRecorder } from '../../../storage/sessions/commandRecorder';
 import { withRecorder } from '../../../storage/sessions/openSessions';
-import type { CliContext } from '../../common/command/context';
 import { printHintLine } from '../../common/command/hint';
 import { localized, userTranslator } from '../../common/command/language';
 import { reportFailure } from '../../common/command/reportFailure';
+import type { DockerContext } from './call';
 import { clusterKind, mayBeFromCompose } from './clusterKind';
 import { dockerArguments } from './commandLine';
 
@@ -19,7 +19,7 @@ export async function runDockerProgram(
   name: string,
   typed: readonly string[],
   streams: Streams,
-  openContext: (argv: readonly string[], commandWords: readonly string[]) => Promise<CliContext>,
+  openContext: (argv: readonly string[], commandWords: readonly string[]) => Promise<DockerContext>,
 ): Promise<number> {
   if (name === clusterKindCommand) return clusterKindCodes[clusterKind(streams.output)];
   const { runDocker } = await import('./docker');

@@ -27,7 +27,6 @@ import { saveAutomaticSnapshot } from '../../../storage/files/snapshots';
 import { isReplayed } from '../../../storage/sessions/openSessions';
 import { SeededRandom } from '../../../storage/sessions/seededRandom';
 import { stretchesLostInFreshStart, stretchesMetaName } from '../../../storage/sessions/stretches';
-import { printNoticeForNodes } from '../../advice/explain/hints/notices';
 import { CliRefusal } from '../../common/command/context';
 import { printHintLine } from '../../common/command/hint';
 import { localized } from '../../common/command/language';
@@ -90,7 +89,7 @@ export async function up(call: DockerCall): Promise<number> {
       localized(context, ['kafka-lab: -p {0} has no effect. The project is still {1}', line.projectName, project.name]),
     );
   for (const note of notes) printHintLine(context.streams, localized(context, note));
-  printNoticeForNodes(context);
+  context.printNoticeForNodes();
   if (!words.options.has('--detach') && !words.options.has('--wait'))
     printHintLine(context.streams, localized(context, ['The containers run in the background, as with -d.']));
   const containers = readCluster(containersOf);

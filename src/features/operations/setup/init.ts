@@ -76,12 +76,8 @@ export async function initCluster(context: CliContext, options: InitOptions): Pr
   // that Kafka's clients print.
   for (const name of Object.keys(options.brokerConfig ?? {})) {
     if (isReadByBroker(name, knownConfigs)) continue;
-    // The empty list means that only configurations are suggested, and no other terms of Kafka.
-    const [suggestion] = (await import('../../advice/explain/glossary/entries')).similarNames(
-      [],
-      knownConfigs.keys(),
-      name,
-    );
+    const { similarNames } = await import('../../../base/text/similarNames');
+    const [suggestion] = similarNames(name, knownConfigs.keys());
     const warning: Phrase = ["The configuration '{0}' was supplied but isn't a known config.", name];
     context.err(localized(context, suggestion ? ['{0} Did you mean {1}?', warning, suggestion] : warning));
   }

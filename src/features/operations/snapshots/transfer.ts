@@ -2,35 +2,20 @@ import { fileSystem } from '../../../host/host';
 import { absolutePath } from '../../../host/process/commandState';
 import { privateDataOf, restoreCluster, saveCluster } from '../../../storage/files/savedClusters';
 import { importedSnapshotName, saveSnapshot } from '../../../storage/files/snapshots';
-import { activeLab, setActiveLab } from '../../../storage/locations/clusterPaths';
-import { drillLabId } from '../../../storage/locations/drillFolder';
 import { isClusterFile, pathExists, requireCluster } from '../../../storage/store/clusterFile';
 import { newClusterPath, requireNoLabHere } from '../../common/command/clusterPath';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { keepsOldText } from '../../common/command/oldText';
 import { printWrapped } from '../../common/command/output';
 import { suggestedCommand } from '../../common/command/suggestedCommand';
-import { mayBePackedLab, packLab, unpackLab } from '../../course/labs/attempt/packedLab';
 
 export interface ForceOption {
   readonly force?: boolean;
 }
 
-/** `kafka-lab export` */
-export function exportToFile(context: CliContext, file: string, options: ForceOption): void {
+export function exportCluster(context: CliContext, file: string, options: ForceOption): void {
   const path = absolutePath(file);
-  const lab = activeLab(context.home);
   const importCommand = suggestedCommand(['kafka-lab', 'import', file]);
-  if (lab !== undefined && lab !== drillLabId) {
-    packLab(context.home, lab, path, forceHint(['export'], file, options));
-    printWrapped(context, [
-      'Wrote the lab {0} with your progress to {1}. Continue it elsewhere with: {2}',
-      lab,
-      path,
-      importCommand,
-    ]);
-    return hintAtPrivateData(context);
-  }
   requireCluster(context.path);
   if (pathExists(path) && !(fileSystem().status(path).isFile() && isClusterFile(path)))
     throw new CliRefusal(['{0} exists and is not an exported cluster. Choose another file name', path]);
@@ -39,7 +24,7 @@ export function exportToFile(context: CliContext, file: string, options: ForceOp
   hintAtPrivateData(context);
 }
 
-function hintAtPrivateData(context: CliContext): void {
+export function hintAtPrivateData(context: CliContext): void {
   if (keepsOldText(context)) return;
   const { hasRecords, hasPasswordHashes } = privateDataOf(context.path);
   if (hasRecords) printWrapped(context, ['The file contains your records. It is not encrypted.']);
@@ -47,15 +32,6 @@ function hintAtPrivateData(context: CliContext): void {
     printWrapped(context, [
       'The file contains hashes of SCRAM or ZooKeeper passwords. A weak password can be guessed from them.',
     ]);
-}
-
-/** `kafka-lab import` */
-export function importFromFile(context: CliContext, file: string, options: ForceOption): void {
-  const path = absolutePath(file);
-  if (!mayBePackedLab(path)) return importCluster(context, ['import'], file, options);
-  const lab = unpackLab(path, context.home, forceHint(['import'], file, options));
-  setActiveLab(context.home, lab);
-  return printWrapped(context, ['Loaded the lab {0} with its progress. Continue it with: kafka-lab lab', lab]);
 }
 
 /**
@@ -80,6 +56,6 @@ export function importCluster(
  * The same command with --force. An error message suggests it if the target exists. Returns undefined if the user gave
  * --force. A function that gets undefined as its hint replaces the target.
  */
-function forceHint(command: readonly string[], file: string, { force }: ForceOption): string | undefined {
+export function forceHint(command: readonly string[], file: string, { force }: ForceOption): string | undefined {
   return force ? undefined : suggestedCommand(['kafka-lab', ...command, file, '--force']);
 }

@@ -86,8 +86,8 @@ export async function unknownCommandAdvice(line: string, knownNames: readonly st
   if (name === undefined || knownNames.includes(name)) return undefined;
   const [instead] = missingProgramHints(line);
   if (instead) return instead;
-  const { similarNames } = await import('../../../features/advice/explain/glossary/entries');
+  const { similarNames } = await import('../../../base/text/similarNames');
   // Each short word is a part of some tool's name.
-  const [similar] = name.length > 'kafka'.length ? similarNames([], commandNames, name) : [];
+  const [similar] = name.length > 'kafka'.length ? similarNames(name, commandNames) : [];
   return similar ? ['Did you mean {0}?', similar] : ['To see what this terminal has, type: help'];
 }

@@ -6,7 +6,7 @@ import {
   findName,
   findTerms,
   readTable,
-  similarNames,
+  similarTerms,
 } from '../../../../src/features/advice/explain/glossary/entries';
 import { ExampleCluster } from '../../../../src/features/advice/explain/glossary/exampleCluster';
 import { findMeaning } from '../../../../src/features/advice/explain/glossary/meanings';
@@ -64,11 +64,11 @@ describe('a name', () => {
     ['abcdefghij', ['abcdefgxyz', 'abcdefghxy', 'abcdefghi'], ['abcdefghi', 'abcdefghxy']],
     ['abc', [...'1234567'].map((digit) => `abc${digit}`), [...'123456'].map((digit) => `abc${digit}`)],
   ])('%s is similar to some of %j', (spelling, names, expected) => {
-    expect(similarNames([], names, spelling)).toEqual(expected);
+    expect(similarTerms([], names, spelling)).toEqual(expected);
   });
 
   test('is similar to a term if one of its names is', () => {
-    expect(similarNames([term('isr', 'In sync', { also: ['zzz'] })], [], 'insnyc')).toEqual(['isr']);
+    expect(similarTerms([term('isr', 'In sync', { also: ['zzz'] })], [], 'insnyc')).toEqual(['isr']);
   });
 
   test('may stand in a question or before a value', async () => {

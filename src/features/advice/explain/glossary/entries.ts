@@ -1,7 +1,7 @@
-import { diffChars } from 'diff';
 import { parse } from 'yaml';
 import { type ProfileId, profilesSince } from '../../../../base/profiles/releases';
 import { languageCodes, type Translations } from '../../../../base/text/language';
+import { keyOf, similarNames } from '../../../../base/text/similarNames';
 import { fileSystem } from '../../../../host/host';
 import { join } from '../../../../host/paths';
 import type { Finder, StartFailures } from '../logLines/findings';
@@ -179,51 +179,12 @@ export function findName(names: Iterable<string>, spelling: string): string | un
   return undefined;
 }
 
-const maxSuggestions = 6;
-/** A name is suggested only if its `distance` is below this value. */
-const maxDistance = 0.3;
-
-/**
- * Suggests names of terms and configurations that contain `spelling`, or differ from it in few characters. The name
- * with the smallest `distance` comes first.
- */
-export function similarNames(terms: readonly Term[], configs: Iterable<string>, spelling: string): readonly string[] {
-  const searchKey = keyOf(spelling);
-  const candidates = [
-    ...terms.map((term) => ({ name: term.word, keys: keysOf(term) })),
-    ...[...configs].map((name) => ({ name, keys: [keyOf(name)] })),
-  ];
-  const best = new Map<string, number>();
-  for (const { name, keys } of candidates)
-    for (const key of keys) best.set(name, Math.min(best.get(name) ?? 1, distance(key, searchKey)));
-  return [...best]
-    .filter(([, score]) => score < maxDistance)
-    .sort(([, one], [, other]) => one - other)
-    .slice(0, maxSuggestions)
-    .map(([name]) => name);
-}
-
-/** Returns a number from 0 to 1. Similar keys get a small number, and keys with nothing in common get 1. */
-function distance(key: string, searchKey: string): number {
-  // A key that contains a search key of three or more characters is always close enough. It is closer if the search key
-  // is a larger part of it.
-  if (searchKey.length > 2 && key.includes(searchKey)) return maxDistance - 0.2 * (searchKey.length / key.length);
-  let differences = 0;
-  for (const { added, removed, value } of diffChars(key, searchKey)) if (added || removed) differences += value.length;
-  return differences / (key.length + searchKey.length);
+/** Suggests terms and configurations for a name that is neither. */
+export function similarTerms(terms: readonly Term[], configs: Iterable<string>, spelling: string): readonly string[] {
+  return similarNames(spelling, [...terms.map((term) => ({ name: term.word, keys: keysOf(term) })), ...configs]);
 }
 
 function keysOf(entry: Term): readonly string[] {
   const texts = [entry, ...languageCodes.flatMap((code) => entry[code] ?? [])];
   return [entry.word, ...texts.flatMap(({ title, also = [] }) => [title, ...also])].map(keyOf);
-}
-
-/** Normalizes a name for a search. It ignores case, plural endings, and the characters between words. */
-function keyOf(name: string): string {
-  return name
-    .normalize('NFC')
-    .toLowerCase()
-    .split(/[^\p{L}\p{N}]+/u)
-    .map((part) => part.replace(/(?<=..)ies$/, 'y').replace(/(?<=..)s$/, ''))
-    .join('');
 }

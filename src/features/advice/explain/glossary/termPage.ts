@@ -1,10 +1,9 @@
 import { translationOf, translatorFor } from '../../../../base/text/language';
 import { joinPhrases, type Phrase } from '../../../../base/text/phrase';
-import { bundledLabsFolder, frontMattersIn } from '../../../course/labs/catalog/labCatalog';
 import { nameList } from '../../../views/status/effects';
 import type { ExplainPrinter, Row } from '../printer';
 import type { ConfigFacts, Scope, UpdateMode } from './configFacts';
-import { entryForProfile, type Term, termMatcher } from './entries';
+import { entryForProfile, type Term } from './entries';
 import type { ExampleCluster } from './exampleCluster';
 import { readerRow, type SettingsOfKafkaClass } from './readers';
 
@@ -37,15 +36,6 @@ export function termAnswer(entries: readonly Term[], cluster: ExampleCluster, la
     more: entry.more,
     ...(!isInRelease && { seenIn: entry.profiles!.at(-1)! }),
   };
-}
-
-/** The first of kafka-lab's own labs that teaches a term. */
-export function labThatTeaches(term: Term, packageFolder: string, language: string): TermAnswer['lab'] {
-  const matchesTerm = termMatcher(term);
-  const lab = frontMattersIn(bundledLabsFolder(packageFolder), language).find(({ teaches }) =>
-    teaches.some((spellings) => spellings.some(matchesTerm)),
-  );
-  return lab && { id: lab.id, title: lab.title };
 }
 
 export function printTerm(

@@ -95,6 +95,18 @@ export function frontMattersIn(folder: string, language: string): readonly Front
   return labHeadsIn(folder, language).map(({ front }) => front);
 }
 
+/** The first of the package's labs that teaches a term. */
+export function labThatTeaches(
+  packageFolder: string,
+  meansTerm: (spelling: string) => boolean,
+  language: string,
+): Pick<FrontMatter, 'id' | 'title'> | undefined {
+  const lab = frontMattersIn(bundledLabsFolder(packageFolder), language).find(({ teaches }) =>
+    teaches.some((spellings) => spellings.some(meansTerm)),
+  );
+  return lab && { id: lab.id, title: lab.title };
+}
+
 const bundledIdOf = (path: string): string => basename(path, '.md').replace(/^\d+-/, '');
 
 /** The title of the package's lab with this id, in a language if it was translated. It reads no other lab. */

@@ -1,0 +1,38 @@
+import { absolutePath } from '../../../../host/process/commandState';
+import { activeLab, setActiveLab } from '../../../../storage/locations/clusterPaths';
+import { drillLabId } from '../../../../storage/locations/drillFolder';
+import type { CliContext } from '../../../common/command/context';
+import { printWrapped } from '../../../common/command/output';
+import { suggestedCommand } from '../../../common/command/suggestedCommand';
+import {
+  exportCluster,
+  type ForceOption,
+  forceHint,
+  hintAtPrivateData,
+  importCluster,
+} from '../../../operations/snapshots/transfer';
+import { mayBePackedLab, packLab, unpackLab } from '../attempt/packedLab';
+
+/** `kafka-lab export` */
+export function exportLabOrCluster(context: CliContext, file: string, options: ForceOption): void {
+  const path = absolutePath(file);
+  const lab = activeLab(context.home);
+  if (lab === undefined || lab === drillLabId) return exportCluster(context, file, options);
+  packLab(context.home, lab, path, forceHint(['export'], file, options));
+  printWrapped(context, [
+    'Wrote the lab {0} with your progress to {1}. Continue it elsewhere with: {2}',
+    lab,
+    path,
+    suggestedCommand(['kafka-lab', 'import', file]),
+  ]);
+  hintAtPrivateData(context);
+}
+
+/** `kafka-lab import` */
+export function importLabOrCluster(context: CliContext, file: string, options: ForceOption): void {
+  const path = absolutePath(file);
+  if (!mayBePackedLab(path)) return importCluster(context, ['import'], file, options);
+  const lab = unpackLab(path, context.home, forceHint(['import'], file, options));
+  setActiveLab(context.home, lab);
+  return printWrapped(context, ['Loaded the lab {0} with its progress. Continue it with: kafka-lab lab', lab]);
+}
