@@ -35,7 +35,7 @@ export class SentBatches {
   }
 
   noteWrite({ number }: SentBatch, position: WritePosition): void {
-    const key = `${position.topicId} ${position.partition}`;
+    const key = keyOf(position.topicId, position.partition);
     const writes = this.writesByPartition.get(key) ?? [];
     writes.push({ number, position });
     this.writesByPartition.set(key, writes.length > 2 * keptWrites ? writes.slice(-keptWrites) : writes);
@@ -44,10 +44,14 @@ export class SentBatches {
   /** What it would mean to append this batch to the leader's log now. */
   effectOf(batch: SentBatch, topicId: string, partition: number, log: ReplicaLog): RetryEffect | undefined {
     if (batch.attempts <= 1) return undefined;
-    const inLog = (this.writesByPartition.get(`${topicId} ${partition}`) ?? []).filter(
+    const inLog = (this.writesByPartition.get(keyOf(topicId, partition)) ?? []).filter(
       ({ number, position }) => number >= batch.number && epochAt(log, position.baseOffset) === position.leaderEpoch,
     );
     if (inLog.length === 0) return undefined;
     return inLog.some(({ number }) => number === batch.number) ? 'doubled' : 'reordered';
   }
+}
+
+function keyOf(topicId: string, partition: number): string {
+  return `${topicId} ${partition}`;
 }

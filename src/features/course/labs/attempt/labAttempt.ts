@@ -6,7 +6,7 @@ import { type ConsoleGroup, type Hint, type Lab, type Question, questionsOf, typ
 import { createLabCluster } from '../running/labCluster';
 import { commandsBefore, LabError, runSetup, type Setup } from '../running/preparation';
 import { type SandboxHost, withShell } from '../running/sandbox';
-import { ShellRefusal } from '../running/shellRefusal';
+import { namingLine } from '../running/shellRefusal';
 import { StepCommands } from '../verdict/stepCommands';
 import { type AnswerResult, gradeAnswers, isRightChoice, parseAnswer } from './answers';
 import { blockNumberOf } from './hiddenBlocks';
@@ -312,9 +312,7 @@ export class LabAttempt {
   }
 
   private namingLine<T>(work: Promise<T>): Promise<T> {
-    return work.catch((error: unknown) => {
-      throw error instanceof ShellRefusal ? new LabError(error.at(this.folder.markdownPath, this.folder.text)) : error;
-    });
+    return namingLine(work, { path: this.folder.markdownPath, readText: () => this.folder.text }, LabError);
   }
 
   private enterStep(number: number): void {

@@ -3,7 +3,7 @@ import { confirm } from '../../../common/command/ask';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { localized } from '../../../common/command/language';
 import { isBundledLab } from '../catalog/labCatalog';
-import { ShellRefusal, UnfinishedRun } from '../running/shellRefusal';
+import { namingLine } from '../running/shellRefusal';
 import { readLabText } from './labText';
 
 /** The user's consent to run the commands of another author's file. */
@@ -39,8 +39,5 @@ export async function requireConsent(
 
 /** Adds the file and the line to the refusal of one of its commands. @throws CliRefusal */
 export function namingLineIn<T>(file: string, work: Promise<T>): Promise<T> {
-  return work.catch((error: unknown) => {
-    const hasCommand = error instanceof ShellRefusal || error instanceof UnfinishedRun;
-    throw hasCommand ? new CliRefusal(error.at(file, readLabText(file))) : error;
-  });
+  return namingLine(work, { path: file, readText: () => readLabText(file) }, CliRefusal);
 }

@@ -55,6 +55,18 @@ export function withRefusal<T>(box: Box, command: string, run: () => Promise<T>)
   });
 }
 
+/** If one of a lab's commands is refused or does not end, this throws a `Refusal` with its file and line. */
+export function namingLine<T>(
+  work: Promise<T>,
+  file: { readonly path: string; readText(): string },
+  Refusal: typeof PhraseError,
+): Promise<T> {
+  return work.catch((error: unknown) => {
+    const hasCommand = error instanceof ShellRefusal || error instanceof UnfinishedRun;
+    throw hasCommand ? new Refusal(error.at(file.path, file.readText())) : error;
+  });
+}
+
 function adviceFor(need: Need): Message {
   const { kind } = need;
   const meant = kind === 'program' ? nearestCommand(need.name) : undefined;
