@@ -3,9 +3,10 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { pathsBelow } from './projectFiles.ts';
 import { nodeArgumentsFor, projectFolder } from './toolList.mjs';
 
 const node = (path) => [process.execPath, ...nodeArgumentsFor(path)];
@@ -15,9 +16,9 @@ const chromium = ['chromium', 'chromium-browser', 'google-chrome'];
 const firefox = ['firefox-esr', 'firefox'];
 
 const testsBelow = (folder) =>
-  readdirSync(join(projectFolder, folder), { recursive: true })
+  pathsBelow(join(projectFolder, folder))
     .map((name) => `${folder}/${name}`)
-    .filter((path) => path.endsWith('.test.ts') && !path.includes('/._'));
+    .filter((path) => path.endsWith('.test.ts'));
 
 /** The test files that do more in a long run. `.ci/run` has already done all that the others do. */
 function largerTestsBelow(folder) {

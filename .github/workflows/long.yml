@@ -13,8 +13,13 @@ jobs:
       names: ${{ steps.list.outputs.names }}
     steps:
       - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+          cache: npm
+      - run: npm ci
       - id: list
-        run: echo "names=$(node test/longSuites.mjs --names)" >> "$GITHUB_OUTPUT"
+        run: echo "names=$(npm run --silent test:long -- --names)" >> "$GITHUB_OUTPUT"
   suite:
     needs: list
     strategy:
