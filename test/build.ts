@@ -1,8 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
 import { addonName } from '../src/host/loader/addonFile';
+import { execFileSync } from './childProcess.mjs';
 import { answeringFile } from './process/oneProcess';
 import { pathsBelow } from './projectFiles';
 import { sqlitePackage } from './sqlitePackage.mjs';

@@ -1,5 +1,5 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { spawnSync } from './childProcess.mjs';
 
 // What Linux has and macOS lacks. A test that needs one of these skips itself if it is missing.
 

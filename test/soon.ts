@@ -1,5 +1,5 @@
-import { execFileSync } from 'node:child_process';
 import { expect } from 'vitest';
+import { execFileSync } from './childProcess.mjs';
 import { isLong } from './long';
 
 /** Time to start Node on a quiet machine with two cores, ms: processor time and real time. */

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import {
   accessSync,
   chmodSync,
@@ -12,6 +11,7 @@ import {
 } from 'node:fs';
 import { freemem, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { spawnSync } from './childProcess.mjs';
 import { isLong } from './long';
 
 /** A file system in memory on Linux. */

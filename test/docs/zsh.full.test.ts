@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,6 +7,7 @@ import { parse } from 'yaml';
 import { korean } from '../../src/base/text/korean/sentences';
 import { needsMoreLines } from '../../src/base/text/typedWords';
 import { parseConsoleEntries } from '../../src/features/course/labs/format/consoleText';
+import { spawnSync } from '../childProcess.mjs';
 import { help, helps } from '../cli/helpTexts';
 import { hasGnuShell, hasZsh } from '../machine';
 import { projectFolder } from '../process/sandbox';

@@ -1,10 +1,11 @@
 // npm run test:long -- nodes [VERSION...]: installs the package on many releases of Node, and uses each main feature.
 // KAFKA_LAB_PACKAGE names a package file to test instead of this checkout.
 // It needs the npm registry, micromamba and a C++ compiler.
-import { execFileSync } from 'node:child_process';
+
 import { mkdtempSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { execFileSync } from '../childProcess.mjs';
 import { checkStory } from './checks.mjs';
 import { Computer } from './computer.mjs';
 import { checkApi, checkDrill, checkExam, checkLabInShell, checkMovedInstallation } from './featureChecks.mjs';

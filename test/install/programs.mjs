@@ -1,8 +1,9 @@
 // The versions of Node and the package managers that the suites `install` and `nodes` try, installed on first use.
-import { execFileSync } from 'node:child_process';
+
 import { existsSync, mkdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { execFileSync } from '../childProcess.mjs';
 
 const programsFolder = process.env.KAFKA_LAB_INSTALL_PROGRAMS ?? join(homedir(), '.cache', 'kafka-lab', 'test-install');
 

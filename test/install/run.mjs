@@ -2,10 +2,10 @@
 // regular expression that selects cases by name. Without one, each manager tries each way on one version of Node.
 // It needs the npm registry, git, micromamba and a C++ compiler.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { execFileSync } from '../childProcess.mjs';
 import { checkImports, checkRepair, checkSnapshotTest, checkStory } from './checks.mjs';
 import { Computer } from './computer.mjs';
 import { managers } from './programs.mjs';

@@ -1,9 +1,9 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import type { ProfileId } from '../../src/base/profiles/profile';
 import { profiles } from '../../src/base/profiles/profiles';
+import { spawnSync } from '../childProcess.mjs';
 
 /** The folder that keeps releases between recordings: their jars, and a small start script for each tool. */
 export const cacheFolder = process.env.ORACLE_DIR ?? join(homedir(), '.cache', 'kafka-oracle');

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import {
   chmodSync,
   chownSync,
@@ -18,6 +17,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { writeToolLaunchers } from '../../scripts/build/toolLaunchers.mjs';
 import { addonName } from '../../src/host/loader/addonFile';
+import { spawnSync } from '../childProcess.mjs';
 import { isLong, printFigure } from '../long';
 import { hasScript } from '../machine';
 import { type Answer, Sandbox } from './sandbox';

@@ -1,8 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
+import { spawnSync } from '../childProcess.mjs';
 import { canRunWithoutRights, isRoot, projectFolder, Sandbox } from './sandbox';
 
 const sandbox = new Sandbox();

@@ -1,7 +1,7 @@
-import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { execFileSync, spawnSync } from '../childProcess.mjs';
 import { projectFolder, Sandbox } from './sandbox';
 
 const sandbox = new Sandbox();

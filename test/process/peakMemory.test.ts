@@ -1,5 +1,5 @@
-import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
+import { execFileSync } from '../childProcess.mjs';
 
 test.runIf(process.platform === 'linux')(
   'peakMegabytes counts the memory of the process itself, but not the memory of its parent',

@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { spawnSync } from '../childProcess.mjs';
 import { hasScript } from '../machine';
 import { projectFolder, Sandbox } from './sandbox';
 

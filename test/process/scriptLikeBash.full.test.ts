@@ -1,8 +1,8 @@
-import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { spawn, spawnSync } from '../childProcess.mjs';
 import { freePortOffset } from '../features/common/wire/served';
 import { Sandbox } from './sandbox';
 

@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { spawnSync } from '../childProcess.mjs';
 import { Sandbox } from './sandbox';
 
 const sandbox = new Sandbox();

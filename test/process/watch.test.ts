@@ -1,6 +1,7 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { spawn } from '../childProcess.mjs';
 import { hasScript } from '../machine';
 import { expectWithinTimeLimit } from '../soon';
 import { launcherText, Sandbox } from './sandbox';

@@ -1,8 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { spawnSync } from '../childProcess.mjs';
 import { expectRefusal } from './refusal';
 import { canMountDisks, Sandbox } from './sandbox';
 

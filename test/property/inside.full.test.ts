@@ -1,9 +1,9 @@
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, readlinkSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { shellQuote } from '../../src/base/text/shell';
+import { spawnSync } from '../childProcess.mjs';
 import { isLong } from '../long';
 import { projectFolder, Sandbox } from '../process/sandbox';
 import '../seed';

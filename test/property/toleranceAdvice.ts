@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect } from 'vitest';
+import { execFileSync } from '../childProcess.mjs';
 import { server } from '../features/advice/tolerance/numbers';
 import { printFigure } from '../long';
 import { Console } from './console';

@@ -1,6 +1,6 @@
-import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { spawn } from '../childProcess.mjs';
 import { projectFolder } from '../process/sandbox';
 import { RealHost } from './realHost';
 

@@ -1,9 +1,9 @@
-import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { execFileSync } from '../childProcess.mjs';
 import { User } from '../features/course/share/user';
 import { isLong, printFigure } from '../long';
 import { planText, type Step, walks } from '../property/commands';

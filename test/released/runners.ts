@@ -1,6 +1,6 @@
-import { spawnSync } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { spawnSync } from '../childProcess.mjs';
 import { answerInOneProcess } from '../process/oneProcess';
 import type { Answer } from '../process/sandbox';
 

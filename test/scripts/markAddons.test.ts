@@ -1,8 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { execFileSync } from '../childProcess.mjs';
 import { projectFolder } from '../process/sandbox';
 
 test('the script restores the marks that npm drops from the lockfile', () => {

@@ -1,8 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'acorn';
 import { expect, test } from 'vitest';
+import { spawnSync } from '../childProcess.mjs';
 import { projectFolder } from '../process/sandbox';
 
 test.each([

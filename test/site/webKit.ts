@@ -1,9 +1,9 @@
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { delimiter, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
+import { spawn } from '../childProcess.mjs';
 
 // Playwright needs its own build of WebKit, so this file speaks WebDriver to Debian's webkit2gtk-driver.
 

@@ -1,5 +1,6 @@
-import { type ChildProcessWithoutNullStreams, type SpawnOptionsWithoutStdio, spawn } from 'node:child_process';
+import type { ChildProcessWithoutNullStreams, SpawnOptionsWithoutStdio } from 'node:child_process';
 import { setTimeout } from 'node:timers/promises';
+import { spawn } from '../childProcess.mjs';
 
 export interface Answer {
   readonly stdout: string;

@@ -1,13 +1,13 @@
 // npm run test:windows [-- PATTERN]: packs kafka-lab, installs it on Windows, and runs the cases of the files
 // NAME.cases.ts in this folder with a Node for Windows. Other systems need wine. The pattern is a regular expression
 // that selects cases by their full name, "NAME: title".
-import { execSync, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 // On Windows, some versions of Node 24 cannot remove a path with Korean letters with rmSync.
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { build } from 'esbuild';
+import { execSync, spawn } from '../childProcess.mjs';
 import { Wine } from './wine.mjs';
 
 const projectFolder = resolve(import.meta.dirname, '..', '..');
@@ -19,8 +19,8 @@ const nativeWindows = {
   pathOf: (path) => path,
   prepareInstallation: () => [],
   updateInstallation: () => false,
-  runScript(path, settings) {
-    const child = spawn(process.execPath, [path, JSON.stringify(settings)], { stdio: 'inherit' });
+  runScript(path, settings, timeout) {
+    const child = spawn(process.execPath, [path, JSON.stringify(settings)], { stdio: 'inherit', timeout });
     return new Promise((done) => child.on('exit', done));
   },
 };
@@ -34,7 +34,7 @@ const shimFolder = join(windows.tempFolder, 'kafka-lab 설치', 'npm');
 // A run of all cases always tests npm's installation, too.
 const isInstalled = pattern !== '' && windows.updateInstallation(shimFolder);
 if (!isInstalled) await rm(shimFolder, { recursive: true, force: true });
-const exitCode = await windows.runScript(await bundleCases(), {
+const settings = {
   pattern,
   isWine: windows !== nativeWindows,
   projectFolder: windows.pathOf(projectFolder),
@@ -43,7 +43,10 @@ const exitCode = await windows.runScript(await bundleCases(), {
   npmOptions,
   shimFolder: windows.pathOf(shimFolder),
   isInstalled,
-});
+};
+/** Long enough for 'every scenario'. */
+const limitMs = 4 * 3_600_000;
+const exitCode = await windows.runScript(await bundleCases(), settings, limitMs);
 if (exitCode !== 0 && exitCode !== 1) console.log(`The cases were interrupted (exit code ${exitCode}).`);
 if (exitCode === 0) await rm(work, { recursive: true, force: true, maxRetries: 5 });
 process.exitCode = exitCode ?? 1;

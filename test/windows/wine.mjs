@@ -1,10 +1,11 @@
 // Runs a Node for Windows under wine. The Node, the wine prefix and npm's downloads stay in the user's cache folder.
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+
 import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
+import { execFileSync, spawn, spawnSync } from '../childProcess.mjs';
 
 const cacheFolder = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'kafka-lab', 'test-windows');
 /** With this version, Node uses better-sqlite3 13, whose addon for Windows is in the package. */
@@ -73,12 +74,12 @@ export class Wine {
   }
 
   /** Runs the bundle of the cases, and answers its requests. Resolves to its exit code. */
-  async runScript(path, settings) {
+  async runScript(path, settings, timeout) {
     const hasOwnNetwork = spawnSync(ownNetwork[0], [...ownNetwork.slice(1), 'true']).status === 0;
     const streams = this.pathOf(join(import.meta.dirname, 'wineStreams.cjs'));
     const node = ['wine', this.nodeFile, '--require', streams, this.pathOf(path), JSON.stringify(settings)];
     const [program, ...args] = hasOwnNetwork ? [...ownNetwork, ...node] : node;
-    const child = spawn(program, args, { env: this.environment, stdio: ['pipe', 'pipe', 'inherit'] });
+    const child = spawn(program, args, { env: this.environment, stdio: ['pipe', 'pipe', 'inherit'], timeout });
     const lines = createInterface(child.stdout).on('line', (line) => {
       if (!line.startsWith(linuxRequest)) writeSync(1, `${line}\n`);
       else child.stdin.write(`${JSON.stringify(this.runOnLinux(JSON.parse(line.slice(linuxRequest.length))))}\n`);

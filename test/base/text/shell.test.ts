@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shellText } from '../../../src/base/text/shell';
+import { execFileSync } from '../../childProcess.mjs';
 
 /** The words that bash reads from each text. */
 function readByBash(texts: readonly string[]): string[][] {

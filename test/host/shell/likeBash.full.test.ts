@@ -1,8 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { needsMoreInput } from '../../../src/host/shell/needsMoreInput';
+import { spawnSync } from '../../childProcess.mjs';
 import { hasBash52, hasGnuShell } from '../../machine';
 import { newFolder, TestSession } from './testSession';
 

@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { spawnSync } from '../../childProcess.mjs';
 import { hasGnuShell, hasTablePrograms } from '../../machine';
 import { newFolder, TestSession } from './testSession';
 

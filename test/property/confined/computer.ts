@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
+import { spawnSync } from '../../childProcess.mjs';
 import { namespaceOptions } from '../../machine';
 import { projectFolder } from '../../process/sandbox';
 
@@ -132,7 +132,6 @@ export class Computer {
       input: '',
       maxBuffer: 1 << 28,
       timeout: 150_000,
-      killSignal: 'SIGKILL',
     });
     return { output: stdout + stderr, exitCode: status };
   }

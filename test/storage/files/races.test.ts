@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import {
   existsSync,
   lutimesSync,
@@ -23,6 +22,7 @@ import { saveSnapshot, snapshotsOf } from '../../../src/storage/files/snapshots'
 import { addStepRun, resetStepRuns, stepRunsIn } from '../../../src/storage/files/stepRuns';
 import { labFolder } from '../../../src/storage/locations/clusterPaths';
 import { snapshotPathOf } from '../../../src/storage/store/snapshotPaths';
+import { spawnSync } from '../../childProcess.mjs';
 import { Sandbox } from '../../process/sandbox';
 import { sqlitePackage } from '../../sqlitePackage.mjs';
 

@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect } from 'vitest';
+import { execFileSync } from '../../childProcess.mjs';
 import { Sandbox } from '../../process/sandbox';
 
 /** Unpacks an archive of facts/makeSavedFiles.sh into a sandbox before each test. */

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import {
   chmodSync,
   lchownSync,
@@ -16,6 +15,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { cli } from '../../../../src/cli/cli';
 import type { CliContext } from '../../../../src/features/common/command/context';
 import { removeIfExists, removeTree } from '../../../../src/host/node/removal';
+import { execFileSync } from '../../../childProcess.mjs';
 import { hasFish, hasZsh } from '../../../machine';
 import { isRoot, projectFolder } from '../../../process/sandbox';
 

@@ -1,10 +1,10 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { powerShellQuote } from '../../../../src/base/text/powerShell';
 import { withCommasRestored } from '../../../../src/features/common/commandsOnPath/powerShellLists';
 import { removeScripts, writeScripts } from '../../../../src/features/common/commandsOnPath/windowsScripts';
+import { spawnSync } from '../../../childProcess.mjs';
 import { projectFolder, Sandbox } from '../../../process/sandbox';
 
 // PowerShell for Linux parses lines and passes arguments as PowerShell 7 for Windows does.

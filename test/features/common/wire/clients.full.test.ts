@@ -1,9 +1,9 @@
-import { spawnSync } from 'node:child_process';
 import { Admin, Consumer, Producer, stringDeserializers, stringSerializers } from '@platformatic/kafka';
 import { CompressionTypes, type Producer as KafkaJsProducer } from 'kafkajs';
 import { describe, expect, test } from 'vitest';
 import type { ProfileId } from '../../../../src/base/profiles/profile';
 import { killNode } from '../../../../src/sim/cluster/nodes';
+import { spawn, spawnSync } from '../../../childProcess.mjs';
 import { closeAtEnd, connected, consume as consumeValues, kafkaJs, serve } from './kafkaJs';
 
 const profiles: readonly ProfileId[] = ['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'];
@@ -73,7 +73,6 @@ test.skipIf(!hasKcat)('kcat lists, writes and reads (skipped where kcat is not i
   const served = serve('3.9-kraft');
   const admin = await connected(kafkaJs(served).admin());
   await admin.createTopics({ topics: [{ topic: 't', numPartitions: 1, replicationFactor: 3 }] });
-  const { spawn } = await import('node:child_process');
   const kcat = (args: readonly string[], input = '') =>
     new Promise<string>((resolve) => {
       const child = spawn('kcat', ['-b', served.bootstrap[0]!, ...args]);

@@ -1,10 +1,10 @@
-import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { killNode } from '../../../../src/sim/cluster/nodes';
+import { spawn } from '../../../childProcess.mjs';
 import { projectFolder } from '../../../process/sandbox';
 import { Served } from './served';
 

@@ -1,8 +1,9 @@
-import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ProfileId } from '../../../../src/base/profiles/profile';
+import { spawn, spawnSync } from '../../../childProcess.mjs';
 import { projectFolder, Sandbox } from '../../../process/sandbox';
 
 /**

@@ -1,9 +1,9 @@
-import { spawn, spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { killNode } from '../../../../src/sim/cluster/nodes';
 import { batchesOf, leaderLog } from '../../../../src/sim/log/read';
 import type { Turn } from '../../../../src/sim/model/turn';
+import { spawn, spawnSync } from '../../../childProcess.mjs';
 import { projectFolder } from '../../../process/sandbox';
 import { connected, consume, kafkaJs, serve, startGroupMember } from './kafkaJs';
 import type { Served } from './served';

@@ -1,8 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
+import { spawnSync } from '../../../childProcess.mjs';
 import { type Answer, launcherText, Sandbox } from '../../../process/sandbox';
 
 const { createCluster } = createRequire(import.meta.url)('kafka-lab');

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
@@ -18,6 +17,7 @@ import type { ReadOnlyConnection } from '../../../../src/features/otherClusters/
 import { readRunningCluster } from '../../../../src/features/otherClusters/copies/running/readRunning';
 import { connectionOptions } from '../../../../src/features/otherClusters/copies/running/security';
 import { emptySavedCluster, type SavedCluster } from '../../../../src/features/otherClusters/copies/savedCluster';
+import { execFileSync } from '../../../childProcess.mjs';
 import { hasOpenSsl3 } from '../../../machine';
 import { makeStores } from '../../../oracle/clientStores';
 import { Sandbox } from '../../../process/sandbox';

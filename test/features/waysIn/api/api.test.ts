@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -9,6 +8,7 @@ import { Kafka, logLevel } from 'kafkajs';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { profiles } from '../../../../src/base/profiles/profiles';
 import { answerCall } from '../../../../src/commands';
+import { execFileSync } from '../../../childProcess.mjs';
 import { projectFolder } from '../../../process/sandbox';
 
 // These tests load the built package by its name, as users do.

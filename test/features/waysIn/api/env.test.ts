@@ -1,10 +1,9 @@
-import { execFile, execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { execFile, execFileSync } from '../../../childProcess.mjs';
 
 const { createCluster } = createRequire(import.meta.url)('kafka-lab');
 
@@ -19,7 +18,7 @@ async function newCluster(options = {}) {
 
 async function sh(cluster, script: string, cwd = newFolder()): Promise<string> {
   const env = { ...process.env, ...cluster.env };
-  return (await promisify(execFile)('/bin/sh', ['-ec', script], { cwd, env })).stdout;
+  return (await execFile('/bin/sh', ['-ec', script], { cwd, env })).stdout;
 }
 
 /** Makes a mock the only program on the PATH. */

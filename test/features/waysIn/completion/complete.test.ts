@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { needsMoreLines, splitShellWords } from '../../../../src/base/text/typedWords';
 import { answerCall } from '../../../../src/commands';
 import { tools } from '../../../../src/kafka/tools/registry';
+import { spawnSync } from '../../../childProcess.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'completion-'));
 const noInput = new Uint8Array();

@@ -1,9 +1,9 @@
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { shellQuote } from '../../../../src/base/text/shell';
+import { spawnSync } from '../../../childProcess.mjs';
 import { hasScript } from '../../../machine';
 import { Sandbox } from '../../../process/sandbox';
 import { expectWithinTimeLimit } from '../../../soon';
