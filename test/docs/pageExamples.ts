@@ -1,8 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { marked } from 'marked';
 import { shellQuote } from '../../src/base/text/shell';
+import { execFileSync } from '../childProcess.mjs';
 import { projectFolder, type Sandbox } from '../process/sandbox';
 
 export const tokensOf = (page: string) => marked.lexer(readFileSync(join(projectFolder, page), 'utf8'));
@@ -13,9 +13,9 @@ export function linesOf(page: string): string[] {
   return tokens.flatMap((token, index) => {
     if (token.type !== 'code') return [];
     if (token.lang === 'console') return token.text.match(/(?<=^\$ ).*/gm);
-    if (token.lang !== 'js') return token.text.split('\n');
-    const [, file] = /`(.*?)`/.exec(tokens[index - 1].text);
-    return [`echo ${shellQuote(token.text)} > ${file}`];
+    // The paragraph before a file's text names the file.
+    const file = token.lang && /`([\w.]+\.(?:mjs|sh))`/.exec(tokens[index - 1].text)?.[1];
+    return file ? [`echo ${shellQuote(token.text)} > ${file}`] : token.text.split('\n');
   });
 }
 

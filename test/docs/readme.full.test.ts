@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { spawnSync } from '../childProcess.mjs';
 import { projectFolder, Sandbox } from '../process/sandbox';
 import { linesOf, vitestTimeouts } from './pageExamples';
 
@@ -55,7 +55,7 @@ function follow(homeName, lines) {
   const script = ['set -e', 'mkdir ~', offlineNpm, ...lines].join('\n');
   const { stdout, stderr, status } = spawnSync('bash', ['--norc', '-c', script], {
     cwd: projectFolder,
-    env: { HOME: home, PATH: `${home}/bin:${process.env.PATH}`, NO_COLOR: '1' },
+    env: { HOME: home, TMPDIR: sandbox.folder, PATH: `${home}/bin:${process.env.PATH}`, NO_COLOR: '1' },
     encoding: 'utf8',
   });
   expect({ stderr, status }).toEqual({ stderr: '', status: 0 });
@@ -65,17 +65,13 @@ function follow(homeName, lines) {
 test('the README works from top to bottom', () => {
   const output = follow('readme', linesOf('README.md'));
   expect(output).toContain('Successfully completed leader election (UNCLEAN) for partitions orders-0');
+  // Only the script has a profile with the ELR.
+  expect(output.match(/Leader: \d(?=.*\tElr)/g)).toEqual(['Leader: 1', 'Leader: 2']);
   const snapshot = readFileSync(
     join(sandbox.folder, 'readme/first-cluster/__snapshots__/failover.test.mjs.snap'),
     'utf8',
   );
   expect(snapshot).toContain('Leader: 2\tReplicas: 1,2,3\tIsr: 2,3');
-});
-
-test('the last example of the Korean README shows the real output', () => {
-  const blocks = readFileSync(join(projectFolder, 'README.ko.md'), 'utf8').match(/```console[^`]*```/g);
-  const [, command, shown] = /^\$ (.*)\n([^`]*)/m.exec(blocks.at(-1));
-  expect(sandbox.shell(command).stdout).toBe(shown);
 });
 
 test.each([

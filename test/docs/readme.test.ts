@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { spawnSync } from '../childProcess.mjs';
 import { projectFolder, Sandbox } from '../process/sandbox';
 import { testConsoleBlocks } from './consoleBlocks';
 import { linesOf } from './pageExamples';
@@ -21,9 +21,11 @@ test.each(['README.md', 'README.ko.md'])('the first 30 lines of %s start the pro
   expect(Object.keys(scripts)).toEqual(expect.arrayContaining(['start', 'test']));
 });
 
-test('the README has the story and lab 1 before tolerance', () => {
-  const text = read('README.md');
-  expect(text).toMatch(/is the tour.*Leader: none.*1 lost.*none of these lost.*lab start 1.*kafka-lab tolerance/s);
+test.each(['README.md', 'README.ko.md'])('%s shows typing, a lab, a script and a test before tolerance', (page) => {
+  const [beforeTolerance] = read(page).match(/^.*?kafka-lab tolerance/s);
+  expect(beforeTolerance).toMatch(
+    /Leader: none.*1 lost.*none of these lost.*lab start 1.*env --clock.*toMatchSnapshot/s,
+  );
 });
 
 testConsoleBlocks(sandbox, ['README.md']);
@@ -31,9 +33,7 @@ testConsoleBlocks(sandbox, ['README.md']);
 test('the Korean README has the same commands and output', () => {
   expect(linesOf('README.ko.md').map((line) => line.replace(/(?: --)? --lang ko/, ''))).toEqual(linesOf('README.md'));
   const fencedBlocks = (readme) => read(readme).match(/```console[^`]*```/g);
-  // Only the last example is in Korean. readme.full.test.ts runs it.
-  const blocks = fencedBlocks('README.ko.md');
-  expect(blocks.slice(0, -1)).toEqual(fencedBlocks('README.md').slice(0, -1));
+  expect(fencedBlocks('README.ko.md')).toEqual(fencedBlocks('README.md'));
 });
 
 test('nothing recommends npx for kafka-lab, which would rebuild a checkout or ask the registry for it', () => {

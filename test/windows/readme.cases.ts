@@ -22,9 +22,7 @@ const story = blocksIn('console')
   .map((entry) => {
     const [line, ...output] = entry.trimEnd().split('\n');
     return { line: line!, output: output.join('\n') };
-  })
-  // Windows has no `head`.
-  .filter(({ line }) => !line.includes('| head'));
+  });
 
 /** The commands of kafka-lab after the story. The README does not show their output. */
 const laterLines = tokens
