@@ -24,7 +24,7 @@ const otherProjectsTests = [...fullTests, ...longTests];
 
 /** A file is no unit test if it imports something that runs programs, measures time or makes random input. */
 const slowImport =
-  /from '(?:node:child_process|fast-check|.*\/(?:sandbox|replayShell|console|clusterPlayer|soon|testSavedFiles))';/;
+  /from '(?:fast-check|.*\/(?:childProcess\.mjs|sandbox|replayShell|console|clusterPlayer|soon|testSavedFiles))';/;
 
 const unitTests = ['base', 'sim', 'host', 'storage', 'kafka']
   .flatMap((group) =>
@@ -44,7 +44,7 @@ export function project(name: string, { exclude = [], ...settings }: NonNullable
       // macOS writes ._NAME beside NAME in archives and on shared disks.
       exclude: ['**/._*', ...exclude],
       globalSetup: ['test/build.ts'],
-      setupFiles: ['test/useNodeHost.ts', 'test/seed.ts'],
+      setupFiles: ['test/useNodeHost.ts', 'test/seed.ts', 'test/reportFailures.ts'],
       // Test files share a process, because loading the sources takes longer than most files' tests.
       isolate: false,
       // kafkajs sets a negative timeout, and a test provokes our own warning.

@@ -669,3 +669,14 @@ function cycles(graph: ReadonlyMap<string, ReadonlySet<string>>): string[] {
 function withoutCommentsAndStrings(text: string): string {
   return text.replace(/\/\*[\s\S]*?\*\/|(^|\s)\/\/.*$|'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"/gm, '$1');
 }
+
+test('tests start programs only with a time limit', () => {
+  // A developer starts these programs, and watches them.
+  const isDevelopersTool = /^(?:bench|changed|mutants|oracle|pictures)\/|^(?:longSuites|toolList)\.mjs$/;
+  const direct = pathsBelow(join(projectFolder, 'test'))
+    .filter((path) => /\.m?[jt]s$/.test(path) && !isDevelopersTool.test(path))
+    .filter((path) =>
+      /^import (?!type)[^;]*'node:child_process'/m.test(readFileSync(join(projectFolder, 'test', path), 'utf8')),
+    );
+  expect(direct).toEqual(['childProcess.mjs']);
+});

@@ -10,6 +10,10 @@ async function outputOf(...commands: readonly string[]): Promise<string> {
   return [...out, ...err].join(' ').replace(/\s+/g, ' ');
 }
 
+async function prepare(...commands: readonly string[]): Promise<void> {
+  expect(await shell.run(commands.join(' && '))).toMatchObject({ exitCode: 0 });
+}
+
 const configOptions = (...configs: readonly string[]) => configs.map((each) => `--broker-config '${each}'`).join(' ');
 const init = (profile: string, rest = '') => `kafka-lab init --force --quiet --seed 7 --profile ${profile} ${rest}`;
 const twoListeners = (internal: string, external: string, port = '{port}') =>
@@ -47,9 +51,9 @@ describe('host names', () => {
 
   it('a given name is this computer, also after a reset and in an export', async () => {
     const advertised = configOptions('advertised.listeners=PLAINTEXT://master:{port}');
-    await outputOf(init('3.9-kraft', `${advertised} --host-name other Master`), 'kafka-lab reset --yes');
-    await outputOf(restart('listeners=PLAINTEXT://master:9094'), create('other:9094'), 'kafka-lab export names.lab');
-    await outputOf(init('3.9-kraft'), 'kafka-lab import names.lab --force');
+    await prepare(init('3.9-kraft', `${advertised} --host-name other Master`), 'kafka-lab reset --yes');
+    await prepare(restart('listeners=PLAINTEXT://master:9094'), create('other:9094'), 'kafka-lab export names.lab');
+    await prepare(init('3.9-kraft'), 'kafka-lab import names.lab --force');
     expect(await outputOf(`${topics('master:9092')} --describe`)).toContain('Leader: 3 Replicas: 3,1,2 Isr: 3,1,2');
     expect(await outputOf(`KAFKA_LAB_FROM=inside ${topics('master:9092')} --list`)).toContain(unknown);
   });
@@ -59,7 +63,7 @@ describe('host names', () => {
 describe('two listeners', () => {
   it.each(['2.8-zk', '4.3-kraft --combined'])('%s: clients here and inside use the same brokers', async (profile) => {
     const read = 'kafka-console-consumer --topic orders --from-beginning --max-messages 1 --bootstrap-server';
-    await outputOf(
+    await prepare(
       init(profile, compose),
       create(),
       'kafka-lab broker add',
@@ -74,14 +78,14 @@ describe('two listeners', () => {
   });
 
   it('Kubernetes pods with equal ports are reached through their NodePorts', async () => {
-    await outputOf(init('3.9-kraft', twoListeners('k-{id}.brokers.kafka.svc', 'kafka.example.com:3000{id}', '9094')));
+    await prepare(init('3.9-kraft', twoListeners('k-{id}.brokers.kafka.svc', 'kafka.example.com:3000{id}', '9094')));
     expect(await outputOf(`KAFKA_LAB_FROM=outside ${create('kafka.example.com:30002')}`)).toBe('Created topic orders.');
     expect(await outputOf('KAFKA_LAB_FROM=outside kafka-lab produce orders tea')).toBe('Wrote 1 record to orders');
     expect(await outputOf(`KAFKA_LAB_FROM=inside ${topics('k-1.brokers.kafka.svc:29092')} --list`)).toBe('orders');
   });
 
   it('a leader without the listener of the client counts as no leader', async () => {
-    await outputOf(init('3.9-kraft', compose), restart('advertised.listeners=INTERNAL://kafka-3:29092'), create());
+    await prepare(init('3.9-kraft', compose), restart('advertised.listeners=INTERNAL://kafka-3:29092'), create());
     expect(await outputOf(`${topics()} --describe`)).toContain('Leader: none');
     expect(await outputOf('kafka-lab status')).toContain('it advertises no address for the listener EXTERNAL');
   });
@@ -90,20 +94,20 @@ describe('two listeners', () => {
 describe('a wrong address', () => {
   it('of the inter-broker listener shrinks the ISR until it is corrected, also after fault clear', async () => {
     const advertise = (host: string) => `advertised.listeners=INTERNAL://${host}:29092,EXTERNAL://localhost:9094`;
-    await outputOf(init('4.3-kraft', compose), restart(advertise('kafak-3')), create());
-    await outputOf('kafka-lab produce orders tea --acks 1', 'kafka-lab fault clear; kafka-lab clock advance 1m');
+    await prepare(init('4.3-kraft', compose), restart(advertise('kafak-3')), create());
+    await prepare('kafka-lab produce orders tea --acks 1', 'kafka-lab fault clear; kafka-lab clock advance 1m');
     expect(await outputOf('kafka-lab status')).toContain(
       'Brokers get a wrong address for broker 3: it advertises kafak-3',
     );
     expect(await outputOf('kafka-lab explain orders-0')).toMatch(
       /ISR 3, .*follower on broker 1 cannot reach the leader/,
     );
-    await outputOf(restart(advertise('kafka-3')), 'kafka-lab settle');
+    await prepare(restart(advertise('kafka-3')), 'kafka-lab settle');
     expect((await shell.run("kafka-lab assert 'orders-0 isr 1,2,3' && kafka-lab verify")).exitCode).toBe(0);
   });
 
   it('makes a producer try about once a second', async () => {
-    await outputOf(
+    await prepare(
       init('3.9-kraft', compose),
       restart('advertised.listeners=INTERNAL://kafka-3:29092,EXTERNAL://no:9094'),
       create(),
@@ -117,13 +121,13 @@ describe('a wrong address', () => {
 
   it('of the controller stops only the calls that go to the controller, with ZooKeeper', async () => {
     const alter = 'kafka-configs --bootstrap-server localhost:9092 --alter --broker 1 --add-config';
-    await outputOf(init('3.9-zk'), create(), `${alter} advertised.listeners=PLAINTEXT://localhost:9099`);
+    await prepare(init('3.9-zk'), create(), `${alter} advertised.listeners=PLAINTEXT://localhost:9099`);
     expect(await outputOf(`${topics('localhost:9093')} --list`)).toBe('orders');
     expect(await outputOf(`${topics('localhost:9093')} --delete --topic orders`)).toContain('Call: deleteTopics');
   });
 
   it('and a cut link are explained for each place and broker', async () => {
-    await outputOf(init('4.3-kraft', compose), 'kafka-lab fault cut 1 3');
+    await prepare(init('4.3-kraft', compose), 'kafka-lab fault cut 1 3');
     const page = await outputOf('kafka-lab explain broker 3');
     expect(page).toContain('(KAFKA_LAB_FROM=here): yes, at localhost:9094');
     expect(page).toContain('(KAFKA_LAB_FROM=outside): no, it advertises localhost:9094 for EXTERNAL');

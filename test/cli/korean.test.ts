@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { splitShellWords } from '../../src/base/text/typedWords';
 import { Sandbox } from '../process/sandbox';
+import { failed } from '../uncheckedFailures';
 
 const sandbox = new Sandbox();
 const inKorean = (command: string) =>
@@ -65,8 +66,10 @@ test('JSON does not depend on the language', () => {
 });
 
 test('the findings of lab lint are Korean, except in JSON', () => {
-  expect(inKorean('lab lint wrong.md').stdout).toBe('wrong.md:1: title 필드가 없습니다. 필요한 값: 한 줄짜리 문자열\n');
-  expect(JSON.parse(inKorean('lab lint wrong.md --format json').stdout).data[0].findings).toEqual([
+  expect(failed(inKorean('lab lint wrong.md')).stdout).toBe(
+    'wrong.md:1: title 필드가 없습니다. 필요한 값: 한 줄짜리 문자열\n',
+  );
+  expect(JSON.parse(failed(inKorean('lab lint wrong.md --format json')).stdout).data[0].findings).toEqual([
     { line: 1, message: 'title is missing: a line of text', lines: [] },
   ]);
 });

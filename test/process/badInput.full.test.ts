@@ -233,7 +233,7 @@ describe("the cluster's folder", () => {
     sandbox.mountHome('size=2m');
     sandbox.run('kafka-lab init --seed 1');
     sandbox.run(`${create} a --partitions 500 --replication-factor 3`);
-    sandbox.shell('cat /dev/zero > home/ballast 2> /dev/null');
+    expect(sandbox.shell('cat /dev/zero > home/ballast 2> /dev/null')).toMatchObject({ exitCode: 1 });
     expectRefusal(
       sandbox.run(`${create} b --partitions 500 --replication-factor 3`),
       /The disk is full.*nothing was changed/,

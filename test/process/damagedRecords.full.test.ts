@@ -2,6 +2,7 @@ import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { mayFail } from '../uncheckedFailures';
 import { type Answer, Sandbox } from './sandbox';
 
 const sandbox = new Sandbox();
@@ -71,7 +72,9 @@ describe.each(damages)('a batch with damage: %s', (_name, change) => {
     expect(consumed.exitCode).toBe(0);
     const fromOffset2 = '--topic a --partition 0 --offset 2 --timeout-ms 1000';
     expect(run(`kafka-console-consumer ${bootstrap} ${fromOffset2}`).stdout).toBe('three\n');
-    run(`kafka-console-consumer ${bootstrap} ${fromOffset2.replace('2', '0')} --consumer-property check.crcs=false`);
+    expect(
+      run(`kafka-console-consumer ${bootstrap} ${fromOffset2.replace('2', '0')} --consumer-property check.crcs=false`),
+    ).toMatchObject({ exitCode: 0 });
   });
 
   test('causes an error for its partition when offsets are looked up by time', () => {
@@ -80,14 +83,15 @@ describe.each(damages)('a batch with damage: %s', (_name, change) => {
     if (last.stderr !== '')
       expect(last.stderr).toMatch(/^Skip getting .* a-0 due to error: org\.apache.*Exception: .*\n$/);
     const reset = '--reset-offsets --group g --topic a --to-datetime 2100-01-01T00:00:00.000 --dry-run';
-    run(`kafka-consumer-groups ${bootstrap} ${reset}`);
+    expect(run(`kafka-consumer-groups ${bootstrap} ${reset}`)).toMatchObject({ exitCode: 0 });
   });
 
   test('is shown as invalid by kafka-dump-log', () => {
     const file = '/var/kafka/data-1/a-0/00000000000000000000.log';
     const dumped = run(`kafka-dump-log --files ${file}`);
     expect(dumped.stdout).toMatch(/^baseOffset: 0 .* isvalid: true\nbaseOffset: 1 .* isvalid: false$/m);
-    run(`kafka-dump-log --files ${file} --print-data-log`);
+    // With some kinds of damage, the records can still be parsed.
+    expect(mayFail(run(`kafka-dump-log --files ${file} --print-data-log`)).stdout).toContain('payload: one');
   });
 });
 

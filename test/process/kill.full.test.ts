@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { SeededRandom } from '../../src/storage/sessions/seededRandom';
 import { isLong, printFigure } from '../long';
+import { mayFail } from '../uncheckedFailures';
 import { Sandbox } from './sandbox';
 
 /** The number of kills in each of the two tests. */
@@ -176,7 +177,8 @@ test(
     let killed = 0;
     for (let n = 0; killed < kills; n++) {
       const { command, allowed } = wholeFileSteps[n % wholeFileSteps.length]!;
-      if (!allowed.includes('old')) sandbox.run('kafka-lab destroy --yes');
+      // An earlier step may have left no cluster.
+      if (!allowed.includes('old')) mayFail(sandbox.run('kafka-lab destroy --yes'));
       else if (state() !== 'old') makeOld();
       const { wasKilled, isDone } = await runAndKill(command);
       const after = state();

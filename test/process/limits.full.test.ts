@@ -18,11 +18,11 @@ afterEach(() => {
   sandbox.remove();
 });
 
-function run(command: string): Answer {
+function run(command: string, exitCode = 0): Answer {
   const startMs = Date.now();
   const answer = sandbox.run(command, heapLimit);
   expectWithinTimeLimit(Date.now() - startMs, timeLimitMs, command, 'wall');
-  expect(answer.exitCode, command).not.toBeNull();
+  expect(answer.exitCode, `${command}\n${answer.stderr}`).toBe(exitCode);
   expect(answer.stderr, command).not.toMatch(/bug in kafka-lab|heap out of memory/);
   return answer;
 }
@@ -35,37 +35,40 @@ describe.each(testedProfiles)('%s: very large numbers', (profile) => {
     run(`kafka-lab init --seed 1 --profile ${profile}`);
     run(`kafka-topics ${server} --create --topic a --partitions 2 --replication-factor 3`);
     for (const count of [1_000_000, 2_147_483_647]) {
-      expect(run(`kafka-topics ${server} --create --topic b --partitions ${count}`).exitCode).toBe(1);
+      run(`kafka-topics ${server} --create --topic b --partitions ${count}`, 1);
       // Skip a million with KRaft: that request fails too, but it first creates ten thousand partitions.
       if (profile.endsWith('zk') || count > 1_000_000)
-        expect(run(`kafka-topics ${server} --alter --topic a --partitions ${count}`).exitCode).toBe(1);
+        run(`kafka-topics ${server} --alter --topic a --partitions ${count}`, 1);
     }
     expect(topicsAndPartitionCounts()).toEqual(['Topic: a', '2']);
-    expect(run(`kafka-topics ${server} --create --topic b --partitions 3`).exitCode).toBe(0);
-    expect(run('kafka-lab verify').exitCode).toBe(0);
+    run(`kafka-topics ${server} --create --topic b --partitions 3`);
+    run('kafka-lab verify');
   });
 
   test('of default partitions are refused, also for internal topics', () => {
     const all = ['num.partitions', 'offsets.topic.num.partitions', 'transaction.state.log.num.partitions'];
     const configs = all.map((name) => `--broker-config ${name}=2147483647`).join(' ');
     run(`kafka-lab init --seed 1 --profile ${profile} ${configs}`);
-    expect(run(`kafka-topics ${server} --create --topic a`).exitCode).toBe(1);
-    expect(run(`kafka-topics ${server} --create --topic b --partitions 1`).exitCode).toBe(0);
+    run(`kafka-topics ${server} --create --topic a`, 1);
+    run(`kafka-topics ${server} --create --topic b --partitions 1`);
     run(`kafka-console-consumer ${server} --topic b --timeout-ms 1000`);
-    run('kafka-lab produce b x --transactional-id t');
+    run('kafka-lab produce b x --transactional-id t', 1);
     expect(topicsAndPartitionCounts()).toEqual(['Topic: b', '1']);
-    expect(run('kafka-lab verify').exitCode).toBe(0);
+    run('kafka-lab verify');
   });
 });
 
 describe.each(['2.8-zk', '4.3-kraft'])('%s: requests that would never end', (profile) => {
+  const getOffsets = `kafka-get-offsets ${profile === '2.8-zk' ? '--broker-list' : '--bootstrap-server'} ${broker}`;
+
   test('for too many records in kafka-producer-perf-test are refused', () => {
     run(`kafka-lab init --seed 1 --profile ${profile}`);
     run(`kafka-topics ${server} --create --topic a --partitions 1 --replication-factor 1`);
-    const perf = (records: string, size: string, throughput: string) =>
+    const perf = (records: string, size: string, throughput: string, exitCode = 1) =>
       run(
         `kafka-producer-perf-test --topic a --num-records ${records} --record-size ${size} ` +
           `--throughput ${throughput} --producer-props bootstrap.servers=${broker}`,
+        exitCode,
       );
     for (const [records, size, throughput] of [
       ['9223372036854775807', '10', '-1'],
@@ -73,14 +76,13 @@ describe.each(['2.8-zk', '4.3-kraft'])('%s: requests that would never end', (pro
       ['1000000', '1000000', '-1'],
       ['100000', '10', '1'],
     ] as const) {
-      const { stderr, exitCode } = perf(records, size, throughput);
+      const { stderr } = perf(records, size, throughput);
       expect(stderr.trimEnd().split('\n').at(-1)).toMatch(/^kafka-lab: This asks for .*Nothing was written/);
-      expect(exitCode).toBe(1);
     }
     expect(perf('1', '2147483647', '-1').stderr).toContain('OutOfMemoryError: Requested array size exceeds VM limit');
     expect(perf('1', '1000000000', '-1').stderr).toContain('OutOfMemoryError: Java heap space');
-    expect(perf('1', '400000000', '-1').stderr).toMatch(/RecordTooLargeException: The message is 40000\d+ bytes/);
-    expect(perf('-1', '10', '-1').exitCode).toBe(1);
+    expect(perf('1', '400000000', '-1', 0).stderr).toMatch(/RecordTooLargeException: The message is 40000\d+ bytes/);
+    perf('-1', '10', '-1');
     const read = run(`kafka-console-consumer ${server} --topic a --from-beginning --timeout-ms 10`);
     expect(read.stderr).toContain('Processed a total of 0 messages');
   });
@@ -94,40 +96,38 @@ describe.each(['2.8-zk', '4.3-kraft'])('%s: requests that would never end', (pro
     expect(endless.exitCode).toBe(1);
     const long = sandbox.shell(`(head -c 50000000 /dev/zero; echo; echo two) | ${produce}`);
     expect(long.stderr).toContain('RecordTooLargeException: The message is 50000');
-    expect(
-      run(`kafka-get-offsets ${profile === '2.8-zk' ? '--broker-list' : '--bootstrap-server'} ${broker} --topic a`)
-        .stdout,
-    ).toBe('a:0:2\n');
+    expect(run(`${getOffsets} --topic a`).stdout).toBe('a:0:2\n');
   });
 
   test('with expensive patterns are refused', () => {
     run(`kafka-lab init --seed 1 --profile ${profile}`);
     const name = 'a'.repeat(200);
     run(`kafka-topics ${server} --create --topic ${name} --partitions 1 --replication-factor 1`);
-    run(`kafka-topics ${server} --create --topic ${name}! --partitions 1 --replication-factor 1`);
-    const list = (pattern: string) => run(`kafka-topics ${server} --list --topic ${pattern}`);
+    // A pattern tries all its ways only for a name that almost matches.
+    run(`kafka-topics ${server} --create --topic ${name}- --partitions 1 --replication-factor 1`);
+    const list = (pattern: string, exitCode = 0) => run(`kafka-topics ${server} --list --topic ${pattern}`, exitCode);
     expect(list('(a+)+$')).toMatchObject({ stdout: `${name}\n`, exitCode: 0 });
     expect(list('(a+)+b')).toMatchObject({ stdout: '\n', exitCode: 0 });
     expect(list('(.*)(.*)(.*)(.*)(.*)(.*)b').exitCode).toBe(0);
-    expect(list('(a+)+\\1b')).toMatchObject({
+    expect(list('(a+)+\\1b', 1)).toMatchObject({
       stdout: '',
       stderr: 'kafka-lab: The pattern is too big or takes too long. Make it simpler.\n',
       exitCode: 1,
     });
     const deep = `${'('.repeat(20_000)}${')'.repeat(20_000)}`;
-    const refused = list(deep);
+    const refused = list(deep, 1);
     expect(refused.stdout).toBe(`Error while executing topic command : ${deep} is an invalid regex.\n`);
-    expect(refused.exitCode).toBe(1);
     const option = profile.startsWith('2') ? '--whitelist' : '--include';
-    run(`kafka-console-consumer ${server} ${option} ${deep} --timeout-ms 1`);
-    run(`kafka-get-offsets ${server} --topic ${deep}`);
+    run(`kafka-console-consumer ${server} ${option} ${deep} --timeout-ms 1`, 1);
+    const offsets = run(`${getOffsets} --topic ${deep}`, 1);
+    expect(offsets.stdout + offsets.stderr).toContain(profile === '2.8-zk' ? 'does not exist' : 'is an invalid regex');
   });
 });
 
 test.each(testedProfiles)('%s: a cluster can have a thousand brokers', (profile) => {
-  expect(run(`kafka-lab init --seed 1 --brokers 1000 --profile ${profile}`).exitCode).toBe(0);
-  expect(run(`kafka-topics ${server} --create --topic a --partitions 1 --replication-factor 1000`).exitCode).toBe(0);
-  expect(run('kafka-lab verify').exitCode).toBe(0);
+  run(`kafka-lab init --seed 1 --brokers 1000 --profile ${profile}`);
+  run(`kafka-topics ${server} --create --topic a --partitions 1 --replication-factor 1000`);
+  run('kafka-lab verify');
 });
 
 test('an input or a file that never ends causes an error', () => {

@@ -1,4 +1,5 @@
 import { afterAll, describe, expect, test } from 'vitest';
+import { failed } from '../uncheckedFailures';
 import { Sandbox } from './sandbox';
 
 const sandbox = new Sandbox();
@@ -64,7 +65,7 @@ test("in dual-write, a refused topic gets KRaft's message, and unclean elections
   sandbox.run('kafka-lab init --force --profile 3.9-zk --seed 1 --clock manual');
   sandbox.run(`kafka-topics ${servers} --create --topic orders --replica-assignment 2:3`);
   for (let phase = 1; phase <= 3; phase++) sandbox.run('kafka-lab migrate next');
-  expect(sandbox.run(`kafka-topics ${servers} --create --topic wide --replication-factor 4`).stdout).toContain(
+  expect(failed(sandbox.run(`kafka-topics ${servers} --create --topic wide --replication-factor 4`)).stdout).toContain(
     'cannot be reached because only 3 broker(s) are registered',
   );
   for (const step of ['stop 2', 'stop 3', 'start 2']) sandbox.run(`kafka-lab broker ${step}`);

@@ -1,9 +1,11 @@
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { cpSync, existsSync, lchownSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { shellText } from '../../src/base/text/shell';
 import { addonName } from '../../src/host/loader/addonFile';
+import { spawn, spawnSync } from '../childProcess.mjs';
+import { mustBeChecked } from '../uncheckedFailures';
 import type { ResourceUsage } from './answering';
 import { answerInOneProcess } from './oneProcess';
 
@@ -97,7 +99,7 @@ export class Sandbox {
         .filter(({ stream }) => stream === wanted)
         .map(({ text }) => text)
         .join('');
-    return [{ stdout: printed(1), stderr: printed(2), exitCode }, used];
+    return [mustBeChecked([name, ...argv].join(' '), { stdout: printed(1), stderr: printed(2), exitCode }), used];
   }
 
   /** Runs a line in a shell with the tools on its PATH. */
@@ -109,11 +111,8 @@ export class Sandbox {
       env: this.environment({ PATH: path, ...environment }),
       encoding: 'utf8',
       maxBuffer: 1 << 29,
-      // Vitest cannot end a test that waits here.
-      timeout: 600_000,
-      killSignal: 'SIGKILL',
     });
-    return { stdout, stderr, exitCode: status };
+    return mustBeChecked(line, { stdout, stderr, exitCode: status });
   }
 
   /**

@@ -14,6 +14,7 @@ import type { ClusterSession } from '../../src/storage/sessions/clusterSession';
 import { EndlessEventsGuard } from '../../src/storage/sessions/endlessEvents';
 import { closeSessions, useKeptFile, withSession } from '../../src/storage/sessions/openSessions';
 import { KeptFile } from '../../src/storage/store/sqliteStore';
+import { mustBeChecked } from '../uncheckedFailures';
 
 const ignoredOutput = new Output(() => undefined);
 
@@ -62,7 +63,7 @@ export class Console {
     const { texts, exitCode } = await runCaptured(this.commandState(line), call).finally(restoreClock);
     const printed = { 1: '', 2: '' };
     for (const { stream, text } of texts) printed[stream] += text;
-    return { out: printed[1], err: printed[2], exitCode, tookMs: cpuMs() - startedMs };
+    return mustBeChecked(line, { out: printed[1], err: printed[2], exitCode, tookMs: cpuMs() - startedMs });
   }
 
   /** Runs a command, and checks its exit code. */

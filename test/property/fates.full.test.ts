@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RecordWithFate } from '../../src/sim/model/ledger';
 import { isLong } from '../long';
+import { mayFail } from '../uncheckedFailures';
 import { Console } from './console';
 import { runFaultSteps } from './faultSteps';
 
@@ -89,7 +90,7 @@ class Walk {
   constructor(private readonly profile: string) {}
 
   async run(...lines: string[]): Promise<void> {
-    for (const line of lines) expect((await this.shell.run(line)).err).not.toContain('bug in kafka-lab');
+    for (const line of lines) expect(mayFail(await this.shell.run(line)).err).not.toContain('bug in kafka-lab');
   }
 
   async take(step: Step): Promise<void> {
@@ -97,12 +98,14 @@ class Walk {
     if (!this.canRead && (isRemoval || step.kind === 'write' || step.kind === 'accident')) return;
     await this.act(step);
     await this.run('kafka-lab clock advance 1m');
-    const description = await this.shell.run(`kafka-topics ${servers} --describe --topic t`);
+    const description = mayFail(await this.shell.run(`kafka-topics ${servers} --describe --topic t`));
     const leader = /Leader: (\d)/.exec(description.out)?.[1];
     this.canRead = leader !== undefined && (await this.answers(leader));
     if (this.canRead) {
-      const { out } = await this.shell.run(
-        `kafka-console-consumer ${servers} --topic t --partition 0 --offset earliest --timeout-ms 1000`,
+      const { out } = mayFail(
+        await this.shell.run(
+          `kafka-console-consumer ${servers} --topic t --partition 0 --offset earliest --timeout-ms 1000`,
+        ),
       );
       this.judge.see(out.match(/^(v|\d+\.)\d+$/gm) ?? [], isRemoval);
     }
@@ -182,9 +185,11 @@ class Walk {
     for (const [words, second] of [...faults, ...(endsAt > 0 ? ends : [])])
       await this.run(`kafka-lab ${words.replace('CONTROLLERS', controllers)} --after ${second * 1000 + 500}ms`);
     this.hasCutLink = endsAt === 0 && (this.hasCutLink || faults.some(([words]) => words.startsWith('fault cut')));
-    const { out } = await this.shell.run(
-      `kafka-verifiable-producer ${servers} --topic t --max-messages 60 --throughput 20 --repeating-keys 3 ` +
-        `--acks ${acks} --value-prefix ${this.writeCount++} --producer.config plan:retries=${retries}`,
+    const { out } = mayFail(
+      await this.shell.run(
+        `kafka-verifiable-producer ${servers} --topic t --max-messages 60 --throughput 20 --repeating-keys 3 ` +
+          `--acks ${acks} --value-prefix ${this.writeCount++} --producer.config plan:retries=${retries}`,
+      ),
     );
     for (const [, value] of out.matchAll(/"producer_send_success".*"value":"(.*?)"/g))
       (acks === '0' ? this.judge.sent : this.judge.acknowledged).add(value!);
@@ -276,7 +281,7 @@ test.each(['2.8-zk', '3.9-kraft', '4.3-kraft'])(
       fc.asyncProperty(fc.array(step, { minLength: 5, maxLength: 30, size: 'max' }), async (steps) => {
         const walk = new Walk(profile);
         try {
-          await walk.run(
+          await walk.shell.ok(
             `kafka-lab init --seed 7 --brokers 4 --profile ${profile}`,
             `kafka-topics ${servers} --create --topic t --replica-assignment 2:3 ` +
               '--config segment.ms=1000 --config min.cleanable.dirty.ratio=0',
@@ -303,7 +308,7 @@ const cleanStep = fc.oneof(
 async function valuesLostBy(profile: string, steps: readonly string[]): Promise<readonly string[]> {
   const walk = new Walk(profile);
   try {
-    await walk.run(
+    await walk.shell.ok(
       `kafka-lab init --seed 7 --brokers 4 --profile ${profile}`,
       `kafka-topics ${servers} --create --topic t --replica-assignment 2:3:4 --config min.insync.replicas=2`,
     );

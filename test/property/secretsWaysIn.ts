@@ -4,6 +4,7 @@ import { tools } from '../../src/kafka/tools/registry';
 import { server, type User } from '../features/course/share/user';
 import { isLong } from '../long';
 import { seed } from '../seed';
+import { mayFail } from '../uncheckedFailures';
 import type { Markers } from './secretsSearch';
 
 type Form = (secret: string) => string;
@@ -190,11 +191,11 @@ export class Planter {
       `zookeeper-server-start -daemon ${this.file('zookeeper-server-start', 'clientPort=2181\ndataDir=/z')}`,
     );
     for (const encoding of new Set([...this.encodings(), 'UTF-8'])) {
-      await this.user.run('kafka-lab broker stop 3');
+      mayFail(await this.user.run('kafka-lab broker stop 3'));
       const file = this.file('kafka-server-start', properties, encoding);
       await this.run(`kafka-server-start -daemon ${file} ${this.settings('kafka-server-start', '--override')}`);
     }
-    await this.user.run('kafka-lab broker stop 3');
+    mayFail(await this.user.run('kafka-lab broker stop 3'));
     await this.run(`kafka-lab broker start 3 ${this.settings('broker start', '--broker-config')}`);
     for (const option of ['--broker-config', '--config'])
       await this.run(`kafka-lab tolerance --replication-factor 1 --script stop ${this.settings('tolerance', option)}`);

@@ -5,6 +5,7 @@ import { endFault } from '../../src/sim/operations/repairs';
 import { containsRecord, epochAt } from '../../src/sim/rules/lineage';
 import { dueEvents } from '../../src/sim/timers/dueEvents';
 import type { SeededRandom } from '../../src/storage/sessions/seededRandom';
+import { mayFail } from '../uncheckedFailures';
 import type { Console } from './console';
 
 // Small steps on the whole simulator, for the partition orders-0. They know nothing of the search of `tolerance`: they
@@ -52,7 +53,7 @@ export class SmallSteps {
 
   private async run(line: string) {
     this.note(line);
-    const answer = await this.console.run(line);
+    const answer = mayFail(await this.console.run(line));
     expect(answer.err, this.position.lines.join('\n')).not.toContain('bug in kafka-lab');
     return answer;
   }

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BatchBuilder } from '../../src/base/protocol/records';
 import { isLong } from '../long';
+import { mayFail } from '../uncheckedFailures';
 import { Console } from './console';
 
 const dayMs = 86_400_000;
@@ -52,7 +53,7 @@ async function statesOf(profile: string, lines: readonly string[], dateOf = (now
     );
     const states = [];
     for (const line of [...lines, lab('clock advance 16s'), lab('clock advance 1m')]) {
-      expect((await cluster.run(line)).err).not.toContain('bug in kafka-lab');
+      expect(mayFail(await cluster.run(line)).err).not.toContain('bug in kafka-lab');
       const state = cluster.withSession((session) =>
         session.read((view) => {
           const { leader, isr, elr } = view.partition(view.topic('t')!, 0)!;

@@ -5,6 +5,7 @@ import { isHealthy } from '../../src/features/advice/tolerance/model/shape';
 import { cellFor, createOrders } from '../features/advice/tolerance/numbers';
 import { isLong, printFigure } from '../long';
 import { seed } from '../seed';
+import { mayFail } from '../uncheckedFailures';
 import { Console } from './console';
 import { findAccident, findUncoveredState, reachedBySearch } from './toleranceCoverage';
 
@@ -84,7 +85,7 @@ async function createCluster({ profile, isCombined, replicas, minIsr, setting, k
         `kafka-lab broker start ${id} --broker-config broker.rack=r${id % 2}`,
       );
   }
-  for (const line of earlierFaults) await console.run(line);
+  for (const line of earlierFaults) mayFail(await console.run(line));
 }
 
 test(

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { profiles } from '../../src/base/profiles/profiles';
 import { servingBrokerIds } from '../../src/sim/model/liveness';
 import { isLong, printFigure } from '../long';
+import { mayFail } from '../uncheckedFailures';
 import { Console } from './console';
 
 // Each broker follows each other broker in this topic, so a fault between two brokers shows in an ISR. A fault that
@@ -136,13 +137,15 @@ async function buildOriginal(original, each) {
   ];
   for (const line of lines) expect((await original.run(withServer(line))).exitCode, line).toBe(0);
   // A fault that does not fit the cluster is refused, and the scenario goes on without it.
-  for (const line of [...each.brokerSetting, ...each.throttle, ...faults]) await original.run(withServer(line));
+  for (const line of [...each.brokerSetting, ...each.throttle, ...faults])
+    mayFail(await original.run(withServer(line)));
   if (faults.length > 0) {
     await refusedWrites(original);
     await original.run('kafka-lab clock advance 60s');
   }
   if (lateFault && profile.endsWith('kraft')) {
-    for (const line of ['clock advance 1s', lateFault, 'clock advance 3s']) await original.run(`kafka-lab ${line}`);
+    for (const line of ['clock advance 1s', lateFault, 'clock advance 3s'])
+      mayFail(await original.run(`kafka-lab ${line}`));
   }
 }
 
@@ -196,7 +199,9 @@ async function expectHarmless(original, steps, isLoss) {
     JSON.parse((await original.run('kafka-lab status --format json')).out).data.lostRecords;
   const lostBefore = await lostRecords();
   if (isLoss) {
-    await original.run(`kafka-lab broker kill ${steps.join(' ')}`);
+    // One command for all would kill none if one of them is already down.
+    for (const id of steps)
+      expect((await original.run(`kafka-lab broker kill ${id}`)).err).toMatch(/^$|is not running/);
     await original.run('kafka-lab clock advance 60s');
   } else {
     const underReplicated = () =>

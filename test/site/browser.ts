@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, renameSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -7,6 +6,8 @@ import { type Browser, type BrowserContext, type BrowserContextOptions, chromium
 import { afterAll, afterEach } from 'vitest';
 import type { RemoteEngine } from '../../src/site/page/engineClient';
 import type { EngineCall } from '../../src/site/worker/engine';
+import { execFileSync } from '../childProcess.mjs';
+import { mustBeChecked } from '../uncheckedFailures';
 import { browserPath, launchOptions } from './chromium';
 
 declare global {
@@ -88,5 +89,5 @@ export async function runInEngine(
     (call) => kafkaLabEngine().run({ ...call, input: new TextEncoder().encode(call.input) }),
     { name: name!, argv, input, ...place },
   );
-  return { output: texts.map(({ text }) => text).join(''), exitCode };
+  return mustBeChecked(line, { output: texts.map(({ text }) => text).join(''), exitCode });
 }

@@ -5,6 +5,7 @@ import { browserHost, homeFolder } from '../../../src/host/browser/browserHost';
 import { runProcess } from '../../../src/host/browser/scheduler';
 import { currentHost, useHost } from '../../../src/host/host';
 import { capturingStreams } from '../../../src/host/terminal/streams';
+import { mustBeChecked } from '../../uncheckedFailures';
 import { memoryStorage } from '../contract/hosts';
 
 /** Installs the browser's host, with empty files, until the test ends. It has no zstd and no fixtures. */
@@ -46,5 +47,5 @@ export class StartedCommand {
 export async function run(...call: ConstructorParameters<typeof StartedCommand>) {
   const command = new StartedCommand(...call);
   const exitCode = await command.exitCode;
-  return { output: command.output, exitCode };
+  return mustBeChecked(call[0], { output: command.output, exitCode });
 }

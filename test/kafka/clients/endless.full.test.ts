@@ -47,7 +47,6 @@ describe('a waiting client moves the clock or ends', () => {
     await console.run(
       `kafka-topics ${servers} --create --topic a --replica-assignment 1:2 --config min.insync.replicas=3`,
     );
-    await console.run('kafka-configs --alter');
     const producer =
       `kafka-console-producer ${servers} --topic a ` +
       `${settingsFileOption('--command-config', 'retry.backoff.ms=0', 'retries=2147483647')}`;

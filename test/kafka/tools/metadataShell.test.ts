@@ -14,18 +14,18 @@ test("a running node's metadata log is locked, and a dead node's log ends at its
     'kafka-lab init --seed 7 --profile 4.3-kraft',
     `kafka-topics ${server} --create --topic t --replica-assignment 3:1,1:2 --config retention.ms=1000`,
   ])
-    await console.outputOf(line);
+    await console.ok(line);
   const shell = `kafka-metadata-shell --snapshot ${log}`;
   expect(await console.outputOf(`${shell} ls /`)).toContain('Unable to lock /var/kafka/data-3. Please ensure');
-  await console.outputOf('kafka-lab broker kill 3');
-  await console.outputOf('kafka-lab settle');
+  await console.ok('kafka-lab broker kill 3');
+  await console.ok('kafka-lab settle');
   expect(await console.outputOf(`kafka-topics ${server} --describe --topic t`)).toContain('Leader: 1\tReplicas: 3,1');
   expect(await console.outputOf(`${shell} cat /image/topics/byName/t/0`)).toMatch(
     /isr=\[3, 1\].* leader=3, .* partitionEpoch=0\)/,
   );
-  expect(
-    await console.outputOf(`${shell} cat /image/topics/byName/*/{name,none} /image/configs/TOPIC:t/retention.ms`),
-  ).toBe('t\n1000\n');
+  expect(await console.ok(`${shell} cat /image/topics/byName/*/{name,none} /image/configs/TOPIC:t/retention.ms`)).toBe(
+    't\n1000\n',
+  );
   expect(await console.outputOf(`${shell} l /`)).toBe("invalid choice: 'l': did you mean 'ls'?\n");
   const typed = ['cd image/topics', 'pwd', 'ls byName/t "../../local"', 'cd 0 1', 'history 1', 'exit', 'pwd', ''];
   expect((await console.run(shell, typed.join('\n'))).out).toBe(
@@ -46,24 +46,24 @@ test.each([
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
   };
   const options = Object.entries(properties).map(([name, value]) => `--broker-config ${name}=${value}`);
-  await console.outputOf(`kafka-lab init --seed 7 --profile ${profile} ${options.join(' ')}`);
+  await console.ok(`kafka-lab init --seed 7 --profile ${profile} ${options.join(' ')}`);
   /** The paths of a node's snapshots. The command lists two other files first. */
   const files = async (id: number) =>
     (await console.outputOf(`kafka-lab metadata files ${id}`)).trim().split('\n').slice(2);
   expect(await files(3)).toEqual([]);
-  await console.outputOf(`kafka-topics ${server} --create --topic t --replica-assignment 3`);
-  await console.outputOf(`kafka-acls ${server} --add --allow-principal User:eve --operation Read --topic t`);
-  await console.outputOf(
+  await console.ok(`kafka-topics ${server} --create --topic t --replica-assignment 3`);
+  await console.ok(`kafka-acls ${server} --add --allow-principal User:eve --operation Read --topic t`);
+  await console.ok(
     `kafka-configs ${server} --alter --entity-type users --entity-default --add-config request_percentage=9`,
   );
-  await console.outputOf('kafka-lab clock advance 40s');
+  await console.ok('kafka-lab clock advance 40s');
   const snapshots = await files(3);
   expect(snapshots).toHaveLength(2);
   // The second snapshot was written just now. Later changes do not affect it.
-  await console.outputOf(`kafka-topics ${server} --create --topic later --replica-assignment 3`);
+  await console.ok(`kafka-topics ${server} --create --topic later --replica-assignment 3`);
   expect(await files(3)).toEqual(snapshots);
-  await console.outputOf('kafka-lab broker stop 3');
-  await console.outputOf('kafka-lab clock advance 45s');
+  await console.ok('kafka-lab broker stop 3');
+  await console.ok('kafka-lab clock advance 45s');
   expect(await files(3)).toEqual(snapshots);
   const runningNodeFiles = await files(1);
   expect(runningNodeFiles.slice(0, 2)).toEqual(snapshots.map((path) => path.replace('data-3', 'data-1')));

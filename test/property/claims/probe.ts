@@ -8,6 +8,7 @@ import { hasActiveLeader } from '../../../src/sim/log/replication';
 import { findPartition } from '../../../src/sim/model/findPartition';
 import type { RecordWithFate } from '../../../src/sim/model/ledger';
 import type { StoredCluster } from '../../../src/sim/model/storedCluster';
+import { mayFail } from '../../uncheckedFailures';
 import { Console } from '../console';
 import { addressOf } from './layouts';
 
@@ -48,7 +49,7 @@ export class Probe {
 
   /** The command may fail. @throws Error if it reports a bug */
   async run(line: string, input?: string) {
-    const answer = await this.lab.run(line, input);
+    const answer = mayFail(await this.lab.run(line, input));
     if (answer.err.includes('bug in kafka-lab')) throw new Error(`${line}\n${answer.err}`);
     return answer;
   }

@@ -123,6 +123,10 @@ async function run(command: string, from = 'here'): Promise<string> {
   const { out, err } = await shell.run(`export KAFKA_LAB_HOME='${folder}' KAFKA_LAB_FROM=${from}; ${command}`);
   return [...out, ...err].join('\n');
 }
+
+async function prepare(command: string): Promise<void> {
+  expect(await run(`${command} && echo succeeded`)).toMatch(/^succeeded$/m);
+}
 const topics = (server: string, options: string, from?: string) =>
   run(`kafka-topics --bootstrap-server ${server} ${options}`, from);
 const create = (server: string, replicas = '1') =>
@@ -152,7 +156,7 @@ describe('containers with the same ports and directories', () => {
     await create('localhost:19092', '1:2:3');
     docker(stopContainers, 'k3');
     expect(await topics('k3:7000', '--list', 'container:k1')).toContain('DNS resolution failed for k3');
-    await run('kafka-lab produce t tea');
+    await prepare('kafka-lab produce t tea');
     const dump = 'kafka-dump-log --print-data-log --files /data/t-0/00000000000000000000.log';
     expect(await run(dump, 'container:k2')).toContain('payload: tea');
     expect(await run(dump, 'container:k3')).not.toContain('payload');
@@ -206,7 +210,7 @@ describe('wrong settings', () => {
       combined(id, { 'advertised.listeners': `IN://localhost:7000,OUT://localhost:${id}9092` });
     init('3.9-kraft', [1, 2, 3].map(wrong));
     await create('localhost:19092', '1:2:3');
-    await run('kafka-lab produce t tea; kafka-lab clock advance 1m');
+    await prepare('kafka-lab produce t tea && kafka-lab clock advance 1m');
     expect(await topics('localhost:19092', '--describe')).toMatch(/Isr: 1\s/);
   });
 
@@ -243,7 +247,7 @@ describe('ZooKeeper', () => {
   it('undo restarts a server, and a broker needs a majority', async () => {
     init('2.8-zk', [broker(1, connect), ...ensemble]);
     docker(stopContainers, 'z1');
-    await run('kafka-lab undo');
+    await prepare('kafka-lab undo');
     expect(states()).toEqual(['running', 'running', 'running', 'running']);
     docker(stopContainers, 'z1', 'z2', 'k1');
     docker(startContainers, 'k1');
@@ -264,7 +268,7 @@ describe('volumes', () => {
     expect([needsNew(single({}, { line: 5 })), needsNew(single(edit))]).toEqual([false, true]);
     init('3.9-kraft', [single({}, volume)]);
     await create('localhost:19092');
-    await run('kafka-lab produce t tea');
+    await prepare('kafka-lab produce t tea');
     expect(needsNew(single(edit, volume))).toBe(false);
     expect(inSession((session) => up(session, [single(edit, volume)]))).toEqual(['recreated']);
     docker(removeContainers, 'k1');

@@ -19,18 +19,18 @@ const reassign = (replicas) =>
 
 async function start(profile, options = '') {
   lab = new Console(plan);
-  await run(`kafka-lab init --profile ${profile} --seed 7 --clock manual${options}`);
-  await run('--create --topic old --replica-assignment 1:2');
+  await lab.ok(`kafka-lab init --profile ${profile} --seed 7 --clock manual${options}`);
+  await lab.ok(`kafka-topics ${server} --create --topic old --replica-assignment 1:2`);
 }
 
 test.each(['4.3-kraft', '4.4-kraft'])('%s: the automatic placement skips a cordoned broker', async (profile) => {
   await start(profile);
   await cordon('*');
-  await run('--create --topic t --partitions 3 --replication-factor 2');
-  await run('--alter --topic t --partitions 6');
+  await lab.ok(`kafka-topics ${server} --create --topic t --partitions 3 --replication-factor 2`);
+  await lab.ok(`kafka-topics ${server} --alter --topic t --partitions 6`);
   expect((await run('--describe --topic t')).match(/Replicas: (?:1,3|3,1)\t/g)).toHaveLength(6);
   expect(await run('--create --topic u --replication-factor 3')).toContain('only 2 broker(s) are registered or');
-  await run(`kafka-configs ${server} --alter --broker 2 --delete-config cordoned.log.dirs`);
+  await lab.ok(`kafka-configs ${server} --alter --broker 2 --delete-config cordoned.log.dirs`);
   expect(await run('--create --topic u --replication-factor 3')).toBe('Created topic u.\n');
 });
 

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { coordinatorPartitionOf } from '../../../src/sim/coordinators/internalTopics';
 import { Console } from '../../property/console';
 import { testedProfiles } from '../../testedProfiles';
+import { mayFail } from '../../uncheckedFailures';
 
 /** A cluster whose commands run in this process. `withSession` opens its file to read the state. */
 let console: Console;
@@ -92,9 +93,9 @@ describe.each(testedProfiles)('cut links: %s', (profile) => {
     );
     await console.ok('kafka-lab clock advance 1m');
     // With ZooKeeper, broker 1 is the controller, which the tool asks about reassignments.
-    expect((await console.run('kafka-topics --bootstrap-server localhost:9093 --describe --topic a')).out).toContain(
-      init.includes('-zk') ? 'listPartitionReassignments' : 'Leader: 1',
-    );
+    expect(
+      mayFail(await console.run('kafka-topics --bootstrap-server localhost:9093 --describe --topic a')).out,
+    ).toContain(init.includes('-zk') ? 'listPartitionReassignments' : 'Leader: 1');
     await console.ok('kafka-lab assert a-0␠leader␠1');
   });
 

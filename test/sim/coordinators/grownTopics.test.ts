@@ -7,7 +7,7 @@ afterEach(() => lab.remove());
 
 const server = '--bootstrap-server localhost:9092,localhost:9093';
 
-const run = (line: string) => lab.outputOf(line, { input: 'a\n' });
+const run = (line: string) => lab.outputOf(line, { input: 'a\n', exitCode: 0 });
 
 // The id "g" belongs to partition 0 of 1, and to partition 1 of 2.
 const partitionOf = (type) =>

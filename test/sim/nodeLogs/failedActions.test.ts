@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Sandbox } from '../../process/sandbox';
+import { failed } from '../../uncheckedFailures';
 
 let sandbox: Sandbox;
 beforeEach(() => {
@@ -57,12 +58,12 @@ describe('a failed start', () => {
   const failureCount = () => errorsOf(3).split('node already exists').length - 1;
   beforeEach(() => {
     prepare('3.9-zk', 'broker kill 3');
-    kafkaLab('broker start 3');
+    expect(kafkaLab('broker start 3')).toMatchObject({ exitCode: 1 });
   });
 
   test('is undone and redone together with the command before it', () => {
     kafkaLab('clock advance 1s');
-    kafkaLab('broker start 3');
+    expect(kafkaLab('broker start 3')).toMatchObject({ exitCode: 1 });
     expect(['undo', 'undo', 'redo', 'redo'].map((command) => kafkaLab(command) && failureCount())).toEqual([
       1, 0, 1, 2,
     ]);
@@ -70,10 +71,10 @@ describe('a failed start', () => {
 
   test('does not prevent a redo, which restores the earlier log', () => {
     kafkaLab('clock advance 1s');
-    kafkaLab('broker start 3');
+    expect(kafkaLab('broker start 3')).toMatchObject({ exitCode: 1 });
     const before = errorsOf(3);
     kafkaLab('undo');
-    for (const _ of [1, 2]) kafkaLab('broker start 3');
+    for (const _ of [1, 2]) expect(kafkaLab('broker start 3')).toMatchObject({ exitCode: 1 });
     expect(failureCount()).toBe(3);
     expect(kafkaLab('redo').stderr).toBe('');
     expect(errorsOf(3)).toBe(before);
@@ -83,7 +84,7 @@ describe('a failed start', () => {
     const db = new Database(sandbox.file);
     db.prepare('UPDATE failed_action SET data = ?').run(data);
     db.close();
-    expect(kafkaLab('verify').stdout).toContain('a row of table failed_action is damaged');
+    expect(failed(kafkaLab('verify')).stdout).toContain('a row of table failed_action is damaged');
     expect(kafkaLab('log 3').stderr).toContain('damaged');
   });
 
@@ -100,7 +101,7 @@ describe('a failed start', () => {
 test('with ZooKeeper, the controller logs the failed and the successful elections of a request together', () => {
   prepare('3.9-zk', 'broker stop 2', 'broker stop 3', 'broker start 2');
   const elect = () => sandbox.run(`kafka-leader-election ${servers} --election-type preferred --all-topic-partitions`);
-  for (const _ of [1, 2]) elect();
+  for (const _ of [1, 2]) expect(elect()).toMatchObject({ exitCode: 1 });
   const requests = kafkaLab('log 1 --file controller.log --grep AdminClientTriggered').stdout.match(
     /(?<=partitions )\S+/g,
   );
@@ -116,7 +117,7 @@ test('with ZooKeeper, the controller logs the failed and the successful election
 test('undo removes a refused write, also if its command has changed the cluster only later', () => {
   prepare('3.9-kraft', 'produce orders a --transactional-id t', 'broker stop 2 3');
   const before = kafkaLab('log 1').stdout;
-  kafkaLab('produce orders b --transactional-id t --end none');
+  expect(kafkaLab('produce orders b --transactional-id t --end none')).toMatchObject({ exitCode: 1 });
   expect(errorsOf(1)).toContain('Error processing append operation on partition __transaction_state');
   kafkaLab('undo');
   expect(kafkaLab('log 1').stdout).toBe(before);

@@ -72,7 +72,7 @@ describe('no command removes or replaces an open file', () => {
   test('labs', async () => {
     const windows = new LikeWindows();
     await play(windows, 'kafka-lab lab start 1');
-    await windows.run('kafka-lab lab check');
+    expect(await windows.run('kafka-lab lab check')).toMatchObject({ exitCode: 1 });
     await play(windows, 'kafka-lab lab skip', 'kafka-lab lab reset', 'kafka-lab export lab.klab');
     await play(windows, 'kafka-lab export lab.klab --force', 'kafka-lab import lab.klab --force', 'kafka-lab lab quit');
   });

@@ -11,6 +11,7 @@ import { nodeFiles } from '../../../src/host/node/nodeFiles';
 import { withWindowsRules } from '../../../src/host/node/windows/windowsRules';
 import { portableShell } from '../../../src/host/portableShell';
 import { innerCommandState } from '../../../src/host/process/commandState';
+import { mustBeChecked } from '../../uncheckedFailures';
 
 /** The host of one test. As on Windows, an open file cannot be removed or replaced, and there are no links. */
 export class LikeWindows {
@@ -50,7 +51,7 @@ export class LikeWindows {
     const [name, ...argv] = command.split(' ');
     const state = innerCommandState({ folder: this.folder, environment: {}, ownsProcess: false });
     const { texts, exitCode } = await runCaptured(state, { name: name!, argv, input: new Uint8Array() });
-    return { output: texts.map(({ text }) => text).join(''), exitCode };
+    return mustBeChecked(command, { output: texts.map(({ text }) => text).join(''), exitCode });
   }
 
   /** Keeps files open, as another program does. Returns a function that closes them. */

@@ -2,6 +2,7 @@ import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Console } from '../../property/console';
 import { expectWithinTimeLimit } from '../../soon';
+import { mayFail } from '../../uncheckedFailures';
 
 let console: Console;
 beforeEach(async () => {
@@ -16,7 +17,9 @@ const startMs = Date.UTC(2026, 0, 1);
 const nowMs = async () =>
   JSON.parse((await console.run('kafka-lab clock show --format json')).out).data.nowMs as number;
 const failedChecks = async () =>
-  (await console.run('kafka-lab verify')).out.split('\n').filter((line) => /^broken/.test(line));
+  mayFail(await console.run('kafka-lab verify'))
+    .out.split('\n')
+    .filter((line) => /^broken/.test(line));
 
 function changeClusterFile(sql: string): void {
   const db = new Database(console.file);
@@ -106,7 +109,7 @@ describe('extreme timeouts and intervals', () => {
     `leader.imbalance.check.interval.seconds=${maxLong}`,
     `unclean.leader.election.interval.ms=${maxLong}`,
     'replica.fetch.wait.max.ms=0',
-    'replica.lag.time.max.ms=0',
+    'replica.lag.time.max.ms=0 --broker-config replica.fetch.wait.max.ms=0',
   ])('%s: settle works, and the clock stays valid', async (config) => {
     await console.run(`kafka-lab init --force --seed 7 --broker-config ${config}`);
     const steps = [

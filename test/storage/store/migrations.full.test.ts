@@ -9,6 +9,7 @@ import { schemaVersion } from '../../../src/storage/store/fileLayout';
 import { migrate } from '../../../src/storage/store/migrations';
 import { schema } from '../../../src/storage/store/schema';
 import { Sandbox } from '../../process/sandbox';
+import { failed } from '../../uncheckedFailures';
 
 /**
  * Cluster files of earlier schema versions, as [version, name]. facts/NAME.db.gz is the file. facts/NAME.txt has
@@ -177,7 +178,7 @@ test('a command that was undone in version 3 and is redone now finds its node', 
   try {
     sandbox.run('kafka-lab init');
     writeFileSync(sandbox.file, unpacked('version3.undone'));
-    const { stdout } = sandbox.shell("kafka-lab redo && kafka-lab assert 'broker 2 running'");
+    const { stdout } = failed(sandbox.shell("kafka-lab redo && kafka-lab assert 'broker 2 running'"));
     expect(stdout).toContain('broker 2 was stopped by kafka-lab broker stop 2');
   } finally {
     sandbox.remove();
@@ -194,7 +195,7 @@ test('commands from version 7 can be undone and redone, together with the failed
       return sandbox.run('kafka-lab log 1 --grep NodeExists').stdout;
     };
     expect(errorsAfter('kafka-lab redo')).toBe('');
-    sandbox.run('kafka-lab broker start 1 --as-duplicate');
+    expect(sandbox.run('kafka-lab broker start 1 --as-duplicate')).toMatchObject({ exitCode: 1 });
     expect(errorsAfter('kafka-lab undo 2')).toBe('');
     expect(errorsAfter('kafka-lab redo 2')).toContain('Fatal error during KafkaServer startup');
     expect(sandbox.run('kafka-lab verify').stdout).not.toContain('broken');

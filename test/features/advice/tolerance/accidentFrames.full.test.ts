@@ -8,6 +8,7 @@ import { LogTail } from '../../../../src/sim/nodeLogs/logTail';
 import { isLong } from '../../../long';
 import { projectFolder } from '../../../process/sandbox';
 import { Console } from '../../../property/console';
+import { mayFail } from '../../../uncheckedFailures';
 
 // The accidents are whatever `tolerance` finds. The events and the ledger say what their frames must show.
 
@@ -46,7 +47,7 @@ async function play(console: Console, commands: readonly string[]): Promise<read
   const film = new Film(undefined, english, new LogTail(projectFolder));
   const parts = [];
   for (const command of commands) {
-    await console.run(command);
+    mayFail(await console.run(command));
     parts.push(console.withSession((session) => session.read((view) => film.framesSinceLastCall(view))));
     const { story } = wholeFilm(parts);
     const [partition] = sceneAt(story, story.frames.length - 1)!.partitions;

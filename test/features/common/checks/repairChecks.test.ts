@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Sandbox } from '../../../process/sandbox';
+import { mayFail } from '../../../uncheckedFailures';
 
 const sandbox = new Sandbox();
 afterEach(() => sandbox.remove());
@@ -12,7 +13,7 @@ function run(...commands: readonly string[]): void {
 }
 
 const resultOf = (check: string) =>
-  JSON.parse(sandbox.run(['kafka-lab', 'assert', check, '--format', 'json']).stdout).data[0];
+  JSON.parse(mayFail(sandbox.run(['kafka-lab', 'assert', check, '--format', 'json'])).stdout).data[0];
 
 function expectTrue(...checks: readonly string[]): void {
   for (const check of checks) expect(resultOf(check), check).toMatchObject({ holds: true });

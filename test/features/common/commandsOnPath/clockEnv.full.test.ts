@@ -69,7 +69,8 @@ test('a test does not wait for a busy test with another cluster', () => {
 
 test('only the folder of the last shell stays', () => {
   const sandbox = newSandbox();
-  for (const end of ['kill -9 $$', 'exit 1', line]) run(`${line}; ${end}`, 'sh', sandbox);
+  const exitCodes = ['kill -9 $$', 'exit 1', line].map((end) => run(`${line}; ${end}`, 'sh', sandbox).exitCode);
+  expect(exitCodes).toEqual([null, 1, 0]);
   expect(readdirSync(sandbox.folder).filter((name) => name.startsWith('kafka-lab-env-'))).toHaveLength(1);
 });
 

@@ -26,8 +26,10 @@ test('a hand-in has only the name of a refused command, and the message names it
   const user = new User();
   user.write('b.properties', settings);
   await user.ok('kafka-lab drill start slow-follower --seed 3', 'kafka-lab drill repair disk 1', alter);
-  await user.run(`kafka-topics ${server} --list --password ${markers.next('unknown option')}`);
-  await user.run(`kafka-lab broker start ${markers.next('argument')}`);
+  expect(await user.run(`kafka-topics ${server} --list --password ${markers.next('unknown option')}`)).toMatchObject({
+    exitCode: 1,
+  });
+  expect(await user.run(`kafka-lab broker start ${markers.next('argument')}`)).toMatchObject({ exitCode: 2 });
   await user.run(`kafka-console-producer ${server} --topic mine`, { input: 'my record\n' });
   const { score, steps } = await jsonOf(user, 'drill finish --give-up');
   expect(steps[2].words).toContain('--password');

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { nearestCommand } from '../../../../src/features/course/labs/attempt/nearestCommand';
 import { Sandbox } from '../../../process/sandbox';
+import { failed } from '../../../uncheckedFailures';
 
 let sandbox: Sandbox;
 beforeEach(() => {
@@ -36,7 +37,7 @@ test.each([
   expect(stderr).toMatch(/^mine\.md:14: this command does not end: /);
   expect(stderr).toContain(advice);
   expect([exitCode, readFileSync(at('mine.md'), 'utf8')]).toEqual([1, text]);
-  expect(lab('lint mine.md').stdout).toContain(advice);
+  expect(failed(lab('lint mine.md')).stdout).toContain(advice);
 });
 
 test('a loop that waits for a manual clock gets its line and the option that helps', () => {
@@ -62,7 +63,7 @@ tea`,
 
 test('lint shows how two runs differ', () => {
   writeLab(`$ kafka-configs ${topic} --alter --add-config retention.ms=$$ >/dev/null`);
-  expect(lab('lint mine.md --shell').stdout).toMatch(
+  expect(failed(lab('lint mine.md --shell')).stdout).toMatch(
     /two runs give different.*\n *- .*retention\.ms.*\n *\+ .*retention\.ms/,
   );
 });

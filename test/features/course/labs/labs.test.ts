@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { Sandbox } from '../../../process/sandbox';
+import { failed } from '../../../uncheckedFailures';
 import { originals, sampleFiles, testLint, translations } from './builtInLabs';
 
 const sandbox = new Sandbox();
@@ -128,12 +129,14 @@ test('--update writes the output into translations too', () => {
   const block = '$ kafka-lab broker stop 1\n';
   writeFileSync(korean, lab({ block, more: '글.' }));
   writeFileSync(file, lab({ block: `${block}$ kafka-lab broker stop 1\nwell\n` }));
-  expect(sandbox.run(`kafka-lab lab lint ${korean}`).stdout).toContain('console blocks are not those of the original');
+  expect(failed(sandbox.run(`kafka-lab lab lint ${korean}`)).stdout).toContain(
+    'console blocks are not those of the original',
+  );
   expect(sandbox.run(`kafka-lab lab run ${file} --yes --update`)).toMatchObject({ stderr: '', exitCode: 0 });
   expect(sandbox.run(`kafka-lab lab lint ${korean}`)).toMatchObject({ stderr: '', exitCode: 0 });
   expect(readFileSync(korean, 'utf8')).toContain('브로커 1은 실행 중이 아닙니다\n');
   writeFileSync(korean, readFileSync(korean, 'utf8').replace('아닙니다', '맞습니다'));
-  expect(sandbox.run(`kafka-lab lab lint ${korean} --yes`).stdout).toContain('+ 브로커 1은 실행 중이 아닙니다');
+  expect(failed(sandbox.run(`kafka-lab lab lint ${korean} --yes`)).stdout).toContain('+ 브로커 1은 실행 중이 아닙니다');
   expect(readFileSync(korean, 'utf8')).toContain('글.');
   expect(sandbox.run(`kafka-lab lab run ${korean} --yes`).stderr).toMatch(/is a translation/);
 });
@@ -156,7 +159,7 @@ ${second}
   writeFileSync(file, solved('$ kafka-lab broker start 2'));
   expect(sandbox.run(`kafka-lab lab lint ${file} --yes`)).toMatchObject({ stderr: '', exitCode: 0 });
   writeFileSync(file, solved('$ kafka-lab broker start 1'));
-  const { stdout } = sandbox.run(`kafka-lab lab lint ${file} --yes`);
+  const { stdout } = failed(sandbox.run(`kafka-lab lab lint ${file} --yes`));
   expect(stdout).toContain('4.3-kraft, variant 2: after this step a check fails');
   expect(stdout).toContain('+ broker 1 is already running');
 });

@@ -7,6 +7,7 @@ import { parseDirectCall } from '../../../../src/features/course/labs/running/di
 import { solutionOf } from '../../../../src/features/course/labs/running/solutions';
 import { Sandbox } from '../../../process/sandbox';
 import { namesIn } from '../../../projectFiles';
+import { mayFail } from '../../../uncheckedFailures';
 import { labsFolder } from './builtInLabs';
 import { nearMisses, rightWays, type Way } from './taskWays';
 
@@ -69,7 +70,9 @@ function failedGoals(place: string, way: Way): readonly number[] {
     for (const command of script.split('\n').filter(Boolean)) run(command);
   }
   return steps.at(-1)!.goals.flatMap(({ checks }, index) => {
-    const { stdout } = sandbox!.run(['kafka-lab', 'assert', ...checks.map(({ text }) => text), '--format', 'json']);
+    const { stdout } = mayFail(
+      sandbox!.run(['kafka-lab', 'assert', ...checks.map(({ text }) => text), '--format', 'json']),
+    );
     return JSON.parse(stdout).data.every(({ holds }) => holds) ? [] : [index + 1];
   });
 }

@@ -1,5 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { Sandbox } from '../../../process/sandbox';
+import { mayFail } from '../../../uncheckedFailures';
 
 let sandbox: Sandbox;
 afterEach(() => sandbox.remove());
@@ -30,13 +31,13 @@ function walk(lab: string, seed: number): void {
     state = (state * 1_103_515_245 + 12_345) % 2 ** 31;
     return from[(state >> 8) % from.length]!;
   };
-  const solve = () => jsonDataOf('kafka-lab lab solution').commands.forEach(run);
+  const solve = () => jsonDataOf('kafka-lab lab solution').commands.map(run).forEach(mayFail);
   expect(run(`kafka-lab lab start ${lab}`).exitCode).toBe(0);
   const { steps } = jsonDataOf('kafka-lab lab status');
   for (let step = 1; step <= steps; step++) {
     while (jsonDataOf('kafka-lab lab status').step.question) run('kafka-lab lab answer 1');
     const before = [pickRandom(randomCommands), pickRandom(randomCommands)];
-    for (const command of before) run(command);
+    for (const command of before) mayFail(run(command));
     solve();
     if (run('kafka-lab lab check').exitCode !== 0) {
       run('kafka-lab lab reset');

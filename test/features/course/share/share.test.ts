@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { currentHost } from '../../../../src/host/host';
+import { failed } from '../../../uncheckedFailures';
 import { server, User } from './user';
 
 const createOrders = `kafka-topics ${server} --create --topic orders --partitions 2 --replication-factor 2`;
@@ -36,7 +37,9 @@ describe('a link gives the same cluster', () => {
       await sender.ok(`kafka-lab init ${options}`, createOrders);
       await sender.run(`kafka-console-producer ${server} --topic orders`, { input: 'a\n주문\n' });
       await sender.run(`kafka-console-producer ${server} --topic orders`, { input: Uint8Array.of(0xff, 0, 10) });
-      await sender.run(`kafka-console-consumer ${server} --topic orders --group g --from-beginning`);
+      expect(
+        await sender.run(`kafka-console-consumer ${server} --topic orders --group g --from-beginning`),
+      ).toMatchObject({ exitCode: 130 });
       sender.write('plan.json', '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,1]}]}');
       await sender.ok(`kafka-reassign-partitions ${server} --execute --reassignment-json-file plan.json`);
       sender.write('plan.json', 'changed later');
@@ -61,7 +64,7 @@ describe('a link gives the same cluster', () => {
       stepMs = 0;
       return 130;
     };
-    await sender.run(`${consumeOrders} --group g --from-beginning`, { sleep });
+    expect(await sender.run(`${consumeOrders} --group g --from-beginning`, { sleep })).toMatchObject({ exitCode: 130 });
     await expectSameCluster(sender);
   });
 
@@ -85,7 +88,7 @@ describe('a link gives the same cluster', () => {
     await sender.ok('kafka-lab produce orders gone', 'kafka-lab snapshot restore one', 'kafka-lab produce orders kept');
     await sender.ok('kafka-lab compact', 'kafka-lab export a.klab', 'kafka-lab import --force a.klab');
     await expectSameCluster(sender);
-    const { stdout } = await new User().run(`kafka-lab open ${await sender.link()}`);
+    const { stdout } = failed(await new User().run(`kafka-lab open ${await sender.link()}`));
     expect(stdout).toContain('produce orders kept');
     expect(stdout).not.toContain('gone');
   });

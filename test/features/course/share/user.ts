@@ -8,6 +8,7 @@ import { splitShellWords } from '../../../../src/base/text/typedWords';
 import { runCaptured } from '../../../../src/commands';
 import type { CommandState, Environment } from '../../../../src/host/interfaces/processes';
 import { innerCommandState } from '../../../../src/host/process/commandState';
+import { mustBeChecked } from '../../../uncheckedFailures';
 
 export const server = '--bootstrap-server localhost:9092';
 
@@ -51,7 +52,7 @@ export class User {
         .filter(({ stream }) => stream === wanted)
         .map(({ text }) => text)
         .join('');
-    return { stdout: printed(1), stderr: printed(2), exitCode };
+    return mustBeChecked(line, { stdout: printed(1), stderr: printed(2), exitCode });
   }
 
   /** Runs commands that must succeed, and returns the standard output of the last one. */

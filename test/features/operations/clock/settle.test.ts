@@ -1,5 +1,6 @@
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { Console } from '../../../property/console';
+import { failed } from '../../../uncheckedFailures';
 
 const lab = new Console();
 afterAll(() => lab.remove());
@@ -16,7 +17,7 @@ test('--until stops before the preferred election, and a plain settle is not its
   expect(await run("settle --until 't-0 isr at least 3'")).toMatchObject({ out: '', err: '', exitCode: 0 });
   expect((await run("assert 't-0 leader 1'")).exitCode).toBe(0);
   await run('settle');
-  expect((await run("assert 'broker 3 leads 0'")).out).toContain(
+  expect(failed(await run("assert 'broker 3 leads 0'")).out).toContain(
     'Reason: t-0: broker 3 became the leader because of the periodic check (leader.imbalance.check.interval.seconds)',
   );
 });
@@ -38,7 +39,7 @@ test.each([
   ['controller 102', 'node 101 became the controller'],
   ['topic t under-replicated 2', 'should be 2'],
 ])('the reason of "%s" does not blame the stopped broker', async (check, reason) => {
-  const { out } = await run(`assert '${check}'`);
+  const { out } = failed(await run(`assert '${check}'`));
   expect(out).toContain(reason);
   expect(out).not.toContain('broker 3 was stopped');
 });

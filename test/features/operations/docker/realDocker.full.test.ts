@@ -96,7 +96,7 @@ test('after a failed init --compose, docker fails too', () => {
 
 test('kafka-lab env does not offer docker', () => {
   sandbox.run(init);
-  sandbox.shell(`${withFakes}; eval "$(kafka-lab env)"; docker outside`);
+  expect(sandbox.shell(`${withFakes}; eval "$(kafka-lab env)"; docker outside`)).toMatchObject({ exitCode: 7 });
   expect(realCalls()).toEqual(['docker outside']);
 });
 
@@ -105,7 +105,7 @@ test('a lab reaches the real docker only with --shell, and only before it has si
     writeFileSync(join(sandbox.folder, 'page.md'), `\`\`\`console\n${lines.join('\n')}\n\`\`\`\n`);
   const run = (option = '') => sandbox.shell(`${withFakes} kafka-lab lab run page.md --yes ${option}`);
   write('$ kafka-lab init --quiet', '$ docker first', '$ sudo docker second');
-  run();
+  expect(run()).toMatchObject({ exitCode: 1 });
   expect(realCalls()).toEqual([]);
   run('--shell');
   expect(realCalls()).toEqual(['docker first', 'sudo docker second']);

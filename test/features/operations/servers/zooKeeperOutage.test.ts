@@ -95,7 +95,8 @@ describe('the scripts', () => {
   ])("a broker with -daemon, then %s, then ZooKeeper's first start", async (line, ids) => {
     const user = await withFiles();
     await user.ok(startBroker(0));
-    await user.run(line);
+    // Our broker has already failed, so the script finds no process. That is a listed difference.
+    expect(await user.run(line)).toMatchObject({ exitCode: line === 'kafka-server-stop' ? 1 : 0 });
     await user.ok(startZooKeeper());
     expect(await brokerIds(user)).toBe(ids);
     await expectSoundCopies(user);

@@ -6,6 +6,7 @@ import { profiles } from '../../../../src/base/profiles/profiles';
 import { recordings } from '../../../conformance/transcript';
 import { type Answer, Sandbox } from '../../../process/sandbox';
 import { testedProfiles } from '../../../testedProfiles';
+import { mayFail } from '../../../uncheckedFailures';
 
 const sandbox = new Sandbox();
 afterEach(() => sandbox.remove());
@@ -101,7 +102,7 @@ test.each(testedProfiles)('a copy of a real cluster of %s prints the same', (pro
     expect(createCopy('topics.txt', ` --profile ${profile}`)).toMatchObject({ exitCode: 0 });
     const ports = [9092, 9093, 9094].map((port) => `kafka-topics --bootstrap-server localhost:${port} --describe`);
     const lines = (printed: string) => printed.split('\n').sort();
-    expect(ports.map((command) => lines(runOn('copy', command).stdout))).toContainEqual(lines(text));
+    expect(ports.map((command) => lines(mayFail(runOn('copy', command)).stdout))).toContainEqual(lines(text));
   }
 });
 

@@ -151,7 +151,7 @@ test("only a later command makes a button's answer outdated, also if the picture
   for (const button of ['broker stop 2', 'undo', 'redo', 'broker stop 9']) {
     // The feed cannot run between these lines, so it has not sent the typed command before the click.
     if (button === 'broker stop 2') sandbox.run('kafka-lab produce own a');
-    sandbox.run(`kafka-lab ${button}`);
+    expect(sandbox.run(`kafka-lab ${button}`)).toMatchObject({ exitCode: button === 'broker stop 9' ? 1 : 0 });
     const answerMs = withAccess((access) => feed.currentCommandSeenMs(access));
     await soon(() => expect(present()?.commandSeenMs, button).toBe(answerMs));
   }

@@ -20,6 +20,7 @@ import type { Step } from '../../../../src/features/views/picture/step';
 import { LogTail } from '../../../../src/sim/nodeLogs/logTail';
 import { projectFolder } from '../../../process/sandbox';
 import { Console } from '../../../property/console';
+import { mayFail } from '../../../uncheckedFailures';
 
 const servers = '--bootstrap-server localhost:9092';
 let console: Console;
@@ -40,7 +41,10 @@ function readStory() {
 /** Runs commands, and returns what the picture draws for each of their beats. */
 async function played(...commands: readonly string[]): Promise<readonly Shown[]> {
   const firstNewFrame = readStory().frames.length;
-  for (const command of commands) await console.run(command);
+  // The picture also shows writes that are refused.
+  for (const command of commands)
+    if (command.startsWith('kafka-lab produce')) mayFail(await console.run(command));
+    else await console.run(command);
   const story = readStory();
   const shown: Shown[] = [];
   const before = { frame: firstNewFrame - 1, beat: Number.POSITIVE_INFINITY };

@@ -5,6 +5,7 @@ import { DrillCatalog } from '../../../../../src/features/course/drills/format/c
 import { blindStrategyErrors } from '../../../../../src/features/course/drills/lint/blindStrategies';
 import { kindOf } from '../../../../../src/features/course/drills/playing/moves';
 import { projectFolder, Sandbox } from '../../../../process/sandbox';
+import { mayFail } from '../../../../uncheckedFailures';
 
 let sandbox = new Sandbox();
 afterEach(() => {
@@ -305,7 +306,7 @@ test('lab 17 names no cause, and restarts pass only one of its scenarios', () =>
     runAll(`kafka-lab lab start 17 --again --seed ${seed}`);
     expect(run('kafka-lab lab check').stdout).not.toMatch(/Reason|kill|fault|max\.message/);
     for (const command of ['broker start 2', 'broker kill 1 2 3', 'broker start 1 2 3', 'settle', 'produce payments x'])
-      run(`kafka-lab ${command}`);
+      mayFail(run(`kafka-lab ${command}`));
     return run('kafka-lab lab check').exitCode;
   });
   expect(results).toEqual([0, 1, 1]);

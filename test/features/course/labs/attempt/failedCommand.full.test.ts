@@ -15,7 +15,7 @@ test.runIf(hasScript)('a terminal does not praise a step whose command has faile
   expect(text).not.toContain('is done');
   expect(await show('next')).toMatch(/A command of step 3 did not work.*4\. Your turn.*exit 0/s);
   runAll('kafka-lab lab goto 3');
-  sandbox.run(list);
+  expect(sandbox.run(list).exitCode).toBe(1);
   runAll('echo > fast.conf', list);
   expect(await show('check')).toContain('Step 3 is done.');
 });

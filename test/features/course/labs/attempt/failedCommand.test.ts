@@ -6,7 +6,9 @@ import { server, User } from '../../share/user';
 test('a step without checks notes its commands without passwords, and a script passes it as before', async () => {
   const user = new User();
   await user.ok('kafka-lab lab start 2', 'kafka-lab lab skip', 'kafka-lab lab skip');
-  await user.run(`kafka-topics ${server} --list --config ssl.key.password=open-sesame`);
+  expect(await user.run(`kafka-topics ${server} --list --config ssl.key.password=open-sesame`)).toMatchObject({
+    exitCode: 1,
+  });
   const file = join(user.folder, '.kafka-lab/labs/finding-the-cluster/step-runs.json');
   const runs = readFileSync(file, 'utf8');
   expect(JSON.parse(runs)).toMatchObject([{ hasFailed: true }]);

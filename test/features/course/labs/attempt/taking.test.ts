@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { failed } from '../../../../uncheckedFailures';
 import { create, describeOrders, jsonOf, lastTask, runAll, sandbox, toEnd, toStep2, toStep3 } from '../learner';
 
 beforeEach(() => {
@@ -209,9 +210,9 @@ describe('a class of learners', () => {
       join(sandbox.folder, 'evil.json'),
       JSON.stringify({ kind: 'lab-hand-in', data: { ...handedIn, name: '=cmd|\u001b[31m', commands: ['$(touch x)'] } }),
     );
-    sandbox.run('kafka-lab lab report . --out class.csv');
+    expect(sandbox.run('kafka-lab lab report . --out class.csv')).toMatchObject({ exitCode: 1 });
     expect(readFileSync(join(sandbox.folder, 'class.csv'), 'utf8')).toMatch(/^\ufeffName,Lab,.*\r\n/);
-    expect(sandbox.run('kafka-lab lab report . --format csv').stdout).toBe(
+    expect(failed(sandbox.run('kafka-lab lab report . --format csv')).stdout).toBe(
       'Name,Lab,Steps done,Finished,Right answers,Hints,Solutions,Failed checks,Minutes,Skipped steps,Score,Attempt\n' +
         "'=cmd|\\x1b[31m,a-topic,2,no,2 of 2,0,0,0,0,0,50%,1\nkim,a-topic,2,no,2 of 2,0,0,0,0,0,50%,1\n",
     );

@@ -5,6 +5,7 @@ import { rewriteFile } from '../../../../../src/features/common/command/rewriteF
 import { rewriteLabText } from '../../../../../src/features/course/labs/commands/labText';
 import { fileSystem } from '../../../../../src/host/host';
 import { Sandbox } from '../../../../process/sandbox';
+import { failed } from '../../../../uncheckedFailures';
 
 let sandbox: Sandbox;
 beforeEach(() => {
@@ -57,7 +58,7 @@ describe('lab run --update', () => {
   test('is the only command that refuses a lab in CP949', () => {
     fs.writeFileSync(at('mine.md'), ansi);
     expect(lab('start mine.md --yes').exitCode).toBe(0);
-    expect(lab('lint mine.md --yes').stdout).toContain('warning: The encoding of mine.md');
+    expect(failed(lab('lint mine.md --yes')).stdout).toContain('warning: The encoding of mine.md');
   });
 
   test('keeps what the author saves during the run', () => {

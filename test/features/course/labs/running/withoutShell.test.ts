@@ -82,7 +82,7 @@ describe('a lab without --shell', () => {
   test.each(['', '1>/dev/null', '0</dev/null'])('starts no program with: kafka-lab %s shell', (redirection) => {
     writeLab(typed(['echo stand-in > s.sh', `kafka-lab ${redirection} shell s.sh`]));
     expectSuccess('kafka-lab lab start mine.md --yes');
-    run('kafka-lab lab hint');
+    expect(run('kafka-lab lab hint')).toMatchObject({ exitCode: 0 });
     expect(run('kafka-lab lab run mine.md --yes').output).toContain('--shell');
     expect(existsSync(pathOf('started'))).toBe(false);
   });
