@@ -52,7 +52,11 @@ describe.each(profiles)('corrupted files of %s', (profile) => {
   let intactBytes: Buffer;
   beforeAll(() => {
     expect(sandbox.run(`kafka-lab init --seed 7 --profile ${profile}`).exitCode).toBe(0);
-    for (const command of setupCommands) sandbox.run(command);
+    for (const command of setupCommands)
+      expect(sandbox.run(command), command).toMatchObject({
+        exitCode: 0,
+        stderr: expect.not.stringContaining('bug in kafka-lab'),
+      });
     intactBytes = readFileSync(sandbox.file);
   });
   afterAll(() => {
