@@ -204,7 +204,7 @@ describe.skipIf(!canTrace())(`with the seed ${usedSeed}`, { timeout: timeoutMs }
         expect(outcome.begun).toBe(some.length);
         faults.push(...outcome.faults);
         if (!computer.files().has('desk/.kafka-lab/active-lab')) continue;
-        for (const words of ['broker stop 1', 'snapshot save s', 'lab check'].slice(0, isLong ? 3 : 1))
+        for (const words of ['broker stop 1', 'snapshot save s', 'lab check'])
           faults.push(...judged(words.split(' ')).faults.map((fault) => `${words}: ${fault}, after: ${line}`));
       }
     }

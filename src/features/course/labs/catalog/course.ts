@@ -54,10 +54,10 @@ function withOwnLabs(builtInLabs: readonly CourseLab[], ownLabs: readonly LabHea
   return labs;
 }
 
-/** The lab after another one. Undefined for the last lab, and for an id that is not in the list. */
-export function labAfter(labs: readonly CourseLab[], id: string): CourseLab | undefined {
+/** The lab with this id, and those after it. Empty for an id that is not in the list. */
+export function labsFrom(labs: readonly CourseLab[], id: string): readonly CourseLab[] {
   const index = labs.findIndex(({ front }) => front.id === id);
-  return index < 0 ? undefined : labs[index + 1];
+  return index < 0 ? [] : labs.slice(index);
 }
 
 export function startCommand({ number, front }: CourseLab): string {

@@ -16,7 +16,7 @@ import type { Stuck } from '../attempt/labAdvisor';
 import type { LabAttempt, StepResult } from '../attempt/labAttempt';
 import { dueCards, type QuestionPlace } from '../attempt/review';
 import { outcomeOf, scoreText } from '../attempt/score';
-import { courseLabs, labAfter, startCommand } from '../catalog/course';
+import { courseLabs, labsFrom, startCommand } from '../catalog/course';
 import { withLabProgress } from '../catalog/listedLab';
 import {
   blockFor,
@@ -332,20 +332,20 @@ export class LabPrinter {
     ]);
     const dueCount = dueCards(progress, this.context.wallClock()).length;
     if (dueCount > 0) this.print(['Missed questions to review: {0}    Review them: kafka-lab lab review', dueCount]);
-    const labs = withLabProgress(this.context, courseLabs(this.context.packageFolder, 'en'))
-      .filter(({ lab, state }) => state !== 'done' || lab.front.id === id)
+    const [current, ...later] = labsFrom(courseLabs(this.context.packageFolder, 'en'), id);
+    const unfinished = withLabProgress(this.context, later)
+      .filter(({ state }) => state !== 'done')
       .map(({ lab }) => lab);
-    const coreLabs = labs.filter(({ isCore }) => isCore);
-    const nextCore = labAfter(coreLabs, id);
+    const nextCore = current?.isCore ? unfinished.find(({ isCore }) => isCore) : undefined;
     // On a terminal, a learner on the core path gets only the next lab of that path.
     const followsCore = nextCore !== undefined && !keepsOldText(this.context);
-    const next = followsCore ? nextCore : labAfter(labs, id);
+    const next = followsCore ? nextCore : unfinished[0];
     const nextCommand = next ? startCommand(next) : 'kafka-lab lab list';
     if (keepsOldText(this.context))
       this.print(['The next one: {0}    Your own cluster: kafka-lab lab quit', nextCommand]);
     else this.print(['The next one: {0}    Leave the lab: kafka-lab lab quit', nextCommand]);
     if (followsCore) return;
-    const number = labs.find(({ front }) => front.id === id)?.number;
+    const number = current?.number;
     if (nextCore && nextCore !== next) this.print(['Next on the core path: {0}', startCommand(nextCore)]);
     else if (number !== undefined && next?.number !== undefined && next.number !== number + 1)
       this.print(['The labs follow the order of kafka-lab lab list, not their numbers.']);
