@@ -39,7 +39,8 @@ export async function replayWith(
     if (emptiesZooKeeper && simulator.includes('cannot start: InconsistentClusterIdException')) return;
     if (exitCode !== 0) differences.push({ command, stream: 'exit code', real: '0', simulator });
   };
-  for (const command of initCommands(profile, transcript)) await runLabCommand(command);
+  const clock = `--seed 7 --clock ${needsScriptClock(path) ? 'script' : 'manual'}`;
+  for (const command of initCommands(profile, transcript, clock)) await runLabCommand(command);
   let commands = 0;
   for (const step of transcript.steps) {
     if (step.kind === 'fault') {
@@ -55,4 +56,11 @@ export async function replayWith(
     }
   }
   return { commands, differences };
+}
+
+/** Whether the recording has a `timeout`. Only a script clock lets it count the cluster's time in every shell. */
+export function needsScriptClock(path: string): boolean {
+  return readTranscript(path).steps.some(
+    (step) => step.kind !== 'fault' && !isSkipped(step) && / timeout \d/.test(step.text),
+  );
 }

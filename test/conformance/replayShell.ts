@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { shellQuote } from '../../src/base/text/shell';
 import { answerCall } from '../../src/commands';
+import { shellClocks } from '../../src/features/common/command/shellClock';
 import { currentHost } from '../../src/host/host';
 import { portableShell } from '../../src/host/portableShell';
 import { toolNames } from '../../src/kafka/tools/registry';
@@ -35,16 +36,21 @@ const readers: readonly string[] = ['kafka-acls', 'kafka-console-producer', 'kaf
  * shell replaces bash, because its programs behave like GNU's.
  */
 export class ReplayShell {
-  private readonly folder = mkdtempSync(join(tmpdir(), 'kafka-lab-replay-'));
+  /** `scriptOnPath` finds our `timeout` by the start of this name. */
+  private readonly folder = mkdtempSync(join(tmpdir(), 'kafka-lab-run-replay-'));
   /** The shell starts in this folder. */
   readonly workFolder = join(this.folder, 'work');
   private readonly shell;
 
-  /** @param answer runs the calls. By default, the sources run them. */
-  constructor(answer = answerCall) {
+  /**
+   * @param answer runs the calls. By default, the sources run them
+   * @param usesScriptClock `sleep`, `date` and `timeout` follow a script clock, as in a lab
+   */
+  constructor({ answer = answerCall, usesScriptClock = false } = {}) {
     const tools = new Map(['kafka-lab', ...toolNames].map((name) => [name, { readsInput: readers.includes(name) }]));
     const shell = hasGnuShell ? currentHost().shell : portableShell();
-    this.shell = shell.startForLab(this.folder, tools, answer, this.createBinFolder(), commandTimeoutMs);
+    const clock = usesScriptClock ? shellClocks.lab : undefined;
+    this.shell = shell.startForLab(this.folder, tools, answer, this.createBinFolder(), commandTimeoutMs, clock);
   }
 
   /** Runs a command line with a standard input. @throws ShellEndedError if bash has ended */

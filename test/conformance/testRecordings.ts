@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ProfileId } from '../../src/base/profiles/profile';
 import { hasGnuShell } from '../machine';
 import { DirectCalls } from './directCalls';
-import { type Replayed, replayWith } from './replay';
+import { needsScriptClock, type Replayed, replayWith } from './replay';
 import { ReplayShell } from './replayShell';
 import { dividedRecordings, isByHand } from './sample';
 import type { Recording } from './transcript';
@@ -39,7 +39,7 @@ export function testOtherRecordings(profile: ProfileId): void {
 }
 
 async function replay(recording: Recording): Promise<Replayed> {
-  const shell = new ReplayShell();
+  const shell = new ReplayShell({ usesScriptClock: needsScriptClock(recording.path) });
   // The recorder gave each command its own shell. A shared one would report the background jobs that were killed.
   const lineOf = isByHand(recording) ? (command: string) => `( ${command}\n)` : (command: string) => command;
   const direct = new DirectCalls(shell);

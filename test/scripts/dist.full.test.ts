@@ -7,7 +7,7 @@ import type { Load } from '../../src/host/loader/codeCache';
 import { loadMain } from '../../src/host/loader/mainModule';
 import { tools } from '../../src/kafka/tools/registry';
 import { isSkipped } from '../conformance/compare';
-import { replayWith } from '../conformance/replay';
+import { needsScriptClock, replayWith } from '../conformance/replay';
 import { ReplayShell } from '../conformance/replayShell';
 import { isByHand } from '../conformance/sample';
 import { readTranscript, recordings, type Step } from '../conformance/transcript';
@@ -73,7 +73,7 @@ for (const tool of Object.keys(tools)) {
 for (const [recording, names] of toolsByRecording) {
   if (!recording) continue;
   test(`the built ${names.join(', ')} answers as in ${recording.profile}/${recording.name}`, async () => {
-    const shell = new ReplayShell(builtAnswerCall);
+    const shell = new ReplayShell({ answer: builtAnswerCall, usesScriptClock: needsScriptClock(recording.path) });
     try {
       expect((await replayWith(recording, (command, stdin) => shell.run(command, stdin))).differences).toEqual([]);
     } finally {
@@ -83,7 +83,7 @@ for (const [recording, names] of toolsByRecording) {
 }
 
 test('a built tool that has no recording answers --help like its sources', async () => {
-  const shells = [new ReplayShell(builtAnswerCall), new ReplayShell()];
+  const shells = [new ReplayShell({ answer: builtAnswerCall }), new ReplayShell()];
   try {
     for (const shell of shells) await shell.run('kafka-lab init --seed 1');
     for (const command of toolsByRecording.get(undefined).map((name) => `${name} --help`))

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { replayWith } from '../../conformance/replay';
+import { needsScriptClock, replayWith } from '../../conformance/replay';
 import { answerOf } from '../../conformance/replayShell';
 import { isByHand } from '../../conformance/sample';
 import { recordings } from '../../conformance/transcript';
@@ -56,8 +56,9 @@ export function testSameBytes(tab: () => Tab, turn: number): void {
         .map((each) => [`${each.profile}/${each.name}`, each]),
     );
     test.each(isLong ? oneOfEachScenario([...all.keys()], turn) : sampleRecordings)('%s', async (name) => {
-      const twins = await open();
-      const { commands, differences } = await replayWith(all.get(name)!, async (command, stdin) => {
+      const recording = all.get(name)!;
+      const twins = await Twins.open(tab(), { usesScriptClock: needsScriptClock(recording.path) });
+      const { commands, differences } = await replayWith(recording, async (command, stdin) => {
         // Only the page's own `cat` can read the simulated disks (docs/guide/faults.md).
         const shells = command.startsWith('cat /var/kafka/') ? twins.browser : twins;
         return answerOf(await shells.print(command, stdin));

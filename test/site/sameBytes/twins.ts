@@ -12,8 +12,8 @@ export class Twins {
   ) {}
 
   /** Opens both shells until the end of the current test. */
-  static async open(tab: Tab): Promise<Twins> {
-    const commandLine = new ReplayShell();
+  static async open(tab: Tab, { usesScriptClock = false } = {}): Promise<Twins> {
+    const commandLine = new ReplayShell({ usesScriptClock });
     onTestFinished(() => commandLine.remove());
     const folder = outputOf(await commandLine.print('pwd')).trim();
     const browser = await BrowserShell.open(tab, folder);
