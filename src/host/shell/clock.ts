@@ -30,7 +30,7 @@ export async function sleepFor(context: Context, ms: number): Promise<void> {
     if (!Number.isFinite(untilMs)) return;
     if (!advance) time.unmovedSleepMs += Math.max(0, untilMs - time.scriptMs(state));
     await moveClockTo(context, untilMs, timer?.isOverdue);
-    expireLimits(context, untilMs);
+    expireLimit(context, untilMs);
     task.throwIfSignalled();
   }
 }
@@ -41,9 +41,12 @@ function firstLimit({ task }: Context): Limit | undefined {
   return task.limits.filter(({ untilMs }) => Number.isFinite(untilMs)).sort((a, b) => a.untilMs - b.untilMs)[0];
 }
 
-/** Lets each `timeout` around the command send its signal, if that is due at this time of the script. */
-export function expireLimits({ task }: Context, nowMs: number): void {
-  for (const limit of task.limits) if (limit.untilMs <= nowMs) limit.expire();
+/**
+ * Lets the outermost `timeout` that is due at this time of the script send its signal. It has started first, so an
+ * inner one with the same deadline fires only if the command survives that signal.
+ */
+export function expireLimit({ task }: Context, nowMs: number): void {
+  task.limits.find(({ untilMs }) => untilMs <= nowMs)?.expire();
 }
 
 /** The limit for a tool, with its end in the script's time. Undefined if `sleep` does not move the clock. */

@@ -5,7 +5,7 @@ import { dockerNames } from '../process/dockerNames';
 import { Output } from '../terminal/output';
 import { InputInterrupted, type Streams } from '../terminal/streams';
 import { type Channels, Collector, isOwnOutput, isTerminal, nullChannel, OwnInput, Pipe } from './channels';
-import { expireLimits, limitOfTool } from './clock';
+import { expireLimit, limitOfTool } from './clock';
 import { type Context, readAll } from './context';
 import { brokenPipeExitCode } from './errors';
 import { scratchFile } from './scratchFiles';
@@ -66,7 +66,7 @@ export async function runToolInShell(context: Context, name: string, args: reado
     task.scheduler.timers.noteProgress();
     time.forgetClock();
     countTime(context);
-    if (limit?.isReached) expireLimits(context, limit.untilMs);
+    if (limit?.isReached) expireLimit(context, limit.untilMs);
     if (outerLimit?.isReached) task.kill(outerLimit.deadline.signal);
   }
 }
