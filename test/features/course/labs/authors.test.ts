@@ -40,6 +40,14 @@ test.each([
   expect(failed(lab('lint mine.md')).stdout).toContain(advice);
 });
 
+test("a learner's lab names the line of a command that ends the shell", () => {
+  writeLab('$ exit 3');
+  lab('start mine.md');
+  const { stderr, exitCode } = sandbox.run('kafka-lab lab skip');
+  expect(stderr).toMatch(/lab\.md:14: This command ended the shell: exit 3\n$/);
+  expect(exitCode).toBe(1);
+});
+
 test('a loop that waits for a manual clock gets its line and the option that helps', () => {
   const hasFailedOver = `kafka-topics ${topic} --describe | grep -q 'Leader: 2'`;
   const loop = `$ kafka-lab broker kill 1\n$ until ${hasFailedOver}; do sleep 9; done`;
