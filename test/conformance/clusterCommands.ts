@@ -1,13 +1,12 @@
 import type { Transcript } from './transcript';
 
-/**
- * The kafka-lab commands that create the cluster of a recording.
- * @param clock the options of `kafka-lab init` for the seed and the clock
- */
+const clockOptions = { manual: '--seed 7 --clock manual', script: '--seed 7 --clock script', live: '--clock live' };
+
+/** The kafka-lab commands that create the cluster of a recording. */
 export function initCommands(
   profile: string,
   { brokers, controllers, isCombined, racks, dynamicQuorum, properties }: Transcript,
-  clock = '--seed 7 --clock manual',
+  clock: keyof typeof clockOptions = 'manual',
 ): readonly string[] {
   const first = racks.length > 0 ? `--brokers 1 --broker-config broker.rack=${racks[0]}` : `--brokers ${brokers}`;
   const configs = properties.map((text) => `--broker-config '${text}'`).join(' ');
@@ -15,7 +14,7 @@ export function initCommands(
   const voters = controllers === 3 || profile.endsWith('zk') ? '' : ` --controllers ${controllers}`;
   const roles = isCombined ? ' --combined' : '';
   return [
-    `kafka-lab init --profile ${profile} ${first}${voters}${roles}${quorum} ${clock} ${configs}`,
+    `kafka-lab init --profile ${profile} ${first}${voters}${roles}${quorum} ${clockOptions[clock]} ${configs}`,
     ...racks.slice(1).map((rack) => `kafka-lab broker add --rack ${rack}`),
   ];
 }

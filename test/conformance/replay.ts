@@ -1,7 +1,7 @@
 import { faultCommands, initCommands } from './clusterCommands';
 import { Comparison, type Difference, isSkipped } from './compare';
 import type { Answer } from './replayShell';
-import { type Recording, readTranscript } from './transcript';
+import { type Recording, readTranscript, type Transcript } from './transcript';
 
 /** The recorder keeps the output of each node in such a file. */
 const nodeLogPath = /\/var\/kafka\/(node-(\d+)\.log)/g;
@@ -39,7 +39,7 @@ export async function replayWith(
     if (emptiesZooKeeper && simulator.includes('cannot start: InconsistentClusterIdException')) return;
     if (exitCode !== 0) differences.push({ command, stream: 'exit code', real: '0', simulator });
   };
-  const clock = `--seed 7 --clock ${needsScriptClock(path) ? 'script' : 'manual'}`;
+  const clock = needsScriptClock(transcript) ? 'script' : 'manual';
   for (const command of initCommands(profile, transcript, clock)) await runLabCommand(command);
   let commands = 0;
   for (const step of transcript.steps) {
@@ -59,8 +59,6 @@ export async function replayWith(
 }
 
 /** Whether the recording has a `timeout`. Only a script clock lets it count the cluster's time in every shell. */
-export function needsScriptClock(path: string): boolean {
-  return readTranscript(path).steps.some(
-    (step) => step.kind !== 'fault' && !isSkipped(step) && / timeout \d/.test(step.text),
-  );
+export function needsScriptClock({ steps }: Transcript): boolean {
+  return steps.some((step) => step.kind !== 'fault' && !isSkipped(step) && / timeout \d/.test(step.text));
 }

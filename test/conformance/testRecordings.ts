@@ -5,7 +5,7 @@ import { DirectCalls } from './directCalls';
 import { needsScriptClock, type Replayed, replayWith } from './replay';
 import { ReplayShell } from './replayShell';
 import { dividedRecordings, isByHand } from './sample';
-import type { Recording } from './transcript';
+import { type Recording, readTranscript } from './transcript';
 
 const canReplayByHand = hasGnuShell && process.platform === 'linux';
 
@@ -39,7 +39,7 @@ export function testOtherRecordings(profile: ProfileId): void {
 }
 
 async function replay(recording: Recording): Promise<Replayed> {
-  const shell = new ReplayShell({ usesScriptClock: needsScriptClock(recording.path) });
+  const shell = new ReplayShell({ usesScriptClock: needsScriptClock(readTranscript(recording.path)) });
   // The recorder gave each command its own shell. A shared one would report the background jobs that were killed.
   const lineOf = isByHand(recording) ? (command: string) => `( ${command}\n)` : (command: string) => command;
   const direct = new DirectCalls(shell);

@@ -52,7 +52,7 @@ async function play(profile: ProfileId, path: string, release: Release): Promise
     if (exitCode !== 0) throw new Error(`${text}: ${err}`);
   };
   try {
-    for (const command of initCommands(profile, transcript, '--clock live')) await lab(command);
+    for (const command of initCommands(profile, transcript, 'live')) await lab(command);
     await cluster.serve('--log', 'requests');
     for (const step of transcript.steps) {
       if (step.kind === 'fault') {

@@ -73,7 +73,10 @@ for (const tool of Object.keys(tools)) {
 for (const [recording, names] of toolsByRecording) {
   if (!recording) continue;
   test(`the built ${names.join(', ')} answers as in ${recording.profile}/${recording.name}`, async () => {
-    const shell = new ReplayShell({ answer: builtAnswerCall, usesScriptClock: needsScriptClock(recording.path) });
+    const shell = new ReplayShell({
+      answer: builtAnswerCall,
+      usesScriptClock: needsScriptClock(readTranscript(recording.path)),
+    });
     try {
       expect((await replayWith(recording, (command, stdin) => shell.run(command, stdin))).differences).toEqual([]);
     } finally {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { needsScriptClock, replayWith } from '../../conformance/replay';
 import { answerOf } from '../../conformance/replayShell';
 import { isByHand } from '../../conformance/sample';
-import { recordings } from '../../conformance/transcript';
+import { readTranscript, recordings } from '../../conformance/transcript';
 import { isLong } from '../../long';
 import { projectFolder } from '../../process/sandbox';
 import type { Tab } from './browserShell';
@@ -57,7 +57,7 @@ export function testSameBytes(tab: () => Tab, turn: number): void {
     );
     test.each(isLong ? oneOfEachScenario([...all.keys()], turn) : sampleRecordings)('%s', async (name) => {
       const recording = all.get(name)!;
-      const twins = await Twins.open(tab(), { usesScriptClock: needsScriptClock(recording.path) });
+      const twins = await Twins.open(tab(), { usesScriptClock: needsScriptClock(readTranscript(recording.path)) });
       const { commands, differences } = await replayWith(recording, async (command, stdin) => {
         // Only the page's own `cat` can read the simulated disks (docs/guide/faults.md).
         const shells = command.startsWith('cat /var/kafka/') ? twins.browser : twins;
