@@ -680,3 +680,13 @@ test('tests start programs only with a time limit', () => {
     );
   expect(direct).toEqual(['childProcess.mjs']);
 });
+
+// Node gives a program a socket as its input, and `bash -c` then reads ~/.bashrc unless another shell is around it.
+test("no test lets bash read the developer's ~/.bashrc", () => {
+  const readsBashrc = (text: string) => /\('bash',\s*\['-e?c'/.test(text);
+  expect(readsBashrc(['spawnSync(', "'bash', ['-c', script])"].join(''))).toBe(true);
+  const readers = pathsBelow(join(projectFolder, 'test'))
+    .filter((path) => /\.m?[jt]s$/.test(path))
+    .filter((path) => readsBashrc(readFileSync(join(projectFolder, 'test', path), 'utf8')));
+  expect(readers).toEqual([]);
+});

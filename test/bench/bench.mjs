@@ -198,7 +198,7 @@ function timeOfTab(line, times, home) {
   const lines = `. "$0"; warm; timed "$1" ${times}`;
   const env = { ...process.env, TMPDIR: work, PATH: `${work}:${process.env.PATH}`, KAFKA_LAB_HOME: home };
   const tab = join(project, 'test', 'features', 'waysIn', 'completion', 'tab.bash');
-  const { stdout } = spawnSync('bash', ['-c', lines, tab, line], { env, encoding: 'utf8' });
+  const { stdout } = spawnSync('bash', ['--norc', '-c', lines, tab, line], { env, encoding: 'utf8' });
   return median(stdout.trim().split('\n').map(Number));
 }
 

@@ -60,7 +60,7 @@ export class Computer {
   /** Runs a line with bash. Returns standard output and standard error together. @throws if the line fails */
   run(line, cwd = this.project) {
     const options = { cwd, env: this.environment, encoding: 'utf8', timeout: commandTimeoutMs, input: '' };
-    const { status, stdout } = spawnSync('bash', ['-ec', `exec 2>&1\n${line}`], options);
+    const { status, stdout } = spawnSync('bash', ['--norc', '-ec', `exec 2>&1\n${line}`], options);
     if (status !== 0) throw new Error(`${line}\nended with ${status}:\n${stdout}`);
     return stdout;
   }

@@ -50,7 +50,10 @@ async function measure(home: 'home' | 'copy', command: string): Promise<void> {
     TIMEFORMAT: '%1R s; processor: %1U s user, %1S s system\n',
   };
   const line = `set -o pipefail; time ${command} | cut -c 1-120 | sed -n 1,3p`;
-  const [code] = await once(spawn('bash', ['-c', line], { cwd: original.folder, env, stdio: 'inherit' }), 'close');
+  const [code] = await once(
+    spawn('bash', ['--norc', '-c', line], { cwd: original.folder, env, stdio: 'inherit' }),
+    'close',
+  );
   if (code !== 0) throw new Error(`${command} failed`);
 }
 

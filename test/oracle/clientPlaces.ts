@@ -46,7 +46,7 @@ export function layOutPlaces(release: Release, brokers: number, clusterFolder: s
     ip -n clients link set lo up
     nsenter --net=/run/netns/clients nft 'add table ip far; add chain ip far in { type filter hook input priority 0; };
       add rule ip far in ip daddr 172.18.0.201-172.18.0.209 drop'`;
-  execFileSync('bash', ['-ec', script], { cwd: folder });
+  execFileSync('bash', ['--norc', '-ec', script], { cwd: folder });
   for (const name of readdirSync(release.bin)) {
     const launcher = `#!/bin/bash
 place=\${KAFKA_LAB_FROM:-here}

@@ -30,7 +30,7 @@ keytool -importkeystore -srckeystore reader.p12 -srcstorepass $secret -srcalias 
  */
 export function makeStores(folder: string, hasKeytool: boolean): Readonly<Record<string, readonly string[]>> {
   const script = `secret=${storePassword}${withOpenssl}${hasKeytool ? withKeytool : ''}`;
-  execFileSync('bash', ['-ec', script], { cwd: folder, stdio: 'pipe' });
+  execFileSync('bash', ['--norc', '-ec', script], { cwd: folder, stdio: 'pipe' });
   const asPropertyValue = (file: string) => readFileSync(join(folder, file), 'utf8').trim().replaceAll('\n', ' \\\n  ');
   const locations = (truststore: string, keystore: string) => [
     `ssl.truststore.location=${join(folder, truststore)}`,

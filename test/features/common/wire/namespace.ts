@@ -10,7 +10,7 @@ import { projectFolder, Sandbox } from '../../../process/sandbox';
  * With these arguments, `unshare` creates a network namespace that has only a loopback interface. The arguments after
  * them are the program to run in it.
  */
-const unshareArguments = ['-rn', 'bash', '-c', 'ip link set lo up && exec "$@"', 'own-network'];
+const unshareArguments = ['-rn', 'bash', '--norc', '-c', 'ip link set lo up && exec "$@"', 'own-network'];
 
 /** The reason why this machine cannot create a network namespace. Undefined if it can. */
 export function whyNoNamespace(): string | undefined {

@@ -27,7 +27,7 @@ export function newSandbox(): Sandbox {
 
 export function inBash(cluster: { env: object }, script: string, cwd?: string) {
   const env = { ...process.env, ...computer, ...cluster.env };
-  const { stdout, stderr, status } = spawnSync('bash', ['-c', script], { cwd, env, encoding: 'utf8' });
+  const { stdout, stderr, status } = spawnSync('bash', ['--norc', '-c', script], { cwd, env, encoding: 'utf8' });
   return { stdout, stderr, exitCode: status };
 }
 
