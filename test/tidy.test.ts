@@ -670,23 +670,23 @@ function withoutCommentsAndStrings(text: string): string {
   return text.replace(/\/\*[\s\S]*?\*\/|(^|\s)\/\/.*$|'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"/gm, '$1');
 }
 
+/** The files of code below `test` whose text matches. */
+function testCodeMatching(pattern: RegExp): readonly string[] {
+  return pathsBelow(join(projectFolder, 'test'))
+    .filter((path) => /\.m?[jt]s$/.test(path))
+    .filter((path) => pattern.test(readFileSync(join(projectFolder, 'test', path), 'utf8')));
+}
+
 test('tests start programs only with a time limit', () => {
   // A developer starts these programs, and watches them.
   const isDevelopersTool = /^(?:bench|changed|mutants|oracle|pictures)\/|^(?:longSuites|toolList)\.mjs$/;
-  const direct = pathsBelow(join(projectFolder, 'test'))
-    .filter((path) => /\.m?[jt]s$/.test(path) && !isDevelopersTool.test(path))
-    .filter((path) =>
-      /^import (?!type)[^;]*'node:child_process'/m.test(readFileSync(join(projectFolder, 'test', path), 'utf8')),
-    );
-  expect(direct).toEqual(['childProcess.mjs']);
+  const importers = testCodeMatching(/^import (?!type)[^;]*'node:child_process'/m);
+  expect(importers.filter((path) => !isDevelopersTool.test(path))).toEqual(['childProcess.mjs']);
 });
 
 // Node gives a program a socket as its input, and `bash -c` then reads ~/.bashrc unless another shell is around it.
 test("no test lets bash read the developer's ~/.bashrc", () => {
-  const readsBashrc = (text: string) => /\('bash',\s*\['-e?c'/.test(text);
-  expect(readsBashrc(['spawnSync(', "'bash', ['-c', script])"].join(''))).toBe(true);
-  const readers = pathsBelow(join(projectFolder, 'test'))
-    .filter((path) => /\.m?[jt]s$/.test(path))
-    .filter((path) => readsBashrc(readFileSync(join(projectFolder, 'test', path), 'utf8')));
-  expect(readers).toEqual([]);
+  const readsBashrc = /'bash',\s*\[?'-e?c'/;
+  for (const words of ["['-c', script]", "'-c', script"]) expect(`'bash', ${words}`).toMatch(readsBashrc);
+  expect(testCodeMatching(readsBashrc)).toEqual([]);
 });
