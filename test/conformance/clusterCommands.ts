@@ -1,20 +1,20 @@
+import type { ClockMode } from '../../src/storage/sessions/clock';
 import type { Transcript } from './transcript';
-
-const clockOptions = { manual: '--seed 7 --clock manual', script: '--seed 7 --clock script', live: '--clock live' };
 
 /** The kafka-lab commands that create the cluster of a recording. */
 export function initCommands(
   profile: string,
   { brokers, controllers, isCombined, racks, dynamicQuorum, properties }: Transcript,
-  clock: keyof typeof clockOptions = 'manual',
+  clock: ClockMode = 'manual',
 ): readonly string[] {
   const first = racks.length > 0 ? `--brokers 1 --broker-config broker.rack=${racks[0]}` : `--brokers ${brokers}`;
   const configs = properties.map((text) => `--broker-config '${text}'`).join(' ');
   const quorum = dynamicQuorum ? ' --dynamic-quorum' : '';
   const voters = controllers === 3 || profile.endsWith('zk') ? '' : ` --controllers ${controllers}`;
   const roles = isCombined ? ' --combined' : '';
+  const seed = clock === 'live' ? '' : ' --seed 7';
   return [
-    `kafka-lab init --profile ${profile} ${first}${voters}${roles}${quorum} ${clockOptions[clock]} ${configs}`,
+    `kafka-lab init --profile ${profile} ${first}${voters}${roles}${quorum}${seed} --clock ${clock} ${configs}`,
     ...racks.slice(1).map((rack) => `kafka-lab broker add --rack ${rack}`),
   ];
 }
