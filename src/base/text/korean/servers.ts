@@ -13,6 +13,10 @@ export const serverSentences = {
   'a majority of the voters started': '투표 노드 과반수가 시작됨',
   'No brokers yet. Start one with: kafka-server-start FILE':
     '아직 브로커가 없습니다. 시작하기: kafka-server-start FILE',
+  'No broker has started yet. Start one with: kafka-server-start FILE':
+    '아직 시작한 브로커가 없습니다. 시작하기: kafka-server-start FILE',
+  'No broker has started yet. Start ZooKeeper with zookeeper-server-start, then run kafka-server-start.':
+    '아직 시작한 브로커가 없습니다. zookeeper-server-start로 ZooKeeper를 먼저 시작한 뒤 kafka-server-start로 브로커를 시작하세요.',
   'a whole number from 0 to {0}': '0부터 {0}까지의 정수',
   'has no rack now': '랙 설정이 없어짐',
   'is now in rack {0}': '랙이 바뀜: {0}',

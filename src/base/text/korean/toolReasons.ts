@@ -57,10 +57,11 @@ export const toolReasonSentences = {
   'An earlier topic of this name was deleted.': '같은 이름의 이전 토픽은 삭제되었습니다.',
   'A client has created it by asking for this name.': '클라이언트가 이 이름을 요청해서 자동으로 생성된 토픽입니다.',
   'The tool may have got outdated metadata': '오래된 메타데이터를 받았을 수 있습니다',
+  'The consumer cannot read {0}.': '컨슈머가 {0} 파티션을 읽지 못합니다.',
   'The answers come late': '응답이 늦게 도착합니다',
-  'No election was needed: each selected partition is already led by its preferred replica, the first in Replicas.':
+  'No election was needed: each selected partition is led by its preferred replica, the first in Replicas.':
     '선택한 파티션 모두 선호 레플리카(Replicas의 첫 번째)가 이미 리더라서 선출할 필요가 없었습니다.',
-  'No election was needed: each selected partition has a leader. An unclean election is for a partition without one.':
+  'No election was needed: each selected partition has a leader. An unclean election keeps it.':
     '선택한 파티션에 모두 리더가 있어서 선출할 필요가 없었습니다. 언클린 선출은 리더가 없는 파티션에만 적용됩니다.',
   'No election was needed: {0} is already led by its preferred replica, broker {1}, the first in Replicas.':
     '선호 레플리카(Replicas의 첫 번째)인 브로커 {1}{이/가} 이미 {0}의 리더라서 선출할 필요가 없었습니다.',

@@ -48,8 +48,8 @@ export function printCauses(
     else if (![text, ...otherWordings].some(isAbove))
       printer.printText(['Cause, proved on a copy: {0}.', text], indent);
   }
-  if (!endsAtMs && causes.length === 0 && kind !== 'group-offset')
-    printer.printText(['kafka-lab has found no cause.'], indent);
+  const namesOwnCause = kind === 'group-offset' || kind === 'no-broker';
+  if (!endsAtMs && causes.length === 0 && !namesOwnCause) printer.printText(['kafka-lab has found no cause.'], indent);
 }
 
 export function printRepairs(printer: ExplainPrinter, diagnosis: Diagnosis, margin: number): void {

@@ -4,10 +4,12 @@ import { countPhrase, nodePhrase, type Phrase } from '../../../../base/text/phra
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
 import { writesAboveThrottle } from '../../../../sim/log/throttledCopies';
 import { noLeader, type Partition } from '../../../../sim/model/cluster';
+import { projectOf } from '../../../../sim/model/containers';
 import { findPartition } from '../../../../sim/model/findPartition';
 import { isBroker, registeredBrokerIds, servingBrokerIds } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../../../../sim/model/topicNames';
+import { isZooKeeperStopped } from '../../../../sim/model/zooKeeperState';
 import { brokersPhrase } from '../../../../sim/story/basicEvents';
 import {
   confirmsWrites,
@@ -35,6 +37,7 @@ export interface Symptom {
     | keyof typeof partitionFacts
     | 'no-internal-topic'
     | 'few-brokers'
+    | 'no-broker'
     | 'no-controller'
     | 'unreachable'
     | 'absent-node'
@@ -181,6 +184,14 @@ export function coordinatorSymptom(view: StoredCluster, name: string, key?: stri
   return partitionSymptom(view, partitions, ['no-leader', 'no-writes']);
 }
 
+/** Empty if the cluster has a broker. Also empty if a failed start or a compose file says more. */
+export function noBrokerYet(view: StoredCluster): readonly Phrase[] {
+  if (view.nodes().some(isBroker) || projectOf(view) || failedStarts(view).length > 0) return [];
+  return isZooKeeperStopped(view)
+    ? [['No broker has started yet. Start ZooKeeper with zookeeper-server-start, then run kafka-server-start.']]
+    : [['No broker has started yet. Start one with: kafka-server-start FILE']];
+}
+
 /** Empty if a controller is active. */
 export function controllerSymptom(view: StoredCluster): readonly Symptom[] {
   const factsIn = (cluster: StoredCluster): readonly Phrase[] =>
@@ -211,6 +222,7 @@ export function brokerSymptom(view: StoredCluster, broker: number, from?: number
 export function clusterSymptoms(view: StoredCluster): readonly Symptom[] {
   const deleting = view.topics().flatMap((each) => (each.deleting ? view.partitions(each) : []));
   const symptoms = [
+    ...present(view, { kind: 'no-broker', subject: '', factsIn: noBrokerYet }),
     ...controllerSymptom(view),
     ...partitionSymptom(view, usablePartitions(view)),
     ...partitionSymptom(view, deleting, ['deletion']),

@@ -11,6 +11,7 @@ import { suggestedServer } from '../../../../common/command/suggestedServer';
 import { lostMajority } from '../../../../views/status/effects';
 import { creationProblems, creationSettings, storesState } from '../../../../views/status/internalTopics';
 import { deletionText } from '../../cluster/topicOrigin';
+import { noBrokerYet } from '../../diagnosis/symptoms';
 import { cutsToController, firstOf, ofBroker, ofController, ofMembership, ofReplica } from './blockers';
 import { commitReason, leaderReason } from './partitionReasons';
 import { blockedBy, explained, inOneText, type Reason } from './reason';
@@ -39,6 +40,10 @@ export function controllerReason(view: StoredCluster, askedIds: readonly number[
 /** Why the controller cannot place so many replicas. */
 export function placementReason(view: StoredCluster, replicas: number): Reason | undefined {
   const [brokers, registered] = [view.nodes().filter(isBroker), registeredBrokerIds(view)];
+  if (brokers.length === 0) {
+    const [text] = noBrokerYet(view);
+    return text === undefined ? undefined : { text };
+  }
   if (replicas > brokers.length) {
     const count = countPhrase(brokers.length, 'broker');
     const text: Phrase = ['{0} replicas need as many brokers, but the cluster has {1}.', replicas, count];

@@ -20,12 +20,8 @@ export function needlessElectionNote(view: StoredCluster, run: ToolRun): Phrase 
   const only = results.length === 1 ? findPartition(view, results[0]!) : undefined;
   if (only) return noteOnPartition(only, electionType);
   return electionType === 'preferred'
-    ? [
-        'No election was needed: each selected partition is already led by its preferred replica, the first in Replicas.',
-      ]
-    : [
-        'No election was needed: each selected partition has a leader. An unclean election is for a partition without one.',
-      ];
+    ? ['No election was needed: each selected partition is led by its preferred replica, the first in Replicas.']
+    : ['No election was needed: each selected partition has a leader. An unclean election keeps it.'];
 }
 
 function noteOnPartition(partition: Partition, type: ElectionType): Phrase | undefined {

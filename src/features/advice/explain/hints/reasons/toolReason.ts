@@ -7,16 +7,25 @@ import type { ToolRun } from '../../../../common/command/toolWatcher';
 import { keyedWrites } from '../../diagnosis/symptoms';
 import { cutsToController, firstOf, ofBroker, ofController, slowLinks } from './blockers';
 import { bootstrapReason } from './bootstrapReason';
-import { brokerReason, controllerReason, missingTopicReason } from './clusterReasons';
+import { brokerReason, controllerReason, missingTopicReason, placementReason } from './clusterReasons';
 import { leaderReason } from './partitionReasons';
 import { blockedBy, firstReason, inOneText, type Reason } from './reason';
 import { exchangeReason } from './requestReasons';
-import { fetchReason, noRecordsReason } from './unreadRecords';
+import { fetchReason, noRecordsReason, unreadPartitionReason } from './unreadRecords';
 
 /** Why a tool has failed, from its requests and from what stands in their way. Undefined if that is not known. */
 export function toolReason(view: StoredCluster, run: ToolRun): Phrase | undefined {
-  const reason = bootstrapReason(view, run) ?? reasonAfterBootstrap(view, run);
+  const reader = run.hasReadRecords ? run.trace.consumer?.() : undefined;
+  const reason = reader
+    ? unreadPartitionReason(view, reader)
+    : (bootstrapReason(view, run) ?? reasonAfterBootstrap(view, run) ?? ownPlacementReason(view, run));
   return reason?.command === undefined ? reason?.text : ['{0} See: {1}', reason.text, reason.command];
+}
+
+/** With --zookeeper, the tool places the replicas itself, so no request shows that brokers are missing. */
+function ownPlacementReason(view: StoredCluster, { clients, words }: ToolRun): Reason | undefined {
+  const replicas = /--replication-factor[ =](\d+)/.exec(words.join(' '))?.[1];
+  return replicas && clients.includes('zookeeper-client') ? placementReason(view, Number(replicas)) : undefined;
 }
 
 function reasonAfterBootstrap(view: StoredCluster, run: ToolRun): Reason | undefined {
@@ -24,7 +33,7 @@ function reasonAfterBootstrap(view: StoredCluster, run: ToolRun): Reason | undef
   const exchanges = all.filter((entry) => entry.kind === 'exchange');
   const askedIds = exchanges.filter(({ apiKey }) => apiKey === 'Metadata').map(({ nodeId }) => nodeId);
   if (exchanges.length === 0) return undefined;
-  const consumer = run.hasReadRecords ? undefined : run.trace.consumer?.();
+  const consumer = run.trace.consumer?.();
   // A partition or a request says more than the broker that was needed for it.
   const entries = all.toSorted((one, other) => Number(one.kind === 'broker') - Number(other.kind === 'broker'));
   const failure =

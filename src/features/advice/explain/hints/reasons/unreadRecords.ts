@@ -3,9 +3,11 @@ import { partitionText } from '../../../../../base/protocol/topicPartition';
 import type { Phrase } from '../../../../../base/text/phrase';
 import { leaderLog, readableEndOffset } from '../../../../../sim/log/read';
 import type { Partition, Topic } from '../../../../../sim/model/cluster';
+import { findPartition } from '../../../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { isInternalTopic, offsetsTopic } from '../../../../../sim/model/topicNames';
 import { suggestedServer } from '../../../../common/command/suggestedServer';
+import { nameList } from '../../../../views/status/effects';
 import { shownGroups } from '../../../../views/status/groups';
 import { offsetProblems } from '../../../../views/status/offsetProblems';
 import { automaticCreation } from '../../cluster/topicOrigin';
@@ -44,6 +46,19 @@ export function fetchReason(
     firstReason(partitionsOf(view, consumer), (partition) => leaderReason(view, partition)) ??
     (needsGroup ? coordinatorReason(view, { name: offsetsTopic, key: group }, askedIds) : undefined)
   );
+}
+
+/** Why a consumer that has read records cannot read all of its partitions. Undefined if it can. */
+export function unreadPartitionReason(view: StoredCluster, { positions }: ConsumerState): Reason | undefined {
+  const blocked = positions.flatMap((position) => {
+    const partition = findPartition(view, position);
+    const reason = partition && leaderReason(view, partition);
+    return reason ? [{ name: partitionText(position), reason }] : [];
+  });
+  const reason = blocked[0]?.reason;
+  if (!reason) return undefined;
+  const effect: Phrase = ['The consumer cannot read {0}.', nameList(blocked.map(({ name }) => name))];
+  return { ...reason, text: inOneText([effect, reason.text]) };
 }
 
 /** What has kept or taken the records from a consumer that can fetch. */
