@@ -171,6 +171,10 @@ export const labSentences = {
   'The consumer has read no record.': '컨슈머가 레코드를 하나도 읽지 못했습니다.',
   'That command has failed.': '명령이 실패했습니다.',
   "The step's command also has {0}.": '이 단계의 명령에는 {0} 옵션도 있습니다.',
+  'That command writes records without a key, but the step needs keys.':
+    '이 명령은 키 없이 레코드를 쓰지만, 이 단계에서는 키가 필요합니다.',
+  'The console producer reads keys only with the reader properties parse.key=true and key.separator.':
+    '콘솔 프로듀서는 reader 속성 parse.key=true와 key.separator를 지정해야 키를 읽습니다.',
   'You left out {0}.': '{0} 옵션이 빠졌습니다.',
   'You typed {0}, but the step needs {1}.': '입력한 값은 {0}, 이 단계에 필요한 값은 {1}입니다.',
   'Try again. Stuck? kafka-lab lab hint': '다시 해 보세요. 막혔다면: kafka-lab lab hint',

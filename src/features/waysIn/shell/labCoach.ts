@@ -1,4 +1,5 @@
 import { unlessFailed } from '../../../base/unlessFailed';
+import { stepRunsIn } from '../../../storage/files/stepRuns';
 import { terminalCanvas } from '../../common/command/canvas';
 import type { CliContext } from '../../common/command/context';
 import { isBesideGuide } from '../../common/command/guide';
@@ -30,17 +31,26 @@ export class LabCoach {
   async afterLine(context: CliContext, line: string, exitCode: number): Promise<void> {
     const attempt = activeAttempt(context);
     if (!attempt) return;
+    const hasError = exitCode !== 0 || this.hasToolProblem(attempt);
     // A command such as `lab reset` has filled the screen with the step's text.
-    if (!/^kafka-lab lab\b/.test(line)) await this.drawChanges(context, attempt);
+    const drawing = /^kafka-lab lab\b/.test(line) ? [] : await this.drawingOf(context, attempt, hasError);
     // The line may have removed or damaged the lab's cluster. The prompt reports that itself.
     const verdict = await this.judge.judge(attempt, line, exitCode, this.before).catch(ignoreFailedSearch);
+    // A small screen has no room for a drawing beside an error, its hint and the verdict.
+    if (!(hasError && verdict?.kind === 'wrong')) for (const row of drawing) context.out(row);
     if (verdict?.kind === 'done') await context.runAttached('kafka-lab', ['lab', 'check']);
     else if (verdict && verdict.kind !== 'nothing') await printRemark(context, attempt, verdict);
   }
 
-  private async drawChanges(context: CliContext, attempt: LabAttempt): Promise<void> {
+  /** Some tools print an error, and exit with 0. */
+  private hasToolProblem({ folder }: LabAttempt): boolean {
+    const runs = unlessFailed(() => stepRunsIn(folder.path)) ?? [];
+    return runs.slice(this.before?.runCount).some(({ problem }) => problem !== undefined);
+  }
+
+  private async drawingOf(context: CliContext, attempt: LabAttempt, hasError: boolean): Promise<readonly string[]> {
     const canvas = await terminalCanvas(context);
     // Damaged records must not end the shell.
-    for (const line of unlessFailed(() => this.picture?.changes(attempt, canvas)) ?? []) context.out(line);
+    return unlessFailed(() => this.picture?.changes(attempt, canvas, hasError)) ?? [];
   }
 }

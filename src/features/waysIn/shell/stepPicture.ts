@@ -29,15 +29,15 @@ export class StepPicture {
     );
   }
 
-  /** Draws the partitions whose leader, ISR or records have changed since then. */
-  changes(attempt: LabAttempt, canvas: Canvas): readonly string[] {
+  /** Draws the partitions whose leader, ISR or records have changed since then. Below an error, only the first. */
+  changes(attempt: LabAttempt, canvas: Canvas, isBelowError: boolean): readonly string[] {
     if (stepNameOf(attempt) !== this.step) return [];
     return attempt.read((view) => {
       const changed = watchedPartitions(view, attempt).filter((each) => this.hasChanged(view, each));
       const lines: string[] = [];
       for (const [index, each] of changed.entries()) {
         const drawing = [headingOf(each, canvas), ...logDrawing(view, { ...each, showsLoss: true }, canvas)];
-        if (index > 0 && lines.length + drawing.length > maxRows)
+        if (index > 0 && (isBelowError || lines.length + drawing.length > maxRows))
           return [...lines, canvas.translate(['Other partitions that have changed: {0}', changed.length - index])];
         lines.push(...drawing);
       }

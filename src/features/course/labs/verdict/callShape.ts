@@ -13,6 +13,8 @@ export interface CallShape {
   readonly targets: ReadonlyMap<string, Argument>;
   readonly server: string | undefined;
   readonly options: readonly Option[];
+  /** All arguments. `--name=value` counts as two. */
+  readonly words: readonly string[];
   /** The arguments of no option. */
   readonly plainWords: readonly string[];
   /** It is there to change the cluster, and not to show something. */
@@ -104,6 +106,7 @@ export function shapeOf([typedName = '', ...argv]: readonly string[]): CallShape
     targets,
     server: options.find((each) => serverOption.test(each.name))?.value,
     options,
+    words,
     plainWords,
     changes: changes && tool !== undefined && !actionOptions.includes('--help'),
   };

@@ -1,6 +1,6 @@
 import type { StepRun } from '../../../../storage/files/stepRuns';
 import { type CallShape, shapeOf } from './callShape';
-import { distance, missingOption, otherFilter, otherServer, otherTarget, type Slip } from './slips';
+import { distance, missingKeys, otherFilter, otherServer, otherTarget, type Slip, unmatchedOption } from './slips';
 
 /** A command that is `mistyped` has failed with a slip. One that has `failed` was typed as the step has it. */
 export type CommandState = 'open' | 'mistyped' | 'failed' | 'worked';
@@ -104,11 +104,14 @@ function compare(
   { expectedProblems, isLiveServer }: StepFacts,
 ): Pick<Match, 'hasWorked' | 'slip'> {
   const target = otherTarget(typed, meant) ?? otherFilter(typed, meant);
-  if (target || problem === undefined) return { hasWorked: !target, slip: target };
+  if (target || problem === undefined) {
+    const slip = target ?? missingKeys(typed, meant);
+    return { hasWorked: !slip, slip };
+  }
   const server = otherServer(typed, meant);
   if (server && !isLiveServer(typed.server!)) return { hasWorked: false, slip: server };
   const expected = expectedProblems?.[position];
   // Another tool reports the same error in another way.
   const isExpected = !expectedProblems || expected === problem || (expected !== undefined && typed.tool !== meant.tool);
-  return { hasWorked: isExpected, slip: isExpected ? undefined : missingOption(typed, meant) };
+  return { hasWorked: isExpected, slip: isExpected ? undefined : unmatchedOption(typed, meant) };
 }

@@ -3,7 +3,7 @@ import { readNothing, type StepRun } from '../../../../storage/files/stepRuns';
 import type { Hint } from '../format/lab';
 import { shapeOf } from './callShape';
 import type { Match } from './matchRuns';
-import { missingOption, otherServer, otherTarget, otherValue, type Slip } from './slips';
+import { otherServer, otherTarget, otherValue, type Slip, unmatchedOption } from './slips';
 import type { StepCommands } from './stepCommands';
 import type { StepMoment } from './stepMoment';
 
@@ -66,7 +66,7 @@ export function differenceFromText({ commands, runs, matches }: JudgedLine): Phr
   const command = position === undefined ? otherVerb : commands.all[position];
   if (!command?.isAsked) return undefined;
   const slip =
-    otherTarget(typed, command.shape) ?? otherValue(typed, command.shape) ?? missingOption(typed, command.shape);
+    otherTarget(typed, command.shape) ?? otherValue(typed, command.shape) ?? unmatchedOption(typed, command.shape);
   if (slip?.kind !== 'target' && commands.skippedBefore(position ?? 0)) return ['That command came too early.'];
   const found = slip ?? (run.problem === undefined ? undefined : otherServer(typed, command.shape));
   if (!found && isRepeated) return ['You have run that command too often.'];
@@ -76,6 +76,12 @@ export function differenceFromText({ commands, runs, matches }: JudgedLine): Phr
 
 export function slipPhrase(slip: Slip): Phrase {
   if (slip.kind === 'missing') return ["The step's command also has {0}.", slip.option];
+  if (slip.kind === 'keys') {
+    const advice: Phrase = slip.isConsoleProducer
+      ? ['The console producer reads keys only with the reader properties parse.key=true and key.separator.']
+      : ['You left out {0}.', '--key'];
+    return ['{0} {1}', ['That command writes records without a key, but the step needs keys.'], advice];
+  }
   if (slip.kind === 'filter') return ['{0} leaves out what the step asks for.', slip.typed];
   if (slip.kind === 'server')
     return ['{0} does not answer. Use a broker that runs, such as {1}.', slip.typed, slip.meant];

@@ -24,6 +24,9 @@ export function remarkOnDeadEnd(line: JudgedLine, stuck: Stuck, reason: Phrase |
   return { kind: 'wrong', what, hint: hintAbout(line), next: [stuck.repair ?? stuck.wayBack] };
 }
 
+/** The text of a whole file would push the error and its hint off a small screen. */
+const maxLinesBelowError = 6;
+
 /** The remark on a command that has failed or has hit something else, and after which the solution still works. */
 export async function remarkOnMiss(attempt: LabAttempt, line: JudgedLine, miss: Match): Promise<Remark> {
   const { commands, before, after } = line;
@@ -39,11 +42,9 @@ export async function remarkOnMiss(attempt: LabAttempt, line: JudgedLine, miss: 
   // The right command may have come too early.
   const skipped = miss.slip ? undefined : commands.skippedBefore(miss.position);
   const remaining = skipped && (await attempt.advisor.remainingCommands(attempt.folder, attempt.step));
-  return {
-    kind: 'wrong',
-    what,
-    next: commands.withItsFile(skipped && remaining?.includes(skipped.text) ? skipped : command),
-  };
+  const next = commands.withItsFile(skipped && remaining?.includes(skipped.text) ? skipped : command);
+  const lines = next.flatMap((each) => (typeof each === 'string' ? each : each.text).split('\n'));
+  return { kind: 'wrong', what, next: lines.length > maxLinesBelowError ? [] : next };
 }
 
 /** Kafka accepts a wrong value in a command that the learner has written. Only the end of the step would show it. */

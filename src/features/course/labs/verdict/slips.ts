@@ -1,9 +1,11 @@
 import { type CallShape, isFileName } from './callShape';
+import { spellingOf } from './optionSpelling';
 
 /** A difference between a typed call and the lab's one. It is a mistake only if the result is wrong too. */
 export type Slip =
   | { readonly kind: 'target' | 'server' | 'value' | 'filter'; readonly typed: string; readonly meant: string }
-  | { readonly kind: 'missing'; readonly option: string };
+  | { readonly kind: 'missing'; readonly option: string }
+  | { readonly kind: 'keys'; readonly isConsoleProducer: boolean };
 
 /** A target that the two calls name differently. A call without a target, such as `--describe`, covers all of them. */
 export function otherTarget(typed: CallShape, meant: CallShape): Slip | undefined {
@@ -46,9 +48,35 @@ function comparableOptions(typed: CallShape, meant: CallShape): CallShape['optio
   return meant.options.filter(({ name }) => typed.tool === meant.tool || name === '--acks');
 }
 
-export function missingOption(typed: CallShape, meant: CallShape): Slip | undefined {
-  const option = comparableOptions(typed, meant).find(({ name }) => !typed.options.some((each) => each.name === name));
-  return option && { kind: 'missing', option: option.text };
+/** An option of the lab's command that the typed call lacks, or has only in a wrong form. */
+export function unmatchedOption(typed: CallShape, meant: CallShape): Slip | undefined {
+  const slips = comparableOptions(typed, meant)
+    .filter(({ name }) => !typed.options.some((each) => each.name === name))
+    .flatMap(({ text }) => [...entityTypeOf(text, typed, meant), text])
+    .flatMap((option): readonly Slip[] => {
+      const spelling = spellingOf(option, typed, meant);
+      if (!spelling) return [{ kind: 'missing', option }];
+      return spelling.differs ? [{ kind: 'value', typed: spelling.text, meant: option }] : [];
+    });
+  return slips.find(({ kind }) => kind === 'value') ?? slips[0];
+}
+
+/** A shape has one option for an entity's type and name, and the slip may be in either. */
+function entityTypeOf(option: string, typed: CallShape, { words }: CallShape): readonly string[] {
+  const at = words.indexOf('--entity-type');
+  const isLongForm = option.startsWith('--entity-') && typed.words.some((word) => word.includes('entity'));
+  return isLongForm && at >= 0 ? [`--entity-type ${words[at + 1]}`] : [];
+}
+
+/** Without `parse.key`, the console producer takes "key:value" as a value, and reports no error. */
+export function missingKeys(typed: CallShape, meant: CallShape): Slip | undefined {
+  const mayHaveOwnReader = typed.words.some((word) => /^--?(?:reader-c|line)/.test(word));
+  if (typed.action !== 'write' || !writesKeys(meant) || writesKeys(typed) || mayHaveOwnReader) return undefined;
+  return { kind: 'keys', isConsoleProducer: typed.tool !== 'kafka-lab' };
+}
+
+function writesKeys({ words }: CallShape): boolean {
+  return words.includes('--key') || /(?:^| )--?(?:prop|reader-p)\w*[ =]parse\.key=true\b/i.test(words.join(' '));
 }
 
 export function otherValue(typed: CallShape, meant: CallShape): Slip | undefined {

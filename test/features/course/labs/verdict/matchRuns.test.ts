@@ -60,3 +60,51 @@ test('an error that the step shows on purpose may come from any live broker', ()
 test('a command that fails for a broker that is done was meant for the next one', () => {
   expect(match([stop, 'kafka-lab broker stop 2'], [stop, `! ${stop}`]).states).toEqual(['worked', 'mistyped']);
 });
+
+const entity = '--entity-type topics --entity-name t1';
+const slipOf = (typed: string, meant: string) =>
+  match([`kafka-configs --alter ${meant}`], [`! kafka-configs --alter ${typed}`]).matches[0]!.slip;
+
+test.each([
+  '—topic t1',
+  '–-topic=t1',
+  '---topic t1',
+  'topic t1',
+  '--Topic t1',
+  '--tpoic t1',
+  '--topict1',
+  '--topic:t1',
+  '-topic t2',
+])('%s is a wrong form of the option, which is not missing', (typed) =>
+  expect(slipOf(typed, '--force --topic t1')).toEqual({ kind: 'value', typed, meant: '--topic t1' }),
+);
+
+test.each([
+  ['--entity-type topic --entity-name t1', entity, { typed: '--entity-type topic', meant: '--entity-type topics' }],
+  ['--entity-type brokers --entity-name t1', entity, { typed: '--entity-type brokers' }],
+  ['--entity-type topics —entity-name t1', entity, { typed: '—entity-name t1' }],
+  ['—topic t1', entity, { typed: '—topic t1' }],
+  ['--entity-name t1', entity, { option: '--entity-type topics' }],
+  ['--entity-type topics', entity, { option: '--entity-name t1' }],
+  ['--producer-property ack=1', '--command-property acks=1', { typed: '--producer-property ack=1' }],
+  ['--property a=1', '--property a=1 --command-property acks=1', { option: '--command-property acks=1' }],
+])('%s differs from %s', (typed, meant, slip) => expect(slipOf(typed, meant)).toMatchObject(slip));
+
+test.each([
+  ['-topic t1', '--topic t1'],
+  ['--top t1', '--topic t1'],
+  ['--entity-type topic --entity-name t1', '--topic t1'],
+  ['--broker-list b:2', '--bootstrap-server a:1'],
+])('%s is not blamed in place of %s', (typed, meant) => expect(slipOf(typed, meant)).toBeUndefined());
+
+test.each([
+  ['kafka-console-producer --property key.separator=:', 'keys'],
+  ['kafka-console-producer --command-property parse.key=true', 'keys'],
+  ['kafka-console-producer —property parse.key=true', 'keys'],
+  ['kafka-lab produce t a:1', 'keys'],
+  ['kafka-console-producer --property=parse.key=TRUE', undefined],
+  ['kafka-console-producer --reader-config my.properties', undefined],
+  ['kafka-lab produce t 1 --key a', undefined],
+])('in place of a write with keys, %s has the slip %s', (typed, kind) => {
+  expect(match(['kafka-console-producer --reader-property parse.key=true'], [typed]).matches[0]!.slip?.kind).toBe(kind);
+});

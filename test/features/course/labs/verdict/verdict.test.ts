@@ -101,3 +101,19 @@ test('the next lab is none that the learner has finished', async () => {
   const shell = await shellIn(2, 1, 'answer 1', 'next', ...skips(4), 'kafka-lab lab start 1');
   expect(await shell.typeAll(...skips(5))).toContain('The next one: kafka-lab lab start 3');
 });
+
+test('records without a key get their reason, and a failed write gets no drawing beside its verdict', async () => {
+  const shell = await shellIn(3, 1);
+  const write = `printf 'ann:1\\nbob\\n' | kafka-console-producer ${server} --topic orders`;
+  expect(oneLine(await shell.type(write))).toMatch(/: leader \d.*✗ .* without a key.*parse\.key=true.*kafka-lab undo/);
+  await shell.type('undo');
+  const failure = await shell.type(`${write} --property parse.key=true --property key.separator=:`);
+  expect(failure).toContain('✗ That command has failed.');
+  expect(failure).not.toMatch(/: leader \d/);
+  expect(await shell.type('kafka-lab ledger orders')).toContain('1 record written');
+});
+
+test('the verdict below an error does not repeat a whole file', async () => {
+  const shell = await shellIn(33, 1);
+  expect(await shell.type('kafka-storage format --config server-1.properties')).toMatch(/✗ [^$]*Try again/);
+});
