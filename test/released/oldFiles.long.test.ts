@@ -10,7 +10,7 @@ import { planText, type Step, walks } from '../property/commands';
 import { runnerOfRelease } from './runners';
 
 /** The commit of release 1.8.0. */
-const lastRelease = '8f6c0c27';
+const lastRelease = '50305a00';
 const walkCount = Number(process.env.KAFKA_LAB_WALKS ?? (isLong ? 60 : 10));
 const hourMs = 3_600_000;
 

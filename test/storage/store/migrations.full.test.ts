@@ -47,6 +47,8 @@ const oldFiles = [
   [14, 'version14.zookeeper'],
   [15, 'version15.kraft'],
   [15, 'version15.zookeeper'],
+  [16, 'version16.kraft'],
+  [16, 'version16.zookeeper'],
 ] as const;
 
 /** Replaces the wording of earlier releases by today's. All values must still be the same. */
