@@ -1,7 +1,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { type OldEffect, oldEffects, releaseHad, releaseOf, thisRelease } from '../../src/base/oldEffects';
+import {
+  type OldEffect,
+  oldEffects,
+  releaseHad,
+  releaseOf,
+  releasePattern,
+  thisRelease,
+} from '../../src/base/oldEffects';
 import type { ClusterLink } from '../../src/features/course/share/link';
 import { fragmentOf, readLink } from '../../src/features/course/share/linkText';
 import { placeNameOf } from '../../src/features/course/share/places';
@@ -70,8 +77,9 @@ test('an undo does not bring back the rules of the link', async () => {
 });
 
 test('releases are compared by their numbers', () => {
-  const releases = ['1.0.0', '1.3.0', '1.3.1', '1.10.0', thisRelease];
+  const releases = ['1.0.0', '1.3.0', '1.3.1', '1.9.0', '1.10.1', '1.20.0', '10.0.0', thisRelease];
   expect(releases.filter((each) => releaseHad(each, 'wokenLeaderRefusesWrites'))).toEqual(['1.0.0', '1.3.0']);
+  expect(releases.filter((each) => releasePattern.test(each))).toEqual(releases);
 });
 
 test('links and hand-ins name the version of the package', () => {
