@@ -94,7 +94,8 @@ export async function runTool(
     },
     environment: {
       ...cluster.environment,
-      noteError: () => {
+      noteError: (message) => {
+        watcher?.noteError(message);
         state.hasLoggedError = true;
         if (giveUpMs && clock.ownMs >= giveUpMs) throw new LimitReached('The tool keeps failing.');
       },
@@ -109,7 +110,10 @@ export async function runTool(
     },
     noteFailure: (thrown) => {
       currentCommand().toolFailure = thrown;
+      watcher?.noteError(thrown.message ?? thrown.exception);
     },
+    noteParsed: watcher?.noteParsed,
+    noteErrorMessage: watcher?.noteError,
     out: (line) => printLine(1, line),
     err: (line, end) => printLine(2, line, end),
     write: (text) => output.write(1, text),

@@ -1,8 +1,9 @@
+import { shortened } from './base/text/columns';
 import { english } from './base/text/phrase';
 import { ignoreFailedSearch, printHintLine, showsHints } from './features/common/command/hint';
 import { localized } from './features/common/command/language';
 import { reportFailure } from './features/common/command/reportFailure';
-import { type ToolRun, type ToolUse, ToolWatcher } from './features/common/command/toolWatcher';
+import { type NoteSearches, type ToolRun, ToolWatcher } from './features/common/command/toolWatcher';
 import { hintAtSimulation, mayConfuseWithRealKafka } from './features/common/commandsOnPath/realToolHints';
 import { clockDistanceHint, clockJumpHint } from './features/operations/clock/clockDistance';
 import { NoClusterError } from './host/files/fileErrors';
@@ -10,12 +11,17 @@ import { currentCommand } from './host/process/commandState';
 import type { Streams } from './host/terminal/streams';
 import { tools } from './kafka/tools/registry';
 import { type OpenContext, runTool } from './runTool';
+import { activeLab, clusterHome } from './storage/locations/clusterPaths';
+import { drillLabId } from './storage/locations/drillFolder';
 import { isReplayed, openSessions } from './storage/sessions/openSessions';
 
 const speedNotice = ['The speed figures come from a simulation, and say nothing about the speed of Kafka.'] as const;
 
 /** The options with a time that the user may have taken from `date`. */
 const absoluteTime = /(?:^| )--(?:to-datetime|time)[ =]\d/;
+
+/** Three rows of a small screen. */
+const maxRepeatedLength = 200;
 
 /** Runs one of Kafka's tools, such as kafka-topics. On a terminal, a hint follows if the user is stuck. */
 export async function runToolWithHint(
@@ -28,28 +34,7 @@ export async function runToolWithHint(
   const { hidesHints } = streams;
   const hintStreams = hidesHints ? { ...streams, hidesHints: false } : streams;
   if (!showsHints(hintStreams) || isReplayed()) return runTool(name, argv, streams, openContext);
-  const words = [name, ...argv] as const;
-  const findHint = async (run: ToolRun) => {
-    const { hintForTool } = await import('./features/advice/explain/hints/hints');
-    const { helpOf } = await import('./kafka/tools/withoutCluster');
-    const { labHidesCause } = await import('./features/course/labs/attempt/hiddenCause');
-    const hidesCluster = hidesHints || labHidesCause();
-    const context = await openContext(hidesCluster ? { ...streams, hidesHints: true } : streams);
-    const hint = await hintForTool(context, run, async (profile, subcommand) =>
-      helpOf(await tools[name]!(), profile, subcommand),
-    );
-    const view = name === 'kafka-topics' && !hidesCluster ? openSessions().at(-1)?.view : undefined;
-    const advice = view && (await import('./features/operations/servers/keptDisks')).keptDisksAdvice(view, argv);
-    return advice ? localized(context, advice) : hint;
-  };
-  const findNotice = async (use: ToolUse) =>
-    (await import('./features/advice/explain/hints/notices')).noticeForTool(await openContext(streams), use);
-  const watcher = new ToolWatcher(
-    words,
-    hintStreams,
-    (run) => findHint(run).catch(ignoreFailedSearch),
-    async (use) => (hidesHints ? undefined : findNotice(use).catch(ignoreFailedSearch)),
-  );
+  const watcher = new ToolWatcher([name, ...argv], hintStreams, noteSearches(streams, openContext));
   try {
     if (tools[name] && mayConfuseWithRealKafka(streams)) await hintAtSimulation(name, () => openContext(streams));
     const exitCode = await runTool(name, argv, streams, openContext, watcher);
@@ -69,4 +54,54 @@ export async function runToolWithHint(
     await watcher.atEnd(exitCode, undefined);
     return exitCode;
   }
+}
+
+/** The cluster of a drill stays hidden, also between the tasks of an exam. */
+async function isClusterHidden({ hidesHints }: Streams): Promise<boolean> {
+  const lab = activeLab(clusterHome());
+  if (hidesHints || lab === drillLabId) return true;
+  return lab !== undefined && (await import('./features/course/labs/attempt/hiddenCause')).labHidesCause();
+}
+
+function noteSearches(streams: Streams, openContext: OpenContext): NoteSearches {
+  const currentView = () => openSessions().at(-1)?.view;
+  const slip = async (run: ToolRun) => {
+    const view = currentView();
+    if (!view) return undefined;
+    const { slipNote } = await import('./features/advice/slips/slipNote');
+    const context = await openContext(streams);
+    const facts = { profile: view.profile, packageFolder: context.packageFolder };
+    let note = await slipNote(run, { ...facts, view });
+    // Only a command with a slip takes the time to read its lab.
+    if (note && (await isClusterHidden(streams))) note = await slipNote(run, { ...facts, view: undefined });
+    return note && { ...note, text: localized(context, note.text) };
+  };
+  const notice = async (run: ToolRun) => {
+    if (streams.hidesHints) return undefined;
+    const [context, view] = [await openContext(streams), currentView()];
+    if (view && run.words[0].endsWith('-election') && !(await isClusterHidden(streams))) {
+      const { needlessElectionNote } = await import('./features/advice/explain/hints/reasons/needlessElection');
+      const note = needlessElectionNote(view, run);
+      if (note) return localized(context, note);
+    }
+    return (await import('./features/advice/explain/hints/notices')).noticeForTool(context, run);
+  };
+  const hint = async (run: ToolRun) => {
+    if (await isClusterHidden(streams)) return undefined;
+    const [name, ...argv] = run.words;
+    const context = await openContext(streams);
+    const view = name === 'kafka-topics' ? currentView() : undefined;
+    const advice = view && (await import('./features/operations/servers/keptDisks')).keptDisksAdvice(view, argv);
+    if (advice) return localized(context, advice);
+    return (await import('./features/advice/explain/hints/hints')).hintForTool(context, run);
+  };
+  return {
+    slip: (run) => slip(run).catch(ignoreFailedSearch),
+    notice: (run) => notice(run).catch(ignoreFailedSearch),
+    hint: (run) => hint(run).catch(ignoreFailedSearch),
+    repetition: async (error) => {
+      const firstLine = shortened(error.trim().split('\n')[0]!, maxRepeatedLength);
+      return localized(await openContext(streams), ["Kafka's error was: {0}", firstLine]);
+    },
+  };
 }

@@ -126,6 +126,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/common/command': [
     ...forCommands,
     'kafka/tools/tool',
+    'kafka/parsing/parseOutcome',
     'kafka/clients/environment',
     'kafka/clients/versions',
   ],
@@ -195,6 +196,13 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'kafka/tools/storage',
   ],
   'features/advice/rehearse': [...forCommands, 'features/operations/faults/schedule'],
+  'features/advice/slips': [
+    ...forCommands,
+    'features/advice/explain',
+    'features/views/status/groups',
+    'kafka/parsing',
+    'kafka/tools',
+  ],
   'features/advice/tolerance': [...forCommands, 'features/advice/rehearse/layout', 'features/operations/setup/init'],
 
   'features/course/drillLinks': [...forCommands, 'features/course/drills', 'features/course/share'],

@@ -8,6 +8,8 @@ import { javaDoubleText } from './numbers';
 export interface JsonSyntaxException extends JavaException<string> {
   /** `message`, and a line with the error's position if it has one. */
   readonly text: string;
+  /** The number of characters that Jackson has read. */
+  readonly position: number;
 }
 
 const maxDepth = 1000;
@@ -45,7 +47,7 @@ export function parseJson(text: string, release: JacksonRelease): Result<JsonNod
     return ok(value);
   } catch (error) {
     if (error instanceof JacksonError) {
-      return err({ exception: error.exception, message: error.message, text: error.text });
+      return err({ exception: error.exception, message: error.message, text: error.text, position: reader.position });
     }
     throw error;
   }

@@ -19,7 +19,7 @@ export interface ClientEnvironment {
   readonly random: ClientRandom;
   readonly log: (line: string) => void;
   /** Is called for each log line with the level ERROR, and for an error that a tool prints without its logger. */
-  readonly noteError?: () => void;
+  readonly noteError?: (message: string) => void;
   /** Receives the settings of each client that is about to connect. A client of ZooKeeper has none. */
   readonly noteClient?: ((client: StartedClient | 'zookeeper-client') => void) | undefined;
   /** Receives the offsets of a consumer without auto-commit, when it has read all records and when it ends. */
@@ -49,6 +49,6 @@ export interface ClientRandom {
 
 /** Prints a log4j line with the cluster's current time. */
 export function logNow(environment: ClientEnvironment, level: 'WARN' | 'ERROR', message: string, logger: string): void {
-  if (level === 'ERROR') environment.noteError?.();
+  if (level === 'ERROR') environment.noteError?.(message);
   environment.log(logLine(environment.clock.nowMs, level, message, logger));
 }

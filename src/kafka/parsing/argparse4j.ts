@@ -14,6 +14,7 @@ import {
 } from './argparseParser';
 import { suggestions } from './argparseSuggestions';
 import { type ArgparseValue, convertWord } from './argparseValues';
+import type { Reading } from './reading';
 
 /** The result of parsing. The lines of the help go to standard output, those of an error to standard error. */
 export type ArgparseResult =
@@ -48,7 +49,10 @@ class ParseRun {
   private command: string | undefined;
   private readonly values = new Map<string, ArgparseValue>();
 
-  constructor(private readonly words: readonly string[]) {}
+  constructor(
+    private readonly words: readonly string[],
+    private readonly reading: Reading | undefined,
+  ) {}
 
   run(path: ParserPath): ArgparseResult {
     this.parse(path);
@@ -76,6 +80,7 @@ class ParseRun {
       } else if (parser.positional && this.addPositional(path, parser.positional, word)) {
         this.index++;
       } else {
+        this.reading?.strayAt.push(this.index);
         this.stop(argparseError(path, `unrecognized arguments: '${this.words.slice(this.index).join(' ')}'`));
       }
     }
@@ -115,6 +120,7 @@ class ParseRun {
       this.stop(argparseError(path, `ambiguous command: ${word} could match ${candidates.join(', ')}`));
     const [parser] = matches;
     if (parser === undefined) {
+      this.reading?.strayAt.push(this.index);
       const choices = names.map((name) => `'${name}'`).join(', ');
       const hints = suggestions(word, names, (name) => name);
       return this.stop(argparseError(path, `invalid choice: '${word}' (choose from ${choices})`, hints));
@@ -159,6 +165,7 @@ class ParseRun {
       this.readOption(path, used, argument, takesValue(argument) && rest !== '' ? rest : undefined);
       if (takesValue(argument) || rest === '') return;
     }
+    if (this.reading) this.reading.unknownAt = this.index;
     const body = word.replace(/^-+/, '');
     const flags = argumentsOf(path.parser).flatMap((argument) =>
       argument.flags.filter((flag) => flag.replace(/^-+/, '').length > 1),
@@ -180,7 +187,9 @@ class ParseRun {
     const conflict = group.find((each) => each !== argument && used.has(each));
     if (conflict !== undefined) refuse(`not allowed with argument ${displayName(conflict)}`);
     used.add(argument);
+    const given = { name: argumentName(argument), at: this.index - 1 };
     if (!takesValue(argument)) {
+      this.reading?.given.push(given);
       if (inlineValue !== undefined) refuse(`ignore implicit argument '${inlineValue}'`);
       if (argument.action === 'help') this.stop({ kind: 'help', lines: argparseHelp(path) });
       if (argument.action === 'version') this.stop({ kind: 'version' });
@@ -196,6 +205,9 @@ class ParseRun {
     ) {
       texts.push(this.words[this.index++]!);
     }
+    const values = texts.map((value, at) => ({ ...given, value, valueAt: this.index - texts.length + at }));
+    this.reading?.given.push(...values);
+    if (this.reading && texts.length === 0) this.reading.withoutValue = given.name;
     if (texts.length === 0) refuse(argument.many ? 'expected 1 argument(s)' : 'expected one argument');
     this.store(argument, texts, refuse);
   }
@@ -239,9 +251,14 @@ class ParseRun {
 }
 
 /** Parses the arguments of a tool that uses argparse4j 0.7.0. `prog` is the tool's name in messages. */
-export function parseArgparse(prog: string, parser: ArgparseParser, args: readonly string[]): ArgparseResult {
+export function parseArgparse(
+  prog: string,
+  parser: ArgparseParser,
+  args: readonly string[],
+  reading?: Reading,
+): ArgparseResult {
   try {
-    return new ParseRun(args).run({ prog, parents: [], parser });
+    return new ParseRun(args, reading).run({ prog, parents: [], parser });
   } catch (stopped) {
     if (stopped instanceof ParseStopped) return stopped.result;
     throw stopped;

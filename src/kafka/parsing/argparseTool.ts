@@ -1,10 +1,11 @@
-import { parseArgparse } from './argparse4j';
+import { type ArgparseResult, parseArgparse } from './argparse4j';
 import { type ArgparseError, argparseError } from './argparseError';
 import { argparseHelp } from './argparseHelp';
 import type { ArgparseParser } from './argparseParser';
 import type { ArgparseValue } from './argparseValues';
 import { OptionsReader, readOptions } from './optionsReader';
 import type { OutputLine, ParseOutcome } from './parseOutcome';
+import type { Reading } from './reading';
 
 /** Describes a tool that uses argparse4j. `O` is the type of the options that `read` returns. */
 export interface ArgparseTool<O> {
@@ -59,13 +60,13 @@ export class ArgparseCommandLine<O> extends OptionsReader {
   /** Ends the tool with one line on standard error, as Kafka does for a TerseException. */
   exitWithMessage(message: string): never {
     this.print(message, 'stderr');
-    return this.exit(1);
+    return this.exit(1, message);
   }
 
   /** Ends the tool with an ArgumentParserException that the tool itself throws. argparse4j prints it. */
   exitWithParserError(message: string): never {
     this.lines.push(...showError(this.tool, message));
-    return this.exit(1);
+    return this.exit(1, message);
   }
 }
 
@@ -85,14 +86,23 @@ export function argparseToolHelp<O>({ prog, parser }: ArgparseTool<O>): readonly
  * prints `lines` and exits.
  */
 export function parseArgparseTool<O>(argv: readonly string[], tool: ArgparseTool<O>): ParseOutcome<O> {
-  const result = parseArgparse(tool.prog, tool.parser, argv);
+  const reading: Reading = { argv, grammar: tool.parser, given: [], strayAt: [] };
+  return { ...outcomeOf(tool, parseArgparse(tool.prog, tool.parser, argv, reading)), reading };
+}
+
+function outcomeOf<O>(tool: ArgparseTool<O>, result: ArgparseResult): ParseOutcome<O> {
   switch (result.kind) {
     case 'help':
       return { kind: 'usage', lines: toLines(result.lines, 'stdout'), exitCode: tool.exitCodeAfterHelp };
     case 'version':
       return { kind: 'usage', lines: toLines([tool.versionLine ?? ''], 'stdout'), exitCode: 0 };
     case 'error':
-      return { kind: 'usage', lines: tool.showError?.(result) ?? toLines(result.lines, 'stderr'), exitCode: 1 };
+      return {
+        kind: 'usage',
+        lines: tool.showError?.(result) ?? toLines(result.lines, 'stderr'),
+        exitCode: 1,
+        refusal: result.message,
+      };
     case 'parsed':
       return readOptions(new ArgparseCommandLine(tool, result.command, result.values), tool.read);
   }

@@ -5,6 +5,7 @@ import type { JoptOption } from './joptOption';
 import { type JoptException, type OptionSet, parseJopt } from './joptSimple';
 import { OptionsReader, readOptions } from './optionsReader';
 import type { OutputLine, ParseOutcome } from './parseOutcome';
+import type { Reading } from './reading';
 import { combinationTexts, type ToolProfile, type ToolVersion, versionLines } from './toolVersion';
 
 /** A message and the usage text, as Kafka's printUsageAndExit prints them (printUsageAndDie in 2.8). */
@@ -15,13 +16,17 @@ export function usageLines(message: string, options: readonly JoptOption[]): rea
 /** A parsed command line with the checks of Kafka's tools (CommandDefaultOptions and CommandLineUtils). */
 export class CommandLine<N extends string> extends OptionsReader {
   constructor(
-    readonly argv: readonly string[],
+    private readonly reading: Reading,
     private readonly options: readonly JoptOption<N>[],
     private readonly optionSet: OptionSet,
     private readonly profile: ToolProfile,
     private exceptionsShowUsage: boolean,
   ) {
     super();
+  }
+
+  get argv(): readonly string[] {
+    return this.reading.argv;
   }
 
   get version(): ToolVersion {
@@ -82,7 +87,8 @@ export class CommandLine<N extends string> extends OptionsReader {
   /** Prints the message and the usage text, and ends the tool with exit code 1 (printUsageAndExit). */
   exitWithUsage(message: string): never {
     this.lines.push(...usageLines(message, this.options));
-    this.exit(1);
+    const wantsHelp = this.argv.length === 0 || this.optionSet.has('help');
+    this.exit(1, wantsHelp ? undefined : message);
   }
 
   /**
@@ -110,7 +116,9 @@ export class CommandLine<N extends string> extends OptionsReader {
    */
   forbidTogether(used: N, invalid: readonly N[]): void {
     const name = this.has(used) ? this.firstGiven(...invalid) : undefined;
-    if (name !== undefined) this.exitWithUsage(`Option "[${used}]" can't be used with option "[${name}]"`);
+    if (name === undefined) return;
+    this.reading.conflict = [used, name];
+    this.exitWithUsage(`Option "[${used}]" can't be used with option "[${name}]"`);
   }
 
   /**
@@ -164,15 +172,18 @@ export function parseCommandLine<N extends string, O>(
   command: Command<N, O>,
 ): ParseOutcome<O> {
   const banner = command.banner === undefined ? [] : [command.banner];
-  const parsed = parseJopt(command.options, argv);
+  const reading: Reading = { argv, grammar: command.options, given: [], strayAt: [] };
+  const parsed = parseJopt(command.options, argv, reading);
   if (!parsed.ok) {
+    const { message } = parsed.error;
     if (command.onParserException === 'usage') {
-      return { kind: 'usage', lines: [...banner, ...usageLines(parsed.error.message, command.options)], exitCode: 1 };
+      const lines = [...banner, ...usageLines(message, command.options)];
+      return { kind: 'usage', lines, exitCode: 1, refusal: message, reading };
     }
     const exception = command.onParserException?.exception ?? parsed.error.exception;
-    return { kind: 'error', lines: banner, exception, message: parsed.error.message, thrownIn: 'options' };
+    return { kind: 'error', lines: banner, exception, message, thrownIn: 'options', reading };
   }
-  const line = new CommandLine(argv, command.options, parsed.value, profile, command.exceptionsShowUsage ?? false);
+  const line = new CommandLine(reading, command.options, parsed.value, profile, command.exceptionsShowUsage ?? false);
   line.lines.push(...banner);
-  return readOptions(line, command.read);
+  return { ...readOptions(line, command.read), reading };
 }

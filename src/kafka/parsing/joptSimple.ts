@@ -3,6 +3,7 @@ import { type ParsedNumber, parseJavaInt, parseJavaLong } from '../../base/jvm/n
 import { type Err, err, ok, type Result } from '../../base/result';
 import type { JoptArgument, JoptOption } from './joptOption';
 import { javaOptionOrder } from './optionOrder';
+import type { Reading } from './reading';
 
 /** An exception of joptsimple. It always has a message. */
 export type JoptException = JavaException<string>;
@@ -128,16 +129,25 @@ function acceptsWord(argument: JoptArgument, word: string): boolean {
  * For a wrong command line it returns one of UnrecognizedOptionException, OptionMissingRequiredArgumentException,
  * MissingRequiredOptionsException or UnavailableOptionException. With --help or --version it skips the last two checks.
  */
-export function parseJopt(options: readonly JoptOption[], args: readonly string[]): Result<OptionSet, JoptException> {
+export function parseJopt(
+  options: readonly JoptOption[],
+  args: readonly string[],
+  reading?: Reading,
+): Result<OptionSet, JoptException> {
   const optionsByName = new Map(options.map((option) => [option.name, option]));
   const occurrences: Occurrence[] = [];
   for (let i = 0; i < args.length; i++) {
     const word = args[i]!;
-    if (word === '--') break;
-    if (!looksLikeAnOption(word)) continue;
+    if (word === '--' || !looksLikeAnOption(word)) {
+      reading?.strayAt.push(i);
+      if (word === '--') break;
+      continue;
+    }
+    const at = i;
     const [, givenName = '', inlineValue] = /^--?([^=]*)(?:=(.*))?$/s.exec(word)!;
     const option = optionsByName.get(givenName);
     if (option === undefined) {
+      if (reading) reading.unknownAt = at;
       // One hyphen starts a group of one-letter options. Kafka's tools have none, so the first letter is unknown.
       const unknown = word.startsWith('--') ? givenName : word.charAt(1);
       return joptError('UnrecognizedOptionException', `${unknown} is not a recognized option`);
@@ -145,12 +155,14 @@ export function parseJopt(options: readonly JoptOption[], args: readonly string[
     const { name, argument } = option;
     if (argument === undefined) {
       occurrences.push({ name });
+      reading?.given.push({ name, at });
       continue;
     }
     let value = inlineValue;
     if (value === undefined) {
       const next = args[i + 1];
       if (argument.required && next === undefined) {
+        if (reading) reading.withoutValue = name;
         return joptError('OptionMissingRequiredArgumentException', `Option ${name} requires an argument`);
       }
       if (next !== undefined && (argument.required || acceptsWord(argument, next))) {
@@ -158,6 +170,7 @@ export function parseJopt(options: readonly JoptOption[], args: readonly string[
         i++;
       }
     }
+    reading?.given.push(value === undefined ? { name, at } : { name, at, value, valueAt: i });
     if (value === undefined) occurrences.push({ name });
     else occurrences.push(...splitList(argument, value).map((token) => ({ name, argument: token })));
   }

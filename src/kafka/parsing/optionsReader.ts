@@ -75,8 +75,8 @@ export class OptionsReader {
    * Ends the tool, as `Exit.exit` does. The collected lines are still printed. The outcome has the kind 'usage' even if
    * the lines are not a usage text.
    */
-  exit(exitCode: number): never {
-    throw new ReadingEnded({ kind: 'usage', lines: this.lines, exitCode, client: this.client });
+  exit(exitCode: number, refusal?: string): never {
+    throw new ReadingEnded({ kind: 'usage', lines: this.lines, exitCode, refusal, client: this.client });
   }
 
   /** Reads a properties file (Utils.loadProps). Without a path the result is empty. */

@@ -1,4 +1,5 @@
 import type { JavaException } from '../../base/jvm/exception';
+import type { Reading } from './reading';
 
 /** A line that a tool prints, without its line end. */
 export interface OutputLine {
@@ -17,15 +18,18 @@ export interface OutputLine {
  *   exception comes from reading and checking the arguments. It is 'command' if the real tool reads the bad value
  *   only later, during its work. Tools catch these two in different places.
  */
-export type ParseOutcome<O> =
+export type ParseOutcome<O> = { readonly reading?: Reading } & (
   | { readonly kind: 'ok'; readonly lines: readonly OutputLine[]; readonly options: O }
   | {
       readonly kind: 'usage';
       readonly lines: readonly OutputLine[];
       readonly exitCode: number;
+      /** The message among the lines. Undefined for the help and the version. */
+      readonly refusal?: string | undefined;
       readonly client?: CreatedClient | undefined;
     }
-  | ParseError;
+  | ParseError
+);
 
 /** The exception with which the real tool ends. */
 export interface ParseError extends JavaException {

@@ -34,6 +34,7 @@ export function logStackTrace(context: ToolContext, thrown: JavaException, logge
 
 /** Prints an error as the tools for consumer, share and streams groups do (ConsumerGroupCommand.printError). */
 export function printError(context: ToolContext, message: string, thrown?: JavaException): void {
+  context.noteErrorMessage?.(message);
   context.out(`\nError: ${message}`);
   if (thrown) context.err(stackTraceText(thrown));
 }

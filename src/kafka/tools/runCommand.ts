@@ -40,6 +40,7 @@ export function runCommand<O>(
   run: (options: O) => unknown,
   fail: ExceptionHandler<O> = failUncaught,
 ): number | Promise<number> {
+  context.noteParsed?.(parsed);
   if (parsed.kind !== 'ok' && parsed.client) {
     try {
       openAdminFor(context, parsed.client.options);
@@ -58,6 +59,7 @@ export function runCommand<O>(
     if (error instanceof Thrown) return fail(context, error.thrown, error.thrownIn, options);
     if (error instanceof CallFailed) return fail(context, error.thrown, 'command', options);
     if (!(error instanceof ToolExit)) throw error;
+    context.noteErrorMessage?.(error.message);
     print(context, error.lines);
     return 1;
   };

@@ -5,6 +5,7 @@ import type { JmxServers } from '../../sim/metrics/jmxServers';
 import type { Pacing } from '../../sim/model/time';
 import type { ZooKeeper } from '../../sim/zookeeper/zooKeeper';
 import type { ClientEnvironment } from '../clients/environment';
+import type { ParseOutcome } from '../parsing/parseOutcome';
 import type { Servers } from './servers/servers';
 
 /**
@@ -26,6 +27,10 @@ export interface ToolContext {
   readonly openServers: () => Promise<Servers>;
   /** Gets the exception that ends the tool's command. */
   readonly noteFailure?: (thrown: JavaException) => void;
+  /** Gets the result of the tool's parser, before the command runs. */
+  readonly noteParsed?: ((parsed: ParseOutcome<unknown>) => void) | undefined;
+  /** Gets an error that the tool prints without an exception and without its logger. */
+  readonly noteErrorMessage?: ((message: string) => void) | undefined;
   /** Prints a line to standard output. The order between standard output and standard error is kept. */
   out(line: string): void;
   /**

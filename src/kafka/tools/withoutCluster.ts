@@ -1,8 +1,8 @@
-import type { Profile } from '../../base/profiles/profile';
+import type { ParseOutcome } from '../parsing/parseOutcome';
 import type { Tool, ToolContext } from './tool';
 
 /** All that a tool needs to print its help or a random id. */
-export interface BareContext extends Pick<ToolContext, 'argv' | 'profile' | 'out' | 'err' | 'write'> {
+export interface BareContext extends Pick<ToolContext, 'argv' | 'profile' | 'out' | 'err' | 'write' | 'noteParsed'> {
   readonly environment?: {
     readonly random: Partial<ToolContext['environment']['random']>;
     readonly clock?: { readonly nowMs: number };
@@ -11,19 +11,31 @@ export interface BareContext extends Pick<ToolContext, 'argv' | 'profile' | 'out
 
 /** Runs a tool that only parses its arguments and prints. */
 export async function runWithoutCluster(tool: Tool, context: BareContext): Promise<number> {
-  return tool({ ...context, readFile: () => undefined } as BareContext as ToolContext);
+  return tool({ readFile: () => undefined, ...context } as BareContext as ToolContext);
 }
 
-/** The text that a tool prints for `--help` in a profile. @param words the subcommand, if any */
-export async function helpOf(tool: Tool, profile: Profile, words: readonly string[]): Promise<string> {
-  const lines: string[] = [];
-  const add = (line: string) => void lines.push(line);
-  // A default value in the help can be random, and a tool can log before its help.
+class ParsingEnded extends Error {
+  constructor(readonly parsed: ParseOutcome<unknown>) {
+    super();
+  }
+}
+
+/** What a tool's parser makes of these arguments. The command does not run. Undefined for a tool without a parser. */
+export async function parseOnly(
+  tool: Tool,
+  call: Pick<ToolContext, 'argv' | 'profile' | 'readFile'>,
+): Promise<ParseOutcome<unknown> | undefined> {
+  const ignore = () => undefined;
+  // A default value can be random, and a tool can log before it parses.
   const environment = { random: { nextInt: () => 0 }, clock: { nowMs: 0 } };
-  const run = (argv: readonly string[]) =>
-    runWithoutCluster(tool, { argv, profile, environment, out: add, err: add, write: add });
-  await run([...words, '--help']);
-  // GetOffsetShell of 2.8 has no --help. It prints its options if it gets no arguments.
-  if (lines[0]?.includes('help is not a recognized option')) await run(words);
-  return lines.join('\n');
+  const noteParsed = (parsed: ParseOutcome<unknown>) => {
+    throw new ParsingEnded(parsed);
+  };
+  try {
+    await runWithoutCluster(tool, { ...call, environment, noteParsed, out: ignore, err: ignore, write: ignore });
+    return undefined;
+  } catch (error) {
+    if (error instanceof ParsingEnded) return error.parsed;
+    throw error;
+  }
 }

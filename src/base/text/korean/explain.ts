@@ -50,7 +50,6 @@ export const explainSentences = {
   overridden: '적용 안 됨',
   'wins for other topics': '나머지 토픽에 적용',
   wins: '적용',
-  '{0} is not a setting here. Did you mean {1}?': '여기에는 {0} 설정이 없습니다. {1} 설정을 쓰려고 했나요?',
   'the group reads only new records of {0}. To read the earlier ones, use a new group and add --from-beginning':
     '이 그룹은 {0}의 새 레코드만 읽습니다. 이전 레코드를 읽으려면 새 그룹에 --from-beginning 옵션을 붙이세요',
   'the consumer reads only new records of {0}. To read the earlier ones, add --from-beginning':

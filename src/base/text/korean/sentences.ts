@@ -32,6 +32,7 @@ import { serverSentences } from './servers';
 import { shareSentences } from './share';
 import { siteSentences } from './site';
 import { siteStorageSentences } from './siteStorage';
+import { slipSentences } from './slips';
 import { statusSentences } from './status';
 import { storySentences } from './story';
 import { terminalSentences } from './terminal';
@@ -53,6 +54,7 @@ export const korean = {
   ...explainSentences,
   ...findingSentences,
   ...toolReasonSentences,
+  ...slipSentences,
   ...labSentences,
   ...drillSentences,
   ...engineSentences,

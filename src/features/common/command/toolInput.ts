@@ -19,7 +19,7 @@ export function toolInput(streams: Streams, watcher: ToolWatcher | undefined): T
   return {
     readFile: (path, encoding) => {
       const text = readTextIfReadable(path, encoding) ?? readPreparedText(path, encoding);
-      if (text === undefined) watcher?.noteUnreadFile(path);
+      watcher?.noteFile(path, text);
       if (text && text.charCodeAt(0) >= lowestMarkByte) hintAtByteOrderMark(streams, text, path);
       return text;
     },

@@ -1,15 +1,23 @@
 import type { Streams } from '../../../host/terminal/streams';
 import type { StartedClient } from '../../../kafka/clients/environment';
+import type { ParseOutcome } from '../../../kafka/parsing/parseOutcome';
 import type { FailedActionEntry } from '../../../sim/model/failedActions';
 import { isBroker, isDownWithSession } from '../../../sim/model/liveness';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { printHintLine } from './hint';
 import { RequestTrace } from './requestTrace';
+import { ScreenTail } from './screenTail';
 
 /** What a tool has done so far. */
 export interface ToolRun extends ToolUse {
   readonly trace: RequestTrace;
+  /** Undefined for a script without a parser. */
+  readonly parsed: ParseOutcome<unknown> | undefined;
+  /** The texts of the files that the tool has read, by their paths. */
+  readonly files: ReadonlyMap<string, string>;
   readonly hasEnded: boolean;
+  /** The tool has printed an error or got no connection. Its exit code may still be 0. */
+  readonly hasFailed: boolean;
   /** The tool's first lines since the last search for a hint. */
   readonly lines: readonly string[];
   /** The tool has failed, has logged a problem, or waits without a result. */
@@ -32,20 +40,33 @@ export interface ToolUse {
   readonly firstOffset: number;
 }
 
+/** The searches for what a terminal gets besides Kafka's text. Each returns a text in the user's language. */
+export interface NoteSearches {
+  /** A mistake in the typed command. If it is the cause of the failure, no hint follows. */
+  readonly slip: (run: ToolRun) => Promise<{ readonly text: string; readonly isCause: boolean } | undefined>;
+  readonly notice: (run: ToolRun) => Promise<string | undefined>;
+  readonly hint: (run: ToolRun) => Promise<string | undefined>;
+  readonly repetition: (error: string) => Promise<string>;
+}
+
+/** Kafka's message if a tool has refused its arguments. */
+export function refusalOf(parsed: ParseOutcome<unknown>): string | undefined {
+  if (parsed.kind === 'ok') return undefined;
+  return parsed.kind === 'usage' ? parsed.refusal : (parsed.message ?? parsed.exception);
+}
+
 const maxLines = 30;
-/** After this many lines, a hint has left a small screen. */
-const screenLines = 24;
 /** An exit code above this one means that a signal ended the tool. */
 const signalBase = 128;
 
 /**
  * Follows a tool whose standard error is a terminal, and prints one hint when the tool waits or ends. It searches for a
- * hint only after a sign of a problem, because the search loads the explanations. Before the hint, it prints one notice
- * if the tool has set or used something without an effect.
+ * hint only after a sign of a problem, because the search loads the explanations. Before the hint, it prints one note
+ * on a slip, or else a notice if the tool has set or used something without an effect. At the end, the reason of a
+ * failure is on the screen: the watcher repeats its hint, or else Kafka's error, if that has scrolled away.
  */
 export class ToolWatcher {
   readonly trace = new RequestTrace();
-  private hasEnded = false;
   private lines: string[] = [];
   private hasLoggedProblem = false;
   private hasReadRecords = false;
@@ -56,7 +77,11 @@ export class ToolWatcher {
   /** The hint of a start or stop script. A hint from the explanations replaces it. */
   private heldHint: string | undefined;
   private printedHint: string | undefined;
-  private linesSinceHint = 0;
+  private readonly screen = new ScreenTail();
+  private parsed: ToolRun['parsed'];
+  private readonly files = new Map<string, string>();
+  private lastError: string | undefined;
+  private exitCode: number | undefined;
   private readonly clients: ToolUse['clients'][number][] = [];
   private firstOffset = 0;
   private notice: 'unsearched' | 'none' | 'printed' = 'unsearched';
@@ -64,8 +89,7 @@ export class ToolWatcher {
   constructor(
     private readonly words: ToolRun['words'],
     private readonly streams: Streams,
-    private readonly findHint: (run: ToolRun) => Promise<string | undefined>,
-    private readonly findNotice: (use: ToolUse) => Promise<string | undefined>,
+    private readonly searches: NoteSearches,
   ) {}
 
   /** The watcher uses `view` outside a transaction, because links count the transactions of a command. */
@@ -79,19 +103,32 @@ export class ToolWatcher {
     this.clients.push(client);
   };
 
+  readonly noteParsed = (parsed: ParseOutcome<unknown>): void => {
+    this.parsed = parsed;
+    this.lastError = refusalOf(parsed);
+  };
+
+  readonly noteError = (message: string): void => {
+    // A tool may log the exception of its parser again, with less information.
+    if (this.parsed?.kind !== 'error') this.lastError = message;
+  };
+
   noteLine(stream: 1 | 2, line: string): void {
     if (this.lines.length < maxLines) this.lines.push(line);
+    if (this.streams.isTerminal(stream)) this.screen.add(line);
     if (stream === 1) return;
-    this.linesSinceHint++;
     this.hasLoggedProblem ||= /^\[.*?\] (?:WARN|ERROR) /.test(line);
   }
 
   noteRecord(): void {
     this.hasReadRecords = true;
+    if (this.printedHint !== undefined || this.lastError !== undefined) this.screen.add('');
   }
 
-  noteUnreadFile(path: string): void {
-    this.unreadFile = path;
+  /** @param text undefined if the tool could not read the file */
+  noteFile(path: string, text: string | undefined): void {
+    if (text === undefined) this.unreadFile = path;
+    else this.files.set(path, text);
   }
 
   readonly holdHint = (text: string): void => {
@@ -121,50 +158,73 @@ export class ToolWatcher {
 
   /** @param session undefined if the tool has no open cluster */
   async atEnd(exitCode: number, session: ClusterSession | undefined): Promise<void> {
-    this.hasEnded = true;
-    // A start script that has failed has used nothing.
-    if (this.notice !== 'printed' && (exitCode === 0 || this.clients.length > 0)) await this.printNotice();
-    if (this.printedHint !== undefined && this.heldHint === undefined) {
-      if (this.linesSinceHint >= screenLines) printHintLine(this.streams, this.printedHint);
-      return;
+    this.exitCode = exitCode;
+    if (this.notice !== 'printed') await this.printNotice();
+    if (this.printedHint === undefined || this.heldHint !== undefined) {
+      const lacksResult = !this.hasReadRecords && (this.hasLoggedProblem || this.trace.lacksAnswer);
+      // A consumer may have read only some of its partitions.
+      const wasInterrupted = this.hasReadRecords && exitCode !== 0;
+      const isStuck = this.hasFailed || lacksResult || wasInterrupted || this.heldHint !== undefined;
+      const shouldSearch = isStuck || this.followsFailure || (session !== undefined && waitsForClock(session));
+      if (await this.printHint(isStuck, shouldSearch)) return;
     }
-    const hasFailed = (exitCode !== 0 && exitCode < signalBase) || this.heldHint !== undefined;
-    const isStuck = hasFailed || (!this.hasReadRecords && (this.hasLoggedProblem || this.trace.lacksAnswer));
-    await this.printHint(isStuck, isStuck || this.followsFailure || (session !== undefined && waitsForClock(session)));
+    const reason = this.printedHint ?? this.lastError;
+    if (reason === undefined || this.screen.shows(reason)) return;
+    // The records that came after the hint show that its cause is gone.
+    if (this.printedHint !== undefined && this.hasReadRecords) await this.printHint(true, true);
+    else this.printLine(this.printedHint ?? (await this.searches.repetition(reason)));
+  }
+
+  private get hasFailed(): boolean {
+    const { exitCode = 0, lastError, trace } = this;
+    const isUnconnected = trace.all.length > 0 && trace.all.every(({ kind }) => kind !== 'exchange');
+    return (exitCode !== 0 && exitCode < signalBase) || lastError !== undefined || isUnconnected;
   }
 
   private get isFirstWaitForRecords(): boolean {
-    return !this.hasWaited && !this.hasReadRecords && this.words[0].endsWith('-consumer');
+    return !this.hasWaited && this.words[0].endsWith('-consumer');
   }
 
-  private async printHint(isStuck: boolean, shouldSearch: boolean): Promise<void> {
-    const { words, lines, hasReadRecords, unreadFile, followsFailure, heldHint } = this;
-    const run = {
-      words,
-      lines,
+  private runSoFar(isStuck: boolean): ToolRun {
+    return {
+      words: this.words,
+      parsed: this.parsed,
+      files: this.files,
+      lines: this.lines,
       trace: this.trace,
-      hasEnded: this.hasEnded,
+      hasEnded: this.exitCode !== undefined,
+      hasFailed: this.hasFailed,
       clients: this.clients,
       firstOffset: this.firstOffset,
       isStuck,
-      hasReadRecords,
-      unreadFile,
-      followsFailure,
+      hasReadRecords: this.hasReadRecords,
+      unreadFile: this.unreadFile,
+      followsFailure: this.followsFailure,
       earlierFailureId: this.lastFailure?.id ?? 0,
     };
+  }
+
+  private async printHint(isStuck: boolean, shouldSearch: boolean): Promise<boolean> {
+    const [run, { heldHint }] = [this.runSoFar(isStuck), this];
     this.lines = [];
     this.hasLoggedProblem = false;
     this.heldHint = undefined;
-    const hint = (shouldSearch ? await this.findHint(run) : undefined) ?? heldHint;
-    if (hint === undefined) return;
+    const hint = (shouldSearch ? await this.searches.hint(run) : undefined) ?? heldHint;
+    if (hint === undefined) return false;
     this.printLine(hint);
     // A script's hint describes one moment, so it is not repeated at the end.
     if (hint !== heldHint) this.printedHint = hint;
-    this.linesSinceHint = 0;
+    return true;
   }
 
   private async printNotice(): Promise<boolean> {
-    const text = await this.findNotice({ words: this.words, clients: this.clients, firstOffset: this.firstOffset });
+    const run = this.runSoFar(this.hasFailed);
+    const slip = await this.searches.slip(run);
+    // A producer that works so far may still fail for another reason.
+    if (slip?.isCause && (run.hasFailed || this.trace.consumer)) this.printedHint = slip.text;
+    // A start script that has failed has used nothing.
+    const mayHaveUsed = !this.exitCode || this.clients.length > 0;
+    const text = slip?.text ?? (mayHaveUsed ? await this.searches.notice(run) : undefined);
     this.notice = text === undefined ? 'none' : 'printed';
     if (text !== undefined) this.printLine(text);
     return text !== undefined;
@@ -176,6 +236,7 @@ export class ToolWatcher {
     // The console producer's prompt has no line end.
     if (!output.isAtLineStart && this.streams.isTerminal(1)) output.write(2, '\n');
     printHintLine(this.streams, text);
+    this.screen.add(text);
   }
 }
 

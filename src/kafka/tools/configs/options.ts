@@ -105,6 +105,9 @@ function checkNames(line: Line, version: ConfigsVersion, types: readonly string[
   }
 }
 
+/** Splits the value of --add-config at the commas outside brackets. */
+export const splitAddConfig = (text: string): readonly string[] => javaSplit(text, /,(?=[^\]]*(?:\[|$))/);
+
 /**
  * Reads `--add-config k1=v1,k2=[v1,v2]`. Commas and equals signs within brackets belong to the value
  * (ConfigCommand.parseConfigsToBeAdded).
@@ -112,7 +115,7 @@ function checkNames(line: Line, version: ConfigsVersion, types: readonly string[
 function readAddConfig(line: Line, version: ConfigsVersion): ConfigsOptions['addConfig'] {
   const text = line.text('add-config');
   if (text === undefined) return [];
-  const pairs = javaSplit(text, /,(?=[^\]]*(?:\[|$))/).map((pair) => pair.split(/\s*=\s*(?=[^\]]*(?:\[|$))/));
+  const pairs = splitAddConfig(text).map((pair) => pair.split(/\s*=\s*(?=[^\]]*(?:\[|$))/));
   if (pairs.some((pair) => pair.length !== 2))
     line.illegalArgument(
       `${version.isScala ? 'requirement failed: ' : ''}Invalid entity config: ${version.invalidPairMessage}`,

@@ -129,6 +129,15 @@ const optionalFieldProperties = ['timestamp', 'partition', 'offset', 'delivery',
   (name) => `print.${name}`,
 );
 
+/** The properties that the default formatter reads. */
+export const formatterPropertyNames: readonly string[] = [
+  ...optionalFieldProperties,
+  'print.value',
+  'null.literal',
+  ...['key', 'line', 'headers'].map((part) => `${part}.separator`),
+  ...['key', 'value', 'headers'].map((part) => `${part}.deserializer`),
+];
+
 const identity = (bytes: Uint8Array) => bytes;
 
 function headersText(

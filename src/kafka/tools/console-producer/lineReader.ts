@@ -16,6 +16,12 @@ export class ReaderError extends Error {}
 
 const noHeaders: readonly Header[] = [];
 
+/** The properties that `lineReader` reads. */
+export function readerPropertyNames(messageStyle: 'short' | 'detailed'): readonly string[] {
+  const later = ['parse.headers', 'headers.delimiter', 'headers.separator', 'headers.key.separator', 'null.marker'];
+  return ['topic', 'parse.key', 'key.separator', 'ignore.error', ...(messageStyle === 'detailed' ? later : [])];
+}
+
 /** Converts lines to records. @throws ReaderError */
 export type LineReader = (lines: Iterable<Uint8Array>) => Iterable<LineRecord>;
 

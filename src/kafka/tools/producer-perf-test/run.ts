@@ -153,7 +153,7 @@ async function sendRecords(
       const sentMs = clock.ownMs;
       const onCompletion = (thrown: JavaException | undefined) => {
         if (thrown) {
-          context.environment.noteError?.();
+          context.environment.noteError?.(thrown.message ?? thrown.exception);
           context.err(stackTraceText(thrown));
         }
         if (thrown && !versions[context.profile.toolVersion].countsFailures) return;

@@ -62,8 +62,6 @@ export interface ToolError extends EntryText, Translations<EntryText>, ProfileFi
   readonly isGeneral?: boolean;
   /** A tool may print no line for this problem, so the `hints` are also tried without one. */
   readonly isOftenSilent?: boolean;
-  /** For an option of another release: the options that may replace it, without dashes. */
-  readonly replacedOptions?: Readonly<Record<string, readonly string[]>>;
   /** Searches the cluster for the cause. What it finds is also the hint on a terminal. */
   readonly finds?: Finder;
   /** With `finds: start`, only these failures explain the line. The default is all. */

@@ -13,7 +13,6 @@ import { localized, userLanguage } from '../../../common/command/language';
 import type { ToolUse } from '../../../common/command/toolWatcher';
 import { inZooKeeper, NoEffectTable, securedListeners, securityProtocolOfListener } from '../glossary/noEffect';
 import { mayBeDenied, mayBeThrottled } from './clientLimits';
-import { misspeltSetting } from './usualSlips';
 
 // A notice is one line that says what Kafka would do, and that it does not happen here.
 
@@ -32,9 +31,6 @@ export function noticeForTool(context: CliContext, use: ToolUse): string | undef
   const { words, clients, firstOffset } = use;
   if (words[0] === 'kafka-server-start' || words.includes('kafka.Kafka')) return notice(context, inRunningNodes);
   if (words[0] === 'zookeeper-server-start') return notice(context, inZooKeeper);
-  const profile = openSessions().at(-1)?.view.profile;
-  const slip = profile && misspeltSetting(context.packageFolder, words, profile);
-  if (slip) return localized(context, slip);
   return notice(context, (view, table) => [
     ...clients.flatMap((client) => [...usedBy(client, use, view, table)]),
     ...storedBy(words[0], firstOffset, view, table),

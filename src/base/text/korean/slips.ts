@@ -1,0 +1,113 @@
+/** The notes on mistakes in a typed command. */
+export const slipSentences = {
+  "Kafka's error was: {0}": 'Kafka가 출력한 오류: {0}',
+  'Kafka accepts this, but it may not be what you meant. {0}':
+    'Kafka는 이 명령을 받아들이지만 의도와 다를 수 있습니다. {0}',
+  '{0} Try: {1}': '{0} 고친 명령: {1}',
+  '{0} Careful, this can remove records. Try: {1}': '{0} 레코드가 삭제될 수 있으니 주의하세요. 고친 명령: {1}',
+  '{0} Begin with: {1}': '{0} 먼저 실행해 보세요: {1}',
+  '{0} Use {1}.': '{0} 대신 {1}{을/를} 쓰세요.',
+  '{0} Leave it out.': '{0} 빼고 실행하세요.',
+
+  'The command has an invisible character, perhaps from copying it.':
+    '명령에 보이지 않는 문자가 있습니다. 복사할 때 들어갔을 수 있습니다.',
+  'A long dash is no hyphen, and an option begins with two hyphens.':
+    '긴 대시는 하이픈이 아닙니다. 옵션은 하이픈 두 개로 시작합니다.',
+  'A backslash continues a command only at the very end of a line, in bash.':
+    '역슬래시는 bash에서 줄 맨 끝에 있을 때만 명령을 다음 줄로 이어 줍니다.',
+  'The shell does not know curly quotes, so they are a part of the value.':
+    '셸은 둥근 따옴표를 따옴표로 보지 않아서 값에 그대로 들어갑니다.',
+
+  '{0} must have no space in it.': '{0} 옵션은 띄어 쓰면 안 됩니다.',
+  '{0} is an option only with two hyphens: --{0}.': '{0} 앞에 하이픈 두 개가 있어야 옵션이 됩니다(--{0}).',
+  'This tool has no command {0}.': '이 도구에는 {0} 명령이 없습니다.',
+  "'{0}' belongs to no option.": "'{0}'{은/는} 어느 옵션의 값도 아닙니다.",
+  "Kafka ignores '{0}', because it belongs to no option.": "'{0}'{은/는} 어느 옵션의 값도 아니라서 무시됩니다.",
+  '--{0} takes no value. It applies whenever it is there.': '--{0} 옵션은 값을 받지 않습니다. 쓰기만 하면 적용됩니다.',
+  '{0} Put --{1} before it.': '{0} 앞에 --{1} 옵션을 붙이세요.',
+  '{0} Each setting needs its own --{1}.': '{0} 설정마다 --{1} 옵션을 따로 쓰세요.',
+  'A space has ended the value of --{0} too early.': '공백 때문에 --{0} 값이 중간에 끊겼습니다.',
+  '{0} Join the values of --{1} with commas.': '{0} --{1} 값은 쉼표로 이어 쓰세요.',
+
+  'This tool has no {0}.': '이 도구에는 {0} 옵션이 없습니다.',
+  'Kafka {0} has no --{1} here.': 'Kafka {0}의 이 도구에는 --{1} 옵션이 없습니다.',
+  'Kafka {0} has no --{1} here, but a cluster with --profile {2} has.':
+    'Kafka {0}의 이 도구에는 --{1} 옵션이 없습니다(--profile {2} 클러스터에는 있습니다).',
+  '{0} --{1} is an option of {2}.': '{0} --{1} 옵션은 {2}에 있습니다.',
+  '{0} is a command of this tool, so it has no hyphens.': '이 도구에서 {0}{은/는} 하위 명령이므로 하이픈 없이 씁니다.',
+  '--{0} must stand before the command {1}.': '--{0} 옵션은 {1} 명령 앞에 써야 합니다.',
+  '--{0} must stand after the command {1}.': '--{0} 옵션은 {1} 명령 뒤에 써야 합니다.',
+  '--{0} has no value, so Kafka takes {1} for it.': '--{0} 옵션에 값이 없어서 Kafka가 {1}{을/를} 값으로 읽습니다.',
+  '--{0} needs a value.': '--{0} 옵션에는 값이 필요합니다.',
+  '--{0} does not work together with --{1}.': '--{0} 옵션은 --{1} 옵션과 함께 쓸 수 없습니다.',
+  'This tool takes --{0} only once.': '이 도구에서 --{0} 옵션은 한 번만 쓸 수 있습니다.',
+  'The command also needs {0}.': '{0} 옵션도 필요합니다.',
+  'The command also needs one of these: {0}.': '다음 중 하나가 더 필요합니다: {0}.',
+
+  "{0} is ZooKeeper's port, but --bootstrap-server needs a broker.":
+    '{0}{은/는} ZooKeeper 포트입니다. --bootstrap-server에는 브로커 주소를 써야 합니다.',
+  'An address has the form HOST:PORT.': '주소는 HOST:PORT 형식으로 씁니다.',
+  '{0} takes a whole number.': '{0} 값은 정수로 씁니다.',
+  '{0} takes milliseconds, as a plain number.': '{0} 값은 밀리초를 숫자로만 씁니다.',
+  '{0} takes bytes, as a plain number.': '{0} 값은 바이트 수를 숫자로만 씁니다.',
+  '{0} {1} is {2}.': '{0} {1}{은/는} {2}입니다.',
+  "'{1}' is no value of {0}. It takes {2}.": "{0}에는 '{1}' 값을 쓸 수 없습니다. 가능한 값은 {2}입니다.",
+  '{0} has a form such as {1}.': '{0} 값은 {1} 같은 형식으로 씁니다.',
+  'An assignment such as 1:2,2:3 has commas between partitions, and as many brokers for each.':
+    '배치는 1:2,2:3처럼 파티션을 쉼표로 구분하고, 파티션마다 브로커 수가 같아야 합니다.',
+
+  'a broker': '브로커',
+  "the console producer's reader": '콘솔 프로듀서의 입력 파서',
+  "the console consumer's formatter": '콘솔 컨슈머의 포매터',
+  'a user, a client id or a group': '사용자, 클라이언트 ID 또는 그룹',
+  '{0} is no setting of {1}.': '{1}에는 {0} 설정이 없습니다.',
+  '{0} is a setting of {1}, not of {2}.': '{0}{은/는} {2} 설정이 아니라 {1} 설정입니다.',
+  '{0} It has no effect here.': '{0} 여기서는 아무 효과가 없습니다.',
+  'Kafka {0} has no setting {1}.': 'Kafka {0}에는 {1} 설정이 없습니다.',
+  'A setting has the form NAME=VALUE.': '설정은 NAME=VALUE 형식으로 씁니다.',
+  'Without parse.key=true, the records have no key.': 'parse.key=true가 없으면 레코드에 키가 붙지 않습니다.',
+  '--delete-config takes only names, without values.': '--delete-config에는 값 없이 이름만 씁니다.',
+  'A comma begins the next setting, so a list needs brackets.':
+    '쉼표 뒤는 다음 설정으로 읽히므로 목록은 대괄호로 묶어야 합니다.',
+  'Only a comma separates two settings.': '설정은 쉼표로만 구분합니다.',
+  'Kafka reads this as one setting.': 'Kafka는 전체를 설정 하나로 읽습니다.',
+  'Only kafka-configs needs brackets around a list.': '목록을 대괄호로 묶는 것은 kafka-configs에서만 필요합니다.',
+  '{0} has no default for the cluster. Set it for each broker.':
+    '{0} 설정에는 클러스터 기본값을 둘 수 없습니다. 브로커마다 설정하세요.',
+  'A broker reads {0} only from server.properties, so a change needs a restart.':
+    '브로커는 {0} 설정을 server.properties에서만 읽으므로 바꾸려면 재시작해야 합니다.',
+  '{0} must be at least {1} in this release.': '이 버전에서 {0} 값은 {1} 이상이어야 합니다.',
+
+  'To change the replication factor, give kafka-reassign-partitions --execute a plan with the new replicas.':
+    '복제 계수를 바꾸려면 새 레플리카 목록을 적은 계획을 kafka-reassign-partitions --execute로 실행하세요.',
+  'The number of partitions is no setting. kafka-topics --alter --partitions raises it.':
+    '파티션 수는 설정이 아닙니다. kafka-topics --alter --partitions로 늘립니다.',
+  'kafka-configs changes the settings of an existing topic.': '이미 있는 토픽의 설정은 kafka-configs로 바꿉니다.',
+  '{0} has {1}. --partitions is the new total, which can only grow. Fewer need a new topic.':
+    '{0} 토픽에는 {1}{이/가} 있습니다. --partitions는 변경 후의 전체 개수이고 늘릴 수만 있습니다. 줄이려면 토픽을 새로 만들어야 합니다.',
+  'min.insync.replicas={0} is above the replication factor {1}.':
+    'min.insync.replicas={0}{이/가} 복제 계수 {1}보다 큽니다.',
+  '{0} So each write with acks=all fails.': '{0} 그래서 acks=all 쓰기는 모두 실패합니다.',
+  '{0} So this release requires only {1}.': '{0} 이 버전은 이럴 때 {1}개만 요구합니다.',
+
+  'There was no topic {0}, so Kafka has created it.': '{0} 토픽이 없어서 Kafka가 새로 만들었습니다.',
+  'There is no group {0}.': '{0} 그룹이 없습니다.',
+  '{0} has no partition {1}. Its only partition is 0.': '{0} 토픽에는 {1}번 파티션이 없습니다. 0번 하나뿐입니다.',
+  '{0} has no partition {1}. Its partitions are 0 to {2}.':
+    '{0} 토픽에는 {1}번 파티션이 없습니다. 0번부터 {2}번까지 있습니다.',
+  'There is no broker {0}. The brokers are {1}.': '브로커 {0}{이/가} 없습니다. 브로커 ID는 {1}입니다.',
+
+  '--{0} takes the name of a file. Write the JSON into one.': '--{0}에는 파일 이름을 씁니다. JSON을 파일로 저장하세요.',
+  'The tool cannot read the file {0}.': '{0} 파일을 읽을 수 없습니다.',
+  '{0} is empty.': '{0} 파일이 비어 있습니다.',
+  '{0} has a mistake in line {1}, column {2}.': '{0} 파일의 {1}행 {2}열에 오류가 있습니다.',
+  '{0} JSON allows no comma before a closing bracket.': '{0} JSON에서는 닫는 괄호 앞에 쉼표를 쓸 수 없습니다.',
+  '{0} JSON needs straight double quotes.': '{0} JSON에는 곧은 큰따옴표를 써야 합니다.',
+  '{0} The brackets do not match.': '{0} 괄호의 짝이 맞지 않습니다.',
+  '{0} A comma or a colon is missing before it.': '{0} 그 앞에 쉼표나 콜론이 빠졌습니다.',
+  '{0} It is at the end of: {1}': '{0} 이 부분의 끝입니다: {1}',
+  '{0} is no plan, but a list of topics. --generate --topics-to-move-json-file makes a plan from it.':
+    '{0} 파일은 계획이 아니라 토픽 목록입니다. --generate --topics-to-move-json-file로 계획을 먼저 만드세요.',
+  '{0} lacks "{1}", or has another kind of value there. The form is {2}':
+    '{0} 파일에 "{1}" 필드가 없거나 값의 타입이 다릅니다. 올바른 형식은 {2}',
+} as const;

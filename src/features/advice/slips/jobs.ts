@@ -1,0 +1,82 @@
+import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { requiredIsrSize } from '../../../sim/log/replication';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import type { Call, OptionWithValue, Words } from './call';
+import { entityOf, settingsOf } from './settingPlaces';
+import type { Situation, Slip } from './slip';
+
+// The right way to change a topic: its replicas, its partitions and its settings each have another tool.
+
+export const topicOptionOf = (call: Call): OptionWithValue | undefined =>
+  call.values('topic', ...(entityOf(call) === 'topic' ? ['entity-name'] : []))[0];
+
+/** The words of another tool for the same topic. */
+function alterWith(tool: string, call: Call, ...words: Words): Words {
+  const [server = 'HOST:PORT', topic = 'TOPIC'] = [call.value('bootstrap-server'), topicOptionOf(call)?.value];
+  const login = call.values('command-config').flatMap(({ name, value }) => [`--${name}`, value]);
+  return [tool, '--bootstrap-server', server, ...login, '--alter', '--topic', topic, ...words];
+}
+
+/** A command is a correction only if it has no placeholder, and does all that the learner asked for. */
+const wayTo = (words: Words, isWhole: boolean): Pick<Slip, 'mended' | 'otherWay'> =>
+  isWhole && !words.some((word) => ['HOST:PORT', 'TOPIC', 'N'].includes(word))
+    ? { mended: words }
+    : { otherWay: words };
+
+const changeReplicas = (): Slip => ({
+  text: ['To change the replication factor, give kafka-reassign-partitions --execute a plan with the new replicas.'],
+  otherWay: ['kafka-lab', 'explain', 'reassignment'],
+});
+
+/** The numbers of replicas and of partitions look like settings of a topic, but are none. */
+export function jobOfSetting(call: Call, name: string, value = 'N', option?: OptionWithValue): Slip | undefined {
+  const isReplicas = /^(?:default\.)?replica(?:tion[.-]factor|s)$/.test(name);
+  if (!isReplicas && !/^(?:num\.)?partitions$/.test(name)) return undefined;
+  if (option && call.has('create')) {
+    const right = isReplicas ? '--replication-factor' : '--partitions';
+    const text: Phrase = ['{0} Use {1}.', ['{0} is no setting of {1}.', name, ['a topic']], right];
+    return { text, mended: call.replacing(option, right, value) };
+  }
+  if (!call.has('alter')) return undefined;
+  if (isReplicas) return changeReplicas();
+  return {
+    text: ['The number of partitions is no setting. kafka-topics --alter --partitions raises it.'],
+    ...wayTo(alterWith('kafka-topics', call, '--partitions', value), settingsOf(call).length <= 1),
+  };
+}
+
+export function* jobSlips(call: Call, { view, hasFailed, firstOffset }: Situation): Iterable<Slip> {
+  const name = topicOptionOf(call)?.value ?? '';
+  if (view && !hasFailed) yield* unreachableMinIsr(call, view, name);
+  if (!hasFailed || call.tool !== 'kafka-topics' || !call.has('alter')) return;
+  if (call.has('replication-factor') || (call.has('replica-assignment') && !call.has('partitions')))
+    yield changeReplicas();
+  if (!call.isAccepted && call.has('config', 'delete-config')) {
+    const added = call.values('config').map(({ value }) => value.replace(/=([^=[]*,[^=]*)$/, '=[$1]'));
+    const deleted = call.values('delete-config').map(({ value }) => value);
+    const changes = Object.entries({ '--add-config': added, '--delete-config': deleted })
+      .filter(([, values]) => values.length > 0)
+      .flatMap(([option, values]) => [option, values.join(',')]);
+    const text: Phrase = ['kafka-configs changes the settings of an existing topic.'];
+    yield { text, ...wayTo(alterWith('kafka-configs', call, ...changes), !call.has('partitions')) };
+  }
+  const topic = view?.topic(name);
+  const count = topic && view!.partitionCount(topic);
+  const hasGrown = [...(view?.past.records({ type: 'PartitionRecord', firstOffset }) ?? [])].length > 0;
+  if (count && !hasGrown && Number(call.value('partitions')) <= count) {
+    const sentence = '{0} has {1}. --partitions is the new total, which can only grow. Fewer need a new topic.';
+    yield { text: [sentence, name, countPhrase(count, 'partition')] };
+  }
+}
+
+function* unreachableMinIsr(call: Call, view: StoredCluster, name: string): Iterable<Slip> {
+  const setting = settingsOf(call).find((each) => each.level === 'topic' && each.name === 'min.insync.replicas');
+  const topic = setting?.value === undefined ? undefined : view.topic(name);
+  const partition = topic && view.partition(topic, 0);
+  if (!partition || !(Number(setting?.value) > partition.replicas.length)) return;
+  const replicas = partition.replicas.length;
+  const fact: Phrase = ['min.insync.replicas={0} is above the replication factor {1}.', setting!.value!, replicas];
+  const refusesWrites = requiredIsrSize(view, name, partition.leader, replicas) > replicas;
+  const effect = refusesWrites ? '{0} So each write with acks=all fails.' : '{0} So this release requires only {1}.';
+  yield { text: [effect, fact, replicas], effect: 'ignored' };
+}

@@ -1,0 +1,100 @@
+import { nearestWord } from '../../../base/text/nearestWord';
+import type { Phrase } from '../../../base/text/phrase';
+import { isBroker } from '../../../sim/model/liveness';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { storedGroups } from '../../views/status/groups';
+import type { Call, OptionWithValue } from './call';
+import { topicOptionOf } from './jobs';
+import { entityOf } from './settingPlaces';
+import { type Situation, type Slip, withGuess } from './slip';
+
+const legalName = /^[\w.-]+$/;
+
+/** A topic, a partition, a broker or a group that the cluster does not have. */
+export function* nameSlips(call: Call, situation: Situation): Iterable<Slip> {
+  const { view, hasFailed } = situation;
+  // An ACL may name what does not exist yet.
+  if (!view || call.has('if-exists') || call.tool === 'kafka-acls') return;
+  const topic = topicOptionOf(call) ?? call.values('topic-list')[0];
+  if (topic && !call.has('create')) yield* topicSlips(call, topic, view, situation);
+  const [group] = call.tool === 'kafka-consumer-groups' ? call.values('group') : [];
+  if (group && hasFailed) yield* groupSlips(call, group, view);
+  const options = [
+    'replica-assignment',
+    'broker-list',
+    ...(entityOf(call) === 'broker' ? ['broker', 'entity-name'] : []),
+  ];
+  const lists = call.values(...options).filter(({ value }) => /^\d+(?:[,:]\d+)*$/.test(value));
+  const text = hasFailed && unknownBroker(view, lists.flatMap(({ value }) => value.split(/[,:]/)).map(Number));
+  if (text) yield { text };
+}
+
+function* topicSlips(call: Call, option: OptionWithValue, view: StoredCluster, situation: Situation): Iterable<Slip> {
+  const [name = '', ...partitions] = option.value.split(':');
+  if (!legalName.test(name)) return;
+  const topic = view.topic(name);
+  const createsTopics = /producer|-consumer(?!-groups)/.test(call.tool);
+  const creations = createsTopics
+    ? [...view.past.records({ type: 'TopicRecord', firstOffset: situation.firstOffset })]
+    : [];
+  const isNew = creations.some(({ record }) => record.type === 'TopicRecord' && record.name === name);
+  if (topic && !isNew) {
+    const partition = call.value('partition');
+    const text = partition !== undefined && unknownPartition(view, name, Number(partition));
+    if (text) yield { text };
+    return;
+  }
+  const wasThere = !topic && [...view.past.recordsOfTopic(name)].length > 0;
+  // A dot is also a pattern for any character.
+  if (wasThere || (name.includes('.') && !createsTopics && !situation.hasFailed)) return;
+  const nearest = nearestTopic(view, name);
+  const mended = nearest === undefined ? undefined : call.withValue(option, [nearest, ...partitions].join(':'));
+  const fact: Phrase = isNew
+    ? ['There was no topic {0}, so Kafka has created it.', name]
+    : ['There is no topic {0}.', name];
+  if (mended) yield { text: withGuess(fact, nearest), mended };
+  else if (!createsTopics && !call.has('list')) yield { text: fact, otherWay: listWith('kafka-topics', call) };
+}
+
+function* groupSlips(call: Call, option: OptionWithValue, view: StoredCluster): Iterable<Slip> {
+  const names = storedGroups(view).map(({ group }) => group.id);
+  const nearest = names.includes(option.value) ? undefined : nearestName(option.value, names);
+  if (nearest !== undefined)
+    yield {
+      text: withGuess(['There is no group {0}.', option.value], nearest),
+      mended: call.withValue(option, nearest),
+    };
+}
+
+function listWith(tool: string, call: Call): Slip['otherWay'] {
+  const server = call.value('bootstrap-server');
+  return server === undefined ? undefined : [tool, '--bootstrap-server', server, '--list'];
+}
+
+/** Names such as test1 and test2, or a and b, differ on purpose. */
+function nearestName(name: string, names: readonly string[]): string | undefined {
+  const stemOf = (text: string) => text.replace(/[-._]?v?\d+$|[-._][a-z]$/, '');
+  const others = names.filter((each) => stemOf(each) !== stemOf(name) && each.length > 2);
+  return nearestWord(name, others, 2);
+}
+
+export const nearestTopic = (view: StoredCluster, name: string): string | undefined =>
+  nearestName(
+    name,
+    view.topics().map((each) => each.name),
+  );
+
+export function unknownPartition(view: StoredCluster, name: string, partition: number): Phrase | undefined {
+  const count = view.partitionCount(view.topic(name)!);
+  if (partition >= 0 && partition < count) return undefined;
+  return count === 1
+    ? ['{0} has no partition {1}. Its only partition is 0.', name, partition]
+    : ['{0} has no partition {1}. Its partitions are 0 to {2}.', name, partition, count - 1];
+}
+
+export function unknownBroker(view: StoredCluster, ids: readonly number[]): Phrase | undefined {
+  const unknown = ids.find((id) => !view.node(id));
+  const brokers = view.nodes().filter(isBroker);
+  if (unknown === undefined || brokers.length === 0) return undefined;
+  return ['There is no broker {0}. The brokers are {1}.', unknown, brokers.map(({ id }) => id).join(', ')];
+}

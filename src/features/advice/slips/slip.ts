@@ -1,0 +1,31 @@
+import type { Phrase } from '../../../base/text/phrase';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import type { Call, Words } from './call';
+
+/** One mistake in a typed command. */
+export interface Slip {
+  /** Whole sentences. They must be enough without `mended`, which is shown only if all slips have one. */
+  readonly text: Phrase;
+  /** The command without this slip, if there is one clear correction. */
+  readonly mended?: Words | undefined;
+  /** Another command for the job, or one that shows what the learner needs. It may have placeholders. */
+  readonly otherWay?: Words | undefined;
+  /** Kafka ignores the slip, or the slip keeps the tool from connecting. By default, Kafka refuses it. */
+  readonly effect?: 'ignored' | 'no-connection' | undefined;
+}
+
+export interface Situation {
+  /** Undefined in a drill, which gives nothing about its cluster away. */
+  readonly view: StoredCluster | undefined;
+  readonly hasFailed: boolean;
+  /** The history's offset when the tool began. */
+  readonly firstOffset: number;
+  readonly unreadFile: string | undefined;
+  readonly packageFolder: string;
+}
+
+/** Yields what may be wrong with a call, the most likely slip first. */
+export type SlipFinder = (call: Call, situation: Situation) => Iterable<Slip> | AsyncIterable<Slip>;
+
+export const withGuess = (fact: Phrase, guess: string | undefined): Phrase =>
+  guess === undefined ? fact : ['{0} Did you mean {1}?', fact, guess];

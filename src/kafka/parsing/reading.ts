@@ -1,0 +1,26 @@
+import type { ArgparseParser } from './argparseParser';
+import type { JoptOption } from './joptOption';
+
+/** An option on a command line, with the indexes of its words. In `--name=value`, both are the same. */
+export interface GivenOption {
+  readonly name: string;
+  readonly at: number;
+  readonly value?: string;
+  readonly valueAt?: number;
+}
+
+/** What a parser has made of each word, as far as it has come. Kafka has nothing like it. The hints need it. */
+export interface Reading {
+  readonly argv: readonly string[];
+  readonly grammar: readonly JoptOption[] | ArgparseParser;
+  /** An option with several values is here once for each. */
+  readonly given: GivenOption[];
+  /** The indexes of the words that belong to no option. joptsimple ignores them, and argparse4j stops at the first. */
+  readonly strayAt: number[];
+  /** The index of the option that the parser does not know. */
+  unknownAt?: number;
+  /** The name of the option that lacks its value. */
+  withoutValue?: string;
+  /** Two given options that exclude each other. */
+  conflict?: readonly [string, string];
+}
