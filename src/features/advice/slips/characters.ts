@@ -6,8 +6,8 @@ import type { Slip } from './slip';
 const longDash = /[\u2010-\u2015\u2212\uff0d]/g;
 const oddSpace = /[\u00a0\u2007\u202f\u3000]/;
 const invisible = /[\u200b\ufeff\u00ad\r]/g;
-const openingQuote = /(?<=^|=)[“”„‘’]/;
-const closingQuote = /[“”‘’]$/;
+const openingQuote = /(?<=^|=)[\u201c\u201d\u201e\u2018\u2019]/;
+const closingQuote = /[\u201c\u201d\u2018\u2019]$/;
 
 export function* characterSlips(call: Call): Iterable<Slip> {
   const { argv } = call;

@@ -55,7 +55,7 @@ function syntaxError(content: string, position: number, path: string): Phrase {
   const place: Phrase = ['{0} has a mistake in line {1}, column {2}.', path, lines.length, lines.at(-1)!.length];
   const count = (brackets: RegExp) => content.match(brackets)?.length ?? 0;
   if (/,\s*[\]}]$/.test(read)) return ['{0} JSON allows no comma before a closing bracket.', place];
-  if (/['“”‘’]$/.test(read) || !content.includes('"')) return ['{0} JSON needs straight double quotes.', place];
+  if (/['\u201c\u201d\u2018\u2019]$/.test(read) || !content.includes('"')) return ['{0} JSON needs straight double quotes.', place];
   if (count(/[[{]/g) !== count(/[\]}]/g)) return ['{0} The brackets do not match.', place];
   if (/[\]}"\d]\s*["{]$/.test(read)) return ['{0} A comma or a colon is missing before it.', place];
   return ['{0} It is at the end of: {1}', place, lines.at(-1)!.slice(-30).trim()];
