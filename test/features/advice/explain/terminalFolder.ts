@@ -11,22 +11,25 @@ export function terminalFolder() {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-lab-terminal-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const run = async (
-    line: string,
+    line: string | readonly string[],
     {
       isTerminal = true,
       input = '',
       shownColumns = undefined as number | undefined,
       variables = {},
       language = 'en',
+      onText = undefined as ((text: string) => void) | undefined,
     } = {},
   ) => {
     // JSON keeps its quotes.
-    const [name = '', ...argv] = line
-      .match(/"[^"]*"|\S+/g)!
-      .map((word) => (word.startsWith('{') ? word : word.replaceAll('"', '')));
+    const [name = '', ...argv] =
+      typeof line !== 'string'
+        ? line
+        : line.match(/"[^"]*"|\S+/g)!.map((word) => (word.startsWith('{') ? word : word.replaceAll('"', '')));
     const printed = { 1: '', 2: '' };
     const streams = capturingStreams(new TextEncoder().encode(input), (stream, text) => {
       printed[stream] += text;
+      onText?.(text);
     });
     const environment = { HOME: folder, KAFKA_LAB_DEBUG: '1', ...variables };
     const state = {

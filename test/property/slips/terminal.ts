@@ -1,0 +1,46 @@
+import { cpSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import Database from 'better-sqlite3';
+import { terminalFolder } from '../../features/advice/explain/terminalFolder';
+import { dumpOf } from '../dump';
+import { columns, type Outcome } from './judge';
+import type { Call } from './scripts';
+
+export type Terminal = ReturnType<typeof restorableTerminal>;
+
+/** A terminal whose folder can go back to a saved state. */
+export function restorableTerminal() {
+  const { folder, run, write } = terminalFolder();
+  const saved = terminalFolder().folder;
+  const empty = terminalFolder().folder;
+  const copy = (from: string, to: string) => {
+    rmSync(to, { recursive: true });
+    cpSync(from, to, { recursive: true });
+  };
+  const read = <T>(query: (db: Database.Database) => T): T => {
+    const db = new Database(join(folder, '.kafka-lab', 'cluster.db'), { fileMustExist: true });
+    try {
+      return query(db);
+    } finally {
+      db.close();
+    }
+  };
+  const outcomeOf = async ({ words, input }: Call): Promise<Outcome> => {
+    const texts: string[] = [];
+    const { exitCode, out } = await run(words, { input, shownColumns: columns, onText: (text) => texts.push(text) });
+    // These tables have the command's words, which a correction may spell in another way.
+    const state = { ...read(dumpOf), cause: '', event: '', meta: '' };
+    const output = out.replace(/^.*deprecated.*\n/gim, '');
+    return { exitCode, printed: texts.join(''), effect: JSON.stringify([output, state]) };
+  };
+  const nameQuery = 'SELECT name FROM topic UNION SELECT id FROM group_metadata';
+  return {
+    run,
+    write,
+    outcomeOf,
+    names: () => new Set(read((db) => db.prepare<[], string>(nameQuery).pluck().all())),
+    clear: () => copy(empty, folder),
+    save: () => copy(folder, saved),
+    restore: () => copy(saved, folder),
+  };
+}
