@@ -1,5 +1,4 @@
 import { LimitReached } from './base/jvm/limit';
-import { defaultProfileId, profiles } from './base/profiles/profiles';
 import { english } from './base/text/phrase';
 import { reachableCluster } from './features/common/command/commandEnvironment';
 import { pause, terminalColumns, withProgress } from './features/common/command/commandStreams';
@@ -12,10 +11,11 @@ import { toolInput } from './features/common/command/toolInput';
 import { toolWaits } from './features/common/command/toolWaits';
 import type { ToolWatcher } from './features/common/command/toolWatcher';
 import { currentHost, fileSystem } from './host/host';
-import { currentCommand, unseededRandom } from './host/process/commandState';
+import { currentCommand } from './host/process/commandState';
 import type { Streams } from './host/terminal/streams';
 import { missingToolMessage, runClassHint, tools } from './kafka/tools/registry';
-import type { Tool, ToolContext } from './kafka/tools/tool';
+import type { ToolContext } from './kafka/tools/tool';
+import { runBeforeInit } from './runBeforeInit';
 import { currentPaths } from './storage/locations/clusterPaths';
 import { isReplayed, openSession } from './storage/sessions/openSessions';
 import { pathExists } from './storage/store/clusterFile';
@@ -25,19 +25,6 @@ export type OpenContext = (streams: Streams) => Promise<CliContext>;
 
 /** The calls whose waits may take long. */
 const waitingCall = /^kafka-console-consumer .*--timeout-ms|^kafka-consumer-perf-test | --throughput[ =][0.]*[1-9]/s;
-
-/** Without a cluster, a tool has the default profile and no seed. */
-async function runBeforeInit(tool: Tool, argv: readonly string[], { output }: Streams): Promise<number> {
-  const { runWithoutCluster } = await import('./kafka/tools/withoutCluster');
-  return runWithoutCluster(tool, {
-    argv,
-    profile: profiles[defaultProfileId],
-    environment: { random: { bytes: (length) => Uint8Array.from({ length }, () => unseededRandom(256)) } },
-    out: (line) => output.write(1, `${line}\n`),
-    err: (line, end = '\n') => output.write(2, line + end),
-    write: (text) => output.write(1, text),
-  });
-}
 
 /** Opens the cluster, and runs the tool with a `ToolContext` for it. */
 export async function runTool(

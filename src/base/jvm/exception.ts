@@ -5,7 +5,10 @@ export interface JavaException<Message extends string | null = string | null> {
   readonly message: Message;
   readonly cause?: JavaException | undefined;
   /** What the message is about, for code that must not read the message. Java has no such field. */
-  readonly subject?: { readonly unknownBrokerId: number } | { readonly replicaWithWrongDir: string };
+  readonly subject?:
+    | { readonly unknownBrokerId: number }
+    | { readonly replicaWithWrongDir: string }
+    | { readonly missingInLine: string };
 }
 
 /** The exception or its first cause that is of this class, given without its package. */

@@ -91,7 +91,8 @@ function* damagesAt(index: number, { words, options, names, files }: Original): 
     if (/^--(?:command|producer|consumer)-property$/.test(word) && options.has('--property'))
       yield* replaced('level', ['--property']);
     yield without(1, next.startsWith('--'));
-    if (!next.startsWith('--')) yield without(2, true);
+    // Without its --zookeeper, a command is the same as one without --bootstrap-server.
+    if (!next.startsWith('--') && word !== '--zookeeper') yield without(2, true);
     return;
   }
   yield without(1, !before.startsWith('--') || !next.startsWith('--'));

@@ -27,7 +27,10 @@ export function restorableTerminal() {
   };
   const outcomeOf = async ({ words, input }: Call): Promise<Outcome> => {
     const texts: string[] = [];
-    const { exitCode, out } = await run(words, { input, shownColumns: columns, onText: (text) => texts.push(text) });
+    // If standard output is a terminal too, a hint begins on a new line.
+    const onText = (text: string) =>
+      texts.push(text.startsWith('kafka-lab: ') && texts.at(-1)?.endsWith('\n') === false ? `\n${text}` : text);
+    const { exitCode, out } = await run(words, { input, shownColumns: columns, onText });
     // These tables have the command's words, which a correction may spell in another way.
     const state = { ...read(dumpOf), cause: '', event: '', meta: '' };
     const output = out.replace(/^.*deprecated.*\n/gim, '');

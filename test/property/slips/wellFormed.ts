@@ -21,7 +21,7 @@ export function isWellFormed(words: readonly string[], options: Map<string, bool
     if (!options.has(option) || (words.indexOf(option) < index && !repeatable.test(option))) return false;
     if (!options.get(option)) continue;
     const value = words[++index] ?? '';
-    if (!/^(?!--)[!-~]+$/.test(value)) return false;
+    if (!/^(?!--)[!-~]+$/.test(value) || (option === '--bootstrap-server' && value.endsWith(','))) return false;
     if (option.endsWith('property') && !isUsualProperty(option, value)) return false;
     if (!/^--(?:add-|delete-)?config$/.test(option)) continue;
     const names = value.replace(/=(?:\[.*?\]|[^,]*)/g, '').split(',');

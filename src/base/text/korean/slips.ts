@@ -6,6 +6,8 @@ export const slipSentences = {
   '{0} Try: {1}': '{0} 고친 명령: {1}',
   '{0} Careful, this can remove records. Try: {1}': '{0} 레코드가 삭제될 수 있으니 주의하세요. 고친 명령: {1}',
   '{0} Begin with: {1}': '{0} 먼저 실행해 보세요: {1}',
+  '{0} The topic exists now, so run kafka-lab undo first.':
+    '{0} 토픽이 이미 만들어졌으니 kafka-lab undo로 먼저 되돌리세요.',
   '{0} Use {1}.': '{0} 대신 {1}{을/를} 쓰세요.',
   '{0} Leave it out.': '{0} 빼고 실행하세요.',
 
@@ -47,6 +49,10 @@ export const slipSentences = {
   "{0} is ZooKeeper's port, but --bootstrap-server needs a broker.":
     '{0}{은/는} ZooKeeper 포트입니다. --bootstrap-server에는 브로커 주소를 써야 합니다.',
   'An address has the form HOST:PORT.': '주소는 HOST:PORT 형식으로 씁니다.',
+  '--partition takes one number. For more, use --path-to-json-file or --all-topic-partitions.':
+    '--partition에는 번호 하나만 쓸 수 있습니다. 여러 개는 --path-to-json-file이나 --all-topic-partitions를 쓰세요.',
+  "{0} takes a broker's id here, such as 1, and no address or name.":
+    '여기서 {0}에는 주소나 이름이 아니라 1 같은 브로커 ID를 씁니다.',
   '{0} takes a whole number.': '{0} 값은 정수로 씁니다.',
   '{0} takes milliseconds, as a plain number.': '{0} 값은 밀리초를 숫자로만 씁니다.',
   '{0} takes bytes, as a plain number.': '{0} 값은 바이트 수를 숫자로만 씁니다.',
@@ -69,6 +75,8 @@ export const slipSentences = {
   '--delete-config takes only names, without values.': '--delete-config에는 값 없이 이름만 씁니다.',
   'A comma begins the next setting, so a list needs brackets.':
     '쉼표 뒤는 다음 설정으로 읽히므로 목록은 대괄호로 묶어야 합니다.',
+  'A line needs a tab between key and value, unless key.separator names another text.':
+    'key.separator를 따로 지정하지 않으면 키와 값 사이에 탭이 있어야 합니다.',
   'Only a comma separates two settings.': '설정은 쉼표로만 구분합니다.',
   'Kafka reads this as one setting.': 'Kafka는 전체를 설정 하나로 읽습니다.',
   'Only kafka-configs needs brackets around a list.': '목록을 대괄호로 묶는 것은 kafka-configs에서만 필요합니다.',
@@ -82,6 +90,15 @@ export const slipSentences = {
     '복제 계수를 바꾸려면 새 레플리카 목록을 적은 계획을 kafka-reassign-partitions --execute로 실행하세요.',
   'The number of partitions is no setting. kafka-topics --alter --partitions raises it.':
     '파티션 수는 설정이 아닙니다. kafka-topics --alter --partitions로 늘립니다.',
+  "A record's key decides its partition. With parse.key=true, each line begins with a key.":
+    '파티션은 레코드의 키로 정해집니다. parse.key=true를 주면 각 줄의 앞부분이 키가 됩니다.',
+  'Partitions follow the topic, as in --topic orders:0,1.': '파티션은 --topic orders:0,1처럼 토픽 뒤에 씁니다.',
+  'The order of the replicas decides who is elected. kafka-reassign-partitions changes it.':
+    '리더는 레플리카 순서에 따라 선출됩니다. 순서는 kafka-reassign-partitions로 바꿉니다.',
+  'Kafka cannot rename a topic.': 'Kafka에서는 토픽 이름을 바꿀 수 없습니다.',
+  'kafka-delete-records removes the records of a topic.': '토픽의 레코드는 kafka-delete-records로 지웁니다.',
+  'This tool needs KRaft, but the cluster uses ZooKeeper.':
+    '이 도구는 KRaft 전용인데 이 클러스터는 ZooKeeper를 씁니다.',
   'kafka-configs changes the settings of an existing topic.': '이미 있는 토픽의 설정은 kafka-configs로 바꿉니다.',
   '{0} has {1}. --partitions is the new total, which can only grow. Fewer need a new topic.':
     '{0} 토픽에는 {1}{이/가} 있습니다. --partitions는 변경 후의 전체 개수이고 늘릴 수만 있습니다. 줄이려면 토픽을 새로 만들어야 합니다.',
@@ -91,14 +108,24 @@ export const slipSentences = {
   '{0} So this release requires only {1}.': '{0} 이 버전은 이럴 때 {1}개만 요구합니다.',
 
   'There was no topic {0}, so Kafka has created it.': '{0} 토픽이 없어서 Kafka가 새로 만들었습니다.',
+  '{0} names a partition. Its topic is {1}.': '{0}{은/는} 파티션 이름입니다. 토픽 이름은 {1}입니다.',
+  '--{0} takes a regular expression here, in which .* stands for any text.':
+    '여기서 --{0} 값은 정규식입니다. 임의의 문자열은 .*로 씁니다.',
+  '--topic takes one name here. --{0} takes a pattern.':
+    '여기서 --topic에는 이름 하나만 쓸 수 있습니다. 패턴은 --{0}에 쓰세요.',
+  "'{0}' is no topic name, which has only ASCII letters, digits, '.', '_' and '-'.":
+    "'{0}'{은/는} 토픽 이름이 될 수 없습니다. 영문자, 숫자, '.', '_', '-'만 쓸 수 있습니다.",
   'There is no group {0}.': '{0} 그룹이 없습니다.',
   '{0} has no partition {1}. Its only partition is 0.': '{0} 토픽에는 {1}번 파티션이 없습니다. 0번 하나뿐입니다.',
   '{0} has no partition {1}. Its partitions are 0 to {2}.':
     '{0} 토픽에는 {1}번 파티션이 없습니다. 0번부터 {2}번까지 있습니다.',
   'There is no broker {0}. The brokers are {1}.': '브로커 {0}{이/가} 없습니다. 브로커 ID는 {1}입니다.',
 
-  '--{0} takes the name of a file. Write the JSON into one.': '--{0}에는 파일 이름을 씁니다. JSON을 파일로 저장하세요.',
+  '--{0} takes the name of a file, not its content.': '--{0}에는 내용이 아니라 파일 이름을 씁니다.',
   'The tool cannot read the file {0}.': '{0} 파일을 읽을 수 없습니다.',
+  '{0} has text besides the JSON. Of the output of --generate, keep only the line of the proposed plan.':
+    '{0} 파일에 JSON이 아닌 글이 있습니다. --generate 출력에서 제안된 계획 한 줄만 남기세요.',
+  '{0} ends at offset {1}.': '{0}의 끝 오프셋은 {1}입니다.',
   '{0} is empty.': '{0} 파일이 비어 있습니다.',
   '{0} has a mistake in line {1}, column {2}.': '{0} 파일의 {1}행 {2}열에 오류가 있습니다.',
   '{0} JSON allows no comma before a closing bracket.': '{0} JSON에서는 닫는 괄호 앞에 쉼표를 쓸 수 없습니다.',

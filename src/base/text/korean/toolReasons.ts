@@ -60,11 +60,11 @@ export const toolReasonSentences = {
   'The consumer cannot read {0}.': '컨슈머가 {0} 파티션을 읽지 못합니다.',
   'The answers come late': '응답이 늦게 도착합니다',
   'No election was needed: each selected partition is led by its preferred replica, the first in Replicas.':
-    '선택한 파티션 모두 선호 레플리카(Replicas의 첫 번째)가 이미 리더라서 선출할 필요가 없었습니다.',
+    '선택한 파티션 모두 선호 리더(Replicas의 첫 번째)가 이미 리더라서 선출할 필요가 없었습니다.',
   'No election was needed: each selected partition has a leader. An unclean election keeps it.':
     '선택한 파티션에 모두 리더가 있어서 선출할 필요가 없었습니다. 언클린 선출은 리더가 없는 파티션에만 적용됩니다.',
-  'No election was needed: {0} is already led by its preferred replica, broker {1}, the first in Replicas.':
-    '선호 레플리카(Replicas의 첫 번째)인 브로커 {1}{이/가} 이미 {0}의 리더라서 선출할 필요가 없었습니다.',
+  'No election was needed: {0} already has its preferred leader, broker {1}, the first in Replicas.':
+    '선호 리더(Replicas의 첫 번째)인 브로커 {1}{이/가} 이미 {0}의 리더라서 선출할 필요가 없었습니다.',
   'No election was needed: broker {1} leads {0}. An unclean election is for a partition without a leader.':
     '브로커 {1}{이/가} {0}의 리더라서 선출할 필요가 없었습니다. 언클린 선출은 리더가 없는 파티션에만 적용됩니다.',
   'The controller does not answer': '컨트롤러가 응답하지 않습니다',

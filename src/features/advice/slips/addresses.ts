@@ -1,6 +1,7 @@
 import type { Phrase } from '../../../base/text/phrase';
 import { zooKeeperPort } from '../../../sim/model/ports';
 import { suggestedServer } from '../../common/command/suggestedServer';
+import { usesZooKeeper } from '../explain/hints/hintFacts';
 import type { Call } from './call';
 import type { Situation, Slip } from './slip';
 
@@ -16,4 +17,10 @@ export function* addressSlips(call: Call, { view }: Situation): Iterable<Slip> {
   if (addresses.length === 0 || addresses.some((each) => !/:\d+\s*$/.test(each)))
     text = ['An address has the form HOST:PORT.'];
   if (text) yield { text, effect: 'no-connection', mended: view && call.withValue(option, suggestedServer(view)) };
+}
+
+/** Whether an address without its right option was meant for --zookeeper, which the tool still has. */
+export function isForZooKeeper(call: Call, address: string): boolean {
+  const isPossible = call.option('zookeeper') !== undefined && usesZooKeeper(call.profile.id);
+  return isPossible && !call.has('bootstrap-server', 'zookeeper') && address.includes(`:${zooKeeperPort}`);
 }

@@ -1,5 +1,6 @@
 import { parseJson } from '../../../base/jvm/jackson';
 import type { JsonNode } from '../../../base/jvm/jsonNode';
+import { partitionText } from '../../../base/protocol/topicPartition';
 import { nearestWord } from '../../../base/text/nearestWord';
 import type { Phrase } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
@@ -7,9 +8,13 @@ import { fileSystem } from '../../../host/host';
 import { basename, dirname } from '../../../host/paths';
 import { pathToOpen } from '../../../host/process/commandState';
 import { jacksonReleases } from '../../../kafka/parsing/toolVersion';
+import { leaderLog } from '../../../sim/log/read';
+import { hasActiveLeader } from '../../../sim/log/replication';
+import { findPartition } from '../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { Call, OptionWithValue } from './call';
 import { nearestTopic, unknownBroker, unknownPartition } from './names';
+import { optionOfLevel } from './settingPlaces';
 import { type Situation, type Slip, withGuess } from './slip';
 
 /** The smallest file for each option. A file must have its fields, with values of the same kinds. */
@@ -22,6 +27,12 @@ const examples: ReadonlyMap<string, unknown> = new Map([
 
 /** Slips in the JSON file of a tool, or in its name. */
 export function* fileSlips(call: Call, { view, unreadFile }: Situation): Iterable<Slip> {
+  const withSetting = call.values().find(({ value }) => value === unreadFile && value.includes('='));
+  if (withSetting) {
+    const text: Phrase = ['--{0} takes the name of a file, not its content.', withSetting.name];
+    const right = optionOfLevel(call, 'producer') ?? optionOfLevel(call, 'consumer');
+    yield { text, mended: right ? call.replacing(withSetting, `--${right}`, withSetting.value) : undefined };
+  }
   for (const option of call.values(...examples.keys())) {
     const { name, value: path } = option;
     if (path === unreadFile) yield missingFile(call, option);
@@ -38,7 +49,7 @@ export function* fileSlips(call: Call, { view, unreadFile }: Situation): Iterabl
 
 function missingFile(call: Call, option: OptionWithValue): Slip {
   const { name, value: path } = option;
-  if (path.startsWith('{')) return { text: ['--{0} takes the name of a file. Write the JSON into one.', name] };
+  if (path.startsWith('{')) return { text: ['--{0} takes the name of a file, not its content.', name] };
   const names = unlessFailed(() => fileSystem().list(pathToOpen(dirname(path)))) ?? [];
   const typed = basename(path);
   const nearest = names.find((each) => each === `${typed}.json`) ?? nearestWord(typed, names, 2);
@@ -50,12 +61,18 @@ function missingFile(call: Call, option: OptionWithValue): Slip {
 /** @param position the number of characters that the parser has read. The last of them is the wrong one */
 function syntaxError(content: string, position: number, path: string): Phrase {
   if (content === '') return ['{0} is empty.', path];
+  if (/^[A-Z].*\n\{/.test(content))
+    return [
+      '{0} has text besides the JSON. Of the output of --generate, keep only the line of the proposed plan.',
+      path,
+    ];
   const read = content.slice(0, position);
   const lines = read.trimEnd().split('\n');
   const place: Phrase = ['{0} has a mistake in line {1}, column {2}.', path, lines.length, lines.at(-1)!.length];
   const count = (brackets: RegExp) => content.match(brackets)?.length ?? 0;
   if (/,\s*[\]}]$/.test(read)) return ['{0} JSON allows no comma before a closing bracket.', place];
-  if (/['\u201c\u201d\u2018\u2019]$/.test(read) || !content.includes('"')) return ['{0} JSON needs straight double quotes.', place];
+  if (/['\u201c\u201d\u2018\u2019]$/.test(read) || !content.includes('"'))
+    return ['{0} JSON needs straight double quotes.', place];
   if (count(/[[{]/g) !== count(/[\]}]/g)) return ['{0} The brackets do not match.', place];
   if (/[\]}"\d]\s*["{]$/.test(read)) return ['{0} A comma or a colon is missing before it.', place];
   return ['{0} It is at the end of: {1}', place, lines.at(-1)!.slice(-30).trim()];
@@ -95,6 +112,9 @@ function unknownName(view: StoredCluster, root: JsonNode): Phrase | undefined {
       unknownPartition(view, name, numberOf(fieldOf(item, 'partition'))) ??
       unknownBroker(view, itemsOf(fieldOf(item, 'replicas')).map(numberOf));
     if (text) return text;
+    const partition = findPartition(view, { topic: name, partition: numberOf(fieldOf(item, 'partition')) })!;
+    const end = hasActiveLeader(view, partition) ? leaderLog(view, partition).highWatermark : Number.POSITIVE_INFINITY;
+    if (numberOf(fieldOf(item, 'offset')) > end) return ['{0} ends at offset {1}.', partitionText(partition), end];
   }
   return undefined;
 }

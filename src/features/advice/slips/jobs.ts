@@ -1,6 +1,8 @@
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { requiredIsrSize } from '../../../sim/log/replication';
+import { isBroker } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { usesZooKeeper } from '../explain/hints/hintFacts';
 import type { Call, OptionWithValue, Words } from './call';
 import { entityOf, settingsOf } from './settingPlaces';
 import type { Situation, Slip } from './slip';
@@ -45,9 +47,38 @@ export function jobOfSetting(call: Call, name: string, value = 'N', option?: Opt
   };
 }
 
+/** Options that learners expect in a tool, although it does that job in another way, or not at all. */
+const expectedOptions: readonly (readonly [tool: string, options: RegExp, way: Phrase])[] = [
+  [
+    'kafka-console-producer',
+    /^(?:partition|key)$/,
+    ["A record's key decides its partition. With parse.key=true, each line begins with a key."],
+  ],
+  ['kafka-consumer-groups', /^partitions?$/, ['Partitions follow the topic, as in --topic orders:0,1.']],
+  [
+    'kafka-leader-election',
+    /leader|broker/,
+    ['The order of the replicas decides who is elected. kafka-reassign-partitions changes it.'],
+  ],
+  ['kafka-topics', /^(?:rename|new-name)$/, ['Kafka cannot rename a topic.']],
+  ['kafka-topics', /^(?:purge|truncate|clear)$/, ['kafka-delete-records removes the records of a topic.']],
+];
+
+export function jobOfOption(call: Call, name: string): Slip | undefined {
+  const text = expectedOptions.find(([tool, options]) => tool === call.tool && options.test(name))?.[2];
+  return text ? { text } : undefined;
+}
+
 export function* jobSlips(call: Call, { view, hasFailed, firstOffset }: Situation): Iterable<Slip> {
   const name = topicOptionOf(call)?.value ?? '';
   if (view && !hasFailed) yield* unreachableMinIsr(call, view, name);
+  if (
+    hasFailed &&
+    call.tool === 'kafka-metadata-quorum' &&
+    usesZooKeeper(call.profile.id) &&
+    view?.nodes().every(isBroker)
+  )
+    yield { text: ['This tool needs KRaft, but the cluster uses ZooKeeper.'] };
   if (!hasFailed || call.tool !== 'kafka-topics' || !call.has('alter')) return;
   if (call.has('replication-factor') || (call.has('replica-assignment') && !call.has('partitions')))
     yield changeReplicas();

@@ -1,3 +1,4 @@
+import { topicFilter } from '../../../base/jvm/topicFilter';
 import { nearestWord } from '../../../base/text/nearestWord';
 import type { Phrase } from '../../../base/text/phrase';
 import { isBroker } from '../../../sim/model/liveness';
@@ -10,28 +11,33 @@ import { type Situation, type Slip, withGuess } from './slip';
 
 const legalName = /^[\w.-]+$/;
 
+/** The options whose values are ids of brokers. In other tools, --broker-list has addresses. */
+export function brokerIdOptions(call: Call): readonly string[] {
+  if (/^kafka-(?:reassign-partitions|log-dirs)$/.test(call.tool)) return ['broker-list'];
+  return entityOf(call) === 'broker' ? ['broker', 'entity-name'] : [];
+}
+
 /** A topic, a partition, a broker or a group that the cluster does not have. */
 export function* nameSlips(call: Call, situation: Situation): Iterable<Slip> {
   const { view, hasFailed } = situation;
   // An ACL may name what does not exist yet.
   if (!view || call.has('if-exists') || call.tool === 'kafka-acls') return;
   const topic = topicOptionOf(call) ?? call.values('topic-list')[0];
-  if (topic && !call.has('create')) yield* topicSlips(call, topic, view, situation);
+  if (topic) yield* topicSlips(call, topic, view, situation);
+  for (const pattern of call.values('include')) yield* patternSlips(call, pattern, view);
   const [group] = call.tool === 'kafka-consumer-groups' ? call.values('group') : [];
-  if (group && hasFailed) yield* groupSlips(call, group, view);
-  const options = [
-    'replica-assignment',
-    'broker-list',
-    ...(entityOf(call) === 'broker' ? ['broker', 'entity-name'] : []),
-  ];
-  const lists = call.values(...options).filter(({ value }) => /^\d+(?:[,:]\d+)*$/.test(value));
+  if (group) yield* groupSlips(call, group, view, situation);
+  const lists = call
+    .values('replica-assignment', ...brokerIdOptions(call))
+    .filter(({ value }) => /^\d+(?:[,:]\d+)*$/.test(value));
   const text = hasFailed && unknownBroker(view, lists.flatMap(({ value }) => value.split(/[,:]/)).map(Number));
   if (text) yield { text };
 }
 
 function* topicSlips(call: Call, option: OptionWithValue, view: StoredCluster, situation: Situation): Iterable<Slip> {
-  const [name = '', ...partitions] = option.value.split(':');
-  if (!legalName.test(name)) return;
+  const [name = '', ...partitions] = call.tool.endsWith('-groups') ? option.value.split(':') : [option.value];
+  if (!legalName.test(name)) return yield* patternSlips(call, option, view);
+  if (call.has('create')) return;
   const topic = view.topic(name);
   const createsTopics = /producer|-consumer(?!-groups)/.test(call.tool);
   const creations = createsTopics
@@ -44,9 +50,11 @@ function* topicSlips(call: Call, option: OptionWithValue, view: StoredCluster, s
     if (text) yield { text };
     return;
   }
-  const wasThere = !topic && [...view.past.recordsOfTopic(name)].length > 0;
+  const wasThere = !topic && [...view.past.recordsOfTopic(name)].some(({ record }) => record.type === 'TopicRecord');
   // A dot is also a pattern for any character.
   if (wasThere || (name.includes('.') && !createsTopics && !situation.hasFailed)) return;
+  const ofPartition = createsTopics ? undefined : view.topic(name.replace(/-\d+$/, ''));
+  if (ofPartition) return yield { text: ['{0} names a partition. Its topic is {1}.', name, ofPartition.name] };
   const nearest = nearestTopic(view, name);
   const mended = nearest === undefined ? undefined : call.withValue(option, [nearest, ...partitions].join(':'));
   const fact: Phrase = isNew
@@ -56,14 +64,37 @@ function* topicSlips(call: Call, option: OptionWithValue, view: StoredCluster, s
   else if (!createsTopics && !call.has('list')) yield { text: fact, otherWay: listWith('kafka-topics', call) };
 }
 
-function* groupSlips(call: Call, option: OptionWithValue, view: StoredCluster): Iterable<Slip> {
-  const names = storedGroups(view).map(({ group }) => group.id);
-  const nearest = names.includes(option.value) ? undefined : nearestName(option.value, names);
-  if (nearest !== undefined)
-    yield {
-      text: withGuess(['There is no group {0}.', option.value], nearest),
-      mended: call.withValue(option, nearest),
+/** A name that no topic can have. Some tools take it for a regular expression. */
+function* patternSlips(call: Call, option: OptionWithValue, view: StoredCluster): Iterable<Slip> {
+  const { name, value } = option;
+  const takesPattern = name === 'include' || /^kafka-(?:topics|get-offsets)$/.test(call.tool);
+  if (takesPattern && !call.has('create')) {
+    const matchesSome = (pattern: string) => {
+      const filter = topicFilter(pattern);
+      return filter.ok && view.topics().some((topic) => filter.value.matches(topic.name));
     };
+    const meant = value.replaceAll(/(?<![.\])])\*/g, '.*');
+    if (meant === value || matchesSome(value) || !matchesSome(meant)) return;
+    const text: Phrase = ['--{0} takes a regular expression here, in which .* stands for any text.', name];
+    return yield { text, mended: call.withValue(option, meant) };
+  }
+  const include = /[,|*]/.test(value) ? call.firstKnown('include', 'whitelist') : undefined;
+  if (include) {
+    const mended = call.replacing(option, `--${include}`, value.replaceAll(',', '|'));
+    yield { text: ['--topic takes one name here. --{0} takes a pattern.', include], mended };
+  } else if (name !== 'topic-list') {
+    yield { text: ["'{0}' is no topic name, which has only ASCII letters, digits, '.', '_' and '-'.", value] };
+  }
+}
+
+function* groupSlips(call: Call, option: OptionWithValue, view: StoredCluster, situation: Situation): Iterable<Slip> {
+  const names = storedGroups(view).map(({ group }) => group.id);
+  if (names.includes(option.value) || (!situation.hasFailed && !call.has('reset-offsets'))) return;
+  const fact: Phrase = ['There is no group {0}.', option.value];
+  const nearest = nearestName(option.value, names);
+  if (nearest !== undefined) yield { text: withGuess(fact, nearest), mended: call.withValue(option, nearest) };
+  // The failure may have its cause in the cluster too.
+  else if (!call.has('reset-offsets')) yield { text: fact, effect: 'ignored', otherWay: listWith(call.tool, call) };
 }
 
 function listWith(tool: string, call: Call): Slip['otherWay'] {

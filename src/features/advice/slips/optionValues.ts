@@ -1,7 +1,8 @@
 import { parseJavaDuration, parseKafkaDateTime } from '../../../base/jvm/dates';
 import { versions } from '../../../kafka/tools/configs/versions';
 import type { Call, OptionWithValue } from './call';
-import type { Slip } from './slip';
+import { brokerIdOptions } from './names';
+import { type Slip, withGuess } from './slip';
 import { clientChoices, millisecondsIn, type WrongValue, wrongChoice, wrongNumber } from './values';
 
 /** The options that only pass their value to a client's setting. */
@@ -14,6 +15,9 @@ const settingOfOption: ReadonlyMap<string, string> = new Map([
 export function* optionValueSlips(call: Call): Iterable<Slip> {
   for (const option of call.values()) {
     const wrong = wrongValue(call, option);
+    // Such as --to-earliest for --to-offset earliest.
+    const flag = wrong && call.options.find(({ name, value }) => value === 'none' && name.endsWith(`-${option.value}`));
+    if (flag) yield { text: withGuess(wrong.text, `--${flag.name}`), mended: call.replacing(option, `--${flag.name}`) };
     if (wrong) yield { text: wrong.text, mended: wrong.meant ? call.withValue(option, wrong.meant) : undefined };
   }
 }
@@ -23,6 +27,10 @@ function wrongValue(call: Call, { name, value }: OptionWithValue): WrongValue | 
   if (known?.choices) return wrongChoice(typed, value.toLowerCase(), known.choices);
   const choices = clientChoices.get(settingOfOption.get(name) ?? '');
   if (choices) return wrongChoice(typed, value, choices);
+  if (name === 'partition' && call.option('path-to-json-file') && !/^-?\d+$/.test(value))
+    return { text: ['--partition takes one number. For more, use --path-to-json-file or --all-topic-partitions.'] };
+  if (brokerIdOptions(call).includes(name) && !/^[-\d, ]*$/.test(value))
+    return { text: ["{0} takes a broker's id here, such as 1, and no address or name.", typed] };
   if (known?.value === 'number') return name === 'throughput' && Number(value) ? undefined : wrongNumber(typed, value);
   switch (name) {
     case 'entity-type': {

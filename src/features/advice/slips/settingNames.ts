@@ -24,9 +24,10 @@ const owners = {
   'other-entity': 'a user, a client id or a group',
 } as const satisfies Record<Level, string>;
 
-/** Clients have settings with these names, although our table of their settings lacks them. */
-const unlistedOfClients =
-  /^(?:ssl|sasl|security|compression|metrics?|connections|socket|client|fetch|config|bootstrap)\.|serializer$/;
+/** All clients have these settings, although the table of `explain` lacks them. */
+const ofAllClients = ['bootstrap.servers', 'security.protocol'];
+/** A client may have a setting with such a name, also if we know it only of a broker or of the other client. */
+const sharedName = /^(?:ssl|sasl|security|compression|metrics?|connections|socket|client|fetch|config)\.|serializer$/;
 /** A listener or a deserializer gets the settings with its prefix. */
 const prefixedName = /^(?:listener\.name|\w+\.deserializer)\./;
 /** An unknown name may be right for a client, so only a very near one counts as misspelt. */
@@ -37,7 +38,8 @@ export function settingNames(level: Level, { id, toolVersion }: Profile, package
   if (level === 'formatter') return formatterPropertyNames;
   if (level === 'producer' || level === 'consumer') {
     const all = [...clientSettings(readTable(packageFolder, 'settings'), toolVersion, id).values()];
-    return all.filter(({ clients }) => clients.includes(level)).map(({ name }) => name);
+    const own = all.filter(({ clients }) => clients.includes(level)).map(({ name }) => name);
+    return [...own, ...ofAllClients, ...(level === 'producer' ? ['compression.type'] : [])];
   }
   const { topic, broker, dynamicOnlyBroker, group, clientMetrics, quotas } = configCatalog(id);
   const others = [group, clientMetrics, ...Object.values(quotas)];
@@ -50,7 +52,7 @@ export function settingNameSlip(call: Call, setting: TypedSetting, situation: Si
   const { level, name, value, option, changedTo } = setting;
   const namesOf = (each: Level, profile = call.profile) => settingNames(each, profile, situation.packageFolder);
   const isClient = level === 'producer' || level === 'consumer';
-  if (prefixedName.test(name) || (isClient && unlistedOfClients.test(name))) return undefined;
+  if (prefixedName.test(name)) return undefined;
   const known = namesOf(level);
   if (known.includes(name)) return undefined;
   if (level === 'other-entity') {
@@ -65,6 +67,7 @@ export function settingNameSlip(call: Call, setting: TypedSetting, situation: Si
 
   const levels = (Object.keys(owners) as Level[]).filter((each) => namesOf(each).includes(name));
   const owner = levels.find((each) => optionOfLevel(call, each)) ?? levels[0];
+  if (owner && isClient && sharedName.test(name)) return undefined;
   let fact: Phrase = ['{0} is no setting of {1}.', name, [owners[level]]];
   if (owner) fact = ['{0} is a setting of {1}, not of {2}.', name, [owners[owner]], [owners[level]]];
   if (effect) fact = ['{0} It has no effect here.', fact];

@@ -1,6 +1,7 @@
 import { configCatalog } from '../../../base/profiles/configs/configCatalog';
 import type { ConfigDefinition } from '../../../base/profiles/configs/configDefinition';
 import type { Phrase } from '../../../base/text/phrase';
+import { currentCommand } from '../../../host/process/commandState';
 import { parseConfig } from '../../../sim/cluster/configs/configValue';
 import type { Call } from './call';
 import { settingNameSlip, twinAtLevel } from './settingNames';
@@ -37,10 +38,14 @@ export function* settingSlips(call: Call, situation: Situation): Iterable<Slip> 
   }
   const ofReader = (name: string) => settings.find((each) => each.level === 'reader' && each.name === name);
   const separator = ofReader('key.separator');
+  const { subject = {} } = currentCommand().toolFailure ?? {};
+  const lacksSeparator = 'missingInLine' in subject && subject.missingInLine === 'key separator';
   if (separator && !ofReader('parse.key') && !call.has('reader-config')) {
     const mended = call.spliced(separator.option.at, 0, `--${separator.option.name}`, 'parse.key=true');
     yield { text: ['Without parse.key=true, the records have no key.'], effect: 'ignored', mended };
   }
+  if (lacksSeparator && !separator && !call.has('reader-config'))
+    yield { text: ['A line needs a tab between key and value, unless key.separator names another text.'] };
 }
 
 /** To delete a wrong name that Kafka has stored is no slip. */

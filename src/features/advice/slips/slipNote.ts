@@ -42,7 +42,8 @@ export async function slipNote(
   if (mending.slips.length === 0) return undefined;
   const isUnconnected = run.trace.all.some(({ kind }) => kind === 'bootstrap');
   const explainsFailure = ({ effect }: Slip) => (isUnconnected ? effect === 'no-connection' : effect !== 'ignored');
-  const text = textOf(mending);
+  // A drill has no undo.
+  const text = textOf(mending, { needsUndo: !hasFailed && call.has('create') && facts.view !== undefined });
   return {
     text: hasFailed || isUnconnected ? text : ['Kafka accepts this, but it may not be what you meant. {0}', text],
     isCause: !call.isAccepted || mending.slips.some(explainsFailure),
@@ -74,7 +75,8 @@ async function mend(call: Call, situation: Situation, attempts: { left: number }
     for await (const slip of find(call, situation)) {
       const next = slip.mended && attempts.left-- > 0 ? await call.parse(slip.mended) : undefined;
       if (!next) return likeliest ?? { slips: [slip] };
-      const rest = await mend(next, situation, attempts);
+      // The correction has not run, so it gets all checks of a command that has failed.
+      const rest = await mend(next, { ...situation, hasFailed: true }, attempts);
       const mending = { ...rest, slips: [slip, ...rest.slips] };
       if (rest.mended) return mending;
       likeliest ??= mending;
@@ -84,7 +86,7 @@ async function mend(call: Call, situation: Situation, attempts: { left: number }
   return { slips: [], mended: call.isAccepted ? call : undefined };
 }
 
-function textOf({ slips, mended }: Mending): Phrase {
+function textOf({ slips, mended }: Mending, { needsUndo }: { readonly needsUndo: boolean }): Phrase {
   const texts = [...new Map(slips.map(({ text }) => [english(text), text])).values()];
   // The last slip may be the one without a correction.
   const text = inOneText(texts.length > maxTexts ? [texts[0]!, texts.at(-1)!] : texts);
@@ -92,6 +94,7 @@ function textOf({ slips, mended }: Mending): Phrase {
   if (!words) return text;
   const command = new ShownCommands().text(shellText(words));
   if (!mended) return ['{0} Begin with: {1}', text, command];
+  if (needsUndo) return ['{0} Try: {1}', ['{0} The topic exists now, so run kafka-lab undo first.', text], command];
   return [mayRemoveRecords(mended) ? '{0} Careful, this can remove records. Try: {1}' : '{0} Try: {1}', text, command];
 }
 

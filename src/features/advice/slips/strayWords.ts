@@ -1,5 +1,6 @@
 import { nearestWord } from '../../../base/text/nearestWord';
 import type { Phrase } from '../../../base/text/phrase';
+import { isForZooKeeper } from './addresses';
 import { type Call, type OptionWithValue, optionNameIn } from './call';
 import { levelOfOption } from './settingPlaces';
 import { type Slip, withGuess } from './slip';
@@ -83,6 +84,7 @@ function isNextItem(name: string, value: string, word: string): boolean {
 }
 
 function lackingOptions(call: Call, word: string): readonly string[] {
+  if (isForZooKeeper(call, word)) return ['zookeeper'];
   const [, ...byForm] = optionsForValue.find(([form]) => form.test(word)) ?? [];
   const names = byForm.length > 0 ? byForm : optionsForName(call, word);
   // A tool may have two names for one option, and refuse both together.

@@ -5,8 +5,10 @@ import type { Phrase } from '../../../base/text/phrase';
 import { tools } from '../../../kafka/tools/registry';
 import { suggestedServer } from '../../common/command/suggestedServer';
 import { nearestProfiles, usesZooKeeper } from '../explain/hints/hintFacts';
+import { isForZooKeeper } from './addresses';
 import { type Call, optionNameIn, type Words } from './call';
-import { jobOfSetting } from './jobs';
+import { jobOfOption, jobOfSetting } from './jobs';
+import { missingOptionSlips } from './missingOptions';
 import { settingNames } from './settingNames';
 import { levelOfOption } from './settingPlaces';
 import { type Situation, type Slip, withGuess } from './slip';
@@ -31,7 +33,7 @@ const synonyms: readonly (readonly string[])[] = [
   ['unavailable-partitions', 'offline-partitions'],
   ['alter', 'update', 'modify'],
   ['delete', 'remove'],
-  ['describe', 'list', 'show'],
+  ['describe', 'list', 'show', 'lag'],
 ];
 
 /** Their address is not a broker's. */
@@ -71,21 +73,28 @@ export async function* unknownOptionSlips(call: Call, situation: Situation): Asy
   const fits = (other: string) => fitsInPlace(call, unknown, other);
   yield* (synonyms.find((row) => row.includes(name)) ?? []).filter(fits).map(renamed);
   if (otherProfile) return yield { text: fact };
+  const names = call.options.map((each) => each.name);
+  const almostSame = nearestWord(name, names, 1);
+  if (almostSame !== undefined && fits(almostSame)) yield renamed(almostSame);
   for (const [count, ...words] of otherSplits(call, unknown))
     yield guess(words.join(' '), call.spliced(at, count, ...words));
-  const names = call.options.map((each) => each.name);
-  const nearest = name.length > 2 ? (nearestWord(name, names.filter(fits)) ?? nearestWord(name, names, 1)) : undefined;
+  const nearest = name.length > 2 ? (nearestWord(name, names.filter(fits)) ?? almostSame) : undefined;
   if (nearest !== undefined) yield renamed(nearest);
   for (const words of asValue(call, unknown, situation))
     yield guess(words.join(' '), call.spliced(at, wordCount, ...words));
-  const job = jobOfSetting(call, name.replaceAll('-', '.'), unknown.value);
+  const job = jobOfOption(call, name) ?? jobOfSetting(call, name.replaceAll('-', '.'), unknown.value);
   if (job) return yield { ...job, text: ['{0} {1}', fact, job.text] };
   const owner = await likeliestOwner(call, name);
   const related = names.filter((other) => fits(other) && (isPartOf(name, other) || isPartOf(other, name)));
-  if (!owner?.fitsBetter && related.length === 1) yield renamed(related[0]!);
+  if (!owner?.mended && related.length === 1) yield renamed(related[0]!);
   if (!owner) return yield { text: withGuess(fact, related.map((each) => `--${each}`).join(', ') || undefined) };
-  const mended = owner.fitsBetter ? [owner.tool, ...call.argv] : undefined;
-  yield { text: ['{0} --{1} is an option of {2}.', fact, owner.option, owner.tool], mended };
+  const text: Phrase = ['{0} --{1} is an option of {2}.', fact, owner.option, owner.tool];
+  const rest = owner.mended ? undefined : await call.parse(call.spliced(at, wordCount));
+  const isIncomplete = rest && !rest.isAccepted && rest.reading.unknownAt === undefined;
+  // The learner may have used the option in place of one that this tool needs.
+  if (isIncomplete)
+    for await (const lack of missingOptionSlips(rest, situation)) return yield { text: ['{0} {1}', text, lack.text] };
+  yield { text, mended: owner.mended };
 }
 
 function unknownOf({ argv, reading, commands }: Call): Unknown {
@@ -98,8 +107,8 @@ function unknownOf({ argv, reading, commands }: Call): Unknown {
 
 const withName = (word: string, name: string): string => word.replace(/^[^=]*/, `--${name}`);
 
-/** Whether `part` is the beginning of a name, or some of its words. */
-const isPartOf = (part: string, name: string): boolean => name.startsWith(part) || `-${name}-`.includes(`-${part}-`);
+/** Whether `part` is the beginning of a name, or its last words. */
+const isPartOf = (part: string, name: string): boolean => name.startsWith(part) || name.endsWith(`-${part}`);
 
 /** Whether another option could stand where the unknown one does. */
 function fitsInPlace(call: Call, { value }: Unknown, name: string): boolean {
@@ -143,8 +152,11 @@ async function profileWith(call: Call, name: string): Promise<ProfileId | undefi
 
 function* serverSlips(call: Call, unknown: Unknown, fact: Phrase, { view }: Situation): Iterable<Slip> {
   const { name, at, wordCount, value } = unknown;
-  const namesBrokers = synonyms[0]!.includes(name) && value?.includes(':');
-  const option = call.firstKnown('bootstrap-server', 'broker-list', 'producer-props');
+  if (value === undefined || !/[^\d,]/.test(value)) return;
+  const namesBrokers = synonyms[0]!.includes(name) && value.includes(':');
+  const option = isForZooKeeper(call, value)
+    ? 'zookeeper'
+    : call.firstKnown('bootstrap-server', 'broker-list', 'producer-props');
   if (option === undefined || !(namesBrokers || otherServerOptions.includes(name))) return;
   const isSetting = option === 'producer-props';
   if (call.has(option) && !isSetting)
@@ -168,7 +180,7 @@ function* otherSplits(call: Call, { name, at }: Unknown): Iterable<readonly [cou
   for (const option of call.options.filter((each) => name.startsWith(each.name))) {
     const rest = call.argv[at]!.replace(/^-+/, '').slice(option.name.length);
     const isValue =
-      option.value !== 'none' && (call.argv[at + 1] ?? '--').startsWith('--') && /^:?(?:\d|\w\w)/.test(rest);
+      option.value !== 'none' && (call.argv[at + 1] ?? '--').startsWith('--') && /^:?(?:\d|[a-z]\w)/.test(rest);
     if (isValue || rest.startsWith('--')) yield [1, `--${option.name}`, rest.replace(/^:/, '')];
   }
 }
@@ -187,8 +199,8 @@ function* asValue(call: Call, { name, value }: Unknown, situation: Situation): I
 interface Owner {
   readonly tool: string;
   readonly option: string;
-  /** The learner has probably called the wrong tool, and not only added a wrong option. */
-  readonly fitsBetter: boolean;
+  /** The command with that tool, if the learner has called the wrong tool, and not only added a wrong option. */
+  readonly mended: Words | undefined;
 }
 
 /** Of the tools that have the option, the one that knows most of the typed options. */
@@ -205,5 +217,6 @@ async function likeliestOwner(call: Call, name: string): Promise<Owner | undefin
   if (!best) return undefined;
   const { at, wordCount } = unknownOf(call);
   const worksWithout = (await call.parse(call.spliced(at, wordCount)))?.isAccepted;
-  return { ...best, fitsBetter: best.lacking === 0 && !worksWithout };
+  const words = [best.tool, ...call.argv.with(at, withName(call.argv[at]!, best.option))];
+  return { ...best, mended: !worksWithout && (await call.parse(words))?.isAccepted ? words : undefined };
 }

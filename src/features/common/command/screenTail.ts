@@ -1,7 +1,7 @@
 import { displayWidth } from '../../../base/text/columns';
 
 /** What a tool leaves on a screen of 24 rows. The other rows are for a hint, the verdict of a lab and the prompt. */
-const keptRows = 14;
+const keptRows = 12;
 const columns = 80;
 /** So many characters tell two messages apart. */
 const comparedLength = 40;

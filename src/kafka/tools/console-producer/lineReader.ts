@@ -12,7 +12,15 @@ export interface LineRecord {
 }
 
 /** The KafkaException with which the reader refuses its configuration or a line. */
-export class ReaderError extends Error {}
+export class ReaderError extends Error {
+  /** @param missingInLine the name of the separator that a line lacks */
+  constructor(
+    message: string,
+    readonly missingInLine?: string,
+  ) {
+    super(message);
+  }
+}
 
 const noHeaders: readonly Header[] = [];
 
@@ -106,6 +114,7 @@ function* parseRecords(
         messageStyle === 'short'
           ? `No key found on line ${lineNumber}: ${line}`
           : `No ${name} found on line number ${lineNumber}: '${line}'`,
+        name,
       );
     };
     const headers = readField(settings.parseHeaders, 0, settings.headersDelimiter, 'headers delimiter');

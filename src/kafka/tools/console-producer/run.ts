@@ -65,6 +65,8 @@ async function produce(context: ToolContext, options: ConsoleProducerOptions): P
         ? { exception: 'org.apache.kafka.common.KafkaException', message: error.message }
         : error instanceof Thrown && error.thrown;
     if (!thrown) throw error;
+    const missingInLine = error instanceof ReaderError && error.missingInLine;
+    context.noteFailure?.(missingInLine ? { ...thrown, subject: { missingInLine } } : thrown);
     if (!closesInShutdownHook) producer.flush();
     fail(context, thrown);
     if (closesInShutdownHook) producer.flush();

@@ -24,7 +24,7 @@ const maxAddresses = 3;
 const isRunning = (node: ClusterNode): boolean => node.process === 'running';
 
 /** The first addresses that a client can use, one for each running broker; undefined if there is none. */
-export function brokerAddresses(view: ClusterView, from: ClientLocation = clientLocation()): string | undefined {
+function brokerAddresses(view: ClusterView, from: ClientLocation = clientLocation()): string | undefined {
   const addresses = new Addresses(view);
   const answers = (address: Address) =>
     nodesAt(addresses, addressText(address), from, false).every(({ id }) => isOpenToClients(view, id));

@@ -34,3 +34,14 @@ it('has each hint in Korean, with the same facts', () => {
   for (const entry of [...readTable(projectFolder, 'errors'), ...readTable(projectFolder, 'logs')])
     expect(factsIn(entry.ko?.hints), entry.title).toEqual(factsIn(entry.hints));
 });
+
+it('a long note breaks between words, and its command gets a line of its own', async () => {
+  const { run, succeed } = terminalFolder();
+  await succeed('kafka-lab init --seed 7');
+  await succeed('kafka-lab broker kill 3');
+  const lines = (await run('kafka-topics --bootstrap-server localhost:9092 --list', { shownColumns: 50 })).err
+    .trimEnd()
+    .split('\n');
+  expect(lines.filter((line) => line.length > 50)).toEqual([]);
+  expect(lines.at(-1)).toMatch(/^ {4}kafka-lab clock advance \d+s$/);
+});

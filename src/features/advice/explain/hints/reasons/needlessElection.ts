@@ -29,11 +29,7 @@ function noteOnPartition(partition: Partition, type: ElectionType): Phrase | und
   if (isElectionNeeded(partition, type, () => true)) return undefined;
   const [name, { leader }] = [partitionText(partition), partition];
   return type === 'preferred'
-    ? [
-        'No election was needed: {0} is already led by its preferred replica, broker {1}, the first in Replicas.',
-        name,
-        leader,
-      ]
+    ? ['No election was needed: {0} already has its preferred leader, broker {1}, the first in Replicas.', name, leader]
     : [
         'No election was needed: broker {1} leads {0}. An unclean election is for a partition without a leader.',
         name,

@@ -1,0 +1,94 @@
+import { expect, test } from 'vitest';
+import { terminalFolder } from '../explain/terminalFolder';
+
+// property/slips has generated slips. These are the kinds that it does not make.
+
+const server = '--bootstrap-server localhost:9092';
+const topics = `kafka-topics ${server}`;
+const alter = `kafka-configs ${server} --alter`;
+const produce = `kafka-console-producer ${server} --topic`;
+const consume = `kafka-console-consumer ${server} --timeout-ms 9000 --topic`;
+const elect = `kafka-leader-election ${server} --election-type preferred --topic orders`;
+const move = `kafka-reassign-partitions ${server} --execute --reassignment-json-file`;
+const reset = `kafka-consumer-groups ${server} --reset-offsets --to-earliest --execute --group`;
+
+async function withOrders(profile = '4.3-kraft') {
+  const terminal = terminalFolder();
+  await terminal.succeed(`kafka-lab init --seed 7 --profile ${profile} --broker-config offsets.topic.num.partitions=1`);
+  await terminal.succeed(`${topics} --create --topic orders --replica-assignment 1,2`);
+  await terminal.succeed('kafka-lab produce orders a --partition 0');
+  return terminal;
+}
+
+test.each(['2.8-zk', '4.3-kraft'])('a slip gets one note in %s, and a right command none', async (profile) => {
+  const { run, write } = await withOrders(profile);
+  write('comma.json', '{"partitions":[', '{"topic":"orders","partition":0,"replicas":[1]},]}');
+  write('broker.json', '{"partitions":[{"topic":"orders","partition":0,"replicas":[7]}]}');
+  write('field.json', '{"partitions":[{"topic":"orders","partition":0,"replica":[1]}]}');
+  write('list.json', '{"topics":[{"topic":"orders"}]}');
+  for (const [line, part] of [
+    [`${topics} --create --topic x --replicaton-factor 3`, `Try: ${topics} --create --topic x --replication-factor 3`],
+    [`${topics} --create --topic=x --config=log.retention.hours=1`, '--topic=x --config=retention.ms=3600000'],
+    [`${topics} --create --topic dashed —partitions 2`, 'run kafka-lab undo first'],
+    [`${topics} --topic orders`, 'one of these: --create, --delete, --describe, --list, --alter --partitions N.'],
+    [`${topics} --alter --topic orders --replication-factor 2`, 'kafka-reassign-partitions'],
+    [`${topics} --alter --topic orders --partitions 1`, 'orders has 2 partitions'],
+    [`${topics} --alter --topic orders --config flush.ms=5`, `Try: ${alter} --topic orders --add-config flush.ms=5`],
+    [`${topics} --delete --topic ordres`, 'Did you mean orders? Careful, this can remove records.'],
+    [`${topics} --list --topic ord*`, "--topic 'ord.*'"],
+    [`${topics} --describe --topic orders-1`, 'names a partition'],
+    ['kafka-topics --bootstrap-server localhost:2181 --list', `needs a broker. Try: ${topics} --list`],
+    [`${alter} --topic orders --add-config cleanup.policy=compact,delete`, "'cleanup.policy=[compact,delete]'"],
+    [`${alter} --topic orders --add-config flush.ms=9 segment.ms=7d`, 'flush.ms=9,segment.ms=604800000'],
+    [`${alter} --topic orders --add-config acks=all`, 'acks is a setting of a producer, not of a topic.'],
+    [`${alter} --broker 1 --add-config auto.create.topics.enable=false`, 'needs a restart'],
+    [`${alter} --broker 1 --add-config log.retension.ms=900000`, 'no effect here. Did you mean log.retention.ms?'],
+    [`${produce} orders --producer-property ack=all`, 'Did you mean acks?'],
+    [`${produce} orders --property parse.key=true`, 'needs a tab'],
+    [`${produce} orders --partition 1`, 'key decides'],
+    [`${produce} orders2`],
+    [`${produce} ordres`, 'so Kafka has created it. Did you mean orders?'],
+    [`${consume} orders`, 'ones, add --from-beginning'],
+    [`${consume} orders --group billing`, 'use a new group and add --from-beginning'],
+    [`${consume} orders --from-beginning`],
+    [`${consume} dashed`, 'dashed has no records. See: kafka-lab explain dashed'],
+    [`${reset} billing`, "Kafka's error was: One of the reset scopes"],
+    [`${reset} audit --topic orders`],
+    [elect, 'also needs --partition N.'],
+    [`${elect} --partition 2`, 'Its partitions are 0 to 1.'],
+    [`${elect} --partition 1`, 'No election was needed: orders-1 already has its preferred leader, broker 2'],
+    [`${move} comma.json`, 'line 2, column 49. JSON allows no comma'],
+    [`${move} broker.json`, 'There is no broker 7. The brokers are 1, 2, 3.'],
+    [`${move} field.json`, 'lacks "replicas"'],
+    [`${move} list.json`, '--generate'],
+    [`${move} lsit.json`, 'Did you mean list.json?'],
+    [`${alter} --topic orders --add-config cleanup.policy=[compact,delete],retention.ms=900000`],
+    [`${topics} --help`],
+  ]) {
+    const { hints, err } = await run(line, { input: 'x\n' });
+    expect.soft(hints, `${line}\n${err.slice(0, 300)}`).toEqual(part ? [expect.stringContaining(part)] : []);
+  }
+});
+
+test('a slip that Kafka ignores does not hide the cause in the cluster', async () => {
+  const { run, succeed } = await withOrders();
+  await succeed('kafka-lab broker stop 2');
+  expect((await run(`${consume} orders --from-beginning --property print.keys=true`)).hints).toEqual([
+    expect.stringContaining('Did you mean print.key?'),
+    expect.stringContaining('cannot read orders-1'),
+  ]);
+});
+
+test('a drill corrects the words, but names nothing of its cluster', async () => {
+  const { run, succeed } = terminalFolder();
+  await succeed('kafka-lab drill start --seed 1');
+  expect((await run('kafka-topics --lisst')).hints).toEqual([
+    'kafka-lab: This tool has no --lisst. Did you mean --list? The command also needs --bootstrap-server HOST:PORT.',
+  ]);
+});
+
+test('the note is in Korean, and a pipe gets none', async () => {
+  const { run } = await withOrders();
+  expect((await run(`${topics} list`, { language: 'ko' })).hints[0]).toContain(`고친 명령: ${topics} --list`);
+  expect((await run(`${topics} list`, { isTerminal: false })).hints).toEqual([]);
+});
