@@ -125,6 +125,8 @@ export const checkSentences = {
   'number of stored records{0}': '남아 있는{0} 레코드 수',
   'number of written records{0}': '쓴{0} 레코드 수',
   'number of acknowledged records{0}': '성공 응답을 받은{0} 레코드 수',
+  'number of written acks=0 records{0}': 'acks=0으로 기록된{0} 레코드 수',
+  'number of acknowledged acks=1 records{0}': 'acks=1로 성공 응답을 받은{0} 레코드 수',
   'number of acknowledged acks=all records{0}': 'acks=all로 성공 응답을 받은{0} 레코드 수',
   'number of removed records{0}': '삭제된{0} 레코드 수',
   'number of throttle settings': '스로틀 설정 수',

@@ -57,7 +57,15 @@ const isInLog = ({ fate, transaction, isMissingOnLeader }: RecordWithFate) =>
   (fate === 'lost' && transaction === 'commit lost');
 
 /** The word before "records" in the label of a check. */
-type RecordKind = 'stored' | 'uncommitted' | 'written' | 'acknowledged' | 'acknowledged acks=all' | 'removed';
+type RecordKind =
+  | 'stored'
+  | 'uncommitted'
+  | 'written'
+  | 'acknowledged'
+  | 'acknowledged acks=all'
+  | 'acknowledged acks=1'
+  | 'written acks=0'
+  | 'removed';
 
 function countAspect(kind: RecordKind, matches: (record: RecordWithFate) => boolean): Aspect<RecordScope> {
   return {
@@ -159,6 +167,8 @@ export const recordChecks: SubjectKind<RecordScope> = {
     },
     acknowledged: countAspect('acknowledged', ({ batch }) => batch.isAcknowledged),
     'acks-all': countAspect('acknowledged acks=all', ({ batch }) => batch.isAcknowledged && batch.acks === -1),
+    'acks-1': countAspect('acknowledged acks=1', ({ batch }) => batch.isAcknowledged && batch.acks === 1),
+    'acks-0': countAspect('written acks=0', ({ batch }) => batch.acks === 0),
     removed: countAspect('removed', ({ fate }) => fate === 'deleted' || fate === 'compacted'),
     lost: {
       kind: 'number',
