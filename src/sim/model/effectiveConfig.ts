@@ -4,11 +4,18 @@ import { topicConfigsKnownTo } from './knownConfigs';
 import { isController } from './liveness';
 import type { ClusterView } from './turn';
 
+type ConfigView = Pick<ClusterView, 'profile' | 'configs'>;
+type ConfiguredNode = Pick<ClusterNode, 'id' | 'properties'>;
+
 /**
  * The stored text of a broker's setting, for printing. The first of these that exists is used: the dynamic value for
  * this broker, the dynamic default for all brokers, the value in server.properties, the release's default.
  */
-export function brokerConfigText(view: ClusterView, broker: ClusterNode | undefined, name: string): string | undefined {
+export function brokerConfigText(
+  view: ConfigView,
+  broker: ConfiguredNode | undefined,
+  name: string,
+): string | undefined {
   return (
     (broker && view.configs('broker', String(broker.id)).get(name)) ??
     view.configs('broker', '').get(name) ??
@@ -19,8 +26,8 @@ export function brokerConfigText(view: ClusterView, broker: ClusterNode | undefi
 
 /** A broker's value of a setting. Its name decides the type. */
 export function brokerSetting<Name extends SettingName>(
-  view: ClusterView,
-  broker: ClusterNode | undefined,
+  view: ConfigView,
+  broker: ConfiguredNode | undefined,
   name: Name,
 ): SettingValue<Name> {
   return settingValue(name, brokerConfigText(view, broker, name));

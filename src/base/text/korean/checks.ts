@@ -131,6 +131,7 @@ export const checkSentences = {
   'number of removed records{0}': '삭제된{0} 레코드 수',
   'number of throttle settings': '스로틀 설정 수',
   'number of topics that do not accept writes with acks=all': 'acks=all 쓰기가 안 되는 토픽 수',
+  'own settings of broker {0}': '브로커 {0}에 직접 지정한 설정',
   'own settings of topic {0}': '토픽 {0}에 직접 지정한 설정',
   'paused brokers': '일시 정지된 브로커',
   'number of lost acknowledged records{0}': '성공 응답 후 유실된{0} 레코드 수',
@@ -162,6 +163,7 @@ export const checkSentences = {
   'lost disk': '디스크 유실',
   restart: '재시작',
   'topic deletion': '토픽 삭제',
+  'isr below minimum': '최소 ISR 미달',
   'unthrottled copy': '스로틀 없는 복제',
 
   // Reasons.

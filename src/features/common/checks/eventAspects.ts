@@ -1,5 +1,7 @@
+import { settingIn } from '../../../base/profiles/settingValues';
 import type { Phrase } from '../../../base/text/phrase';
 import { noLeader } from '../../../sim/model/cluster';
+import { brokerSetting } from '../../../sim/model/effectiveConfig';
 import type { FaultKind } from '../../../sim/model/faults';
 import { PastConfigs } from '../../../sim/model/pastConfigs';
 import type { ClusterRecord } from '../../../sim/model/records';
@@ -30,6 +32,8 @@ interface Transition {
   readonly isRestart?: boolean;
   /** A new replica of a reassignment joins the ISR, and no throttle applies to it. */
   readonly isUnthrottledCopy?: boolean;
+  /** The ISR had enough members for min.insync.replicas, and now has too few. */
+  readonly fallsBelowMinIsr?: boolean;
 }
 
 const isElection = ({ before, after }: Transition) =>
@@ -67,6 +71,8 @@ export const eventMatchers = {
   restart: ({ isRestart }) => isRestart === true,
   'topic deletion': ({ record }) => record.type === 'RemoveTopicRecord',
   'unthrottled copy': ({ isUnthrottledCopy }) => isUnthrottledCopy === true,
+  'isr below minimum': ({ fallsBelowMinIsr }) => fallsBelowMinIsr === true,
+  kill: ({ record }) => record.type === 'NodeProcessRecord' && record.process === 'killed',
 } as const satisfies Readonly<Record<string, (change: Transition) => boolean>>;
 
 export type EventName = keyof typeof eventMatchers;
@@ -88,6 +94,7 @@ function requireKnownSubject(view: StoredCluster, { name, subjectName }: EventFi
       return requireKnownNode(view, 'broker', subjectName);
     case 'power failure':
     case 'restart':
+    case 'kill':
       return requireKnownNode(view, 'node', subjectName);
     case 'throttle':
     case 'topic deletion':
@@ -154,6 +161,20 @@ function endsUnthrottledCopy(
   return joined.some((follower) => !wasThrottled(configs, { topic, partition, leader, follower }));
 }
 
+function shrinksBelowMinIsr(
+  configs: PastConfigs,
+  topic: string,
+  before: PartitionState,
+  after: PartitionState,
+): boolean {
+  if (after.isr.length >= before.isr.length) return false;
+  const name = 'min.insync.replicas';
+  const id = after.leader === noLeader ? before.leader : after.leader;
+  const leader = { id, properties: configs.node(id)?.properties ?? {} };
+  const minIsr = settingIn(configs.configs('topic', topic), name) ?? brokerSetting(configs, leader, name);
+  return before.isr.length >= minIsr && after.isr.length < minIsr;
+}
+
 /** Each record of the history, with the names of its subjects: ["orders", "orders-0"], ["2"] for broker 2, or []. */
 function* transitionsOf(view: StoredCluster): Iterable<readonly [Transition, readonly string[]]> {
   const names = new Map<string, string>();
@@ -181,6 +202,7 @@ function* transitionsOf(view: StoredCluster): Iterable<readonly [Transition, rea
     else if (record.type === 'PartitionChangeRecord' && before) after = applyChange(before, record);
     if (after) states.set(key, after);
     const isUnthrottledCopy = before !== undefined && endsUnthrottledCopy(configs, topic, before, after!);
-    yield [{ record, before, after, isUnthrottledCopy }, [topic, key]];
+    const fallsBelowMinIsr = before !== undefined && shrinksBelowMinIsr(configs, topic, before, after!);
+    yield [{ record, before, after, isUnthrottledCopy, fallsBelowMinIsr }, [topic, key]];
   }
 }

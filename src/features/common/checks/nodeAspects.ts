@@ -165,6 +165,13 @@ export const brokerChecks: SubjectKind<number> = {
       },
       readFromRealCluster: (cluster, id, name) => realConfig(cluster, 'broker', String(id), name),
     },
+    overrides: {
+      kind: 'text',
+      isPlural: true,
+      label: (id) => ['own settings of broker {0}', id],
+      // Only the names, because a broker's value may be a password.
+      read: (view, id) => [...view.configs('broker', String(brokerOf(view, id).id)).keys()].sort().join(),
+    },
   },
   states: {
     ...processStates,

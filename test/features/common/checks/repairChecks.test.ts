@@ -76,6 +76,30 @@ describe.each(['4.3-kraft', '2.8-zk'])('%s', (profile) => {
     expectTrue('orders-0 isr 2,3', `happened unthrottled copy of orders-0 ${count}`);
   });
 
+  test.each(['--topic orders', '--broker-defaults'])(
+    'an ISR is compared with the minimum of its time: %s',
+    (entity) => {
+      const restart = ['kafka-lab broker stop 2', 'kafka-lab broker start 2', 'kafka-lab settle'];
+      run(...restart, `${alter} ${entity} --add-config min.insync.replicas=2`);
+      expectTrue('happened isr below minimum none');
+      run(...restart);
+      expectTrue('happened isr below minimum of orders-0 1');
+    },
+  );
+
+  test('a clean shutdown is no kill', () => {
+    run('kafka-lab broker stop 2', 'kafka-lab broker kill 3');
+    expectTrue('happened kill of 2 none', 'happened kill of 3 1');
+  });
+
+  test('the default of all brokers is no override of a broker', () => {
+    run(
+      `${alter} --broker-defaults --add-config num.io.threads=9`,
+      `${alter} --broker 2 --add-config num.io.threads=9`,
+    );
+    expectTrue('broker 1 overrides none', 'broker 2 overrides num.io.threads');
+  });
+
   test('overrides are sorted by name', () => {
     expectTrue('topic orders overrides none', 'topic orders min-isr 1');
     run(`${alter} --topic orders --add-config retention.ms=9,min.insync.replicas=2`);
