@@ -24,6 +24,7 @@ async function doStep(visitor: Visitor): Promise<void> {
   const lesson = await visitor.lesson();
   if (lesson?.kind === 'lab' && lesson.step.isDone) return done.waitFor();
   await visitor.press('Solution');
+  if (lesson?.kind === 'lab' && lesson.step.hasOpenPoints) await visitor.press('Open the solution');
   await solution.waitFor();
   for (const command of await solution.locator('.site-command').all()) await visitor.runCommand(command);
 }

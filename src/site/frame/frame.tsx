@@ -19,6 +19,7 @@ import { TerminalPane } from '../terminal/page/terminalPane';
 import { GuideDivider, guideShare, TerminalDivider, upperShare } from './divider';
 import './frame.css';
 import { Header } from './header';
+import { useHeightAboveKeyboard } from './keyboard';
 import { largePane, type PaneName } from './largePane';
 
 const paneTitles = { guide: 'Guide', picture: 'Picture', terminal: 'Terminal' } as const;
@@ -33,6 +34,8 @@ export function Frame() {
   // A tap in the picture leaves the story, and must not close the picture.
   const isStory = Boolean(own?.story ?? own?.detourLength);
   const large = useObservable(largePane);
+  const height = useHeightAboveKeyboard();
+  const hasKeyboard = height !== undefined;
   const [view, setView] = useState<PaneName>('guide');
   const isCounting = useObservable(countedPartition) !== undefined;
   // A narrow window then shows the numbers above the picture.
@@ -59,7 +62,7 @@ export function Frame() {
     </>
   );
   return (
-    <div class="site-frame">
+    <div class="site-frame" data-keyboard={hasKeyboard} style={{ height: hasKeyboard ? `${height}px` : undefined }}>
       <header>
         <button type="button" class="site-skip" onClick={focusTerminal}>
           {translate(['Go to the terminal'])}
@@ -76,7 +79,7 @@ export function Frame() {
         data-view={view}
         data-large={kind === 'lab' ? large : undefined}
         data-drill={kind === 'drill'}
-        data-needs-picture={isCounting || isStory || kind === 'lab' || kind === 'finishedDrill'}
+        data-needs-picture={!hasKeyboard && (isCounting || isStory || kind === 'lab' || kind === 'finishedDrill')}
         style={{
           '--upper-share': `${upperPercent}fr`,
           '--lower-share': `${100 - upperPercent}fr`,

@@ -3,7 +3,7 @@ import { isGuess } from '../../features/course/labs/attempt/answers';
 import { hintCountOf, toolHint } from '../../features/course/labs/attempt/hiddenBlocks';
 import type { LabAttempt } from '../../features/course/labs/attempt/labAttempt';
 import { dueCards } from '../../features/course/labs/attempt/review';
-import { outcomeOf } from '../../features/course/labs/attempt/score';
+import { hadHelp, outcomeOf } from '../../features/course/labs/attempt/score';
 import { textIfUsable } from '../../features/course/labs/catalog/labCatalog';
 import { withoutBackticksAndFullStop } from '../../features/course/labs/commands/askLearner';
 import {
@@ -76,6 +76,9 @@ function shownStep(attempt: LabAttempt, commands: StepCommands): ShownStep {
     goals: checkedGoals(attempt),
     hints: [...stepProgress.hints.map((index) => shownParts(attempt, step.hints[index]?.parts ?? [])), ...toolHints],
     hasToolHint: toolHints.length > 0,
+    hasOpenPoints: unansweredQuestion
+      ? !stepProgress.hasSolution
+      : step.checks.length > 0 && !isDone && !hadHelp(stepProgress),
     solution: stepProgress.hasSolution ? shownParts(attempt, solution) : [],
     conclusion: isDone ? shownParts(attempt, step.shownWhenDone) : [],
   };

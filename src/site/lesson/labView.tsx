@@ -7,6 +7,7 @@ import { Folded, HandInForm, RunButton, StepBar } from './commands';
 import { AfterLab } from './course';
 import { commandsIn, type LabLesson, type ShownPart, type ShownStep } from './lesson';
 import { Parts } from './parts';
+import { SolutionButton } from './solutionButton';
 import { StepParts } from './stepParts';
 import { InlineText } from './text';
 
@@ -143,7 +144,8 @@ interface StepButtonsProps {
   readonly isPlaying: boolean;
 }
 
-function StepButtons({ step: { awaits, isDone, failedChecks, hasToolHint }, command, isPlaying }: StepButtonsProps) {
+function StepButtons({ step, command, isPlaying }: StepButtonsProps) {
+  const { awaits, isDone, failedChecks, hasToolHint } = step;
   const hasCommand = command !== undefined && !isDone && !isPlaying;
   const mustWrite = hasCommand && command === '';
   return (
@@ -167,7 +169,7 @@ function StepButtons({ step: { awaits, isDone, failedChecks, hasToolHint }, comm
       {!isDone && !isPlaying && (
         <>
           {!mustWrite && <RunButton command="kafka-lab lab hint" label={['Hint']} look="quiet" />}
-          <RunButton command="kafka-lab lab solution" label={['Solution']} look="quiet" />
+          <SolutionButton costsPoints={step.hasOpenPoints} />
           {failedChecks > 0 && (
             <p class="site-faint site-whole-line">{translate(['The last check failed. The terminal shows why.'])}</p>
           )}

@@ -86,6 +86,8 @@ export interface ShownStep {
   readonly hints: readonly (readonly ShownPart[])[];
   /** A hint has named the tool of a hidden command, so the next one shows the command. */
   readonly hasToolHint: boolean;
+  /** The learner can still earn a point that the solution would cost. */
+  readonly hasOpenPoints: boolean;
   /** Empty until the learner opens the solution. */
   readonly solution: readonly ShownPart[];
   /** Empty until the step is done. */

@@ -224,4 +224,8 @@ export const siteSentences = {
   'Show the command': '명령 보기',
   'Which tool?': '도구 힌트',
   'The last check': '마지막 검사 결과',
+  'Open the solution?': '해답을 볼까요?',
+  'Open the solution': '해답 보기',
+  'After that, this step gives no more points. A hint costs nothing.':
+    '해답을 보면 이 단계의 남은 점수를 받을 수 없습니다. 힌트는 감점이 없습니다.',
 } as const;
