@@ -37,12 +37,13 @@ export type TerminalQuestion = {
   readonly name: string;
   readonly message: string;
   /** The sign before the question, also after the answer. */
-  readonly theme?: { readonly prefix: string };
+  readonly theme?: { readonly prefix?: string };
 } & (
-  | { readonly type: 'confirm'; readonly default: boolean }
   | { readonly type: 'input'; readonly default?: string; readonly validate?: (text: string) => true | string }
   | {
       readonly type: 'select';
+      /** Names the keys of the menu, in the language of the question. */
+      readonly keysHelp: string;
       readonly default?: string;
       /** After the answer, `short` replaces the `name` of the chosen entry. */
       readonly choices: readonly { readonly value: string; readonly name: string; readonly short?: string }[];

@@ -36,4 +36,5 @@ export const terminalSentences = {
   '{0} is not a text file of at most 1 MB': '{0}: 1 MB 이하의 텍스트 파일이 아닙니다',
   'Did you mean {0}?': '혹시 {0}인가요?',
   'To see what this terminal has, type: help': '이 터미널에서 쓸 수 있는 명령 보기: help',
+  'Answer with y or n.': 'y(네) 또는 n(아니요)으로 답하세요.',
 } as const;

@@ -6,7 +6,7 @@ export const tourSentences = {
   follower: '팔로워',
   'not in sync': 'ISR 밖',
   '(Step {0} of {1}. Press any key to go on, q to quit)': '({1}단계 중 {0}단계. 아무 키나 누르면 계속, q는 종료)',
-  'Your guess (arrow keys, then Enter):': '내 예상 (화살표 키로 고르고 Enter):',
+  'Your guess:': '내 예상:',
   'Just show me': '그냥 보기',
   'You guessed right.': '예상이 맞았습니다.',
   'Your guess was not right.': '예상과 다릅니다.',

@@ -1,6 +1,6 @@
 import type { Translator } from '../../../base/text/phrase';
 import { currentHost } from '../../../host/host';
-import { runPrompt } from '../../common/command/ask';
+import { menuKeys, runPrompt } from '../../common/command/ask';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 
 /** A question before a result of the tour. */
@@ -18,10 +18,12 @@ export async function askForGuess(
   const entries = choices.map((name, index) => ({ name, value: String(index + 1) }));
   // The menu begins at this entry, so that Enter alone goes on, as in the other steps.
   const none = { name: translate(['Just show me']), value: '0' };
-  const message = translate(['Your guess (arrow keys, then Enter):']);
+  const message = translate(['Your guess:']);
   const menu = { name: 'guess', message, choices: [...entries, none], default: none.value, theme: { prefix: '?' } };
   try {
-    const { guess } = await runPrompt(context, () => currentHost().terminal.ask([{ type: 'select', ...menu }]));
+    const { guess } = await runPrompt(context, () =>
+      currentHost().terminal.ask([{ type: 'select', keysHelp: translate(menuKeys), ...menu }]),
+    );
     return Number(guess);
   } catch (error) {
     if (error instanceof CliRefusal) return undefined;

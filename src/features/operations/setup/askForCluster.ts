@@ -1,7 +1,7 @@
 import type { ProfileId } from '../../../base/profiles/profile';
 import { defaultProfileId, modeNames, profiles } from '../../../base/profiles/profiles';
 import { currentHost } from '../../../host/host';
-import { runPrompt } from '../../common/command/ask';
+import { menuKeys, runPrompt } from '../../common/command/ask';
 import type { CliContext } from '../../common/command/context';
 import { userTranslator } from '../../common/command/language';
 
@@ -19,6 +19,7 @@ export async function askForCluster(context: CliContext): Promise<InitAnswers> {
     const answers = await currentHost().terminal.ask([
       {
         type: 'select',
+        keysHelp: translate(menuKeys),
         name: 'profile',
         message: translate(['Which Kafka?']),
         default: defaultProfileId,
@@ -37,6 +38,7 @@ export async function askForCluster(context: CliContext): Promise<InitAnswers> {
       },
       {
         type: 'select',
+        keysHelp: translate(menuKeys),
         name: 'clock',
         message: translate(['Which clock?']),
         default: 'live',

@@ -1,4 +1,4 @@
-import type { Terminal } from '../../interfaces/terminal';
+import type { Terminal, TerminalQuestion } from '../../interfaces/terminal';
 import { pagerFor } from './pager';
 import { isTerminal } from './processStreams';
 import { ShellPrompt } from './shellPrompt';
@@ -11,6 +11,13 @@ const isWindows = process.platform === 'win32';
 /** On Windows, an earlier command of this process may still read lines from the console. */
 function takeKeyboard(): void {
   if (isWindows) releaseConsole();
+}
+
+/** The library's own help is always English. */
+function withKeysHelp(question: TerminalQuestion): TerminalQuestion {
+  if (question.type !== 'select') return question;
+  const theme = { ...question.theme, style: { keysHelpTip: () => question.keysHelp } };
+  return { ...question, theme };
 }
 
 export const nodeTerminal: Terminal = {
@@ -32,7 +39,7 @@ export const nodeTerminal: Terminal = {
   },
   ask: async (questions) => {
     takeKeyboard();
-    return (await import('inquirer')).default.prompt(questions);
+    return (await import('inquirer')).default.prompt(questions.map(withKeysHelp));
   },
   openPrompt: (history, completer) => {
     const prompt = new ShellPrompt(history, completer);

@@ -1,4 +1,3 @@
-import { translatorFor } from '../../../base/text/language';
 import { escapeControls } from '../../../base/text/visible';
 import type { TerminalQuestion } from '../../../host/interfaces/terminal';
 import type { Reading } from '../messages';
@@ -7,26 +6,18 @@ import type { PageLink } from './pageLink';
 const faint = (text: string) => `\u001b[2m${text}\u001b[22m`;
 
 /** Asks one question, and leaves a line with its answer. @throws an Error with the name ExitPromptError */
-export async function askQuestion(link: PageLink, question: TerminalQuestion): Promise<string | boolean> {
+export async function askQuestion(link: PageLink, question: TerminalQuestion): Promise<string> {
   const title = `? \u001b[1m${question.message}\u001b[22m`;
   const printAnswer = (answer: string) => link.print(`${title} \u001b[36m${escapeControls(answer)}\u001b[39m\n`);
   if (question.type === 'select') {
-    const { choices } = question;
-    const help = translatorFor(link.settings.language)(['(arrow keys, then Enter)']);
+    const { choices, keysHelp } = question;
     const selected = Math.max(
       0,
       choices.findIndex(({ value }) => value === question.default),
     );
-    const value = await readAnswer(link, { kind: 'menu', title: `${title} ${faint(help)}`, choices, selected });
+    const value = await readAnswer(link, { kind: 'menu', title: `${title} ${faint(keysHelp)}`, choices, selected });
     printAnswer(choices.find((choice) => choice.value === value)?.name ?? '');
     return value;
-  }
-  if (question.type === 'confirm') {
-    const prompt = `${title} ${faint(question.default ? '(Y/n)' : '(y/N)')} `;
-    const text = await readAnswer(link, { kind: 'question', prompt });
-    const isYes = question.default ? !/^n/i.test(text) : /^y/i.test(text);
-    printAnswer(isYes ? 'Yes' : 'No');
-    return isYes;
   }
   const prompt = question.default === undefined ? `${title} ` : `${title} ${faint(`(${question.default})`)} `;
   for (;;) {

@@ -1,8 +1,9 @@
 import type { Phrase, Translator } from '../../../../base/text/phrase';
 import { escapeControls } from '../../../../base/text/visible';
 import { currentHost } from '../../../../host/host';
-import { runPrompt } from '../../../common/command/ask';
+import { menuKeys, runPrompt } from '../../../common/command/ask';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
+import { localized } from '../../../common/command/language';
 import { parseAnswer } from '../attempt/answers';
 import type { Question } from '../format/lab';
 import { LabError } from '../running/preparation';
@@ -29,6 +30,7 @@ export async function askQuestion(
         ? {
             ...common,
             type: 'select',
+            keysHelp: translate(menuKeys),
             message: translate(['Choose your answer with the arrow keys.']),
             default: later.value,
             choices: [...entries, later],
@@ -57,6 +59,7 @@ export async function askForLab(
     const { id } = await currentHost().terminal.ask([
       {
         type: 'select',
+        keysHelp: localized(context, menuKeys),
         name: 'id',
         message,
         choices: labs.map(({ id: value, line }) => ({ value, name: escapeControls(line) })),
