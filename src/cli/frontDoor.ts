@@ -7,6 +7,7 @@ type Row = readonly [command: string, purpose: Message];
 const learningRows: readonly Row[] = [
   ['kafka-lab tour', ['watch how a record gets lost (five minutes)']],
   ['kafka-lab lab start 1', ['take the first lab (ten minutes)']],
+  ['kafka-lab practice', ['type commands from memory (ten minutes)']],
 ];
 
 const clusterRows: readonly Row[] = [

@@ -151,11 +151,10 @@ function addLearnerCommands(lab: Command, context: CliContext): void {
   add('back', 'go back to the beginning of the previous step').action(async (options: FormatOption) =>
     (await learnerActions()).returnToStep(context, options, (attempt) => attempt.back()),
   );
-  add('goto', 'go to the beginning of a step that you have reached', 'kafka-lab lab goto 1')
+  add('goto', 'go to the beginning of a step; a later step skips those before it', 'kafka-lab lab goto 1')
     .argument('<step>', 'number of the step', wholeNumber(/* min */ 0))
-    .action(async (number: number, options) =>
-      (await learnerActions()).returnToStep(context, options, (attempt) => attempt.goTo(number)),
-    );
+    .option('--shell', 'allow the solution to run other programs')
+    .action(async (number: number, options) => (await learnerActions()).goTo(context, number, options));
   add('reset', 'go back to the beginning of this step').action(async (options: FormatOption) =>
     (await learnerActions()).returnToStep(context, options, (attempt) => attempt.reset()),
   );

@@ -6,6 +6,12 @@ export const courseSentences = {
   '{0} ({1} minutes)': '{0} ({1}분)',
   '* The core path for one evening ({0} minutes): {1}': '* 하루 저녁에 끝내는 핵심 코스({0}분): {1}',
   'Next on the core path: {0}': '핵심 코스의 다음 실습: {0}',
+  'You have finished the core path.': '핵심 코스를 모두 마쳤습니다.',
+  'Core path: {0} of {1} labs done. Go on: {2}': '핵심 코스: 실습 {1}개 중 {0}개 완료. 이어서 하기: {2}',
+  'Practise its commands from memory: kafka-lab practice': '배운 명령을 보지 않고 입력해 보세요: kafka-lab practice',
+  'More labs: kafka-lab lab list    Leave the lab: kafka-lab lab quit':
+    '다른 실습: kafka-lab lab list    실습 나가기: kafka-lab lab quit',
+  'type commands from memory (ten minutes)': '명령을 보지 않고 입력하는 연습 (10분)',
   'Your next lab: {0}': '다음 실습: {0}',
   'Your current lab: {0}': '진행 중인 실습: {0}',
   'Other tracks': '다른 트랙',
@@ -58,4 +64,21 @@ export const courseSentences = {
   'right after the solution': '해답을 본 뒤 정답',
   'not graded': '채점 전',
   'not answered': '답하지 않음',
+
+  // The example of `lab new`.
+  'Write in two sentences what the learner will see, and why it matters.':
+    '학습자가 무엇을 보게 되는지, 그것이 왜 중요한지 두 문장으로 쓰세요.',
+  'Create a topic': '토픽 만들기',
+  'Write what to do. A console block shows the command and its output.':
+    '할 일을 쓰세요. console 블록에는 명령과 그 출력을 넣습니다.',
+  'Begin with the smallest hint.': '가장 가벼운 힌트부터 쓰세요.',
+  'Stop the leader': '리더 중지하기',
+  'Broker 1 leads payments-0 and stops. Which broker leads then?':
+    'payments-0의 리더인 브로커 1을 중지하면 어느 브로커가 리더가 될까요?',
+  'Try it:': '직접 해 보세요.',
+  'Broker 1 still runs.': '브로커 1이 아직 실행 중입니다.',
+  'The next leader is the first replica that is alive and in the ISR.':
+    '살아 있고 ISR에 속한 레플리카 중 첫 번째가 다음 리더가 됩니다.',
+  'Write what the learner should remember, and where it matters in production.':
+    '학습자가 기억할 내용과, 그것이 운영 환경에서 언제 중요한지 쓰세요.',
 } as const;

@@ -74,7 +74,8 @@ export const helpSentences = {
   'skip this step: kafka-lab runs its solution for you': '현재 단계를 건너뜁니다. kafka-lab이 해답을 대신 실행합니다',
   'allow the solution to run other programs': '해답에서 다른 프로그램 실행을 허용합니다',
   'go back to the beginning of the previous step': '이전 단계의 처음으로 돌아갑니다',
-  'go to the beginning of a step that you have reached': '이미 시작한 적이 있는 단계의 처음으로 이동합니다',
+  'go to the beginning of a step; a later step skips those before it':
+    '지정한 단계의 처음으로 이동합니다. 그 앞의 남은 단계는 건너뜁니다',
   'number of the step': '단계 번호',
   'go back to the beginning of this step': '현재 단계의 처음으로 돌아갑니다',
   'leave the lab; commands use your own cluster again': '실습에서 나갑니다. 이후 명령은 다시 내 클러스터를 사용합니다',

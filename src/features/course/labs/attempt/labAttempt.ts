@@ -184,6 +184,13 @@ export class LabAttempt {
     return commands;
   }
 
+  /** Whether this is a later step that the learner has never reached. */
+  isAhead(number: number): boolean {
+    const { steps } = this.lab;
+    const isLater = steps.findIndex((step) => step.number === number) > steps.indexOf(this.step);
+    return isLater && !this.folder.hasStepStart(number);
+  }
+
   /** Goes back to the beginning of a step that was reached before. @throws LabError if it was not reached */
   goTo(number: number): void {
     if (!this.lab.steps.some((step) => step.number === number)) throw new LabError(['There is no step {0}', number]);

@@ -143,21 +143,47 @@ export function skip(context: CliContext, options: FormatOption & ConsentOptions
     if (!wasDone && !keepsOldText(context)) printer.printAnswerResults(guesses);
     printer.print([wasDone ? 'Step {0} is done.' : 'Step {0} is skipped.', step.number]);
     if (takesWorkBack) printer.print(['Everything that you changed in the cluster during this step is taken back.']);
-    // The solution ran in a temporary folder, so the learner does not have the files that it wrote.
-    const laterCommands = attempt.lab.steps.flatMap((each) =>
-      each.number > step.number ? solutionOf(each, attempt.progress) : [],
-    );
-    const fileCommands = commands.filter((command) => writesFileFor(command, laterCommands));
-    const others = commands.filter((command) => !fileCommands.includes(command));
-    printer.printPastCommands(['kafka-lab ran this for you:'], others);
-    printer.printCommands(['Later steps need files that are not in your folder yet. Create them with:'], fileCommands);
+    printSkippedCommands({ attempt, printer }, commands, step.number);
     if (attempt.isFinished) return printer.printEnd();
     printer.printStep();
     return askOpenQuestion(context, { attempt, printer });
   });
 }
 
-/** `kafka-lab lab back`, `goto` and `reset`: go back to the beginning of a step. */
+/** The solutions ran in a temporary folder, so the learner does not have the files that they wrote. */
+function printSkippedCommands({ attempt, printer }: LabContext, commands: readonly string[], lastStep: number): void {
+  const laterCommands = attempt.lab.steps.flatMap((each) =>
+    each.number > lastStep ? solutionOf(each, attempt.progress) : [],
+  );
+  const fileCommands = commands.filter((command) => writesFileFor(command, laterCommands));
+  const others = commands.filter((command) => !fileCommands.includes(command));
+  printer.printPastCommands(['kafka-lab ran this for you:'], others);
+  printer.printCommands(['Later steps need files that are not in your folder yet. Create them with:'], fileCommands);
+}
+
+/** `kafka-lab lab goto`: returns to a step. If the learner has not reached it, skips the steps before it. */
+export function goTo(context: CliContext, number: number, options: FormatOption & ConsentOptions): Promise<void> {
+  if (!requireAttempt(context).isAhead(number))
+    return returnToStep(context, options, (attempt) => attempt.goTo(number));
+  return withActiveLab(context, async ({ attempt, printer }) => {
+    const allowShell = options.shell === true;
+    const commands: string[] = [];
+    while (attempt.step.number !== number) {
+      const { step, stepProgress } = attempt;
+      const hasPassed = (await attempt.hasReachedGoal()) && (await attempt.next(allowShell)).isDone;
+      if (!hasPassed) commands.push(...(await attempt.skip(allowShell)));
+      const isDone = hasPassed || stepProgress.doneMs !== null;
+      if (options.format !== 'json')
+        printer.print([isDone ? 'Step {0} is done.' : 'Step {0} is skipped.', step.number]);
+    }
+    if (options.format === 'json') return printLabJson(context, attempt);
+    printSkippedCommands({ attempt, printer }, commands, number - 1);
+    printer.printStep();
+    return askOpenQuestion(context, { attempt, printer });
+  });
+}
+
+/** `kafka-lab lab back` and `reset`: go back to the beginning of a step. */
 export function returnToStep(
   context: CliContext,
   { format }: FormatOption,

@@ -4,7 +4,7 @@ import type { SystemError } from '../../../../host/interfaces/files';
 import { pathToOpen } from '../../../../host/process/commandState';
 import { isLabId } from '../../../../storage/locations/clusterPaths';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
-import { localized } from '../../../common/command/language';
+import { localized, userLanguage } from '../../../common/command/language';
 import { templateOf } from '../format/template';
 
 /**
@@ -16,7 +16,7 @@ export function createLab(context: CliContext, name: string): void {
     throw new CliRefusal(['{0} cannot be the name of a lab: use lowercase letters, digits and -', name]);
   const file = `${name}.md`;
   try {
-    fileSystem().write(pathToOpen(file), templateOf(name), { ifExists: 'fail' });
+    fileSystem().write(pathToOpen(file), templateOf(name, userLanguage(context)), { ifExists: 'fail' });
   } catch (error) {
     const { code, message } = error as SystemError;
     throw new CliRefusal(

@@ -16,6 +16,7 @@ import type { Stuck } from '../attempt/labAdvisor';
 import type { LabAttempt, StepResult } from '../attempt/labAttempt';
 import { dueCards, type QuestionPlace } from '../attempt/review';
 import { outcomeOf, scoreText } from '../attempt/score';
+import { placeOnCorePath } from '../catalog/corePath';
 import { courseLabs, labsFrom, startCommand } from '../catalog/course';
 import { withLabProgress } from '../catalog/listedLab';
 import {
@@ -337,6 +338,9 @@ export class LabPrinter {
       .filter(({ state }) => state !== 'done')
       .map(({ lab }) => lab);
     const nextCore = current?.isCore ? unfinished.find(({ isCore }) => isCore) : undefined;
+    const endsCorePath = current?.isCore && !nextCore && !keepsOldText(this.context);
+    const place = endsCorePath ? placeOnCorePath(this.context) : undefined;
+    if (place) return this.printEndOfCorePath(place);
     // On a terminal, a learner on the core path gets only the next lab of that path.
     const followsCore = nextCore !== undefined && !keepsOldText(this.context);
     const next = followsCore ? nextCore : unfinished[0];
@@ -349,6 +353,15 @@ export class LabPrinter {
     if (nextCore && nextCore !== next) this.print(['Next on the core path: {0}', startCommand(nextCore)]);
     else if (number !== undefined && next?.number !== undefined && next.number !== number + 1)
       this.print(['The labs follow the order of kafka-lab lab list, not their numbers.']);
+  }
+
+  private printEndOfCorePath(place: Phrase): void {
+    this.print(
+      '',
+      this.paint.heading(this.translate(place)),
+      ['Practise its commands from memory: kafka-lab practice'],
+      ['More labs: kafka-lab lab list    Leave the lab: kafka-lab lab quit'],
+    );
   }
 
   printSection(title: Phrase, parts: readonly Part[]): void {

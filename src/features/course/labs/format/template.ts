@@ -1,5 +1,11 @@
+import { koreanLabHeadings } from '../../../../base/text/korean/labHeadings';
+import { translationOf, translatorFor } from '../../../../base/text/language';
+
 /** The template of a new lab. It passes `lab lint` without changes. */
-export function templateOf(id: string): string {
+export function templateOf(id: string, language: string): string {
+  const translate = translatorFor(language);
+  const headings = [...(translationOf({ ko: koreanLabHeadings }, language) ?? [])];
+  const heading = (name: string): string => headings.find(([, english]) => english === name)?.[0] ?? name;
   const title = `${id[0]!.toUpperCase()}${id.slice(1)}`.replaceAll('-', ' ');
   return `---
 id: ${id}
@@ -15,11 +21,11 @@ teaches: []
 
 # ${title}
 
-Write in two sentences what the learner will see, and why it matters.
+${translate(['Write in two sentences what the learner will see, and why it matters.'])}
 
-## 1. Create a topic
+## 1. ${translate(['Create a topic'])}
 
-Write what to do. A console block shows the command and its output.
+${translate(['Write what to do. A console block shows the command and its output.'])}
 
 \`\`\`console
 $ kafka-topics --bootstrap-server localhost:9092 --create --topic payments --replica-assignment 1:2:3
@@ -30,20 +36,20 @@ Created topic payments.
 topic payments exists
 \`\`\`
 
-### Hint
+### ${heading('Hint')}
 
-Begin with the smallest hint.
+${translate(['Begin with the smallest hint.'])}
 
-## 2. Stop the leader
+## 2. ${translate(['Stop the leader'])}
 
-### Question
+### ${heading('Question')}
 
-Broker 1 leads payments-0 and stops. Which broker leads then?
+${translate(['Broker 1 leads payments-0 and stops. Which broker leads then?'])}
 
-- [ ] none
-- [x] broker 2
+- [ ] ${translate(['none'])}
+- [x] ${translate(['broker {0}', 2])}
 
-Try it:
+${translate(['Try it:'])}
 
 \`\`\`console
 $ kafka-lab broker stop 1
@@ -54,16 +60,16 @@ broker 1 stopped
 payments-0 leader 2
 \`\`\`
 
-### Hint if broker 1 running
+### ${heading('Hint')} if broker 1 running
 
-Broker 1 still runs.
+${translate(['Broker 1 still runs.'])}
 
-### After
+### ${heading('After')}
 
-The next leader is the first replica that is alive and in the ISR.
+${translate(['The next leader is the first replica that is alive and in the ISR.'])}
 
-## After
+## ${heading('After')}
 
-Write what the learner should remember, and where it matters in production.
+${translate(['Write what the learner should remember, and where it matters in production.'])}
 `;
 }

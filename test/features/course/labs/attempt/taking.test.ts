@@ -80,6 +80,13 @@ describe('a lab', () => {
     expect(sandbox.run(describeOrders).exitCode).toBe(1);
   });
 
+  test('can go forward, which skips only the steps whose work is not done', () => {
+    expect(runAll('kafka-lab lab start 1', create, 'kafka-lab lab goto 4')).toMatch(
+      /Step 1 is done.\nStep 2 is skipped.\nStep 3 is skipped.[\s\S]*step 4 of/,
+    );
+    expect(runAll(describeOrders)).toMatch(/Partition: 1\tLeader: 3/);
+  });
+
   test('can return to the start of each step', () => {
     runAll(...toStep3);
     const atStepStart = runAll(describeOrders);
@@ -87,7 +94,7 @@ describe('a lab', () => {
     expect(runAll(describeOrders)).toBe(atStepStart);
     runAll('kafka-lab lab goto 1');
     expect(sandbox.run(describeOrders).exitCode).toBe(1);
-    expect(sandbox.run('kafka-lab lab goto 4').stderr).toMatch(/You have not reached step 4 yet/);
+    expect(sandbox.run('kafka-lab lab goto 9').stderr).toMatch(/There is no step 9/);
     // Going back does not lose any progress.
     runAll('kafka-lab lab next', 'kafka-lab lab next');
     expect(runAll(describeOrders)).toBe(atStepStart);
