@@ -13,6 +13,7 @@ import { tools } from './kafka/tools/registry';
 import { type OpenContext, runTool } from './runTool';
 import { activeLab, clusterHome } from './storage/locations/clusterPaths';
 import { drillLabId } from './storage/locations/drillFolder';
+import { isPractising } from './storage/locations/practiceFolder';
 import { isReplayed, openSessions } from './storage/sessions/openSessions';
 
 const speedNotice = ['The speed figures come from a simulation, and say nothing about the speed of Kafka.'] as const;
@@ -87,7 +88,8 @@ function noteSearches(streams: Streams, openContext: OpenContext): NoteSearches 
     return (await import('./features/advice/explain/hints/notices')).noticeForTool(context, run);
   };
   const hint = async (run: ToolRun) => {
-    if (await isClusterHidden(streams)) return undefined;
+    // In a round, a cause may be the answer.
+    if (isPractising() || (await isClusterHidden(streams))) return undefined;
     const [name, ...argv] = run.words;
     const context = await openContext(streams);
     const view = name === 'kafka-topics' ? currentView() : undefined;

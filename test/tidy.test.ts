@@ -207,6 +207,13 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
 
   'features/course/drillLinks': [...forCommands, 'features/course/drills', 'features/course/share'],
   'features/course/drills': [...forCommands, 'features/course/labs', 'features/views/status', 'kafka/clients'],
+  'features/course/practice': [
+    ...forCommands,
+    'features/course/drills/incident',
+    'features/course/labs',
+    'features/views/status/groups',
+    'kafka/tools/console-producer/versions',
+  ],
   'features/course/exams': [...forCommands, 'features/course/drills', 'features/course/labs'],
   'features/course/labs': [
     ...forCommands,
@@ -256,6 +263,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'features/operations/docker',
     'features/course/labs',
     'features/common/commandsOnPath',
+    'features/course/practice',
     'features/course/tour/logDrawing',
   ],
 

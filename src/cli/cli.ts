@@ -7,12 +7,14 @@ import { CheckFailed, type CliContext, CliExit, CliRefusal, CliUsageError } from
 import { localized, userTranslator } from '../features/common/command/language';
 import { refuseIfClosedByExam } from '../features/course/exams/closedCommands';
 import { printWaitingWork } from '../features/course/exams/waitingWork';
+import { requireOpenInRound, withPracticeForLab } from '../features/course/practice/round/openCommands';
 import type { OwnHelp } from '../features/waysIn/completion/commandLine';
 import { fileSystem } from '../host/host';
 import { ShellEndedError } from '../host/interfaces/shell';
 import { join } from '../host/paths';
 import { tools } from '../kafka/tools/registry';
 import { RefusedOperation } from '../sim/operations/operation';
+import { isPractising } from '../storage/locations/practiceFolder';
 import { languageOption } from './arguments';
 import { addAssertCommand } from './assert';
 import { addClockCommand } from './clock';
@@ -35,6 +37,7 @@ import { addMetadataCommand } from './metadata';
 import { addMetricsCommand } from './metrics';
 import { addMigrateCommand } from './migrate';
 import { addBrokerCommand, addControllerCommand } from './nodes';
+import { addPracticeCommand } from './practice';
 import { addProduceCommand } from './produce';
 import { addRehearseCommand } from './rehearse';
 import { addReplicationCommand } from './replication';
@@ -71,6 +74,7 @@ const commandGroups: Readonly<Record<string, Readonly<Record<string, () => AddCo
     explain: () => addExplainCommand,
   },
   'Learning:': {
+    practice: () => addPracticeCommand,
     drill: () => addDrillCommand,
     exam: () => addExamCommand,
     shell: () => addShellCommand,
@@ -223,6 +227,8 @@ export async function cli(context: CliContext): Promise<number> {
     return exitCode;
   };
   const failUsage = (problem: Phrase) => fail(['error: {0} (see --help)', problem], usageExitCode);
+  const isInRound = isPractising();
+  const argv = isInRound ? withPracticeForLab(context.argv) : context.argv;
   const program = emptyProgram()
     .description("Learn how Kafka keeps data safe, on a simulated cluster with Kafka's own commands.")
     .exitOverride()
@@ -236,17 +242,24 @@ export async function cli(context: CliContext): Promise<number> {
       outputError: (text) => failUsage(usageError(text, wholeProgram(context), context)),
     })
     .configureHelp(helpWithMainTools(context))
-    .hook('preAction', (_, command) => refuseIfClosedByExam(namesOf(command)))
+    .hook('preAction', (_, command) => {
+      if (isInRound) requireOpenInRound(namesOf(command));
+      return refuseIfClosedByExam(namesOf(command));
+    })
     .addHelpText('after', () => toolsSection(context))
     .addHelpText('after', commandSection('A first lesson:', firstLesson))
     .addHelpText('after', () => nextSteps.map(userTranslator(context)).join('\n'));
-  const [first, ...rest] = context.argv;
-  // The Tab completion of `shell` needs all commands.
-  addCommands(program, context, first === 'shell' ? undefined : first);
+  const [first, ...rest] = argv;
+  // The Tab completion of a prompt needs all commands.
+  addCommands(
+    program,
+    context,
+    first === 'shell' || (first === 'practice' && context.isInteractive) ? undefined : first,
+  );
   addLanguageOption(program, context);
   try {
     if (first === '--version') context.out(versionText(context));
-    else await program.parseAsync(first === 'help' ? [...rest, '--help'] : [...context.argv], { from: 'user' });
+    else await program.parseAsync(first === 'help' ? [...rest, '--help'] : [...argv], { from: 'user' });
     return 0;
   } catch (error) {
     if (error instanceof CheckFailed) return 1;

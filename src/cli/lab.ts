@@ -40,16 +40,18 @@ export function addLabCommand(program: Command, context: CliContext): void {
     .action(async (name: string) => (await import('../features/course/labs/commands/new')).createLab(context, name));
   lab
     .command('lint')
-    .argument('<file...>', 'labs, drills, their translations, or exams')
+    .argument('<file...>', 'labs, drills, their translations, exams or exercises')
     .description('for authors: check that labs work as written, in every profile that they name')
     .option('--yes', 'run the commands without asking')
     .option('--shell', 'allow the file to run other programs')
     .option('--strict', 'treat warnings as errors')
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab lab lint my-lab.md --yes'))
-    .action(async (files: readonly string[], options: LintOptions) =>
-      (await import('../features/course/labs/commands/lint')).lint(context, files, options, drillLinter, examLinter),
-    );
+    .action(async (files: readonly string[], options: LintOptions) => {
+      const { lint } = await import('../features/course/labs/commands/lint');
+      const { exerciseLinter } = await import('../features/course/practice/commands/lint');
+      return lint(context, files, options, drillLinter, examLinter, exerciseLinter);
+    });
   lab
     .command('run')
     .argument('<file>', 'a Markdown file with console blocks')
@@ -160,9 +162,10 @@ function addLearnerCommands(lab: Command, context: CliContext): void {
   );
   add('review', 'ask the questions that you missed again, after growing intervals')
     .argument('[answer...]', 'number of a choice, or a value')
-    .action(async (words: readonly string[], options: FormatOption) =>
-      (await import('../features/course/labs/commands/review')).review(context, words, options),
-    );
+    .action(async (words: readonly string[], options: FormatOption) => {
+      await (await import('../features/course/labs/commands/review')).review(context, words, options);
+      (await import('../features/course/practice/commands/list')).mentionDueExercises(context);
+    });
   add('quit', 'leave the lab; commands use your own cluster again').action(async (options: FormatOption) =>
     (await learnerActions()).quit(context, options),
   );

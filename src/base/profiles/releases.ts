@@ -23,7 +23,7 @@ const kafkaReleases = [
 type KafkaRelease = (typeof kafkaReleases)[number];
 
 /** Oldest first. */
-const profileIds = ['2.8-zk', '3.9-zk', '3.9-kraft', '4.1-kraft', '4.3-kraft', '4.4-kraft'] as const;
+export const profileIds = ['2.8-zk', '3.9-zk', '3.9-kraft', '4.1-kraft', '4.3-kraft', '4.4-kraft'] as const;
 /** A simulated release with its mode. */
 export type ProfileId = (typeof profileIds)[number];
 

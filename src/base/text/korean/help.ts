@@ -66,6 +66,25 @@ export const helpSentences = {
   'show the current step': '현재 단계를 보여 줍니다',
   'check whether the step is done: exit code 0, or 1 with the reason':
     '현재 단계를 마쳤는지 검사합니다. 마쳤으면 종료 코드 0, 아니면 이유와 함께 1',
+  "practise Kafka's commands from memory, in ten short exercises":
+    '짧은 문제 열 개로 Kafka 명령을 보지 않고 쓰는 연습을 합니다',
+  'topics, configs, brokers, elections, groups, records or moves; or an id, a file or a folder':
+    'topics, configs, brokers, elections, groups, records, moves 또는 문제 ID, 파일, 폴더',
+  'the same seed gives everyone the same round': '시드가 같으면 누구에게나 같은 문제가 나옵니다',
+  'the release of all exercises; default: it changes': '모든 문제에 쓸 버전. 기본값: 문제마다 바뀜',
+  'list the exercises, and when each one returns': '연습 문제와 복습 시기를 보여 줍니다',
+  'show the exercise again': '문제를 다시 보여 줍니다',
+  'judge the exercise: exit code 0, or 1 with the reason':
+    '문제를 채점합니다. 맞으면 종료 코드 0, 틀리면 이유와 함께 1',
+  'answer the question of the exercise': '문제의 질문에 답합니다',
+  'the value that the exercise asks for': '문제에서 묻는 값',
+  'name the tool, then the options, then the command': '도구, 옵션, 명령 순으로 알려 줍니다',
+  'show the usual commands; the exercise then returns soon': '보통 쓰는 명령을 보여 줍니다. 이 문제는 곧 다시 나옵니다',
+  'go on to the next exercise if this one is done': '이 문제를 풀었으면 다음 문제로 넘어갑니다',
+  'show the usual commands and go on; the exercise returns soon':
+    '명령을 보여 주고 넘어갑니다. 이 문제는 곧 다시 나옵니다',
+  'begin the exercise again': '이 문제를 처음부터 다시 합니다',
+  'leave the round; commands use your lab or cluster again': '연습을 멈추고 원래 실습이나 클러스터로 돌아갑니다',
   'show the next hint': '다음 힌트를 보여 줍니다',
   'show the commands that solve the step': '현재 단계의 해답을 보여 줍니다',
   'answer the question of the step': '현재 단계의 질문에 답합니다',
@@ -97,7 +116,7 @@ export const helpSentences = {
     '실습 ID이자 파일 이름. 영문 소문자, 숫자, -를 쓸 수 있습니다',
   'for authors: check that labs work as written, in every profile that they name':
     '작성자용: 실습이 지정한 모든 프로필에서 적힌 대로 동작하는지 검사합니다',
-  'labs, drills, their translations, or exams': '실습, 훈련, 그 번역본 또는 시험 파일',
+  'labs, drills, their translations, exams or exercises': '실습, 훈련, 그 번역본, 시험 또는 연습 문제 파일',
   'run the commands without asking': '명령을 묻지 않고 실행합니다',
   'treat warnings as errors': '경고도 오류로 처리합니다',
   'allow the file to run other programs': '파일에서 다른 프로그램 실행을 허용합니다',

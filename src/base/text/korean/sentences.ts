@@ -24,6 +24,7 @@ import { lintSentences } from './lint';
 import { metricSentences } from './metrics';
 import { nodeSentences } from './nodes';
 import { pageSentences } from './page';
+import { practiceSentences } from './practice';
 import { realClusterSentences } from './realCluster';
 import { recordSentences } from './records';
 import { rehearsalSentences } from './rehearse';
@@ -56,6 +57,7 @@ export const korean = {
   ...toolReasonSentences,
   ...slipSentences,
   ...labSentences,
+  ...practiceSentences,
   ...drillSentences,
   ...engineSentences,
   ...examSentences,

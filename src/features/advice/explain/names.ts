@@ -8,6 +8,7 @@ import { existingPartition } from '../../../sim/operations/operation';
 import { isDrillRunning } from '../../../storage/locations/drillFolder';
 import { pathExists } from '../../../storage/store/clusterFile';
 import { inEnglish } from '../../common/command/claimData';
+import { requireNoPractice } from '../../common/command/clusterPath';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { userLanguage } from '../../common/command/language';
 import { withOtherFolders } from '../../common/command/noCluster';
@@ -42,7 +43,7 @@ const looksLikePartition = /^.+-\d{1,9}$/;
 export async function explain(context: CliContext, name: string, options: NameOptions): Promise<string | undefined> {
   if (options.line !== undefined) return explainLine(context, options.line, options);
   if (name !== '') return explainSubject(context, subjectOf(name), options);
-  refuseDuringDrill();
+  refuseIfClusterIsHidden();
   requireCluster(context);
   await explainCluster(context, options);
   return undefined;
@@ -58,7 +59,8 @@ function requireCluster(context: CliContext): void {
   );
 }
 
-function refuseDuringDrill(): void {
+function refuseIfClusterIsHidden(): void {
+  requireNoPractice();
   if (isDrillRunning())
     throw new CliRefusal([
       'During a drill, explain knows only words, settings and errors. Stuck? kafka-lab drill hint',
@@ -109,7 +111,7 @@ async function explainName(context: CliContext, name: string, options: NameOptio
   // The escapes spell 브로커, which is "broker" in Korean.
   const brokerId = /^(?:broker|\ube0c\ub85c\ucee4) (\d{1,10})$/i.exec(name)?.[1];
   const isPartition = looksLikePartition.test(name) && partitionExists(context, name);
-  if (brokerId !== undefined || isPartition) refuseDuringDrill();
+  if (brokerId !== undefined || isPartition) refuseIfClusterIsHidden();
   if (brokerId !== undefined) {
     requireCluster(context);
     await explainBroker(context, Number(brokerId), options);
@@ -126,7 +128,7 @@ async function explainName(context: CliContext, name: string, options: NameOptio
   if (findTerms(glossary, name).length === 0) {
     const group = findGroup(context, name);
     if (group) {
-      refuseDuringDrill();
+      refuseIfClusterIsHidden();
       await explainGroup(context, group, options);
       return undefined;
     }
@@ -146,7 +148,7 @@ async function explainName(context: CliContext, name: string, options: NameOptio
       }
       const clientConfigs = clientSettings(readTable(context.packageFolder, 'settings'), cluster.profile.toolVersion);
       const suggestions = similarTerms(glossary, new Set([...configNames(id), ...clientConfigs.keys()]), name);
-      if (suggestions.length === 0) refuseDuringDrill();
+      if (suggestions.length === 0) refuseIfClusterIsHidden();
       const unknown: Phrase = [
         '{0} is not a partition such as orders-0, a group, a setting, an error or a term that kafka-lab knows',
         name,

@@ -2,6 +2,7 @@ import type { Phrase } from '../../../base/text/phrase';
 import { whyClusterUntrusted } from '../../../host/files/ownership';
 import { activeLab } from '../../../storage/locations/clusterPaths';
 import { isDrillRunning } from '../../../storage/locations/drillFolder';
+import { isPractising } from '../../../storage/locations/practiceFolder';
 import { pathExists } from '../../../storage/store/clusterFile';
 import { type CliContext, CliRefusal } from './context';
 import { usesWindowsShell } from './shownCommands';
@@ -37,8 +38,15 @@ export function requireNoLabHere({ path, ownPath, home }: CliContext): void {
   ]);
 }
 
-/** A view that was opened before a drill must not show its cause. @throws CliRefusal during a drill */
+/** @throws CliRefusal during a round, in which a view could give an answer away */
+export function requireNoPractice(): void {
+  if (isPractising())
+    throw new CliRefusal(['During practice, only the tools of Kafka show the cluster. Stuck? kafka-lab practice hint']);
+}
+
+/** A view that was opened before a drill must not show its cause. @throws CliRefusal during a drill or a round */
 export function requireNoDrill(): void {
+  requireNoPractice();
   if (isDrillRunning()) throw new CliRefusal(['A drill is running. This view is closed until its end.']);
 }
 

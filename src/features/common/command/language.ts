@@ -6,6 +6,7 @@ import { currentCommand } from '../../../host/process/commandState';
 import { progressOfLab } from '../../../storage/files/labProgress';
 import { activeLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId, languageOfDrill } from '../../../storage/locations/drillFolder';
+import { languageOfPractice, practiceLabId } from '../../../storage/locations/practiceFolder';
 import type { CliContext } from './context';
 
 /**
@@ -39,6 +40,7 @@ function languageOfLab(context: CliContext): string | undefined {
     const { home } = context;
     const id = activeLab(home);
     if (id === drillLabId) return languageOfDrill(home);
+    if (id === practiceLabId) return languageOfPractice(home);
     return id === undefined ? undefined : progressOfLab(home, id)?.language;
   });
 }

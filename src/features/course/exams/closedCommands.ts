@@ -5,7 +5,15 @@ import { CliRefusal } from '../../common/command/context';
 import { loadSitting } from './sitting';
 
 /** These commands teach, show the answers of labs and drills, or grade a hand-in. */
-const closedCommands: readonly string[] = ['explain', 'lab', 'tour', 'rehearse', 'tolerance', 'drill start'];
+const closedCommands: readonly string[] = [
+  'explain',
+  'lab',
+  'practice',
+  'tour',
+  'rehearse',
+  'tolerance',
+  'drill start',
+];
 const exceptions: readonly string[] = ['lab list', 'lab hand-in', 'lab quit'];
 
 /**

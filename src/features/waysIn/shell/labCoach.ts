@@ -1,19 +1,24 @@
+import { phraseOf } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { stepRunsIn } from '../../../storage/files/stepRuns';
+import { isPractising } from '../../../storage/locations/practiceFolder';
 import { terminalCanvas } from '../../common/command/canvas';
 import type { CliContext } from '../../common/command/context';
 import { isBesideGuide } from '../../common/command/guide';
 import { ignoreFailedSearch } from '../../common/command/hint';
+import { localized } from '../../common/command/language';
 import type { LabAttempt } from '../../course/labs/attempt/labAttempt';
 import { printRemark } from '../../course/labs/commands/remark';
 import { momentOf, type StepMoment } from '../../course/labs/verdict/stepMoment';
 import { LineJudge } from '../../course/labs/verdict/verdict';
+import type { PracticeCoach } from '../../course/practice/commands/coach';
 import { activeAttempt } from './promptSteps';
 import { StepPicture } from './stepPicture';
 
 /** Follows the lines of one prompt while a lab is active, and answers each one with a picture and a verdict. */
 export class LabCoach {
   private readonly judge = new LineJudge();
+  private practice: PracticeCoach | undefined;
   private before: StepMoment | undefined;
   private picture: StepPicture | undefined;
 
@@ -29,6 +34,7 @@ export class LabCoach {
   }
 
   async afterLine(context: CliContext, line: string, exitCode: number): Promise<void> {
+    if (isPractising()) return this.judgeExercise(context);
     const attempt = activeAttempt(context);
     if (!attempt) return;
     const hasError = exitCode !== 0 || this.hasToolProblem(attempt);
@@ -40,6 +46,12 @@ export class LabCoach {
     if (!(hasError && verdict?.kind === 'wrong')) for (const row of drawing) context.out(row);
     if (verdict?.kind === 'done') await context.runAttached('kafka-lab', ['lab', 'check']);
     else if (verdict && verdict.kind !== 'nothing') await printRemark(context, attempt, verdict);
+  }
+
+  private async judgeExercise(context: CliContext): Promise<void> {
+    this.practice ??= new (await import('../../course/practice/commands/coach')).PracticeCoach();
+    // The prompt must stay, so that the learner can skip a broken exercise.
+    await this.practice.afterLine(context).catch((error: unknown) => context.err(localized(context, phraseOf(error))));
   }
 
   /** Some tools print an error, and exit with 0. */

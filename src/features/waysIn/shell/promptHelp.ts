@@ -2,6 +2,7 @@ import { wrapWords } from '../../../base/text/columns';
 import type { Message, Translator } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import { isDrillRunning } from '../../../storage/locations/drillFolder';
+import { isPractising } from '../../../storage/locations/practiceFolder';
 import type { CliContext } from '../../common/command/context';
 import { userTranslator } from '../../common/command/language';
 
@@ -25,6 +26,21 @@ const drillRows: readonly HelpRow[] = [
   ['kafka-lab drill finish', ['end the drill, and get the score']],
 ];
 
+const practiceRows: readonly HelpRow[] = [
+  ['goal', ['show the exercise again']],
+  ['hint', ['get a hint']],
+  ['answer', ['answer the open question']],
+  ['undo', ['take back the last change']],
+  ['reset', ['begin the exercise again']],
+  ['skip', ['show the solution, and go on']],
+  ['quit', ['leave the round']],
+];
+
+function lessonRows(): readonly HelpRow[] {
+  if (isPractising()) return practiceRows;
+  return isDrillRunning() ? drillRows : labRows;
+}
+
 const installedRows: readonly HelpRow[] = [
   ['kafka-topics --help', ['show the options of a tool']],
   ['exit', ['leave this shell']],
@@ -36,7 +52,7 @@ const tableColumns = 78;
 /** What `help` prints at a prompt. `ownRows` has the commands that differ between the command line and the page. */
 export function helpLines(translate: Translator, columns: number, ownRows: readonly HelpRow[]): readonly string[] {
   const rows: readonly HelpRow[] = [
-    ...(isDrillRunning() ? drillRows : labRows),
+    ...lessonRows(),
     ['kafka-lab --help', ["list all commands of kafka-lab, and Kafka's tools"]],
     ...ownRows,
   ];

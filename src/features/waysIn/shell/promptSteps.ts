@@ -5,6 +5,7 @@ import type { Prompt } from '../../../host/interfaces/terminal';
 import { isBroker } from '../../../sim/model/liveness';
 import { activeLab } from '../../../storage/locations/clusterPaths';
 import { isDrillRunning } from '../../../storage/locations/drillFolder';
+import { isPractising } from '../../../storage/locations/practiceFolder';
 import { pathExists } from '../../../storage/store/clusterFile';
 import type { CliContext } from '../../common/command/context';
 import { localized } from '../../common/command/language';
@@ -65,6 +66,7 @@ function promptText(context: CliContext): string {
 }
 
 function lessonPlace(context: CliContext): Phrase | undefined {
+  if (isPractising()) return ['practice'];
   if (isDrillRunning()) return ['drill'];
   const attempt = activeAttempt(context);
   return attempt && ['step {0}', attempt.step.number];

@@ -6,6 +6,7 @@ import { currentCommand } from '../../../host/process/commandState';
 import { ShellHistory } from '../../../storage/files/shellHistory';
 import { activeLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId } from '../../../storage/locations/drillFolder';
+import { isPractising } from '../../../storage/locations/practiceFolder';
 import { type CliContext, CliExit } from '../../common/command/context';
 import { fileBytes } from '../../common/command/fileBytes';
 import { printHintLine, showsHints } from '../../common/command/hint';
@@ -23,12 +24,27 @@ import { type Call, needsOwnProcess, type PromptTools, shellTools, toolCall } fr
 /** `kafka-lab shell` */
 export async function runShell(context: CliContext, ownHelp: OwnHelp): Promise<void> {
   if (!context.isInteractive) return runScript(context, await context.readInput());
+  printOtherFolders(context);
+  let firstCommand = activeLab(context.home) === undefined ? 'kafka-lab lab start 1' : 'kafka-lab lab';
+  if (activeLab(context.home) === drillLabId) firstCommand = 'kafka-lab drill';
+  context.out(localized(context, ['Tab completes. Leave with exit or Ctrl-D.']));
+  context.out(localized(context, ['Short words: {0}', shortWords.join(', ')]));
+  context.out(localized(context, ['Start here: {0}', firstCommand]));
+  return runPrompt(context, ownHelp, () => true);
+}
+
+/** The prompt of `kafka-lab practice`, which ends with its round. */
+export function runPracticePrompt(context: CliContext, ownHelp: OwnHelp): Promise<void> {
+  return runPrompt(context, ownHelp, isPractising);
+}
+
+function runPrompt(context: CliContext, ownHelp: OwnHelp, goesOn: () => boolean): Promise<void> {
   // For `LabOutput`. A variable also reaches the tools that run as processes of their own.
   Object.assign(currentCommand().environment, { KAFKA_LAB_PROMPT: '1' });
   if (context.chosenLanguage)
     Object.assign(currentCommand().environment, { KAFKA_LAB_PROMPT_LANG: context.chosenLanguage });
   const tools = shellTools(context);
-  return currentHost().shell.withPromptShell(tools, (bash) => promptLoop(ownHelp, context, bash, tools));
+  return currentHost().shell.withPromptShell(tools, (bash) => promptLoop(ownHelp, context, bash, tools, goesOn));
 }
 
 /** `kafka-lab shell FILE` */
@@ -36,17 +52,17 @@ export function runScriptFile(context: CliContext, file: ScriptFile): Promise<vo
   return runScript(context, fileBytes(file.path), file);
 }
 
-async function promptLoop(ownHelp: OwnHelp, context: CliContext, bash: PromptShell, tools: PromptTools): Promise<void> {
+async function promptLoop(
+  ownHelp: OwnHelp,
+  context: CliContext,
+  bash: PromptShell,
+  tools: PromptTools,
+  goesOn: () => boolean,
+): Promise<void> {
   const prompt = currentHost().terminal.openPrompt(new ShellHistory(context.home), completer(ownHelp, context));
-  printOtherFolders(context);
-  let firstCommand = activeLab(context.home) === undefined ? 'kafka-lab lab start 1' : 'kafka-lab lab';
-  if (activeLab(context.home) === drillLabId) firstCommand = 'kafka-lab drill';
-  context.out(localized(context, ['Tab completes. Leave with exit or Ctrl-D.']));
-  context.out(localized(context, ['Short words: {0}', shortWords.join(', ')]));
-  context.out(localized(context, ['Start here: {0}', firstCommand]));
   const coach = new LabCoach();
   let exitCode = 0;
-  for (;;) {
+  while (goesOn()) {
     const typed = await readCommand(context, prompt);
     if (typed === undefined) return; // End of input (Ctrl-D).
     const line = withOwnHelp(context, withLongCommands(context, typed));

@@ -1,8 +1,10 @@
 import { shellText } from '../../../base/text/shell';
 import { activeLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId, hasSitting, isDrillRunning } from '../../../storage/locations/drillFolder';
+import { isPractising } from '../../../storage/locations/practiceFolder';
 import type { CliContext } from '../../common/command/context';
 import { localized } from '../../common/command/language';
+import { roundVerbs } from '../../course/practice/round/openCommands';
 
 /** The commands that only a prompt has. */
 export const shortWords: readonly string[] = ['answer', 'check', 'help', 'hint', 'next', 'undo'];
@@ -12,9 +14,18 @@ const labWord = /(?<=^|(?:&&|\|\||;) *)(?:answer|check|hint|next|undo)(?=$|[ ;&|
 
 /** Replaces words such as `hint` by their commands, in a line that begins with one of them. */
 export function withLongCommands(context: CliContext, line: string): string {
+  const inRound = isPractising() ? commandInRound(line) : undefined;
+  if (inRound) return inRound;
   if (line.search(labWord) !== 0) return line;
   // After a quote or a line break, such a word may be data.
   return line.replace(/^[^'"\n]*/, (start) => start.replace(labWord, (word) => commandFor(context, word)));
+}
+
+function commandInRound(line: string): string | undefined {
+  if (line === 'goal') return 'kafka-lab practice status';
+  // No program has a name such as 2,3 or orders-1.
+  if (/^(?:[\d, ]+|[a-z]+-\d+)$/.test(line)) return `kafka-lab practice answer ${line}`;
+  return roundVerbs.includes(line) ? `kafka-lab practice ${line}` : undefined;
 }
 
 function commandFor(context: CliContext, word: string): string {

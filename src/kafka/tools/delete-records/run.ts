@@ -36,6 +36,7 @@ function deleteAndPrint(context: ToolContext, admin: AdminClient, deletions: rea
   for (const { topic, partition, lowWatermark, ...failure } of results) {
     const outcome =
       failure.errorCode === 'NONE' ? `low_watermark: ${lowWatermark}` : `error: ${throwableText(exceptionOf(failure))}`;
+    if (failure.errorCode !== 'NONE') context.noteErrorMessage?.(outcome);
     context.out(`partition: ${topic}-${partition}\t${outcome}`);
   }
 }

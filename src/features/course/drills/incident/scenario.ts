@@ -28,7 +28,7 @@ export interface Scenario {
 }
 
 /** Each topic has one producer and one consumer group. */
-const services = [
+export const services = [
   { topic: 'orders', producer: 'checkout', group: 'shipping' },
   { topic: 'payments', producer: 'cashier', group: 'billing' },
   { topic: 'bookings', producer: 'frontdesk', group: 'ticketing' },
@@ -75,7 +75,12 @@ export function scenarioOf(
 
 type Service = (typeof services)[number];
 
-function valuesOf(brokers: readonly number[], controllers: readonly number[], own: Service, other: Service): Values {
+export function valuesOf(
+  brokers: readonly number[],
+  controllers: readonly number[],
+  own: Service,
+  other: Service,
+): Values {
   const portOf = (id: number) => String(9091 + id);
   const values: Values = {
     ...own,

@@ -7,6 +7,7 @@ import { fileSystem } from '../../../../host/host';
 import { dirname, join } from '../../../../host/paths';
 import { draftName } from '../../../../storage/files/drafts';
 import { drillLabId } from '../../../../storage/locations/drillFolder';
+import { practiceLabId } from '../../../../storage/locations/practiceFolder';
 import { firstBytes, pathExists } from '../../../../storage/store/clusterFile';
 import { ownId } from '../catalog/ownId';
 import { LabFolder } from './labFolder';
@@ -76,7 +77,7 @@ export function packLab(home: string, id: string, path: string, forceHint: strin
  */
 export function unpackLab(path: string, home: string, forceHint: string | undefined): string {
   const { id: packedId, files } = readPackedLab(path);
-  const id = packedId === drillLabId ? ownId(packedId) : packedId;
+  const id = [drillLabId, practiceLabId].includes(packedId) ? ownId(packedId) : packedId;
   const folder = new LabFolder(home, id);
   if (forceHint !== undefined && folder.progress)
     throw new ClusterFileError(['The lab {0} was already started here. Replace it with: {1}', id, forceHint]);

@@ -32,7 +32,11 @@ export function dueCards(progress: Progress | undefined, nowMs: number): readonl
 }
 
 /** The card after an answer in a review. Undefined if the learner has learned the question. */
-export function afterReview(card: ReviewCard, isRight: boolean, nowMs: number): ReviewCard | undefined {
+export function afterReview<Card extends Pick<ReviewCard, 'dueMs' | 'rightInARow' | 'reviews'>>(
+  card: Card,
+  isRight: boolean,
+  nowMs: number,
+): Card | undefined {
   const waitMs = isRight ? waitsMs[card.rightInARow] : waitAfterMistakeMs;
   if (waitMs === undefined) return undefined;
   const rightInARow = isRight ? card.rightInARow + 1 : 0;

@@ -35,7 +35,7 @@ interface Verdict {
   readonly warnings: readonly Finding[];
   /** The questions with choices. Undefined if the lab cannot be read. */
   readonly questions?: readonly Question[];
-  /** The file is a drill or an exam. */
+  /** The file is a drill, an exam or an exercise. */
   readonly isNoLab?: true;
   /** The blind strategies that pass, if the file is a drill that works. */
   readonly blindPasses?: readonly Sentence[];
@@ -55,6 +55,12 @@ export interface ExamLinter {
   lint(context: CliContext, file: string, text: string): Verdict;
 }
 
+/** Checks the exercises of `practice`. They are built on labs, so the caller provides this. */
+export interface ExerciseLinter {
+  isExercise(file: string, text: string): boolean;
+  lint(context: CliContext, file: string, options: ConsentOptions): Promise<readonly Finding[]>;
+}
+
 interface Report extends Verdict {
   readonly file: string;
 }
@@ -69,11 +75,12 @@ export async function lint(
   options: LintOptions,
   drills: DrillLinter,
   exams?: ExamLinter,
+  exercises?: ExerciseLinter,
 ): Promise<void> {
   const verdicts: Report[] = [];
   for (const [done, file] of files.entries()) {
     context.reportProgress({ task: file, ...(files.length > 1 && { done, total: files.length }) });
-    const verdict = await verdictOn(context, file, options, drills, exams)
+    const verdict = await verdictOn(context, file, options, drills, exams, exercises)
       .then((each) => withEncodingWarning(file, each))
       .catch((error: unknown): Verdict => {
         if (!(error instanceof UnreadableLab) || files.length === 1) throw error;
@@ -156,9 +163,12 @@ async function verdictOn(
   options: ConsentOptions,
   drills: DrillLinter,
   exams?: ExamLinter,
+  exercises?: ExerciseLinter,
 ): Promise<Verdict> {
   const text = readLabText(file);
   if (drills.isDrill(text)) return { ...(await drills.lint(context, file, text)), isNoLab: true };
+  if (exercises?.isExercise(file, text))
+    return { errors: await exercises.lint(context, file, options), warnings: [], isNoLab: true };
   if (exams?.isExam(file)) return { ...exams.lint(context, file, text), isNoLab: true };
   const { lab, problems } = readLab(text);
   if (!lab || problems.length > 0) return { errors: problems.map(asFinding), warnings: [] };

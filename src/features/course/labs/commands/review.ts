@@ -160,7 +160,7 @@ function printNothingDue(context: CliContext): void {
   if (startedLabIds(context.home).length === 0) printOtherFolders(context, ['You have started no lab in this folder']);
 }
 
-function waitText(waitMs: number): Phrase {
+export function waitText(waitMs: number): Phrase {
   const minutes = Math.max(1, Math.round(waitMs / 60_000));
   const hours = Math.round(minutes / 60);
   const days = Math.round(hours / 24);

@@ -5,7 +5,10 @@ import { createCluster } from '../../../../storage/files/createCluster';
 import { seededStartMs } from '../../../../storage/sessions/clock';
 import type { FrontMatter } from '../format/lab';
 
-type ClusterField = 'id' | 'brokers' | 'controllers' | 'combined' | 'seed' | 'clock' | 'config';
+export type LabClusterPlan = Pick<
+  FrontMatter,
+  'id' | 'brokers' | 'controllers' | 'combined' | 'seed' | 'clock' | 'config'
+>;
 
 /**
  * Creates the cluster of a lab, without running the lab's set-up. The cluster has a fixed seed.
@@ -14,7 +17,7 @@ type ClusterField = 'id' | 'brokers' | 'controllers' | 'combined' | 'seed' | 'cl
  */
 export function createLabCluster(
   path: string,
-  { id, brokers, controllers, combined, seed, clock, config }: Pick<FrontMatter, ClusterField>,
+  { id, brokers, controllers, combined, seed, clock, config }: LabClusterPlan,
   profileId: ProfileId,
   wallClock: () => number,
 ): void {

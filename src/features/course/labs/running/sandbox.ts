@@ -18,9 +18,8 @@ import { clusterFileIn, homeFolderName, isPartOfCluster } from '../../../../stor
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { closeSessions, closeSessionsOf } from '../../../../storage/sessions/openSessions';
 import { shellClocks } from '../../../common/command/shellClock';
-import type { FrontMatter } from '../format/lab';
 import { parseDirectCall } from './directCall';
-import { createLabCluster } from './labCluster';
+import { createLabCluster, type LabClusterPlan } from './labCluster';
 import { withLineEnd } from './runBlocks';
 import { UnfinishedRun, withRefusal } from './shellRefusal';
 
@@ -172,9 +171,9 @@ export class Sandbox {
     });
   }
 
-  createCluster(frontMatter: FrontMatter, profile: ProfileId): void {
+  createCluster(plan: LabClusterPlan, profile: ProfileId): void {
     fileSystem().makeFolder(dirname(this.cluster), { recursive: true, mode: 0o755 });
-    createLabCluster(this.cluster, frontMatter, profile, this.host.wallClock);
+    createLabCluster(this.cluster, plan, profile, this.host.wallClock);
   }
 
   /** Replaces the sandbox's cluster by a copy of another cluster. @throws ClusterFileError */

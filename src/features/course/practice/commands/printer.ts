@@ -1,0 +1,157 @@
+import { wrapLine } from '../../../../base/text/columns';
+import { printEnvelope } from '../../../../base/text/envelope';
+import { translatorFor } from '../../../../base/text/language';
+import { markdownLines } from '../../../../base/text/markdownLines';
+import { loadPaint, type Paint } from '../../../../base/text/paint';
+import { english, type Phrase, type Translator } from '../../../../base/text/phrase';
+import { currentHost } from '../../../../host/host';
+import { currentCommand } from '../../../../host/process/commandState';
+import { isPractising } from '../../../../storage/locations/practiceFolder';
+import type { CliContext } from '../../../common/command/context';
+import { userLanguage } from '../../../common/command/language';
+import type { FormatOption } from '../../../common/command/output';
+import { ShownCommands } from '../../../common/command/shownCommands';
+import { toolHint } from '../../labs/attempt/hiddenBlocks';
+import { dueQuestions, waitText } from '../../labs/commands/review';
+import { outlineOf, shapeOfCommand } from '../../labs/verdict/callShape';
+import { textsIn } from '../format/exercise';
+import { practiceServer } from '../format/variation';
+import { exerciseOf, lastHint, type Round } from '../round/round';
+import type { Verdict } from '../verdict/verdict';
+
+/** Whether the command was typed at one of our prompts, which judge each line and know the short words. */
+export const isAtPrompt = (): boolean => !currentHost().isInstalled || !!currentCommand().environment.KAFKA_LAB_PROMPT;
+
+/** Prints a round. With `--format json`, only `printData` prints something. */
+export class RoundPrinter {
+  /** The texts name short words, such as `hint`. */
+  hasShortWords = isAtPrompt();
+  private readonly columns: number;
+  private readonly translate: Translator;
+  private readonly shown = new ShownCommands();
+
+  /** @param language it stays, also after the round has ended */
+  private constructor(
+    private readonly context: CliContext,
+    private readonly round: Round,
+    private readonly paint: Paint,
+    private readonly language: string,
+    private readonly isJson: boolean,
+  ) {
+    this.columns = context.columns || 80;
+    this.translate = translatorFor(language);
+  }
+
+  static async of(context: CliContext, round: Round, format?: FormatOption['format']): Promise<RoundPrinter> {
+    return new RoundPrinter(context, round, await loadPaint(context.colour), userLanguage(context), format === 'json');
+  }
+
+  print(...phrases: readonly Phrase[]): void {
+    this.printLines(phrases.flatMap((phrase) => wrapLine(this.translate(phrase), this.columns)));
+  }
+
+  verb(word: string): string {
+    return this.hasShortWords ? word : `kafka-lab practice ${word}`;
+  }
+
+  printIntro(): void {
+    this.print(
+      ["Use Kafka's tools with {0}.", practiceServer],
+      ['For brokers and time: {0}', 'kafka-lab broker stop|start ID, kafka-lab clock advance 5m'],
+      this.hasShortWords
+        ? ['Short words: {0}', 'hint, goal, undo, reset, skip, quit']
+        : ['Then: {0}', 'kafka-lab practice check|next|hint|skip|reset|quit'],
+    );
+  }
+
+  printExercise(): void {
+    const { number, items, item, exercise } = this.round;
+    const release = item.profile.replace('-zk', ' (ZooKeeper)').replace('-kraft', '');
+    this.print('');
+    this.printMarkdown(`**${number}/${items.length}  Kafka ${release}.** ${textsIn(exercise, this.language).goal}`);
+    if (exercise.answer) this.print(['Answer: {0}', `${this.verb('answer')} VALUE`]);
+  }
+
+  printVerdict({ kind, reason }: Verdict): void {
+    const { paint, round, translate } = this;
+    if (kind === 'open') return this.print(reason ? ['Not yet. {0}', reason] : ['The goal is not reached yet.']);
+    if (reason) {
+      this.print(`${paint.bad('\u2717')} ${translate(reason)}`);
+      if (kind === 'harmful') this.print(['Kafka cannot take that back. To try again: {0}', this.verb('reset')]);
+      return;
+    }
+    const { after = '' } = textsIn(round.exercise, this.language);
+    const [first, ...rest] = markdownLines(`${translate(['Right.'])} ${after}`, this.columns - 2, paint);
+    this.printLines([`${paint.good('\u2713')} ${first}`, ...rest.map((line) => `  ${line}`)]);
+    if (!round.usedUsualWay) this.printSolution();
+  }
+
+  printHint(): void {
+    if (this.round.item.hints === lastHint) this.printSolution();
+    else this.printMarkdown(this.translate(['Hint {0} of {1}: {2}', this.round.item.hints, lastHint, this.hintText()]));
+  }
+
+  printSolution(): void {
+    this.print(['The usual way:']);
+    const lines = this.round.exercise.solution.flatMap((command) => this.shown.lines(command, this.columns - 4));
+    this.printLines(lines.map((line) => `    ${line}`));
+    this.print(...this.shown.takeNote());
+  }
+
+  /** What the learner knows, and what to repeat. */
+  printSummary(): void {
+    const { context, round, paint } = this;
+    const done = round.items.filter(({ isDone }) => isDone);
+    if (done.length === 0) return;
+    this.print('', ['You knew {0} of {1}.', done.filter(({ isMissed }) => !isMissed).length, done.length]);
+    const lastTries = [...new Map(done.map((item) => [item.key, item])).values()];
+    for (const item of lastTries.sort((one, other) => Number(one.isMissed) - Number(other.isMissed))) {
+      const mark = item.isMissed ? paint.bad('\u2717') : paint.good('\u2713');
+      const when = repetitionText(round.cards.find(({ key }) => key === item.key)?.dueMs, context.wallClock());
+      this.print(`  ${mark} ${textsIn(exerciseOf(item), this.language).title} (${this.translate(when)})`);
+    }
+    const questionCount = dueQuestions(context).length;
+    if (questionCount > 0)
+      this.print(['Questions of labs that are due: {0}. Answer them: kafka-lab lab review', questionCount]);
+  }
+
+  printData(verdict?: Verdict): void {
+    if (!this.isJson) return;
+    const { number, items, item, exercise } = this.round;
+    const current = {
+      number,
+      id: item.id,
+      subject: item.subject,
+      profile: item.profile,
+      goal: textsIn(exercise, this.language).goal,
+      isQuestion: exercise.answer !== undefined,
+      hint: item.hints > 0 ? this.hintText() : null,
+      solution: item.hints === lastHint || item.isDone ? exercise.solution : null,
+    };
+    printEnvelope(this.context.print, 'practice', {
+      exercise: isPractising() ? current : null,
+      verdict: verdict ? { kind: verdict.kind, says: verdict.reason ? english(verdict.reason) : null } : null,
+      round: items.map(({ id, subject, isDone, isMissed }) => ({ id, subject, isDone, isMissed })),
+    });
+  }
+
+  private hintText(): string {
+    const calls = this.round.exercise.solution.filter((command) => shapeOfCommand(command).tool !== undefined);
+    return toolHint(this.round.item.hints === 1 ? calls.map((call) => outlineOf(call).tool) : calls, this.translate);
+  }
+
+  private printMarkdown(text: string): void {
+    this.printLines(markdownLines(text, this.columns, this.paint));
+  }
+
+  private printLines(lines: readonly string[]): void {
+    if (!this.isJson) for (const line of lines) this.context.out(line);
+  }
+}
+
+/** @param dueMs undefined for a new exercise, and null for a learned one */
+export function repetitionText(dueMs: number | null | undefined, nowMs: number): Phrase {
+  if (dueMs === undefined) return ['not tried'];
+  if (dueMs === null) return ['learned'];
+  return dueMs <= nowMs ? ['repeat now'] : ['again in {0}', waitText(dueMs - nowMs)];
+}

@@ -1,0 +1,80 @@
+import type { ProfileId } from '../../../../base/profiles/profile';
+import { unlessFailed } from '../../../../base/unlessFailed';
+import type { CliContext } from '../../../common/command/context';
+import { randomSeed } from '../../drills/incident/newSeed';
+import { randomFor } from '../../drills/incident/random';
+import { afterReview } from '../../labs/attempt/review';
+import { cardKeyOf, type ExerciseFile } from '../format/catalog';
+import { variationOf } from '../format/variation';
+import { type Card, type Item, readPractice } from './practiceFile';
+
+const roundLength = 10;
+/** A small subject fills its round with other values, but asks an exercise at most so often. */
+const maxTries = 3;
+
+/** In the order in which a round takes them. */
+const states = ['due', 'new', 'later', 'learned'] as const;
+
+export function stateOf(card: Card | undefined, nowMs: number): (typeof states)[number] {
+  if (!card) return 'new';
+  if (card.dueMs === null) return 'learned';
+  return card.dueMs <= nowMs ? 'due' : 'later';
+}
+
+/** The number of built-in exercises that are due. */
+export function dueExerciseCount({ home, wallClock }: CliContext): number {
+  const cards = unlessFailed(() => readPractice(home).cards) ?? [];
+  return cards.filter((card) => !card.key.includes('/') && stateOf(card, wallClock()) === 'due').length;
+}
+
+/** The intervals are those of `lab review`. A right answer before its time does not lengthen them. */
+export function cardAfter(card: Card | undefined, { key, seed, isMissed }: Item, nowMs: number): Card {
+  const current = { key, seed, rightInARow: card?.rightInARow ?? 0, reviews: card?.reviews ?? 0, dueMs: nowMs };
+  if (!card && isMissed) return current;
+  if (card && !isMissed && stateOf(card, nowMs) !== 'due') return { ...card, seed };
+  return afterReview(current, !isMissed, nowMs) ?? { ...current, dueMs: null };
+}
+
+export interface RoundChoices {
+  /** It gives every learner the same round, whatever they know. */
+  readonly seed?: number | undefined;
+  readonly profile?: ProfileId | undefined;
+  /** The learner has named each exercise, so each comes once and in that order. */
+  readonly isHandPicked: boolean;
+}
+
+/** What is due comes first, and then what is new, from easy to hard. */
+export function itemsOfRound(
+  files: readonly ExerciseFile[],
+  cards: readonly Card[],
+  { seed, profile, isHandPicked }: RoundChoices,
+  nowMs: number,
+): Item[] {
+  const cardOf = (file: ExerciseFile) => (seed ? undefined : cards.find(({ key }) => key === cardKeyOf(file)));
+  const rankOf = (file: ExerciseFile) => states.indexOf(stateOf(cardOf(file), nowMs));
+  const dueMsOf = (file: ExerciseFile) => cardOf(file)?.dueMs ?? 0;
+  const roundSeed = seed ?? randomSeed();
+  const shuffled = randomFor(roundSeed, 'round').shuffled(files);
+  const sorted = (seed ? shuffled.slice(0, roundLength) : shuffled).sort(
+    (one, other) =>
+      rankOf(one) - rankOf(other) || dueMsOf(one) - dueMsOf(other) || one.exercise.level - other.exercise.level,
+  );
+  const chosen = isHandPicked ? files : sorted;
+  const length = isHandPicked ? files.length : Math.min(roundLength, maxTries * files.length);
+  return Array.from({ length }, (_, position) => {
+    const [at, repetition] = [position % chosen.length, Math.floor(position / chosen.length)];
+    const file = chosen[at]!;
+    const { id, subject, text, exercise } = file;
+    const ownSeed = (cardOf(file)?.seed ?? roundSeed + at) + 1 + repetition;
+    const progress = { hints: 0, isMissed: false, isDone: false };
+    return {
+      id,
+      subject,
+      key: cardKeyOf(file),
+      text,
+      seed: ownSeed,
+      ...variationOf(exercise, ownSeed, profile),
+      ...progress,
+    };
+  });
+}

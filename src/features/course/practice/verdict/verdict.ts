@@ -1,0 +1,109 @@
+import { english, type Phrase } from '../../../../base/text/phrase';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { type Check, evaluateCheck, isBrokenForGood, parseCheck } from '../../../common/checks/check';
+import { CliRefusal } from '../../../common/command/context';
+import type { Exercise } from '../format/exercise';
+import { type Change, changesBetween, type Facts, factsOf } from './facts';
+
+/** The cluster after the set-up, as far as the verdict needs it. */
+export interface Start {
+  readonly facts: Facts;
+  /** For each check, its message in English if it fails, and else null. */
+  readonly failures: readonly (string | null)[];
+}
+
+/**
+ * A state that a right way may pass through is `open`, never `wrong`. After `harmful`, no command of Kafka reaches the
+ * goal. An open exercise has no reason while nothing of interest has changed.
+ */
+export type Verdict =
+  | { readonly kind: 'right' | 'open'; readonly reason?: Phrase }
+  | { readonly kind: 'wrong' | 'harmful'; readonly reason: Phrase };
+
+/** @throws CliRefusal */
+export function checkOf(text: string): Check {
+  const check = parseCheck(text);
+  if (!check.ok) throw new CliRefusal(check.error);
+  return check.value;
+}
+
+export function startOf(view: StoredCluster, { checks }: Exercise): Start {
+  const results = checks.map((text) => evaluateCheck(view, checkOf(text)));
+  return { facts: factsOf(view), failures: results.map(({ passed, message }) => (passed ? null : english(message))) };
+}
+
+/** Judges the cluster, and never the commands. @param answer the learner's answer to a question */
+export function verdictOn(view: StoredCluster, exercise: Exercise, start: Start, answer?: string): Verdict {
+  const facts = factsOf(view);
+  const changes = changesBetween(start.facts, facts);
+  const unwanted = changes.filter((change) => !isAllowed(change, exercise, start));
+  const sideEffect = (change: Change): Phrase => ['That was not asked for: {0}.', change.text];
+  const harm = unwanted.find(({ isLasting }) => isLasting);
+  if (harm) return { kind: 'harmful', reason: sideEffect(harm) };
+
+  const failed = exercise.checks
+    .map(checkOf)
+    .map((check, at) => ({ ...evaluateCheck(view, check), check, atStart: start.failures[at] }))
+    .filter(({ passed }) => !passed);
+  const broken = failed.find(({ check }) => isBrokenForGood(view, check));
+  if (broken) return { kind: 'harmful', reason: ['{0}.', broken.message] };
+
+  // A setting or an offset needs one command, so another value is no step on the way.
+  for (const { name } of changes.filter((each) => / config | offset of /.test(each.name) && each.name in facts)) {
+    const missed = failed.find(({ check, atStart }) => atStart && isAbout(check.text, name));
+    if (missed) return { kind: 'wrong', reason: withDuration(['{0}.', missed.message], name, facts[name]!) };
+  }
+
+  const isReached = exercise.answer ? answer !== undefined : failed.length === 0;
+  if (unwanted[0]) return { kind: isReached ? 'wrong' : 'open', reason: sideEffect(unwanted[0]) };
+  if (answer !== undefined && !exercise.answer?.some((right) => isSameAnswer(answer, right)))
+    return { kind: 'wrong', reason: ['The answer is not {0}.', answer] };
+  if (isReached) return { kind: 'right' };
+  const moved = failed.find(({ message, atStart }) => english(message) !== atStart);
+  const lacking = moved ?? (changes.length > 0 ? failed[0] : undefined);
+  return lacking ? { kind: 'open', reason: ['{0}.', lacking.message] } : { kind: 'open' };
+}
+
+const matches = (pattern: string, text: string): boolean =>
+  new RegExp(`^${pattern.replaceAll(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`, 's').test(text);
+
+/** Whether a check begins with the name of a fact. `orders-* leader 2` is about `orders-0 leader`. */
+function isAbout(check: string, name: string): boolean {
+  return matches(check.split(/\s+/, name.split(' ').length).join(' '), name);
+}
+
+function isAllowed({ name }: Change, { checks, changes }: Exercise, { facts }: Start): boolean {
+  if (changes.some((pattern) => matches(pattern, name))) return true;
+  // A check of a broker's setting reads the value that applies, whatever its level.
+  if (name.startsWith('broker ')) return false;
+  // Each check of a topic begins with this name, but only one asks for the deletion.
+  if (/^topic \S+$/.test(name) && name in facts) return checks.includes(`${name} gone`);
+  return checks.some((check) => isAbout(check, name));
+}
+
+const timeUnits = [
+  ['{0} days', 86_400_000],
+  ['{0} hours', 3_600_000],
+  ['{0} minutes', 60_000],
+  ['{0} s', 1000],
+] as const;
+
+function withDuration(reason: Phrase, name: string, value: string): Phrase {
+  const [unit, unitMs] = (name.endsWith('.ms') && timeUnits.find(([, ms]) => Number(value) > ms)) || [];
+  return unit ? ['That is {0}. {1}', [unit, Number((Number(value) / unitMs).toFixed(2))], reason] : reason;
+}
+
+/** The words around a value: "broker 2", "2 and 3", and the same in Korean. */
+const fillerWords =
+  /\b(?:brokers?|partitions?|records?|and|ms|bytes)(?=\s|$)|\ube0c\ub85c\ucee4|\ud30c\ud2f0\uc158|[\ubc88\uac1c]/g;
+
+function isSameAnswer(given: string, right: string): boolean {
+  const itemsOf = (text: string) => text.split(/[\s,]+/).filter((item) => item !== '');
+  const plain = given.toLowerCase().replaceAll(/["'`[\]]|\.$/g, '');
+  const expected = itemsOf(right.toLowerCase());
+  const isSame = (items: readonly string[]) =>
+    items.length === expected.length &&
+    expected.every((each) => items.includes(each) || items.includes(each.replace(/^.+-(?=\d+$)/, '')));
+  const asOneNumber = plain.replaceAll(/(?<=\d),(?=\d{3}\b)/g, '');
+  return [plain, asOneNumber.replace(fillerWords, ' ')].map(itemsOf).some(isSame);
+}
