@@ -214,7 +214,12 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'features/views/status/groups',
     'kafka/tools/console-producer/versions',
   ],
-  'features/course/exams': [...forCommands, 'features/course/drills', 'features/course/labs'],
+  'features/course/exams': [
+    ...forCommands,
+    'features/course/practice/round',
+    'features/course/drills',
+    'features/course/labs',
+  ],
   'features/course/labs': [
     ...forCommands,
     'features/common/wire/brokerConnection',

@@ -8,7 +8,7 @@ import { bundle, projectFolder } from './bundles.mjs';
 const rareModules = [
   /^src\/features\/(?:advice|course\/(?:drills|exams|labs|practice|share))\//,
   /^src\/features\/\w+\/(?:checks|commandsOnPath|completion|copies|docker|servers|watch)\//,
-  /^src\/site\/accident\/accidentFilm\.ts$/,
+  /^src\/site\/(?:accident\/accidentFilm|lesson\/practiceLesson)\.ts$/,
   /^src\/kafka\/tools\/(?!(?:topics|console-producer|console-consumer)\/)[^/]+\/run\.ts$/,
 ];
 

@@ -13,6 +13,7 @@ import { absolutePath, currentCommand } from '../../host/process/commandState';
 import { snapshotsOf } from '../../storage/files/snapshots';
 import { activeLab, activeLink, baseHome, clusterFileIn } from '../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning } from '../../storage/locations/drillFolder';
+import { isPractising } from '../../storage/locations/practiceFolder';
 import { asCommand, type Place, runUnseen } from '../worker/serviceCommand';
 import { type FileKind, fileKindOf } from './fileKinds';
 
@@ -113,6 +114,8 @@ export class FileService {
       const home = baseHome();
       if (isDrillRunning())
         throw new PhraseError(['A drill is running. End it first: kafka-lab drill finish, or kafka-lab drill quit']);
+      if (isPractising())
+        throw new PhraseError(['A round of practice is running. Leave it first: kafka-lab practice quit']);
       const leavesLink = activeLink(home) !== undefined;
       const leavesLab = activeLab(home) !== undefined;
       const snapshot = fileSystem().exists(clusterFileIn(home)) ? newSnapshotName(clusterFileIn(home)) : undefined;

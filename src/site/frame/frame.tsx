@@ -40,6 +40,13 @@ export function Frame() {
   const isCounting = useObservable(countedPartition) !== undefined;
   // A narrow window then shows the numbers above the picture.
   useEffect(() => void (isCounting && setView('guide')), [isCounting]);
+  const isPractising = kind === 'practice';
+  useEffect(() => {
+    if (!isPractising) return undefined;
+    setView('guide');
+    // The summary of a round needs the whole of a narrow window.
+    return () => setView('terminal');
+  }, [isPractising]);
   const focusGuide = () => {
     setView('guide');
     // A narrow window must show the guide first.
@@ -78,7 +85,7 @@ export function Frame() {
         class="site-panes"
         data-view={view}
         data-large={kind === 'lab' ? large : undefined}
-        data-drill={kind === 'drill'}
+        data-no-picture={kind === 'drill' || isPractising}
         data-needs-picture={!hasKeyboard && (isCounting || isStory || kind === 'lab' || kind === 'finishedDrill')}
         style={{
           '--upper-share': `${upperPercent}fr`,

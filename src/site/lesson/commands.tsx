@@ -50,6 +50,19 @@ export function withFields(use: (field: (name: string) => string) => void) {
   };
 }
 
+/** The field for a question that asks for a value. */
+export function AnswerForm({ onAnswer }: { readonly onAnswer: (value: string) => void }) {
+  return (
+    <form class="site-row" onSubmit={withFields((field) => onAnswer(field('answer')))}>
+      <label class="site-field">
+        {translate(['Your answer'])}
+        <input type="text" name="answer" required autocomplete="off" autocapitalize="off" />
+      </label>
+      <button type="submit">{translate(['Answer'])}</button>
+    </form>
+  );
+}
+
 /** Asks for the learner's name, and writes the file for the trainer. */
 export function HandInForm({ subject }: { readonly subject: 'lab' | 'drill' | 'exam' }) {
   const handIn = withFields((field) =>

@@ -44,11 +44,14 @@ function NextButtons({ labs, after }: { readonly labs: readonly CourseEntry[]; r
     <>
       {endsCorePath && (
         <p class="site-good site-whole-line">
-          ✓ {translate(['You have finished the core path. Try a drill now, or take more labs.'])}
+          ✓ {translate(['You have finished the core path. Now practise its commands, try a drill, or take more labs.'])}
         </p>
       )}
       {(endsCorePath || !lab) && (
-        <RunButton command="kafka-lab drill start" label={['Start a random drill']} look="primary" />
+        <>
+          <RunButton command="kafka-lab practice" label={['Practise the commands']} look="primary" />
+          <RunButton command="kafka-lab drill start" label={['Start a random drill']} />
+        </>
       )}
       {lab && (
         <RunButton
@@ -163,6 +166,46 @@ export function DrillList({ onStart }: { readonly onStart: () => void }) {
               />
             );
           })}
+      </ul>
+    </div>
+  );
+}
+
+/** The subjects of practice, with the learner's progress. */
+export function PracticeList({ onStart }: { readonly onStart: () => void }) {
+  const lesson = useObservable(currentLesson);
+  const overview = useEngineAnswer(({ lessons }) => lessons.practice(activePlace.value), [lesson]);
+  if (!overview?.ok) return <Problem text={overview?.error} />;
+  const { hasRound, subjects } = overview.value;
+  const command = 'kafka-lab practice';
+  const start = () => {
+    // A round continues in the language in which it began.
+    runInTerminal(hasRound ? `${command} --lang ${language.value}` : command);
+    onStart();
+  };
+  return (
+    <div class="site-guide-text site-stack">
+      <h3 tabIndex={-1}>{translate(['Practice'])}</h3>
+      <p class="site-faint">
+        {translate(['A round has ten short exercises. You type the commands from memory, and they return after days.'])}
+      </p>
+      <div class="site-actions">
+        <button type="button" class="site-primary" title={command} onClick={start}>
+          {translate([hasRound ? 'Continue the round' : 'Start a round'])}
+        </button>
+      </div>
+      <ul class="site-list">
+        {subjects.map(({ name, total, tried, due }, index) => (
+          <ListEntry
+            key={name}
+            label={String(index + 1)}
+            title={name}
+            notes={[['{0} of {1} tried', tried, total], ...(due > 0 ? [['{0} to repeat', due] as const] : [])]}
+            isDone={tried === total && due === 0}
+            command={`${command} ${name}`}
+            onStart={onStart}
+          />
+        ))}
       </ul>
     </div>
   );

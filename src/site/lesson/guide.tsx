@@ -6,7 +6,7 @@ import { translate } from '../page/preferences';
 import { Problem } from '../page/problem';
 import { useAfterPicture } from '../picture/progress';
 import { onCommandEnd } from '../terminal/page/openTerminals';
-import { DrillList, LabList } from './course';
+import { DrillList, LabList, PracticeList } from './course';
 import { currentLesson } from './currentLesson';
 import { DrillView, FinishedDrillView } from './drillView';
 import { ExamView } from './examView';
@@ -14,16 +14,17 @@ import './guide.css';
 import { LabView } from './labView';
 import type { Lesson } from './lesson';
 import { useNews } from './news';
+import { PracticeView } from './practiceView';
 import { openReview, ReviewView } from './reviewView';
 import { StoryView } from './storyView';
 import { Welcome } from './welcome';
 
-const tabs = ['Now', 'Labs', 'Drills'] as const;
+const tabs = ['Now', 'Labs', 'Practice', 'Drills'] as const;
 
 /** Such a command may leave its text to the guide. */
-const refersToGuide = /\bkafka-lab\s+(?:lab|drill|exam)\b(?!\s+list)/;
+const refersToGuide = /\bkafka-lab\s+(?:lab|practice|drill|exam)\b(?!\s+list)/;
 
-/** The text of the current lab, drill or exam, and the lists of labs and drills. */
+/** The text of the current lab, exercise, drill or exam, and the lists to choose from. */
 export function Guide() {
   const answer = useObservable(currentLesson);
   const newest = answer?.ok ? answer.value : undefined;
@@ -56,6 +57,7 @@ export function Guide() {
         <LessonView key={page} lesson={withNewTicks(lesson, newest)} isPlaying={lesson !== newest} />
       )}
       {tab === 'Labs' && <LabList onStart={showLesson} />}
+      {tab === 'Practice' && <PracticeList onStart={showLesson} />}
       {tab === 'Drills' && <DrillList onStart={showLesson} />}
       <p class="site-unseen" role="status">
         {news}
@@ -90,6 +92,8 @@ function LessonView({ lesson, isPlaying }: { readonly lesson: Lesson; readonly i
       return lesson.story ? <StoryView place={lesson.story} isPlaying={isPlaying} /> : <Welcome cluster={lesson} />;
     case 'lab':
       return <LabView lab={lesson} isPlaying={isPlaying} />;
+    case 'practice':
+      return <PracticeView round={lesson} />;
     case 'drill':
       return <DrillView drill={lesson} />;
     case 'finishedDrill':
@@ -102,6 +106,7 @@ function LessonView({ lesson, isPlaying }: { readonly lesson: Lesson; readonly i
 /** Identifies a step or a task. Each one begins at its top, with empty forms. */
 function pageOf(lesson: Lesson): string {
   if (lesson.kind === 'own' && lesson.story) return `story ${lesson.story.step}`;
+  if (lesson.kind === 'practice') return `practice ${lesson.number}`;
   if (lesson.kind === 'lab') return `lab ${lesson.id} ${lesson.step.number}`;
   return lesson.kind === 'drill' || lesson.kind === 'exam' ? `${lesson.kind} ${lesson.title}` : lesson.kind;
 }

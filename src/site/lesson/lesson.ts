@@ -11,7 +11,7 @@ import type { StoryPlace } from './story';
 // What the worker sends to the guide. It has nothing that the command line would hide at the same moment.
 
 /** What the user is doing in a folder. */
-export type Lesson = OwnCluster | LabLesson | DrillLesson | FinishedDrill | ExamLesson;
+export type Lesson = OwnCluster | LabLesson | DrillLesson | FinishedDrill | ExamLesson | PracticeLesson;
 
 export interface OwnCluster {
   readonly kind: 'own';
@@ -153,6 +153,34 @@ export interface ExamLesson {
         /** From 1. */
         readonly answer: number | undefined;
       };
+}
+
+/** The current exercise of a round. Hints and verdicts are in the terminal, beside the commands that they are about. */
+export interface PracticeLesson {
+  readonly kind: 'practice';
+  readonly language: string;
+  /** From 1. */
+  readonly number: number;
+  /** A missed exercise is not marked as done. */
+  readonly steps: LabLesson['steps'];
+  readonly release: string;
+  readonly serverOption: string;
+  readonly goal: RichText;
+  readonly isQuestion: boolean;
+  /** The next hint shows the commands. */
+  readonly isSolutionNext: boolean;
+}
+
+export interface PracticeOverview {
+  /** A round is unfinished. */
+  readonly hasRound: boolean;
+  /** Each with its numbers of exercises. */
+  readonly subjects: readonly {
+    readonly name: string;
+    readonly total: number;
+    readonly tried: number;
+    readonly due: number;
+  }[];
 }
 
 export interface CourseEntry extends Pick<ListedLab, 'state' | 'isActive'> {

@@ -25,10 +25,20 @@ import {
   runningDrillFile,
   sittingFile,
 } from '../../storage/locations/drillFolder';
+import { isPractising, practiceFile } from '../../storage/locations/practiceFolder';
 import { asCommand, type Place } from '../worker/serviceCommand';
 import { labLesson, needsInstalledTool } from './labLesson';
 import { LabReview } from './labReview';
-import type { CourseEntry, DrillLesson, ExamLesson, FinishedDrill, Lesson, OwnCluster, Review } from './lesson';
+import type {
+  CourseEntry,
+  DrillLesson,
+  ExamLesson,
+  FinishedDrill,
+  Lesson,
+  OwnCluster,
+  PracticeOverview,
+  Review,
+} from './lesson';
 import { inlineRichText, richText, visibleText } from './richText';
 import { storyPlaceOf } from './storyPlace';
 
@@ -48,7 +58,7 @@ export class LessonService {
   changeMark(place: Place): Promise<Result<string, Phrase>> {
     return asCommand(place, ({ home, path }) => {
       const labFiles = [progressName, stepRunsName].map((name) => join(dirname(path), name));
-      const files = [...labFiles, runningDrillFile(home), sittingFile(home)];
+      const files = [...labFiles, runningDrillFile(home), sittingFile(home), practiceFile(home)];
       // The story's progress is in the cluster itself.
       if (activeLab(home) === undefined) files.push(path);
       return [path, fileSystem().exists(path), ...files.map((file) => fileSystem().changeMark(file))].join();
@@ -56,8 +66,9 @@ export class LessonService {
   }
 
   current(place: Place): Promise<Result<Lesson, Phrase>> {
-    return asCommand(place, (context): Lesson | Promise<Lesson> => {
+    return asCommand(place, async (context): Promise<Lesson> => {
       const { home } = context;
+      if (isPractising()) return (await import('./practiceLesson')).practiceLesson(context);
       if (isDrillRunning()) return this.drillLesson(context);
       const id = activeLab(home);
       if (id === drillLabId) return finishedDrill(context);
@@ -102,9 +113,16 @@ export class LessonService {
     });
   }
 
-  /** Continues the active lab in another language, as `kafka-lab lab start --lang` does. */
+  practice(place: Place): Promise<Result<PracticeOverview, Phrase>> {
+    return asCommand(place, async (context) => (await import('./practiceLesson')).practiceOverview(context));
+  }
+
+  /** Continues the active lab or round in another language, as `kafka-lab lab start --lang` does. */
   async switchLanguage(place: Place, language: string): Promise<void> {
-    await asCommand(place, (context) => activeAttempt(context)?.withLanguage(language));
+    await asCommand(place, async (context) => {
+      if (isPractising()) (await import('./practiceLesson')).switchLanguageOfRound(context, language);
+      else activeAttempt(context)?.withLanguage(language);
+    });
   }
 
   private courseLabs({ packageFolder }: CliContext, language: string): readonly CourseLab[] {

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { shellText } from '../../base/text/shell';
 import { translate } from '../page/preferences';
 import { focusTerminal, runInTerminal } from '../terminal/page/openTerminals';
-import { Command, Folded, withFields } from './commands';
+import { AnswerForm, Command, Folded } from './commands';
 import type { QuestionPart, ShownEntry, ShownPart } from './lesson';
 import type { RichText } from './richText';
 import { SampleOutput } from './sampleOutput';
@@ -113,15 +113,7 @@ export function Question({ question: { text, choices, answer }, subcommand }: Qu
           <InlineText text={choice} />
         </button>
       ))}
-      {choices.length === 0 && (
-        <form class="site-row" onSubmit={withFields((field) => giveAnswer(field('answer')))}>
-          <label class="site-field">
-            {translate(['Your answer'])}
-            <input type="text" name="answer" required autocomplete="off" autocapitalize="off" />
-          </label>
-          <button type="submit">{translate(['Answer'])}</button>
-        </form>
-      )}
+      {choices.length === 0 && <AnswerForm onAnswer={giveAnswer} />}
     </div>
   );
 }

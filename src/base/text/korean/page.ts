@@ -346,4 +346,6 @@ export const pageSentences = {
   'This server refuses requests from other web pages.': '다른 웹 페이지에서 보낸 요청은 거부합니다.',
   'The shortest way to lose a record of {0}. It plays on a separate cluster.':
     '{0}에서 레코드가 유실되는 가장 짧은 사고를 별도 클러스터에서 재생합니다.',
+  'The picture is closed during practice, because it would show the answers.':
+    '연습 중에는 답이 드러나지 않도록 그림을 표시하지 않습니다.',
 } as const;

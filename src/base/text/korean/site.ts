@@ -25,8 +25,8 @@ export const siteSentences = {
   'You have no cluster of your own. Create one:': '내 클러스터가 없습니다. 이 명령으로 만드세요:',
   'This cluster came with a link. This command shows its state and its problems:':
     '링크로 받은 클러스터입니다. 현재 상태와 문제는 이 명령으로 봅니다:',
-  'You have finished the core path. Try a drill now, or take more labs.':
-    '핵심 코스를 마쳤습니다. 이제 훈련에 도전하거나 다른 실습을 해 보세요.',
+  'You have finished the core path. Now practise its commands, try a drill, or take more labs.':
+    '핵심 코스를 마쳤습니다. 이제 명령을 연습하거나, 훈련이나 다른 실습을 해 보세요.',
   'Learn how Kafka keeps data safe': 'Kafka가 데이터 유실을 막는 원리 배우기',
   'The labs of the core path guide you step by step, and check your work.':
     '핵심 코스의 실습이 한 단계씩 안내하고 결과를 검사합니다.',
@@ -228,4 +228,19 @@ export const siteSentences = {
   'Open the solution': '해답 보기',
   'After that, this step gives no more points. A hint costs nothing.':
     '해답을 보면 이 단계의 남은 점수를 받을 수 없습니다. 힌트는 감점이 없습니다.',
+  Practice: '연습',
+  'Practise the commands': '명령 연습하기',
+  'A round has ten short exercises. You type the commands from memory, and they return after days.':
+    '짧은 문제 열 개를 명령을 보지 않고 풉니다. 푼 문제는 며칠 뒤에 다시 나옵니다.',
+  'Continue the round': '연습 이어서 하기',
+  'Start a round': '연습 시작',
+  '{0} of {1} tried': '{1}문제 중 {0}문제 시도',
+  '{0} to repeat': '복습 {0}개',
+  'Exercise {0} of {1}': '문제 {0}/{1}',
+  'The terminal shows hints and verdicts.': '힌트와 채점 결과는 터미널에 나옵니다.',
+  'Start the exercise again': '문제 다시 시작',
+  'Leave the round': '연습 멈추기',
+  'Skip the exercise': '문제 건너뛰기',
+  'A round of practice is running. Leave it first: kafka-lab practice quit':
+    '연습이 진행 중입니다. 먼저 연습을 멈추세요: kafka-lab practice quit',
 } as const;

@@ -1,11 +1,14 @@
 import type { Message } from '../../../base/text/phrase';
 import { activeLab } from '../../../storage/locations/clusterPaths';
 import { isDrillRunning } from '../../../storage/locations/drillFolder';
+import { isPractising } from '../../../storage/locations/practiceFolder';
 import type { CliContext } from '../../common/command/context';
 import { ignoreFailedSearch } from '../../common/command/hint';
 import { localized } from '../../common/command/language';
 import { LabAttempt } from '../labs/attempt/labAttempt';
 import { placeOnCorePath } from '../labs/catalog/corePath';
+import { readPractice } from '../practice/round/practiceFile';
+import { dueExerciseCount } from '../practice/round/schedule';
 import { isQuestionOpen } from './closedCommands';
 
 /** Says where the learner is in this folder. The screen has room for two lines. */
@@ -21,11 +24,23 @@ export function printWaitingWork(context: CliContext): void {
 function waitingWork(context: CliContext): readonly Message[] {
   if (isQuestionOpen()) return [['A question of your exam is waiting. Show it: kafka-lab exam']];
   if (isDrillRunning()) return [['A drill is running. Show its alert: kafka-lab drill']];
+  const practice = waitingPractice(context);
+  if (isPractising()) return practice;
   const id = activeLab(context.home);
   const attempt = id === undefined ? undefined : LabAttempt.find(context, context.home, id);
-  if (!attempt || attempt.isFinished) return [placeOnCorePath(context)].filter((line) => line !== undefined);
-  return [
-    ['You are in the lab "{0}".', attempt.lab.frontMatter.title],
-    ['Step {0} is waiting: "{1}". Show it: kafka-lab lab', attempt.step.number, attempt.step.title],
-  ];
+  if (!attempt || attempt.isFinished)
+    return [placeOnCorePath(context), ...practice].filter((line) => line !== undefined);
+  const step: Message = ['Step {0} is waiting: "{1}". Show it: kafka-lab lab', attempt.step.number, attempt.step.title];
+  return practice.length > 0
+    ? [step, ...practice]
+    : [['You are in the lab "{0}".', attempt.lab.frontMatter.title], step];
+}
+
+/** At most one line. An unfinished round comes before the exercises that are due. */
+function waitingPractice(context: CliContext): readonly Message[] {
+  const { round } = readPractice(context.home);
+  if (round)
+    return [['Exercise {0} of {1} is waiting. Go on: kafka-lab practice', round.position + 1, round.items.length]];
+  const count = dueExerciseCount(context);
+  return count > 0 ? [['Exercises that are due: {0}. Repeat them: kafka-lab practice', count]] : [];
 }

@@ -6,6 +6,7 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { LogTail } from '../../../sim/nodeLogs/logTail';
 import { dueEvents } from '../../../sim/timers/dueEvents';
 import { isDrillRunning } from '../../../storage/locations/drillFolder';
+import { isPractising } from '../../../storage/locations/practiceFolder';
 import { pathExists } from '../../../storage/store/clusterFile';
 import type { CliContext } from '../../common/command/context';
 import { lastReadOffsets } from '../../common/command/lastRead';
@@ -16,10 +17,10 @@ import { type Scene, sceneOf } from './scene';
 // One picture (features/views/picture/page) serves `kafka-lab web`, a saved film and the site. The feed runs in
 // `kafka-lab web` or in the site's worker. It sends the present as a `Scene`, and the past as a `Film`.
 
-/** What the picture can show now. A drill hides its cluster. */
+/** What the picture can show now. A drill or a round of practice hides its cluster. */
 export type Present =
   | { readonly kind: 'cluster'; readonly scene: Scene }
-  | { readonly kind: 'drill' }
+  | { readonly kind: 'drill' | 'practice' }
   | { readonly kind: 'missing' | 'unreadable'; readonly reason: string };
 
 /** A message to the picture. After a present without a cluster, the past begins again. */
@@ -116,6 +117,7 @@ export class PictureFeed {
       if (path !== this.path) this.dropReplay();
       this.path = path;
       if (isDrillRunning()) return this.showNoCluster({ kind: 'drill' });
+      if (isPractising()) return this.showNoCluster({ kind: 'practice' });
       isMissing = !pathExists(path);
       const fingerprint = fileFingerprint(path);
       const hasChanged = fingerprint !== this.fingerprint || this.present?.kind !== 'cluster' || startMs >= this.dueMs;

@@ -39,7 +39,7 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
     send: (update) => {
       if (update.name === 'present' && update.data.kind !== 'cluster' && sent.present?.kind === 'cluster') {
         const { data } = update;
-        context.err(data.kind === 'drill' ? translate([drillNotice]) : data.reason);
+        context.err('reason' in data ? data.reason : translate([closedNotices[data.kind]]));
       }
       sent.add(update);
       server.send(update);
@@ -83,7 +83,10 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
   }
 }
 
-const drillNotice = 'A drill is running. This view is closed until its end.';
+const closedNotices = {
+  drill: 'A drill is running. This view is closed until its end.',
+  practice: 'The picture is closed during practice, because it would show the answers.',
+} as const;
 
 /** The updates that a page needs if it opens later. */
 class SentUpdates {

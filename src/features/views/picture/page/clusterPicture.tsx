@@ -107,6 +107,8 @@ function whyNoCluster(present: Exclude<Present, { kind: 'cluster' }> | undefined
       return [
         "A drill is running. The picture would show the cause, so it is closed. Find the cause with Kafka's tools.",
       ];
+    case 'practice':
+      return ['The picture is closed during practice, because it would show the answers.'];
     case 'missing':
       return ['There is no cluster here. Create one with kafka-lab init. It then appears here.'];
     case 'unreadable':
