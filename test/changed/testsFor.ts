@@ -13,6 +13,7 @@ export const distantTests: Readonly<Record<string, readonly string[]>> = {
   'src/kafka/': ['test/kafka/', 'test/conformance/'],
   'src/features/': ['test/released/'],
   'src/cli/': ['test/docs/commandsPage', 'test/released/'],
+  'fixtures/practice/': ['test/features/course/practice/'],
   'fixtures/drills/': ['test/features/course/drills/'],
   'fixtures/exams/': ['test/features/course/exams/'],
   'fixtures/explain/': ['test/features/advice/explain/'],

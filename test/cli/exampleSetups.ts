@@ -1,6 +1,8 @@
 /** The command that solves the first step of lab 1. */
 const makeOrders =
   'kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replica-assignment 1:2:3,2:3:1,3:1:2';
+const askQuestion =
+  "echo '{title: a, goal: b, answer: 2, solution: [c], other: [d], wrong: [e]}' > a.yaml; kafka-lab practice a.yaml";
 /** The command line that prepares the cluster for the examples of a command, by the command's name. */
 export const setupLines: Readonly<Record<string, string>> = {
   'broker start': 'kafka-lab broker kill 1',
@@ -28,6 +30,12 @@ export const setupLines: Readonly<Record<string, string>> = {
     ]),
   ),
   'drill finish': 'kafka-lab drill start 1 --seed 1; kafka-lab drill diagnose slow-follower',
+  ...Object.fromEntries(
+    ['status', 'hint', 'solution', 'skip', 'reset', 'quit'].map((name) => [`practice ${name}`, 'kafka-lab practice']),
+  ),
+  'practice answer': askQuestion,
+  'practice check': `${askQuestion}; kafka-lab practice answer 2`,
+  'practice next': `${askQuestion}; kafka-lab practice answer 2`,
   'lab lint': 'kafka-lab lab new my-lab',
   ...Object.fromEntries(
     ['status', 'hint', 'solution', 'reset', 'quit', 'hand-in'].map((name) => [`lab ${name}`, 'kafka-lab lab start 1']),

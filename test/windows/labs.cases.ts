@@ -31,6 +31,16 @@ test('a learner plays a drill in cmd, and a trainer replays it', async (computer
   await computer.type('kafka-lab drill quit');
 });
 
+test('a learner solves an exercise in cmd, and skips another', async (computer) => {
+  await computer.type('kafka-lab practice keep-for-days --seed 1');
+  const [, command] = (await computer.type('kafka-lab lab solution')).split(/\r?\n/);
+  await computer.type(command.trim());
+  assert.match(await computer.type('kafka-lab lab check'), /Right/);
+  await computer.type('kafka-lab practice moves --seed 1');
+  assert.match(await computer.type('kafka-lab lab skip'), /2\/\d+ +Kafka/);
+  await computer.type('kafka-lab practice quit');
+});
+
 async function runLab(computer: Computer, file: string): Promise<void> {
   await computer.output(['kafka-lab', 'lab', 'run', join(packageFolder, 'fixtures', 'labs', file), '--yes', '--shell']);
 }

@@ -14,7 +14,6 @@ export const practiceSentences = {
   'To go on without it: {0}': '건너뛰기: {0}',
   'Skipped. It returns with other values.': '건너뛰었습니다. 값이 바뀌어 다시 나옵니다.',
   'You knew {0} of {1}.': '{1}문제 중 {0}문제를 스스로 풀었습니다.',
-  'not tried': '풀지 않음',
   learned: '다 익힘',
   'repeat now': '지금 복습',
   'again in {0}': '{0} 뒤 복습',

@@ -107,7 +107,7 @@ export class RoundPrinter {
     const lastTries = [...new Map(done.map((item) => [item.key, item])).values()];
     for (const item of lastTries.sort((one, other) => Number(one.isMissed) - Number(other.isMissed))) {
       const mark = item.isMissed ? paint.bad('\u2717') : paint.good('\u2713');
-      const when = repetitionText(round.cards.find(({ key }) => key === item.key)?.dueMs, context.wallClock());
+      const when = repetitionText(round.cards.find(({ key }) => key === item.key)!.dueMs, context.wallClock());
       this.print(`  ${mark} ${textsIn(exerciseOf(item), this.language).title} (${this.translate(when)})`);
     }
     const questionCount = dueQuestions(context).length;
@@ -149,9 +149,8 @@ export class RoundPrinter {
   }
 }
 
-/** @param dueMs undefined for a new exercise, and null for a learned one */
-export function repetitionText(dueMs: number | null | undefined, nowMs: number): Phrase {
-  if (dueMs === undefined) return ['not tried'];
+/** @param dueMs null for a learned exercise */
+export function repetitionText(dueMs: number | null, nowMs: number): Phrase {
   if (dueMs === null) return ['learned'];
   return dueMs <= nowMs ? ['repeat now'] : ['again in {0}', waitText(dueMs - nowMs)];
 }

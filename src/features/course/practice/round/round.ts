@@ -103,6 +103,8 @@ export class Round {
     const folder = practiceFolder(this.home);
     await Sandbox.use(this.context, async (sandbox) => {
       const { facts, failures } = await setUp(sandbox, this.exercise, this.item.profile);
+      // This deletes the data for undo, which would take back the set-up.
+      this.context.withCluster(sandbox.cluster, (session) => session.store.compact());
       makeTrustedFolder(folder);
       restoreCluster(sandbox.cluster, clusterFileIn(folder));
       this.stored.start = { facts, failures: [...failures] };

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { exercisesNamed } from '../../../../src/features/course/practice/format/catalog';
+import { isLong } from '../../../long';
+import { projectFolder } from '../../../process/sandbox';
+import { terminalFolder } from '../../advice/explain/terminalFolder';
+
+const files = exercisesNamed(projectFolder, []);
+
+test('each exercise has an id of its own, and a translation with the same placeholders', () => {
+  expect(new Set(files.map(({ id }) => id)).size).toBe(files.length);
+  const placeholdersIn = (texts) =>
+    [texts.goal, texts.after].map((text) => text && new Set(text.match(/\{[a-z.]+\}/g)));
+  for (const { id, exercise } of files) expect(placeholdersIn(exercise.ko), id).toEqual(placeholdersIn(exercise));
+});
+
+// A short run plays the oldest and the newest release of each exercise.
+test.each(files)('$id passes lint', async ({ text, exercise: { profiles } }) => {
+  const { write, succeed } = terminalFolder();
+  const played = isLong ? profiles : [...new Set([profiles[0], profiles.at(-1)])];
+  write('exercise.yaml', text.replace(/^profiles: .*$/m, ''), `profiles: [${played}]`);
+  expect((await succeed('kafka-lab lab lint exercise.yaml --yes')).out).toBe('ok exercise.yaml\n');
+});
