@@ -274,6 +274,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
 
   // Besides the features, the definitions of commands need only the names and limits of values.
   cli: [
+    'storage/locations/practiceFolder',
     'base',
     'features',
     'host/interfaces',

@@ -4,7 +4,7 @@ import type { CliContext } from '../features/common/command/context';
 import type { FormatOption } from '../features/common/command/output';
 import type { StartOptions } from '../features/course/practice/commands/start';
 import { runPracticePrompt } from '../features/waysIn/shell/shell';
-import { formatOption, languageOption, wholeNumber } from './arguments';
+import { formatOption, wholeNumber } from './arguments';
 import { cliHelp } from './completion';
 import { example } from './help';
 
@@ -35,7 +35,6 @@ export function addPracticeCommand(program: Command, context: CliContext): void 
       new Option('--profile <profile>', 'the release of all exercises; default: it changes').choices(profileIds),
     )
     .option('--yes', 'run the commands without asking')
-    .addOption(languageOption())
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab practice', 'kafka-lab practice configs elections --seed 42'))
     .action(async (names: readonly string[], options: StartOptions) => {

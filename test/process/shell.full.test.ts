@@ -28,8 +28,8 @@ class Terminal {
   private seen = 0;
 
   /** @param kind a dumb terminal has no Tab completion */
-  constructor(kind: 'dumb' | 'xterm' = 'dumb') {
-    const command = `${launcherText} shell`;
+  constructor(kind: 'dumb' | 'xterm' = 'dumb', words = 'shell') {
+    const command = `${launcherText} ${words}`;
     const environment = { ...process.env, KAFKA_LAB_HOME: sandbox.home, TERM: kind, NO_COLOR: '1', COLUMNS: '200' };
     child = spawn('script', ['-qec', command, '/dev/null'], { cwd: sandbox.folder, env: environment });
     child.stdout!.on('data', (bytes: Buffer) => (this.text += bytes.toString()));
@@ -68,6 +68,22 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
     expect(isRunning()).toBe(true);
     child!.kill('SIGKILL');
     await expect.poll(isRunning).toBe(false);
+  });
+
+  test('practice judges each line, goes on by itself, and ends with its round', async () => {
+    writeFileSync(
+      join(sandbox.folder, 'a.yaml'),
+      '{title: a, goal: Two?, answer: 2, solution: [c], other: [d], wrong: [e]}',
+    );
+    const terminal = new Terminal('dumb', 'practice keep-for-days a.yaml');
+    const [, topic, days] = /1\/2 .*`(\w+)` for (\d+) days/.exec(await terminal.prompt())!;
+    const alter = `kafka-configs --bootstrap-server localhost:9092 --alter --topic ${topic} --add-config retention.ms=`;
+    expect(await terminal.type(`${alter}25920000`)).toContain('✗ That is 7.2 hours.');
+    expect(await terminal.type('hint')).not.toContain('✗');
+    expect(await terminal.type(`${alter}$((${days} * 86400000))`)).toMatch(/✓ Right\.[\s\S]*2\/2 .*Two\?/);
+    child!.stdin!.write('2\n');
+    await terminal.shows('You knew 2 of 2.');
+    await expect.poll(() => child!.exitCode).toBe(0);
   });
 
   test('runs tools in all spellings, and the programs of bash', async () => {

@@ -46,7 +46,7 @@ export const practiceSentences = {
   'the records of {2} before offset {1} were deleted': '{2}에서 오프셋 {1} 이전의 레코드가 삭제되었습니다',
   'records were written to {2}': '{2}에 레코드가 기록되었습니다',
   '{2} has {1} partitions instead of {0}': '{2}의 파티션이 {0}개에서 {1}개가 되었습니다',
-  'node {2} was stopped or started': '노드 {2}{이/가} 중지되거나 시작되었습니다',
+  'node {2} was stopped or started': '노드 {2}{이/가} 종료되거나 시작되었습니다',
   '{3} of the topic {2} is {1} instead of {0}': '{2} 토픽의 {3} 값이 {0}에서 {1}{으로/로} 바뀌었습니다',
   '{3} of broker {2} is {1} instead of {0}': '브로커 {2}의 {3} 값이 {0}에서 {1}{으로/로} 바뀌었습니다',
   "the brokers' default for {2} is {1} instead of {0}": '{2}의 브로커 기본값이 {0}에서 {1}{으로/로} 바뀌었습니다',

@@ -63,7 +63,7 @@ function* settings(owner: string, values: Iterable<readonly [string, string]>): 
   for (const [name, value] of values) yield [`${owner} ${name}`, value];
 }
 
-/** The sentence for each kind of fact, the worst first. It gets the old value, the new one and the parts of the name. */
+/** The sentence for each kind of fact, the worst first. It gets the old value, the new one and the name's parts. */
 const sentences: readonly (readonly [name: RegExp, sentence: Message[0], isLasting?: true])[] = [
   [/^records (\S+) lost$/, '{2} has lost acknowledged records', true],
   [/^topic (\S+)$/, 'the topic {2} was deleted', true],
