@@ -33,7 +33,7 @@ describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of
     const text = await show('kafka-lab');
     expectOneScreen(text);
     expect(text.match(/(?<=^ {2}(?:kafka-lab )?)[a-z-]+(?<!kafka-lab)(?= )/gm)).toEqual([
-      ...['tour', 'lab', 'init', 'broker', 'status', 'explain'],
+      ...['tour', 'lab', 'practice', 'init', 'broker', 'status', 'explain'],
       ...['kafka-topics', 'kafka-configs', 'kafka-leader-election'],
     ]);
   });
@@ -69,6 +69,20 @@ test.runIf(hasScript)('only a terminal gets the hint of a drill, and the mark of
   expect(lags).toEqual(['unknown', '0']);
   where.run('kafka-lab drill start 6 --seed 1');
   expect((await both('kafka-lab drill')).map((text) => text.includes('--broker-config'))).toEqual([true, false]);
+  where.remove();
+});
+
+test.runIf(hasScript)('the last core lab offers practice, and kafka-lab alone says what waits', async () => {
+  const where = new Sandbox();
+  const show = (command) => where.onTerminal(`stty cols 80; ${command}`, []);
+  for (const words of ['lab start 19', 'lab goto 6', 'lab skip']) where.run(`kafka-lab ${words}`);
+  expect(await show('kafka-lab lab status')).toMatch(/Core path: . of 9.*lab start 1\b[\s\S]*kafka-lab practice/);
+  where.run('kafka-lab practice find-stopped-brokers');
+  expect(await show('kafka-lab')).toContain('Exercise 1 of 1 is waiting');
+  where.run('kafka-lab practice skip');
+  const text = await show('kafka-lab');
+  expect(text).toMatch(/Core path: . of 9[\s\S]*Exercises that are due: 1/);
+  expect(text.trimEnd().split('\n').length).toBeLessThan(24);
   where.remove();
 });
 

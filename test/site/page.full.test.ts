@@ -264,6 +264,45 @@ describe.skipIf(!browserPath)('the page', () => {
     expect(await topics()).toBe('stock\n');
   });
 
+  test('on a phone, asks before a solution, and plays a round without the picture across a reload', async () => {
+    const visitor = new Visitor(await browser.open({ viewport: { width: 390, height: 780 }, hasTouch: true }));
+    const { guide, terminal, page } = visitor;
+    const picture = page.locator('.site-picture-pane');
+    await terminal.run('kafka-lab lab start 1');
+    await visitor.press('Begin the lab');
+    await visitor.press('Solution');
+    await visitor.press('Cancel');
+    expect(await visitor.lesson()).toMatchObject({ step: { solution: [] } });
+    await visitor.press('Solution');
+    await visitor.press('Open the solution');
+    await guide.getByRole('heading', { name: 'Solution', exact: true }).waitFor();
+    // The keyboard opens and closes.
+    await terminal.press();
+    await page.setViewportSize({ width: 390, height: 420 });
+    await picture.waitFor({ state: 'hidden' });
+    await page.setViewportSize({ width: 390, height: 780 });
+    await picture.waitFor();
+
+    await visitor.choose('Practice');
+    await visitor.press('Start a round');
+    await visitor.waitForText(guide, 'Exercise 1 of 10');
+    await terminal.run('kafka-lab practice find-stopped-brokers start-the-missing --seed 1');
+    await visitor.waitForText(guide, 'Exercise 1 of 2');
+    await guide.getByLabel('Your answer').fill('99');
+    await visitor.press('Answer');
+    await terminal.waitForText('The answer is not 99');
+    expect(await accessibilityProblems(page)).toEqual([]);
+    await terminal.run('skip');
+    await page.reload();
+    await visitor.waitForText(guide, 'Exercise 2 of 2');
+    await visitor.press('Picture');
+    await visitor.waitForText(picture, 'closed during practice');
+    const { output } = await runInEngine(page, 'kafka-lab practice solution --format json');
+    await terminal.run(JSON.parse(output).data.exercise.solution.join('; '));
+    await terminal.waitForText(/✓ Right[\s\S]*You knew 0 of 2/);
+    await visitor.waitForText(guide, '1. Create a topic');
+  });
+
   test("edits files, and shows a stranger's lab as text, also if localStorage is blocked", async () => {
     const context = await browser.newContext({ viewport: { width: 360, height: 740 }, colorScheme: 'dark' });
     await context.addInitScript(() =>

@@ -14,10 +14,10 @@ export function PracticeView({ round }: { readonly round: PracticeLesson }) {
     <>
       <div class="site-guide-text site-stack">
         <div class="site-lab-head">
-          <p class="site-faint">{round.release}</p>
           <StepBar steps={round.steps} current={round.number} />
         </div>
         <h3 tabIndex={-1}>{translate(['Exercise {0} of {1}', round.number, round.steps.length])}</h3>
+        <p class="site-faint">{round.release}</p>
         <div lang={round.language}>
           <Prose text={round.goal} />
         </div>

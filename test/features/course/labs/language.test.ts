@@ -24,3 +24,9 @@ test.each(['--lang ko', '--lang=ko'])('kafka-lab %s prints the short welcome in 
   expect(welcome.stderr).toMatch(/[가-힣]/);
   expect(await user.run(`kafka-lab ${option}`)).toEqual(welcome);
 });
+
+test('lab new writes its example in the language of the user', async () => {
+  const user = new User();
+  await user.ok('kafka-lab lab new mine --lang ko');
+  expect(await user.ok('kafka-lab lab start mine.md --yes')).toContain('1. 토픽 만들기');
+});

@@ -110,6 +110,16 @@ test('the feed sends nothing about the cluster of a drill until the drill ends',
   await soon(() => expect(received().story.frames.length).toBeGreaterThan(1));
 });
 
+test('a running feed sends nothing about the cluster of an exercise', async () => {
+  startFeed();
+  await soon(() => expect(lastCause()).toContain('--topic own'));
+  updates.length = 0;
+  expect(sandbox.run('kafka-lab practice find-stopped-brokers').exitCode).toBe(0);
+  await soon(() => expect(updates).toEqual([{ name: 'present', data: { kind: 'practice' } }]));
+  expect(sandbox.run('kafka-lab practice quit').exitCode).toBe(0);
+  await soon(() => expect(lastCause()).toContain('--topic own'));
+});
+
 test('a broker that exited differs from a killed one, also in the past', async () => {
   for (const line of ['fault fill-disk 2', 'clock advance 20s', 'broker kill 3']) sandbox.run(`kafka-lab ${line}`);
   startFeed();
