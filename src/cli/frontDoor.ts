@@ -39,7 +39,7 @@ export function mainToolLines(translate: Translator): readonly string[] {
   ];
 }
 
-/** What `kafka-lab` prints without arguments. It fits a terminal of 80 × 24, with four rows left for the learner's place. */
+/** What `kafka-lab` prints without arguments. It fits a terminal of 80 × 24, also with the learner's place. */
 export function frontDoorLines(translate: Translator): readonly string[] {
   return [
     translate(['Learn how Kafka keeps data safe, on a simulated cluster.']),
