@@ -37,7 +37,7 @@ const unchecked: Readonly<Record<string, RegExp>> = {
 const textOf = (name: string): string => readFileSync(join(labsFolder, name), 'utf8');
 
 test('a write that no check sees is found', async () => {
-  const text = textOf('44-zookeeper-down.md').replace('available\nrecords orders acknowledged at least 2', 'available');
+  const text = textOf('44-zookeeper-down.md').replace('available\nrecords orders acks-all at least 2', 'available');
   expect(await needlessCommands(text)).toEqual(['4: kafka-lab produce orders tea --acks all']);
 });
 

@@ -28,7 +28,12 @@ export function untaughtTerms(lab: Lab, allLabs: readonly LabTerms[]): readonly 
     const used = spellings.find((each) => occursIn(each, text));
     return used === undefined ? [] : [['"{0}" is used before it was taught: by "{1}"', used, title]];
   });
-  const tools = toolsIn(commandsOf(lab).join('\n')).filter((name) => !taughtTerms.has(name));
+  // The learner never sees the commands of a `when` block.
+  const steps = lab.steps.map((step) => ({
+    ...step,
+    hints: step.hints.map((hint) => ({ ...hint, triggerCommands: [] })),
+  }));
+  const tools = toolsIn(commandsOf({ ...lab, steps }).join('\n')).filter((name) => !taughtTerms.has(name));
   return [
     ...new Map(termMessages.map((message) => [english(message), message])).values(),
     ...tools.map((name): Message => ['{0} is used before it was taught: no required lab has it in "teaches"', name]),
