@@ -193,6 +193,8 @@ export const labSentences = {
   'Stuck? kafka-lab lab hint': '도움: kafka-lab lab hint',
   'The text was still waiting for Enter, so this has not run: {0}':
     'Enter를 기다리던 중이어서 이 명령은 실행되지 않았습니다: {0}',
+  "The step's next command:": '이 단계의 다음 명령:',
+  'Go on with the step:': '이어서 진행하세요:',
   'So far, so good. Still to run:': '여기까지 잘했습니다. 남은 명령:',
   'Then read on: {0}': '이어서 읽기: {0}',
   'You have run that command too often.': '이 명령을 필요한 횟수보다 많이 실행했습니다.',

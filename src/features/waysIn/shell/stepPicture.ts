@@ -1,9 +1,12 @@
 import type { Partition, Topic } from '../../../sim/model/cluster';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { stepRunsIn } from '../../../storage/files/stepRuns';
 import type { Canvas } from '../../common/command/canvas';
 import type { LabAttempt } from '../../course/labs/attempt/labAttempt';
 import { questionsOf, type Step } from '../../course/labs/format/lab';
-import { solutionOf } from '../../course/labs/running/solutions';
+import { commandsIn, solutionOf } from '../../course/labs/running/solutions';
+import { shapeOfCommand } from '../../course/labs/verdict/callShape';
+import { matchRuns } from '../../course/labs/verdict/matchRuns';
 import { logDrawing } from '../../course/tour/logDrawing';
 
 /** Half of a terminal stays for the command's output and its verdict. */
@@ -17,40 +20,68 @@ interface Watched {
   readonly partition: Partition;
 }
 
+/** By the name of the partition. */
+type States = ReadonlyMap<string, string>;
+
 /** The partitions of a lab's step just before a typed line runs. */
 export class StepPicture {
   private readonly step: string;
-  private readonly states: ReadonlyMap<string, string>;
+  private readonly states: States;
+  private readonly describeCount: number;
 
   constructor(attempt: LabAttempt) {
     this.step = stepNameOf(attempt);
-    this.states = attempt.read(
-      (view) => new Map(watchedPartitions(view, attempt).map((each) => [each.name, stateOf(view, each)])),
-    );
+    this.states = attempt.read((view) => statesOf(view, attempt));
+    this.describeCount = describesOf(attempt).count;
   }
 
-  /** Draws the partitions whose leader, ISR or records have changed since then. Below an error, only the first. */
+  /**
+   * Draws the partitions whose leader, ISR or records have changed since then. If the step asks the learner to describe
+   * a topic, the drawing would give the answer away. So it follows that command, with the changes of the whole step.
+   * Below that output or an error, only the first partition has room.
+   */
   changes(attempt: LabAttempt, canvas: Canvas, isBelowError: boolean): readonly string[] {
     if (stepNameOf(attempt) !== this.step) return [];
+    const { count, isAwaited } = describesOf(attempt);
+    const hasDescribed = count > this.describeCount;
+    if (isAwaited && !hasDescribed) return [];
+    const atStart = hasDescribed ? attempt.readStepStart((view) => statesOf(view, attempt)) : undefined;
     return attempt.read((view) => {
-      const changed = watchedPartitions(view, attempt).filter((each) => this.hasChanged(view, each));
+      const changed = watchedPartitions(view, attempt).filter((each) => hasChanged(view, each, atStart ?? this.states));
       const lines: string[] = [];
       for (const [index, each] of changed.entries()) {
         const drawing = [headingOf(each, canvas), ...logDrawing(view, { ...each, showsLoss: true }, canvas)];
-        if (index > 0 && (isBelowError || lines.length + drawing.length > maxRows))
+        if (index > 0 && (isBelowError || hasDescribed || lines.length + drawing.length > maxRows))
           return [...lines, canvas.translate(['Other partitions that have changed: {0}', changed.length - index])];
         lines.push(...drawing);
       }
       return lines;
     });
   }
+}
 
-  /** A new partition has nothing to show before its first record. */
-  private hasChanged(view: StoredCluster, watched: Watched): boolean {
-    const before = this.states.get(watched.name);
-    if (before !== undefined) return before !== stateOf(view, watched);
-    return [...view.replicaLogs(watched.partition).values()].some(({ endOffset }) => endOffset > 0);
-  }
+/** How many of the step's `kafka-topics --describe` the learner has run, and whether one is still to come. */
+function describesOf({ step, progress, stepProgress, folder }: LabAttempt): { count: number; isAwaited: boolean } {
+  const commands = stepProgress.doneMs === null ? commandsIn(step.parts, progress).map(shapeOfCommand) : [];
+  const runs = stepRunsIn(folder.path) ?? [];
+  const { states } = matchRuns(commands, runs, { expectedProblems: [], isLiveServer: () => true });
+  const positions = [...commands.keys()].filter((at) => commands[at]!.action === 'kafka-topics --describe');
+  const lastChange = commands.findLastIndex(({ changes }, at) => changes && states[at] === 'worked');
+  return {
+    count: positions.filter((at) => states[at] === 'worked').length,
+    isAwaited: positions.some((at) => at > lastChange && states[at] !== 'worked'),
+  };
+}
+
+/** A new partition has nothing to show before its first record. */
+function hasChanged(view: StoredCluster, watched: Watched, earlier: States): boolean {
+  const before = earlier.get(watched.name);
+  if (before !== undefined) return before !== stateOf(view, watched);
+  return [...view.replicaLogs(watched.partition).values()].some(({ endOffset }) => endOffset > 0);
+}
+
+function statesOf(view: StoredCluster, attempt: LabAttempt): States {
+  return new Map(watchedPartitions(view, attempt).map((each) => [each.name, stateOf(view, each)]));
 }
 
 function stepNameOf({ progress }: LabAttempt): string {

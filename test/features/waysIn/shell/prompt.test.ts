@@ -49,17 +49,15 @@ describe('short words', () => {
 });
 
 describe('the drawing', () => {
-  test('follows only a change of the partition, and comes before the verdict', async () => {
+  test('follows only a change of the partition, waits for --describe, and comes before the verdict', async () => {
     const shell = await shellIn(6, 1, 'kafka-lab lab answer 1');
     expect(await shell.type('kafka-lab fault slow-follower 3')).not.toContain('(the leader)');
     const rows = ['broker 1 (the leader)  [one] [two]', 'broker 2 (follower)    [one] [two]', 'broker 3 (follower)'];
-    expect(trimmed(await shell.type('kafka-lab produce orders one two --acks 1'))).toContain(
+    expect(await shell.type('kafka-lab produce orders one two --acks 1')).not.toContain('(the leader)');
+    expect(trimmed(await shell.type(describeOrders))).toContain(
       `orders-0: leader 1, ISR 1,2,3\n${rows.map((row) => `    ${row}\n`).join('')}`,
     );
-    // The lab's text has the same rows, for learners outside the shell.
-    const explanation = await shell.type(describeOrders);
-    for (const row of rows) expect(explanation).toContain(row);
-    expect(explanation).not.toContain('orders-0: leader');
+    expect(await shell.type(describeOrders)).not.toContain('orders-0: leader');
     await shell.typeAll('next', 'kafka-lab lab skip', 'kafka-lab lab skip');
     await shell.typeAll('kafka-lab fault slow-follower 2', 'kafka-lab produce orders three --acks 1');
     expect(await shell.type('kafka-lab clock advance 1m')).toMatch(/ISR 1,3\n.*2 \(not in sync\).*Step 4 is done/s);

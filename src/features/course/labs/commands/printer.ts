@@ -34,7 +34,7 @@ import {
 } from '../format/lab';
 import { commandsIn } from '../running/solutions';
 import { outlineOf } from '../verdict/callShape';
-import type { AdvisedCommand } from '../verdict/stepCommands';
+import type { AdvisedCommand, StepCommand } from '../verdict/stepCommands';
 import { mayBeOwnWay } from '../verdict/stepMoment';
 import { answerPlaceholder, withoutBackticksAndFullStop } from './askLearner';
 
@@ -313,6 +313,16 @@ export class LabPrinter {
       return [this.placeholderLine(['{0} … (write it yourself, or: kafka-lab lab hint)', tool])];
     });
     this.print(title, ...lines, ...this.noteLines());
+  }
+
+  /** For a hidden command, it repeats the paragraph that asks for it. A whole file would push the output away. */
+  printNextCommand({ text, block, isHidden }: StepCommand): void {
+    if (!isHidden && !text.includes('<<')) return this.printCommands(["The step's next command:"], [text]);
+    const { parts } = this.attempt.step;
+    const request = parts[parts.indexOf(block) - 1];
+    if (!isHidden || request?.kind !== 'prose') return this.print(['Show the step again: kafka-lab lab status']);
+    const lines = this.linesOf(request);
+    return this.print(['Go on with the step:'], ...lines.slice(lines.lastIndexOf('') + 1));
   }
 
   printEnd(): void {

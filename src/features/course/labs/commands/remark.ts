@@ -11,6 +11,7 @@ export async function printRemark(context: CliContext, attempt: LabAttempt, verd
   if (verdict.kind === 'commandsRemain' && !printer.isBesideGuide) {
     const hasNewText = verdict.nextBlock && printer.printPortionAt(verdict.nextBlock);
     if (!hasNewText) printer.printCommands(['So far, so good. Still to run:'], verdict.commands);
+    if (!hasNewText && verdict.commands.length === 0 && verdict.next) printer.printNextCommand(verdict.next);
   }
   if (verdict.kind === 'questionRemains' && !printer.isBesideGuide)
     printer.print(['Now see the question: {0}', 'kafka-lab lab answer']);

@@ -17,6 +17,8 @@ export type Verdict =
       readonly kind: 'commandsRemain';
       /** Empty unless the learner may think that the step is done. */
       readonly commands: readonly StepCommand[];
+      /** The command after the line's one. The line's output may have pushed it off the screen. */
+      readonly next: StepCommand | undefined;
       /** Set if the line has finished the block before it. */
       readonly nextBlock: ConsoleGroup | undefined;
     }
@@ -98,8 +100,16 @@ function whatRemains(attempt: LabAttempt, line: JudgedLine): Verdict | undefined
   const seemsDone = passes(after) && (hasRunLast || hasReachedGoal || hasRunLastChange);
   const remaining = seemsDone ? awaitedCommands(attempt, line).filter(({ isAsked }) => isAsked) : [];
   const isBlockDone = worked.some(({ block }) => block !== nextBlock);
-  if (remaining.length === 0 && !isBlockDone) return undefined;
-  return { kind: 'commandsRemain', commands: remaining, nextBlock: isBlockDone ? nextBlock : undefined };
+  const next = commandAfter(line);
+  if (remaining.length === 0 && !isBlockDone && !next) return undefined;
+  return { kind: 'commandsRemain', commands: remaining, next, nextBlock: isBlockDone ? nextBlock : undefined };
+}
+
+/** Undefined if the learner has left the order of the text. */
+function commandAfter({ commands, matches }: JudgedLine): StepCommand | undefined {
+  const position = matches.findLast(({ hasWorked }) => hasWorked)?.position;
+  if (position === undefined || commands.skippedBefore(position)) return undefined;
+  return commands.ahead.find((each) => each.isAsked && commands.all.indexOf(each) > position);
 }
 
 /** What `isDone` waits for although the checks pass. */

@@ -117,3 +117,26 @@ test('the verdict below an error does not repeat a whole file', async () => {
   const shell = await shellIn(33, 1);
   expect(await shell.type('kafka-storage format --config server-1.properties')).toMatch(/✗ [^$]*Try again/);
 });
+
+test('a step about acks=1 refuses acks=0, and a forbidden shortcut is no possible way', async () => {
+  const shell = await shellIn(7, 3, 'answer 3');
+  const write = `echo three | kafka-console-producer ${server} --topic orders --request-required-acks`;
+  expect(oneLine(await shell.type(`${write} 0`))).toMatch(/✗ .*needs --request-required-acks 1/);
+  expect(await shell.type('kafka-lab ledger orders')).not.toContain('is done');
+  expect(await shell.type("kafka-lab assert 'records orders acks-0 1' && echo counted")).toContain('counted');
+  expect(await shell.typeAll(`${write} 1`, 'kafka-lab ledger orders')).toContain('Step 3 is done.');
+  const shortcut = `kafka-configs ${server} --alter --topic orders --add-config min.insync.replicas=1`;
+  expect(oneLine(await shell.typeAll('next', shortcut))).toMatch(/✗ .*must stay 2/);
+  expect(await shell.type('check')).not.toContain('may work too');
+});
+
+test('the next command follows the output, or the request for it if it is hidden', async () => {
+  const shell = await shellIn(19, 5);
+  const alter = `kafka-configs ${server} --alter --topic`;
+  expect(oneLine(await shell.type('kafka-lab broker start 2'))).toMatch(/Go on with the step: The last order [^$]*$/);
+  expect(oneLine(await shell.type(`${alter} orders --add-config min.insync.replicas=2`))).toMatch(
+    /next command: \$ kafka-configs .*--delete-config/,
+  );
+  await shell.type(`${alter} clicks --add-config unclean.leader.election.enable=false`);
+  expect(await shell.type('check')).toContain('✗ own settings of topic clicks');
+});
