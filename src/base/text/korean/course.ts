@@ -74,9 +74,9 @@ export const courseSentences = {
   'Write what to do. A console block shows the command and its output.':
     '할 일을 쓰세요. console 블록에는 명령과 그 출력을 넣습니다.',
   'Begin with the smallest hint.': '가장 가벼운 힌트부터 쓰세요.',
-  'Stop the leader': '리더 중지하기',
+  'Stop the leader': '리더 정상 종료하기',
   'Broker 1 leads payments-0 and stops. Which broker leads then?':
-    'payments-0의 리더인 브로커 1을 중지하면 어느 브로커가 리더가 될까요?',
+    'payments-0의 리더인 브로커 1을 정상 종료하면 어느 브로커가 리더가 될까요?',
   'Try it:': '직접 해 보세요.',
   'Broker 1 still runs.': '브로커 1이 아직 실행 중입니다.',
   'The next leader is the first replica that is alive and in the ISR.':

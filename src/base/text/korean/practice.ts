@@ -31,8 +31,8 @@ export const practiceSentences = {
   'This exercise asks for a change, not for an answer': '이 문제는 답을 적는 것이 아니라 클러스터를 바꾸는 문제입니다',
   'There are no exercises for {0}. The subjects are {1}.': '{0}에 해당하는 연습 문제가 없습니다. 주제는 {1}입니다.',
   'None of these exercises works in {0}': '고른 문제 중 {0}에서 풀 수 있는 것이 없습니다',
-  "kafka-lab {0} is closed during practice. Use Kafka's tools, or leave: kafka-lab practice quit":
-    '연습 중에는 kafka-lab {0} 대신 Kafka 도구를 쓰세요. 나가기: kafka-lab practice quit',
+  '{0} is closed during practice. To leave: kafka-lab practice quit':
+    '연습 중에는 {0} 명령을 쓸 수 없습니다. 나가기: kafka-lab practice quit',
   'During practice, only the tools of Kafka show the cluster. Stuck? kafka-lab practice hint':
     '연습 중에는 Kafka 도구로만 클러스터를 볼 수 있습니다. 막혔다면: kafka-lab practice hint',
 
@@ -46,7 +46,8 @@ export const practiceSentences = {
   'the records of {2} before offset {1} were deleted': '{2}에서 오프셋 {1} 이전의 레코드가 삭제되었습니다',
   'records were written to {2}': '{2}에 레코드가 기록되었습니다',
   '{2} has {1} partitions instead of {0}': '{2}의 파티션이 {0}개에서 {1}개가 되었습니다',
-  'node {2} was stopped or started': '노드 {2}{이/가} 종료되거나 시작되었습니다',
+  'the group {2} was deleted': '{2} 그룹이 삭제되었습니다',
+  'broker {2} was stopped or started': '브로커 {2}{이/가} 종료되거나 시작되었습니다',
   '{3} of the topic {2} is {1} instead of {0}': '{2} 토픽의 {3} 값이 {0}에서 {1}{으로/로} 바뀌었습니다',
   '{3} of broker {2} is {1} instead of {0}': '브로커 {2}의 {3} 값이 {0}에서 {1}{으로/로} 바뀌었습니다',
   "the brokers' default for {2} is {1} instead of {0}": '{2}의 브로커 기본값이 {0}에서 {1}{으로/로} 바뀌었습니다',

@@ -164,7 +164,7 @@ export const partitionChecks: SubjectKind<TopicPartition> = {
     adding: simulationOnlyAspect('ids', 'adding replicas', ({ addingReplicas }) => addingReplicas),
     removing: simulationOnlyAspect('ids', 'removing replicas', ({ removingReplicas }) => removingReplicas),
     'high-watermark': logAspect('high watermark', 'high watermark', (log) => log.highWatermark),
-    'log-start': logAspect('log start offset', 'start', (log) => log.startOffset),
+    'log-start': { ...logAspect('log start offset', 'start', (log) => log.startOffset), onlyGrows: true },
     'log-end': { ...logAspect('log end offset', 'end', (log) => log.endOffset), onlyGrows: true },
     // Whether the partition has a live leader.
     service: {

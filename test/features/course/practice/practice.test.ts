@@ -126,3 +126,14 @@ test('a known exercise returns after 1, 3, 7 and 21 days, and an early try chang
   }
   expect(days).toEqual([1, 4, 11, 32]);
 });
+
+test.each([
+  ['write-with-key', 'kafka-lab produce TOPIC no-key', 'with the key'],
+  ['delete-group', `kafka-consumer-groups ${server} --delete --all-groups`, 'was deleted'],
+])('a dead end of %s is marked at once', async (id, command, says) => {
+  const { data, succeed, run } = terminalFolder();
+  const { exercise } = await data(`kafka-lab practice ${id} --seed 1`);
+  await succeed(command.replace('TOPIC', exercise.goal.split('`')[1]));
+  const { verdict } = JSON.parse((await run('kafka-lab lab check --format json')).out).data;
+  expect(verdict).toEqual({ kind: 'harmful', says: expect.stringContaining(says) });
+});

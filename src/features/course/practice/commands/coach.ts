@@ -15,9 +15,13 @@ export class PracticeCoach {
     // `answer` and `check` have printed their verdict.
     const wasDone = round.item.isDone;
     const verdict = round.judge();
-    const reason = verdict.reason && `${verdict.kind} ${english(verdict.reason)}`;
+    const changeCount = round.typedCalls.filter(({ changes }) => changes).length;
+    const reason = verdict.reason && `${changeCount} ${verdict.kind} ${english(verdict.reason)}`;
     const isNews = verdict.kind === 'right' ? !wasDone : reason && reason !== this.lastReason;
     this.lastReason = reason;
+    context.flush();
+    // Some of Kafka's tables lack their last line end.
+    if (isNews && !context.streams.output.isAtLineStart) context.out('');
     if (isNews) printer.printVerdict(verdict);
     context.flush();
     if (verdict.kind === 'right') await goOn(round, printer);

@@ -13,7 +13,7 @@ export const isOpenInRound = (names: readonly string[]): boolean =>
 /** @throws CliRefusal */
 export function requireOpenInRound(names: readonly string[]): void {
   if (isOpenInRound(names)) return;
-  const sentence = "kafka-lab {0} is closed during practice. Use Kafka's tools, or leave: kafka-lab practice quit";
+  const sentence = '{0} is closed during practice. To leave: kafka-lab practice quit';
   throw new CliRefusal([sentence, names.join(' ')]);
 }
 

@@ -43,7 +43,7 @@ const itemSchema = object({
   profile: picklist(profileIds),
   values: record(string(), string()),
   hints: wholeNumber(0),
-  /** The learner has skipped it, seen the solution, answered wrongly or done harm. */
+  /** The learner has skipped it, seen the solution or made a mistake. */
   isMissed: boolean(),
   isDone: boolean(),
 });

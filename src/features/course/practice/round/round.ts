@@ -6,7 +6,7 @@ import { isPractising, practiceFolder, practiceLabId } from '../../../../storage
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { userLanguage } from '../../../common/command/language';
 import { Sandbox } from '../../labs/running/sandbox';
-import { shapeOf, shapeOfCommand } from '../../labs/verdict/callShape';
+import { type CallShape, shapeOf, shapeOfCommand } from '../../labs/verdict/callShape';
 import { isSameCall } from '../../labs/verdict/slips';
 import { type Exercise, readExercise } from '../format/exercise';
 import { filled } from '../format/variation';
@@ -77,9 +77,13 @@ export class Round {
     return exerciseOf(this.item);
   }
 
+  get typedCalls(): readonly CallShape[] {
+    return (stepRunsIn(practiceFolder(this.home)) ?? []).map(({ words }) => shapeOf(words));
+  }
+
   /** Whether the learner has typed the calls of the solution, in any spelling. */
   get usedUsualWay(): boolean {
-    const typed = (stepRunsIn(practiceFolder(this.home)) ?? []).map(({ words }) => shapeOf(words));
+    const typed = this.typedCalls;
     const usual = this.exercise.solution.map(shapeOfCommand).filter(({ tool }) => tool !== undefined);
     return usual.every((call) => typed.some((each) => isSameCall(each, call)));
   }
@@ -119,8 +123,8 @@ export class Round {
       session.read((view) => verdictOn(view, this.exercise, this.stored.start, answer)),
     );
     if (verdict.kind === 'right') this.finishExercise();
-    // With three brokers, the third guess is always right.
-    else if (verdict.kind === 'harmful' || answer !== undefined) this.miss();
+    // The verdict names the right value, and with three brokers the third guess is always right.
+    else if (verdict.kind !== 'open') this.miss();
     return verdict;
   }
 

@@ -35,6 +35,7 @@ function* allFacts(view: StoredCluster): Iterable<Fact> {
   }
   yield* settings('default config', view.configs('broker', ''));
   for (const { group } of shownOffsets(view)) {
+    yield [`group ${group.id}`, 'exists'];
     for (const [name, { offset }] of group.offsets) yield [`group ${group.id} offset of ${name}`, String(offset)];
   }
   yield ['access', JSON.stringify([view.acls().length, view.clientQuotas(), view.scramCredentials().length])];
@@ -67,10 +68,11 @@ function* settings(owner: string, values: Iterable<readonly [string, string]>): 
 const sentences: readonly (readonly [name: RegExp, sentence: Message[0], isLasting?: true])[] = [
   [/^records (\S+) lost$/, '{2} has lost acknowledged records', true],
   [/^topic (\S+)$/, 'the topic {2} was deleted', true],
+  [/^group (\S+)$/, 'the group {2} was deleted', true],
   [/^(\S+) log-start$/, 'the records of {2} before offset {1} were deleted', true],
   [/^records (\S+) written$/, 'records were written to {2}', true],
   [/^topic (\S+) partitions$/, '{2} has {1} partitions instead of {0}', true],
-  [/^node (\d+)$/, 'node {2} was stopped or started', true],
+  [/^node (\d+)$/, 'broker {2} was stopped or started', true],
   [/^topic (\S+) config (.+)$/s, '{3} of the topic {2} is {1} instead of {0}'],
   [/^broker (\d+) config (.+)$/s, '{3} of broker {2} is {1} instead of {0}'],
   [/^default config (.+)$/s, "the brokers' default for {2} is {1} instead of {0}"],
@@ -103,6 +105,7 @@ function countsByItself(name: string, before: Facts, after: Facts): boolean {
   if (/^topic \S+ partitions$|^\S+ (?:replicas|leader|log-start)$/.test(name)) return name in before && name in after;
   const [, topic, topicOfOffset] = /^(?:topic|records) (\S+) | offset of (\S+)-\d+$/.exec(name) ?? [];
   if ((topic ?? topicOfOffset) && !(`topic ${topic ?? topicOfOffset}` in after)) return false;
-  const ofGroup = /^group .+ offset/s.exec(name)?.[0];
-  return ofGroup === undefined || Object.keys(before).some((each) => each.startsWith(ofGroup));
+  // Each consumer that only looks creates a group.
+  const [group] = /^group \S+/.exec(name) ?? [];
+  return group === undefined || (group in before && (name === group || group in after));
 }

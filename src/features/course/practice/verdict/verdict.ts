@@ -45,7 +45,12 @@ export function verdictOn(view: StoredCluster, exercise: Exercise, start: Start,
     .map(checkOf)
     .map((check, at) => ({ ...evaluateCheck(view, check), check, atStart: start.failures[at] }))
     .filter(({ passed }) => !passed);
-  const broken = failed.find(({ check }) => isBrokenForGood(view, check));
+  // If the topic has all the records that it may get, no further write can mend their keys or acks.
+  const isWrittenWrongly = ({ text }: Check) => {
+    const written = `${/^records \S+/.exec(text)} written`;
+    return exercise.checks.includes(`${written} ${facts[written]}`);
+  };
+  const broken = failed.find(({ check }) => isBrokenForGood(view, check) || isWrittenWrongly(check));
   if (broken) return { kind: 'harmful', reason: ['{0}.', broken.message] };
 
   // A setting or an offset needs one command, so another value is no step on the way.
@@ -76,8 +81,8 @@ function isAllowed({ name }: Change, { checks, changes }: Exercise, { facts }: S
   if (changes.some((pattern) => matches(pattern, name))) return true;
   // A check of a broker's setting reads the value that applies, whatever its level.
   if (name.startsWith('broker ')) return false;
-  // Each check of a topic begins with this name, but only one asks for the deletion.
-  if (/^topic \S+$/.test(name) && name in facts) return checks.includes(`${name} gone`);
+  // Each check of a topic or a group begins with this name, but only one asks for the deletion.
+  if (/^(?:topic|group) \S+$/.test(name) && name in facts) return checks.includes(`${name} gone`);
   return checks.some((check) => isAbout(check, name));
 }
 
