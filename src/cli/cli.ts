@@ -5,6 +5,7 @@ import { languageCodes } from '../base/text/language';
 import type { Phrase } from '../base/text/phrase';
 import { CheckFailed, type CliContext, CliExit, CliRefusal, CliUsageError } from '../features/common/command/context';
 import { localized, userTranslator } from '../features/common/command/language';
+import { warnOfLoss } from '../features/common/command/lossWarning';
 import { refuseIfClosedByExam } from '../features/course/exams/closedCommands';
 import { printWaitingWork } from '../features/course/exams/waitingWork';
 import { requireOpenInRound, withPracticeForLab } from '../features/course/practice/round/openCommands';
@@ -264,7 +265,11 @@ export async function cli(context: CliContext): Promise<number> {
   } catch (error) {
     if (error instanceof CheckFailed) return 1;
     if (error instanceof CliExit) return error.exitCode;
-    if (error instanceof CliRefusal || error instanceof RefusedOperation) return fail(error.phrase);
+    if (error instanceof CliRefusal || error instanceof RefusedOperation) {
+      const exitCode = fail(error.phrase);
+      warnOfLoss(context, [error.phrase]);
+      return exitCode;
+    }
     if (error instanceof CliUsageError) return failUsage(error.problem);
     if (error instanceof ShellEndedError) return fail(error.phrase);
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : usageExitCode;

@@ -1,13 +1,14 @@
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { currentHost } from '../../src/host/host';
 import { terminalFolder } from '../features/advice/explain/terminalFolder';
 import { isLong } from '../long';
 import { seed } from '../seed';
 
-// Plants faults, runs each main tool on a terminal, and judges the hint by its words. It uses no code of the hints, so
-// this file also runs in a checkout of an earlier release.
+// Plants faults, runs each main tool on a terminal, and judges the hint by its words. Then it follows the hint on a
+// copy. It uses no code of the hints, so this file also runs in a checkout of an earlier release.
 
 const server = '--bootstrap-server localhost:9092';
 const consume = `kafka-console-consumer ${server} --from-beginning --max-messages 1 --timeout-ms 20000 --topic`;
@@ -110,14 +111,66 @@ test('the judge finds a missing hint, a symptom, an innocent node and a missing 
   ]);
 });
 
-const tally = { clusters: 0, failures: 0 };
+const tally = { clusters: 0, failures: 0, commands: 0, pages: 0 };
 
-async function flawsIn(options: string, cases: readonly (readonly [Fault[], string])[]): Promise<string[]> {
-  const { folder, run, succeed, write } = terminalFolder();
+/** A fix, the time at which the failure ends, or a page with more. */
+const wayOn =
+  /\$ kafka-|: kafka-lab fault clear|ends by itself|Without a command|automatically becomes|answers again|\(kafka-lab explain broker/;
+
+/** What is wrong with the rows of a page that stay on the screen. */
+function flawOfPage(page: string, hint: string): string | undefined {
+  const screen = page.trimEnd().split('\n').slice(-23).join(' ').replaceAll(/ +/g, ' ');
+  if (/finds nothing|kafka-lab undo/.test(screen)) return 'an unrelated page';
+  const named = hint.match(/(?:broker|controller) \d+|ZooKeeper|\w+-\d+/g) ?? [];
+  if (!named.some((name) => screen.toLowerCase().includes(name.toLowerCase()))) return 'another failure';
+  return wayOn.test(screen) ? undefined : 'no way on';
+}
+
+test('the judge finds a page without the failure, and a fix that has scrolled away', () => {
+  const pages = ['Take it back: kafka-lab undo', 'broker 2', `$ kafka-lab broker start 3${'\nbroker 3'.repeat(23)}`];
+  expect(pages.map((page) => flawOfPage(page, 'broker 3 was stopped'))).toEqual([
+    'an unrelated page',
+    'another failure',
+    'no way on',
+  ]);
+});
+
+function clusterFolder() {
+  const terminal = terminalFolder();
+  const rows = vi.spyOn(currentHost().terminal, 'rows', 'get').mockReturnValue(24);
+  onTestFinished(() => rows.mockRestore());
+  const { folder, run, succeed } = terminal;
   const copy = (from: string, to: string) => {
     rmSync(join(folder, to), { recursive: true, force: true });
     cpSync(join(folder, from), join(folder, to), { recursive: true });
   };
+  const lostRecords = async () => {
+    const { out } = await succeed('kafka-lab ledger pay --summary');
+    const [, count] = /(none|\d+) of these lost/.exec(out) ?? expect.unreachable(out);
+    return count === 'none' ? 0 : Number(count);
+  };
+  /** Runs the command at the end of a hint. Returns what is wrong with its result. */
+  const follow = async (hint: string): Promise<string | undefined> => {
+    const [, command] = /.*(?:: |, or )(kafka-lab [^:]*)$/.exec(hint) ?? [];
+    if (command === undefined || hint.includes('Careful')) return undefined;
+    if (command.startsWith('kafka-lab explain')) {
+      tally.pages++;
+      const { out } = await succeed(command, { showsOutput: true, shownColumns: 80, variables: { NO_COLOR: '1' } });
+      const flaw = flawOfPage(out, hint);
+      return flaw && `${flaw} in\n${out}`;
+    }
+    tally.commands++;
+    const before = await lostRecords();
+    // A start may be refused, and KRaft's unclean election comes within five minutes.
+    for (const each of [...command.split(' && '), 'kafka-lab clock advance 6m']) await run(each);
+    return (await lostRecords()) > before ? 'lost records' : undefined;
+  };
+  return { ...terminal, copy, follow };
+}
+
+async function flawsIn(options: string, cases: readonly (readonly [Fault[], string])[]): Promise<string[]> {
+  const { run, succeed, write, copy, follow } = clusterFolder();
+  const flaws: string[] = [];
   write('plan.json', '{"version":1,"partitions":[{"topic":"pay","partition":0,"replicas":[3,2]}]}');
   write('delete.json', '{"version":1,"partitions":[{"topic":"solo","partition":0,"offset":0}]}');
   for (const line of [
@@ -139,14 +192,23 @@ async function flawsIn(options: string, cases: readonly (readonly [Fault[], stri
       if ((await (planted.length > 1 ? run : succeed)(`kafka-lab ${command}`)).exitCode !== 0) return undefined;
     copy('.kafka-lab', 'broken');
     const failures = new Map<string, string | undefined>();
+    const followed = new Set<string>();
     for (const tool of tools) {
       copy('broken', '.kafka-lab');
       const result = await run(tool, { input: 'second\n' });
-      if (hasFailed(tool, result)) failures.set(tool, result.hints[0]);
+      if (!hasFailed(tool, result)) continue;
+      // No command has a slip, so a note on one would stand here in the place of the cause.
+      const [hint] = result.hints;
+      failures.set(tool, hint);
+      const next = hint?.split(': ').at(-1);
+      // The trials of a page are slow, so a cluster gets only one page outside the long run.
+      if (!hint || !next || followed.has(next) || (!isLong && followed.size > 0)) continue;
+      followed.add(next);
+      const flaw = await follow(hint);
+      if (flaw) flaws.push(`${planted.flatMap((each) => each.commands)}, ${wait}, ${tool}: ${hint}: ${flaw}`);
     }
     return failures;
   };
-  const flaws: string[] = [];
   for (const [planted, wait] of cases) {
     const failures = await failuresAfter(planted, wait);
     if (!failures) continue;
@@ -185,4 +247,54 @@ describe.each(Object.entries(clusters))('each failure of a tool names a planted 
   });
 });
 
-afterAll(() => console.log(`figure: ${tally.failures} failures of tools in ${tally.clusters} broken clusters`));
+const produce = (acks: string) => `produce pay paid --acks ${acks}`;
+/** Each leaves replicas with different records. */
+const accidents = [
+  `broker stop 1; ${produce('all')}; broker stop 2 3`,
+  `${produce('all')}; broker stop 3 2 1; fault lose-disk 1; broker start 2 3`,
+  `${produce('all')}; broker stop 3 2; fault power-off 1; clock advance 1m; broker start 2 3`,
+  `fault pause 1; clock advance 1m; ${produce('all')}; broker stop 2 3`,
+  `fault slow-follower 2 3; ${produce('1')}; broker kill 1`,
+  `fault slow-follower 2 3; ${produce('1')}; fault pause 1`,
+  `broker stop 2 3; ${produce('all')}; broker kill 1; clock advance 1m`,
+  `broker stop 1; ${produce('all')}`,
+  `fault slow-follower 2 3; ${produce('1')}; zookeeper stop; broker kill 1`,
+];
+const askingCommands = [
+  tools[0],
+  'kafka-topics --bootstrap-server localhost:9093 --list',
+  'kafka-topics --bootstrap-server localhost:9093 --create --topic fresh --partitions 1 --replication-factor 1',
+  'kafka-lab broker start 1',
+  'kafka-lab broker stop 1',
+];
+
+test.each(['2.8-zk', '3.9-kraft', '4.3-kraft'])(
+  'no suggested command loses a record in %s',
+  { timeout: 1_800_000 },
+  async (profile) => {
+    const { run, succeed, copy, follow } = clusterFolder();
+    const possible = accidents.filter((each) => profile.endsWith('zk') || !each.includes('zookeeper'));
+    const all = possible.flatMap((accident) => [true, false].map((isUnclean) => ({ accident, isUnclean })));
+    const flaws: string[] = [];
+    for (const { accident, isUnclean } of isLong ? all : [all[0], all[3], all.at(-1)!]) {
+      await succeed(`kafka-lab init --force --seed 7 --profile ${profile}`);
+      await succeed(
+        `kafka-topics ${server} --create --topic pay --replica-assignment 1:2:3 --config unclean.leader.election.enable=${isUnclean}`,
+      );
+      for (const command of accident.split('; ')) await succeed(`kafka-lab ${command}`);
+      copy('.kafka-lab', 'broken');
+      for (const command of askingCommands) {
+        copy('broken', '.kafka-lab');
+        const advice = (await run(command)).err.trimEnd().split('\n').at(-1)!;
+        const flaw = await follow(advice);
+        if (flaw) flaws.push(`${accident}, unclean ${isUnclean}, ${command}: ${advice}: ${flaw}`);
+      }
+    }
+    expect(flaws).toEqual([]);
+  },
+);
+
+afterAll(() => {
+  console.log(`figure: ${tally.failures} failures of tools in ${tally.clusters} broken clusters`);
+  console.log(`figure: ${tally.commands} suggested commands and ${tally.pages} pages of explain`);
+});

@@ -1,6 +1,23 @@
 /** Why one of Kafka's tools has failed. */
 export const toolReasonSentences = {
   '{0} Use: {1}': '{0} 사용할 주소: {1}',
+  'Careful, that command may lose acknowledged records. First see: {0}':
+    '주의: 이 명령을 실행하면 ack를 받은 레코드가 유실될 수 있습니다. 먼저 확인하세요: {0}',
+  '{0} Its return may lose records.': '{0} 다시 실행하면 레코드가 유실될 수 있습니다.',
+  '{0} Use {1}.': '{0} {1} 주소를 쓰세요.',
+  '{0} has never started': '{0}{은/는} 한 번도 시작되지 않았습니다',
+  '{0} has no leader, because no replica that may be elected is available':
+    '{0}에 리더가 없습니다. 선출 대상인 레플리카를 모두 쓸 수 없기 때문입니다',
+  "the controller's value": '컨트롤러 설정',
+  'In short:': '요약:',
+  'This also fails now. It may not be the cause of the line:':
+    '지금 다음 장애도 있습니다. 이 줄의 원인은 아닐 수 있습니다:',
+  'Another fix may keep the records: {0}': '레코드를 보존하는 다른 방법이 있을 수 있습니다: {0}',
+  'The consumer got no partition in time, and its group depends on {0}':
+    '컨슈머가 제때 파티션을 할당받지 못했습니다. 이 그룹은 {0}에 의존합니다',
+  'On a copy of this cluster, such a write was not confirmed in time.':
+    '이 클러스터의 복사본에서는 이런 쓰기가 제한 시간 안에 완료되지 않았습니다.',
+  'These earlier events may explain the line:': '다음의 이전 이벤트가 이 줄의 원인일 수 있습니다:',
   '{0} Bring it back: {1}': '{0} 다시 실행하세요: {1}',
   '{0} Use {1}, or bring it back: {2}': '{0} {1} 주소를 쓰거나 노드를 다시 실행하세요: {2}',
   'The tool could not use node {0}': '노드 {0}{을/를} 사용할 수 없었습니다',

@@ -9,6 +9,7 @@ import type { ClusterEvent } from '../../../sim/model/event';
 import { causePhrase } from '../../../sim/story/causeText';
 import type { CliContext } from '../../common/command/context';
 import { userLanguage } from '../../common/command/language';
+import { scrollsAway } from '../../common/command/scrolling';
 import { ShownCommands } from '../../common/command/shownCommands';
 
 /** The maximum width of a line, because wider text is hard to read. */
@@ -26,6 +27,7 @@ export interface Row {
 /** Prints explanations for people, in lines that fit the terminal. */
 export class ExplainPrinter {
   private readonly shown = new ShownCommands();
+  private rowCount = 0;
 
   private constructor(
     private readonly context: CliContext,
@@ -40,29 +42,35 @@ export class ExplainPrinter {
   }
 
   printHeading(text: Phrase): void {
-    this.context.out(this.paint.heading(this.translate(text)));
+    this.printWholeLine(this.paint.heading(this.translate(text)));
   }
 
   printBlankLine(): void {
-    this.context.out('');
+    this.printWholeLine('');
   }
 
   printWholeLine(line: string): void {
+    this.rowCount++;
     this.context.out(line);
+  }
+
+  /** Whether the first line has left the screen when the prompt returns. */
+  get hasScrolled(): boolean {
+    return scrollsAway(this.context, this.rowCount);
   }
 
   /** Each line is indented by `indent` blanks. */
   printMarkdown(markdown: Phrase, indent = 0): void {
     const text = this.shown.inMarkdown(this.translate(markdown));
     for (const line of markdownLines(text, this.columns - indent, this.paint))
-      this.context.out(' '.repeat(indent) + line);
+      this.printWholeLine(' '.repeat(indent) + line);
     this.printNote(indent);
   }
 
   /** Prints plain text. Each line is indented by `indent` blanks, and continuation lines by two more. */
   printText(text: Phrase, indent = 0): void {
     for (const [index, line] of wrapWords(this.translate(text), this.columns - indent - 2).entries())
-      this.context.out(' '.repeat(index === 0 ? indent : indent + 2) + line);
+      this.printWholeLine(' '.repeat(index === 0 ? indent : indent + 2) + line);
   }
 
   /**
@@ -95,7 +103,7 @@ export class ExplainPrinter {
         : markdownLines(this.shown.inMarkdown(text), columns, this.paint)
       ).entries()) {
         const prefix = index === 0 ? label : '';
-        this.context.out(this.paint.faint(prefix) + ' '.repeat(width - displayWidth(prefix)) + line);
+        this.printWholeLine(this.paint.faint(prefix) + ' '.repeat(width - displayWidth(prefix)) + line);
       }
     this.printNote(0);
   }
@@ -105,11 +113,11 @@ export class ExplainPrinter {
     const prefix = ' '.repeat(indent);
     for (const command of commands)
       for (const [index, line] of this.shown.lines(command, this.columns - indent - 2).entries())
-        this.context.out(`${prefix}${index === 0 ? this.paint.good('$') : ' '} ${line}`);
+        this.printWholeLine(`${prefix}${index === 0 ? this.paint.good('$') : ' '} ${line}`);
     this.printNote(indent);
   }
 
   private printNote(indent: number): void {
-    for (const note of this.shown.takeNote()) this.context.out(' '.repeat(indent) + this.translate(note));
+    for (const note of this.shown.takeNote()) this.printWholeLine(' '.repeat(indent) + this.translate(note));
   }
 }

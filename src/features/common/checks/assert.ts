@@ -3,6 +3,7 @@ import { checkTranslatorFor } from '../../../base/text/language';
 import { loadPaint } from '../../../base/text/paint';
 import { type CliContext, CliRefusal, CliUsageError } from '../command/context';
 import { userLanguage, userTranslator } from '../command/language';
+import { warnOfLoss } from '../command/lossWarning';
 import { keepsOldText } from '../command/oldText';
 import type { FormatOption } from '../command/output';
 import { type Check, checkResultJson, checkResultText, evaluateCheck, parseCheck } from './check';
@@ -30,6 +31,10 @@ export async function assertChecks(
   else {
     const paint = await loadPaint(context.colour);
     for (const verdict of failed) context.out(`${paint.bad('✗')} ${checkResultText(verdict, translate)}`);
+    warnOfLoss(
+      context,
+      failed.flatMap(({ reasons }) => reasons),
+    );
   }
   if (failed.length > 0) throw new CliRefusal(['Failed checks: {0} of {1}', failed.length, verdicts.length]);
 }

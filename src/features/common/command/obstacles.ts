@@ -7,8 +7,9 @@ import { missingBytes } from '../../../sim/log/partialCopy';
 import { effectiveMinIsr, hasActiveLeader, isFetchingFrom } from '../../../sim/log/replication';
 import { quotasOf, throttledFetchRate, throttleRate } from '../../../sim/log/replicationThrottle';
 import { isByCommand } from '../../../sim/model/causes';
-import type { Partition } from '../../../sim/model/cluster';
+import type { ClusterNode, Partition } from '../../../sim/model/cluster';
 import { allowedLagMs } from '../../../sim/model/effectiveConfig';
+import { knowledgeOf } from '../../../sim/model/knowledge';
 import { knowsEpoch, roundTripMs, unlinkedSinceMs } from '../../../sim/model/linkedNodes';
 import { isConsideredAlive, servingBrokerIds } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
@@ -16,6 +17,11 @@ import type { ClusterView } from '../../../sim/model/turn';
 import { reachesBroker, stalledSinceMs } from '../../../sim/model/wrongAddresses';
 import { commandOrReason } from '../../../sim/story/causeText';
 import { isSilent, zooKeeperFailureOf, zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
+
+/** Such as a voter that only the files of other nodes name. A copy of a real cluster does not know the past. */
+export function hasNeverStarted(view: StoredCluster, { id, process }: ClusterNode): boolean {
+  return process === 'stopped' && !view.lastProcessRecord(id) && !knowledgeOf(view);
+}
 
 /** Why a node is not available: "broker 3 was stopped by kafka-lab broker stop 3". Undefined if it is available. */
 export function nodeProblem(view: StoredCluster, id: number): Phrase | undefined {
@@ -25,6 +31,7 @@ export function nodeProblem(view: StoredCluster, id: number): Phrase | undefined
   const cause = view.events.lastOfNode(id)?.cause;
   if (node.process !== 'running' && dirsWithFault(view, 'full-disk', node).length > 0)
     return ['{0} has a full disk (kafka-lab fault clear {1})', subject, id];
+  if (hasNeverStarted(view, node)) return ['{0} has never started', subject];
   if (node.process !== 'running')
     return cause && isByCommand(cause)
       ? [`{0} was ${node.process} by {1}`, subject, commandOrReason(cause)]

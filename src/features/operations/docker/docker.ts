@@ -3,6 +3,7 @@ import { projectOf } from '../../../sim/model/containers';
 import { RefusedOperation } from '../../../sim/operations/operation';
 import { CliRefusal } from '../../common/command/context';
 import { localized } from '../../common/command/language';
+import { printNotes } from '../../common/command/lossWarning';
 import { DockerCall, type DockerContext } from './call';
 import { parseLine } from './commandLine';
 import { config } from './config';
@@ -103,7 +104,7 @@ export async function runDocker(context: DockerContext, argv: readonly string[] 
     throw new CliRefusal(withSubstitute(call.title, ['kafka-lab does not simulate {0}', call.title], list));
   } catch (error) {
     if (!(error instanceof CliRefusal || error instanceof RefusedOperation)) throw error;
-    context.err(localized(context, error.phrase));
+    printNotes(context, [error.phrase]);
     return 1;
   }
 }

@@ -4,7 +4,7 @@ import type { Action } from '../../../sim/model/actions';
 import type { ClusterView } from '../../../sim/model/turn';
 import { runAction } from '../../../sim/operations/actions';
 import { type CliContext, causeOf } from '../../common/command/context';
-import { localized } from '../../common/command/language';
+import { printNotes } from '../../common/command/lossWarning';
 import { type AfterOption, runLater } from './schedule';
 
 /** The subcommands of `kafka-lab fault` */
@@ -16,11 +16,11 @@ export function runFault(context: CliContext, action: Action, { after }: AfterOp
 function runNow(context: CliContext, action: Action): void {
   const session = context.open();
   const problem = session.change(causeOf(context), (turn) => runAction(turn, action));
-  if (problem) context.err(localized(context, problem));
+  if (problem) printNotes(context, [problem]);
   // Timers take full directories offline, and do the work that has waited for ZooKeeper. Run them now, so that one undo
   // also reverts their changes.
   if (action.kind === 'fill-disk' || action.kind === 'change-zookeeper') session.advance(0);
-  if (action.kind === 'clear') for (const hint of session.read(restartHints)) context.err(localized(context, hint));
+  if (action.kind === 'clear') printNotes(context, session.read(restartHints));
 }
 
 /** A hint for each broker that has space again, but keeps a directory offline. */

@@ -14,6 +14,7 @@ import type { Role } from '../../../sim/operations/operation';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
 import { type CliContext, causeOf } from '../../common/command/context';
 import { localized } from '../../common/command/language';
+import { printNotes } from '../../common/command/lossWarning';
 import { missingMajority } from '../../common/command/missingMajority';
 
 export interface WaitOption {
@@ -29,8 +30,10 @@ export interface StartOption extends WaitOption {
 export function stopNodes(context: CliContext, role: Role, ids: readonly number[], options: WaitOption): void {
   const session = context.open();
   const waitForEnd = beginShutdown(session, causeOf(context), role, ids);
-  for (const note of session.read((view) => [...zooKeeperNotes(view), ...shutdownNotes(view, ids)]))
-    context.err(localized(context, note));
+  printNotes(
+    context,
+    session.read((view) => [...zooKeeperNotes(view), ...shutdownNotes(view, ids)]),
+  );
   if (options.wait) waitForEnd();
 }
 
@@ -47,7 +50,10 @@ export function startNodes(context: CliContext, role: Role, ids: readonly number
     changeNodes(session, causeOf(context), role, ids, (turn, node) => startWithConfigs(turn, node, brokerConfig));
   else changeNodes(session, causeOf(context), role, ids, options.asDuplicate ? startDuplicate : startNode);
   if (options.wait) waitForJoin(session, ids);
-  for (const note of session.read((view) => failedStartNotes(view, ids))) context.err(localized(context, note));
+  printNotes(
+    context,
+    session.read((view) => failedStartNotes(view, ids)),
+  );
   for (const note of session.read(zooKeeperNotes)) context.err(localized(context, note));
   const waiting = session.read((view) => missingMajority(view, role));
   if (waiting) context.err(localized(context, waiting));

@@ -4,6 +4,7 @@ import type { CliContext } from '../../common/command/context';
 import { printHintLine } from '../../common/command/hint';
 import { withLabAdvice } from '../../common/command/labAdvice';
 import { localized } from '../../common/command/language';
+import { withLossWarning } from '../../common/command/lossWarning';
 
 /** The environment of one of Kafka's start and stop scripts. */
 export interface ScriptContext {
@@ -16,7 +17,7 @@ export interface ScriptContext {
 
 /** Explains a result. Only a terminal gets the text, so that scripts get exactly what Kafka prints. */
 export function printHint({ cli }: ScriptContext, hint: Message): void {
-  printHintLine(cli.streams, localized(cli, hint));
+  printHintLine(cli.streams, withLossWarning(cli, hint));
 }
 
 /** Reports something that Kafka would do, but kafka-lab cannot simulate. Returns the exit code. */

@@ -1,13 +1,13 @@
 import { wrapWords } from '../../../base/text/columns';
 import { printEnvelope } from '../../../base/text/envelope';
 import type { Phrase } from '../../../base/text/phrase';
-import { currentHost } from '../../../host/host';
 import type { ClusterView } from '../../../sim/model/turn';
 import { type Canvas, terminalCanvas } from '../../common/command/canvas';
 import { inEnglish } from '../../common/command/claimData';
 import type { CliContext } from '../../common/command/context';
 import { keepsOldText } from '../../common/command/oldText';
 import type { FormatOption } from '../../common/command/output';
+import { scrollsAway } from '../../common/command/scrolling';
 import { suggestedServer } from '../../common/command/suggestedServer';
 import { requireTopic, type TopicPattern } from '../../common/command/topicPattern';
 import { detailLines, summaryLines } from './draw';
@@ -94,11 +94,6 @@ export async function printStatus(
       for (const line of [...first, '', ...last]) context.out(line);
     }
   });
-}
-
-/** Whether the first of so many lines has left the screen when the prompt returns. */
-function scrollsAway({ streams }: CliContext, lineCount: number): boolean {
-  return streams.isTerminal(1) && lineCount >= (currentHost().terminal.rows || Number.POSITIVE_INFINITY);
 }
 
 /** Listeners, ACLs and users come first, because they stand for most of the security settings. */

@@ -14,6 +14,7 @@ export function terminalFolder() {
     line: string | readonly string[],
     {
       isTerminal = true,
+      showsOutput = false,
       input = '',
       shownColumns = undefined as number | undefined,
       variables = {},
@@ -36,7 +37,7 @@ export function terminalFolder() {
       ...innerCommandState({ folder, environment, ownsProcess: false }),
       sleep: async (ms: number) => (ms > 0 ? 130 : undefined),
     };
-    const terminal = isTerminal && { isTerminal: (stream) => stream === 2 };
+    const terminal = isTerminal && { isTerminal: (stream) => stream === 2 || (stream === 1 && showsOutput) };
     const exitCode = await runWithState(state, () =>
       runCommand(name, argv, { ...streams, language, shownColumns, ...terminal }),
     );

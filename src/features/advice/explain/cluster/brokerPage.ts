@@ -1,3 +1,4 @@
+import { partitionText } from '../../../../base/protocol/topicPartition';
 import { printEnvelope } from '../../../../base/text/envelope';
 import { english, type Phrase } from '../../../../base/text/phrase';
 import { dirsWithFault } from '../../../../sim/cluster/fullDisks';
@@ -15,11 +16,13 @@ import { clientPhrases, Reachability } from '../../../../sim/story/reachability'
 import { zooKeeperFailureOf, zooKeeperNotes } from '../../../../sim/story/zooKeeperFailure';
 import { clientPlace } from '../../../../storage/sessions/clientPlace';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
+import { partitionAtRisk } from '../../../common/command/lossRisk';
+import { lossWarning } from '../../../common/command/lossWarning';
 import { translatedAdvice } from '../../../views/status/compose/adviceText';
 import { replacedBrokers } from '../../../views/status/replacedBrokers';
 import { diagnose } from '../diagnosis/diagnosis';
 import { printDiagnosis } from '../diagnosis/diagnosisPage';
-import { brokerSymptom, type Symptom } from '../diagnosis/symptoms';
+import { absenceSymptom, brokerSymptom, type Symptom } from '../diagnosis/symptoms';
 import type { ExplainOptions } from '../options';
 import { ExplainPrinter } from '../printer';
 import { adviceForAllClients, printAdvice } from '../repairs/composeFile';
@@ -32,7 +35,7 @@ const indent = 2;
  */
 export async function explainBroker(context: CliContext, id: number, { format, lang }: ExplainOptions): Promise<void> {
   const printer = await ExplainPrinter.open(context, lang);
-  const [diagnosis] = format === 'json' ? [] : await diagnose(context, (view) => addressSymptom(view, id));
+  const [diagnosis] = format === 'json' ? [] : await diagnose(context, (view) => symptomsOf(view, id));
   context.open().read((view) => {
     const reachability = new Reachability(view);
     const { addresses, brokers } = reachability;
@@ -85,18 +88,29 @@ export async function explainBroker(context: CliContext, id: number, { format, l
       );
     for (const { old, successor, text } of replacedBrokers(view))
       if (old.id === id || successor.id === id) printer.printText(["A broker's id has changed: {0}.", text]);
-    for (const line of linkAdvice(view, broker)) printer.printText(line);
-    for (const dir of dirsWithFault(view, 'full-disk', broker))
-      printer.printText(['The disk of {0} is full. Free some space: kafka-lab fault clear {1}', dir, id]);
+    for (const line of linkProblems(view, broker)) printer.printText(line);
+    const hasRepair = diagnosis !== undefined && diagnosis.repairs.length > 0;
+    const isAbsent = diagnosis?.kind === 'absent-node';
+    const untested = isAbsent && hasRepair ? [] : [...faultRepairs(view, broker)];
+    for (const line of untested) printer.printText(line);
+    const atRisk = partitionAtRisk(view, 'recovery');
+    if (atRisk && untested.length > 0) printer.printText(lossWarning(atRisk));
     if (advice) printAdvice(printer, advice);
     const hasAddressAdvice = advice?.mistakes.some(({ kind }) => kind !== 'replication');
     if (!diagnosis || hasAddressAdvice) return undefined;
-    if (diagnosis.repairs.length > 0) {
-      printer.printHeading(['What fails now:']);
-      printDiagnosis(printer, diagnosis);
-    } else printHowToChangeAddress(printer, view, id);
+    if (!hasRepair && !isAbsent) return printHowToChangeAddress(printer, view, id);
+    printer.printHeading(['What fails now:']);
+    printDiagnosis(printer, diagnosis);
+    if (atRisk && diagnosis.repairs[0]?.price?.lostRecords)
+      printer.printText(['Another fix may keep the records: {0}', `kafka-lab explain ${partitionText(atRisk)}`]);
+    else if (!hasRepair && !diagnosis.endsAtMs)
+      printer.printText(['Explain the present state: {0}', 'kafka-lab explain']);
     return undefined;
   });
+}
+
+function symptomsOf(view: StoredCluster, id: number): readonly Symptom[] {
+  return [...addressSymptom(view, id), ...absenceSymptom(view, id)].slice(0, 1);
 }
 
 /** The symptom of the user's clients, or else of a broker, if this broker advertises a wrong address to them. */
@@ -135,21 +149,33 @@ function printHowToChangeAddress(printer: ExplainPrinter, view: ClusterView, id:
   printer.printCommands([`kafka-lab broker start ${id} --broker-config advertised.listeners=NAME://HOST:PORT`]);
 }
 
-function* linkAdvice(view: ClusterView, broker: ClusterNode): Iterable<Phrase> {
+function* linkProblems(view: ClusterView, broker: ClusterNode): Iterable<Phrase> {
   const { id } = broker;
   const others = view.nodes().filter((each) => each.id !== id);
   const unreachableIds = others.filter((each) => !isLinked(view, id, each.id)).map((each) => each.id);
   if (unreachableIds.length > 0)
     yield ['It cannot connect to these nodes, because links are cut: {0}.', unreachableIds.join(', ')];
   yield* zooKeeperNotes(view);
-  const heartbeatCutMs = zooKeeperFailureOf(view)
-    ? cutSinceMs(view.cuts(), broker, 'zookeeper')
-    : broker.sessionCutSinceMs;
-  if (heartbeatCutMs !== undefined)
+  if (heartbeatCutMs(view, broker) !== undefined)
     yield ['Its heartbeats do not arrive. The cluster treats a broker as dead once its session has expired.'];
   if (broker.metadataCutSinceMs !== undefined)
     yield ["It does not get the controller's decisions, so its metadata is old or empty."];
-  const isCut = !isOpenToClients(view, id) || others.some((each) => !isLinked(view, each.id, id));
-  if (isCut || unreachableIds.length > 0 || heartbeatCutMs !== undefined)
-    yield ['Repair the links: kafka-lab fault clear'];
+}
+
+/** No trial has tested these commands. */
+function* faultRepairs(view: ClusterView, broker: ClusterNode): Iterable<Phrase> {
+  const { id } = broker;
+  const otherIds = view.nodes().flatMap((each) => (each.id === id ? [] : each.id));
+  const isCut =
+    !isOpenToClients(view, id) ||
+    heartbeatCutMs(view, broker) !== undefined ||
+    otherIds.some((other) => !isLinked(view, other, id) || !isLinked(view, id, other));
+  const isSlow = ['clients' as const, ...otherIds].some((from) => roundTripMs(view, from, id) > 0);
+  if (isCut || isSlow) yield ['Repair the links: kafka-lab fault clear'];
+  for (const dir of dirsWithFault(view, 'full-disk', broker))
+    yield ['The disk of {0} is full. Free some space: kafka-lab fault clear {1}', dir, id];
+}
+
+function heartbeatCutMs(view: ClusterView, broker: ClusterNode): number | undefined {
+  return zooKeeperFailureOf(view) ? cutSinceMs(view.cuts(), broker, 'zookeeper') : broker.sessionCutSinceMs;
 }

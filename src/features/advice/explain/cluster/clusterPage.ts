@@ -6,7 +6,7 @@ import { isPartOfCopying } from '../../../../sim/model/knowledge';
 import { inEnglish } from '../../../common/command/claimData';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { diagnose } from '../diagnosis/diagnosis';
-import { printDiagnoses } from '../diagnosis/diagnosisPage';
+import { printDiagnoses, printSummary } from '../diagnosis/diagnosisPage';
 import { clusterSymptoms } from '../diagnosis/symptoms';
 import type { ExplainOptions } from '../options';
 import { ExplainPrinter } from '../printer';
@@ -54,6 +54,9 @@ export async function explainCluster(context: CliContext, { format, lang }: Expl
     for (const note of notes) printer.printText(note, indent);
     if (displaced) printDisplacedLeaders(printer, displaced);
     if (last) printHistory(printer, last, hasProblems ? maxEventsAfterProblems : maxEvents);
+    // The last command may have nothing to do with a problem.
+    if (last?.canBeUndone && !hasProblems) printer.printText(['Take it back: kafka-lab undo']);
+    printSummary(printer, diagnoses);
   });
 }
 
@@ -62,7 +65,7 @@ function eventsAfter({ events }: LastCommand): LastCommand['events'] {
 }
 
 function printHistory(printer: ExplainPrinter, last: LastCommand, maxShownEvents: number): void {
-  const { words, canBeUndone } = last;
+  const { words } = last;
   const [command, events] = [shellText(words), eventsAfter(last)];
   printer.printHeading(['The last command that changed something:']);
   printer.printCommands([command]);
@@ -93,5 +96,4 @@ function printHistory(printer: ExplainPrinter, last: LastCommand, maxShownEvents
       'Explain the present state: {0}',
       suggestions.map((name) => `kafka-lab explain ${name}`).join(', '),
     ]);
-  if (canBeUndone) printer.printText(['Take it back: kafka-lab undo']);
 }

@@ -13,7 +13,7 @@ import { coordinatorEffects, metadataOutage, nameList } from '../../../views/sta
 import { layoutRisks } from '../../../views/status/layoutRisks';
 import { reassignmentOf } from '../../../views/status/reassignments';
 import { type Diagnosis, diagnose } from '../diagnosis/diagnosis';
-import { printDiagnosis } from '../diagnosis/diagnosisPage';
+import { printDiagnosis, printSummary } from '../diagnosis/diagnosisPage';
 import { partitionSymptom, partitionSymptomKinds } from '../diagnosis/symptoms';
 import { ExampleCluster } from '../glossary/exampleCluster';
 import { settingSummary } from '../glossary/settings';
@@ -51,6 +51,7 @@ export async function explainTopic(
       );
     else printTopic(printer, answer, diagnoses, displaced);
   });
+  printSummary(printer, diagnoses);
 }
 
 /** `--format json` prints these fields. */

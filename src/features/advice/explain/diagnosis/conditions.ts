@@ -6,6 +6,7 @@ import type { FaultOf } from '../../../../sim/model/faults';
 import { isPartOfCopying } from '../../../../sim/model/knowledge';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { commandOrReason } from '../../../../sim/story/causeText';
+import { hasNeverStarted } from '../../../common/command/obstacles';
 import { failedStarts } from './failedStarts';
 
 // The faults of nodes and links, in the same words for `explain` and for the hint after a tool.
@@ -28,6 +29,7 @@ export function nodeCondition(view: StoredCluster, node: ClusterNode): NodeCondi
       kind: 'not-running',
       text: ['{0} is not running, and its start has failed (kafka-lab log {1})', name, id],
     };
+  if (hasNeverStarted(view, node)) return { kind: 'not-running', text: ['{0} has never started', name] };
   const state: Phrase = [process === 'paused' ? '{0} is frozen' : '{0} is not running', name];
   const isTyped = cause && isByCommand(cause) && !isPartOfCopying(cause);
   return {

@@ -48,7 +48,7 @@ export function printCauses(
     else if (![text, ...otherWordings].some(isAbove))
       printer.printText(['Cause, proved on a copy: {0}.', text], indent);
   }
-  const namesOwnCause = kind === 'group-offset' || kind === 'no-broker';
+  const namesOwnCause = kind === 'group-offset' || kind === 'no-broker' || kind === 'few-brokers';
   if (!endsAtMs && causes.length === 0 && !namesOwnCause) printer.printText(['kafka-lab has found no cause.'], indent);
 }
 
@@ -98,4 +98,11 @@ export function printDiagnoses(printer: ExplainPrinter, diagnoses: readonly Diag
   }
   if (groups.filter(([first]) => first!.repairs.length > 0).length > 1)
     printer.printText(['Each fix was tested alone. Apply one, and then ask again.'], indent);
+}
+
+/** Ends a page that is taller than the screen with its worst failure, and the repair that keeps most records. */
+export function printSummary(printer: ExplainPrinter, [worst]: readonly Diagnosis[]): void {
+  if (!worst || !printer.hasScrolled) return;
+  printer.printHeading(['In short:']);
+  printDiagnoses(printer, [{ ...worst, sentences: worst.sentences.slice(0, 2), repairs: worst.repairs.slice(0, 1) }]);
 }

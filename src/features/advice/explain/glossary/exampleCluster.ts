@@ -21,7 +21,8 @@ import { isPractising } from '../../../../storage/locations/practiceFolder';
 import type { CliContext } from '../../../common/command/context';
 import { suggestedServer } from '../../../common/command/suggestedServer';
 import type { ComposeAdvice } from '../../../views/status/compose/advice';
-import { type Finding, findingFor } from '../logLines/findings';
+import type { Symptom } from '../diagnosis/symptoms';
+import { type Finding, findingFor, otherSymptomFor } from '../logLines/findings';
 import { authorIdIn, partitionsIn, peerIn, searchedPart } from '../logLines/lineSubjects';
 import { relatedEvents } from '../partition/relatedEvents';
 import { adviceForMistakes } from '../repairs/composeFile';
@@ -143,6 +144,10 @@ export class ExampleCluster {
 
   finding({ finds, startFailures }: Pick<ToolError, 'finds' | 'startFailures'>, line: string): Finding | undefined {
     return finds && this.view && findingFor(this.view, finds, line, startFailures);
+  }
+
+  otherSymptom(line: string, finding: Finding | undefined): Symptom | undefined {
+    return this.view && otherSymptomFor(this.view, line, finding);
   }
 
   fileAdvice(): ComposeAdvice | undefined {

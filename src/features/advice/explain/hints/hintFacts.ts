@@ -2,6 +2,7 @@ import { parseProperties } from '../../../../base/jvm/properties';
 import { homeLayouts } from '../../../../base/profiles/homeLayouts';
 import type { Profile, ProfileId } from '../../../../base/profiles/profile';
 import { profiles } from '../../../../base/profiles/profiles';
+import { partitionText } from '../../../../base/protocol/topicPartition';
 import { readTextIfReadable } from '../../../../host/files/wholeText';
 import { fileSystem } from '../../../../host/host';
 import { pathToOpen } from '../../../../host/process/commandState';
@@ -20,6 +21,7 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { offsetsTopic } from '../../../../sim/model/topicNames';
 import { pathExists } from '../../../../storage/store/clusterFile';
 import { isInLab } from '../../../common/command/labAdvice';
+import { partitionAtRisk } from '../../../common/command/lossRisk';
 import { usesWindowsShell } from '../../../common/command/shownCommands';
 import { suggestedCommand } from '../../../common/command/suggestedCommand';
 import type { ToolRun } from '../../../common/command/toolWatcher';
@@ -72,6 +74,18 @@ export function fittedToLab(facts: Facts, { words }: ToolRun): Facts {
     labHint: 'kafka-lab lab hint',
     silentZooKeeper: zooKeeperReturn && 'ZooKeeper',
     ownStart: replaceByKafkaHome && words[0].endsWith('-server-start') ? ownStart : undefined,
+  };
+}
+
+/** Takes away the commands that may lose records, so that a hint which leads to `explain` is chosen. */
+export function withoutRiskyCommands(facts: Facts, view: StoredCluster | undefined): Facts {
+  const { zooKeeperReturn, advanceClock, ...others } = facts;
+  const partition = view && (zooKeeperReturn ?? advanceClock) && partitionAtRisk(view, 'recovery');
+  if (!partition) return facts;
+  return {
+    ...others,
+    explainZooKeeper: zooKeeperReturn && 'kafka-lab explain',
+    riskyPartition: partitionText(partition),
   };
 }
 
@@ -137,7 +151,7 @@ export function offsetsTopicFacts(view: StoredCluster): Facts {
   if (advice && isMistake) return { ...facts, replicasFile: advice.file };
   if (brokers.length >= replicationFactor) return {};
   // No way to join two commands works in both cmd and PowerShell 5.
-  if (usesWindowsShell() || ids === '') return facts;
+  if (usesWindowsShell() || ids === '' || partitionAtRisk(view, 'outage')) return facts;
   const restart = `kafka-lab broker stop ${ids} && kafka-lab broker start ${ids}`;
   return { ...facts, lowerReplicas: `${restart} --broker-config ${setting}=${count}` };
 }

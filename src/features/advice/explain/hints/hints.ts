@@ -4,11 +4,12 @@ import { pathExists } from '../../../../storage/store/clusterFile';
 import type { CliContext } from '../../../common/command/context';
 import { printHintLine } from '../../../common/command/hint';
 import { localized, userLanguage } from '../../../common/command/language';
+import { withLossWarning } from '../../../common/command/lossWarning';
 import type { ToolRun } from '../../../common/command/toolWatcher';
 import { readIndex } from '../glossary/entries';
 import { errorIn } from '../logLines/lines';
 import type { Facts } from './addressFacts';
-import { clusterFacts, fileFacts, fittedToLab, offsetsTopicFacts } from './hintFacts';
+import { clusterFacts, fileFacts, fittedToLab, offsetsTopicFacts, withoutRiskyCommands } from './hintFacts';
 import { toolReason } from './reasons/toolReason';
 
 const placeholder = /\{(\w+)\}/g;
@@ -23,7 +24,8 @@ export function hintForTool(context: CliContext, run: ToolRun): string | undefin
   const [logs, errors] = [readIndex(context.packageFolder, 'logs'), readIndex(context.packageFolder, 'errors')];
   const reason = view && run.isStuck ? toolReason(view, run) : undefined;
   const situation = { isClockManual: isClockManual(), hasReason: reason !== undefined };
-  const facts = fittedToLab({ ...fileFacts(run, view), ...(view && clusterFacts(run, view, situation)) }, run);
+  const allFacts = { ...fileFacts(run, view), ...(view && clusterFacts(run, view, situation)) };
+  const facts = withoutRiskyCommands(fittedToLab(allFacts, run), view);
   const lines = [...(run.isStuck ? run.lines : []), facts.startFailure ?? ''];
   const withHints = [...errors, ...logs].filter(({ hasHints }) => hasHints);
   const matching = lines.flatMap((line) => errorIn(withHints, line) ?? []);
@@ -31,7 +33,7 @@ export function hintForTool(context: CliContext, run: ToolRun): string | undefin
     const whole = entry.read();
     const { hints = [] } = translationOf(whole, userLanguage(context)) ?? whole;
     const hint = firstComplete(hints, facts);
-    if (hint !== undefined) return hint;
+    if (hint !== undefined) return withLossWarning(context, hint);
   }
   return reason && localized(context, reason);
 }

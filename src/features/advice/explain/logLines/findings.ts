@@ -104,15 +104,20 @@ const timeout: Search = (view, line) => {
   return [...broker(view, line), ...controllerSymptom(view), ...noBootstrap];
 };
 
-/** The brokers log this error for Kafka's own topics too, without the topic's name. */
-const placement: Search = (view, line) => {
-  const replicas = Number(/factor(?::| of) (\d+)/i.exec(line)?.[1]);
-  if (replicas <= view.nodes().filter(isBroker).length) return placementSymptom(view, replicas);
-  const internal = impossibleTopics(view).filter(
-    (each) => each.replicationFactor === replicas && !line.includes('topic command'),
-  );
-  return [...internal.flatMap(({ topic }) => coordinatorSymptom(view, topic)), ...placementSymptom(view, replicas)];
-};
+const replicasIn = (line: string): number => Number(/factor(?::| of) (\d+)/i.exec(line)?.[1]);
+
+/** The symptoms of Kafka's own topics that need as many replicas as the line names, and more than there are brokers. */
+function unplacedTopics(view: StoredCluster, line: string): readonly Symptom[] {
+  if (replicasIn(line) <= view.nodes().filter(isBroker).length) return [];
+  return impossibleTopics(view)
+    .filter(({ replicationFactor }) => replicationFactor === replicasIn(line))
+    .flatMap(({ topic }) => coordinatorSymptom(view, topic));
+}
+
+const placement: Search = (view, line) => [
+  ...unplacedTopics(view, line).filter(({ topic }) => line.includes(topic!)),
+  ...placementSymptom(view, replicasIn(line)),
+];
 
 /** What keeps a first replica out of the ISR. A replica that a move adds is not missing there yet. */
 const preferredLeader: Search = (view, line) => {
@@ -238,4 +243,21 @@ export function findingFor(
   if (missing.length > 0)
     return { sentences: missing, command: `kafka-topics --bootstrap-server ${suggestedServer(view)} --list` };
   return existingTopic(view, /Topic '([\w.-]+)' already exists/.exec(line)?.[1] ?? '');
+}
+
+/** kafka-topics prints its error twice. Unlike a broker, it logs the exception directly after the level. */
+const fromTopicsTool = /topic ?command|ERROR org\.apache\./i;
+
+/** A failure beside the `finding` that a line may be about. No trial shows that its repair ends the line's problem. */
+export function otherSymptomFor(
+  view: StoredCluster,
+  wholeLine: string,
+  finding: Finding | undefined,
+): Symptom | undefined {
+  const line = searchedPart(wholeLine);
+  // The brokers log this error for Kafka's own topics too, without the topic's name.
+  if (finding?.symptom?.kind === 'few-brokers')
+    return fromTopicsTool.test(line) ? undefined : unplacedTopics(view, line)[0];
+  const namesPartition = namesIn(view, line).some(([, number]) => number !== undefined);
+  return namesPartition && !finding?.symptom?.partition ? searches.partition(view, line)[0] : undefined;
 }

@@ -193,32 +193,41 @@ export async function explainLine(
   const finding = ExampleCluster.use(context, (cluster) => cluster.finding(entry ?? { finds: 'partition' }, line));
   const symptom = finding?.symptom;
   const diagnoses = symptom ? await diagnose(context, () => [symptom]) : [];
+  const other = ExampleCluster.use(context, (cluster) => cluster.otherSymptom(line, finding));
+  const otherDiagnoses = other ? await diagnose(context, () => [other]) : [];
   return ExampleCluster.use(context, (cluster) => {
     if (entry) {
       const { title, text } = translationOf(entry, lang) ?? entry;
       const way = finding ? [finding.command] : cluster.wayOut(entry, line);
       const events = finding ? [] : cluster.relatedEvents(entry, line, format === 'json' ? english : printer.translate);
       const findings = finding?.sentences.map((sentence) => printer.translate(sentence));
-      const advice = fileAdviceFor(cluster, entry, diagnoses);
+      const advice = fileAdviceFor(cluster, entry, [...diagnoses, ...otherDiagnoses]);
       const { isGeneral } = entry;
       if (format === 'json')
         printEnvelope(context.print, 'explain', {
           error: { title, text, way: nodeRepair(diagnoses) ?? way, isGeneral, findings },
           ...(events.length > 0 && { events }),
           ...(symptom && { diagnoses: inEnglish(diagnoses) }),
+          ...(other && { otherDiagnoses: inEnglish(otherDiagnoses) }),
         });
       else {
         printer.printHeading(title);
         if (findings || advice) printer.printHeading(['In this cluster:']);
         else if (events.length > 0)
-          printer.printText(['kafka-lab finds no cause now. These earlier events may explain the line:']);
-        else if (entry.finds && cluster.exists)
+          printer.printText([
+            other
+              ? 'These earlier events may explain the line:'
+              : 'kafka-lab finds no cause now. These earlier events may explain the line:',
+          ]);
+        else if (entry.finds && cluster.exists && !other)
           printer.printText(['kafka-lab finds no cause in this cluster now. It may have ended, or be in the client.']);
         if (symptom) printDiagnoses(printer, diagnoses);
         else for (const sentence of findings ?? []) printer.printText(sentence, /* indent */ 2);
         for (const event of events) printer.printEvent(event);
+        if (other) printer.printHeading(['This also fails now. It may not be the cause of the line:']);
+        printDiagnoses(printer, otherDiagnoses);
         if (advice) printAdvice(printer, advice);
-        if (findings || advice || events.length > 0) printer.printHeading(['In general:']);
+        if (findings || advice || other || events.length > 0) printer.printHeading(['In general:']);
         if (isGeneral && !symptom)
           printer.printMarkdown(['Only a general rule matches this line, so the exact cause is unknown.']);
         printer.printMarkdown(text);

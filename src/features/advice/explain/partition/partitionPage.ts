@@ -12,7 +12,7 @@ import { staleLeaderTexts } from '../../../views/status/staleLeaders';
 import { deletionText } from '../cluster/topicOrigin';
 import type { Explanation } from '../diagnosis/causes';
 import type { Diagnosis } from '../diagnosis/diagnosis';
-import { printCauses, printDiagnoses, printDiagnosis, printRepairs } from '../diagnosis/diagnosisPage';
+import { printCauses, printDiagnoses, printDiagnosis, printRepairs, printSummary } from '../diagnosis/diagnosisPage';
 import type { ExplainPrinter } from '../printer';
 import { electionCause, lossText, type NextLeader } from './newLeader';
 import type { DiskStatus, OfflineStatus, PartitionAnswer, PreferredReplica } from './partition';
@@ -86,6 +86,7 @@ export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer)
   for (const { text } of answer.risks) printer.printText(['Risk: {0}', text]);
   if (answer.impossibleTopic) printer.printText(impossibleTopicText(answer.impossibleTopic));
   if (answer.copy) for (const line of copyTexts(answer.copy)) printer.printText(line);
+  printSummary(printer, answer.diagnoses);
 }
 
 /** A copy does not know what the disks of the real cluster have. */
@@ -227,7 +228,9 @@ function* writesLines(answer: PartitionAnswer): Iterable<Phrase> {
   if (outcome !== 'succeeds' && !refusesAcksAll) {
     yield ['Writes with acks=all wait. Still in the ISR, but not keeping up: {0}.', brokersPhrase(waitFor)];
     const required = countPhrase(Math.min(minIsr, replicas.length), 'broker');
-    if (outcome === 'times-out')
+    if (writes.canChangeIsr && outcome === 'times-out')
+      yield ['On a copy of this cluster, such a write was not confirmed in time.'];
+    else if (outcome === 'times-out')
       yield ['The ISR cannot shrink while the leader reaches no active controller. Until then these writes time out.'];
     else if (outcome === 'may-time-out')
       yield ['The ISR cannot shrink while the leader reaches no active controller. These writes may time out.'];
@@ -261,5 +264,6 @@ function* writesLines(answer: PartitionAnswer): Iterable<Phrase> {
 function configSourceText(isSetForTopic: boolean, { copy }: PartitionAnswer, fact: FactKind): Phrase {
   // A copy stores a value that the topic inherits in the topic itself, if the brokers' settings are unknown.
   if (copy) return [isSetForTopic || copy.facts[fact] === 'read' ? 'the value in this copy' : 'assumed, not read'];
-  return [isSetForTopic ? 'set for the topic' : "the brokers' value"];
+  if (isSetForTopic) return ['set for the topic'];
+  return [fact === 'uncleanElection' ? "the controller's value" : "the brokers' value"];
 }

@@ -40,6 +40,8 @@ export class StepTrial {
     private readonly solution: readonly string[],
     /** From the beginning of the step: a text that identifies the cluster's state, and the possible repairs. */
     private readonly beginning: { readonly fingerprint: string; readonly repairs: readonly string[] },
+    /** The lost records after the solution. A step may lose some on purpose. */
+    private readonly intendedLosses: number,
   ) {}
 
   /**
@@ -55,6 +57,7 @@ export class StepTrial {
       scenario,
       await runAndListChanges(sandbox, solutionOf(steps[0]!, scenario)),
       beginning,
+      sandbox.read(lostRecords),
     );
   }
 
@@ -115,6 +118,7 @@ export class StepTrial {
     const restoreMistake = sandbox.checkpoint(/* fileName */ 'mistake');
     // A repair reverts one change, such as a stopped node. Only the learner's changes in this step count.
     const repairs = sandbox.read(repairCommands).filter((command) => !this.beginning.repairs.includes(command));
+    const allowedLosses = Math.max(this.intendedLosses, sandbox.read(lostRecords));
     const undoCorrection = await this.correctionByUndo();
     // After the undo, the sandbox has the state from before the mistake.
     const before = sandbox.read(partitionStates);
@@ -122,6 +126,7 @@ export class StepTrial {
     for (const repair of [advanceClockCommand, ...repairs.slice(0, maxTries)]) {
       restoreMistake();
       await runAll(sandbox, [repair]);
+      if (sandbox.read(lostRecords) > allowedLosses) continue;
       // A repair must restore the leaders, ISRs and log ends, or the learner would not see what the lab describes.
       if (undoCorrection && repair !== advanceClockCommand && sandbox.read(partitionStates).join() !== before.join())
         continue;
@@ -151,6 +156,10 @@ export class StepTrial {
     }
     return undefined;
   }
+}
+
+function lostRecords(view: StoredCluster): number {
+  return [...view.ledger.lostCounts().values()].reduce((sum, count) => sum + count, 0);
 }
 
 /** The leader, the ISR and the log end of each partition, as texts. */

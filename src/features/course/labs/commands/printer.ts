@@ -8,6 +8,7 @@ import { fittedOutput } from '../../../../base/text/tabs';
 import { type CheckResult, checkResultText } from '../../../common/checks/check';
 import type { CliContext } from '../../../common/command/context';
 import { isBesideGuide } from '../../../common/command/guide';
+import { warnOfLoss } from '../../../common/command/lossWarning';
 import { keepsOldText } from '../../../common/command/oldText';
 import { ShownCommands } from '../../../common/command/shownCommands';
 import { type AnswerResult, isGuess, isRightChoice } from '../attempt/answers';
@@ -171,6 +172,8 @@ export class LabPrinter {
     );
     // If a topic is missing, several checks give the same line. Print it once.
     for (const line of new Set(lines)) this.print(...wrapLine(line, this.columns));
+    // Otherwise the lab's solution still works, and a loss is its lesson.
+    if (stuck && !stuck.repair) warnOfLoss(this.context, lines);
     if (isDone && this.isBesideGuide && step === attempt.step)
       return this.print(paint.good(translate(['Step {0} is done.', step.number])));
     if (!isDone) {

@@ -172,7 +172,7 @@ test.each([
     't-0',
     ['not-running 2'],
   ],
-  [singleBroker, [], 'replication factor: 3 larger than available brokers: 1', '', ['few-brokers']],
+  [singleBroker, [], '__consumer_offsets: replication factor: 3 larger than available brokers: 1', '', ['few-brokers']],
   [minIsr2, ['broker stop 3'], 'Replication factor: 3 larger than available brokers: 2.', '', ['not-running 3']],
   [singleBroker, [], 'Failed to initialize Producer ID: Local: Timed out', '', ['few-brokers']],
   [

@@ -164,8 +164,8 @@ describe('a line leads to', () => {
     check(
       ['placement', 'Replication factor: 3', undefined],
       ['placement', 'Replication factor: 4', 'few-brokers cluster'],
-      ['placement', 'Replication factor: 12', 'no-internal-topic __consumer_offsets'],
-      ['placement', 'replication factor of 12', 'no-internal-topic __consumer_offsets'],
+      ['placement', 'Replication factor: 12', 'few-brokers cluster'],
+      ['placement', '__consumer_offsets: replication factor of 12', 'no-internal-topic __consumer_offsets'],
       ['placement', 'Error while executing topic command : Replication factor: 12', 'few-brokers cluster'],
     );
     await console.ok('kafka-lab broker stop 3');

@@ -8,7 +8,7 @@ import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { Reachability } from '../../../../../sim/story/reachability';
 import { zooKeeperFailureOf, zooKeeperProblem } from '../../../../../sim/story/zooKeeperFailure';
 import { clientPlace } from '../../../../../storage/sessions/clientPlace';
-import { nodeProblem, obstacleOf } from '../../../../common/command/obstacles';
+import { hasNeverStarted, nodeProblem, obstacleOf } from '../../../../common/command/obstacles';
 import { linkCondition, nodeCondition } from '../../diagnosis/conditions';
 import { failedStarts } from '../../diagnosis/failedStarts';
 
@@ -29,7 +29,8 @@ function ofProcess(view: StoredCluster, id: number): Blockers {
   if (!node) return [['there is no broker {0}', id]];
   if (node.process === 'running') return [];
   const { kind, text } = nodeCondition(view, node);
-  if (kind === 'full-disk' || failedStarts(view).some(({ nodeId }) => nodeId === id)) return [text];
+  if (kind === 'full-disk' || hasNeverStarted(view, node) || failedStarts(view).some(({ nodeId }) => nodeId === id))
+    return [text];
   // `explain` adds the command that has ended the process. That is too long here, and may name other nodes.
   const name = nodePhrase(node.role, id);
   const { hasLostPower, hasExitedWithError } = view.lastProcessRecord(id) ?? {};

@@ -5,12 +5,13 @@ import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { isZooKeeperStopped } from '../../../../../sim/model/zooKeeperState';
 import { zooKeeperFailureOf } from '../../../../../sim/story/zooKeeperFailure';
 import { isInLab } from '../../../../common/command/labAdvice';
+import { partitionAtRisk } from '../../../../common/command/lossRisk';
 import type { ToolRun } from '../../../../common/command/toolWatcher';
 import { nodeCondition } from '../../diagnosis/conditions';
 import { commandsOf, stepsThatStart } from '../../repairs/repairSteps';
 import { typedServers } from '../addressFacts';
 import { ofConnection } from './blockers';
-import { explained, type Reason } from './reason';
+import { brokerSubject, explained, type Reason } from './reason';
 
 /** Why no node of the bootstrap list has answered. */
 export function bootstrapReason(view: StoredCluster, run: ToolRun): Reason | undefined {
@@ -32,7 +33,13 @@ export function bootstrapReason(view: StoredCluster, run: ToolRun): Reason | und
     ['not-running', 'frozen'].includes(nodeCondition(view, first).kind) &&
     !isZooKeeperStopped(view) &&
     !zooKeeperFailureOf(view);
-  if (!needsOnlyStart) return otherAddresses ? { text: ['{0} Use: {1}', fact, otherAddresses] } : explained(fact);
+  const subject = brokerSubject(view, [first.id]);
+  if (!needsOnlyStart)
+    return otherAddresses ? { text: ['{0} Use: {1}', fact, otherAddresses] } : explained(fact, subject);
+  if (partitionAtRisk(view, 'recovery')) {
+    const doubt: Phrase = ['{0} Its return may lose records.', fact];
+    return explained(otherAddresses ? ['{0} Use {1}.', doubt, otherAddresses] : doubt, subject);
+  }
   const start = shellText(commandsOf(stepsThatStart([first]))[0]!);
   if (otherAddresses === undefined) return { text: ['{0} Bring it back: {1}', fact, start] };
   return { text: ['{0} Use {1}, or bring it back: {2}', fact, otherAddresses, start] };

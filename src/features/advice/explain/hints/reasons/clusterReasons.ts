@@ -1,4 +1,5 @@
 import { coordinatorPartition } from '../../../../../base/jvm/murmur2';
+import { partitionText } from '../../../../../base/protocol/topicPartition';
 import { nearestWord } from '../../../../../base/text/nearestWord';
 import { countPhrase, type Phrase } from '../../../../../base/text/phrase';
 import { brokerSetting } from '../../../../../sim/model/effectiveConfig';
@@ -7,20 +8,24 @@ import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { offsetsTopic } from '../../../../../sim/model/topicNames';
 import { zooKeeperFailureOf, zooKeeperFailureText, zooKeeperReturn } from '../../../../../sim/story/zooKeeperFailure';
 import { isInLab } from '../../../../common/command/labAdvice';
+import { partitionAtRisk } from '../../../../common/command/lossRisk';
 import { suggestedServer } from '../../../../common/command/suggestedServer';
 import { lostMajority } from '../../../../views/status/effects';
 import { creationProblems, creationSettings, storesState } from '../../../../views/status/internalTopics';
 import { deletionText } from '../../cluster/topicOrigin';
 import { noBrokerYet } from '../../diagnosis/symptoms';
 import { cutsToController, firstOf, ofBroker, ofController, ofMembership, ofReplica } from './blockers';
-import { commitReason, leaderReason } from './partitionReasons';
-import { blockedBy, explained, inOneText, type Reason } from './reason';
+import { commitReason, leaderReason, ofRemovedReplicas, ofSlowFollowers } from './partitionReasons';
+import { blockedAt, blockedBy, brokerSubject, explained, inOneText, type Reason } from './reason';
 
 export function brokerReason(view: StoredCluster, id: number): Reason | undefined {
   const node = view.node(id);
   const absence = node && isConsideredAlive(node) ? [] : ofMembership(view, id);
-  const subject = node && isBroker(node) ? `broker ${id}` : '';
-  return blockedBy(['The tool could not use node {0}', id], firstOf(ofBroker(view, id), absence), subject);
+  return blockedBy(
+    ['The tool could not use node {0}', id],
+    firstOf(ofBroker(view, id), absence),
+    brokerSubject(view, [id]),
+  );
 }
 
 /** @param askedIds the brokers that had to pass the request on */
@@ -28,13 +33,15 @@ export function controllerReason(view: StoredCluster, askedIds: readonly number[
   const failure = zooKeeperFailureOf(view);
   if (failure) {
     const [text, [start]] = [zooKeeperFailureText(failure), zooKeeperReturn(view)];
-    if (!start || failure.isEmptied || isInLab()) return explained(text);
+    if (!start || failure.isEmptied || isInLab() || partitionAtRisk(view, 'recovery')) return explained(text);
     return { text: ['{0} Bring it back: {1}', text, start.join(' ')] };
   }
   let effect: Phrase = ['No controller is active'];
   if (lostMajority(view).length > 0) effect = ['No controller is active, because the quorum has no majority'];
-  const cuts = askedIds.flatMap((id) => cutsToController(view, id));
-  return blockedBy(effect, ofController(view)) ?? blockedBy(['The broker that the tool asked is isolated'], cuts);
+  return (
+    blockedBy(effect, ofController(view)) ??
+    blockedAt(view, ['The broker that the tool asked is isolated'], askedIds, (id) => cutsToController(view, id))
+  );
 }
 
 /** Why the controller cannot place so many replicas. */
@@ -49,9 +56,10 @@ export function placementReason(view: StoredCluster, replicas: number): Reason |
     const text: Phrase = ['{0} replicas need as many brokers, but the cluster has {1}.', replicas, count];
     return { text, command: 'kafka-lab broker list' };
   }
-  const absent = registered.size < replicas ? brokers.filter(({ id }) => !registered.has(id)) : [];
-  const blockers = absent.flatMap(({ id }) => ofMembership(view, id));
-  return blockedBy(['{0} replicas need as many registered brokers', replicas], blockers);
+  const absentIds = registered.size < replicas ? brokers.map(({ id }) => id).filter((id) => !registered.has(id)) : [];
+  return blockedAt(view, ['{0} replicas need as many registered brokers', replicas], absentIds, (id) =>
+    ofMembership(view, id),
+  );
 }
 
 const withEffect = (effect: Phrase, reason: Reason | undefined): Reason | undefined =>
@@ -112,4 +120,14 @@ export function similarTopic(view: StoredCluster, name: string): readonly Phrase
     others.filter((each) => each !== name),
   );
   return nearest === undefined ? [] : [['Did you mean {0}?', nearest]];
+}
+
+/** The faults that have delayed a group's coordinator since the history's offset `firstOffset`, although it works now. */
+export function lateGroupReason(view: StoredCluster, group: string, firstOffset: number): Reason | undefined {
+  const topic = view.topic(offsetsTopic);
+  if (!topic) return undefined;
+  const partition = view.partition(topic, coordinatorPartition(group, view.partitionCount(topic)))!;
+  const name = partitionText(partition);
+  const blockers = firstOf(ofRemovedReplicas(view, partition, firstOffset), ofSlowFollowers(view, partition));
+  return blockedBy(['The consumer got no partition in time, and its group depends on {0}', name], blockers, name);
 }

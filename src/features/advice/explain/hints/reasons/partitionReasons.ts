@@ -35,6 +35,8 @@ export function leaderReason(view: StoredCluster, partition: Partition): Reason 
   const candidates = leaderCandidates(partition);
   let effect: Phrase = ['{0} has no leader, because none of its in-sync replicas can lead', name];
   if (candidates.length === 1) effect = ['{0} has no leader, because its only in-sync replica cannot lead', name];
+  if (candidates.some((id) => !partition.isr.includes(id)))
+    effect = ['{0} has no leader, because no replica that may be elected is available', name];
   if (replicas.length === 1) effect = ['{0} has no leader, because its only replica cannot lead', name];
   const others = firstOf(ofController(view), whyCannotLead(view, partition, replicas));
   return (
@@ -67,18 +69,25 @@ export function commitReason(view: StoredCluster, partition: Partition): Reason 
  * @param firstOffset the history's offset when the tool began
  */
 export function lateCommitReason(view: StoredCluster, partition: Partition, firstOffset: number): Reason | undefined {
-  const { isr, leader } = partition;
   const name = partitionText(partition);
-  const removed = causesOf(view, partition, english)
-    .explanations.filter(
-      ({ outOfSyncId, chain }) => outOfSyncId !== undefined && (chain[0]?.offset ?? -1) >= firstOffset,
-    )
-    .flatMap(({ outOfSyncId }) => ofFollower(view, partition, outOfSyncId!));
-  const slow = isr.filter((id) => id !== leader).flatMap((id) => slowLinks(view, id, leader));
+  const [removed, slow] = [ofRemovedReplicas(view, partition, firstOffset), ofSlowFollowers(view, partition)];
   return (
     blockedBy(['The write to {0} waited until a replica left the ISR', name], removed, name) ??
     blockedBy(['The leader of {0} waits for a follower in the ISR', name], slow, name)
   );
+}
+
+/** The faults of the replicas that have left the ISR since this offset of the history. */
+export function ofRemovedReplicas(view: StoredCluster, partition: Partition, firstOffset: number): Blockers {
+  return causesOf(view, partition, english)
+    .explanations.filter(
+      ({ outOfSyncId, chain }) => outOfSyncId !== undefined && (chain[0]?.offset ?? -1) >= firstOffset,
+    )
+    .flatMap(({ outOfSyncId }) => ofFollower(view, partition, outOfSyncId!));
+}
+
+export function ofSlowFollowers(view: StoredCluster, { isr, leader }: Partition): Blockers {
+  return isr.filter((id) => id !== leader).flatMap((id) => slowLinks(view, id, leader));
 }
 
 export function preferredElectionReason(view: StoredCluster, partition: Partition): Reason | undefined {

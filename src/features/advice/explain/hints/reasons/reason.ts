@@ -1,4 +1,6 @@
 import { english, joinPhrases, type Phrase } from '../../../../../base/text/phrase';
+import { isBroker } from '../../../../../sim/model/liveness';
+import type { ClusterView } from '../../../../../sim/model/turn';
 import type { Blockers } from './blockers';
 
 /** Why a tool has failed, and one next command. No trial has run, so it promises no repair. */
@@ -37,4 +39,21 @@ export function firstReason<T>(items: Iterable<T>, reasonOf: (item: T) => Reason
 
 export function inOneText(sentences: readonly Phrase[]): Phrase {
   return sentences.reduce((text, sentence) => ['{0} {1}', text, sentence]);
+}
+
+/** The page of the first of these nodes that is a broker. The cluster's page shows only its worst failures. */
+export function brokerSubject(view: ClusterView, ids: readonly number[]): string {
+  const broker = ids.flatMap((id) => view.node(id) ?? []).find(isBroker);
+  return broker ? `broker ${broker.id}` : '';
+}
+
+/** Like `blockedBy`, with the page of the first broker that has a blocker. */
+export function blockedAt(
+  view: ClusterView,
+  effect: Phrase,
+  ids: readonly number[],
+  blockersOf: (id: number) => Blockers,
+): Reason | undefined {
+  const blockedIds = [...new Set(ids)].filter((id) => blockersOf(id).length > 0);
+  return blockedBy(effect, blockedIds.flatMap(blockersOf), brokerSubject(view, blockedIds));
 }

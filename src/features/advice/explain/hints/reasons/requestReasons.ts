@@ -28,7 +28,7 @@ import {
   preferredElectionReason,
   uncleanElectionReason,
 } from './partitionReasons';
-import { blockedBy, explained, firstReason, inOneText, type Reason } from './reason';
+import { blockedAt, explained, firstReason, inOneText, type Reason } from './reason';
 
 /** A part of a request that was refused or never answered. */
 interface Refusal extends MessagePart {
@@ -48,8 +48,10 @@ export function exchangeReason(view: StoredCluster, exchange: Exchange, firstOff
     return firstReason(partsOf(response), (part) => part.errorCode && searches[part.errorCode]?.(refusalOf(part)));
   const slow = roundTripMs(view, 'clients', nodeId) > timeoutMs ? slowLinks(view, 'clients', nodeId) : [];
   return (
-    blockedBy(['The request {0} got no answer', apiKey], [...ofConnection(view, nodeId), ...slow]) ??
-    firstReason(partsOf(request), (part) => onItsWay(refusalOf(part)))
+    blockedAt(view, ['The request {0} got no answer', apiKey], [nodeId], (id) => [
+      ...ofConnection(view, id),
+      ...slow,
+    ]) ?? firstReason(partsOf(request), (part) => onItsWay(refusalOf(part)))
   );
 }
 
@@ -125,11 +127,11 @@ function inNewTopic({ view, topic, exchange: { apiKey, request } }: Refusal): Re
 function inAssignment({ view, exchange: { apiKey, request } }: Refusal): Reason | undefined {
   if (apiKey !== 'CreateTopics' && apiKey !== 'CreatePartitions') return undefined;
   const lists = request.topics.flatMap(({ assignments }) => (assignments ?? []).map(({ brokerIds }) => brokerIds));
-  const blockers = lists.flatMap((ids) => {
+  const refusedIds = lists.flatMap((ids) => {
     const isAllAbsent = ids.every((id) => ofMembership(view, id).length > 0);
-    return ids.filter((id) => isAllAbsent || !view.node(id)?.registered).flatMap((id) => ofMembership(view, id));
+    return ids.filter((id) => isAllAbsent || !view.node(id)?.registered);
   });
-  return blockedBy(['The assignment cannot be used'], blockers);
+  return blockedAt(view, ['The assignment cannot be used'], refusedIds, (id) => ofMembership(view, id));
 }
 
 const searches: Partial<Record<ErrorCode, Search>> = {

@@ -7,9 +7,9 @@ import type { ToolRun } from '../../../../common/command/toolWatcher';
 import { keyedWrites } from '../../diagnosis/symptoms';
 import { cutsToController, firstOf, ofBroker, ofController, slowLinks } from './blockers';
 import { bootstrapReason } from './bootstrapReason';
-import { brokerReason, controllerReason, missingTopicReason, placementReason } from './clusterReasons';
+import { brokerReason, controllerReason, lateGroupReason, missingTopicReason, placementReason } from './clusterReasons';
 import { leaderReason } from './partitionReasons';
-import { blockedBy, firstReason, inOneText, type Reason } from './reason';
+import { blockedAt, firstReason, inOneText, type Reason } from './reason';
 import { exchangeReason } from './requestReasons';
 import { fetchReason, noRecordsReason, unreadPartitionReason } from './unreadRecords';
 
@@ -45,13 +45,16 @@ function reasonAfterBootstrap(view: StoredCluster, run: ToolRun): Reason | undef
     );
   if (failure || !(consumer || lacksAnswer)) return failure;
   const stale = askedIds.filter((id) => hasStaleMetadata(view, id));
-  const staleCauses = stale.flatMap((id) => firstOf(cutsToController(view, id), ofController(view)));
-  const slow = exchanges.flatMap(({ nodeId }) => slowLinks(view, 'clients', nodeId));
+  const usedIds = exchanges.map(({ nodeId }) => nodeId);
   const inNetwork =
-    blockedBy(['The tool may have got outdated metadata'], staleCauses) ?? blockedBy(['The answers come late'], slow);
+    blockedAt(view, ['The tool may have got outdated metadata'], stale, (id) =>
+      firstOf(cutsToController(view, id), ofController(view)),
+    ) ?? blockedAt(view, ['The answers come late'], usedIds, (id) => slowLinks(view, 'clients', id));
   if (!consumer) return inNetwork;
   const inLogs = noRecordsReason(view, consumer, run.hasEnded);
-  return consumer.positions.length === 0 ? (inNetwork ?? inLogs) : (inLogs ?? inNetwork);
+  if (consumer.positions.length > 0) return inLogs ?? inNetwork;
+  const hasLeftGroup = run.hasEnded && exchanges.some(({ apiKey }) => apiKey === 'FindCoordinator');
+  return inNetwork ?? (hasLeftGroup ? lateGroupReason(view, consumer.group, run.firstOffset) : undefined) ?? inLogs;
 }
 
 function setbackReason(
@@ -67,8 +70,11 @@ function setbackReason(
     case 'broker':
       return brokerReason(view, setback.id);
     case 'controller': {
-      const unreachable = setback.id === undefined ? [] : ofBroker(view, setback.id);
-      return blockedBy(['The controller does not answer'], unreachable) ?? controllerReason(view, askedIds);
+      const ids = setback.id === undefined ? [] : [setback.id];
+      return (
+        blockedAt(view, ['The controller does not answer'], ids, (id) => ofBroker(view, id)) ??
+        controllerReason(view, askedIds)
+      );
     }
     case 'topic':
       return missingTopicReason(view, setback.topic, askedIds);
