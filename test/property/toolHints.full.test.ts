@@ -113,9 +113,8 @@ test('the judge finds a missing hint, a symptom, an innocent node and a missing 
 
 const tally = { clusters: 0, failures: 0, commands: 0, pages: 0 };
 
-/** A fix, the time at which the failure ends, or a page with more. */
-const wayOn =
-  /\$ kafka-|: kafka-lab fault clear|ends by itself|Without a command|automatically becomes|answers again|\(kafka-lab explain broker/;
+/** A fix, or the time at which the failure ends. */
+const wayOn = /\$ kafka-|: kafka-lab fault clear|ends by itself|Without a command|automatically becomes|answers again/;
 
 /** What is wrong with the rows of a page that stay on the screen. */
 function flawOfPage(page: string, hint: string): string | undefined {
@@ -123,7 +122,7 @@ function flawOfPage(page: string, hint: string): string | undefined {
   if (/finds nothing|kafka-lab undo/.test(screen)) return 'an unrelated page';
   const named = hint.match(/(?:broker|controller) \d+|ZooKeeper|\w+-\d+/g) ?? [];
   if (!named.some((name) => screen.toLowerCase().includes(name.toLowerCase()))) return 'another failure';
-  return wayOn.test(screen) ? undefined : 'no way on';
+  return wayOn.test(screen) || screen.includes('(kafka-lab explain broker') ? undefined : 'no way on';
 }
 
 test('the judge finds a page without the failure, and a fix that has scrolled away', () => {
@@ -146,7 +145,7 @@ function clusterFolder() {
   };
   const lostRecords = async () => {
     const { out } = await succeed('kafka-lab ledger pay --summary');
-    const [, count] = /(none|\d+) of these lost/.exec(out) ?? expect.unreachable(out);
+    const [, count] = /(none|\d+) (?:of these )?lost/.exec(out) ?? expect.unreachable(out);
     return count === 'none' ? 0 : Number(count);
   };
   /** Runs the command at the end of a hint. Returns what is wrong with its result. */
@@ -277,10 +276,9 @@ test.each(['2.8-zk', '3.9-kraft', '4.3-kraft'])(
     const all = possible.flatMap((accident) => [true, false].map((isUnclean) => ({ accident, isUnclean })));
     const flaws: string[] = [];
     for (const { accident, isUnclean } of isLong ? all : [all[0], all[3], all.at(-1)!]) {
+      const setting = `unclean.leader.election.enable=${isUnclean}`;
       await succeed(`kafka-lab init --force --seed 7 --profile ${profile}`);
-      await succeed(
-        `kafka-topics ${server} --create --topic pay --replica-assignment 1:2:3 --config unclean.leader.election.enable=${isUnclean}`,
-      );
+      await succeed(`kafka-topics ${server} --create --topic pay --replica-assignment 1:2:3 --config ${setting}`);
       for (const command of accident.split('; ')) await succeed(`kafka-lab ${command}`);
       copy('.kafka-lab', 'broken');
       for (const command of askingCommands) {

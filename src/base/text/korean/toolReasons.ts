@@ -4,7 +4,6 @@ export const toolReasonSentences = {
   'Careful, that command may lose acknowledged records. First see: {0}':
     '주의: 이 명령을 실행하면 ack를 받은 레코드가 유실될 수 있습니다. 먼저 확인하세요: {0}',
   '{0} Its return may lose records.': '{0} 다시 실행하면 레코드가 유실될 수 있습니다.',
-  '{0} Use {1}.': '{0} {1} 주소를 쓰세요.',
   '{0} has never started': '{0}{은/는} 한 번도 시작되지 않았습니다',
   '{0} has no leader, because no replica that may be elected is available':
     '{0}에 리더가 없습니다. 선출 대상인 레플리카를 모두 쓸 수 없기 때문입니다',

@@ -4,6 +4,7 @@ import type { Phrase } from '../../../base/text/phrase';
 import { isBroker } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { storedGroups } from '../../views/status/groups';
+import { offsetProblems } from '../../views/status/offsetProblems';
 import type { Call, OptionWithValue } from './call';
 import { topicOptionOf } from './jobs';
 import { entityOf } from './settingPlaces';
@@ -90,6 +91,8 @@ function* patternSlips(call: Call, option: OptionWithValue, view: StoredCluster)
 function* groupSlips(call: Call, option: OptionWithValue, view: StoredCluster, situation: Situation): Iterable<Slip> {
   const names = storedGroups(view).map(({ group }) => group.id);
   if (names.includes(option.value) || (!situation.hasFailed && !call.has('reset-offsets'))) return;
+  // The name is right if the cluster has lost the group's commits.
+  if (offsetProblems(view).some(({ group, kind }) => group === option.value && kind === 'lost')) return;
   const fact: Phrase = ['There is no group {0}.', option.value];
   const nearest = nearestName(option.value, names);
   if (nearest !== undefined) yield { text: withGuess(fact, nearest), mended: call.withValue(option, nearest) };

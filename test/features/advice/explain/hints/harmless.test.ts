@@ -29,8 +29,7 @@ it('warns of the command in a refusal, but not in a pipe', async () => {
 
 it('keeps the failure of the offsets topic apart from that of a line', async () => {
   const { data } = await clusterAfter('--brokers 2', '1');
-  const error =
-    'org.apache.kafka.common.errors.InvalidReplicationFactorException: Replication factor: 3 larger than available brokers: 2.';
+  const error = 'org.apache.kafka.common.errors.InvalidReplicationFactorException: Replication factor: 3';
   expect(await data(`kafka-lab explain --line "${error}"`)).toMatchObject({
     diagnoses: [{ kind: 'few-brokers', causes: [] }],
     otherDiagnoses: [{ kind: 'no-internal-topic' }],
@@ -45,14 +44,16 @@ it('diagnoses the partition that a line names', async () => {
 });
 
 it("does not blame a group's first delay if a dead broker has delayed it", async () => {
-  const { run, succeed, data } = await clusterAfter('', '1', 'produce pay a');
-  const consume = `kafka-console-consumer ${server} --topic pay --from-beginning --max-messages 1`;
+  const { run, succeed } = await clusterAfter(
+    '--broker-config group.initial.rebalance.delay.ms=3000',
+    '2',
+    'produce pay a',
+  );
+  const consume = `kafka-console-consumer ${server},localhost:9093 --topic pay --from-beginning --max-messages 1`;
   await succeed(consume);
-  const { replicas } = (await data('kafka-lab explain __consumer_offsets-0')).partition;
-  const id = replicas.find((each) => each !== 1);
-  await succeed(`kafka-lab broker kill ${id}`);
+  await succeed('kafka-lab broker kill 1');
   const { hints, out } = await run(`${consume} --timeout-ms 11000`);
-  expect([out, hints[0]]).toEqual(['', expect.stringContaining(`broker ${id} was killed`)]);
+  expect([out, hints[0]]).toEqual(['', expect.stringMatching(/no partition in time.*broker 1 was killed/)]);
 });
 
 it('blames no healthy controller for a write that waits', async () => {
@@ -64,7 +65,9 @@ it('blames no healthy controller for a write that waits', async () => {
     'produce pay a --acks 1',
     'clock advance 10s',
   );
-  expect((await succeed('kafka-lab explain pay-0')).out).toContain('They succeed when each such follower');
+  const { out } = await succeed('kafka-lab explain pay-0');
+  expect(out).toContain('Writes with acks=all wait');
+  expect(out).not.toContain('controller');
 });
 
 it('says that a voter has never started', async () => {
@@ -82,4 +85,17 @@ it('says that a voter has never started', async () => {
   await succeed('kafka-storage format -t AAAAAAAAQACAAAAAAAAAAQ -c node.properties');
   await succeed('kafka-server-start -daemon node.properties');
   expect((await succeed('kafka-lab explain')).out).toContain('controller 2 has never started');
+});
+
+it('does not take a group that the cluster has lost for a slip', async () => {
+  const { run, succeed } = await clusterAfter(
+    '--brokers 1 --broker-config offsets.topic.replication.factor=1',
+    '1',
+    'produce pay a',
+  );
+  await succeed(`kafka-console-consumer ${server} --topic pay --group billing --from-beginning --max-messages 1`);
+  await succeed('kafka-lab broker stop 1');
+  await succeed('kafka-lab fault lose-disk 1');
+  const { hints } = await run(`kafka-consumer-groups ${server} --describe --group billing`);
+  expect(hints).toEqual([expect.stringContaining('broker 1 was stopped')]);
 });

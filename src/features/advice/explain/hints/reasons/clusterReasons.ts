@@ -122,7 +122,7 @@ export function similarTopic(view: StoredCluster, name: string): readonly Phrase
   return nearest === undefined ? [] : [['Did you mean {0}?', nearest]];
 }
 
-/** The faults that have delayed a group's coordinator since the history's offset `firstOffset`, although it works now. */
+/** The faults that have delayed a group's coordinator since this offset of the history. */
 export function lateGroupReason(view: StoredCluster, group: string, firstOffset: number): Reason | undefined {
   const topic = view.topic(offsetsTopic);
   if (!topic) return undefined;
