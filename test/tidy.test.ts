@@ -571,6 +571,34 @@ describe('the folders of src', () => {
   });
 });
 
+test("only replaceUserFile replaces a user's file", () => {
+  const below = (folder: string, names: string) => names.split(' ').map((name) => `${folder}/${name}.ts`);
+  const inOwnFolders = [
+    ...below('features/advice', 'explain/diagnosis/trials rehearse/reassign'),
+    ...below('features/common', 'commandsOnPath/programEnvironment'),
+    ...below('features/course', 'exams/sitting practice/round/practiceFile'),
+    ...below('features/course/drills', 'playing/runningDrill scoring/replay scoring/results'),
+    ...below('features/course/labs', 'attempt/labFolder commands/handIn real/kafkaHome running/sandbox'),
+    ...below('features/operations', 'docker/copy servers/markedDirs'),
+    ...below('site', 'paste/tryCopy'),
+    ...below('storage', 'locations/clusterPaths locations/userFolder sessions/foregroundNodes store/oldFile'),
+    ...below('storage/files', 'backups labProgress preparedFiles shellHistory stepRuns'),
+  ];
+  // These check first that the path is free, or that it has a cluster, an export or a generated file of kafka-lab.
+  const onlyOwnFiles = [
+    ...below('features', 'course/labs/attempt/packedLab operations/setup/kafkaHome'),
+    ...below('features/common/commandsOnPath', 'releaseBin windowsScripts'),
+    ...below('site', 'files/fileService'),
+    ...below('storage', 'files/createCluster'),
+  ];
+  const replacing =
+    /(?:fileSystem\(\)|\bfiles)\s*\.(?:write\((?![^;]*ifExists)|copy\(|rename\(|open\([^;]*'change')|\breplaceText\(/;
+  const writers = files.filter(({ path, text }) => !isIn(path, ['host']) && replacing.test(text));
+  expect(writers.map(({ path }) => path).sort()).toEqual(
+    ['storage/files/userFile.ts', ...inOwnFolders, ...onlyOwnFiles].sort(),
+  );
+});
+
 test('a test that measures the peak memory of its own process shares that process with no other file', () => {
   const measuring = testFiles
     .filter(({ text }) => /\b(?:maxRSS|peakMegabytes|memoryUsage)\b/.test(withoutCommentsAndStrings(text)))

@@ -1,10 +1,11 @@
 import { logTime } from '../../base/jvm/dates';
 import { isStrayFile } from '../../base/strayFiles';
 import { printEnvelope } from '../../base/text/envelope';
-import { whyNameIsInvalid } from '../../host/files/fileErrors';
+import { unlessFailed } from '../../base/unlessFailed';
+import { withWriteErrors } from '../../host/files/fileErrors';
 import { WakeUp } from '../../host/files/wakeUp';
+import { freeDraftPath } from '../../host/files/wholeText';
 import { currentHost, fileSystem } from '../../host/host';
-import type { SystemError } from '../../host/interfaces/files';
 import { join } from '../../host/paths';
 import { currentCommand, pathToOpen } from '../../host/process/commandState';
 import type { ClusterNode } from '../../sim/model/cluster';
@@ -16,9 +17,11 @@ import { NodeLogs } from '../../sim/nodeLogs/nodeLogs';
 import { type LogFile, logFiles } from '../../sim/nodeLogs/templates';
 import { type LogLevel, logLevels, readLogTexts } from '../../sim/nodeLogs/texts';
 import { chosenNodes } from '../../sim/operations/operation';
+import { piecesOfFile } from '../../storage/files/userFile';
 import { type CliContext, CliRefusal } from '../common/command/context';
 import { localized } from '../common/command/language';
 import type { FormatOption } from '../common/command/output';
+import { writeUserFile } from '../common/command/outputFile';
 import { sleepUntilChange } from '../common/command/sleepUntilChange';
 
 export interface LogOptions extends FormatOption {
@@ -105,52 +108,49 @@ function failedAttempt(view: StoredCluster, id: number): NodeDescription | undef
 /** Writes the files of one node, or of all nodes, into a folder. */
 export function writeLogs(context: CliContext, id: number | undefined, folder: string, options: LogOptions): void {
   const files = options.file ? [options.file] : logFiles;
-  const target = pathToOpen(folder);
-  const buffers = new Map<string, string>();
+  // The lines of all files arrive mixed, and may not fit into memory. So each file grows in a draft.
+  const drafts = new Map<string, { readonly path: string; buffer: string }>();
+  const append = (path: string, text: string): void => fileSystem().write(path, text, { ifExists: 'append' });
   const onLine = ({ node, file }: NodeLogLine, text: string): void => {
-    const name = `${node}/${file}`;
-    const buffer = `${buffers.get(name) ?? ''}${text}\n`;
-    const isFull = buffer.length > bufferedCharacters;
-    if (isFull) withWriteErrors(folder, () => fileSystem().write(join(target, name), buffer, { ifExists: 'append' }));
-    buffers.set(name, isFull ? '' : buffer);
+    const draft = drafts.get(`${node}/${file}`)!;
+    draft.buffer += `${text}\n`;
+    if (draft.buffer.length <= bufferedCharacters) return;
+    append(draft.path, draft.buffer);
+    draft.buffer = '';
   };
-  context.open().read((view) => {
+  const write = (view: StoredCluster): void => {
     limitHeapGrowth(view);
     const nodes = chosenNodes(view, id === undefined ? [] : [id]);
-    withWriteErrors(folder, () => createFiles(folder, nodes, files));
+    createFolders(folder, nodes);
+    for (const name of nodes.flatMap((node) => files.map((file) => `${node.id}/${file}`)))
+      drafts.set(name, { path: freeDraftPath(pathToOpen(join(folder, name))), buffer: '' });
     new NodeLogs(view, readLogTexts(context.packageFolder), readerOf(nodes, files, options, onLine)).read(view);
-    for (const [name, buffer] of buffers)
-      withWriteErrors(folder, () => fileSystem().write(join(target, name), buffer, { ifExists: 'append' }));
+    for (const [name, { path, buffer }] of drafts) {
+      append(path, buffer);
+      const file = join(folder, name);
+      // The user has not named this file, and a link may lead anywhere.
+      if (fileSystem().entryIfExists(pathToOpen(file))?.isSymbolicLink()) fileSystem().remove(pathToOpen(file));
+      writeUserFile(context, file, () => piecesOfFile(path), 'kafka-lab');
+      fileSystem().remove(path);
+    }
     for (const node of nodes) context.out(`${join(folder, String(node.id))}: ${files.join(', ')}`);
-  });
+  };
+  try {
+    context.open().read((view) => withWriteErrors(folder, () => write(view)));
+  } finally {
+    for (const { path } of drafts.values()) unlessFailed(() => fileSystem().removeIfExists(path));
+  }
 }
 
-function createFiles(folder: string, nodes: readonly ClusterNode[], files: readonly LogFile[]): void {
+function createFolders(folder: string, nodes: readonly ClusterNode[]): void {
   const target = pathToOpen(folder);
   fileSystem().makeFolder(target, { recursive: true });
   if (!fileSystem().exists(join(target, markerFile))) {
     if (!fileSystem().list(target).every(isStrayFile))
       throw new CliRefusal(['{0} contains other files. Name a new or empty folder', folder]);
-    fileSystem().write(join(target, markerFile), '');
+    fileSystem().write(join(target, markerFile), '', { ifExists: 'append' });
   }
-  for (const { id } of nodes) {
-    fileSystem().makeFolder(join(target, String(id)), { recursive: true });
-    for (const path of files.map((file) => join(target, String(id), file))) {
-      fileSystem().removeIfExists(path);
-      fileSystem().write(path, '');
-    }
-  }
-}
-
-function withWriteErrors(folder: string, write: () => void): void {
-  try {
-    write();
-  } catch (error) {
-    const { code } = error as SystemError;
-    throw code === undefined
-      ? error
-      : new CliRefusal(["{0} can't be written: {1}", folder, whyNameIsInvalid(error) ?? code]);
-  }
+  for (const { id } of nodes) fileSystem().makeFolder(join(target, String(id)), { recursive: true });
 }
 
 /** Selects lines by the options, and formats them with log4j's pattern "[%d] %p %m (%c)%n". */

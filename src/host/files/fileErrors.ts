@@ -123,9 +123,39 @@ const invalidNameReason: Message = [
   '< > : " | ? *',
 ];
 
-/** The reason if an error is about a name that Windows cannot store; otherwise undefined. */
-export function whyNameIsInvalid(error: unknown): Message | undefined {
-  return codeOf(error) === invalidNameCode ? invalidNameReason : undefined;
+const writeReasons: readonly (readonly [codes: readonly string[], reason: Message])[] = [
+  [['ENOENT'], ['its folder does not exist']],
+  [['EISDIR'], ['it is a folder']],
+  [['ENOTDIR', 'EEXIST'], ['a part of its path is a file, not a folder']],
+  [['ENAMETOOLONG'], ['its path is too long']],
+  [['ENOSPC', 'EDQUOT', 'EFBIG'], ['the disk is full']],
+  [['EACCES', 'EPERM'], ['check the permissions of the file and of its folder']],
+  [['EROFS'], ['it is on a read-only disk']],
+  [[invalidNameCode], invalidNameReason],
+];
+
+/** The reason for a usual failure of a write; otherwise undefined. */
+export function whyNotWritten(error: unknown): Message | undefined {
+  return writeReasons.find(([codes]) => codes.includes(codeOf(error) ?? ''))?.[1];
+}
+
+/** The message for an unexpected system error that is the fault of the disk or of the path; otherwise undefined. */
+export function fileTroubleOf(error: unknown): Message | undefined {
+  const reason = whyNotWritten(error);
+  // The code itself must know whether a file exists, so these two are bugs.
+  if (!reason || codeOf(error) === 'ENOENT' || codeOf(error) === 'EEXIST') return undefined;
+  return ['{0}: {1}', (error as SystemError).path ?? 'kafka-lab', reason];
+}
+
+/** Like `withFileErrors`, for a path that the user has named. Another KAFKA_LAB_HOME would not help there. */
+export function withWriteErrors<T>(path: string, action: () => T): T {
+  try {
+    return action();
+  } catch (error) {
+    const reason = whyNotWritten(error);
+    if (reason) throw new ClusterFileError(["{0} can't be written: {1}", path, reason]);
+    throw fromSystemError(path, 'written', error) ?? error;
+  }
 }
 
 function fromSystemError(path: string, access: 'read' | 'written', error: unknown): ClusterFileError | undefined {
@@ -144,6 +174,8 @@ function fromSystemError(path: string, access: 'read' | 'written', error: unknow
       return diskFullError(path);
     case invalidNameCode:
       return accessError(access, path, invalidNameReason);
+    case 'EISDIR':
+      return accessError(access, path, ['it is a folder']);
     case 'EROFS':
       return accessError(access, path, ['it is on a read-only disk']);
     case 'ELOOP':

@@ -2,6 +2,7 @@ import { concatBytes, toText, uninitializedBytes } from '../../base/bytes';
 import { LimitReached } from '../../base/jvm/limit';
 import type { Phrase } from '../../base/text/phrase';
 import { TranslatedCommandError } from '../../base/text/translatedCommandError';
+import { unlessFailed } from '../../base/unlessFailed';
 import { useAndClose } from '../../base/useAndClose';
 import { fileSystem } from '../host';
 import type { SystemError } from '../interfaces/files';
@@ -90,9 +91,7 @@ const draftMark = '.kafka-lab-new-';
  * the new one. A symbolic link is replaced, not followed.
  */
 export function replaceText(path: string, text: string): void {
-  // Each process has its own draft, because two commands can replace one file at the same time.
-  const draft = path + draftMark + ownWriterId();
-  removeAbandonedDraftsOf(path);
+  const draft = freeDraftPath(path);
   try {
     fileSystem().write(draft, text, { mode: 0o644, ifExists: 'fail' });
   } catch (error) {
@@ -101,6 +100,13 @@ export function replaceText(path: string, text: string): void {
     throw error;
   }
   fileSystem().rename(draft, path);
+}
+
+/** Each process has its own draft, because two commands can replace one file at the same time. */
+export function freeDraftPath(file: string): string {
+  // A folder for hand-ins may allow writing, but no listing.
+  unlessFailed(() => removeAbandonedDraftsOf(file));
+  return file + draftMark + ownWriterId();
 }
 
 function removeAbandonedDraftsOf(file: string): void {

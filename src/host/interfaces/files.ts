@@ -22,6 +22,7 @@ export interface SystemError extends Error {
   readonly code?: string | undefined;
   /** The failed operation. It distinguishes this error from others with a code. */
   readonly syscall?: string | undefined;
+  readonly path?: string | undefined;
 }
 
 /** Without a position, reading and writing continue where they stopped. */
@@ -32,6 +33,8 @@ export interface OpenFile {
   write(bytes: Uint8Array, position?: number): void;
   /** Sets exactly these permissions, whatever the umask. */
   setMode(mode: number): void;
+  /** Only on a host with several users. */
+  setOwner?(uid: number, gid: number): void;
   /** Returns when the content would survive a power failure. */
   sync(): void;
   close(): void;

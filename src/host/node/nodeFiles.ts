@@ -62,6 +62,7 @@ function openFile(descriptor: number): OpenFile {
       }
     },
     setMode: (mode) => fs.fchmodSync(descriptor, mode),
+    setOwner: (uid, gid) => fs.fchownSync(descriptor, uid, gid),
     sync: () => fs.fsyncSync(descriptor),
     close: () => fs.closeSync(descriptor),
   };

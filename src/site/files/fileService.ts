@@ -3,7 +3,6 @@ import type { Result } from '../../base/result';
 import { type Phrase, PhraseError } from '../../base/text/phrase';
 import { rewrittenText } from '../../base/text/rewrittenText';
 import { decodedText, encodingMessage, isUnicodeText } from '../../base/text/textEncoding';
-import { rewriteFile } from '../../features/common/command/rewriteFile';
 import { homeFolder } from '../../host/browser/browserHost';
 import { withFileErrors } from '../../host/files/fileErrors';
 import { inScratchFolder } from '../../host/files/scratchFolder';
@@ -11,6 +10,7 @@ import { fileSystem } from '../../host/host';
 import { basename, dirname, join } from '../../host/paths';
 import { absolutePath, currentCommand } from '../../host/process/commandState';
 import { snapshotsOf } from '../../storage/files/snapshots';
+import { replaceUserFile } from '../../storage/files/userFile';
 import { activeLab, activeLink, baseHome, clusterFileIn } from '../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning } from '../../storage/locations/drillFolder';
 import { isPractising } from '../../storage/locations/practiceFolder';
@@ -74,7 +74,7 @@ export class FileService {
     return asCommand(place, () => {
       const before = fileSystem().exists(path) ? read(path) : new Uint8Array();
       if (!isUnicodeText(before)) throw new PhraseError(encodingMessage(path));
-      withFileErrors(path, 'written', () => rewriteFile(path, rewrittenText(before, text)));
+      withFileErrors(path, 'written', () => replaceUserFile(path, rewrittenText(before, text), 'user'));
     });
   }
 

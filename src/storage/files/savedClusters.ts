@@ -24,7 +24,7 @@ export function saveCluster(path: string, copy: string, now = wallClock, forceCo
     // A live clock follows the real time. Advancing it by 0 ms brings the stored cluster time up to date.
     if (session.clock().mode === 'live') session.advance(0);
     const mayReplace = forceCommand === undefined;
-    installClusterFile(copy, (temporaryPath) => copyInto(store.db, temporaryPath), mayReplace, forceCommand);
+    installClusterFile(copy, (temporaryPath) => copyInto(store.db, temporaryPath, copy), mayReplace, forceCommand);
   });
 }
 

@@ -1,6 +1,12 @@
 import { LimitReached } from '../../base/jvm/limit';
 import { type Message, type Phrase, phraseOf } from '../../base/text/phrase';
-import { ClusterFileError, DiskFullError, NoClusterError, TransientFileError } from '../../host/files/fileErrors';
+import {
+  ClusterFileError,
+  DiskFullError,
+  fileTroubleOf,
+  NoClusterError,
+  TransientFileError,
+} from '../../host/files/fileErrors';
 import { withRecentFolders } from '../locations/userFolder';
 import type { ClusterSession } from './clusterSession';
 import type { ChangeCounts } from './writer';
@@ -43,7 +49,7 @@ function reasonOf(error: unknown, sessions: readonly ClusterSession[]): Phrase |
     const damage = session.view.audit.isDamaged() ? session.store.damagedError() : undefined;
     if (damage !== undefined) return phraseOf(damage);
   }
-  return undefined;
+  return fileTroubleOf(error);
 }
 
 /** A read outside of a transaction throws SQLite's own error. A locked or replaced file must not be called damaged. */

@@ -1,9 +1,15 @@
 import { equalBytes, toText } from '../../base/bytes';
 import { useAndClose } from '../../base/useAndClose';
-import { ClusterFileError, DamagedFileError, withFileErrors, withSqliteErrors } from '../../host/files/fileErrors';
+import {
+  ClusterFileError,
+  DamagedFileError,
+  diskFullError,
+  withFileErrors,
+  withSqliteErrors,
+} from '../../host/files/fileErrors';
 import { currentHost, fileSystem } from '../../host/host';
 import type { Connection } from '../../host/interfaces/databases';
-import type { OpenFile } from '../../host/interfaces/files';
+import type { OpenFile, SystemError } from '../../host/interfaces/files';
 import { applicationIdIn, firstBytesOf, headerBytes, journalMode, pathExists, versionIn } from './clusterFile';
 import { memoryDatabase } from './database';
 import { applicationId, schemaVersion } from './fileLayout';
@@ -23,10 +29,19 @@ const sealBytes = 20;
 /**
  * Writes a consistent copy of a database into an empty file. Other processes can read and write the database meanwhile.
  * The copy is a single file, without a write-ahead log (`-wal`).
+ * @param name the copy's final path, for messages
  */
-export function copyInto(db: Connection, path: string): void {
-  db.prepare('VACUUM INTO ?').run(currentHost().databases.nameInSql?.(path) ?? path);
-  withFileErrors(path, 'written', () =>
+export function copyInto(db: Connection, path: string, name = path): void {
+  // SQLite would not say why it cannot create the file.
+  withFileErrors(name, 'written', () => fileSystem().write(path, '', { mode: fileMode, ifExists: 'append' }));
+  try {
+    db.prepare('VACUUM INTO ?').run(currentHost().databases.nameInSql?.(path) ?? path);
+  } catch (error) {
+    throw /^SQLITE_(?:FULL|IOERR_(?:WRITE|FSYNC))$/.test((error as SystemError).code ?? '')
+      ? diskFullError(name)
+      : error;
+  }
+  withFileErrors(name, 'written', () =>
     withFile(path, 'change', (file) => {
       const digest = currentHost().algorithms.hash('sha256');
       for (const piece of chunksWithoutSeal(file)) digest.update(piece);

@@ -62,6 +62,7 @@ export const dockerSentences = {
     '컨테이너 안에서는 Kafka의 파일을 지울 수 없습니다. 컨테이너 밖에서 실행하세요: {0}',
   '{0} copies one file between a container and this computer, such as: {0} client.properties kafka:/tmp':
     '{0} 명령은 컨테이너와 이 컴퓨터 사이에서 파일 하나를 복사합니다. 예: {0} client.properties kafka:/tmp',
+  'the file or its folder does not exist': '파일이나 폴더가 없습니다',
   '{0} cannot copy {1} to {2} ({3})': '{0}: {1}에서 {2}로 복사할 수 없습니다 ({3})',
   'The containers run in the background, as with -d.': '컨테이너는 -d를 준 것처럼 백그라운드에서 실행됩니다.',
   'A link cannot replace its cluster': '링크는 클러스터를 교체할 수 없습니다',

@@ -47,6 +47,14 @@ export const fileErrorSentences = {
     '다른 kafka-lab 명령이 아직 {0}{을/를} 잠그고 있습니다. 다시 시도하세요',
   'it is on a read-only disk': '읽기 전용 디스크입니다',
   'a symbolic link in its path leads back to itself': '경로의 심볼릭 링크가 순환합니다',
+  'it is a folder': '파일이 아니라 폴더입니다',
+  'a part of its path is a file, not a folder': '경로 중간에 폴더가 아닌 파일이 있습니다',
+  'its path is too long': '경로가 너무 깁니다',
+  'the disk is full': '디스크가 가득 찼습니다',
+  'check the permissions of the file and of its folder': '파일과 폴더의 권한을 확인하세요',
+  'The old text of {0} is kept here:': '{0}의 이전 내용을 다음 위치에 백업했습니다:',
+  '{0} was not replaced, because its backup cannot be written. Check the free space and the permissions of {1}':
+    '백업을 만들 수 없어 {0} 파일을 덮어쓰지 않았습니다. {1}의 여유 공간과 권한을 확인하세요',
   'its path is too long. Set KAFKA_LAB_HOME to a folder': '경로가 너무 깁니다. KAFKA_LAB_HOME에 다른 폴더를 지정하세요',
   'a part of its path is a file, not a folder. Set KAFKA_LAB_HOME to a folder':
     '경로 중간에 폴더가 아닌 파일이 있습니다. KAFKA_LAB_HOME에 다른 폴더를 지정하세요',

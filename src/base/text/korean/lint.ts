@@ -51,6 +51,14 @@ export const lintSentences = {
     '{0}의 인코딩이 UTF-8도, BOM이 있는 UTF-16도 아닙니다. CP949 같은 "ANSI"일 수 있습니다. 파일을 UTF-8로 저장하세요',
   '{0} has changed while its commands ran, so it was not updated. Run the command again':
     '명령을 실행하는 동안 {0} 파일이 바뀌어서 갱신하지 않았습니다. 다시 실행하세요',
+  'this line is inside a console block. Close the block before it':
+    '이 줄이 console 블록 안에 있습니다. 그 앞에서 블록을 닫으세요',
+  'this line looks like a command. Begin it with "$ ", or delete it':
+    '이 줄은 명령으로 보입니다. "$ "로 시작하도록 고치거나 삭제하세요',
+  'this console block is never closed': '이 console 블록이 닫히지 않았습니다',
+  '{0}:{1}: {2}. No file was updated': '{0}:{1}: {2}. 파일은 수정하지 않았습니다',
+  '{0} was not updated, because its id differs from that of {1}':
+    '{0} 파일은 id가 {1}의 id와 달라서 수정하지 않았습니다',
   '{0} cannot be written. Its old content is in {1}': '{0} 파일에 쓸 수 없습니다. 원래 내용은 {1}에 있습니다',
   'You continue "{0}", which has the same id. To start "{1}", add --again':
     'ID가 같은 "{0}" 실습을 이어서 진행합니다. "{1}" 실습을 시작하려면 --again을 붙이세요',

@@ -20,7 +20,7 @@ import { drillOf } from './takeExam';
 export async function handInExam(context: CliContext, options: HandInOptions): Promise<void> {
   const sitting = loadSitting(context.home);
   const data = examHandIn(context, sitting, await learnerName(context, options));
-  const file = writeHandIn(replayedKinds.exam, data, `exam-${sitting.exam}`, options.out);
+  const file = writeHandIn(context, replayedKinds.exam, data, `exam-${sitting.exam}`, options.out);
   saveSitting(context.home, { ...sitting, isHandedIn: true });
   const translate = translatorFor(sitting.language);
   const counts = [data.tasks.length, sitting.tasks.length] as const;
@@ -35,7 +35,7 @@ export async function handInDrill(context: CliContext, options: HandInOptions): 
     throw new CliRefusal(['No drill was finished in this folder. End one first: kafka-lab drill finish']);
   const data = drillHandIn(played, await learnerName(context, options));
   const subject = `drill-${String(played.number)}-seed-${data.seed}-level-${data.level}`;
-  const file = writeHandIn(replayedKinds.drill, data, subject, options.out);
+  const file = writeHandIn(context, replayedKinds.drill, data, subject, options.out);
   context.out(localized(context, ['Wrote {0}, with the seed and your commands. Give it to your trainer.', file]));
   for (const note of notesOn([data])) context.out(localized(context, note));
 }
@@ -57,7 +57,7 @@ export async function handInAll(context: CliContext, options: HandInOptions): Pr
     ...exams.map((data) => ({ kind: replayedKinds.exam, data })),
   ];
   const bundle = { name, handIns };
-  const file = writeHandIn(bundleKind, bundle, 'all', options.out);
+  const file = writeHandIn(context, bundleKind, bundle, 'all', options.out);
   if (sitting) saveSitting(home, { ...sitting, isHandedIn: true });
   printWrapped(context, [
     'Wrote {0} (labs: {1}, drills: {2}, exams: {3}). It contains your answers and commands. Give it to your trainer.',

@@ -1,3 +1,5 @@
+import type { Phrase } from '../../../base/text/phrase';
+import { whyNotWritten } from '../../../host/files/fileErrors';
 import { readFileFromDisk } from '../../../host/files/wholeText';
 import { fileSystem } from '../../../host/host';
 import type { SystemError } from '../../../host/interfaces/files';
@@ -5,7 +7,7 @@ import { posixPaths } from '../../../host/memory/posixPaths';
 import { basename, join } from '../../../host/paths';
 import { absolutePath } from '../../../host/process/commandState';
 import { CliRefusal } from '../../common/command/context';
-import { rewriteFile } from '../../common/command/rewriteFile';
+import { writeUserFile } from '../../common/command/outputFile';
 import type { DockerCall } from './call';
 import { ContainerFiles } from './containerFiles';
 
@@ -34,14 +36,17 @@ export function copy(call: DockerCall): number {
       const content = own.files.read(path);
       // Like Docker, it replaces a link in the folder. The link may lead anywhere, for example to kafka-lab itself.
       if (isFolder && fileSystem().entryIfExists(file)?.isSymbolicLink()) fileSystem().remove(file);
-      rewriteFile(file, content);
+      writeUserFile(call.context, file, content, 'user');
     } else {
       const isFolder = own.files.statusIfExists(path)?.isDirectory() || inner.endsWith('/');
       own.files.write(isFolder ? posixPaths.join(path, basename(from)) : path, readFileFromDisk(from));
     }
   } catch (error) {
     const { code } = error as SystemError;
-    throw code === undefined ? error : new CliRefusal(['{0} cannot copy {1} to {2} ({3})', call.title, from, to, code]);
+    if (code === undefined) throw error;
+    const reason: Phrase =
+      code === 'ENOENT' ? ['the file or its folder does not exist'] : (whyNotWritten(error) ?? code);
+    throw new CliRefusal(['{0} cannot copy {1} to {2} ({3})', call.title, from, to, reason]);
   }
   return 0;
 }

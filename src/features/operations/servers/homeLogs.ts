@@ -1,4 +1,5 @@
 import { isStrayFile } from '../../../base/strayFiles';
+import { whyNotWritten } from '../../../host/files/fileErrors';
 import { fileSystem } from '../../../host/host';
 import type { SystemError } from '../../../host/interfaces/files';
 import { join } from '../../../host/paths';
@@ -88,7 +89,7 @@ function inLogFolder(script: ScriptContext, write: (folder: string) => void): bo
   } catch (error) {
     const { code, syscall } = error as SystemError;
     if (code === undefined || syscall === undefined) throw error;
-    printHint(script, ["{0} can't be written: {1}", folder, code]);
+    printHint(script, ["{0} can't be written: {1}", folder, whyNotWritten(error) ?? code]);
     return false;
   }
 }

@@ -1,3 +1,5 @@
+import { withWriteErrors } from '../../../host/files/fileErrors';
+import { unlessMissing } from '../../../host/files/unlessMissing';
 import { fileSystem } from '../../../host/host';
 import { absolutePath } from '../../../host/process/commandState';
 import { privateDataOf, restoreCluster, saveCluster } from '../../../storage/files/savedClusters';
@@ -17,7 +19,9 @@ export function exportCluster(context: CliContext, file: string, options: ForceO
   const path = absolutePath(file);
   const importCommand = suggestedCommand(['kafka-lab', 'import', file]);
   requireCluster(context.path);
-  if (pathExists(path) && !(fileSystem().status(path).isFile() && isClusterFile(path)))
+  // Missing folders are created later. Any other fault of the path gets its reason here.
+  withWriteErrors(path, () => unlessMissing(() => fileSystem().status(path)));
+  if (pathExists(path) && !(fileSystem().statusIfExists(path)?.isFile() && isClusterFile(path)))
     throw new CliRefusal(['{0} exists and is not an exported cluster. Choose another file name', path]);
   saveCluster(context.path, path, context.wallClock, forceHint(['export'], file, options));
   printWrapped(context, ['Wrote the cluster to {0}. Another user can load it with: {1}', path, importCommand]);

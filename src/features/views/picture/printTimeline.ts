@@ -45,9 +45,9 @@ export async function printTimeline(context: CliContext, { topic, svg, html }: T
  * Writes a file and prints its path.
  * @param marker text that identifies the files of this command. An existing file is replaced only if it has this text
  * or is empty
- * @throws CliRefusal if the file can't be written, or may not be replaced
+ * @throws CliRefusal if the file may not be replaced, and ClusterFileError
  */
 function write(translate: Translator, context: CliContext, path: string, text: string, marker: string): void {
-  writeOutput(path, text, marker);
+  writeOutput(context, path, text, marker);
   context.out(translate(['Wrote {0}', absolutePath(path)]));
 }

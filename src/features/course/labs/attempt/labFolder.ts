@@ -25,7 +25,7 @@ import { inLanguage } from '../catalog/labCatalog';
 import { ownId, withId } from '../catalog/ownId';
 import type { Lab } from '../format/lab';
 import { readLab } from '../format/readLab';
-import { languageOf, translationOf, translationsOf } from '../format/translation';
+import { codeInName, editionsOf, translationOf } from '../format/translation';
 
 const markdownName = 'lab.md';
 /** In an export, the names of the set-up's files begin with this. */
@@ -74,8 +74,8 @@ export class LabFolder {
    * @throws ClusterFileError
    */
   begin(file: string): void {
-    const texts = [file, ...translationsOf(file)].map((path) => {
-      const language = languageOf(path);
+    const texts = [file, ...editionsOf(file)].map((path) => {
+      const language = codeInName(path);
       return {
         name: language === undefined ? markdownName : translationOf(markdownName, language),
         text: normalizedText(fileSystem().read(path)),

@@ -2,7 +2,7 @@ import { type InferOutput, is, literal, minValue, number, object, pipe, record, 
 import { equalBytes, toBytes, toText } from '../../../../base/bytes';
 import { gunzip, gzip } from '../../../../base/gzip';
 import { unlessFailed } from '../../../../base/unlessFailed';
-import { ClusterFileError, withFileErrors } from '../../../../host/files/fileErrors';
+import { ClusterFileError, withFileErrors, withWriteErrors } from '../../../../host/files/fileErrors';
 import { fileSystem } from '../../../../host/host';
 import { dirname, join } from '../../../../host/paths';
 import { draftName } from '../../../../storage/files/drafts';
@@ -42,7 +42,7 @@ export function mayBePackedLab(path: string): boolean {
  * replaced if it is an exported lab
  */
 export function packLab(home: string, id: string, path: string, forceHint: string | undefined): void {
-  if (pathExists(path)) {
+  if (withWriteErrors(path, () => pathExists(path))) {
     if (forceHint !== undefined)
       throw new ClusterFileError([
         'There is a file already: {0}. If it is an exported lab, replace it with: {1}',
@@ -58,7 +58,7 @@ export function packLab(home: string, id: string, path: string, forceHint: strin
   ]);
   const packed: PackedLab = { kind: 'kafka-lab lab', version: 1, id, files: Object.fromEntries(files) };
   const tempFile = join(dirname(path), draftName());
-  withFileErrors(path, 'written', () => {
+  withWriteErrors(path, () => {
     try {
       fileSystem().write(tempFile, gzip(toBytes(JSON.stringify(packed))), { mode: 0o644, ifExists: 'fail' });
       if (forceHint === undefined) fileSystem().rename(tempFile, path);

@@ -8,7 +8,7 @@ import { readFrontMatter, splitFrontMatter } from '../format/frontMatter';
 import type { FrontMatter, Lab } from '../format/lab';
 import { maxFileBytes } from '../format/limits';
 import { readLab } from '../format/readLab';
-import { applyTranslation, languageOf, translationOf } from '../format/translation';
+import { applyTranslation, codeInName, translationOf } from '../format/translation';
 import { labNumber } from './tracks';
 
 /** A lab and the file that it was read from. */
@@ -35,7 +35,7 @@ export function isBundledLab(path: string, packageFolder: string): boolean {
 export function originalsIn(folder: string): readonly string[] {
   const names = unlessFailed(() => fileSystem().list(pathToOpen(folder))) ?? [];
   return names
-    .filter((name) => name.endsWith('.md') && !isStrayFile(name) && languageOf(name) === undefined)
+    .filter((name) => name.endsWith('.md') && !isStrayFile(name) && codeInName(name) === undefined)
     .sort()
     .map((name) => join(absolutePath(folder), name));
 }

@@ -32,7 +32,7 @@ export interface HandInOptions {
 export async function handIn(context: CliContext, lab: string | undefined, options: HandInOptions): Promise<void> {
   const attempt = lab === undefined ? requireAttempt(context) : namedAttempt(context, lab);
   const name = await learnerName(context, options);
-  const file = writeHandIn(handInKind, labHandIn(attempt, name), attempt.progress.id, options.out);
+  const file = writeHandIn(context, handInKind, labHandIn(attempt, name), attempt.progress.id, options.out);
   printWrapped(context, [
     'Wrote {0}. It contains your progress, the results of the checks, and your commands. Give it to your trainer.',
     file,
@@ -79,12 +79,18 @@ export function labHandIn(attempt: LabAttempt, name: string): HandIn {
  * @returns the file's path
  * @throws CliRefusal if the file cannot be written
  */
-export function writeHandIn(kind: string, data: { readonly name: string }, subject: string, out?: string): string {
+export function writeHandIn(
+  context: CliContext,
+  kind: string,
+  data: { readonly name: string },
+  subject: string,
+  out?: string,
+): string {
   const file = out ?? `${data.name.replace(/[^\p{L}\p{N}]+/gu, '-')}-${subject}.json`;
   const lines: string[] = [];
   printEnvelope((line) => lines.push(line), kind, data);
   // An existing file is replaced only if it contains this marker.
   const marker = `"kind": "${kind}"`;
-  writeOutput(file, `${lines.join('\n')}\n`, marker);
+  writeOutput(context, file, `${lines.join('\n')}\n`, marker);
   return file;
 }

@@ -2,13 +2,11 @@ import { LimitReached } from '../../../../base/jvm/limit';
 import { rewrittenText } from '../../../../base/text/rewrittenText';
 import { encodingMessage, isUnicodeText, normalizedText } from '../../../../base/text/textEncoding';
 import { unlessFailed } from '../../../../base/unlessFailed';
-import { withFileErrors } from '../../../../host/files/fileErrors';
 import { readBytes } from '../../../../host/files/wholeText';
 import { fileSystem } from '../../../../host/host';
 import type { SystemError } from '../../../../host/interfaces/files';
 import { pathToOpen } from '../../../../host/process/commandState';
 import { CliRefusal } from '../../../common/command/context';
-import { rewriteFile } from '../../../common/command/rewriteFile';
 import { maxFileBytes, tooLargeMessage } from '../format/limits';
 
 /** A lab's file is missing, not readable or too large. */
@@ -34,17 +32,17 @@ export function hasKnownEncoding(path: string): boolean {
 }
 
 /**
- * Changes the text of a lab's file. `oldText` is the result of `readLabText`.
- * @throws CliRefusal if the file no longer has that text, and ClusterFileError
+ * The bytes of a lab's file with a new text. `oldText` is the result of `readLabText`.
+ * @throws CliRefusal if the file no longer has that text
  */
-export function rewriteLabText(path: string, oldText: string, newText: string): void {
+export function updatedLabBytes(path: string, oldText: string, newText: string): Uint8Array {
   const bytes = readLabBytes(path);
   if (!isUnicodeText(bytes) || normalizedText(bytes) !== oldText)
     throw new CliRefusal([
       '{0} has changed while its commands ran, so it was not updated. Run the command again',
       path,
     ]);
-  withFileErrors(path, 'written', () => rewriteFile(pathToOpen(path), rewrittenText(bytes, newText, normalizedText)));
+  return rewrittenText(bytes, newText, normalizedText);
 }
 
 function readLabBytes(path: string): Uint8Array {
@@ -56,7 +54,7 @@ function readLabBytes(path: string): Uint8Array {
     throw new UnreadableLab(
       code === 'ENOENT'
         ? ['There is no file {0}. See the labs with: kafka-lab lab list', path]
-        : ['{0} cannot be read: {1}', path, message],
+        : ['{0} cannot be read: {1}', path, code === 'EISDIR' ? ['it is a folder'] : message],
     );
   }
 }

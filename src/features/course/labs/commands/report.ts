@@ -167,7 +167,7 @@ async function printResults(
     const csv = `\ufeff${csvLines().join('\r\n')}\r\n`;
     // An existing file is replaced only if it has this marker: the titles of the first two columns.
     const marker = `\ufeff${english(titles[0]!)},${english(titles[1]!)}`;
-    writeOutput(out, csv, marker);
+    writeOutput(context, out, csv, marker);
     return context.out(localized(context, ['Wrote {0}', absolutePath(out)]));
   }
   if (format === 'csv') {

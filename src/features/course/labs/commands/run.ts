@@ -4,19 +4,21 @@ import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { localized } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/output';
+import { writeUserFile } from '../../../common/command/outputFile';
 import { isBundledLab } from '../catalog/labCatalog';
 import { splitFrontMatter } from '../format/frontMatter';
 import { commandsOf } from '../format/lab';
 import { readConsoleGroups, readLab } from '../format/readLab';
-import { languageOf, originalOf, translationsOf } from '../format/translation';
+import { hasIdOfOriginal, languageOf, originalOf, translationsOf } from '../format/translation';
 import { unfinishedCommandProblem } from '../format/unfinishedCommand';
 import type { Difference } from '../running/runBlocks';
 import { differencesIn, type RunnableFile, runFile } from '../running/runFile';
 import { withShell } from '../running/sandbox';
+import { strayTextProblem } from '../running/strayText';
 import { updatedText, withBlocksOf } from '../running/update';
 import { type ConsentOptions, namingLineIn, requireConsent } from './consent';
 import { diffAdvice, differenceLine } from './differenceLine';
-import { readLabText, requireUnicode, rewriteLabText } from './labText';
+import { readLabText, requireUnicode, updatedLabBytes } from './labText';
 
 export interface RunOptions extends ConsentOptions, FormatOption {
   readonly update?: boolean;
@@ -29,7 +31,7 @@ export interface RunOptions extends ConsentOptions, FormatOption {
  * @throws CliRefusal if the output differs and --update is not given. Teaching text only gives a warning
  */
 export async function run(context: CliContext, file: string, options: RunOptions): Promise<void> {
-  if (options.update) for (const path of [file, ...translationsOf(file)]) requireUnicode(path);
+  if (options.update) for (const path of [file, ...translationsOf(file).filter(hasIdOfOriginal)]) requireUnicode(path);
   const { text, lab } = readRunnableFile(file);
   // A group has alternative console blocks, for example one for each profile.
   const groups = readConsoleGroups(text);
@@ -112,13 +114,14 @@ async function update(
   { format, shell }: RunOptions,
 ): Promise<void> {
   const printLine = (line: Phrase) => format === 'json' || context.out(localized(context, line));
-  const write = (path: string, oldText: string, newText: string) => {
-    if (oldText === newText) return;
-    rewriteLabText(path, oldText, newText);
-    printLine(['Wrote {0}', path]);
-  };
-  write(file, before, after);
+  // All files are checked before the first one is written.
+  const changes = changesOf(file, before, after);
+  const notes: Phrase[] = [];
   for (const path of translationsOf(file)) {
+    if (!hasIdOfOriginal(path)) {
+      notes.push(['{0} was not updated, because its id differs from that of {1}', path, file]);
+      continue;
+    }
     const text = readLabText(path);
     const results = await runFile(
       withShell(context, shell),
@@ -128,9 +131,22 @@ async function update(
     // Copy the console blocks, with the output in this language, into the translation's text.
     const translatedText = withBlocksOf(updatedText(after, readConsoleGroups(after), results), text);
     if (translatedText === undefined)
-      printLine(['{0} has other blocks than {1}: write them by hand, then: kafka-lab lab lint {0}', path, file]);
-    else write(path, text, translatedText);
+      notes.push(['{0} has other blocks than {1}: write them by hand, then: kafka-lab lab lint {0}', path, file]);
+    else changes.push(...changesOf(path, text, translatedText));
   }
+  for (const { path, oldText, newText } of changes) {
+    writeUserFile(context, path, updatedLabBytes(path, oldText, newText), 'user');
+    printLine(['Wrote {0}', path]);
+  }
+  for (const note of notes) printLine(note);
+}
+
+/** @throws CliRefusal if the new text lacks a line that seems to be the author's */
+function changesOf(path: string, oldText: string, newText: string): Record<'path' | 'oldText' | 'newText', string>[] {
+  if (oldText === newText) return [];
+  const problem = strayTextProblem(oldText, newText);
+  if (problem) throw new CliRefusal(['{0}:{1}: {2}. No file was updated', path, problem.line, problem.message]);
+  return [{ path, oldText, newText }];
 }
 
 /**

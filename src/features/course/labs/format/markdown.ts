@@ -27,8 +27,12 @@ export function markdownBlocksOf(text: string, from: number): readonly MarkdownB
   const blocks: MarkdownBlock[] = [];
   let start = from;
   let line = lineAt(text, from);
-  const markdown = text.slice(from);
+  // CommonMark allows tabs after a closing fence, but marked allows only spaces.
+  const markdown = text.slice(from).replace(/^ {0,3}(?:`{3,}|~{3,})[ \t]+$/gm, (fence) => fence.replaceAll('\t', ' '));
   for (const token of depthLimitedLexer(markdown).lex(markdown)) {
+    // Marked returns no token for a repeated link definition, so the lengths of the tokens may not add up.
+    const found = token.type === 'code' ? from + markdown.indexOf(token.raw, start - from) : start;
+    if (found > start) [start, line] = [found, lineAt(text, found)];
     blocks.push({ token, start, line });
     start += token.raw.length;
     line += token.raw.split('\n').length - 1;
@@ -44,11 +48,11 @@ export function lineAt(text: string, index: number): number {
 /** Reads a block as a fenced block; undefined if it is another kind of block. */
 export function fenceOf({ token, start }: MarkdownBlock): Fence | undefined {
   if (token.type !== 'code') return undefined;
-  const opening = /^[ ]{0,3}(?:`{3,}|~{3,})[^\n]*\n/.exec(token.raw);
+  const opening = /^[ ]{0,3}(`{3,}|~{3,})[^\n]*\n/.exec(token.raw);
   if (!opening) return undefined;
-  const inner = token.raw
-    .slice(opening[0].length)
-    .replace(/(?:^|\n)[ ]{0,3}(?:`{3,}|~{3,})\s*$/, (end) => (end.startsWith('\n') ? '\n' : ''));
+  // A closing fence has the same character as the opening one, and is at least as long.
+  const closing = new RegExp(`(^|\\n) {0,3}${opening[1]}+\\s*$`);
+  const inner = token.raw.slice(opening[0].length).replace(closing, '$1');
   const begin = start + opening[0].length;
   return {
     words: ((token as Tokens.Code).lang ?? '').trim().split(/\s+/),

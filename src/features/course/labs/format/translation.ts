@@ -11,9 +11,23 @@ import { consoleGroupsOf, type Lab, type Part, type Problem, type Question, ques
 /** The file name of a translation contains its language: `04-a-broker-stops.ko.md` beside `04-a-broker-stops.md`. */
 const translationName = /^(.*)\.([a-z]{2})\.md$/;
 
+/** ISO 639-1. A lab can be translated into a language that kafka-lab itself does not speak. */
+const knownLanguages = `
+  aa ab ae af ak am an ar as av ay az ba be bg bi bm bn bo br bs ca ce ch co cr cs cu cv cy da de dv dz ee el en eo
+  es et eu fa ff fi fj fo fr fy ga gd gl gn gu gv ha he hi ho hr ht hu hy hz ia id ie ig ii ik io is it iu ja jv ka
+  kg ki kj kk kl km kn ko kr ks ku kv kw ky la lb lg li ln lo lt lu lv mg mh mi mk ml mn mr ms mt my na nb nd ne ng
+  nl nn no nr nv ny oc oj om or os pa pi pl ps pt qu rm rn ro ru rw sa sc sd se sg si sk sl sm sn so sq sr ss st su
+  sv sw ta te tg th ti tk tl tn to tr ts tt tw ty ug uk ur uz ve vi vo wa wo xh yi yo za zh zu`;
+
+/** The two letters with which `--lang` selects a file. They need not be a language. */
+export function codeInName(path: string): string | undefined {
+  return translationName.exec(path)?.[2];
+}
+
 /** The language in a file's name; undefined for an original. */
 export function languageOf(path: string): string | undefined {
-  return translationName.exec(path)?.[2];
+  const code = codeInName(path);
+  return code !== undefined && knownLanguages.includes(code) ? code : undefined;
 }
 
 export function originalOf(path: string): string {
@@ -26,11 +40,16 @@ export function translationOf(path: string, language: string): string {
 
 /** The translations in the folder of an original. */
 export function translationsOf(path: string): readonly string[] {
+  return editionsOf(path).filter((each) => languageOf(each) !== undefined);
+}
+
+/** The files beside an original that `--lang` can select. */
+export function editionsOf(path: string): readonly string[] {
   const prefix = `${basename(path, '.md')}.`;
-  return fileSystem()
-    .list(pathToOpen(dirname(path)))
+  // Reading the original reports a wrong path.
+  return (unlessFailed(() => fileSystem().list(pathToOpen(dirname(path)))) ?? [])
     .filter((name) => name.startsWith(prefix) && originalOf(name) === basename(path))
-    .filter((name) => languageOf(name) !== undefined)
+    .filter((name) => codeInName(name) !== undefined)
     .map((name) => join(dirname(path), name))
     .filter((each) => !isLinkToOtherFile(each));
 }
@@ -39,10 +58,18 @@ export function translationsOf(path: string): readonly string[] {
 function isLinkToOtherFile(translation: string): boolean {
   const files = fileSystem();
   if (!files.entryIfExists(pathToOpen(translation))?.isSymbolicLink()) return false;
-  const idOf = (path: string) =>
-    unlessFailed(() => readFrontMatter(splitFrontMatter(normalizedText(readFileFromDisk(path))).yaml ?? '').front?.id);
-  const id = idOf(translation);
-  return id === undefined || id !== idOf(originalOf(translation));
+  return idOf(translation) === undefined || !hasIdOfOriginal(translation);
+}
+
+/** Also true if neither file is a lab, such as a README and its translation. */
+export function hasIdOfOriginal(translation: string): boolean {
+  return idOf(translation) === idOf(originalOf(translation));
+}
+
+function idOf(path: string): string | undefined {
+  return unlessFailed(
+    () => readFrontMatter(splitFrontMatter(normalizedText(readFileFromDisk(path))).yaml ?? '').front?.id,
+  );
 }
 
 /**

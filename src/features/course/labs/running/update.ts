@@ -54,7 +54,7 @@ function withGroup(text: string, group: ConsoleGroup, results: readonly Scenario
     const [first, ...others] = outputs;
     const fence = /^[^\n]*/.exec(updated.slice(block.end))?.[0] ?? '```';
     const extraBlocks = others.map(
-      ({ content, profiles }) => `\n\n${fence}console ${profiles.join(' ')}\n${content}${fence}`,
+      ({ content, profiles }) => `\n\n${fence.trim()}console ${profiles.join(' ')}\n${content}${fence.trim()}`,
     );
     const after = block.end + fence.length;
     updated = `${updated.slice(0, block.start)}${first!.content}${fence}${extraBlocks.join('')}${updated.slice(after)}`;

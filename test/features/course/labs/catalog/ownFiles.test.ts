@@ -1,9 +1,7 @@
 import * as fs from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { rewriteFile } from '../../../../../src/features/common/command/rewriteFile';
-import { rewriteLabText } from '../../../../../src/features/course/labs/commands/labText';
-import { fileSystem } from '../../../../../src/host/host';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { updatedLabBytes } from '../../../../../src/features/course/labs/commands/labText';
 import { Sandbox } from '../../../../process/sandbox';
 import { failed } from '../../../../uncheckedFailures';
 
@@ -13,7 +11,6 @@ beforeEach(() => {
   fs.mkdirSync(sandbox.folder, { recursive: true });
 });
 afterEach(() => {
-  vi.restoreAllMocks();
   sandbox.remove();
 });
 
@@ -34,10 +31,10 @@ describe('lab run --update', () => {
   ])('changes only the output in a file with %s', (_, encode) => {
     fs.writeFileSync(at('real.md'), encode(labText('mine', 'old')), { mode: 0o640 });
     fs.symlinkSync('real.md', at('mine.md'));
-    const { ino, mode } = fs.statSync(at('real.md'));
+    const { mode } = fs.statSync(at('real.md'));
     expect(lab('run mine.md --yes --update').exitCode).toBe(0);
     expect(fs.readFileSync(at('real.md'))).toEqual(encode(labText('mine')));
-    expect(fs.statSync(at('mine.md'))).toMatchObject({ ino, mode });
+    expect(fs.statSync(at('mine.md'))).toMatchObject({ mode });
     expect(fs.readdirSync(sandbox.folder).join()).not.toContain('backup');
   });
 
@@ -63,33 +60,48 @@ describe('lab run --update', () => {
 
   test('keeps what the author saves during the run', () => {
     fs.writeFileSync(at('mine.md'), 'edited');
-    expect(() => rewriteLabText(at('mine.md'), 'old', 'new')).toThrow('has changed');
+    expect(() => updatedLabBytes(at('mine.md'), 'old', 'new')).toThrow('has changed');
     expect(fs.readFileSync(at('mine.md'), 'utf8')).toBe('edited');
   });
-});
 
-describe('a failed write', () => {
-  /** The first write is the backup. */
-  function rewriteWithFailures(...failing: number[]): void {
-    fs.writeFileSync(at('file'), 'old');
-    let count = 0;
-    vi.spyOn(fileSystem(), 'write').mockImplementation((path, content) => {
-      const fails = failing.includes(++count);
-      fs.writeFileSync(path, fails ? '' : content);
-      if (fails) throw new Error('full');
-    });
-    rewriteFile(at('file'), 'new');
-  }
-
-  test.each([1, 2])('number %i leaves the old content', (number) => {
-    expect(() => rewriteWithFailures(number)).toThrow('full');
-    expect([fs.readdirSync(sandbox.folder), fs.readFileSync(at('file'), 'utf8')]).toEqual([['file'], 'old']);
+  test.each([
+    ...['```console', '~~~', '``', '## 2. Next'].map((line) => [line, 'is inside a console block']),
+    ...['$ls', ' $ ls', 'kafka-lab broker stop 1'].map((line) => [line, 'looks like a command']),
+  ])('refuses to delete the line %j, also in a translation', (line, reason) => {
+    for (const name of ['mine.md', 'mine.ko.md']) {
+      fs.writeFileSync(at('mine.md'), labText('mine', 'old'));
+      fs.writeFileSync(at(name), labText('mine', `old\n${line}`));
+      expect(failed(lab('run mine.md --yes --update')).stderr).toContain(`${name}:15: this line ${reason}`);
+      expect(fs.readFileSync(at('mine.md'), 'utf8')).toContain('old');
+    }
   });
 
-  test('names the backup if the old content cannot be restored', () => {
-    expect(() => rewriteWithFailures(2, 3)).toThrow(/Its old content is in .*kafka-lab-backup-/);
-    const backup = fs.readdirSync(sandbox.folder).find((name) => name !== 'file')!;
-    expect(fs.readFileSync(at(`${backup}/file`), 'utf8')).toBe('old');
+  test('refuses a block without an end', () => {
+    fs.writeFileSync(at('mine.md'), '```console\n$ echo new\n\nMy text.\n');
+    expect(failed(lab('run mine.md --yes --update')).stderr).toContain('mine.md:1: this console block is never closed');
+  });
+
+  test.each([
+    '```console\n$ echo new\nold\n```\t\n\nMy text.\n',
+    '[a]: /b\n\n[a]: /c\n\n```console\n$ echo new\nold\n```\n',
+    '```console\n$ echo "## 1. new"\n## 1. old\n```\n',
+    '```console\n$ kafka-lab init --quiet\n$ kafka-lab timeline --svg a >b; echo >>a; kafka-lab timeline --svg a >b\n' +
+      '$ echo new\nold\n```\n',
+  ])('changes only the output in %j', (text) => {
+    fs.writeFileSync(at('mine.md'), text);
+    expect(lab('run mine.md --yes --update')).toMatchObject({ stderr: '', exitCode: 0 });
+    expect(fs.readFileSync(at('mine.md'), 'utf8')).toBe(text.replace('old', 'new'));
+  });
+
+  test.each([
+    ['mine.zk.md', 'mine', 'old'],
+    ['mine.ko.md', 'other', 'old'],
+    ['mine.ja.md', 'mine', 'new'],
+  ])('leaves %s with the id %s with the %s output', (name, id, output) => {
+    fs.writeFileSync(at('mine.md'), labText('mine', 'old'));
+    fs.writeFileSync(at(name), labText(id, 'old'));
+    expect(lab('run mine.md --yes --update').exitCode).toBe(0);
+    expect(fs.readFileSync(at(name), 'utf8')).toBe(labText(id, output));
   });
 });
 

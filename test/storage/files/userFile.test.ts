@@ -1,0 +1,94 @@
+import * as fs from 'node:fs';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { fileSystem } from '../../../src/host/host';
+import { replaceUserFile } from '../../../src/storage/files/userFile';
+import { isRoot, Sandbox } from '../../process/sandbox';
+
+let sandbox: Sandbox;
+const at = (name: string): string => join(sandbox.folder, name);
+const textOf = (path = at('file')): string => fs.readFileSync(path, 'utf8');
+const replace = (text: string): string | undefined => replaceUserFile(at('file'), text, 'user');
+const failWith = (code: string) => (): never => {
+  throw Object.assign(new Error(code), { code });
+};
+
+beforeEach(() => {
+  sandbox = new Sandbox();
+  vi.stubEnv('XDG_DATA_HOME', at('data'));
+  fs.writeFileSync(at('file'), 'old');
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+  sandbox.remove();
+});
+
+test('the file has its old text until the new one is complete', () => {
+  const seen = new Set<string>();
+  function* pieces(): Iterable<Uint8Array> {
+    for (const letter of 'new') {
+      yield Buffer.from(letter);
+      seen.add(textOf());
+    }
+  }
+  replaceUserFile(at('file'), pieces, 'user');
+  expect([...seen, textOf()]).toEqual(['old', 'new']);
+});
+
+test('only unchanged output gets no backup', () => {
+  const write = (text: string) => replaceUserFile(at('file'), text, 'kafka-lab');
+  expect(textOf(write('one'))).toBe('old');
+  expect(write('two')).toBeUndefined();
+  fs.appendFileSync(at('file'), ', edited');
+  expect(textOf(write('three'))).toBe('two, edited');
+});
+
+test("the last ten backups of a file stay, and do not push out another file's", () => {
+  fs.writeFileSync(at('other'), 'other');
+  const other = replaceUserFile(at('other'), '', 'user');
+  const backups = Array.from({ length: 12 }, (_, number) => replace(`${number}`)!);
+  expect(backups.filter(fs.existsSync)).toEqual(backups.slice(2));
+  expect(textOf(other)).toBe('other');
+  expect(fs.statSync(dirname(other!)).mode & 0o77).toBe(0);
+});
+
+test('links, the owner and the mode stay', () => {
+  fs.chmodSync(at('file'), 0o775);
+  if (isRoot) fs.chownSync(at('file'), 65534, 65534);
+  const { uid, gid, mode } = fs.statSync(at('file'));
+  fs.mkdirSync(at('a/b'), { recursive: true });
+  fs.symlinkSync('a/b', at('short'));
+  for (const name of ['file', 'missing']) {
+    fs.symlinkSync(`../../${name}`, at(`a/b/${name}`));
+    replaceUserFile(at(`short/${name}`), 'new', 'user');
+    expect(textOf(at(name))).toBe('new');
+  }
+  expect(fs.statSync(at('file'))).toMatchObject({ uid, gid, mode });
+});
+
+test('a failure leaves the old text, and neither a draft nor a backup', () => {
+  vi.spyOn(fileSystem(), 'rename').mockImplementation(failWith('ENOSPC'));
+  expect(() => replace('new')).toThrow('ENOSPC');
+  expect(textOf()).toBe('old');
+  expect([...fs.readdirSync(sandbox.folder), ...fs.readdirSync(at('data/kafka-lab/backups'))]).toEqual([
+    'data',
+    'file',
+  ]);
+});
+
+test('a file is not replaced without its backup', () => {
+  vi.spyOn(fileSystem(), 'makeUniqueFolder').mockImplementation(failWith('ENOSPC'));
+  expect(() => replace('new')).toThrow('its backup cannot be written');
+  expect(textOf()).toBe('old');
+});
+
+test('a mounted file is written in place, and a failure names its backup', () => {
+  vi.spyOn(fileSystem(), 'rename').mockImplementation(failWith('EBUSY'));
+  expect([textOf(replace('new')), textOf()]).toEqual(['old', 'new']);
+  vi.spyOn(fileSystem(), 'write').mockImplementation((path) => {
+    fs.truncateSync(path);
+    failWith('EIO')();
+  });
+  expect(() => replace('newer')).toThrow(/Its old content is in .*backups/);
+});
