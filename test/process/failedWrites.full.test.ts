@@ -117,7 +117,7 @@ describe('each command that writes gives the reason for', { timeout: 120_000 }, 
 
   test.runIf(canRunWithoutRights())('a read-only folder', () => {
     fs.mkdirSync(at('closed'), { mode: 0o555 });
-    // Each user has other files in a container.
+    // This user has another process, and files in a container last only for one process.
     sandbox.runWithoutRights(`docker cp ${at('ana.json')} kafka:/tmp`, environmentOf(at('compose')));
     expectAllToFail(at('closed/out'), /permissions/, 'runWithoutRights');
   });

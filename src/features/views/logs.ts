@@ -17,6 +17,7 @@ import { NodeLogs } from '../../sim/nodeLogs/nodeLogs';
 import { type LogFile, logFiles } from '../../sim/nodeLogs/templates';
 import { type LogLevel, logLevels, readLogTexts } from '../../sim/nodeLogs/texts';
 import { chosenNodes } from '../../sim/operations/operation';
+import { makeFolder } from '../../storage/files/createCluster';
 import { piecesOfFile } from '../../storage/files/userFile';
 import { type CliContext, CliRefusal } from '../common/command/context';
 import { localized } from '../common/command/language';
@@ -144,13 +145,13 @@ export function writeLogs(context: CliContext, id: number | undefined, folder: s
 
 function createFolders(folder: string, nodes: readonly ClusterNode[]): void {
   const target = pathToOpen(folder);
-  fileSystem().makeFolder(target, { recursive: true });
+  makeFolder(target);
   if (!fileSystem().exists(join(target, markerFile))) {
     if (!fileSystem().list(target).every(isStrayFile))
       throw new CliRefusal(['{0} contains other files. Name a new or empty folder', folder]);
     fileSystem().write(join(target, markerFile), '', { ifExists: 'append' });
   }
-  for (const { id } of nodes) fileSystem().makeFolder(join(target, String(id)), { recursive: true });
+  for (const { id } of nodes) makeFolder(join(target, String(id)));
 }
 
 /** Selects lines by the options, and formats them with log4j's pattern "[%d] %p %m (%c)%n". */
