@@ -58,7 +58,7 @@ export const lintSentences = {
   'this console block is never closed': '이 console 블록이 닫히지 않았습니다',
   '{0}:{1}: {2}. No file was updated': '{0}:{1}: {2}. 파일은 수정하지 않았습니다',
   '{0} was not updated, because its id differs from that of {1}':
-    '{0} 파일은 id가 {1}의 id와 달라서 수정하지 않았습니다',
+    '{0} 파일은 ID가 {1}의 ID와 달라서 수정하지 않았습니다',
   '{0} cannot be written. Its old content is in {1}': '{0} 파일에 쓸 수 없습니다. 원래 내용은 {1}에 있습니다',
   'You continue "{0}", which has the same id. To start "{1}", add --again':
     'ID가 같은 "{0}" 실습을 이어서 진행합니다. "{1}" 실습을 시작하려면 --again을 붙이세요',
