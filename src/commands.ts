@@ -2,11 +2,11 @@ import { storedWords } from './base/secrets/storedWords';
 import { english } from './base/text/phrase';
 import { ColourCodes } from './base/text/visible';
 import { printNoticeForNodes } from './features/advice/explain/hints/notices';
+import { bashScriptAround } from './features/common/command/bashScript';
 import { flushBeforeWait, pause, terminalColumns, wholeInput } from './features/common/command/commandStreams';
 import type { CliContext } from './features/common/command/context';
 import { reportOldFile } from './features/common/command/oldFileHint';
 import { reportFailure, reportLostOutput } from './features/common/command/reportFailure';
-import { bashScriptAround } from './features/common/command/scriptSleep';
 import { runInTimeLimit } from './features/common/command/timeLimit';
 import type { DockerContext } from './features/operations/docker/call';
 import { currentHost } from './host/host';
@@ -170,7 +170,12 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
   // A migration outside of any command, such as one for the picture, is not this command's.
   const keptEarlier = currentCommand().keptOldFile;
   // A prompt runs many commands with one state.
-  Object.assign(currentCommand(), { toolFailure: undefined, hasLoggedError: false, hasPrintedRecord: false });
+  Object.assign(currentCommand(), {
+    toolFailure: undefined,
+    hasLoggedError: false,
+    hasPrintedRecord: false,
+    isSignalled: false,
+  });
   try {
     if (name === clusterKindCommand || dockerNames.includes(name)) {
       const { runDockerProgram } = await import('./features/operations/docker/programs');

@@ -6,7 +6,6 @@ import type { CliContext } from './features/common/command/context';
 import { printHintLine } from './features/common/command/hint';
 import { LabOutput } from './features/common/command/labOutput';
 import { readRecorder } from './features/common/command/lastRead';
-import { waitsInScript, waitsOfScript } from './features/common/command/scriptSleep';
 import { toolInput } from './features/common/command/toolInput';
 import { toolWaits } from './features/common/command/toolWaits';
 import type { ToolWatcher } from './features/common/command/toolWatcher';
@@ -23,9 +22,6 @@ import { pathExists } from './storage/store/clusterFile';
 /** Creates the context of kafka-lab's own features, which give hints and run servers. */
 export type OpenContext = (streams: Streams) => Promise<CliContext>;
 
-/** The calls whose waits may take long. */
-const waitingCall = /^kafka-console-consumer .*--timeout-ms|^kafka-consumer-perf-test | --throughput[ =][0.]*[1-9]/s;
-
 /** Opens the cluster, and runs the tool with a `ToolContext` for it. */
 export async function runTool(
   name: string,
@@ -38,9 +34,6 @@ export async function runTool(
   const tool = await tools[name]?.();
   if (tool?.runsWithoutCluster?.(argv) && !pathExists(currentPaths.path)) return runBeforeInit(tool, argv, streams);
   const state = currentCommand();
-  const waitsLong = waitingCall.test([name, ...argv].join(' '));
-  const script = waitsLong || state.timeLimit ? waitsOfScript(streams) : undefined;
-  const aloneMs = waitsLong && script ? await script.msUntilOthersWake() : Number.POSITIVE_INFINITY;
   const clusterPath = currentPaths.path;
   const session = openSession(clusterPath, output, [name, ...argv]);
   watcher?.noteCluster(session);
@@ -116,10 +109,6 @@ export async function runTool(
     set waitsInRealTime(waitsInRealTime) {
       session.waitsInRealTime = waitsInRealTime;
     },
-    isClockManual: session.clock().mode !== 'live',
-    canWaitInRealTime: !currentCommand().isInner,
-    ...((script || state.timeLimit || isReplayed()) && waitsInScript(session, streams, script, aloneMs)),
-    beginPacing: (needsEvenRate) => session.beginPacing(context.canWaitInRealTime, needsEvenRate),
     groupWrites: (isOn) => session.useSlices(isOn),
     bytesOnDisk: currentHost().isInstalled ? () => fileSystem().status(clusterPath).size : undefined,
     reportProgress: (done, total) => streams.progress?.report({ task: ['Records sent'], done, total, isEven: true }),
@@ -133,8 +122,5 @@ export async function runTool(
       return terminalColumns(streams);
     },
   };
-  return withProgress(streams, english, async () => tool(context)).finally(() => {
-    script?.end?.();
-    labOutput?.endFolding();
-  });
+  return withProgress(streams, english, async () => tool(context)).finally(() => labOutput?.endFolding());
 }

@@ -1,3 +1,5 @@
+import type { Waiting } from './waiting';
+
 /** The end of the `timeout` around a command. No wait of the command moves the cluster's clock past it. */
 export interface Deadline {
   /** Cluster time, ms. */
@@ -12,7 +14,7 @@ export interface TimeLimit {
   isReached?: boolean;
 }
 
-/** A wait has reached the deadline. The command ends without a message, and its changes stay. */
+/** A deadline or a signal has ended a wait. The command ends without a message, and its changes stay. */
 export class DeadlineReached extends Error {
   constructor(readonly signal: number) {
     super();
@@ -29,9 +31,9 @@ export function caughtSignal(error: unknown): number {
 }
 
 /** Returns the signal if the deadline ends the action. See `caughtSignal`. */
-export function untilDeadline<T>(action: () => T): T | number {
+export function* untilDeadline<T>(action: () => Waiting<T>): Waiting<T | number> {
   try {
-    return action();
+    return yield* action();
   } catch (error) {
     return caughtSignal(error);
   }

@@ -74,9 +74,9 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
     .option('--no-wait', 'do not wait until the node has joined')
     .addHelpText('after', example(`kafka-lab ${role} start ${exampleId}`))
     .addOption(afterOption().conflicts(['asDuplicate', 'brokerConfig']))
-    .action((ids: readonly number[], { after, ...options }: StartOption & AfterOption) => {
+    .action(async (ids: readonly number[], { after, ...options }: StartOption & AfterOption) => {
       if (after !== undefined) return runLater(context, { kind: 'start', role, ids }, after);
-      startNodes(context, role, ids, options);
+      await startNodes(context, role, ids, options);
       if (options.brokerConfig) printNoticeForNodes(context);
     });
   if (role === 'broker')
@@ -120,8 +120,8 @@ function addMembershipCommands(broker: Command, context: CliContext): void {
         'kafka-lab broker add --properties b5.properties',
       ),
     )
-    .action((options: AddOptions) => {
-      addNewBroker(context, options);
+    .action(async (options: AddOptions) => {
+      await addNewBroker(context, options);
       if (options.properties) printNoticeForNodes(context);
     });
   broker

@@ -43,11 +43,11 @@ export function addProduceCommand(program: Command, context: CliContext): void {
         'kafka-lab produce orders late --transactional-id pay --epoch 0 || echo fenced',
       ),
     )
-    .action((topic: string, values: readonly string[], typed: ProduceOptions, command: Command) => {
+    .action(async (topic: string, values: readonly string[], typed: ProduceOptions, command: Command) => {
       const options = typed.acks === '-1' ? { ...typed, acks: 'all' } : typed;
       const given = ['end', 'epoch'].filter((name) => command.getOptionValueSource(name) === 'cli');
       if (options.transactionalId === undefined) warnOfTransactionOptions(context, given);
-      produceRecords(context, topic, values, options);
+      await produceRecords(context, topic, values, options);
       printNoticeForClients(context, { ...options, topic });
     });
 }

@@ -2,6 +2,7 @@ import type { ProfileId } from '../../src/base/profiles/profile';
 import { decodeAssignment } from '../../src/base/protocol/consumerProtocol';
 import { BatchBuilder } from '../../src/base/protocol/records';
 import type { TopicPartition } from '../../src/base/protocol/topicPartition';
+import { atOnce } from '../../src/base/waiting';
 import { commandEnvironment } from '../../src/features/common/command/commandEnvironment';
 import { ConsumerClient } from '../../src/kafka/clients/consumer/consumerClient';
 import { orThrow } from '../../src/kafka/tools/thrown';
@@ -56,9 +57,10 @@ export class Consumers {
 
   /** Polls one consumer. Returns the number of records. */
   poll(name: string): number {
+    const member = this.members.get(name);
     let count = 0;
     for (;;) {
-      const record = this.members.get(name)?.poll(50);
+      const record = member && atOnce(member.poll(50));
       if (!record) return count;
       count++;
       const place = `${record.topic}-${record.partition}`;
@@ -72,7 +74,8 @@ export class Consumers {
   }
 
   close(name: string): void {
-    this.members.get(name)?.close();
+    const member = this.members.get(name);
+    if (member) atOnce(member.close());
     this.members.delete(name);
   }
 

@@ -1,4 +1,5 @@
 import { LimitReached } from '../../src/base/jvm/limit';
+import { withoutWait } from '../../src/base/waiting';
 import { reachableCluster } from '../../src/features/common/command/commandEnvironment';
 import { wholeInputReader } from '../../src/host/terminal/streams';
 import { missingToolMessage, tools } from '../../src/kafka/tools/registry';
@@ -366,6 +367,8 @@ export async function runHere(session: ClusterSession, { tool, argv, file, input
     waitsInRealTime: false,
     isClockManual: true,
     canWaitInRealTime: false,
+    isDisturbedByScript: () => withoutWait(false),
+    replaysScriptPauses: () => false,
     beginPacing: () => 'each-second',
     readFile: (path) => (path.includes('\0') ? undefined : file),
     readInput: async () => Buffer.from(input),

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { atOnce } from '../../src/base/waiting';
 import { commandEnvironment } from '../../src/features/common/command/commandEnvironment';
 import { ProducerClient } from '../../src/kafka/clients/producer/producerClient';
 import { orThrow } from '../../src/kafka/tools/thrown';
@@ -42,8 +43,8 @@ function produce(session: ClusterSession): void {
   );
   for (const topic of Object.keys(cleanedTopics))
     for (const key of ['a', 'b', 'a'])
-      producer.send({ topic, key: Buffer.from(key), value: Buffer.from('value') }, () => undefined);
-  producer.flush();
+      atOnce(producer.send({ topic, key: Buffer.from(key), value: Buffer.from('value') }, () => undefined));
+  atOnce(producer.flush());
 }
 
 /**

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { ProfileId } from '../../src/base/profiles/profile';
+import { atOnce } from '../../src/base/waiting';
 import { commandEnvironment } from '../../src/features/common/command/commandEnvironment';
 import { ProducerClient } from '../../src/kafka/clients/producer/producerClient';
 import { orThrow } from '../../src/kafka/tools/thrown';
@@ -75,10 +76,12 @@ function produce(cluster: TestCluster, topic: string, records: readonly Omit<Wri
   const written: Written[] = [];
   const atMs = cluster.session.view.nowMs;
   for (const { key, value } of records)
-    producer.send({ topic, key: Buffer.from(key), value: value === null ? null : Buffer.from(value) }, (thrown) => {
-      if (!thrown) written.push({ key, value, atMs });
-    });
-  producer.flush();
+    atOnce(
+      producer.send({ topic, key: Buffer.from(key), value: value === null ? null : Buffer.from(value) }, (thrown) => {
+        if (!thrown) written.push({ key, value, atMs });
+      }),
+    );
+  atOnce(producer.flush());
   return written;
 }
 

@@ -1,3 +1,4 @@
+import type { Waiting } from '../waiting';
 import type { ApiName, Request, Response } from './messages';
 
 export interface Address {
@@ -64,7 +65,7 @@ export interface NodeConnection {
     request: Request<A>,
     options: SendOptions,
     extract: (response: Response<A>) => T,
-  ): InFlight<T>;
+  ): Waiting<InFlight<T>>;
 }
 
 /** Connects clients to nodes. broker/commandNetwork implements it for the simulation. */
@@ -77,13 +78,13 @@ export interface Network {
   /** Resolves an address as the client's computer does. */
   lookUp(address: Address): LookupResult;
   /** Waits until one of the requests is no longer waiting, for at most `limitMs`. */
-  poll(requests: readonly InFlight<unknown>[], limitMs: number): void;
+  poll(requests: readonly InFlight<unknown>[], limitMs: number): Waiting<void>;
   /** Moves the clock to a timer of the consumer's group, if the consumer waits for it. Returns whether it did. */
-  skipToGroupTimer(): boolean;
+  skipToGroupTimer(): Waiting<boolean>;
   /** Until the returned function is called, this producer's transactions do not time out. */
   keepTransactionsAlive(transactionalId: string): () => void;
   /** Runs requests that a client repeats by itself, such as heartbeats. `kafka-lab undo` does not count them. */
-  asRoutine<T>(sendRequests: () => T): T;
+  asRoutine<T>(sendRequests: () => Waiting<T>): Waiting<T>;
 }
 
 /** The clock of a simulated client. When the client sleeps, the cluster's clock moves forward. */
@@ -95,7 +96,7 @@ export interface ClientClock {
    * jumps that other commands cause, because the client could not work in them.
    */
   readonly ownMs: number;
-  sleep(ms: number): void;
+  sleep(ms: number): Waiting<void>;
   /** Waits until the cluster changes, for at most `limitMs`. Afterwards a retry may succeed. */
-  sleepUntilChange(limitMs: number): void;
+  sleepUntilChange(limitMs: number): Waiting<void>;
 }

@@ -1,5 +1,6 @@
 import { printEnvelope } from '../../base/text/envelope';
 import type { Phrase } from '../../base/text/phrase';
+import { runWaiting } from '../../base/waiting';
 import { migrationPhases } from '../../sim/cluster/zookeeper/migrationState';
 import type { MigrationPhase } from '../../sim/model/records';
 import {
@@ -38,13 +39,13 @@ export function printMigrationStatus(context: CliContext, { format }: FormatOpti
 }
 
 /** `kafka-lab migrate next` */
-export function migrateNext(context: CliContext): void {
-  printPhase(context, enterNextPhase(migrationOf(context)));
+export async function migrateNext(context: CliContext): Promise<void> {
+  printPhase(context, await runWaiting(enterNextPhase(migrationOf(context))));
 }
 
 /** `kafka-lab migrate rollback` */
-export function migrateBack(context: CliContext): void {
-  rollBackMigration(migrationOf(context));
+export async function migrateBack(context: CliContext): Promise<void> {
+  await runWaiting(rollBackMigration(migrationOf(context)));
   printPhase(context, 'not-started');
 }
 

@@ -2,6 +2,7 @@ import { toBytes } from '../../base/bytes';
 import { type JavaException, throwableText } from '../../base/jvm/exception';
 import { hasOldEffect } from '../../base/oldEffects';
 import { countPhrase, joinPhrases, type Phrase, type Translator, verbatim } from '../../base/text/phrase';
+import { runWaiting } from '../../base/waiting';
 import type { DeliveryException } from '../../kafka/clients/producer/delivery';
 import { ProducerClient } from '../../kafka/clients/producer/producerClient';
 import { TransactionalProducer } from '../../kafka/clients/producer/transactionalProducer';
@@ -33,12 +34,12 @@ export function warnOfTransactionOptions(context: CliContext, names: readonly st
 }
 
 /** `kafka-lab produce` */
-export function produceRecords(
+export async function produceRecords(
   context: CliContext,
   topic: string,
   values: readonly string[],
   options: ProduceOptions,
-): void {
+): Promise<void> {
   const session = context.open();
   const { firstHistoryOffset, startMs } = session.read((view) => ({
     firstHistoryOffset: view.past.nextOffset(),
@@ -56,22 +57,24 @@ export function produceRecords(
   const producer = created.value;
   const transactions =
     options.transactionalId === undefined ? undefined : new TransactionalProducer(producer, options.transactionalId);
-  if (transactions) initTransactions(session, transactions, options);
+  if (transactions) await initTransactions(session, transactions, options);
   let failure: JavaException | undefined;
   for (const value of values) {
     const key = options.key === undefined ? null : toBytes(options.key);
-    producer.send(
-      {
-        topic,
-        key,
-        value: toBytes(value),
-        ...(options.partition !== undefined && { partition: options.partition }),
-      },
-      // If the batch expired, the broker's last error explains more than the producer's timeout.
-      (thrown?: DeliveryException) => (failure ??= thrown?.lastRefusal ?? thrown),
+    await runWaiting(
+      producer.send(
+        {
+          topic,
+          key,
+          value: toBytes(value),
+          ...(options.partition !== undefined && { partition: options.partition }),
+        },
+        // If the batch expired, the broker's last error explains more than the producer's timeout.
+        (thrown?: DeliveryException) => (failure ??= thrown?.lastRefusal ?? thrown),
+      ),
     );
   }
-  producer.flush();
+  await runWaiting(producer.flush());
   log.finish();
   const identity = transactions?.producerIdentity;
   if (failure) throw refusalFor(failure);
@@ -87,7 +90,7 @@ export function produceRecords(
   }
   if (options.epoch !== undefined)
     session.read((view) => requireWritten(view, identity.producerId, values.length, firstHistoryOffset));
-  if (options.end !== 'none') failure = transactions.end(options.end);
+  if (options.end !== 'none') failure = await runWaiting(transactions.end(options.end));
   if (failure) throw refusalFor(failure);
   const { producerId, producerEpoch } = identity;
   printWrapped(context, [
@@ -172,13 +175,13 @@ class RepeatedLineFilter {
  * Prepares the transactional producer. Without `--epoch` it gets a new epoch, which fences all earlier producers of the
  * transactional id. With `--epoch` it continues in that epoch.
  */
-function initTransactions(
+async function initTransactions(
   session: ClusterSession,
   transactions: TransactionalProducer,
   { epoch, transactionalId = '' }: ProduceOptions,
-): void {
+): Promise<void> {
   if (epoch === undefined) {
-    const failure = transactions.init();
+    const failure = await runWaiting(transactions.init());
     if (failure) throw refusalFor(failure);
     return;
   }

@@ -22,8 +22,10 @@ export interface CommandState {
   readonly readFile?: (path: string) => Uint8Array;
   /** Lets the command sleep again after Ctrl-C, because it has a prompt of its own. */
   readonly forgetInterrupt?: (() => void) | undefined;
-  /** Set for a tool of a script whose `sleep` takes no real time. */
-  readonly script?: ScriptWaits | undefined;
+  /** Set for a tool of our own shell. The result is undefined if its `sleep` takes real time. */
+  readonly script?: (() => ScriptWaits | undefined) | undefined;
+  /** The command moves the clock for a `sleep`, which has already waited for the other jobs. */
+  readonly isSleepOfScript?: boolean | undefined;
   /** Set inside a `timeout` of such a script. */
   timeLimit?: TimeLimit | undefined;
   /** Set for a tool of a script in the shell without bash. It ends that script with a message. */
@@ -41,6 +43,8 @@ export interface CommandState {
   /** A tool may end with 0 although its client has logged an error, or although it has read nothing. */
   hasLoggedError?: boolean;
   hasPrintedRecord?: boolean;
+  /** The command cleans up after a signal, so its waits must not end for that signal again. */
+  isSignalled?: boolean;
   /**
    * Sleeps for this real time (ms). It polls `shouldWake`, and returns early if that is true. Returns an exit code if
    * the command must end, for example after Ctrl-C.
@@ -50,11 +54,13 @@ export interface CommandState {
 
 /** Lets a tool wait like a `sleep` of its script, so that it does not move the clock past the script's other parts. */
 export interface ScriptWaits {
+  /** A quick test that saves the other calls. */
+  isAlone?(): boolean;
   /** Lets the other parts work until they wait. Returns the time until the first one wakes, or Infinity. */
-  msUntilOthersWake(): Promise<number>;
+  msUntilOthersWake(ignoresSignals: boolean): Promise<number>;
   /** Returns when no other part can work before the end of this cluster time. The tool then moves the clock. */
-  readonly sleep: CommandState['sleep'];
-  /** The tool will not sleep again. */
+  readonly sleep: (ms: number, shouldWake?: () => boolean, ignoresSignals?: boolean) => Promise<number | undefined>;
+  /** The other parts need not wait for the tool until its next call. */
   end?(): void;
 }
 
@@ -96,7 +102,8 @@ export interface TimeoutWatch {
 }
 
 /** This process as a part of a script in a real bash. After a sleep, the others wait until its next one or `end`. */
-export interface BashSleeper extends Required<ScriptWaits> {
+export interface BashSleeper extends ScriptWaits {
+  end(): void;
   /** False if this parent process has been killed, or if it no longer belongs to the script. */
   isInScript(parentId: number): boolean;
 }

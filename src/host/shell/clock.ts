@@ -1,5 +1,5 @@
 import type { TimeLimit } from '../../base/deadline';
-import { realTimeNote } from '../../base/text/realTimeNote';
+import { passedSleepNote, realTimeNote } from '../../base/text/realTimeNote';
 import type { ShellClock } from '../interfaces/shell';
 import { type Context, printError } from './context';
 import { CommandError } from './errors';
@@ -15,7 +15,7 @@ export function clockOf({ state }: Context): ShellClock {
 export async function sleepFor(context: Context, ms: number): Promise<void> {
   const { state, task } = context;
   const { time } = state.system;
-  const { advance, realWaitMs } = clockOf(context);
+  const { advance, realWaitMs, isLive } = clockOf(context);
   if (!time.isSimulated && !(advance && (Number.isFinite(ms) || firstLimit(context))))
     return task.waitUntil(() => false, ms);
   const endMs = time.scriptMs(state) + ms;
@@ -24,12 +24,20 @@ export async function sleepFor(context: Context, ms: number): Promise<void> {
     const startMs = time.scriptMs(state);
     untilMs = Math.min(endMs, firstLimit(context)?.untilMs ?? endMs);
     const lengthMs = Math.max(0, untilMs - startMs);
-    const timer = await (realWaitMs === undefined
-      ? task.scheduler.timers.during(startMs, lengthMs, (timer) => task.waitUntil(() => timer.isOver))
-      : task.waitUntil(() => false, Math.min(lengthMs, realWaitMs)));
+    const { timers } = task.scheduler;
+    if (realWaitMs !== undefined)
+      await timers.during(
+        startMs,
+        lengthMs,
+        () => task.waitUntil(() => false, Math.min(lengthMs, realWaitMs)),
+        'barrier',
+      );
+    const timer = await timers.during(startMs, lengthMs, (timer) => task.waitUntil(() => timer.isOver));
+    const lateMs = advance && !isLive ? time.scriptMs(state) - startMs - lengthMs : 0;
+    if (lateMs >= 1) printError(context, `${passedSleepNote(context.session.own.streams.language, lateMs)}\n`);
     if (!Number.isFinite(untilMs)) return;
     if (!advance) time.unmovedSleepMs += Math.max(0, untilMs - time.scriptMs(state));
-    await moveClockTo(context, untilMs, timer?.isOverdue);
+    await moveClockTo(context, untilMs, timer.isOverdue);
     expireLimit(context, untilMs);
     task.throwIfSignalled();
   }
@@ -127,7 +135,7 @@ async function moveClockTo(context: Context, untilMs: number, isOverdue = false)
   const { advance } = clockOf(context);
   if (!advance) return time.skip(restMs);
   if (isOverdue) noteRealTime(context);
-  const exitCode = await context.runner.runWords(context, advance(restMs));
+  const exitCode = await context.runner.runWords({ ...context, isSleep: true }, advance(restMs));
   context.task.throwIfSignalled();
   if (exitCode !== 0 && time.scriptMs(context.state) < untilMs)
     throw new CommandError("cannot move the cluster's clock");

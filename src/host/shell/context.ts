@@ -70,6 +70,8 @@ export interface Runner {
 
 /** Where a command runs. */
 export interface Context {
+  /** The command moves the clock for a `sleep`, which has already waited for the other jobs. */
+  readonly isSleep?: true;
   readonly state: ShellState;
   readonly channels: Channels;
   readonly task: Task;

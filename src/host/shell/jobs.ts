@@ -20,7 +20,7 @@ export function startJob(context: Context, text: string, action: (context: Conte
     // That process prints to the terminal, but must not use it for keys or a pager.
     if (sink instanceof OwnOutput) subshell.channels.set(descriptor, { sink: { write: (bytes) => sink.write(bytes) } });
   }
-  const scheduler = startProcess ? new Scheduler() : context.task.scheduler;
+  const scheduler = startProcess ? new Scheduler(false, context.task.scheduler.timers) : context.task.scheduler;
   let host = context.process;
   const task = scheduler.start(async (task) => {
     const exitCode = await runToEnd({ ...subshell, task, process: host }, action);

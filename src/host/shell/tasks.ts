@@ -31,14 +31,20 @@ interface Wait {
 
 /** Runs tasks one after the other. */
 export class Scheduler {
-  readonly timers = new Timers();
   private readonly tasks = new Set<Task>();
   private readonly waits: Wait[] = [];
   private endTurn: () => void = () => undefined;
   private sliceEndMs = 0;
 
   /** @param isRepeatable the speed of the computer must not change the order of the tasks */
-  constructor(readonly isRepeatable = false) {}
+  constructor(
+    readonly isRepeatable = false,
+    readonly timers = new Timers(),
+  ) {}
+
+  get taskCount(): number {
+    return this.tasks.size;
+  }
 
   /** Creates a task. It begins when the running task gives way. The action must not throw. */
   start(action: (task: Task) => Promise<number>): Task {
@@ -50,6 +56,7 @@ export class Scheduler {
       this.endTurn();
     };
     this.tasks.add(task);
+    this.timers.busySchedulers.add(this);
     this.waits.push({ condition: () => true, untilMs: 0, resume: () => void run() });
     return task;
   }
@@ -80,7 +87,10 @@ export class Scheduler {
     this.sliceEndMs = performance.now() + sliceMs;
     let busySinceMs = performance.now();
     while (!isDone()) {
-      while (!this.waits.some(isOver) && this.timers.step()) busySinceMs = performance.now();
+      while (!this.waits.some(isOver) && this.timers.canStep(this)) {
+        this.timers.step();
+        busySinceMs = performance.now();
+      }
       if (this.timers.endOverdue(performance.now() - busySinceMs)) busySinceMs = performance.now();
       if (this.isSliceOver || !this.waits.some(isOver)) {
         const signal = await this.waitForHost(sleep);
@@ -92,6 +102,7 @@ export class Scheduler {
       const index = this.waits.findIndex(isOver);
       if (index >= 0) await this.giveTurn(this.waits.splice(index, 1)[0]!);
     }
+    this.timers.busySchedulers.delete(this);
   }
 
   get isSliceOver(): boolean {
@@ -119,10 +130,12 @@ export class Scheduler {
   }
 
   private async waitForHost(sleep: Sleep): Promise<number | undefined> {
-    const canContinue = () => this.waits.some(isOver);
+    const canContinue = () => this.waits.some(isOver) || this.timers.canStep(this);
     const remainingMs = Math.min(...this.waits.map(({ untilMs }) => untilMs)) - performance.now();
     const ms = canContinue() ? 0 : Math.min(Math.max(1, Math.ceil(remainingMs)), longestSleepMs);
+    if (ms > 0) this.timers.busySchedulers.delete(this);
     const signal = await sleep(ms, canContinue);
+    this.timers.busySchedulers.add(this);
     this.sliceEndMs = performance.now() + sliceMs;
     return signal;
   }

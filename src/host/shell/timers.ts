@@ -25,13 +25,22 @@ export const minBusyMs = 10_000;
 export class Timers {
   /** Each tool that waits for other commands looks for work when this number grows. */
   round = 0;
+  /** The job of a typed line has a scheduler of its own. */
+  readonly busySchedulers = new Set<object>();
   private readonly running = new Set<Timer>();
   private haveToolsLooked = false;
 
-  /** The script's time at which the first sleep ends, or Infinity. */
-  get nextWakeMs(): number {
-    const sleeps = [...this.running].filter(({ kind, isOver }) => kind === 'sleep' && !isOver);
-    return Math.min(...sleeps.map(({ untilMs }) => untilMs));
+  /** The script's time at which the first wait ends, or Infinity. @param ownLimits the times of limits to leave out */
+  nextWakeMs(ownLimits: readonly number[]): number {
+    const counts = ({ kind, untilMs }: Timer) => kind === 'sleep' || !ownLimits.includes(untilMs);
+    return Math.min(...[...this.running].filter((each) => !each.isOver && counts(each)).map(({ untilMs }) => untilMs));
+  }
+
+  /** Whether a timer is next that needs no real time, and no other scheduler has work. */
+  canStep(scheduler: object): boolean {
+    const next = this.earliest();
+    const isOtherBusy = [...this.busySchedulers].some((each) => each !== scheduler);
+    return !!next && next.kind !== 'barrier' && !isOtherBusy && ![...this.running].some(({ isOver }) => isOver);
   }
 
   /** Runs `wait` with a new timer, and returns the timer. */
@@ -53,14 +62,11 @@ export class Timers {
     this.haveToolsLooked = false;
   }
 
-  /** Wakes the waiting tools, or ends the earliest timer if they have found no work. False if there is no timer. */
-  step(): boolean {
-    const next = this.earliest();
-    if (!next || next.kind === 'barrier') return false;
+  /** Wakes the waiting tools, or ends the earliest timer if they have found no work. */
+  step(): void {
     this.haveToolsLooked = !this.haveToolsLooked;
     if (this.haveToolsLooked) this.round++;
-    else next.isOver = true;
-    return true;
+    else this.earliest()!.isOver = true;
   }
 
   /** Ends the earliest timer if the script has worked for its whole length. Returns whether it has done so. */

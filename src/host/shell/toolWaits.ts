@@ -1,4 +1,5 @@
 import type { CommandState, ScriptWaits } from '../interfaces/processes';
+import { currentCommand } from '../process/commandState';
 import { interruptedExitCode } from '../process/exitCodes';
 import { clockOf, noteRealTime } from './clock';
 import type { Context } from './context';
@@ -13,7 +14,12 @@ export function waitsOfTool(context: Context, sleepOfTask: Sleep): Pick<CommandS
     time.forgetClock();
     return sleepOfTask(ms, shouldWake);
   };
-  return { sleep: time.isSimulated ? untilOthersWork(context, sleep) : sleep, script: scriptWaits(context, sleep) };
+  const script = () => {
+    if (context.isSleep) return undefined;
+    // The shell of a container is a part of the script around it.
+    return time.isSimulated || clockOf(context).advance ? scriptWaits(context) : context.process.script?.();
+  };
+  return { sleep: time.isSimulated ? untilOthersWork(context, sleep) : sleep, script };
 }
 
 /** A tool that waits for other commands ends as after Ctrl-C if nothing can wake it. */
@@ -33,29 +39,31 @@ function untilOthersWork({ task }: Context, sleep: Sleep): Sleep {
   };
 }
 
-function scriptWaits(context: Context, sleep: Sleep): ScriptWaits {
+function scriptWaits(context: Context): ScriptWaits {
   const { state, task } = context;
   const { time } = state.system;
-  const { timers } = task.scheduler;
-  const sleepInScript: Sleep = async (ms, shouldWake) => {
-    const realWaitMs = time.isSimulated ? undefined : clockOf(context).realWaitMs;
-    if (realWaitMs !== undefined) return sleep(Math.min(ms, realWaitMs), shouldWake);
+  const { scheduler } = task;
+  const { timers } = scheduler;
+  /** A job that never waits would cost real time in each further wait. */
+  let hasGivenUp = false;
+  const sleep: ScriptWaits['sleep'] = async (ms, shouldWake, ignoresSignals) => {
+    const signal = () => (ignoresSignals ? undefined : task.signal);
     time.forgetClock();
     timers.noteProgress();
-    let signal: number | undefined;
-    const { isOverdue } = await timers.during(time.scriptMs(state), ms, async (timer) => {
-      signal = await sleep(forever, () => timer.isOver || (shouldWake?.() ?? false));
-    });
-    if (isOverdue && ms > 0) noteRealTime(context);
-    return signal;
+    const { isOverdue } = await timers.during(time.scriptMs(state), ms, (timer) =>
+      scheduler.wait(() => timer.isOver || signal() !== undefined || !!shouldWake?.(), forever, currentCommand()),
+    );
+    if (isOverdue && !hasGivenUp) noteRealTime(context);
+    hasGivenUp ||= isOverdue === true;
+    return signal();
   };
   return {
-    sleep: sleepInScript,
-    msUntilOthersWake: async () => {
-      if (!(time.isSimulated || clockOf(context).advance)) return forever;
-      const signal = await sleepInScript(0);
-      // A killed tool notices its signal in its first wait.
-      return signal === undefined ? timers.nextWakeMs - time.scriptMs(state) : 0;
+    isAlone: () => hasGivenUp || (scheduler.taskCount === 1 && context.session.jobTasks.size === 0),
+    sleep,
+    msUntilOthersWake: async (ignoresSignals) => {
+      // A killed tool notices its signal in its next sleep.
+      if ((await sleep(0, undefined, ignoresSignals)) !== undefined) return 0;
+      return timers.nextWakeMs(task.limits.map(({ untilMs }) => untilMs)) - time.scriptMs(state);
     },
   };
 }

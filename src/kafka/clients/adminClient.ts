@@ -7,6 +7,7 @@ import type { ApiName, Request, Response } from '../../base/protocol/messages';
 import type { MetadataResponse, MetadataResponseBroker } from '../../base/protocol/messages/metadata';
 import type { Address, InFlight, NodeConnection } from '../../base/protocol/network';
 import { err, ok, type Result } from '../../base/result';
+import type { Waiting } from '../../base/waiting';
 import {
   type AdminClientSettings,
   type AdminTimeouts,
@@ -151,13 +152,13 @@ export class AdminClient {
    * transaction of the simulated cluster
    * @throws CallFailed
    */
-  call<A extends ApiName, T = Response<A>>(
+  *call<A extends ApiName, T = Response<A>>(
     method: string,
     apiKey: A,
     request: Request<A>,
     options: CallOptions = {},
     extract: (response: Response<A>) => T = (response) => response as unknown as T,
-  ): T {
+  ): Waiting<T> {
     if (this.usesControllers && !apisSupportedByControllers.has(apiKey)) throw new CallFailed(brokerOnlyError);
     const callTimeoutMs = options.timeoutMs ?? this.timeoutMs;
     // If the tool's limit for Future.get expires first, Java's own TimeoutException is thrown.
@@ -172,24 +173,24 @@ export class AdminClient {
     if (!this.isConnected && limitMs < firstConnectionMs) throw timeoutError('noNodeTimeout');
     for (let retries = 0; ; retries++) {
       const leftMs = deadline.leftMs;
-      const bootstrapNode = connectToAny(this.identity, leftMs);
+      const bootstrapNode = yield* connectToAny(this.identity, leftMs);
       if (!bootstrapNode) throw timeoutError('noNodeTimeout');
       this.isConnected = true;
-      if (!this.firstMetadata && !this.usesControllers) this.checkBroker(bootstrapNode, leftMs);
+      if (!this.firstMetadata && !this.usesControllers) yield* this.checkBroker(bootstrapNode, leftMs);
       // `candidates` are the brokers that may get the request. If it is false or undefined, the bootstrap node is used.
       const candidates = options.nodeId === undefined && candidateBrokers(this.identity, this.firstMetadata, apiKey);
-      const chosenNode = candidates ? connectToAny(this.identity, deadline.leftMs, candidates) : bootstrapNode;
+      const chosenNode = candidates ? yield* connectToAny(this.identity, deadline.leftMs, candidates) : bootstrapNode;
       if (!chosenNode) throw timeoutError(whyNotSent(this.identity, candidates || []));
       const found =
         controllerApis.has(apiKey) && this.talksToController
-          ? this.connectToControllerBroker(chosenNode, deadline)
-          : this.connectForCall(chosenNode, options, deadline);
+          ? yield* this.connectToControllerBroker(chosenNode, deadline)
+          : yield* this.connectForCall(chosenNode, options, deadline);
       if (found && !found.ok) throw timeoutError(found.error);
-      const sent = found && this.send(found.value, apiKey, request, deadline.leftMs, extract);
+      const sent = found && (yield* this.send(found.value, apiKey, request, deadline.leftMs, extract));
       if (sent?.state === 'answered') return sent.value as T;
       if (sent?.state === 'unsupported') throw new CallFailed(unsupportedApiError(apiKey));
       // 'waiting' means that the time limit passed without an answer.
-      if (sent?.state === 'waiting' || !deadline.waitForNextAttempt(this.backoffMs(retries)))
+      if (sent?.state === 'waiting' || !(yield* deadline.waitForNextAttempt(this.backoffMs(retries))))
         throw timeoutError('unansweredTimeout');
     }
   }
@@ -200,32 +201,43 @@ export class AdminClient {
   }
 
   /** Whether a broker is in the metadata and answers now. Logs nothing if it does not. @throws CallFailed */
-  isBrokerReachable(nodeId: number): boolean {
-    const { brokers } = this.call('fetchMetadata', 'Metadata', { topics: [] });
+  *isBrokerReachable(nodeId: number): Waiting<boolean> {
+    const { brokers } = yield* this.call('fetchMetadata', 'Metadata', { topics: [] });
     const broker = brokers.find((each) => each.nodeId === nodeId);
-    return broker !== undefined && this.canReach(broker);
+    return broker !== undefined && (yield* this.canReach(broker));
   }
 
-  canReach(address: Address): boolean {
+  *canReach(address: Address): Waiting<boolean> {
     const connection = this.environment.network.connect(address);
-    return connection !== undefined && isAnswering(this.identity, connection);
+    return connection !== undefined && (yield* isAnswering(this.identity, connection));
   }
 
   /** Connects to the active controller or to broker `nodeId`, if the call needs one. Undefined after a disconnect. */
-  private connectForCall(
+  private *connectForCall(
     connectedNode: NodeConnection,
     { nodeId, failsIfBrokerLeft = false }: CallOptions,
     deadline: RetryDeadline,
-  ): Result<NodeConnection, NotSentReason> | undefined {
-    if (this.usesControllers) return this.connectToActiveController(connectedNode, deadline.leftMs);
+  ): Waiting<Result<NodeConnection, NotSentReason> | undefined> {
+    if (this.usesControllers) return yield* this.connectToActiveController(connectedNode, deadline.leftMs);
     if (nodeId === undefined) return ok(connectedNode);
-    const brokers = () => this.requestMetadata(connectedNode, 'Metadata', { topics: [] }, deadline.leftMs)?.brokers;
+    const brokers = () => this.brokersKnownTo(connectedNode, deadline.leftMs);
     // If the broker is not in the metadata, the client normally waits until it returns.
     const waitsForReturn = !(failsIfBrokerLeft && this.versions.retriesIfBrokerLeft);
-    const found = findBroker(this.identity, nodeId, brokers, deadline, this.settings.requestTimeoutMs, waitsForReturn);
+    const found = yield* findBroker(
+      this.identity,
+      nodeId,
+      brokers,
+      deadline,
+      this.settings.requestTimeoutMs,
+      waitsForReturn,
+    );
     if (found === 'left') throw new BrokerLeft();
     if (typeof found === 'string') return err(found);
     return found && ok(found);
+  }
+
+  private *brokersKnownTo(node: NodeConnection, limitMs: number) {
+    return (yield* this.requestMetadata(node, 'Metadata', { topics: [] }, limitMs))?.brokers;
   }
 
   /** Whether the client must itself reach the broker that is the controller. */
@@ -238,21 +250,21 @@ export class AdminClient {
   /**
    * With ZooKeeper, the client waits until it reaches the broker that is the controller. Undefined after a disconnect.
    */
-  private connectToControllerBroker(
+  private *connectToControllerBroker(
     connectedNode: NodeConnection,
     deadline: RetryDeadline,
-  ): Result<NodeConnection, NotSentReason> | undefined {
+  ): Waiting<Result<NodeConnection, NotSentReason> | undefined> {
     const readMetadata = () => this.requestMetadata(connectedNode, 'Metadata', { topics: [] }, deadline.leftMs);
-    return findController(this.identity, connectedNode, this.firstMetadata, readMetadata, deadline);
+    return yield* findController(this.identity, connectedNode, this.firstMetadata, readMetadata, deadline);
   }
 
   /** With bootstrap.controllers, the client sends all requests to the quorum's leader. */
-  private connectToActiveController(
+  private *connectToActiveController(
     bootstrapNode: NodeConnection,
     limitMs: number,
-  ): Result<NodeConnection, 'noNodeTimeout'> | undefined {
+  ): Waiting<Result<NodeConnection, 'noNodeTimeout'> | undefined> {
     const request = { endpointType: 'controller', includeFencedBrokers: false } as const;
-    const described = this.requestMetadata(bootstrapNode, 'DescribeCluster', request, limitMs);
+    const described = yield* this.requestMetadata(bootstrapNode, 'DescribeCluster', request, limitMs);
     if (!described) return undefined;
     if (described.errorCode !== 'NONE') throw this.reportWrongEndpoint(described);
     const leader = described.brokers.find(({ brokerId }) => brokerId === described.controllerId);
@@ -260,13 +272,19 @@ export class AdminClient {
     if (connection) return ok(connection);
     this.environment.noteSetback?.({ kind: 'controller', id: undefined });
     if (leader) warnUnreachable(this.identity, leader.brokerId, leader);
-    this.environment.clock.sleep(limitMs);
+    yield* this.environment.clock.sleep(limitMs);
     return err('noNodeTimeout');
   }
 
   /** Checks that the node is a broker. Controllers do not support the Metadata request. */
-  private checkBroker(bootstrapNode: NodeConnection, limitMs: number): void {
-    const { state, value } = this.send(bootstrapNode, 'Metadata', { topics: [] }, limitMs, (response) => response);
+  private *checkBroker(bootstrapNode: NodeConnection, limitMs: number): Waiting<void> {
+    const { state, value } = yield* this.send(
+      bootstrapNode,
+      'Metadata',
+      { topics: [] },
+      limitMs,
+      (response) => response,
+    );
     this.firstMetadata = value;
     if (state !== 'unsupported') return;
     const { fatalMetadataMessage } = this.versions;
@@ -290,26 +308,26 @@ export class AdminClient {
     this.environment.log(stackTraceText(thrown));
   }
 
-  private send<A extends ApiName, T>(
+  private *send<A extends ApiName, T>(
     connection: NodeConnection,
     apiKey: A,
     request: Request<A>,
     timeoutMs: number,
     extract: (response: Response<A>) => T,
-  ): InFlight<T> {
+  ): Waiting<InFlight<T>> {
     const { clientId } = this.identity;
     const options = { clientId, correlationId: this.correlationId++, timeoutMs };
-    return awaitAnswer(this.identity, connection.send(apiKey, request, options, extract), timeoutMs);
+    return yield* awaitAnswer(this.identity, yield* connection.send(apiKey, request, options, extract), timeoutMs);
   }
 
   /** Sends a request for the client's own metadata. Undefined if the connection closed. @throws CallFailed */
-  private requestMetadata<A extends ApiName>(
+  private *requestMetadata<A extends ApiName>(
     connection: NodeConnection,
     apiKey: A,
     request: Request<A>,
     limitMs: number,
-  ): Response<A> | undefined {
-    const sent = this.send(connection, apiKey, request, limitMs, (response) => response);
+  ): Waiting<Response<A> | undefined> {
+    const sent = yield* this.send(connection, apiKey, request, limitMs, (response) => response);
     if (sent.state === 'disconnected') return undefined;
     if (sent.value === undefined) throw new CallFailed(this.timedOut('fetchMetadata', 'noNodeTimeout'));
     return sent.value;

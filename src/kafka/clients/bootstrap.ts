@@ -4,6 +4,7 @@ import type { MetadataResponseBroker } from '../../base/protocol/messages/metada
 import type { Address, InFlight, Network, NodeConnection } from '../../base/protocol/network';
 import { err, ok, type Result } from '../../base/result';
 import { logLine } from '../../base/text/logLine';
+import type { Waiting } from '../../base/waiting';
 import { type ClientEnvironment, logNow } from './environment';
 import { configException, kafkaException } from './exceptions';
 import { nodeText } from './nodeText';
@@ -134,11 +135,11 @@ export function bootstrapNodes({ addresses }: ClientContext): readonly MetadataR
  * If a node accepts the connection but does not answer, the client tries the next node without waiting.
  * @param nodes nodes from the metadata, to use instead of the bootstrap list
  */
-export function connectToAny(
+export function* connectToAny(
   client: ClientContext,
   timeoutMs: number,
   nodes = bootstrapNodes(client),
-): NodeConnection | undefined {
+): Waiting<NodeConnection | undefined> {
   const { environment } = client;
   const { network, clock } = environment;
   const deadline = new RetryDeadline(clock, timeoutMs);
@@ -148,7 +149,7 @@ export function connectToAny(
     for (const node of nodes) {
       const connection = network.connect(node);
       if (!connection) warnUnreachable(client, node.nodeId, node);
-      else if (isAnswering(client, connection)) return connection;
+      else if (yield* isAnswering(client, connection)) return connection;
       // A bootstrap node (negative id) that neither answers nor refuses causes a warning after the setup timeout.
       if (
         node.nodeId < 0 &&
@@ -162,7 +163,7 @@ export function connectToAny(
     }
     for (const { nodeId: id } of nodes)
       environment.noteSetback?.(id < 0 ? { kind: 'bootstrap' } : { kind: 'broker', id });
-    if (!deadline.waitForNextAttempt(backoffMs)) return undefined;
+    if (!(yield* deadline.waitForNextAttempt(backoffMs))) return undefined;
   }
 }
 
@@ -170,9 +171,14 @@ export function connectToAny(
  * Whether the node answers ApiVersions, the first request of every client. A frozen node (SIGSTOP) accepts the
  * connection but does not answer.
  */
-export function isAnswering({ clientId }: ClientContext, connection: NodeConnection): boolean {
+export function* isAnswering({ clientId }: ClientContext, connection: NodeConnection): Waiting<boolean> {
   const extractNothing = () => true;
-  const request = connection.send('ApiVersions', {}, { clientId, correlationId: 0, timeoutMs: 0 }, extractNothing);
+  const request = yield* connection.send(
+    'ApiVersions',
+    {},
+    { clientId, correlationId: 0, timeoutMs: 0 },
+    extractNothing,
+  );
   return request.state === 'answered';
 }
 
@@ -216,7 +222,11 @@ export function logWithPrefix(client: ClientContext, level: 'WARN' | 'ERROR', me
 }
 
 /** Waits for the answer to a request, for at most `limitMs`. */
-export function awaitAnswer<T>({ environment }: ClientContext, request: InFlight<T>, limitMs: number): InFlight<T> {
-  if (request.state === 'waiting') environment.network.poll([request], limitMs);
+export function* awaitAnswer<T>(
+  { environment }: ClientContext,
+  request: InFlight<T>,
+  limitMs: number,
+): Waiting<InFlight<T>> {
+  if (request.state === 'waiting') yield* environment.network.poll([request], limitMs);
   return request;
 }

@@ -2,6 +2,7 @@ import type { JavaException } from '../../base/jvm/exception';
 import type { ApiName, Request, Response } from '../../base/protocol/messages';
 import type { MetadataResponseBroker, MetadataResponseTopic } from '../../base/protocol/messages/metadata';
 import type { InFlight, NodeConnection } from '../../base/protocol/network';
+import type { Waiting } from '../../base/waiting';
 import {
   awaitAnswer,
   type ClientContext,
@@ -56,12 +57,15 @@ export class ClusterMetadata {
    * A connection to any known node or one of the bootstrap list. If no node answers immediately, the client logs its
    * warnings and tries until the timeout (ms). Then the result is undefined.
    */
-  bootstrap(timeoutMs: number): NodeConnection | undefined {
-    return (this.nodes.length > 0 ? this.connectToAnyNode() : undefined) ?? connectToAny(this.clientContext, timeoutMs);
+  *bootstrap(timeoutMs: number): Waiting<NodeConnection | undefined> {
+    return (
+      (this.nodes.length > 0 ? yield* this.connectToAnyNode() : undefined) ??
+      (yield* connectToAny(this.clientContext, timeoutMs))
+    );
   }
 
   /** A connection to any node that answers now, known nodes first; undefined if there is none. Logs nothing. */
-  connectToAnyNode(): NodeConnection | undefined {
+  *connectToAnyNode(): Waiting<NodeConnection | undefined> {
     const { network } = this.clientContext.environment;
     const start = this.passedNodeCount % (this.nodes.length || 1);
     for (const address of [
@@ -70,7 +74,7 @@ export class ClusterMetadata {
       ...this.clientContext.addresses,
     ]) {
       const connection = network.connect(address);
-      if (connection && isAnswering(this.clientContext, connection)) return connection;
+      if (connection && (yield* isAnswering(this.clientContext, connection))) return connection;
     }
     return undefined;
   }
@@ -81,16 +85,16 @@ export class ClusterMetadata {
   }
 
   /** Sends a request and waits at most `timeoutMs`. `extract` converts the response to the result's `value`. */
-  sendAndWait<A extends ApiName, T = Response<A>>(
+  *sendAndWait<A extends ApiName, T = Response<A>>(
     connection: NodeConnection,
     apiKey: A,
     request: Request<A>,
     timeoutMs: number,
     extract: (response: Response<A>) => T = (response) => response as unknown as T,
-  ): InFlight<T> {
-    const inFlight = awaitAnswer(
+  ): Waiting<InFlight<T>> {
+    const inFlight = yield* awaitAnswer(
       this.clientContext,
-      this.send(connection, apiKey, request, timeoutMs, extract),
+      yield* this.send(connection, apiKey, request, timeoutMs, extract),
       timeoutMs,
     );
     if (inFlight.state === 'unsupported' && apiKey === 'Metadata') this.fatalError = unsupportedApiError(apiKey);
@@ -98,30 +102,30 @@ export class ClusterMetadata {
   }
 
   /** Sends a request without waiting. If the answer is not ready at once, `Network.poll` delivers it. */
-  send<A extends ApiName, T>(
+  *send<A extends ApiName, T>(
     connection: NodeConnection,
     apiKey: A,
     request: Request<A>,
     timeoutMs: number,
     extract: (response: Response<A>) => T,
     createdMs?: number,
-  ): InFlight<T> {
+  ): Waiting<InFlight<T>> {
     const { clientId } = this.clientContext;
     const options = { clientId, correlationId: ++this.lastCorrelationId, timeoutMs, createdMs };
-    return connection.send(apiKey, request, options, extract);
+    return yield* connection.send(apiKey, request, options, extract);
   }
 
   /**
    * Requests the metadata of these topics, and updates the addresses of the nodes. The request creates missing topics
    * if the client and the brokers allow that.
    */
-  fetchTopics(
+  *fetchTopics(
     connection: NodeConnection,
     names: readonly string[],
     { allowAutoTopicCreation, timeoutMs }: { readonly allowAutoTopicCreation: boolean; readonly timeoutMs: number },
-  ): readonly MetadataResponseTopic[] {
+  ): Waiting<readonly MetadataResponseTopic[]> {
     const request = { topics: names.map((name) => ({ name })), allowAutoTopicCreation };
-    const inFlight = this.sendAndWait(connection, 'Metadata', request, timeoutMs, ({ brokers, topics }) => {
+    const inFlight = yield* this.sendAndWait(connection, 'Metadata', request, timeoutMs, ({ brokers, topics }) => {
       this.nodes = brokers;
       // `topics` and the getter `partitions` read the database lazily, so copy them while the transaction is open.
       return Array.from(topics, (topic) => ({ ...topic, partitions: topic.partitions }));
@@ -148,13 +152,13 @@ export class ClusterMetadata {
   }
 
   /** Returns the open connection to a node. Without one, it connects if the metadata has the node and it answers. */
-  connectTo(nodeId: number): ConnectedNode | undefined {
+  *connectTo(nodeId: number): Waiting<ConnectedNode | undefined> {
     const openConnection = this.connections.get(nodeId);
     if (openConnection) return { nodeId, connection: openConnection };
     const address = this.findNode(nodeId);
     const connection = address && this.clientContext.environment.network.connect(address);
     if (address && !connection) this.warnOfAttempts(address);
-    if (!connection || !isAnswering(this.clientContext, connection)) {
+    if (!connection || !(yield* isAnswering(this.clientContext, connection))) {
       this.clientContext.environment.noteSetback?.({ kind: 'broker', id: nodeId });
       return undefined;
     }

@@ -1,6 +1,7 @@
 import { type JavaException, stackTraceText } from '../../base/jvm/exception';
 import type { ApiVersion, MetadataResponseBroker } from '../../base/protocol/messages/metadata';
 import { err, ok, type Result } from '../../base/result';
+import type { Waiting } from '../../base/waiting';
 import { type AdminClientSettings, readAdminSettings } from './adminSettings';
 import {
   awaitAnswer,
@@ -57,13 +58,13 @@ export class LegacyAdminClient {
   }
 
   /** The live brokers in the metadata of the first broker that answers. Undefined if none answers. */
-  findAllBrokers(): readonly MetadataResponseBroker[] | undefined {
+  *findAllBrokers(): Waiting<readonly MetadataResponseBroker[] | undefined> {
     // The timeout is so short that the client tries each address only once.
-    const connection = connectToAny(this.clientContext, /* timeoutMs */ 1);
+    const connection = yield* connectToAny(this.clientContext, /* timeoutMs */ 1);
     if (!connection) return undefined;
     // `topics: []` asks only for the brokers.
-    const request = connection.send('Metadata', { topics: [] }, this.sendOptions(), ({ brokers }) => brokers);
-    const { state, value } = awaitAnswer(this.clientContext, request, requestTimeoutMs);
+    const request = yield* connection.send('Metadata', { topics: [] }, this.sendOptions(), ({ brokers }) => brokers);
+    const { state, value } = yield* awaitAnswer(this.clientContext, request, requestTimeoutMs);
     if (state === 'unsupported') this.logExit(unsupportedApiError('Metadata'));
     return value;
   }
@@ -78,17 +79,17 @@ export class LegacyAdminClient {
   }
 
   /** The request types and versions that a broker supports, or the error if the broker does not answer. */
-  apiVersions(broker: MetadataResponseBroker): Result<readonly ApiVersion[], JavaException> {
+  *apiVersions(broker: MetadataResponseBroker): Waiting<Result<readonly ApiVersion[], JavaException>> {
     const { network, clock } = this.clientContext.environment;
     const connection = network.connect(broker);
     if (!connection) {
       warnUnreachable(this.clientContext, broker.nodeId, broker);
       if (!network.lookUp(broker).dropsPackets) return err(disconnectError);
-      clock.sleep(requestTimeoutMs);
+      yield* clock.sleep(requestTimeoutMs);
       return err(sendTimeoutError);
     }
-    const request = connection.send('ApiVersions', {}, this.sendOptions(), ({ apiKeys }) => apiKeys);
-    const { state, value } = awaitAnswer(this.clientContext, request, requestTimeoutMs);
+    const request = yield* connection.send('ApiVersions', {}, this.sendOptions(), ({ apiKeys }) => apiKeys);
+    const { state, value } = yield* awaitAnswer(this.clientContext, request, requestTimeoutMs);
     if (value) return ok(value);
     return err(state === 'waiting' ? sendTimeoutError : disconnectError);
   }

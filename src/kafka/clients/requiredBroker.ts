@@ -1,6 +1,7 @@
 import type { MetadataResponse, MetadataResponseBroker } from '../../base/protocol/messages/metadata';
 import type { NodeConnection } from '../../base/protocol/network';
 import { err, ok, type Result } from '../../base/result';
+import type { Waiting } from '../../base/waiting';
 import { type ClientContext, isAnswering, reconnectPauseMs, warnUnreachable } from './bootstrap';
 import type { RetryDeadline } from './retryDeadline';
 
@@ -30,31 +31,32 @@ export function whyNotSent({ environment }: ClientContext, brokers: readonly Met
  * @returns the connection; a `NotSentReason` after the timeout; 'left' if the broker is not in the metadata and
  * `waitsForReturn` is false; undefined if the metadata could not be read
  */
-export function findBroker(
+export function* findBroker(
   client: ClientContext,
   nodeId: number,
-  readBrokers: () => readonly MetadataResponseBroker[] | undefined,
+  readBrokers: () => Waiting<readonly MetadataResponseBroker[] | undefined>,
   deadline: RetryDeadline,
   requestTimeoutMs: number,
   waitsForReturn: boolean,
-): NodeConnection | NotSentReason | 'left' | undefined {
+): Waiting<NodeConnection | NotSentReason | 'left' | undefined> {
   for (let failures = 0; ; failures++) {
-    const knownBrokers = readBrokers();
+    const knownBrokers = yield* readBrokers();
     if (!knownBrokers) return undefined;
     const broker = knownBrokers.find((each) => each.nodeId === nodeId);
     if (!broker) {
       client.environment.noteSetback?.({ kind: 'broker', id: nodeId });
       if (!waitsForReturn) return 'left';
       // Waits until the cluster changes. It returns false if no time is left.
-      if (!deadline.pauseUntilChange()) return 'noNodeTimeout';
+      if (!(yield* deadline.pauseUntilChange())) return 'noNodeTimeout';
       continue;
     }
     const connection = client.environment.network.connect(broker);
     if (!connection) warnUnreachable(client, nodeId, broker);
-    else if (isAnswering(client, connection)) return connection;
+    else if (yield* isAnswering(client, connection)) return connection;
     client.environment.noteSetback?.({ kind: 'broker', id: nodeId });
     const pauseMs = connection ? requestTimeoutMs : reconnectPauseMs(failures);
-    if (!deadline.waitForNextAttempt(pauseMs)) return connection ? 'noSendTimeout' : whyNotSent(client, [broker]);
+    if (!(yield* deadline.waitForNextAttempt(pauseMs)))
+      return connection ? 'noSendTimeout' : whyNotSent(client, [broker]);
   }
 }
 
@@ -62,23 +64,24 @@ export function findBroker(
  * Connects to whichever broker is the controller (KafkaAdminClient.ControllerNodeProvider). Unlike `findBroker`, it
  * prints no warning for a failed attempt, so it tries again only when the cluster changes.
  */
-export function findController(
+export function* findController(
   client: ClientContext,
   connectedNode: NodeConnection,
   firstMetadata: MetadataResponse | undefined,
-  readMetadata: () => MetadataResponse | undefined,
+  readMetadata: () => Waiting<MetadataResponse | undefined>,
   deadline: RetryDeadline,
-): Result<NodeConnection, NotSentReason> | undefined {
-  for (let metadata = firstMetadata ?? readMetadata(); metadata; metadata = readMetadata()) {
+): Waiting<Result<NodeConnection, NotSentReason> | undefined> {
+  for (let metadata = firstMetadata ?? (yield* readMetadata()); metadata; metadata = yield* readMetadata()) {
     const { brokers, controllerId } = metadata;
     const controller = brokers.find(({ nodeId }) => nodeId === controllerId);
     // During a migration, the controller is no broker, and any broker passes the request on.
     if (!controller) return ok(connectedNode);
     const connection = client.environment.network.connect(controller);
-    if (connection && isAnswering(client, connection)) return ok(connection);
+    if (connection && (yield* isAnswering(client, connection))) return ok(connection);
     client.environment.noteSetback?.({ kind: 'controller', id: controllerId });
     const isOutdated = metadata === firstMetadata;
-    if (!isOutdated && !deadline.pauseUntilChange()) return err(connection ? 'noSendTimeout' : 'noNodeTimeout');
+    if (!isOutdated && !(yield* deadline.pauseUntilChange()))
+      return err(connection ? 'noSendTimeout' : 'noNodeTimeout');
   }
   return undefined;
 }

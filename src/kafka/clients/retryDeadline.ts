@@ -1,4 +1,5 @@
 import type { ClientClock } from '../../base/protocol/network';
+import type { Waiting } from '../../base/waiting';
 import { maxDurationMs } from '../../sim/model/time';
 
 /**
@@ -39,41 +40,41 @@ export class RetryDeadline {
    * Waits before the next attempt. If there is no time for another attempt, it waits until the deadline and returns
    * false.
    */
-  waitForNextAttempt(backoffMs: number): boolean {
+  *waitForNextAttempt(backoffMs: number): Waiting<boolean> {
     const pauseMs = retryPauseMs(backoffMs, ++this.attempts);
     const { leftMs } = this;
-    this.clock.sleep(Math.min(pauseMs, leftMs));
+    yield* this.clock.sleep(Math.min(pauseMs, leftMs));
     return pauseMs < leftMs;
   }
 
   /** Counts an attempt that timed out, and pauses if there were many. Returns false if no time is left. */
-  pauseAfterTimeout(): boolean {
+  *pauseAfterTimeout(): Waiting<boolean> {
     const pauseMs = timeoutPauseMs(++this.timeouts, this.leftMs);
-    if (pauseMs > 0) this.clock.sleep(pauseMs);
+    if (pauseMs > 0) yield* this.clock.sleep(pauseMs);
     return this.leftMs > 0;
   }
 
   /** Calls `pauseAfterTimeout` if the failed attempt that began at `sinceMs` has timed out. */
-  pauseIfTimedOut(sinceMs: number): void {
-    if (this.clock.nowMs - sinceMs >= minTimeoutMs) this.pauseAfterTimeout();
+  *pauseIfTimedOut(sinceMs: number): Waiting<void> {
+    if (this.clock.nowMs - sinceMs >= minTimeoutMs) yield* this.pauseAfterTimeout();
   }
 
   /** Unlike `waitForNextAttempt`, it waits at least `backoffMs`, even if the deadline passes. */
-  pauseFullBackoff(backoffMs: number): void {
-    this.clock.sleep(boundedPauseMs(backoffMs, ++this.attempts, this.leftMs));
+  *pauseFullBackoff(backoffMs: number): Waiting<void> {
+    yield* this.clock.sleep(boundedPauseMs(backoffMs, ++this.attempts, this.leftMs));
   }
 
   /**
    * Waits until something in the cluster changes, but not longer than `limitMs` or the remaining time. After many
    * checks it waits longer. Returns false if no time is left.
    */
-  pauseUntilChange(limitMs = Number.POSITIVE_INFINITY): boolean {
+  *pauseUntilChange(limitMs = Number.POSITIVE_INFINITY): Waiting<boolean> {
     if (this.leftMs === 0) return false;
     const untilMs = this.clock.nowMs + Math.min(this.leftMs, limitMs);
     const remainingMs = () => Math.max(0, untilMs - this.clock.nowMs);
     const extraChecks = ++this.attempts - maxImmediateChecks;
-    if (extraChecks > 0) this.clock.sleep(Math.min(remainingMs(), 2 ** extraChecks));
-    if (remainingMs() > 0) this.clock.sleepUntilChange(remainingMs());
+    if (extraChecks > 0) yield* this.clock.sleep(Math.min(remainingMs(), 2 ** extraChecks));
+    if (remainingMs() > 0) yield* this.clock.sleepUntilChange(remainingMs());
     return true;
   }
 }

@@ -2,6 +2,7 @@ import type { JavaException } from '../../base/jvm/exception';
 import { type Failure, failure, isFailure, noError } from '../../base/protocol/errors';
 import type { ScramMechanism } from '../../base/protocol/security';
 import { ok, type Result } from '../../base/result';
+import type { Waiting } from '../../base/waiting';
 import { type BrokerWithRack, placeShifted, type ShiftStart } from '../../sim/cluster/placement/shiftedPlacer';
 import {
   addedAssignmentProblem,
@@ -35,8 +36,11 @@ export class ZooKeeperAdmin {
   ) {}
 
   /** Returns the tool's exception for an invalid connect string, or if ZooKeeper does not answer. */
-  static connect(context: ZooKeeperEnvironment, connectString: string): Result<ZooKeeperAdmin, JavaException> {
-    const connected = connectToZooKeeper(context, connectString);
+  static *connect(
+    context: ZooKeeperEnvironment,
+    connectString: string,
+  ): Waiting<Result<ZooKeeperAdmin, JavaException>> {
+    const connected = yield* connectToZooKeeper(context, connectString);
     if (!connected.ok) return connected;
     const { chroot } = connected.value;
     return ok(new ZooKeeperAdmin(context.environment, context.zooKeeper.forChroot(chroot), chroot));

@@ -1,5 +1,6 @@
 import type { JavaException } from '../../base/jvm/exception';
 import { err, type Result } from '../../base/result';
+import type { Waiting } from '../../base/waiting';
 import { zooKeeperSocketText } from './bootstrap';
 import { type ConnectString, parseConnectString } from './connectString';
 import { logNow } from './environment';
@@ -16,10 +17,10 @@ const reconnectText = 'Closing socket connection. Attempting reconnect except it
  * Parses the connect string, and returns the parsed form if a server answers. If no server answers, it waits until the
  * connection timeout and returns the timeout exception. For an invalid string it returns the parser's exception.
  */
-export function connectToZooKeeper(
+export function* connectToZooKeeper(
   context: ZooKeeperEnvironment,
   connectString: string,
-): Result<ConnectString, JavaException> {
+): Waiting<Result<ConnectString, JavaException>> {
   const parsed = parseConnectString(connectString);
   if (!parsed.ok || zooKeeperAnswers(context, parsed.value.addresses)) return parsed;
   const { environment } = context;
@@ -31,9 +32,9 @@ export function connectToZooKeeper(
     const message = `Session 0x0 for server ${server}, ${reconnectText}`;
     logNow(environment, 'WARN', message, 'org.apache.zookeeper.ClientCnxn');
     log('java.net.ConnectException: Connection refused');
-    clock.sleep(Math.min(retryIntervalMs, deadlineMs - clock.nowMs));
+    yield* clock.sleep(Math.min(retryIntervalMs, deadlineMs - clock.nowMs));
   }
-  clock.sleep(deadlineMs - clock.nowMs);
+  yield* clock.sleep(deadlineMs - clock.nowMs);
   return err({
     exception: 'kafka.zookeeper.ZooKeeperClientTimeoutException',
     message: 'Timed out waiting for connection while in state: CONNECTING',

@@ -3,6 +3,7 @@ import { javaTopicPartitionOrder, topicPartitionHash } from '../../base/jvm/hash
 import { scalaMutableOrder } from '../../base/jvm/scalaOrder';
 import type { ElectionType } from '../../base/protocol/fields';
 import { partitionText, type TopicPartition } from '../../base/protocol/topicPartition';
+import type { Waiting } from '../../base/waiting';
 import { type PartitionElection, electLeaders as requestElections } from '../clients/admin/elections';
 import type { AdminClient } from '../clients/adminClient';
 import { CallFailed } from '../clients/callFailures';
@@ -34,16 +35,16 @@ export interface ElectionTexts {
  * If `partitions` is null, the election is for all partitions.
  * @throws Thrown if an election failed, after all results are printed
  */
-export function electLeaders(
+export function* electLeaders(
   context: ToolContext,
   client: AdminClient,
   { type, partitions }: { readonly type: ElectionType; readonly partitions: readonly TopicPartition[] | null },
   texts: ElectionTexts,
   timeoutMs: number,
-): void {
+): Waiting<void> {
   let elections: readonly PartitionElection[];
   try {
-    elections = requestElections(client, type, partitions, timeoutMs);
+    elections = yield* requestElections(client, type, partitions, timeoutMs);
   } catch (error) {
     if (!(error instanceof CallFailed)) throw error;
     if (!error.thrown.exception.endsWith('.TimeoutException'))

@@ -1,12 +1,13 @@
 import { type JavaException, wrappedIn } from '../../base/jvm/exception';
+import type { Waiting } from '../../base/waiting';
 import { CallFailed } from '../clients/callFailures';
 import { runtimeException } from './javaExceptions';
 import { Thrown } from './thrown';
 
 /** Waits for an admin call like Future.get, which wraps errors in an ExecutionException. @throws Thrown */
-export function getOrExecutionException<T>(call: () => T): T {
+export function* getOrExecutionException<T>(call: () => Waiting<T>): Waiting<T> {
   try {
-    return call();
+    return yield* call();
   } catch (error) {
     if (error instanceof CallFailed) throw new Thrown(executionException(error.thrown));
     throw error;
@@ -14,9 +15,9 @@ export function getOrExecutionException<T>(call: () => T): T {
 }
 
 /** Like `getOrExecutionException`, for tools that wrap the ExecutionException in a RuntimeException. @throws Thrown */
-export function getOrRuntimeException<T>(call: () => T): T {
+export function* getOrRuntimeException<T>(call: () => Waiting<T>): Waiting<T> {
   try {
-    return getOrExecutionException(call);
+    return yield* getOrExecutionException(call);
   } catch (error) {
     if (error instanceof Thrown) throw new Thrown(runtimeException(error.thrown));
     throw error;

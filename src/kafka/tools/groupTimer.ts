@@ -1,9 +1,10 @@
+import type { Waiting } from '../../base/waiting';
 import type { ToolContext } from './tool';
 
 /**
  * Moves the clock to the timer for which a consumer's group waits, if waiting in real time would never reach it.
  * Returns whether the clock has moved.
  */
-export function skipToGroupTimer({ isClockManual, canWaitInRealTime, environment }: ToolContext): boolean {
-  return (isClockManual || !canWaitInRealTime) && environment.network.skipToGroupTimer();
+export function* skipToGroupTimer({ isClockManual, canWaitInRealTime, environment }: ToolContext): Waiting<boolean> {
+  return (isClockManual || !canWaitInRealTime) && (yield* environment.network.skipToGroupTimer());
 }

@@ -1,11 +1,12 @@
 import { LimitReached } from '../../base/jvm/limit';
+import { awaited, type Waiting } from '../../base/waiting';
 import { spendWork, workUnitsPer } from '../../base/workBudget';
 import type { Pacing } from '../../sim/model/time';
 import { exponentialBackoffMs } from '../clients/backoff';
 import { type Properties, readText } from '../clients/configDef';
 import type { ProducerClient } from '../clients/producer/producerClient';
 import { pauseForInterval } from './pausingWork';
-import type { ScriptSleep, ToolContext } from './tool';
+import type { ToolContext } from './tool';
 
 /** The most that one run of a load tool writes. */
 export interface LoadLimits {
@@ -32,10 +33,11 @@ const recordsPerStopCheck = 5000;
 export const recordsAtRateZero = 2;
 
 /** Chooses how a tool keeps its rate. The producer's linger.ms shows only at an even rate. */
-export function choosePacing(context: ToolContext, properties: Properties, plannedMs: number): Pacing {
-  const isCutShort = context.timeLimit !== undefined && context.timeLimit.lengthMs < plannedMs;
+export function* choosePacing(context: ToolContext, properties: Properties, plannedMs: number): Waiting<Pacing> {
+  const isCutShort = context.timeLimitMs !== undefined && context.timeLimitMs < plannedMs;
   const retriesMs = Number(readText(properties, 'delivery.timeout.ms') ?? defaultDeliveryTimeoutMs);
-  const isInScript = isCutShort || (context.isClockManual && context.joinScript?.(plannedMs + retriesMs) !== undefined);
+  const isInScript =
+    isCutShort || (context.isClockManual && (yield* context.isDisturbedByScript(plannedMs + retriesMs)));
   const pacing = context.beginPacing(isInScript || Number(readText(properties, 'linger.ms')) > 0);
   return isInScript ? 'script-time' : pacing;
 }
@@ -46,17 +48,17 @@ export function canBeStopped(pacing: Pacing | undefined): boolean {
 }
 
 /** The wait of the pacing 'each-second': writes the records, and moves the clock to the time that `endMs` returns. */
-export function finishSecond(producer: ProducerClient, endMs: (nowMs: number) => number): void {
+export function* finishSecond(producer: ProducerClient, endMs: (nowMs: number) => number): Waiting<void> {
   const { clock } = producer.environment;
-  producer.flush();
-  clock.sleep(Math.max(0, endMs(clock.ownMs) - clock.ownMs));
+  yield* producer.flush();
+  yield* clock.sleep(Math.max(0, endMs(clock.ownMs) - clock.ownMs));
 }
 
 /** The wait of a tool with a rate of 0. Returns the exit code. */
-export async function waitForSignal(context: ToolContext, producer: ProducerClient): Promise<number> {
-  producer.flush();
+export function* waitForSignal(context: ToolContext, producer: ProducerClient): Waiting<number> {
+  yield* producer.flush();
   for (;;) {
-    const exitCode = await pauseForInterval(context, longestPauseMs);
+    const exitCode = yield* pauseForInterval(context, longestPauseMs);
     if (exitCode !== undefined) return exitCode;
   }
 }
@@ -80,25 +82,21 @@ export class PacedLoad {
     private readonly producer: ProducerClient,
     private readonly recordsPerSecond: number,
     private readonly movesClock: boolean,
-    private readonly sleepInScript: ScriptSleep | undefined,
+    private readonly isInScript: boolean,
   ) {}
 
   /** Returns undefined for the pacing 'each-second'. */
-  static async start(
+  static *start(
     context: ToolContext,
     producer: ProducerClient,
     recordsPerSecond: number,
     pacing: Pacing,
-  ): Promise<PacedLoad | undefined> {
+  ): Waiting<PacedLoad | undefined> {
     if (pacing === 'each-second') return undefined;
-    const sleepInScript =
-      pacing === 'script-time'
-        ? (context.timeLimit?.sleep ?? context.joinScript?.(Number.POSITIVE_INFINITY))
-        : undefined;
-    const load = new PacedLoad(context, producer, recordsPerSecond, pacing !== 'real-time', sleepInScript);
+    const load = new PacedLoad(context, producer, recordsPerSecond, pacing !== 'real-time', pacing === 'script-time');
     producer.paceAt(recordsPerSecond);
     context.waitsInRealTime = !load.movesClock;
-    if (!load.movesClock) await load.pause(startUpMs);
+    if (!load.movesClock) yield* load.pause(startUpMs);
     load.startMs = load.nowMs;
     return load;
   }
@@ -107,20 +105,20 @@ export class PacedLoad {
    * Waits until the next record is due, and the producer can take it. Returns false after a signal.
    * @throws LimitReached after the earlier records are finished
    */
-  async waitToSend(topic: string, bytes: number): Promise<boolean> {
+  *waitToSend(topic: string, bytes: number): Waiting<boolean> {
     this.bytes += bytes;
     if (this.isAtLimit) {
-      if (!(await this.flush())) return false;
+      if (!(yield* this.flush())) return false;
       const { recordsText, bytesText } = this.limits;
       throw new LimitReached(
         `The producer has stopped, because one run can write at most ${recordsText} records or ${bytesText}`,
       );
     }
-    if (!this.movesClock || this.sleepInScript) spendWork(workUnitsPer.record + bytes * workUnitsPer.byte);
-    if (!this.movesClock && this.records % recordsPerStopCheck === 0) await this.pause(1);
-    await this.waitForRate();
-    await this.waitForMetadata(topic);
-    await this.pollWhile(() => this.producer.isBlocked);
+    if (!this.movesClock || this.isInScript) spendWork(workUnitsPer.record + bytes * workUnitsPer.byte);
+    if (!this.movesClock && this.records % recordsPerStopCheck === 0) yield* this.pause(1);
+    yield* this.waitForRate();
+    yield* this.waitForMetadata(topic);
+    while (this.exitCode === undefined && this.producer.isBlocked) yield* this.pauseAndPoll();
     this.records++;
     return this.exitCode === undefined;
   }
@@ -144,43 +142,41 @@ export class PacedLoad {
   }
 
   /** Waits for the result of every record. Returns false after a signal. */
-  async flush(): Promise<boolean> {
-    await this.pollWhile(() => !this.producer.poll(false));
+  *flush(): Waiting<boolean> {
+    while (this.exitCode === undefined && !(yield* this.producer.poll(false))) yield* this.pauseAndPoll();
     return this.exitCode === undefined;
   }
 
   /** Waits until the run is complete, unless a signal has come. Later waits move the cluster's clock. */
-  async end(): Promise<void> {
-    await this.flush();
-    await this.waitForRate();
+  *end(): Waiting<void> {
+    yield* this.flush();
+    yield* this.waitForRate();
     this.context.waitsInRealTime = false;
   }
 
-  private async waitForRate(): Promise<void> {
+  private *waitForRate(): Waiting<void> {
     const dueMs = this.startMs + (1000 * this.records) / this.recordsPerSecond;
     while (this.exitCode === undefined && this.nowMs < dueMs) {
-      const isIdle = this.poll();
-      await this.pause(isIdle ? Math.min(longestPauseMs, Math.max(tickMs, dueMs - this.nowMs)) : this.pollMs);
+      const isIdle = yield* this.poll();
+      yield* this.pause(isIdle ? Math.min(longestPauseMs, Math.max(tickMs, dueMs - this.nowMs)) : this.pollMs);
     }
   }
 
   /** KafkaProducer.waitOnMetadata. After max.block.ms, `send` fails the record. */
-  private async waitForMetadata(topic: string): Promise<void> {
+  private *waitForMetadata(topic: string): Waiting<void> {
     const untilMs = this.nowMs + this.producer.settings.maxBlockMs;
     for (let retries = 0; this.exitCode === undefined && this.nowMs < untilMs; retries++) {
-      if (!this.producer.metadata.isMissing(topic)) return;
-      await this.pause(Math.min(untilMs - this.nowMs, exponentialBackoffMs(tickMs, longestPauseMs, retries)));
+      if (!(yield* this.producer.metadata.isMissing(topic))) return;
+      yield* this.pause(Math.min(untilMs - this.nowMs, exponentialBackoffMs(tickMs, longestPauseMs, retries)));
     }
   }
 
-  private async pollWhile(mustWait: () => boolean): Promise<void> {
-    while (this.exitCode === undefined && mustWait()) {
-      await this.pause(this.pollMs);
-      this.poll();
-    }
+  private *pauseAndPoll(): Waiting<void> {
+    yield* this.pause(this.pollMs);
+    yield* this.poll();
   }
 
-  private poll(): boolean {
+  private poll(): Waiting<boolean> {
     return this.producer.poll(this.producer.settings.lingers);
   }
 
@@ -193,10 +189,10 @@ export class PacedLoad {
     return Math.max(1, Math.min(pauseMs, this.producer.timeUntilDueMs));
   }
 
-  private async pause(ms: number): Promise<void> {
+  private *pause(ms: number): Waiting<void> {
     if (this.protection && this.nowMs + ms >= this.protection.untilMs) this.endProtection();
-    if (this.sleepInScript) this.exitCode ??= await this.sleepInScript(Math.ceil(ms), { endsAtChange: false });
-    else if (this.movesClock) this.context.environment.clock.sleep(Math.ceil(ms));
-    else this.exitCode ??= await this.context.pause(ms);
+    if (this.isInScript) this.exitCode ??= yield* this.context.pauseInScript(Math.ceil(ms), { endsAtChange: false });
+    else if (this.movesClock) yield* this.context.environment.clock.sleep(Math.ceil(ms));
+    else this.exitCode ??= yield* awaited(this.context.pause(ms));
   }
 }

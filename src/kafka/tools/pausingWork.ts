@@ -1,34 +1,34 @@
-import type { ScriptSleep, ToolContext } from './tool';
+import { atOnce, awaited, type Wait, type Waiting } from '../../base/waiting';
+import type { ToolContext } from './tool';
 
 /** The arguments of `ToolContext.pause`. */
 export interface Pause {
   readonly ms: number;
   readonly isWoken?: () => boolean;
-  /** It replaces the pause in real time. */
-  readonly sleep?: ScriptSleep;
 }
 
-/** Work that yields its pauses. A `yield` returns an exit code if the user has pressed Ctrl-C. */
-export type PausingWork<T> = Generator<Pause, T, number | undefined>;
+/** Waiting work that also yields pauses. Such a `yield` returns an exit code if the user has pressed Ctrl-C. */
+export type PausingWork<T> = Generator<Pause | Wait, T, number | undefined>;
 
 /**
  * Runs the work of a group member. Other commands block until it has rejoined its group or committed. If they share
  * its thread, as in a browser, a promise cannot continue meanwhile, but a generator can.
  */
-export async function runWithPauses<T>(context: ToolContext, work: PausingWork<T>): Promise<T> {
+export function* runWithPauses<T>(context: ToolContext, work: PausingWork<T>): Waiting<T> {
   const { clock } = context.environment;
   const startMs = clock.nowMs;
-  let step = work.next();
-  let pausedMs = 0;
+  let step = yield* untilPause(work);
+  /** Undefined while the work is in a wait of its client. */
+  let pausedMs: number | undefined;
   const errors: unknown[] = [];
-  const proceed = (exitCode?: number) => {
-    pausedMs = 0;
-    step = work.next(exitCode);
-  };
   const stopWorking = context.workWhileOthersBlock?.((blockedMs) => {
+    if (pausedMs === undefined) return;
     pausedMs += blockedMs;
     try {
-      while (errors.length === 0 && !step.done && (pausedMs >= step.value.ms || step.value.isWoken?.())) proceed();
+      while (errors.length === 0 && !step.done && (pausedMs >= step.value.ms || step.value.isWoken?.())) {
+        pausedMs = 0;
+        step = atOnce(untilPause(work));
+      }
     } catch (error) {
       // The error belongs to this command, and not to the one that blocks.
       errors.push(error);
@@ -37,14 +37,17 @@ export async function runWithPauses<T>(context: ToolContext, work: PausingWork<T
   try {
     while (!step.done) {
       const paused = step;
-      const { ms, isWoken, sleep } = step.value;
+      const { ms, isWoken } = step.value;
       // The pauses grow, so that a long `timeout` passes quickly.
       const grownMs = Math.max(ms, Math.floor((clock.nowMs - startMs) / 8));
-      const exitCode = await (sleep?.(ms, { endsAtChange: true }) ??
-        (ms > 0 ? context.timeLimit?.sleep(grownMs, { endsAtChange: true }) : undefined) ??
-        context.pause(ms, isWoken && (() => step !== paused || isWoken())));
+      pausedMs = 0;
+      const exitCode =
+        ms > 0 && context.timeLimitMs !== undefined
+          ? yield* context.pauseInScript(grownMs, { endsAtChange: true })
+          : yield* awaited(context.pause(ms, isWoken && (() => step !== paused || isWoken())));
+      pausedMs = undefined;
       if (errors.length > 0) throw errors[0];
-      if (!step.done) proceed(exitCode);
+      if (!step.done) step = yield* untilPause(work, exitCode);
     }
     return step.value;
   } finally {
@@ -52,7 +55,15 @@ export async function runWithPauses<T>(context: ToolContext, work: PausingWork<T
   }
 }
 
+/** Continues the work until its next pause or its end, and passes the waits of its client on. */
+function* untilPause<T>(work: PausingWork<T>, exitCode?: number): Waiting<IteratorResult<Pause, T>> {
+  let step = work.next(exitCode);
+  while (!step.done && 'begin' in step.value) step = work.next((yield step.value) as number | undefined);
+  return step as IteratorResult<Pause, T>;
+}
+
 /** The pause of a tool that runs until a signal. Returns the exit code after that. */
-export function pauseForInterval(context: ToolContext, ms: number): Promise<number | undefined> {
-  return context.timeLimit?.sleep(Math.max(1, ms), { endsAtChange: false }) ?? context.pause(ms);
+export function pauseForInterval(context: ToolContext, ms: number): Waiting<number | undefined> {
+  if (context.timeLimitMs === undefined) return awaited(context.pause(ms));
+  return context.pauseInScript(Math.max(1, ms), { endsAtChange: false });
 }

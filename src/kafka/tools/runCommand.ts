@@ -1,4 +1,5 @@
 import type { JavaException } from '../../base/jvm/exception';
+import { runWaiting, type Waiting } from '../../base/waiting';
 import { CallFailed } from '../clients/callFailures';
 import type { OutputLine, ParseOutcome } from '../parsing/parseOutcome';
 import { openAdminFor } from './adminSession';
@@ -22,24 +23,12 @@ export type ExceptionHandler<O> = (
  * Prints the parser's output, and runs the command if the options are valid. Returns the exit code.
  * @param run runs the command; may return an exit code, default 0
  */
-export function runCommand<O>(
+export async function runCommand<O>(
   context: ToolContext,
   parsed: ParseOutcome<O>,
-  run: ((options: O) => number) | ((options: O) => void),
-  fail?: ExceptionHandler<O>,
-): number;
-export function runCommand<O>(
-  context: ToolContext,
-  parsed: ParseOutcome<O>,
-  run: (options: O) => Promise<number>,
-  fail?: ExceptionHandler<O>,
-): number | Promise<number>;
-export function runCommand<O>(
-  context: ToolContext,
-  parsed: ParseOutcome<O>,
-  run: (options: O) => unknown,
+  run: (options: O) => Waiting<unknown> | Promise<number> | number | undefined,
   fail: ExceptionHandler<O> = failUncaught,
-): number | Promise<number> {
+): Promise<number> {
   context.noteParsed?.(parsed);
   if (parsed.kind !== 'ok' && parsed.client) {
     try {
@@ -54,7 +43,11 @@ export function runCommand<O>(
   if (parsed.kind === 'usage') return parsed.exitCode; // Any early exit: --help, --version or an invalid option.
   if (parsed.kind !== 'ok') return fail(context, parsed, parsed.thrownIn);
   const { options } = parsed;
-  const handleError = (error: unknown): number => {
+  try {
+    const work = run(options);
+    const exitCode = await (typeof work === 'object' && 'next' in work ? runWaiting(work) : work);
+    return typeof exitCode === 'number' ? exitCode : 0;
+  } catch (error) {
     if (error instanceof Thrown || error instanceof CallFailed) context.noteFailure?.(error.thrown);
     if (error instanceof Thrown) return fail(context, error.thrown, error.thrownIn, options);
     if (error instanceof CallFailed) return fail(context, error.thrown, 'command', options);
@@ -62,13 +55,6 @@ export function runCommand<O>(
     context.noteErrorMessage?.(error.message);
     print(context, error.lines);
     return 1;
-  };
-  try {
-    const exitCode = run(options);
-    if (exitCode instanceof Promise) return (exitCode as Promise<number>).catch(handleError);
-    return typeof exitCode === 'number' ? exitCode : 0;
-  } catch (error) {
-    return handleError(error);
   }
 }
 

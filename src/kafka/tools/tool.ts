@@ -1,5 +1,6 @@
 import type { JavaException } from '../../base/jvm/exception';
 import type { Profile } from '../../base/profiles/profile';
+import type { Waiting } from '../../base/waiting';
 import type { Disks } from '../../sim/broker/disks';
 import type { JmxServers } from '../../sim/metrics/jmxServers';
 import type { Pacing } from '../../sim/model/time';
@@ -62,10 +63,14 @@ export interface ToolContext {
   readonly isClockManual: boolean;
   /** False in a lab file and in `cluster.run`, where a pause ends the tool. */
   readonly canWaitInRealTime: boolean;
-  /** Returns a sleep if another part of the script wakes within `longestMs`. The tool must then wait only with it. */
-  joinScript?(longestMs: number): ScriptSleep | undefined;
-  /** Set inside a `timeout` that counts the cluster's time. Every wait may then throw `DeadlineReached`. */
-  readonly timeLimit?: { readonly lengthMs: number; readonly sleep: ScriptSleep } | undefined;
+  /** Like `pause`, in the cluster's time. With `endsAtChange`, it ends when another command changes the cluster. */
+  pauseInScript(ms: number, options: { readonly endsAtChange: boolean }): Waiting<number | undefined>;
+  /** Whether another job of the script may act within this time. The tool must then use `pauseInScript`. */
+  isDisturbedByScript(withinMs: number): Waiting<boolean>;
+  /** Whether the tool belongs to a link, and has used `pauseInScript` when it ran first. */
+  replaysScriptPauses(): boolean;
+  /** Set inside a `timeout` that counts the cluster's time. */
+  readonly timeLimitMs: number | undefined;
   /** A tool with a rate calls this first. */
   beginPacing(needsEvenRate: boolean): Pacing;
   /** While it is on, many writes are faster, but the tool must await nothing. */
@@ -104,9 +109,3 @@ export interface Tool {
   /** Whether this call also runs if no cluster exists. It then gets only a `BareContext`. */
   runsWithoutCluster?: (argv: readonly string[]) => boolean;
 }
-
-/**
- * Waits for this cluster time like a `sleep` of the tool's script, whose other parts work meanwhile. Returns an exit
- * code after a signal. With `endsAtChange`, it returns as soon as another command has changed the cluster.
- */
-export type ScriptSleep = (ms: number, options: { readonly endsAtChange: boolean }) => Promise<number | undefined>;

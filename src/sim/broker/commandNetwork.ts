@@ -9,6 +9,8 @@ import type {
   NodeConnection,
   SendOptions,
 } from '../../base/protocol/network';
+import type { Waiting } from '../../base/waiting';
+import { withoutWait } from '../../base/waiting';
 import { spendWork, workUnitsPer } from '../../base/workBudget';
 import { awaitedTimer } from '../coordinators/awaitedTimer';
 import { handOverTo } from '../coordinators/consumerGroupRequests';
@@ -118,12 +120,12 @@ export class CommandNetwork implements Network, ClientClock {
     return this.host.ownMs;
   }
 
-  sleep(ms: number): void {
-    this.host.advance(ms);
+  *sleep(ms: number): Waiting<void> {
+    yield* this.host.waits.sleep(ms);
   }
 
-  sleepUntilChange(limitMs: number): void {
-    if (!this.waitForHandOver()) this.host.advanceUntilChange(limitMs);
+  *sleepUntilChange(limitMs: number): Waiting<void> {
+    if (!this.waitForHandOver()) yield* this.host.waits.untilChange(limitMs);
   }
 
   /**
@@ -139,7 +141,7 @@ export class CommandNetwork implements Network, ClientClock {
     return this.host.waitForOtherProcesses((view) => handOver(view) !== 'held', waitForClientsMs);
   }
 
-  skipToGroupTimer(): boolean {
+  *skipToGroupTimer(): Waiting<boolean> {
     const { member, host } = this;
     if (!member) return false;
     const timerOf = (view: ClusterView) =>
@@ -149,7 +151,7 @@ export class CommandNetwork implements Network, ClientClock {
       host.waitForOtherProcesses((view) => timerOf(view) === undefined, waitForClientsMs);
     const timer = host.read(timerOf);
     if (!timer || timer.atMs <= this.nowMs) return false;
-    host.advanceUntil((view) => timerOf(view) === undefined, timer.atMs - this.nowMs);
+    yield* host.waits.until((view) => timerOf(view) === undefined, timer.atMs - this.nowMs);
     return true;
   }
 
@@ -160,14 +162,14 @@ export class CommandNetwork implements Network, ClientClock {
     return () => track(false);
   }
 
-  asRoutine<T>(sendRequests: () => T): T {
+  asRoutine<T>(sendRequests: () => Waiting<T>): Waiting<T> {
     return this.host.asRoutine(sendRequests);
   }
 
   connect(address: Address): NodeConnection | undefined {
     const connection = this.brokers.connect(address, this.place);
     if (connection) return { send: (...args) => this.send(connection, ...args) };
-    return this.isZooKeeper(address) ? { send: () => new SentRequest({ kind: 'closed' }) } : undefined;
+    return this.isZooKeeper(address) ? { send: () => withoutWait(new SentRequest({ kind: 'closed' })) } : undefined;
   }
 
   lookUp(address: Address): LookupResult {
@@ -181,7 +183,7 @@ export class CommandNetwork implements Network, ClientClock {
     return this.host.read((view) => new Addresses(view).reachesZooKeeper(this.place, address));
   }
 
-  poll(requests: readonly InFlight<unknown>[], limitMs: number): void {
+  *poll(requests: readonly InFlight<unknown>[], limitMs: number): Waiting<void> {
     const sentRequests = requests.filter((each) => each instanceof SentRequest);
     if (this.host.waitsInRealTime) return this.pollBriefly(sentRequests, limitMs);
     const untilMs = this.nowMs + limitMs;
@@ -193,7 +195,7 @@ export class CommandNetwork implements Network, ClientClock {
         limitMs > 0 &&
         sentRequests.some((each) => each.startWaitForClients()) &&
         this.host.waitForOtherProcesses(isReady, waitForClientsMs);
-      if (!isDone) this.host.advanceUntil(isReady, Math.max(0, nextMs - this.nowMs));
+      if (!isDone) yield* this.host.waits.until(isReady, Math.max(0, nextMs - this.nowMs));
       this.resumeReady(sentRequests);
       if (this.nowMs >= untilMs) return;
     }
@@ -235,13 +237,13 @@ export class CommandNetwork implements Network, ClientClock {
   }
 
   /** @param extract copies the needed parts of the response while the SQLite transaction is still open */
-  private send<A extends ApiName, T>(
+  private *send<A extends ApiName, T>(
     connection: BrokerConnection,
     apiKey: A,
     request: Request<A>,
     { clientId, correlationId, timeoutMs, createdMs }: SendOptions,
     extract: (response: Response<A>) => T,
-  ): SentRequest<T> {
+  ): Waiting<SentRequest<T>> {
     spendWork(workUnitsPer.request);
     this.trackMember(apiKey, request);
     const response = undefined as Response<A> | undefined;
@@ -259,7 +261,7 @@ export class CommandNetwork implements Network, ClientClock {
       this.brokers.noteUnread(connection, header, request, 'slow');
       return new SentRequest(neverAnswered);
     }
-    if (tripMs > 0 && !isPacedWrite) this.sleep(Math.min(tripMs, timeoutMs));
+    if (tripMs > 0 && !isPacedWrite) yield* this.sleep(Math.min(tripMs, timeoutMs));
     const answer = this.brokers.answer(connection, header, request, (received) => {
       exchange.response = received;
       return extract(received);

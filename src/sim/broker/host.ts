@@ -1,4 +1,6 @@
+import type { Waiting } from '../../base/waiting';
 import type { CommandCause } from '../model/causes';
+import type { ClockWaits } from '../model/clockWaits';
 import type { ClusterView, Turn } from '../model/turn';
 
 /** Access to the cluster's SQLite transactions and to its clock. Implemented by storage/sessions/clusterSession. */
@@ -19,12 +21,9 @@ export interface ClusterHost {
   readonly isPaced: boolean;
   /** See `ClientClock`. */
   readonly ownMs: number;
-  /** Moves the cluster's clock forward by `ms`. All due events (timers) in that period run. */
-  advance(ms: number): void;
+  readonly waits: ClockWaits;
   /** Lets other processes work for at most `wallMs` of real time. Returns whether `done` became true. */
   waitForOtherProcesses(done: (view: ClusterView) => boolean, wallMs: number): boolean;
-  /** Moves the cluster's clock forward until `done` is true, at most by `limitMs`. Returns whether it became true. */
-  advanceUntil(done: (view: ClusterView) => boolean, limitMs: number): boolean;
   /** Tracks which consumer group members run in this process. Their heartbeats continue while the clock moves. */
   readonly runningMembers: {
     trackMember(memberId: string, isInThisProcess: boolean): void;
@@ -32,7 +31,5 @@ export interface ClusterHost {
     has(memberId: string): boolean;
   };
   /** Runs an action whose changes undo reverts together with the previous command, like those of timers. */
-  asRoutine<T>(action: () => T): T;
-  /** Moves the cluster's clock forward until something in the cluster changes, at most by `limitMs`. */
-  advanceUntilChange(limitMs: number): void;
+  asRoutine<T>(action: () => Waiting<T>): Waiting<T>;
 }

@@ -29,6 +29,7 @@ export interface ClusterStore {
   metaValuesWithPrefix(prefix: string): readonly string[];
   /** Stores the JSON of a command's stretch, and adds its `release`. It replaces an undone stretch with the same id. */
   putStretch(id: number, json: string): void;
+  hasStretch(id: number, json: string): boolean;
   /** The JSON of the stretches with the ids 0 to `count` - 1. */
   firstStretches(count: number): readonly string[];
   /**

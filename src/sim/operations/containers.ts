@@ -1,5 +1,6 @@
 import type { Message } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
+import type { Waiting } from '../../base/waiting';
 import { startKafkaIn } from '../cluster/containers/containerNodes';
 import {
   addContainers,
@@ -54,12 +55,12 @@ const stopTimeoutMs = 10_000;
  * Creates the new containers of a project, and replaces the changed ones. It starts nothing.
  * @param names default: all containers of the project
  */
-export function createContainers(
+export function* createContainers(
   session: OperatedCluster,
   cause: CommandCause,
   project: Project<ContainerSpec>,
   names: readonly string[] = project.containers.map(({ name }) => name),
-): ReadonlyMap<string, Creation> {
+): Waiting<ReadonlyMap<string, Creation>> {
   const existing = session.read((view) => projectOf(view)?.containers ?? []);
   const plans = project.containers
     .filter(({ name }) => names.includes(name))
@@ -68,7 +69,7 @@ export function createContainers(
       return { name: spec.name, old, creation: creationOf(old, spec) };
     });
   const replaced = plans.flatMap(({ old, creation }) => (old && creation === 'recreated' ? old : []));
-  stopNodesIn(session, cause, replaced);
+  yield* stopNodesIn(session, cause, replaced);
   session.change(cause, (turn) => {
     // Compose gives each container the networks of the file again.
     for (const { old } of plans) if (old?.isDisconnected) connectContainer(turn, old);
@@ -88,12 +89,12 @@ export function keepEarlierData(session: OperatedCluster, cause: CommandCause, a
  * Starts containers, and waits until their nodes have joined. A container whose process fails is 'exited' afterwards.
  * @throws RefusedOperation if a container is paused, or if a running container has one of its published ports
  */
-export function startContainers(
+export function* startContainers(
   session: OperatedCluster,
   cause: CommandCause,
   names: readonly string[],
   { skipsTakenPorts = false }: { readonly skipsTakenPorts?: boolean } = {},
-): void {
+): Waiting<void> {
   const { started, lacksZooKeeper } = session.change(cause, (turn) => {
     const stopped = existingContainers(turn, names).filter(({ state }) => state !== 'running');
     const ordered = stopped.sort((a, b) => startRank(a) - startRank(b));
@@ -109,7 +110,7 @@ export function startContainers(
   const joiningIds = session.read((view) =>
     view.nodes().flatMap((node) => (node.process === 'running' && !node.incarnationRegistered ? node.id : [])),
   );
-  waitForJoin(session, joiningIds);
+  yield* waitForJoin(session, joiningIds);
 }
 
 /** ZooKeeper and the controllers start before the brokers. */
@@ -149,10 +150,14 @@ export function takenPortProblem(view: ClusterView, container: Container): Messa
 }
 
 /** Stops containers with SIGTERM. A broker that reaches no controller is killed after `stopTimeoutMs`. */
-export function stopContainers(session: OperatedCluster, cause: CommandCause, names: readonly string[]): void {
+export function* stopContainers(
+  session: OperatedCluster,
+  cause: CommandCause,
+  names: readonly string[],
+): Waiting<void> {
   const running = session.read((view) => existingContainers(view, names).filter(isUp));
   if (running.length === 0) return;
-  stopNodesIn(session, cause, running);
+  yield* stopNodesIn(session, cause, running);
   session.change(cause, (turn) => {
     for (const container of running) {
       const exitCode = nodeOf(turn, container)?.process === 'killed' ? signalCodes.killed : signalCodes.stopped;
@@ -162,7 +167,7 @@ export function stopContainers(session: OperatedCluster, cause: CommandCause, na
 }
 
 /** The brokers stop before the controllers, which must approve their shutdown. */
-function stopNodesIn(session: OperatedCluster, cause: CommandCause, containers: readonly Container[]): void {
+function* stopNodesIn(session: OperatedCluster, cause: CommandCause, containers: readonly Container[]): Waiting<void> {
   for (const rank of [1, 0]) {
     const group = containers.filter((each) => startRank(each) === rank && isUp(each));
     const ids = group.flatMap(({ nodeId }) => nodeId ?? []);
@@ -175,11 +180,11 @@ function stopNodesIn(session: OperatedCluster, cause: CommandCause, containers: 
       }
       return leading;
     });
-    if (!session.advanceUntil((view) => stoppingBrokerIds(view, ids).length === 0, stopTimeoutMs))
+    if (!(yield* session.waits.until((view) => stoppingBrokerIds(view, ids).length === 0, stopTimeoutMs)))
       session.change(cause, (turn) => {
         for (const id of stoppingBrokerIds(turn, ids)) killNode(turn, turn.node(id)!);
       });
-    waitForShutdown(session, leaderIds, ids);
+    yield* waitForShutdown(session, leaderIds, ids);
   }
 }
 
@@ -220,15 +225,15 @@ export function unpauseContainers(session: OperatedCluster, cause: CommandCause,
  * Stops and removes containers. Data outside of named volumes and folders of this computer is lost.
  * @param names may include removed containers, to delete their volumes
  */
-export function removeContainers(
+export function* removeContainers(
   session: OperatedCluster,
   cause: CommandCause,
   names: readonly string[],
   { withVolumes = false }: { readonly withVolumes?: boolean } = {},
-): void {
+): Waiting<void> {
   const chosen = (view: ClusterView) => projectOf(view)?.containers.filter(({ name }) => names.includes(name)) ?? [];
   const runningNames = session.read((view) => chosen(view).flatMap((each) => (isUp(each) ? each.name : [])));
-  stopContainers(session, cause, runningNames);
+  yield* stopContainers(session, cause, runningNames);
   session.change(cause, (turn) => {
     for (const container of chosen(turn)) {
       const usedDirs = dirsAfterRemoval(container, withVolumes);

@@ -1,6 +1,8 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import type { ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
+import type { Waiting } from '../../base/waiting';
+import { withoutWait } from '../../base/waiting';
 import { startNode, stopNode } from '../cluster/nodes';
 import { clusterChroot } from '../cluster/zookeeper/chroot';
 import {
@@ -48,30 +50,32 @@ export interface Migration {
 const controllerStartMs = 3000;
 
 /** Runs the next phase, and returns it. */
-export function enterNextPhase(migration: Migration): MigrationPhase {
+export function* enterNextPhase(migration: Migration): Waiting<MigrationPhase> {
   const session = openForMigration(migration.open);
   const phase = nextPhase(session.read((view) => view.migration().phase));
   if (phase === undefined) throw new RefusedOperation(['The migration is finished: this is a KRaft cluster']);
   if (session.read(projectOf)) throw new RefusedOperation(composeMigrationMessage);
   if (phase === 'controllers-provisioned') session.read(requireUsableZooKeeper);
   else requireNoCutLinks(session);
-  enterPhaseActions[phase](session, migration);
+  yield* enterPhaseActions[phase](session, migration);
   return phase;
 }
 
-const enterPhaseActions: Readonly<Record<MigrationPhase, (session: MigratingCluster, migration: Migration) => void>> = {
-  'not-started': () => undefined,
+const enterPhaseActions: Readonly<
+  Record<MigrationPhase, (session: MigratingCluster, migration: Migration) => Waiting<void>>
+> = {
+  'not-started': () => withoutWait(undefined),
 
-  'controllers-provisioned': (session, migration) => {
+  'controllers-provisioned': function* (session, migration) {
     session.change(migration.cause, (turn) => {
       provisionControllers(turn, profiles[turn.profile.migration!.to]);
       enterPhase(turn, 'controllers-provisioned');
     });
-    session.advance(controllerStartMs);
+    yield* session.waits.sleep(controllerStartMs);
   },
 
-  'brokers-in-migration-mode': (session, migration) => {
-    restartBrokers(session, migration, enterMigrationMode);
+  'brokers-in-migration-mode': function* (session, migration) {
+    yield* restartBrokers(session, migration, enterMigrationMode);
     session.change(migration.cause, (turn) => enterPhase(turn, 'brokers-in-migration-mode'));
   },
 
@@ -85,10 +89,11 @@ const enterPhaseActions: Readonly<Record<MigrationPhase, (session: MigratingClus
         ]);
       takeOver(turn, firstRunning.id); // It becomes the active controller, and copies the metadata from ZooKeeper.
     });
+    return withoutWait(undefined);
   },
 
-  'brokers-in-kraft': (session, migration) => {
-    restartBrokers(session, migration, enterKraft);
+  'brokers-in-kraft': function* (session, migration) {
+    yield* restartBrokers(session, migration, enterKraft);
     session.switchProfile(session.view.profile.migration!.to, migration.cause, (turn) =>
       enterPhase(turn, 'brokers-in-kraft'),
     );
@@ -97,20 +102,20 @@ const enterPhaseActions: Readonly<Record<MigrationPhase, (session: MigratingClus
     migration.open().change(migration.cause, registerWithQuorum);
   },
 
-  finalised: (session, migration) => {
+  finalised: function* (session, migration) {
     // Restart the leader last, so that the quorum changes its leader once.
     const leaderId = session.read((view) => view.activeController().id);
     const controllers = session
       .read((view) => view.nodes().filter(isController))
       .sort((a, b) => Number(a.id === leaderId) - Number(b.id === leaderId));
     for (const { id } of controllers)
-      restart(session, migration.cause, id, finalizeController, () => session.advance(controllerStartMs));
+      yield* restart(session, migration.cause, id, finalizeController, () => session.waits.sleep(controllerStartMs));
     session.change(migration.cause, (turn) => enterPhase(turn, 'finalised'));
   },
 };
 
 /** Goes back to ZooKeeper from any phase except the last. */
-export function rollBackMigration(migration: Migration): void {
+export function* rollBackMigration(migration: Migration): Waiting<void> {
   let session = openForMigration(migration.open);
   const { phase } = session.read((view) => view.migration());
   if (phase === 'finalised') throw new RefusedOperation(['The migration is finished: you cannot go back to ZooKeeper']);
@@ -129,7 +134,7 @@ export function rollBackMigration(migration: Migration): void {
     session.change(migration.cause, registerInZooKeeper);
   }
   if (phase !== 'controllers-provisioned')
-    restartBrokers(session, migration, (turn, broker) => leaveMigration(turn, broker, profiles[from]));
+    yield* restartBrokers(session, migration, (turn, broker) => leaveMigration(turn, broker, profiles[from]));
   session.change(migration.cause, removeQuorum);
 }
 
@@ -156,11 +161,11 @@ export function nextPhase(phase: MigrationPhase): MigrationPhase | undefined {
 }
 
 /** Restarts the brokers one by one with new lines in server.properties, as an operator does by hand. */
-function restartBrokers(
+function* restartBrokers(
   session: MigratingCluster,
   migration: Migration,
   configure: (turn: Turn, broker: ClusterNode) => void,
-): void {
+): Waiting<void> {
   requireAllRunning(session);
   const brokers = session.read((view) =>
     view
@@ -170,22 +175,22 @@ function restartBrokers(
   );
   for (const [done, id] of brokers.entries()) {
     migration.onRestart(done, brokers.length);
-    restart(session, migration.cause, id, configure, () => waitForJoin(session, [id]));
+    yield* restart(session, migration.cause, id, configure, () => waitForJoin(session, [id]));
   }
 }
 
-function restart(
+function* restart(
   session: MigratingCluster,
   cause: CommandCause,
   id: number,
   configure: (turn: Turn, node: ClusterNode) => void,
-  wait: () => void,
-): void {
+  wait: () => Waiting<void>,
+): Waiting<void> {
   changeNodes(session, cause, 'node', [id], stopNode);
-  waitForShutdown(session, /* leaders */ [], [id]);
+  yield* waitForShutdown(session, /* leaders */ [], [id]);
   session.change(cause, (turn) => configure(turn, turn.node(id)!));
   changeNodes(session, cause, 'node', [id], startNode);
-  wait();
+  yield* wait();
 }
 
 /**

@@ -1,5 +1,6 @@
 import { settingIn } from '../../base/profiles/settingValues';
 import type { Message } from '../../base/text/phrase';
+import type { Waiting } from '../../base/waiting';
 import { checkServerProperties } from '../cluster/configs/checkServerProperties';
 import { hasQuorum } from '../cluster/kraft/quorum';
 import { fillPlaceholders, withControllerListener } from '../cluster/newNodes';
@@ -99,11 +100,15 @@ export function stoppingBrokerIds(view: ClusterView, ids?: readonly number[]): r
  * @param leaders the brokers that led partitions before they were stopped
  * @param ids the nodes that were stopped. Default: all brokers that are shutting down
  */
-export function waitForShutdown(session: OperatedCluster, leaders: readonly number[], ids?: readonly number[]): void {
+export function* waitForShutdown(
+  session: OperatedCluster,
+  leaders: readonly number[],
+  ids?: readonly number[],
+): Waiting<void> {
   const haveStopped = (view: ClusterView): boolean =>
     stoppingBrokerIds(view, ids).every((id) => shutdownWaitMs(view, view.node(id)!) === Infinity);
   if (!session.read(haveStopped)) {
-    session.advanceUntil(haveStopped, stopLimitMs);
+    yield* session.waits.until(haveStopped, stopLimitMs);
     return;
   }
   const controlledMs = session.read((view) => {
@@ -111,15 +116,15 @@ export function waitForShutdown(session: OperatedCluster, leaders: readonly numb
     const isControlled = leaders.some((id) => !isConsideredAlive(view.node(id)!));
     return isControlled ? view.controller.sessions.shutdownEndMs(view) - view.nowMs : 0;
   });
-  session.advance(Math.max(shutdownMs, controlledMs));
+  yield* session.waits.sleep(Math.max(shutdownMs, controlledMs));
 }
 
 /**
  * Moves the clock forward until the brokers among these nodes have joined and caught up, at most by `joinLimitMs`. For
  * a node that is only a controller, it waits until the quorum has a leader that a majority follows (`hasQuorum`).
  */
-export function waitForJoin(session: OperatedCluster, ids: readonly number[]): void {
-  session.advanceUntil((view) => {
+export function* waitForJoin(session: OperatedCluster, ids: readonly number[]): Waiting<void> {
+  yield* session.waits.until((view) => {
     const started = ids.map((id) => view.node(id)!).filter(hasProcess);
     // `catchUpSinceMs` is null once the broker has caught up with every leader that it can reach.
     const hasJoined = (node: ClusterNode) =>
@@ -136,7 +141,7 @@ export function beginShutdown(
   cause: CommandCause,
   role: Role,
   ids: readonly number[],
-): () => void {
+): () => Waiting<void> {
   // The shutdown of a broker that leads partitions can take longer.
   const leaderIds = session.read((view) => ids.filter((id) => leadsPartitions(view, id)));
   changeNodes(session, cause, role, ids, stopNode);

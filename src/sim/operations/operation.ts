@@ -1,6 +1,7 @@
 import type { TopicPartition } from '../../base/protocol/topicPartition';
 import { type Phrase, PhraseError } from '../../base/text/phrase';
 import type { Cause } from '../model/causes';
+import type { ClockWaits } from '../model/clockWaits';
 import type { ClusterNode, Partition } from '../model/cluster';
 import { findPartition } from '../model/findPartition';
 import { isBroker } from '../model/liveness';
@@ -13,9 +14,7 @@ export interface OperatedCluster {
   read<T>(action: (view: ClusterView) => T): T;
   /** Runs `action` in one transaction. An exception rolls it back. */
   change<T>(cause: Cause, action: (turn: Turn) => T): T;
-  advance(ms: number): void;
-  /** Moves the clock forward until `done` is true, at most by `limitMs`. */
-  advanceUntil(done: (view: ClusterView) => boolean, limitMs: number): boolean;
+  readonly waits: ClockWaits;
 }
 
 /** The operation is not possible in the cluster's present state. The phrase tells the user why. */

@@ -1,30 +1,21 @@
-import { DeadlineReached, type TimeLimit } from '../../base/deadline';
 import type { ProfileId } from '../../base/profiles/profile';
+import type { Waiting } from '../../base/waiting';
 import { currentHost } from '../../host/host';
 import { pollUntil } from '../../host/process/pollUntil';
 import type { ClusterHost } from '../../sim/broker/host';
 import type { Cause } from '../../sim/model/causes';
 import type { ClusterStore, UndoRedoResult } from '../../sim/model/store';
 import type { StoredCluster } from '../../sim/model/storedCluster';
-import type { Pacing } from '../../sim/model/time';
 import type { ClusterView, Turn } from '../../sim/model/turn';
 import { dueEvents } from '../../sim/timers/dueEvents';
 import type { ClockMode, ClockState } from './clock';
-import type { CommandRecorder } from './commandRecorder';
 import { EndlessEventsGuard } from './endlessEvents';
 import { FileChanges } from './fileChanges';
-import type { ReplayControl } from './replayControl';
 import { RunningMembers } from './runningMembers';
 import { OwnTime, SessionTime } from './sessionTime';
 import { WaitingWriters } from './waitingWriters';
+import { type SessionHooks, Waits } from './waits';
 import { type ChangeCounts, TransactionWriter } from './writer';
-
-/** What follows the transactions of a command, for `kafka-lab share`, `kafka-lab open` and `timeout`. */
-export interface SessionHooks {
-  readonly recorder?: CommandRecorder | undefined;
-  readonly replay?: ReplayControl | undefined;
-  readonly timeLimit?: TimeLimit | undefined;
-}
 
 /** A write transaction that has run its due events. */
 interface OpenWrite {
@@ -65,6 +56,7 @@ export class ClusterSession implements ClusterHost {
   private hasSetMeta = false;
   /** The reads of one wait count as no transactions, because their number depends on the real time. */
   private isPolling = false;
+  private ownWaits: Waits | undefined;
   private isRoutine = false;
   private usesSlices = false;
   private versionBeforeSlices = 0;
@@ -162,29 +154,37 @@ export class ClusterSession implements ClusterHost {
     });
   }
 
-  asRoutine<T>(action: () => T): T {
+  *asRoutine<T>(action: () => Waiting<T>): Waiting<T> {
     const wasRoutine = this.isRoutine;
     this.isRoutine = true;
     try {
-      return action();
+      return yield* action();
     } finally {
       this.isRoutine = wasRoutine;
     }
   }
 
-  /** Moves the clock by `ms`, at most 100 years, and runs the due events. @throws like `SessionTime.timeAfter` */
+  /** Most commands never wait, and start faster without this code. */
+  get waits(): Waits {
+    this.ownWaits ??= new Waits(this, this.hooks);
+    return this.ownWaits;
+  }
+
+  /**
+   * Moves the clock by `ms`, at most 100 years, and runs the due events. It knows no deadline and no other job, so a
+   * command uses `waits` for the user's cluster. @throws like `SessionTime.timeAfter`
+   */
   advance(ms: number): void {
-    this.wait(ms, (writer, untilMs) => writer.advanceUntil(() => false, untilMs));
+    this.advanceUntil(() => false, ms);
   }
 
   /** Like `advance`, but stops as soon as `done` is true. Returns whether it became true. */
   advanceUntil(done: (view: ClusterView) => boolean, limitMs: number): boolean {
-    return this.wait(limitMs, (writer, untilMs) => writer.advanceUntil(done, untilMs));
+    return this.write((writer) => writer.advanceUntil(done, this.time.timeAfter(limitMs)));
   }
 
-  /** Like `advance`, but stops as soon as the cluster changes. */
-  advanceUntilChange(limitMs: number): void {
-    this.wait(limitMs, (writer, untilMs) => writer.advanceUntil(() => writer.hasChanged, untilMs));
+  advanceUntilChange(limitMs: number): boolean {
+    return this.write((writer) => writer.advanceUntil(() => writer.hasChanged, this.time.timeAfter(limitMs)));
   }
 
   /** Waits for other processes until `done` is true, at most `wallMs` of real time. Returns whether it became true. */
@@ -199,24 +199,9 @@ export class ClusterSession implements ClusterHost {
     }
   }
 
-  /** Moves the clock until only periodic events remain, and none of them would elect a leader. */
-  settle(): void {
-    if (!this.write((writer) => writer.settle(this.hooks.timeLimit?.deadline.atMs))) this.endAtDeadline();
-  }
-
-  /** In cluster time, a pending action needs an even rate too: its failure must find records on their way. */
-  beginPacing(canWaitInRealTime: boolean, needsEvenRate: boolean): Pacing {
-    const isLive = canWaitInRealTime && this.clock().mode === 'live' && this.beginPauses();
-    this.isPaced = isLive || needsEvenRate || this.view.scheduledActions().some(({ problem }) => !problem);
-    if (!this.isPaced) return 'each-second';
-    return isLive ? 'real-time' : 'cluster-time';
-  }
-
-  /** Whether the command may work in steps with pauses between them. In a link it does so only if it did before. */
-  beginPauses(): boolean {
-    const mayPause = this.hooks.replay?.isPaced ?? true;
-    if (mayPause) this.hooks.recorder?.notePacing();
-    return mayPause;
+  /** Moves the clock until only periodic events remain, and none of them would elect a leader. False at the limit. */
+  settle(limitMs?: number): boolean {
+    return this.write((writer) => writer.settle(limitMs === undefined ? undefined : this.view.nowMs + limitMs));
   }
 
   /** Runs a change that gives the cluster another profile. This session keeps the old profile: open a new session. */
@@ -276,25 +261,8 @@ export class ClusterSession implements ClusterHost {
   }
 
   close(): void {
+    this.ownWaits?.release();
     this.store.close();
-  }
-
-  /** @param advance returns whether the wait has ended early. @throws DeadlineReached after the commit */
-  private wait(ms: number, advance: (writer: TransactionWriter, untilMs: number) => boolean): boolean {
-    const atMs = this.hooks.timeLimit?.deadline.atMs ?? Number.POSITIVE_INFINITY;
-    const isDone = this.write((writer) =>
-      advance(writer, this.time.timeAfter(Math.min(ms, Math.max(0, atMs - this.view.nowMs)))),
-    );
-    if (!isDone && ms > 0 && this.view.nowMs >= atMs) this.endAtDeadline();
-    return isDone;
-  }
-
-  private endAtDeadline(): never {
-    const limit = this.hooks.timeLimit!;
-    limit.isReached = true;
-    // The process may live on, but its consumers must not.
-    this.runningMembers.forgetOwnMembers();
-    throw new DeadlineReached(limit.deadline.signal);
   }
 
   /** Begins a transaction. If another process has changed the file, the cached time of the next event is dropped. */

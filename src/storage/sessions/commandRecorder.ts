@@ -23,25 +23,28 @@ class Draft {
   readonly files = new Map<string, Uint8Array>();
   readonly times: [transaction: number, nowMs: number][] = [];
   transactions = 0;
+  clockWaits = 0;
+  gaveWay: StoredStretch['gaveWay'];
   hasInputEnded = false;
   signal: number | undefined;
   /** The number of stored stretches when this one ran. */
   position: number | undefined;
   /** Its row in the cluster's file. */
-  row: { readonly id: number; readonly size: number } | undefined;
+  row: { readonly id: number; readonly json: string } | undefined;
   isRowOutdated = true;
 
   constructor(readonly isFirst: boolean) {}
 
   get hasNews(): boolean {
-    return this.isFirst || this.input.length > 0 || this.files.size > 0 || this.hasInputEnded || !!this.signal;
+    const hasRead = this.input.length > 0 || this.files.size > 0 || this.hasInputEnded;
+    return this.isFirst || hasRead || !!this.signal || !!this.gaveWay;
   }
 
   /** Takes over the next stretch if it only continues the input. So a pipe's many small chunks make no long link. */
   absorb(next: Draft): boolean {
     const hasOnlyInput = next.files.size === 0 && next.times.length === 0 && !next.hasInputEnded && !next.signal;
     const continuesInput = this.input.length > 0 && next.input.length > 0 && next.position === this.position;
-    if (!hasOnlyInput || !continuesInput) return false;
+    if (!hasOnlyInput || !continuesInput || this.gaveWay || next.gaveWay) return false;
     for (const chunk of next.input) this.input.push(chunk);
     return true;
   }
@@ -108,6 +111,22 @@ export class CommandRecorder {
     this.draft.isRowOutdated = true;
   }
 
+  countClockWait(): void {
+    this.draft.clockWaits++;
+  }
+
+  /** Ends the current stretch afterwards: other commands have run since its wait reached this cluster time. */
+  noteGivingWay(store: ClusterStore, atMs: number): void {
+    const { draft } = this;
+    draft.gaveWay = [draft.clockWaits, atMs];
+    // After an undo, the row may belong to another command.
+    if (draft.row && store.hasStretch(draft.row.id, draft.row.json)) {
+      store.putStretch(draft.row.id, JSON.stringify(this.stretchOf(draft, draft.row.id, this.firstRandom!)));
+    }
+    this.beginWait();
+    this.countClockWait();
+  }
+
   /** Ends the current stretch. */
   beginWait(): void {
     // The stretch's row lacks the input that came after its last change.
@@ -155,13 +174,13 @@ export class CommandRecorder {
       const id = draft.row?.id ?? count++;
       if (draft.isFirst) this.firstStretchId = id;
       const json = JSON.stringify(this.stretchOf(draft, id, random));
-      size += json.length - (draft.row?.size ?? 0);
+      size += json.length - (draft.row?.json.length ?? 0);
       if (Math.max(size, this.readSize) > maxStretchesSize) {
         store.setMeta(stretchesMetaName, tooManyStretches);
         return;
       }
       store.putStretch(id, json);
-      draft.row = { id, size: json.length };
+      draft.row = { id, json };
     }
     this.unstored = [];
     this.draft.isRowOutdated = false;
@@ -180,7 +199,7 @@ export class CommandRecorder {
 
   private stretchOf(draft: Draft, id: number, random: string): StoredStretch {
     const { from, isTerminal } = this.place;
-    const { input, files, times, signal, position } = draft;
+    const { input, files, times, signal, position, gaveWay } = draft;
     this.firstRandom ??= random;
     this.storedChunks = input.length;
     const isEarlier = draft !== this.draft;
@@ -196,6 +215,7 @@ export class CommandRecorder {
           }
         : { of: this.firstStretchId ?? -1 }),
       ...(isEarlier && position !== undefined && position < id && { after: position }),
+      ...(gaveWay && { gaveWay }),
       ...(signal !== undefined && { signal }),
       ...(input.length > 0 && { input: contentOf(storedInput(this.words, concatBytes(input))) }),
       ...(draft.hasInputEnded && { end: true }),

@@ -14,6 +14,7 @@ import { ClusterSession } from './clusterSession';
 import { CommandRecorder } from './commandRecorder';
 import { followScripts } from './foregroundNodes';
 import type { ReplayControl } from './replayControl';
+import { scriptOf } from './scriptOfCommand';
 
 /** The open sessions of all commands in this process. */
 const openFiles = new Map<ClusterSession, { readonly path: string; readonly command: CommandState }>();
@@ -111,8 +112,11 @@ export function openSession(path: string, output: Output, words?: readonly strin
       replay: replays.get(command),
       // A trial on a copy has no words, and takes none of the command's time.
       timeLimit: words && command.timeLimit,
+      // No other command can use a held file.
+      script: words && !heldFile ? () => scriptOf(command, session, output) : undefined,
+      flush: () => output.flush(),
     };
-    const session = new ClusterSession(store, wallClock, output.printMessage, words, hooks);
+    const session: ClusterSession = new ClusterSession(store, wallClock, output.printMessage, words, hooks);
     openFiles.set(session, { path, command });
     const zone = session.view.meta('timeZone');
     if (zone !== undefined) timeZones.set(command, zone);

@@ -1,3 +1,4 @@
+import type { Waiting } from '../../base/waiting';
 import { pollUntil } from '../../host/process/pollUntil';
 import type { ClusterSession } from './clusterSession';
 
@@ -15,12 +16,12 @@ const minStepMs = 3000;
  * pause after each step the consumers can act, for example commit what they have read.
  * @throws LimitReached if the clock would move past the year 9999
  */
-export function passTime(session: ClusterSession, ms: number, wallClock: () => number): void {
+export function* passTime(session: ClusterSession, ms: number, wallClock: () => number): Waiting<void> {
   const pauses = session.read(() => session.runningMembers.hasOtherProcess)
     ? Math.min(maxPauses, Math.max(1, Math.floor(ms / minStepMs)))
     : 1;
   for (let pause = 1; pause <= pauses; pause++) {
-    session.advance(Math.floor((ms * pause) / pauses) - Math.floor((ms * (pause - 1)) / pauses));
+    yield* session.waits.sleep(Math.floor((ms * pause) / pauses) - Math.floor((ms * (pause - 1)) / pauses));
     waitForClients(session, wallClock);
   }
 }

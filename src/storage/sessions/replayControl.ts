@@ -7,9 +7,19 @@ export const bytesPerUnit = 100;
 export interface ReplayControl {
   /** See `Stretch.paced`. */
   readonly isPaced: boolean;
+  readonly otherJobs: RecordedJobs | undefined;
   beginTransaction(): void;
   /** The cluster's time, ms. */
   presentMs(clock: ClockState): number;
   /** Counts work. One unit is a turn, a record of the history, or `bytesPerUnit` of a batch. @throws LimitReached */
   spend(units: number): void;
+}
+
+/** The commands that have run during the waits of a link's command. */
+export interface RecordedJobs {
+  countClockWait(): void;
+  /** The cluster time at which the current wait has given way, or Infinity. */
+  readonly wakingMs: number;
+  /** Ends the stretch. Returns the exit code if a signal has come meanwhile. */
+  letWork(): Promise<number | undefined>;
 }

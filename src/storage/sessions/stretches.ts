@@ -21,6 +21,8 @@ export interface Stretch {
   readonly of?: number;
   /** The exit code of the signal that ended the wait before this stretch, such as 130 for Ctrl-C. */
   readonly signal?: number;
+  /** The stretch has ended inside its nth wait for the clock, at this cluster time, because another job worked. */
+  readonly gaveWay?: readonly [nthWait: number, atMs: number];
   /** What has arrived on standard input. */
   readonly input?: Content;
   /** Standard input has ended. */

@@ -182,6 +182,11 @@ export class SqliteStore implements ClusterStore {
     this.view.sql(insert).run(id, json, releaseOf(this.view));
   }
 
+  hasStretch(id: number, json: string): boolean {
+    const query = "SELECT 1 FROM step WHERE id = ? AND json_remove(data, '$.release') = json(?)";
+    return this.view.sql(query).get(id, json) !== undefined;
+  }
+
   firstStretches(count: number): readonly string[] {
     return this.view.sql('SELECT data FROM step WHERE id < ? ORDER BY id').pluck().all(count) as string[];
   }

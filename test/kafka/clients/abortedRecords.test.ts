@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { atOnce } from '../../../src/base/waiting';
 import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
 import { ProducerClient } from '../../../src/kafka/clients/producer/producerClient';
 import { TransactionalProducer } from '../../../src/kafka/clients/producer/transactionalProducer';
@@ -13,13 +14,15 @@ test('an abort fails the unsent records, and the next transaction commits', () =
     const settings = { 'bootstrap.servers': 'localhost:9092', 'transactional.id': 'pay', 'linger.ms': '10000' };
     const producer = orThrow(ProducerClient.create(environment, new Map(Object.entries(settings))));
     const transactions = new TransactionalProducer(producer, 'pay');
-    expect(transactions.init()).toBeUndefined();
+    expect(atOnce(transactions.init())).toBeUndefined();
     const results = [];
     for (const end of ['abort', 'commit'] as const) {
-      producer.send({ topic: 't', key: null, value: Buffer.from(end) }, (thrown, written) =>
-        results.push(thrown?.message ?? written?.offset),
+      atOnce(
+        producer.send({ topic: 't', key: null, value: Buffer.from(end) }, (thrown, written) =>
+          results.push(thrown?.message ?? written?.offset),
+        ),
       );
-      expect(transactions.end(end)).toBeUndefined();
+      expect(atOnce(transactions.end(end))).toBeUndefined();
     }
     expect(results).toEqual(['Failing batch since transaction was aborted', 0]);
   } finally {

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { BatchBuilder } from '../../../src/base/protocol/records';
+import { atOnce } from '../../../src/base/waiting';
 import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
 import { ConsumerClient } from '../../../src/kafka/clients/consumer/consumerClient';
 import { orThrow } from '../../../src/kafka/tools/thrown';
@@ -49,7 +50,7 @@ describe.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)('%s', (pr
       appendBatch(turn, turn.partition(turn.topic('t')!, 0)!, acksAll, batch);
     });
   const read = () => {
-    const record = consumer.poll(pollTimeoutMs);
+    const record = atOnce(consumer.poll(pollTimeoutMs));
     return record && Buffer.from(record.value!).toString();
   };
   /** The brokers that the leader redirected the consumer to, in order. */

@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
+import { atOnce } from '../../../src/base/waiting';
 import { createPartitions } from '../../../src/kafka/clients/admin/topics';
 import { killNode } from '../../../src/sim/cluster/nodes';
 import { commitOffsets, findGroup } from '../../../src/sim/coordinators/groups';
@@ -27,7 +28,7 @@ test.each([
   consumers.start('b', ['t0'], second);
   consumers.settle();
   expect(partitionsByConsumer()).toEqual({ a: 't0-0', b: 't0-1' });
-  const [added] = createPartitions(consumers.lab.admin, [{ name: 't0', count: 4, assignments: [[1], [2]] }]);
+  const [added] = atOnce(createPartitions(consumers.lab.admin, [{ name: 't0', count: 4, assignments: [[1], [2]] }]));
   expect(added!.errorCode).toBe('NONE');
   consumers.settle();
   expect(partitionsByConsumer()).toEqual({ a: 't0-0', b: 't0-1' });

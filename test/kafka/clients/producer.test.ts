@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { atOnce } from '../../../src/base/waiting';
 import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
 import { ProducerClient } from '../../../src/kafka/clients/producer/producerClient';
 import { newBatch } from '../../../src/kafka/clients/producer/readyBatch';
@@ -32,8 +33,10 @@ test('with acks=0 a frozen leader writes the records after it resumes, and loses
   const startMs = lab.session.view.nowMs;
   const send = (value: string) => {
     let failure: unknown = 'nothing heard';
-    producer.send({ topic: 't', key: null, value: Buffer.from(value) }, (undelivered) => (failure = undelivered));
-    producer.flush();
+    atOnce(
+      producer.send({ topic: 't', key: null, value: Buffer.from(value) }, (undelivered) => (failure = undelivered)),
+    );
+    atOnce(producer.flush());
     expect(failure).toBeUndefined();
   };
   send('first');
@@ -87,8 +90,8 @@ test.each(['2.8-zk', '3.9-kraft', '4.3-kraft'] as const)(
     const outcomes: unknown[] = [];
     const send = (value: string) => {
       const record = { topic: 't', key: null, value: Buffer.from(value) };
-      producer.send(record, (thrown, written) => outcomes.push(thrown?.exception ?? written?.offset));
-      producer.flush();
+      atOnce(producer.send(record, (thrown, written) => outcomes.push(thrown?.exception ?? written?.offset)));
+      atOnce(producer.flush());
     };
     send('both have it');
     /** Makes broker 1 a slow follower, which does not fetch. Null ends the fault. */
@@ -132,10 +135,12 @@ test.each([
   producer.isBlocking = false;
   const chosenPartitions: (number | undefined)[] = [];
   for (let count = 0; count < 3; count++)
-    producer.send({ topic: 't', key: Buffer.from('b'), value: null }, (_, written) =>
-      chosenPartitions.push(written?.partition),
+    atOnce(
+      producer.send({ topic: 't', key: Buffer.from('b'), value: null }, (_, written) =>
+        chosenPartitions.push(written?.partition),
+      ),
     );
-  producer.flush();
+  atOnce(producer.flush());
   expect(chosenPartitions.sort()).toEqual([...partitions].sort());
 });
 
@@ -155,10 +160,12 @@ test.each([
   const value = Buffer.alloc(batchEnd === 'full' ? 10_000 : 1);
   const chosenPartitions: (number | undefined)[] = [];
   for (let count = 0; count < 30; count++) {
-    producer.send({ topic: 't', key: null, value }, (_, written) => (chosenPartitions[count] = written?.partition));
-    if (batchEnd === 'flushed') producer.flush();
+    atOnce(
+      producer.send({ topic: 't', key: null, value }, (_, written) => (chosenPartitions[count] = written?.partition)),
+    );
+    if (batchEnd === 'flushed') atOnce(producer.flush());
   }
-  producer.flush();
+  atOnce(producer.flush());
   expect(chosenPartitions.filter((partition) => partition !== undefined)).toHaveLength(30);
   expect(chosenPartitions.some((partition, index) => partition === chosenPartitions[index - 1])).toBe(mayRepeat);
 });
@@ -168,10 +175,12 @@ test('since KIP-794, a slow producer chooses a partition again after batch.size 
   const producer = startProducer({ 'batch.size': '1000' });
   const chosenPartitions: (number | undefined)[] = [];
   for (let count = 0; count < 60; count++) {
-    producer.send({ topic: 'wide', key: null, value: Buffer.alloc(400) }, (_, written) =>
-      chosenPartitions.push(written?.partition),
+    atOnce(
+      producer.send({ topic: 'wide', key: null, value: Buffer.alloc(400) }, (_, written) =>
+        chosenPartitions.push(written?.partition),
+      ),
     );
-    producer.flush();
+    atOnce(producer.flush());
   }
   expect(new Set(chosenPartitions)).toEqual(new Set([0, 1, 2]));
   expect(

@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
+import { atOnce } from '../../../src/base/waiting';
 import { deleteTopics } from '../../../src/kafka/clients/admin/topics';
 import { killNode, startNode } from '../../../src/sim/cluster/nodes';
 import { Consumers } from '../../property/consumers';
@@ -43,7 +44,7 @@ function deleteUnderReader(settings: Record<string, string>): void {
   consumers.produce('t0', 0, 4);
   consumers.start('a', ['t0', 't1'], settings);
   consumers.settle();
-  deleteTopics(consumers.lab.admin, ['t0']);
+  atOnce(deleteTopics(consumers.lab.admin, ['t0']));
   consumers.settle();
   expect(consumers.logLines.join()).toContain('Received unknown topic or partition error in fetch for partition t0-0');
 }

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { profiles } from '../../../src/base/profiles/profiles';
 import { decodeAssignment, decodeSubscription, encodeAssignment } from '../../../src/base/protocol/consumerProtocol';
 import { parsePartitionName, partitionText } from '../../../src/base/protocol/topicPartition';
+import { atOnce, withoutWait } from '../../../src/base/waiting';
 import { assignorClasses } from '../../../src/kafka/clients/assignors/assignors';
 import { ClassicMembership } from '../../../src/kafka/clients/consumer/classicMembership';
 import { ConsumerFailure } from '../../../src/kafka/clients/consumer/consumerFailure';
@@ -30,7 +31,7 @@ class MemberPlayer implements Player {
     this.lines = [];
     if (name === 'member') this.member = this.newMember(first.split(','), options.includes('static'));
     if (name === 'topic') this.topics.set(first, { count: Number(options[0]), id: options[1] ?? 'first' });
-    if (name === 'leave') this.member.leave();
+    if (name === 'leave') atOnce(this.member.leave());
     if (name === 'poll') this.poll(first.split(','), options);
     return [...this.lines, ...this.answers.map((answer) => `unused answer: ${answer}`)];
   }
@@ -40,9 +41,11 @@ class MemberPlayer implements Player {
   }
 
   private poll(topics: readonly string[], options: readonly string[]): void {
-    const lacks = (option: string) => () => !options.includes(option);
+    const lacks = (option: string) => () => withoutWait(!options.includes(option));
     try {
-      const partitions = this.member.pollAssignment({} as never, topics, 1000, lacks('busy'), lacks('impatient'));
+      const partitions = atOnce(
+        this.member.pollAssignment({} as never, topics, 1000, lacks('busy'), lacks('impatient')),
+      );
       this.lines.push(partitions ? `reads ${listText(partitions)}` : 'has no assignment');
     } catch (error) {
       if (!(error instanceof ConsumerFailure)) throw error;
@@ -51,16 +54,20 @@ class MemberPlayer implements Player {
   }
 
   private newMember(assignorNames: readonly string[], isStatic: boolean): ClassicMembership {
-    const network = { asRoutine: (action) => action(), poll: ([request], limitMs) => this.wait(request, limitMs) };
+    const network = {
+      asRoutine: (action) => action(),
+      poll: ([request], limitMs) => withoutWait(this.wait(request, limitMs)),
+    };
     const log = (line: string) => this.lines.push(`logs ${/ERROR .*?:/.exec(line)}`);
     const cluster = {
       clientContext: { logPrefix: '', environment: { clock: this.clock, network, profile, log } },
-      send: (_, api, request) => this.send(api, request),
-      sendAndWait: (_, api, request) => this.wait(this.send(api, request), 0),
+      send: (_, api, request) => withoutWait(this.send(api, request)),
+      sendAndWait: (_, api, request) => withoutWait(this.wait(this.send(api, request), 0)),
     };
     const metadata = {
       idOf: (topic) => this.topics.get(topic)!.id,
-      partitionCounts: (_, topics) => new Map(topics.map((topic) => [topic, this.topics.get(topic)!.count])),
+      partitionCounts: (_, topics) =>
+        withoutWait(new Map(topics.map((topic) => [topic, this.topics.get(topic)!.count]))),
     };
     const settings = {
       assignors: assignorNames.map((name) => [...assignorClasses(profile).values()].find((each) => each.name === name)),

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { atOnce } from '../../../src/base/waiting';
 import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
 import { ProducerClient } from '../../../src/kafka/clients/producer/producerClient';
 import { orThrow } from '../../../src/kafka/tools/thrown';
@@ -20,8 +21,8 @@ test.each([
       const settings = { 'bootstrap.servers': 'localhost:9093', 'request.timeout.ms': '2000', 'linger.ms': '0' };
       const producer = orThrow(ProducerClient.create(environment, new Map(Object.entries(settings))));
       const send = (value: string) => {
-        producer.send({ topic: 't', key: null, value: Buffer.from(value) }, () => undefined);
-        producer.flush();
+        atOnce(producer.send({ topic: 't', key: null, value: Buffer.from(value) }, () => undefined));
+        atOnce(producer.flush());
       };
       send('the connection is open');
       expect(lines.join()).not.toContain('Disconnected');

@@ -1,5 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import type { ProfileId } from '../../../src/base/profiles/profile';
+import { atOnce } from '../../../src/base/waiting';
 import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
 import { ConsumerClient } from '../../../src/kafka/clients/consumer/consumerClient';
 import { ConsumerFailure } from '../../../src/kafka/clients/consumer/consumerFailure';
@@ -52,7 +53,7 @@ async function readerOfLostRecords(profile: ProfileId, autoOffsetReset: string):
 
 function valuesOf(consumer: ConsumerClient): readonly string[] {
   const values: string[] = [];
-  for (let record = consumer.poll(2000); record; record = consumer.poll(2000))
+  for (let record = atOnce(consumer.poll(2000)); record; record = atOnce(consumer.poll(2000)))
     values.push(Buffer.from(record.value!).toString());
   return values;
 }

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ErrorCode } from '../../../src/base/protocol/errors';
 import type { ProducerIdentity } from '../../../src/base/protocol/fields';
+import { atOnce, withoutWait } from '../../../src/base/waiting';
 import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
 import { AdminClient } from '../../../src/kafka/clients/adminClient';
 import { orThrow } from '../../../src/kafka/tools/thrown';
@@ -25,12 +26,14 @@ function hangingTopics(errorCode?: ErrorCode): readonly string[] {
   const admin = orThrow(AdminClient.create(environment, { bootstrapServers: 'localhost:9092', properties: new Map() }));
   const call = admin.call.bind(admin);
   vi.spyOn(admin, 'call').mockImplementation((...args) =>
-    errorCode && args[1] === 'DescribeTransactions' ? { transactionStates: [{ errorCode }] } : call(...args),
+    errorCode && args[1] === 'DescribeTransactions'
+      ? withoutWait({ transactionStates: [{ errorCode }] })
+      : call(...args),
   );
   const options = { topic: 't', maxTransactionTimeoutMinutes: 15 } as CommandOf<'find-hanging'>;
   // The time is far in the future, so that the transaction is older than the timeout.
   const nowMs = Number.MAX_SAFE_INTEGER;
-  return hangingTransactions(admin, options, nowMs).map(({ topic }) => topic);
+  return atOnce(hangingTransactions(admin, options, nowMs)).map(({ topic }) => topic);
 }
 
 test('an old transaction hangs only if its coordinator does not know it', () => {

@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
+import { atOnce } from '../../../src/base/waiting';
 import { describeConfigs, incrementalAlterConfigs } from '../../../src/kafka/clients/admin/configs';
 import { killNode, startNode, stopNode } from '../../../src/sim/cluster/nodes';
 import { TestCluster } from '../cluster/testCluster';
@@ -11,11 +12,11 @@ const minIsr = 'min.insync.replicas';
 const unclean = 'unclean.leader.election.enable';
 
 function alter(resourceType: ResourceType, resourceName: string, name: string, value: string | null): void {
-  incrementalAlterConfigs(lab.admin, { resourceType, resourceName }, [[name, value]]);
+  atOnce(incrementalAlterConfigs(lab.admin, { resourceType, resourceName }, [[name, value]]));
 }
 
 function described(resourceType: ResourceType, resourceName: string, name: string): string | null | undefined {
-  const configs = describeConfigs(lab.admin, [{ resourceType, resourceName }], ([result]) => result!.configs);
+  const configs = atOnce(describeConfigs(lab.admin, [{ resourceType, resourceName }], ([result]) => result!.configs));
   return configs.find((each) => each.name === name)?.value;
 }
 
@@ -90,7 +91,7 @@ test('a replacing request that timed out takes effect when the quorum returns', 
   for (const id of controllers) lab.applyToNode(id, killNode);
   const configs = [{ name: 'log.retention.ms', value: '1000' }];
   const resources = [{ resourceType: 'broker', resourceName: '1', configs }] as const;
-  expect(() => lab.admin.call('alterConfigs', 'AlterConfigs', { resources }, { timeoutMs: 5000 })).toThrow(
+  expect(() => atOnce(lab.admin.call('alterConfigs', 'AlterConfigs', { resources }, { timeoutMs: 5000 }))).toThrow(
     /timed out/i,
   );
   for (const id of controllers) lab.applyToNode(id, startNode);

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { atOnce } from '../../../src/base/waiting';
 import { describeTopics } from '../../../src/kafka/clients/admin/topics';
 import { stopNode } from '../../../src/sim/cluster/nodes';
 import { TestCluster } from '../cluster/testCluster';
@@ -12,11 +13,13 @@ afterEach(() => lab.remove());
 
 /** The partitions of a page, as "a-0 a-1", and the start of the next page. Empty `names` means all topics. */
 function page(names: readonly string[], responsePartitionLimit: number, cursor?: readonly [string, number]) {
-  const { topics, nextCursor } = lab.admin.call('test', 'DescribeTopicPartitions', {
-    topics: names.map((name) => ({ name })),
-    responsePartitionLimit,
-    cursor: cursor ? { topicName: cursor[0], partitionIndex: cursor[1] } : null,
-  });
+  const { topics, nextCursor } = atOnce(
+    lab.admin.call('test', 'DescribeTopicPartitions', {
+      topics: names.map((name) => ({ name })),
+      responsePartitionLimit,
+      cursor: cursor ? { topicName: cursor[0], partitionIndex: cursor[1] } : null,
+    }),
+  );
   const partitionNames = Array.from(topics, ({ name, errorCode, partitions }) =>
     errorCode === 'NONE' ? partitions.map((each) => `${name}-${each.partitionIndex}`) : [`${name}: ${errorCode}`],
   );
@@ -47,5 +50,5 @@ test('with ZooKeeper, brokers do not know a partition that has never had a leade
     ],
     timeoutMs: 0,
   });
-  expect(describeTopics(lab.admin, ['t'], ([topic]) => topic!.partitions)).toMatchObject([{ partition: 0 }]);
+  expect(atOnce(describeTopics(lab.admin, ['t'], ([topic]) => topic!.partitions))).toMatchObject([{ partition: 0 }]);
 });

@@ -5,6 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import type { ProfileId } from '../../../src/base/profiles/profile';
 import { profiles } from '../../../src/base/profiles/profiles';
 import { english } from '../../../src/base/text/phrase';
+import { atOnce, withoutWait } from '../../../src/base/waiting';
 import { type ContainerSpec, containerNamed, containersOf } from '../../../src/sim/model/containers';
 import {
   createContainers,
@@ -97,8 +98,8 @@ function init(profile: ProfileId, containers: readonly ContainerSpec[]): void {
 }
 
 function up(session: ClusterSession, containers: readonly ContainerSpec[]) {
-  const creations = createContainers(session, cause, projectWith(containers));
-  startContainers(session, cause, namesOf(containers));
+  const creations = atOnce(createContainers(session, cause, projectWith(containers)));
+  atOnce(startContainers(session, cause, namesOf(containers)));
   return [...creations.values()];
 }
 
@@ -112,7 +113,7 @@ function inSession<T>(action: (session: ClusterSession) => T): T {
 }
 
 const docker = (operation: typeof stopContainers, ...names: string[]) =>
-  inSession((session) => operation(session, cause, names));
+  inSession((session) => atOnce(operation(session, cause, names) ?? withoutWait(undefined)));
 const states = () => inSession((session) => session.read(containersOf).map(({ state }) => state));
 const exitOf = (name: string) => {
   const exit = inSession((session) => session.read((view) => containerNamed(view, name)!.exit));
@@ -275,7 +276,7 @@ describe('volumes', () => {
     expect(await run('kafka-lab broker start 1')).toContain('it has no container');
     expect(inSession((session) => up(session, [single(edit, volume)]))).toEqual(['created']);
     expect(await run('kafka-get-offsets --bootstrap-server localhost:19092 --topic t')).toBe('t:0:1');
-    inSession((session) => removeContainers(session, cause, ['k1'], { withVolumes: true }));
+    inSession((session) => atOnce(removeContainers(session, cause, ['k1'], { withVolumes: true })));
     expect(needsNew(single(edit, volume))).toBe(true);
   });
 });

@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
+import { atOnce } from '../../../src/base/waiting';
 import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
 import { alterReplicaLogDirs } from '../../../src/kafka/clients/admin/logDirs';
 import { AdminClient } from '../../../src/kafka/clients/adminClient';
@@ -57,7 +58,7 @@ test('a broker uses only its other directories', async () => {
   lab.withSession((session) => {
     const environment = commandEnvironment(session, ['test'], () => undefined);
     const admin = AdminClient.create(environment, { bootstrapServers: 'localhost:9092', properties: new Map() }).value;
-    const [moved] = alterReplicaLogDirs(admin, [{ topic: 't', partition: 0, logDir: '/b-2' }], { nodeId: 2 });
+    const [moved] = atOnce(alterReplicaLogDirs(admin, [{ topic: 't', partition: 0, logDir: '/b-2' }], { nodeId: 2 }));
     expect(moved.errorCode).toBe('INVALID_REPLICA_ASSIGNMENT');
     expect(admin.call('test', 'DescribeLogDirs', { topics: null }, { nodeId: 2 }).results).toMatchObject([
       { logDir: '/a-2', isCordoned: false, topics: [{ name: 'old' }, { name: 't' }] },

@@ -1,5 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import type { ProfileId } from '../../../src/base/profiles/profile';
+import { atOnce } from '../../../src/base/waiting';
 import { createPartitions, createTopic } from '../../../src/kafka/clients/admin/topics';
 import { newAssignmentProblem } from '../../../src/sim/cluster/zookeeper/assignments';
 import { TestCluster } from './testCluster';
@@ -10,18 +11,22 @@ afterEach(() => lab?.remove());
 /** Creates a topic. Returns the error code with its message, or '' on success. */
 function create(name: string, partitions: number, configs: Readonly<Record<string, string>> = {}): string {
   const sizes = { partitions, replicationFactor: 1, assignments: undefined };
-  const { errorCode, errorMessage } = createTopic(lab.admin, {
-    name,
-    ...sizes,
-    configs: new Map(Object.entries(configs)),
-  });
+  const { errorCode, errorMessage } = atOnce(
+    createTopic(lab.admin, {
+      name,
+      ...sizes,
+      configs: new Map(Object.entries(configs)),
+    }),
+  );
   return errorCode === 'NONE' ? '' : `${errorCode}: ${errorMessage}`;
 }
 
 const grow = (...counts: readonly (readonly [name: string, count: number])[]) =>
-  createPartitions(
-    lab.admin,
-    counts.map(([name, count]) => ({ name, count, assignments: undefined })),
+  atOnce(
+    createPartitions(
+      lab.admin,
+      counts.map(([name, count]) => ({ name, count, assignments: undefined })),
+    ),
   ).map(({ errorCode }) => errorCode);
 
 const count = (name: string) => lab.session.read((view) => view.partitionCount(view.topic(name)!));

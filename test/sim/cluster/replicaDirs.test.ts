@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { english } from '../../../src/base/text/phrase';
+import { atOnce } from '../../../src/base/waiting';
 import { alterReplicaLogDirs } from '../../../src/kafka/clients/admin/logDirs';
 import { startNode, stopNode } from '../../../src/sim/cluster/nodes';
 import { failDir } from '../../../src/sim/cluster/replicaDirs';
@@ -12,7 +13,7 @@ afterEach(() => lab.remove());
 
 /** The replicas in a broker's directories, as "a-1: t-0 t-2, b-1: t-1". */
 function dirs(broker: number): string {
-  const { results } = lab.admin.call('test', 'DescribeLogDirs', { topics: null }, { nodeId: broker });
+  const { results } = atOnce(lab.admin.call('test', 'DescribeLogDirs', { topics: null }, { nodeId: broker }));
   const texts = results.map(({ errorCode, logDir, topics }) => {
     const names = topics.flatMap(({ name, partitions }) => partitions.map((each) => `${name}-${each.partitionIndex}`));
     return `${logDir.slice('/var/kafka/'.length)}: ${errorCode === 'NONE' ? names.join(' ') : errorCode}`;
@@ -21,7 +22,7 @@ function dirs(broker: number): string {
 }
 
 const move = (broker: number, topic: string, logDir: string) =>
-  alterReplicaLogDirs(lab.admin, [{ topic, partition: 0, logDir }], { nodeId: broker })[0]!.errorCode;
+  atOnce(alterReplicaLogDirs(lab.admin, [{ topic, partition: 0, logDir }], { nodeId: broker }))[0]!.errorCode;
 
 describe.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'] as const)(
   '%s, brokers with two log directories',

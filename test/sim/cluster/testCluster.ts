@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { ProfileId } from '../../../src/base/profiles/profile';
 import { profiles } from '../../../src/base/profiles/profiles';
 import type { ApiName, Request, Response } from '../../../src/base/protocol/messages';
+import { atOnce } from '../../../src/base/waiting';
 import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
 import { createTopic } from '../../../src/kafka/clients/admin/topics';
 import { AdminClient } from '../../../src/kafka/clients/adminClient';
@@ -71,13 +72,15 @@ export class TestCluster {
     configs: Readonly<Record<string, string>>,
     assignments: readonly (readonly number[])[],
   ): void {
-    const { errorCode, errorMessage } = createTopic(this.admin, {
-      name: topic,
-      partitions: undefined,
-      replicationFactor: undefined,
-      assignments,
-      configs: new Map(Object.entries(configs)),
-    });
+    const { errorCode, errorMessage } = atOnce(
+      createTopic(this.admin, {
+        name: topic,
+        partitions: undefined,
+        replicationFactor: undefined,
+        assignments,
+        configs: new Map(Object.entries(configs)),
+      }),
+    );
     if (errorCode !== 'NONE') throw new Error(errorMessage ?? errorCode);
   }
 
@@ -93,7 +96,7 @@ export class TestCluster {
 
   /** Sends a request to any broker and returns the answer. */
   ask<A extends ApiName>(apiKey: A, request: Request<A>): Response<A> {
-    return this.admin.call('test', apiKey, request);
+    return atOnce(this.admin.call('test', apiKey, request));
   }
 
   /** Reassigns partition 0, or cancels that if `replicas` is null. Returns the error as "NAME: message", or ''. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { atOnce } from '../../../src/base/waiting';
 import { deleteTopics } from '../../../src/kafka/clients/admin/topics';
 import { commitOffsets, findGroup } from '../../../src/sim/coordinators/groups';
 import { createTopicOnDemand } from '../../../src/sim/coordinators/internalTopics';
@@ -23,7 +24,7 @@ test.each(['2.8-zk', '4.3-kraft'] as const)('%s: deleting a topic deletes its of
       ]);
     });
     expect(partitionsWithOffsets(lab)).toEqual(['gone-0', 'stays-0']);
-    deleteTopics(lab.admin, ['gone']);
+    atOnce(deleteTopics(lab.admin, ['gone']));
     lab.session.settle();
     expect(partitionsWithOffsets(lab)).toEqual(['stays-0']);
   } finally {

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { ProfileId } from '../../../src/base/profiles/profile';
+import { atOnce } from '../../../src/base/waiting';
 import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
 import { CallFailed } from '../../../src/kafka/clients/callFailures';
 import { ProducerClient } from '../../../src/kafka/clients/producer/producerClient';
@@ -114,8 +115,8 @@ class Scenario {
       case 'produce': {
         const producer = this.producer([['acks', step.acks]]);
         for (let index = 0; index < step.count; index++)
-          producer.send({ topic: 't', key: null, value: Buffer.from(`v${this.written++}`) }, () => undefined);
-        producer.flush();
+          atOnce(producer.send({ topic: 't', key: null, value: Buffer.from(`v${this.written++}`) }, () => undefined));
+        atOnce(producer.flush());
         return;
       }
       case 'transaction':
@@ -179,14 +180,14 @@ class Scenario {
       ['max.block.ms', '2000'],
     ]);
     const transactions = new TransactionalProducer(producer, 'pay');
-    const initError = transactions.init();
+    const initError = atOnce(transactions.init());
     if (initError) return;
     const value = `t${this.written++}`;
-    producer.send({ topic: 't', key: null, value: Buffer.from(value) }, () => undefined);
-    producer.flush();
+    atOnce(producer.send({ topic: 't', key: null, value: Buffer.from(value) }, () => undefined));
+    atOnce(producer.flush());
     // The next producer with this id aborts the open transaction, and so does the timeout.
     if (end !== 'commit') this.aborted.add(value);
-    if (end !== 'open') transactions.end(end);
+    if (end !== 'open') atOnce(transactions.end(end));
   }
 
   private producer(more: readonly (readonly [string, string])[]): ProducerClient {

@@ -84,6 +84,8 @@ export const recordSentences = {
   '{0} (script: it stands still, and sleep in a script moves it)':
     '{0}, 스크립트(script): 멈춰 있으며 스크립트의 sleep으로 진행',
   '{0} (manual: it stands still between commands)': '{0}, 수동(manual): 명령으로 진행할 때까지 멈춰 있음',
+  'A sleep has ended {0} late, because another command has moved the clock without waiting for it.':
+    '다른 명령이 기다리지 않고 시계를 움직여서 sleep이 {0} 늦게 끝났습니다.',
   "Real time has moved the cluster's clock, because a command took too long. Another run may give other results.":
     '명령이 너무 오래 걸려서 실제 시간을 기준으로 클러스터 시계를 진행했습니다. 다시 실행하면 결과가 달라질 수 있습니다.',
   "Instead of waiting, this command has moved the cluster's clock ahead by {0}.":

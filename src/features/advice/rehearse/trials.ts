@@ -1,4 +1,5 @@
 import { joinPhrases, nodePhrase, type Phrase } from '../../../base/text/phrase';
+import { atOnce } from '../../../base/waiting';
 import { voters } from '../../../sim/cluster/kraft/quorum';
 import { killNode, startNode, stopNode } from '../../../sim/cluster/nodes';
 import type { CommandCause } from '../../../sim/model/causes';
@@ -187,12 +188,12 @@ export function restartBrokers(
       startMs: view.nowMs,
     }));
     changeNodes(session, cause, 'broker', [broker], stopNode);
-    waitForShutdown(session, leaders);
+    atOnce(waitForShutdown(session, leaders));
     const losesController = !session.read(canHaveController);
     writes.writeTo(session.read((view) => tracker.changedSinceLastCall(view)));
     if (mayBeThrottled) throttled.push(session.read((view) => slowestFollower(view, followersOn(view, broker))));
     changeNodes(session, cause, 'broker', [broker], startNode);
-    waitForJoin(session, [broker]);
+    atOnce(waitForJoin(session, [broker]));
     return session.read((view) => ({
       broker,
       durationMs: view.nowMs - startMs,

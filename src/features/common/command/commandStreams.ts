@@ -1,8 +1,9 @@
 import type { Translator } from '../../../base/text/phrase';
 import { currentHost } from '../../../host/host';
+import type { CommandState } from '../../../host/interfaces/processes';
 import { currentCommand } from '../../../host/process/commandState';
 import type { Streams } from '../../../host/terminal/streams';
-import { currentRecorder } from '../../../storage/sessions/openSessions';
+import { currentRecorder, openSessions } from '../../../storage/sessions/openSessions';
 
 /**
  * Flushes the output and sleeps for `ms`, or until `isWoken` returns true. Returns an exit code if a signal ends the
@@ -12,16 +13,18 @@ export async function pause(
   streams: Streams,
   ms: number,
   isWoken?: () => boolean,
-  sleep = currentCommand().sleep,
+  sleepInScript?: CommandState['sleep'],
 ): Promise<number | undefined> {
   const recorder = currentRecorder();
   if (ms > 0) recorder?.beginWait();
-  const sleeping = sleep(ms, isWoken);
+  if (ms > 0 && !sleepInScript) for (const { waits } of openSessions()) waits.release();
+  const sleeping = (sleepInScript ?? currentCommand().sleep)(ms, isWoken);
   flushBeforeWait(streams);
   const exitCode = await sleeping;
   if (exitCode !== undefined) {
     if (ms <= 0) recorder?.beginWait();
     recorder?.noteSignal(exitCode);
+    currentCommand().isSignalled = true;
   }
   return exitCode;
 }

@@ -1,7 +1,7 @@
 import { currentCommand } from '../../../host/process/commandState';
 import { scriptClockCommand } from '../../../host/process/scriptClock';
 import type { Streams } from '../../../host/terminal/streams';
-import { bashTimeoutAround } from './scriptSleep';
+import { bashTimeoutAround } from './bashScript';
 import { shellClocks } from './shellClock';
 
 /** Runs a command inside a `timeout`. If it reaches the deadline, the exit code is that of the signal. */

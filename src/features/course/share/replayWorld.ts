@@ -5,6 +5,7 @@ import { newWorkBudget, type ReplayBudget } from '../../../host/process/replayBu
 import { clusterFileIn } from '../../../storage/locations/clusterPaths';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { useReplayControl } from '../../../storage/sessions/openSessions';
+import type { RecordedJobs } from '../../../storage/sessions/replayControl';
 import type { Stretch } from '../../../storage/sessions/stretches';
 import type { CliContext } from '../../common/command/context';
 import { linkLimits } from './link';
@@ -44,6 +45,7 @@ export class ReplayWorld {
     own: Partial<Pick<CommandState, 'readFile' | 'sleep'>> = {},
     { from = '', paced, deadline }: Stretch = {},
     onTransaction: () => void = () => undefined,
+    otherJobs?: RecordedJobs,
   ): CommandState {
     const { folder, identity, budget: workBudget } = this;
     const place = { folder, environment: { KAFKA_LAB_HOME: folder, KAFKA_LAB_FROM: from }, ownsProcess: false };
@@ -51,6 +53,7 @@ export class ReplayWorld {
     state.timeLimit = deadline && { deadline };
     useReplayControl(state, {
       isPaced: paced === true,
+      otherJobs,
       beginTransaction: () => {
         onTransaction();
         this.spend(1);

@@ -5,6 +5,7 @@ import { runWithState } from '../../../host/process/commandState';
 import { Output } from '../../../host/terminal/output';
 import type { InputChunk, Streams } from '../../../host/terminal/streams';
 import { closeSessions, openSessions } from '../../../storage/sessions/openSessions';
+import type { RecordedJobs } from '../../../storage/sessions/replayControl';
 import type { Stretch } from '../../../storage/sessions/stretches';
 import type { CliContext } from '../../common/command/context';
 import type { ReplayWorld } from './replayWorld';
@@ -15,13 +16,15 @@ const lineBreak = 0x0a;
  * A command of a link. It runs from wait to wait, with only the input and the files of its stretches. Its output
  * is thrown away.
  */
-export class ReplayedCommand {
+export class ReplayedCommand implements RecordedJobs {
   private readonly state: CommandState;
   private readonly files = new Map<string, Uint8Array>();
   private input: Uint8Array = new Uint8Array();
   private hasInputEnded = false;
   private times: Stretch['times'] = [];
   private transactions = 0;
+  private gaveWay: Stretch['gaveWay'];
+  private clockWaits = 0;
   /** Continues the command after its wait. Undefined unless it waits. */
   private endWait: ((signal: number | undefined) => void) | undefined;
   private endStretch: () => void = () => undefined;
@@ -35,7 +38,7 @@ export class ReplayedCommand {
       readFile: (path: string) => this.readFile(path),
       sleep: async (ms: number) => (ms > 0 ? this.wait() : void world.spend(1)),
     };
-    this.state = world.newState(command, firstStretch, () => this.beginTransaction());
+    this.state = world.newState(command, firstStretch, () => this.beginTransaction(), this);
   }
 
   /** Runs the command until it waits or ends. */
@@ -62,12 +65,29 @@ export class ReplayedCommand {
     });
   }
 
+  countClockWait(): void {
+    this.clockWaits++;
+  }
+
+  get wakingMs(): number {
+    return this.gaveWay?.[0] === this.clockWaits ? this.gaveWay[1] : Number.POSITIVE_INFINITY;
+  }
+
+  async letWork(): Promise<number | undefined> {
+    const signal = await this.wait();
+    // The wait goes on as the first one of the new stretch.
+    this.countClockWait();
+    return signal;
+  }
+
   private runStretch(stretch: Stretch, run: () => void): Promise<void> {
     if (stretch.input !== undefined) this.input = concatBytes([this.input, bytesOfContent(stretch.input)]);
     this.hasInputEnded ||= stretch.end === true;
     for (const [path, content] of Object.entries(stretch.files ?? {})) this.files.set(path, bytesOfContent(content));
     this.times = stretch.times;
     this.transactions = 0;
+    this.gaveWay = stretch.gaveWay;
+    this.clockWaits = 0;
     const stretchEnd = new Promise<void>((resolve) => {
       this.endStretch = resolve;
     });

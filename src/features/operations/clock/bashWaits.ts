@@ -1,4 +1,4 @@
-import { realTimeNote } from '../../../base/text/realTimeNote';
+import { passedSleepNote, realTimeNote } from '../../../base/text/realTimeNote';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost } from '../../../host/host';
 import { currentCommand, runWithState } from '../../../host/process/commandState';
@@ -8,7 +8,7 @@ import { durationMs } from '../../../host/shell/commands/options';
 import { parseTimeout } from '../../../host/shell/commands/timeoutCall';
 import type { Streams } from '../../../host/terminal/streams';
 import { currentPaths } from '../../../storage/locations/clusterPaths';
-import { bashScriptAround, bashTimeoutAround } from '../../common/command/scriptSleep';
+import { bashScriptAround, bashTimeoutAround } from '../../common/command/bashScript';
 import { shellClocks } from '../../common/command/shellClock';
 
 /** A call of our `sleep` or `timeout` program in a real bash. */
@@ -100,8 +100,11 @@ async function moveClockTo(
 ): Promise<number> {
   const clock = shellClocks.user(streams.output);
   const restMs = Math.min(maxMs, untilMs - (clock?.nowMs ?? untilMs));
+  // Only a sleep has a length.
+  if (restMs < 0 && Number.isFinite(maxMs)) streams.output.printMessage(passedSleepNote(streams.language, -restMs));
   if (!clock?.advance || restMs <= 0) return 0;
   if (isOverdue) streams.output.printMessage(realTimeNote(streams.language));
   streams.output.flush();
-  return runKafkaLab(clock.advance(restMs).slice(1));
+  const words = clock.advance(restMs).slice(1);
+  return runWithState({ ...currentCommand(), isSleepOfScript: true }, () => runKafkaLab(words));
 }

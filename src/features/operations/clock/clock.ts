@@ -1,5 +1,6 @@
 import { printEnvelope } from '../../../base/text/envelope';
 import { timeText } from '../../../base/text/timeText';
+import { runWaiting } from '../../../base/waiting';
 import { currentCommand } from '../../../host/process/commandState';
 import type { ClockMode } from '../../../storage/sessions/clock';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
@@ -37,9 +38,9 @@ export function showClock(context: CliContext, options: FormatOption): void {
 export async function advanceClock(context: CliContext, ms: number): Promise<void> {
   const session = context.open();
   const hasWriters = session.clock().mode !== 'live' && Number.isFinite(session.waitingWriters.workedMs);
-  const movesInSteps = hasWriters && !currentCommand().isInner && session.beginPauses();
+  const movesInSteps = hasWriters && !currentCommand().isInner && session.waits.beginPauses();
   const leftMs = movesInSteps ? await stepWhileWritersWait(context, session, ms) : ms;
-  if (leftMs !== undefined) passTime(session, leftMs, context.wallClock);
+  if (leftMs !== undefined) await runWaiting(passTime(session, leftMs, context.wallClock));
 }
 
 /** Lets running producers retry after each step. Returns the rest of the time, or undefined after Ctrl-C. */
@@ -54,7 +55,7 @@ async function stepWhileWritersWait(
   // A producer's own retries move the clock too.
   const leftMs = () => Math.max(0, endMs - readNowMs());
   for (let step = 0; step < maxWriterSteps && leftMs() > 0 && Number.isFinite(waitingWriters.workedMs); step++) {
-    session.advance(Math.min(writerStepMs, leftMs()));
+    await runWaiting(session.waits.sleep(Math.min(writerStepMs, leftMs())));
     const { nowMs } = session.view;
     const waitEndMs = context.wallClock() + maxWriterWaitMs;
     if ((await context.pause(maxWriterWaitMs, () => waitingWriters.workedMs >= nowMs)) === 'interrupted')

@@ -1,5 +1,6 @@
 import { durationPhrase } from '../../../base/text/durations';
 import { loadPaint } from '../../../base/text/paint';
+import { runWaiting } from '../../../base/waiting';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { waitForClients } from '../../../storage/sessions/passTime';
@@ -28,8 +29,8 @@ export async function settleCluster(context: CliContext, { until, limit }: Settl
   const session = context.open();
   const start = showsHints(context.streams) && session.read((view) => [view.nowMs, view.past.nextOffset()] as const);
   const havePassed = () => checks!.every((check) => evaluateCheck(session.view, check).passed);
-  if (checks) session.advanceUntil(havePassed, limit ?? defaultLimitMs);
-  else session.settle();
+  if (checks) await runWaiting(session.waits.until(havePassed, limit ?? defaultLimitMs));
+  else await runWaiting(session.waits.untilSettled());
   // Consumers in other processes need real time to react to the new cluster time.
   waitForClients(session, context.wallClock);
   if (start) await printWhatHappened(context, session, ...start);

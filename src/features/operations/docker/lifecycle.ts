@@ -1,4 +1,5 @@
 import type { Message } from '../../../base/text/phrase';
+import { runWaiting } from '../../../base/waiting';
 import { type Container, containersOf, isUp, projectOf } from '../../../sim/model/containers';
 import {
   killContainers,
@@ -14,11 +15,13 @@ import { localized } from '../../common/command/language';
 import type { DockerCall } from './call';
 import type { OptionTable } from './commandLine';
 
+type Operation = typeof stopContainers | typeof killContainers;
+
 interface StateChange {
   readonly options?: OptionTable;
   /** What `docker compose` prints after a container's name. */
   readonly done: string;
-  readonly operations: readonly (typeof stopContainers)[];
+  readonly operations: readonly Operation[];
   /** Why Docker refuses the change for a container, in its words. */
   readonly objection?: (container: Container) => string | false;
 }
@@ -49,7 +52,7 @@ const stateChanges = {
 } satisfies Record<string, StateChange>;
 
 /** What the signals of `docker kill` do to Kafka. */
-const signalOperations: readonly (readonly [RegExp, typeof stopContainers])[] = [
+const signalOperations: readonly (readonly [RegExp, Operation])[] = [
   [/^(?:9|(?:SIG)?KILL)$/i, killContainers],
   [/^(?:1|2|15|(?:SIG)?(?:HUP|INT|TERM))$/i, stopContainers],
   [/^(?:19|(?:SIG)?STOP)$/i, pauseContainers],
@@ -57,7 +60,7 @@ const signalOperations: readonly (readonly [RegExp, typeof stopContainers])[] = 
 ];
 
 /** `docker stop`, `kill`, `start`, `restart`, `pause` and `unpause`. */
-export function changeState(call: DockerCall, command: keyof typeof stateChanges): number {
+export async function changeState(call: DockerCall, command: keyof typeof stateChanges): Promise<number> {
   const { context, cause, line } = call;
   const { options: table = [], done, operations, objection }: StateChange = stateChanges[command];
   const { options, operands } = call.parse(table);
@@ -74,7 +77,10 @@ export function changeState(call: DockerCall, command: keyof typeof stateChanges
   const chosen = signal === undefined ? operations : [operationOfSignal(call, signal)];
   const names = containers.map(({ name }) => name);
   const session = context.open();
-  for (const operation of chosen) operation(session, cause, names);
+  for (const operation of chosen) {
+    const work = operation(session, cause, names);
+    if (work) await runWaiting(work);
+  }
   if (line.isCompose) for (const name of names) printProgress(call, name, done);
   else for (const word of operands) context.out(word);
   if (chosen.includes(startContainers)) printFailedStarts(call, session, names);
@@ -82,7 +88,7 @@ export function changeState(call: DockerCall, command: keyof typeof stateChanges
   return 0;
 }
 
-function operationOfSignal({ title }: DockerCall, signal: string): typeof stopContainers {
+function operationOfSignal({ title }: DockerCall, signal: string): Operation {
   const operation = signalOperations.find(([names]) => names.test(signal))?.[1];
   if (!operation) throw new CliRefusal(['kafka-lab does not simulate {0}', `${title} --signal ${signal}`]);
   return operation;

@@ -1,4 +1,5 @@
 import { toText } from '../../../base/bytes';
+import { runWaiting } from '../../../base/waiting';
 import { type Container, isUp } from '../../../sim/model/containers';
 import { killContainers, removeContainers } from '../../../sim/operations/containers';
 import { confirm } from '../../common/command/ask';
@@ -10,14 +11,14 @@ import { daemonError, printProgress, timeOption } from './lifecycle';
 // Anonymous volumes are gone with their container, because no later container mounts them. So -v of `rm` has no effect.
 
 /** `docker compose down` */
-export function down(call: DockerCall): number {
+export async function down(call: DockerCall): Promise<number> {
   const { containers } = call.project;
   const { options, operands } = call.parse(['--volumes -v', '--remove-orphans', '--rmi=', timeOption]);
   for (const service of operands) call.ofService(service);
   // A removed container may still have volumes.
   const chosen =
     operands.length === 0 ? call.enabled(containers) : containers.filter(({ service }) => operands.includes(service));
-  remove(call, chosen, { withVolumes: options.has('--volumes') });
+  await remove(call, chosen, { withVolumes: options.has('--volumes') });
   return 0;
 }
 
@@ -31,12 +32,12 @@ export async function removeServices(call: DockerCall): Promise<number> {
   }
   if (!options.has('--force')) return repeatIfConfirmed(call);
   call.context.out(`Going to remove ${namesOf(chosen).join(', ')}`);
-  remove(call, chosen);
+  await remove(call, chosen);
   return 0;
 }
 
 /** `docker rm` */
-export function removeNamed(call: DockerCall): number {
+export async function removeNamed(call: DockerCall): Promise<number> {
   const { context, cause } = call;
   const { options, operands } = call.parse(['--force -f', '--volumes -v']);
   // With --force, Docker accepts a container that does not exist.
@@ -45,7 +46,7 @@ export function removeNamed(call: DockerCall): number {
   const running = chosen.filter(isUp);
   if (running[0] && !options.has('--force')) throw daemonError(running[0], 'is running: stop it, or use --force');
   if (running.length > 0) killContainers(context.open(), cause, namesOf(running));
-  remove(call, chosen);
+  await remove(call, chosen);
   for (const word of words) context.out(word);
   return 0;
 }
@@ -54,7 +55,7 @@ export function removeNamed(call: DockerCall): number {
 export async function pruneContainers(call: DockerCall): Promise<number> {
   if (!call.parse(['--force -f', '--all -a', '--volumes']).options.has('--force')) return repeatIfConfirmed(call);
   const stopped = call.containers.filter((each) => isSimulated(each) && !isUp(each));
-  remove(call, stopped);
+  await remove(call, stopped);
   return 0;
 }
 
@@ -63,13 +64,17 @@ export async function pruneVolumes(call: DockerCall): Promise<number> {
   const { options } = call.parse(['--force -f', '--all -a']);
   if (!options.has('--force')) return repeatIfConfirmed(call);
   const removed = call.project.containers.filter(({ state }) => state === 'removed');
-  if (options.has('--all')) remove(call, removed, { withVolumes: true });
+  if (options.has('--all')) await remove(call, removed, { withVolumes: true });
   return 0;
 }
 
-function remove(call: DockerCall, containers: readonly Container[], choices = { withVolumes: false }): void {
+async function remove(
+  call: DockerCall,
+  containers: readonly Container[],
+  choices = { withVolumes: false },
+): Promise<void> {
   const { context, cause, line } = call;
-  removeContainers(context.open(), cause, namesOf(containers), choices);
+  await runWaiting(removeContainers(context.open(), cause, namesOf(containers), choices));
   forgetFiles(context.path, namesOf(containers));
   for (const each of containers.toReversed())
     if (line.isCompose && each.state !== 'removed' && isSimulated(each)) printProgress(call, each.name, 'Removed');

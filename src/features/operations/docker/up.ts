@@ -1,5 +1,6 @@
 import { uuidText } from '../../../base/jvm/uuid';
 import { hasOldEffect } from '../../../base/oldEffects';
+import { atOnce, runWaiting, type Waiting } from '../../../base/waiting';
 import { foldersWithData } from '../../../sim/cluster/containers/volumes';
 import { atLine, findingText, isRefusal } from '../../../sim/model/composeFile';
 import {
@@ -76,10 +77,10 @@ export async function up(call: DockerCall): Promise<number> {
   const unwanted = unwantedNames(call, project, words);
   readCluster((view) => requireSimulatedChange(view, project, names, unwanted));
   if (unwanted.length > 0)
-    context.withCluster(context.path, (session) => removeContainers(session, call.cause, unwanted));
+    context.withCluster(context.path, (session) => atOnce(removeContainers(session, call.cause, unwanted)));
   for (const name of unwanted) printProgress(call, name, 'Removed');
   if (readCluster((view) => mayContinue(view, project, names))) {
-    apply(call, context.open(), project, chosen, words);
+    await runWaiting(apply(call, context.open(), project, chosen, words));
     hintAtKeptFolders(call, chosen);
   } else replaceCluster(call, project, chosen, words);
   for (const finding of project.findings?.filter(isRefusal) ?? [])
@@ -166,21 +167,21 @@ function unwantedNames(call: DockerCall, project: PlannedProject, words: ParsedW
   return call.containers.filter(isUnwanted).map(({ name }) => name);
 }
 
-function apply(
+function* apply(
   call: DockerCall,
   session: OperatedCluster,
   project: PlannedProject,
   chosen: readonly ContainerSpec[],
   { options }: ParsedWords,
   earlier: readonly EarlierData[] = [],
-): void {
+): Waiting<void> {
   const { context, cause } = call;
   const names = chosen.map(({ name }) => name);
   const isForced = options.has('--force-recreate');
-  const creations = createContainers(session, cause, project, names);
+  const creations = yield* createContainers(session, cause, project, names);
   if (earlier.length > 0) keepEarlierData(session, cause, earlier);
   // An image's own volumes outlive a replacement, so a forced one is a restart.
-  if (isForced) stopContainers(session, cause, names);
+  if (isForced) yield* stopContainers(session, cause, names);
   forgetFiles(
     context.path,
     names.filter((name) => isForced || creations.get(name) !== 'unchanged'),
@@ -188,7 +189,7 @@ function apply(
   const waiting = session.read(containersOf).filter((each) => names.includes(each.name) && !isUp(each));
   const startedNames = options.has('--no-start') ? [] : waiting.map(({ name }) => name);
   const started = project.containers.filter(({ name }) => startedNames.includes(name));
-  const missingTopics = startPlanned(session, cause, started);
+  const missingTopics = yield* startPlanned(session, cause, started);
   for (const { name } of chosen.filter(isSimulated)) {
     const done = session.read((view) => containerNamed(view, name)?.state) === 'created' ? 'Created' : 'Started';
     printProgress(call, name, waiting.some((each) => each.name === name) ? done : 'Running');
@@ -230,7 +231,7 @@ function replaceCluster(
   // A link can repeat only what `init --compose` does.
   const isLikeInit = chosen.length === project.containers.length && !words.options.has('--no-start');
   createPlannedCluster(path, plan, wallClock, /* mayReplace */ true, (session) => {
-    apply(call, session, project, chosen, words, earlier);
+    atOnce(apply(call, session, project, chosen, words, earlier));
     if (!isLikeInit || earlier.length > 0) session.store.setMeta(stretchesMetaName, stretchesLostInFreshStart);
   });
   if (snapshotName === undefined) return;

@@ -1,6 +1,7 @@
 import { toBytes } from '../../../base/bytes';
 import { parseProperties } from '../../../base/jvm/properties';
 import { decodedText } from '../../../base/text/textEncoding';
+import { runWaiting } from '../../../base/waiting';
 import { readTextIfReadable } from '../../../host/files/wholeText';
 import { removeBroker } from '../../../sim/cluster/membership';
 import { addBroker, addBrokerFromProperties } from '../../../sim/cluster/newBroker';
@@ -22,7 +23,7 @@ export interface AddOptions {
 }
 
 /** `kafka-lab broker add` */
-export function addNewBroker(context: CliContext, { rack, properties, wait }: AddOptions): void {
+export async function addNewBroker(context: CliContext, { rack, properties, wait }: AddOptions): Promise<void> {
   const configs = properties === undefined ? undefined : readProperties(properties);
   const session = context.open();
   // Without --properties, a new broker gets the settings of `init --broker-config`.
@@ -34,7 +35,7 @@ export function addNewBroker(context: CliContext, { rack, properties, wait }: Ad
     if (!added.ok) throw new CliRefusal(added.error.message);
     return added.value;
   });
-  if (wait) waitForJoin(session, [id]);
+  if (wait) await runWaiting(waitForJoin(session, [id]));
   const { host, port } = session.read((view) => view.node(id)!);
   context.out(
     localized(context, [

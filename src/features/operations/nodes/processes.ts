@@ -1,4 +1,5 @@
 import type { Message } from '../../../base/text/phrase';
+import { runWaiting } from '../../../base/waiting';
 import { fullDiskProblem } from '../../../sim/cluster/fullDisks';
 import { killNode, shutdownWaitMs, startDuplicate, startNode } from '../../../sim/cluster/nodes';
 import { stoppingSinceMs } from '../../../sim/cluster/processes';
@@ -27,14 +28,19 @@ export interface StartOption extends WaitOption {
 }
 
 /** `kafka-lab broker stop` and `controller stop` */
-export function stopNodes(context: CliContext, role: Role, ids: readonly number[], options: WaitOption): void {
+export async function stopNodes(
+  context: CliContext,
+  role: Role,
+  ids: readonly number[],
+  options: WaitOption,
+): Promise<void> {
   const session = context.open();
   const waitForEnd = beginShutdown(session, causeOf(context), role, ids);
   printNotes(
     context,
     session.read((view) => [...zooKeeperNotes(view), ...shutdownNotes(view, ids)]),
   );
-  if (options.wait) waitForEnd();
+  if (options.wait) await runWaiting(waitForEnd());
 }
 
 /** `kafka-lab broker kill` and `controller kill` */
@@ -43,13 +49,18 @@ export function killNodes(context: CliContext, role: Role, ids: readonly number[
 }
 
 /** `kafka-lab broker start` and `controller start` */
-export function startNodes(context: CliContext, role: Role, ids: readonly number[], options: StartOption): void {
+export async function startNodes(
+  context: CliContext,
+  role: Role,
+  ids: readonly number[],
+  options: StartOption,
+): Promise<void> {
   const session = context.open();
   const { brokerConfig } = options;
   if (brokerConfig)
     changeNodes(session, causeOf(context), role, ids, (turn, node) => startWithConfigs(turn, node, brokerConfig));
   else changeNodes(session, causeOf(context), role, ids, options.asDuplicate ? startDuplicate : startNode);
-  if (options.wait) waitForJoin(session, ids);
+  if (options.wait) await runWaiting(waitForJoin(session, ids));
   printNotes(
     context,
     session.read((view) => failedStartNotes(view, ids)),

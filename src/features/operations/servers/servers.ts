@@ -11,8 +11,8 @@ export function serversOf(script: ScriptContext): Servers {
   return {
     formatDirs: (paths, format) => formatMarkedDirs(script, paths, format),
     startKafka: (start) => withHomeLog(script, start.isDaemon, (logged) => startKafka(logged, start)),
-    stopKafka: (isSelected) => {
-      const exitCode = stopKafka(script, isSelected);
+    stopKafka: async (isSelected) => {
+      const exitCode = await stopKafka(script, isSelected);
       if (exitCode === 0) updateHomeLog(script);
       return exitCode;
     },

@@ -1,5 +1,6 @@
 import type { JavaException } from '../../../base/jvm/exception';
 import { verbatim } from '../../../base/text/phrase';
+import { runWaiting } from '../../../base/waiting';
 import { currentHost } from '../../../host/host';
 import { currentCommand } from '../../../host/process/commandState';
 import { signalExitCodes } from '../../../host/process/exitCodes';
@@ -71,7 +72,7 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
   }
   // The next command may bring ZooKeeper back, before the broker gives up.
   if (zooKeeperOutage(session.view)) hintAtWait(script, session.view, node);
-  else waitForStart(script, session, node.id);
+  else await waitForStart(script, session, node.id);
   if (!log) {
     hintAtKill(script, session, node, before);
     return 0;
@@ -173,14 +174,18 @@ function unreadableSettings({ exception, message }: JavaException): Refusal {
 }
 
 /** Waits for these nodes, and for the nodes that could not join so far. */
-export function waitForStart(script: ScriptContext, session: ClusterSession, ...ids: readonly number[]): void {
+export async function waitForStart(
+  script: ScriptContext,
+  session: ClusterSession,
+  ...ids: readonly number[]
+): Promise<void> {
   const waitingIds = session.read((view) =>
     view
       .nodes()
       .filter((node) => node.process === 'running' && !node.incarnationRegistered)
       .map((node) => node.id),
   );
-  waitForJoin(session, [...ids, ...waitingIds]);
+  await runWaiting(waitForJoin(session, [...ids, ...waitingIds]));
   const waiting = session.read((view) => missingMajority(view, 'controller'));
   if (waiting) printHint(script, waiting);
 }
@@ -239,7 +244,7 @@ async function runInForeground(script: ScriptContext, id: number, log: ConsoleLo
     if (signalExitCode === undefined || log.exitCode !== undefined) continue;
     // A server under nohup outlives its terminal. Node cannot detect nohup, but nohup always redirects the output.
     if (signalExitCode === signalExitCodes.SIGHUP && !script.hasTerminal) return signalExitCode;
-    shutDown(script, cli.open(), [id]);
+    await shutDown(script, cli.open(), [id]);
     closeSessions();
     printNewLines();
     return signalExitCode;

@@ -1,3 +1,4 @@
+import { runWaiting } from '../../../base/waiting';
 import { killNode, pauseNode, type Refusal, resumeNode, stopNode } from '../../../sim/cluster/nodes';
 import type { ClusterNode } from '../../../sim/model/cluster';
 import { hasProcess, isBroker, isController } from '../../../sim/model/liveness';
@@ -13,10 +14,10 @@ type NodeAction = (turn: Turn, node: ClusterNode) => Refusal | undefined;
 const nodeActions = { kill: killNode, pause: pauseNode, resume: resumeNode } as const;
 
 /** kafka-server-stop. Returns undefined if no node has a process. */
-export function stopKafka(
+export async function stopKafka(
   script: ScriptContext,
   isSelected: (properties: ClusterNode['properties']) => boolean,
-): number | undefined {
+): Promise<number | undefined> {
   const session = script.cli.open();
   const processes = session.read((view) => view.nodes().filter(hasProcess));
   takeEarlyBrokers(session);
@@ -28,17 +29,17 @@ export function stopKafka(
   if (ids.length === 0) printHint(script, ['no running node has this node.id or exactly these process.roles']);
   const signal = chosenSignal();
   if (!signal.ok) return refuse(script, signal.error);
-  if (signal.value === 'stop') shutDown(script, session, ids);
+  if (signal.value === 'stop') await shutDown(script, session, ids);
   else signalNodes(script, session, ids, nodeActions[signal.value]);
   return 0;
 }
 
 /** Stops nodes cleanly, and moves the clock until they have stopped. */
-export function shutDown(script: ScriptContext, session: ClusterSession, ids: readonly number[]): void {
+export async function shutDown(script: ScriptContext, session: ClusterSession, ids: readonly number[]): Promise<void> {
   if (ids.length === 0) return;
   const leaderIds = session.read((view) => ids.filter((id) => leadsPartitions(view, id)));
   signalNodes(script, session, ids, stopNode);
-  waitForShutdown(session, leaderIds, ids);
+  await runWaiting(waitForShutdown(session, leaderIds, ids));
 }
 
 function signalNodes(script: ScriptContext, session: ClusterSession, ids: readonly number[], action: NodeAction): void {

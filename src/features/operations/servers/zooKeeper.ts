@@ -84,9 +84,11 @@ export async function startZooKeeper(
     return exit(1, ['{0} is already running', 'ZooKeeper']);
   }
   const earlyBrokers = takeEarlyBrokers(session);
+  const hasBrokers = session.view.nodes().some(hasProcess);
   const started = unlessRefused(() => startProcess(script, session, settings));
   if (!started.ok) return refuse(script, started.error);
   const start = started.value;
+  if (hasBrokers) await waitForBrokers(script, session, settings.get('dataDir')!);
   closeSessions();
   for (const broker of earlyBrokers) await withHomeLog(script, broker.isDaemon, (each) => startKafka(each, broker));
   closeSessions();
@@ -102,7 +104,7 @@ function startProcess(script: ScriptContext, first: ClusterSession, settings: Re
   const hasBrokers = first.view.nodes().some(hasProcess);
   const isReplaced = !hasContainers && !hasBrokers && switchCluster(script, (view) => otherClusterIn(view, dataDir));
   const session = isReplaced ? script.cli.open() : first;
-  const start = session.change(script.cause, (turn) => {
+  return session.change(script.cause, (turn) => {
     if (hasContainers) changeZooKeeper(turn, 'start');
     else {
       useDataDir(turn, dataDir, hasBrokers ? otherClusterIn(turn, dataDir) : undefined);
@@ -111,13 +113,13 @@ function startProcess(script: ScriptContext, first: ClusterSession, settings: Re
     }
     return lastStartOf(turn, 'zookeeper');
   });
-  if (hasBrokers) {
-    waitForStart(script, session);
-    if (isZooKeeperEmptied(session.view))
-      printHint(script, ['{0} lacks the data of the running brokers, so ZooKeeper refuses them', dataDir]);
-    updateHomeLog(script);
-  }
-  return start;
+}
+
+async function waitForBrokers(script: ScriptContext, session: ClusterSession, dataDir: string): Promise<void> {
+  await waitForStart(script, session);
+  if (isZooKeeperEmptied(session.view))
+    printHint(script, ['{0} lacks the data of the running brokers, so ZooKeeper refuses them', dataDir]);
+  updateHomeLog(script);
 }
 
 function useDataDir(turn: Turn, dataDir: string, other: OtherCluster | undefined): void {

@@ -1,6 +1,8 @@
 import { profiles } from '../../../base/profiles/profiles';
 import { isFailure } from '../../../base/protocol/errors';
 import type { Message } from '../../../base/text/phrase';
+import type { Waiting } from '../../../base/waiting';
+import { atOnce } from '../../../base/waiting';
 import { validateNewTopicConfigs } from '../../../sim/cluster/configs/validateTopicConfigs';
 import { catalogOf, effectiveControllerConfigs } from '../../../sim/cluster/nodeConfigs';
 import { createTopic } from '../../../sim/cluster/topics';
@@ -53,8 +55,8 @@ export function createPlannedCluster(
   let problems: readonly Message[] = [];
   const startAll = (session: OperatedCluster) => {
     const cause: CommandCause = { kind: 'command', words: plan.words };
-    createContainers(session, cause, project);
-    problems = startPlanned(session, cause, project.containers);
+    atOnce(createContainers(session, cause, project));
+    problems = atOnce(startPlanned(session, cause, project.containers));
   };
   const control = { clusterId: clusterIdOf(project) ?? plan.control?.clusterId };
   createCluster(path, { ...plan, control }, wallClock, mayReplace, populate ?? startAll);
@@ -72,13 +74,13 @@ function clusterIdOf({ containers }: PlannedProject): string | undefined {
  * Starts containers and creates their topics. A container whose published port is taken does not start.
  * @returns why topics are missing
  */
-export function startPlanned(
+export function* startPlanned(
   session: OperatedCluster,
   cause: CommandCause,
   containers: readonly PlannedContainer[],
-): readonly Message[] {
+): Waiting<readonly Message[]> {
   const names = containers.map(({ name }) => name);
-  startContainers(session, cause, names, { skipsTakenPorts: true });
+  yield* startContainers(session, cause, names, { skipsTakenPorts: true });
   return containers.flatMap(({ name, topics = [] }) =>
     topics.flatMap((topic): Message[] => {
       const problem = session.change(cause, (turn) => createPlannedTopic(turn, name, topic));

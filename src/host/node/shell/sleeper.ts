@@ -1,17 +1,20 @@
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { unlessFailed } from '../../../base/unlessFailed';
-import type { BashSleeper, CommandState } from '../../interfaces/processes';
+import type { BashSleeper } from '../../interfaces/processes';
 import { currentCommand } from '../../process/commandState';
 import { removeIfExists } from '../removal';
 import { processExists } from '../runningProcess';
 import { isWorking, otherProcessesOfScript, type ScriptOwner } from './scriptProcesses';
 
 // A real bash follows the rule of our own shell: the clock moves when no part of the script works, and only to the
-// earliest end of a sleep. Each sleeper has an empty file, whose name has the fields of its `Sleep`.
+// earliest end of a sleep. Each sleeper has a file, whose name has the fields of its `Sleep`. A sleeper that a change
+// of the cluster wakes writes the real time of its last look into that file.
 
 const pollMs = 10;
+/** Two tools may take turns hundreds of times, so a wait begins with short polls. */
+const quickPolls = { count: 20, ms: 2 } as const;
 /** One list of processes can miss the moment between two commands. */
 const quietPolls = 3;
 /** Beside a process that never waits, a sleep takes its real time, but at least this long. */
@@ -35,8 +38,8 @@ const isBefore = (one: Sleep, other: Sleep): boolean =>
 /** See `BashSleeper`. */
 export class Sleeper implements BashSleeper {
   private ownFile: string | undefined;
-  /** The other sleeps when this process last had its turn. */
-  private sleepsAtTurn: string | undefined;
+  /** The other sleepers when this process last had its turn. Only the end of a sleep lets a script go on. */
+  private sleepersAtTurn: string | undefined;
 
   constructor(
     private readonly folder: string,
@@ -54,12 +57,13 @@ export class Sleeper implements BashSleeper {
   async msUntilOthersWake(): Promise<number> {
     await this.waitForTurn(0, async () => false);
     const sleeps = this.otherSleeps().filter(({ isBarrier }) => !isBarrier);
+    if (sleeps.length === 0) this.end();
     return Math.min(...sleeps.map(({ untilMs }) => untilMs)) - this.nowMs();
   }
 
   /** Sleeps that end after this time from now must wait. */
   holdAt(ms: number): void {
-    this.announce(ms, /* barrierRank */ 0);
+    this.announce(ms, /* rank */ 0, /* isBarrier */ true);
   }
 
   /**
@@ -67,18 +71,20 @@ export class Sleeper implements BashSleeper {
    * @param rank of several barriers with the same time, that with the lowest rank is the first
    */
   letOthersWork(ms: number, endsEarly: () => boolean, rank = 0): Promise<void> {
-    this.sleepsAtTurn = undefined;
+    this.sleepersAtTurn = undefined;
     return this.waitForTurn(ms, async () => endsEarly(), rank);
   }
 
-  readonly sleep: CommandState['sleep'] = async (ms, shouldWake) => {
+  readonly sleep: BashSleeper['sleep'] = async (ms, shouldWake, ignoresSignals) => {
     let signal: number | undefined;
     await this.waitForTurn(ms, async () => {
-      signal = await currentCommand().sleep(0);
-      if (signal === undefined && !shouldWake?.()) return false;
+      const lookMs = Date.now();
+      const isWoken = shouldWake?.();
+      if (isWoken === false) unlessFailed(() => writeFileSync(this.ownFile!, `${lookMs}`, { flag: 'r+' }));
+      signal = ignoresSignals ? undefined : await currentCommand().sleep(0);
+      if (signal === undefined && !isWoken) return false;
       // Others must wait while the woken tool works.
       this.announce(0);
-      this.sleepsAtTurn = undefined;
       return true;
     });
     return signal;
@@ -90,39 +96,55 @@ export class Sleeper implements BashSleeper {
   }
 
   private async waitForTurn(ms: number, endsEarly: () => Promise<boolean>, barrierRank?: number): Promise<void> {
-    const own = this.announce(ms, barrierRank);
-    const last = { sleeps: '', changedMs: 0, awake: '' };
-    for (let quiet = 0; !(await endsEarly()); ) {
+    const own = this.announce(ms, barrierRank, /* isBarrier */ barrierRank !== undefined);
+    const last = { sleeps: '', changedMs: 0, awake: '', workMs: Date.now() };
+    for (let quiet = 0, polls = 0; !(await endsEarly()); polls++) {
       const sleeps = this.otherSleeps();
       const sleepsText = JSON.stringify(sleeps);
-      if (sleepsText !== last.sleeps) Object.assign(last, { sleeps: sleepsText, changedMs: performance.now() });
+      const sleeperIds = [...new Set(sleeps.map(({ id }) => id))].sort().join();
+      if (sleepsText !== last.sleeps)
+        Object.assign(last, { sleeps: sleepsText, changedMs: performance.now(), workMs: Date.now() });
+      if (sleeperIds !== this.sleepersAtTurn) this.sleepersAtTurn = undefined;
       const isFirst = !sleeps.some((each) => isBefore(each, own));
-      // A writer with a rate sleeps many times while the others stay asleep.
-      const hasTurn = isFirst && (sleepsText === this.sleepsAtTurn || quiet >= quietPolls);
+      const isQuiet = this.sleepersAtTurn !== undefined || quiet >= quietPolls;
+      const hasTurn = isFirst && isQuiet && sleeps.every((each) => this.hasLookedSince(each, last.workMs));
       if (hasTurn || performance.now() >= last.changedMs + Math.max(ms, minPatienceMs)) {
-        if (!hasTurn && ms > 0) this.onOverdue?.();
-        this.sleepsAtTurn = sleepsText;
+        if (!hasTurn && (ms > 0 || !own.isBarrier)) this.onOverdue?.();
+        this.sleepersAtTurn = sleeperIds;
+        // The turn lasts until the next wait, even against a sleep that begins now.
+        if (!own.isBarrier) this.announce(0, /* rank */ -1);
         return;
       }
-      this.sleepsAtTurn = undefined;
-      await delay(pollMs);
+      await delay(isQuiet && polls < quickPolls.count ? quickPolls.ms : pollMs);
+      if (this.sleepersAtTurn !== undefined) continue;
       const others = isFirst ? (otherProcessesOfScript(this.owner) ?? []) : [];
       const awake = others.filter(({ id }) => !sleeps.some((each) => each.id === id));
       const ids = awake.map(({ id }) => id).join();
       quiet = isFirst && ids === last.awake && !awake.some(isWorking) ? quiet + 1 : 0;
+      if (quiet === 0) last.workMs = Date.now();
       last.awake = ids;
     }
   }
 
-  private announce(ms: number, barrierRank?: number): Sleep {
+  /** On a busy computer, a sleeper may notice a change only after the others have become quiet. */
+  private hasLookedSince(sleep: Sleep, sinceMs: number): boolean {
+    const text = unlessFailed(() => readFileSync(this.fileOf(sleep), 'utf8'));
+    return text === '' || Number(text) >= sinceMs;
+  }
+
+  private fileOf({ untilMs, rank, id, isBarrier }: Sleep): string {
+    return join(this.folder, `${untilMs}_${rank}_${id}_${Number(isBarrier)}`);
+  }
+
+  private announce(ms: number, rank?: number, isBarrier = false): Sleep {
     const nowMs = this.nowMs();
-    const [untilMs, rank, isBarrier] = [nowMs + ms, barrierRank ?? nowMs, barrierRank !== undefined];
-    const file = join(this.folder, `${untilMs}_${rank}_${process.pid}_${Number(isBarrier)}`);
+    const sleep = { untilMs: nowMs + ms, rank: rank ?? nowMs, id: process.pid, isBarrier };
+    const file = this.fileOf(sleep);
     // The folder is gone if the script has ended.
     unlessFailed(() => writeFileSync(file, ''));
     if (file !== this.ownFile) this.end();
     this.ownFile = file;
-    return { untilMs, rank, id: process.pid, isBarrier };
+    return sleep;
   }
 
   otherSleeps(): readonly Sleep[] {

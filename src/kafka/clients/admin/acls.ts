@@ -1,5 +1,6 @@
 import type { AclFilter } from '../../../base/protocol/messages/security';
 import type { AclBinding, AclEntry, AclResource } from '../../../base/protocol/security';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import { throwIfFailed } from '../callFailures';
 
@@ -17,21 +18,21 @@ export function aclFilter(resource?: AclResource, entry?: AclEntry): AclFilter {
 }
 
 /** Admin.describeAcls. @throws CallFailed */
-export function describeAcls(admin: AdminClient, filter: AclFilter): readonly AclBinding[] {
-  const described = admin.call('describeAcls', 'DescribeAcls', filter);
+export function* describeAcls(admin: AdminClient, filter: AclFilter): Waiting<readonly AclBinding[]> {
+  const described = yield* admin.call('describeAcls', 'DescribeAcls', filter);
   throwIfFailed(described);
   return described.resources.flatMap(({ acls, ...resource }) => acls.map((entry) => ({ ...resource, ...entry })));
 }
 
 /** Admin.createAcls. @throws CallFailed with the first error */
-export function createAcls(admin: AdminClient, acls: readonly AclBinding[]): void {
+export function* createAcls(admin: AdminClient, acls: readonly AclBinding[]): Waiting<void> {
   const creations = acls.map(({ patternType, ...acl }) => ({ ...acl, resourcePatternType: patternType }));
-  const { results } = admin.call('createAcls', 'CreateAcls', { creations });
+  const { results } = yield* admin.call('createAcls', 'CreateAcls', { creations });
   for (const result of results) throwIfFailed(result);
 }
 
 /** Admin.deleteAcls. @throws CallFailed with the first error */
-export function deleteAcls(admin: AdminClient, filters: readonly AclFilter[]): void {
-  const { filterResults } = admin.call('deleteAcls', 'DeleteAcls', { filters });
+export function* deleteAcls(admin: AdminClient, filters: readonly AclFilter[]): Waiting<void> {
+  const { filterResults } = yield* admin.call('deleteAcls', 'DeleteAcls', { filters });
   for (const result of filterResults) throwIfFailed(result);
 }

@@ -2,6 +2,7 @@ import { javaTopicPartitionOrder } from '../../../base/jvm/hashOrder';
 import { type Failure, failure, noError } from '../../../base/protocol/errors';
 import { topicEntries } from '../../../base/protocol/perTopic';
 import { partitionText, type TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import { logWithPrefix } from '../bootstrap';
 import { clientVersions } from '../versions';
@@ -14,19 +15,19 @@ const logger = 'org.apache.kafka.clients.admin.internals.AlterConsumerGroupOffse
  * partition (in the order of a Java HashMap), or `noError` if all commits succeed.
  * @throws CallFailed
  */
-export function alterGroupOffsets(
+export function* alterGroupOffsets(
   admin: AdminClient,
   group: string,
   offsets: readonly (TopicPartition & { readonly offset: number })[],
-): Failure {
+): Waiting<Failure> {
   const topics = topicEntries(offsets, ({ partition, offset }) => ({
     partitionIndex: partition,
     committedOffset: offset,
     committedMetadata: '',
   }));
   const { alteredOffsetsNoun, logsCommitTimeouts } = clientVersions[admin.environment.profile.toolVersion];
-  return askCoordinator(admin, 'alterConsumerGroupOffsets', 'group', group, (options) => {
-    const answer = admin.call('alterConsumerGroupOffsets', 'OffsetCommit', { groupId: group, topics }, options);
+  return yield* askCoordinator(admin, 'alterConsumerGroupOffsets', 'group', group, function* (options) {
+    const answer = yield* admin.call('alterConsumerGroupOffsets', 'OffsetCommit', { groupId: group, topics }, options);
     const failed = answer.topics.flatMap(({ name: topic = '', partitions }) =>
       partitions.flatMap(({ partitionIndex: partition, errorCode }) =>
         errorCode === 'NONE' ? [] : { topic, partition, errorCode },

@@ -1,5 +1,6 @@
 import { javaHashOrder, javaStringHash, quotaEntityHash } from '../../../base/jvm/hashOrder';
 import type { ComponentData } from '../../../base/protocol/messages/configs';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import type { CallOptions } from '../adminSettings';
 import { throwIfFailed } from '../callFailures';
@@ -26,13 +27,13 @@ export interface QuotaFilterComponent {
  * Admin.describeClientQuotas, for entities with exactly these types (ClientQuotaFilter.containsOnly).
  * @throws CallFailed
  */
-export function describeClientQuotas(
+export function* describeClientQuotas(
   admin: AdminClient,
   components: readonly QuotaFilterComponent[],
   options: CallOptions = {},
-): readonly ClientQuota[] {
+): Waiting<readonly ClientQuota[]> {
   const request = { components: components.map(componentData), strict: true };
-  const described = admin.call('describeClientQuotas', 'DescribeClientQuotas', request, options);
+  const described = yield* admin.call('describeClientQuotas', 'DescribeClientQuotas', request, options);
   throwIfFailed(described);
   const quotas = (described.entries ?? []).map(({ entity, values }) => ({
     entity: Object.fromEntries(entity.map(({ entityType, entityName }) => [entityType, entityName])),
@@ -48,18 +49,18 @@ export function describeClientQuotas(
  * @param changes new values; null removes one
  * @throws CallFailed
  */
-export function alterClientQuotas(
+export function* alterClientQuotas(
   admin: AdminClient,
   entity: QuotaEntity,
   changes: Iterable<readonly [string, number | null]>,
   options: CallOptions = {},
-): void {
+): Waiting<void> {
   const entry = {
     entity: Object.entries(entity).map(([entityType, entityName]) => ({ entityType, entityName })),
     ops: Array.from(changes, ([key, value]) => ({ key, value: value ?? 0, remove: value === null })),
   };
   const request = { entries: [entry], validateOnly: false };
-  const { entries } = admin.call('alterClientQuotas', 'AlterClientQuotas', request, options);
+  const { entries } = yield* admin.call('alterClientQuotas', 'AlterClientQuotas', request, options);
   throwIfFailed(entries[0]);
 }
 

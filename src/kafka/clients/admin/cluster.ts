@@ -1,4 +1,5 @@
 import type { DescribeClusterResponse } from '../../../base/protocol/messages/metadata';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import { logWithPrefix } from '../bootstrap';
 import { throwIfFailed } from '../callFailures';
@@ -11,10 +12,10 @@ const unloggedErrors: ReadonlySet<string> = new Set(['NONE', 'UNSUPPORTED_VERSIO
  * Admin.describeCluster: the cluster's id and its brokers. With bootstrap.controllers it lists the controllers instead.
  * @throws CallFailed
  */
-export function describeCluster(admin: AdminClient, includeFencedBrokers = false): DescribeClusterResponse {
+export function* describeCluster(admin: AdminClient, includeFencedBrokers = false): Waiting<DescribeClusterResponse> {
   const endpointType = admin.usesControllers ? 'controller' : 'broker';
   // 'listNodes' is the name of this call in Kafka's timeout messages.
-  const described = admin.call('listNodes', 'DescribeCluster', { endpointType, includeFencedBrokers });
+  const described = yield* admin.call('listNodes', 'DescribeCluster', { endpointType, includeFencedBrokers });
   throwIfFailed(described);
   return described;
 }
@@ -23,8 +24,8 @@ export function describeCluster(admin: AdminClient, includeFencedBrokers = false
  * Admin.unregisterBroker: removes a broker's registration. The client logs errors, except `unloggedErrors`.
  * @throws CallFailed
  */
-export function unregisterBroker(admin: AdminClient, brokerId: number): void {
-  const answer = admin.call('unregisterBroker', 'UnregisterBroker', { brokerId });
+export function* unregisterBroker(admin: AdminClient, brokerId: number): Waiting<void> {
+  const answer = yield* admin.call('unregisterBroker', 'UnregisterBroker', { brokerId });
   if (!unloggedErrors.has(answer.errorCode)) {
     const message = `Unregister broker request for broker ID ${brokerId} failed: ${exceptionOf(answer).message}`;
     const logger = 'org.apache.kafka.clients.admin.KafkaAdminClient';

@@ -1,5 +1,6 @@
 import type { ConfigResourceType } from '../../../base/protocol/fields';
 import type { ConfigResource, DescribeConfigsResult } from '../../../base/protocol/messages/configs';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import type { CallOptions } from '../adminSettings';
 import { throwIfFailed } from '../callFailures';
@@ -9,18 +10,18 @@ import { throwIfFailed } from '../callFailures';
  * never all in memory. A broker's configurations come from that broker, so pass only one broker.
  * @throws CallFailed if no answer arrives; the error of a single resource is in its result
  */
-export function describeConfigs<T>(
+export function* describeConfigs<T>(
   admin: AdminClient,
   resources: readonly ConfigResource[],
   visit: (described: Iterable<DescribeConfigsResult>) => T,
   options: CallOptions = {},
-): T {
+): Waiting<T> {
   const request = {
     resources: resources.map((resource) => ({ ...resource, configurationKeys: null })), // null means all keys
     includeSynonyms: true,
   };
   const callOptions = { ...options, ...targetNodeOptions(resources[0]) };
-  return admin.call('describeConfigs', 'DescribeConfigs', request, callOptions, ({ results }) => visit(results));
+  return yield* admin.call('describeConfigs', 'DescribeConfigs', request, callOptions, ({ results }) => visit(results));
 }
 
 /**
@@ -28,12 +29,12 @@ export function describeConfigs<T>(
  * @param changes new values; null removes one
  * @throws CallFailed
  */
-export function incrementalAlterConfigs(
+export function* incrementalAlterConfigs(
   admin: AdminClient,
   resource: ConfigResource,
   changes: Iterable<readonly [name: string, value: string | null]>,
   options: CallOptions = {},
-): void {
+): Waiting<void> {
   const configs = Array.from(changes, ([name, value]) => ({
     name,
     configOperation: value === null ? ('delete' as const) : ('set' as const),
@@ -41,7 +42,7 @@ export function incrementalAlterConfigs(
   }));
   const request = { resources: [{ ...resource, configs }], validateOnly: false };
   const callOptions = { ...options, ...targetNodeOptions(resource) };
-  const { responses } = admin.call('incrementalAlterConfigs', 'IncrementalAlterConfigs', request, callOptions);
+  const { responses } = yield* admin.call('incrementalAlterConfigs', 'IncrementalAlterConfigs', request, callOptions);
   throwIfFailed(responses[0]);
 }
 
@@ -50,15 +51,15 @@ export function incrementalAlterConfigs(
  * configurations that are not in `configs`.
  * @throws CallFailed
  */
-export function alterConfigs(
+export function* alterConfigs(
   admin: AdminClient,
   resource: ConfigResource,
   configs: ReadonlyMap<string, string>,
   options: CallOptions = {},
-): void {
+): Waiting<void> {
   const entries = Array.from(configs, ([name, value]) => ({ name, value }));
   const request = { resources: [{ ...resource, configs: entries }], validateOnly: false };
-  const { responses } = admin.call('alterConfigs', 'AlterConfigs', request, {
+  const { responses } = yield* admin.call('alterConfigs', 'AlterConfigs', request, {
     ...options,
     ...targetNodeOptions(resource),
   });
@@ -70,8 +71,8 @@ export function alterConfigs(
  * only the resources that have their own configurations.
  * @throws CallFailed
  */
-export function listConfigResources(admin: AdminClient, resourceType: ConfigResourceType): readonly string[] {
-  const listed = admin.call('listConfigResources', 'ListConfigResources', { resourceTypes: [resourceType] });
+export function* listConfigResources(admin: AdminClient, resourceType: ConfigResourceType): Waiting<readonly string[]> {
+  const listed = yield* admin.call('listConfigResources', 'ListConfigResources', { resourceTypes: [resourceType] });
   throwIfFailed({ errorCode: listed.errorCode, errorMessage: null });
   return listed.configResources.map(({ resourceName }) => resourceName);
 }

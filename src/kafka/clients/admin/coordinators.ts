@@ -1,7 +1,7 @@
 import { type ErrorCode, errorOf, type Failure, failure } from '../../../base/protocol/errors';
 import type { CoordinatorType } from '../../../base/protocol/fields';
 import type { Coordinator } from '../../../base/protocol/messages/groups';
-import { unlessThrown } from '../../../base/unlessFailed';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import type { CallOptions } from '../adminSettings';
 import { BrokerLeft, CallFailed } from '../callFailures';
@@ -23,15 +23,15 @@ const retriableErrors: ReadonlySet<ErrorCode> = new Set([
  * @param method the method of Admin that needs the coordinator
  * @throws CallFailed
  */
-export function findCoordinator(
+export function* findCoordinator(
   admin: AdminClient,
   method: string,
   keyType: CoordinatorType,
   key: string,
-): Coordinator {
+): Waiting<Coordinator> {
   const ask = () => admin.call(method, 'FindCoordinator', { keyType, coordinatorKeys: [key] });
-  const [first] = ask().coordinators;
-  return first?.errorCode === 'NONE' ? first : ask().coordinators[0]!;
+  const [first] = (yield* ask()).coordinators;
+  return first?.errorCode === 'NONE' ? first : (yield* ask()).coordinators[0]!;
 }
 
 /**
@@ -41,28 +41,33 @@ export function findCoordinator(
  * @returns the result of `ask`, or the error of FindCoordinator if no coordinator was found
  * @throws CallFailed
  */
-export function askCoordinator<T>(
+export function* askCoordinator<T>(
   admin: AdminClient,
   method: string,
   keyType: CoordinatorType,
   key: string,
-  ask: (options: BrokerCall) => T | Failure,
-): T | Failure {
+  ask: (options: BrokerCall) => Waiting<T | Failure>,
+): Waiting<T | Failure> {
   const deadline = new RetryDeadline(admin.environment.clock, admin.timeoutMs);
   for (let retries = 0; ; retries++) {
-    const { errorCode, nodeId } = findCoordinator(admin, method, keyType, key);
+    const { errorCode, nodeId } = yield* findCoordinator(admin, method, keyType, key);
     if (errorCode !== 'NONE') return failure(errorCode);
     const sinceMs = admin.environment.clock.nowMs;
-    const answer = unlessBrokerLeft(() => ask({ nodeId, timeoutMs: deadline.leftMs, failsIfBrokerLeft: true }));
+    const answer = yield* unlessBrokerLeft(() => ask({ nodeId, timeoutMs: deadline.leftMs, failsIfBrokerLeft: true }));
     if (answer !== undefined && !retriableErrors.has(errorOf(answer))) return answer;
-    deadline.pauseIfTimedOut(sinceMs);
-    if (!deadline.waitForNextAttempt(admin.backoffMs(retries))) throw timedOut(admin, method);
+    yield* deadline.pauseIfTimedOut(sinceMs);
+    if (!(yield* deadline.waitForNextAttempt(admin.backoffMs(retries)))) throw timedOut(admin, method);
   }
 }
 
 /** A broker's answer; undefined if the broker left the cluster before the request. */
-export function unlessBrokerLeft<T>(ask: () => T): T | undefined {
-  return unlessThrown(BrokerLeft, ask);
+export function* unlessBrokerLeft<T>(ask: () => Waiting<T>): Waiting<T | undefined> {
+  try {
+    return yield* ask();
+  } catch (error) {
+    if (error instanceof BrokerLeft) return undefined;
+    throw error;
+  }
 }
 
 /** The TimeoutException after the last retry. It has the release's message for a call that found no node in time. */

@@ -2,6 +2,7 @@ import { type Failure, failure } from '../../../base/protocol/errors';
 import type { ElectionType } from '../../../base/protocol/fields';
 import { groupByTopic } from '../../../base/protocol/perTopic';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import { throwIfFailed } from '../callFailures';
 
@@ -14,17 +15,17 @@ export interface PartitionElection extends TopicPartition, Failure {}
  * @param timeoutMs how long the tool waits, ms
  * @throws CallFailed
  */
-export function electLeaders(
+export function* electLeaders(
   admin: AdminClient,
   electionType: ElectionType,
   partitions: readonly TopicPartition[] | null,
   timeoutMs: number,
-): readonly PartitionElection[] {
+): Waiting<readonly PartitionElection[]> {
   const topicPartitions =
     partitions &&
     groupByTopic(partitions, ({ partition }) => partition).map(([topic, indexes]) => ({ topic, partitions: indexes }));
   const request = { electionType, topicPartitions, timeoutMs };
-  const response = admin.call('electLeaders', 'ElectLeaders', request, { timeoutMs });
+  const response = yield* admin.call('electLeaders', 'ElectLeaders', request, { timeoutMs });
   throwIfFailed(failure(response.errorCode));
   return response.replicaElectionResults.flatMap(({ topic, partitionResult }) =>
     partitionResult.map(({ partitionId, errorCode, errorMessage }) => ({

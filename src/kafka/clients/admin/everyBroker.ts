@@ -2,6 +2,7 @@ import type { JavaException } from '../../../base/jvm/exception';
 import { type ErrorCode, failure } from '../../../base/protocol/errors';
 import type { MetadataResponseBroker } from '../../../base/protocol/messages/metadata';
 import { err, ok, type Result } from '../../../base/result';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import { BrokerLeft, CallFailed } from '../callFailures';
 import { exceptionOf } from '../exceptions';
@@ -20,16 +21,18 @@ export interface BrokerAnswer<T> {
  * coordinator that is still loading is asked again.
  * @returns the answer or error of each broker, in the order of `brokers`
  */
-export function askEachBroker<T extends { readonly errorCode: ErrorCode }>(
+export function* askEachBroker<T extends { readonly errorCode: ErrorCode }>(
   admin: AdminClient,
   brokers: readonly MetadataResponseBroker[],
-  ask: (options: BrokerCall) => T,
-): readonly BrokerAnswer<T>[] {
+  ask: (options: BrokerCall) => Waiting<T>,
+): Waiting<readonly BrokerAnswer<T>[]> {
   const deadline = new RetryDeadline(admin.environment.clock, admin.timeoutMs);
   const answers = new Map<MetadataResponseBroker, Result<T, JavaException>>();
-  const askBroker = (broker: MetadataResponseBroker) => {
+  const askBroker = function* (broker: MetadataResponseBroker) {
     try {
-      const answer = askUntilLoaded(admin, deadline, () => ask({ nodeId: broker.nodeId, timeoutMs: deadline.leftMs }));
+      const answer = yield* askUntilLoaded(admin, deadline, () =>
+        ask({ nodeId: broker.nodeId, timeoutMs: deadline.leftMs }),
+      );
       const isRefused = answer.errorCode !== 'NONE';
       answers.set(broker, isRefused ? err(exceptionOf(failure(answer.errorCode))) : ok(answer));
     } catch (error) {
@@ -44,21 +47,25 @@ export function askEachBroker<T extends { readonly errorCode: ErrorCode }>(
       answers.set(broker, err(error.thrown));
     }
   };
-  const unreachableBrokers = brokers.filter((broker) => !admin.canReach(broker));
-  for (const broker of brokers) if (!unreachableBrokers.includes(broker)) askBroker(broker);
-  for (const broker of unreachableBrokers) askBroker(broker);
+  const unreachableBrokers: MetadataResponseBroker[] = [];
+  for (const broker of brokers) if (!(yield* admin.canReach(broker))) unreachableBrokers.push(broker);
+  for (const broker of brokers) if (!unreachableBrokers.includes(broker)) yield* askBroker(broker);
+  for (const broker of unreachableBrokers) yield* askBroker(broker);
   return brokers.map((broker) => ({ broker, result: answers.get(broker)! }));
 }
 
-function askUntilLoaded<T extends { readonly errorCode: ErrorCode }>(
+function* askUntilLoaded<T extends { readonly errorCode: ErrorCode }>(
   admin: AdminClient,
   deadline: RetryDeadline,
-  ask: () => T,
-): T {
+  ask: () => Waiting<T>,
+): Waiting<T> {
   for (let retries = 0; ; retries++) {
-    const answer = ask();
+    const answer = yield* ask();
     // The result is false if no time is left for another attempt.
-    if (answer.errorCode !== 'COORDINATOR_LOAD_IN_PROGRESS' || !deadline.waitForNextAttempt(admin.backoffMs(retries)))
+    if (
+      answer.errorCode !== 'COORDINATOR_LOAD_IN_PROGRESS' ||
+      !(yield* deadline.waitForNextAttempt(admin.backoffMs(retries)))
+    )
       return answer;
   }
 }

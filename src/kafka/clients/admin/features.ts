@@ -1,5 +1,6 @@
 import { type Failure, noError } from '../../../base/protocol/errors';
 import type { UpgradeType } from '../../../base/protocol/fields';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import { throwIfFailed } from '../callFailures';
 
@@ -22,9 +23,9 @@ export interface FeatureUpdate {
 }
 
 /** Admin.describeFeatures, from any node or the given one. @throws CallFailed */
-export function describeFeatures(admin: AdminClient, nodeId?: number): FeatureMetadata {
+export function* describeFeatures(admin: AdminClient, nodeId?: number): Waiting<FeatureMetadata> {
   const options = nodeId === undefined ? {} : { nodeId };
-  const answer = admin.call('describeFeatures', 'ApiVersions', {}, options);
+  const answer = yield* admin.call('describeFeatures', 'ApiVersions', {}, options);
   throwIfFailed({ errorCode: answer.errorCode, errorMessage: null });
   const { supportedFeatures = [], finalizedFeatures = [], finalizedFeaturesEpoch: epoch = -1 } = answer;
   return {
@@ -38,11 +39,11 @@ export function describeFeatures(admin: AdminClient, nodeId?: number): FeatureMe
  * Admin.updateFeatures, with a result for each feature. If the whole request fails, each feature gets that error.
  * @throws CallFailed if no answer arrives
  */
-export function updateFeatures(
+export function* updateFeatures(
   admin: AdminClient,
   updates: readonly FeatureUpdate[],
   validateOnly: boolean,
-): ReadonlyMap<string, Failure> {
+): Waiting<ReadonlyMap<string, Failure>> {
   const featureUpdates = updates.map(({ name, level, type }) => ({
     feature: name,
     maxVersionLevel: level,
@@ -50,7 +51,7 @@ export function updateFeatures(
     upgradeType: type,
   }));
   const request = { timeoutMs: admin.timeoutMs, featureUpdates, validateOnly };
-  const { results = [], ...requestStatus } = admin.call('updateFeatures', 'UpdateFeatures', request);
+  const { results = [], ...requestStatus } = yield* admin.call('updateFeatures', 'UpdateFeatures', request);
   const byName = new Map<string, Failure>(results.map((result) => [result.feature, result]));
   return new Map(
     updates.map(

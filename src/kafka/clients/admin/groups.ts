@@ -4,6 +4,7 @@ import type { MemberPartitions } from '../../../base/protocol/messages/consumerG
 import type { DescribedGroup } from '../../../base/protocol/messages/groups';
 import { topicEntries } from '../../../base/protocol/perTopic';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import { logWithPrefix } from '../bootstrap';
 import { CallFailed } from '../callFailures';
@@ -67,8 +68,8 @@ export interface CommittedOffset extends TopicPartition {
 }
 
 /** The brokers that may coordinate groups. @throws CallFailed with the message of KafkaAdminClient */
-function groupBrokers(admin: AdminClient): ReturnType<typeof describeNodes> {
-  const found = resultOrFailure(() => describeNodes(admin, 'findAllBrokers'));
+function* groupBrokers(admin: AdminClient): ReturnType<typeof describeNodes> {
+  const found = yield* resultOrFailure(() => describeNodes(admin, 'findAllBrokers'));
   if (!isFailure(found)) return found;
   throw new CallFailed(kafkaException('Failed to find brokers to send ListGroups', exceptionOf(found)));
 }
@@ -78,10 +79,10 @@ function groupBrokers(admin: AdminClient): ReturnType<typeof describeNodes> {
  * not answer, the whole list fails.
  * @throws CallFailed
  */
-export function listGroups(admin: AdminClient): readonly GroupListing[] {
+export function* listGroups(admin: AdminClient): Waiting<readonly GroupListing[]> {
   const version = clientVersions[admin.environment.profile.toolVersion];
   const request = { statesFilter: [], typesFilter: [] };
-  const answers = askEachBroker(admin, groupBrokers(admin), (options) =>
+  const answers = yield* askEachBroker(admin, yield* groupBrokers(admin), (options) =>
     admin.call(version.listGroupsMethod, 'ListGroups', request, options),
   );
   return answers.flatMap(({ broker, result }) => {
@@ -102,17 +103,17 @@ export function listGroups(admin: AdminClient): readonly GroupListing[] {
 const isConsumerType = (protocolType: string) => protocolType === 'consumer' || protocolType === '';
 
 /** Admin.listConsumerGroups. @throws CallFailed */
-export function listConsumerGroups(admin: AdminClient): readonly GroupListing[] {
-  return listGroups(admin).filter(({ protocol }) => isConsumerType(protocol));
+export function* listConsumerGroups(admin: AdminClient): Waiting<readonly GroupListing[]> {
+  return (yield* listGroups(admin)).filter(({ protocol }) => isConsumerType(protocol));
 }
 
 /**
  * Admin.describeConsumerGroups of one group, from its coordinator. Returns the group or the error.
  * @throws CallFailed
  */
-export function describeGroup(admin: AdminClient, group: string): GroupDescription | Failure {
-  return askCoordinator(admin, 'describeConsumerGroups', 'group', group, (options) => {
-    const found = describeConsumerGroup(admin, group, options);
+export function describeGroup(admin: AdminClient, group: string): Waiting<GroupDescription | Failure> {
+  return askCoordinator(admin, 'describeConsumerGroups', 'group', group, function* (options) {
+    const found = yield* describeConsumerGroup(admin, group, options);
     if (found && !isFailure(found)) return found;
     if (found?.errorCode === 'INVALID_GROUP_ID') {
       const request = `\`ConsumerGroupDescribe\` request for group id ${group}`;
@@ -121,7 +122,7 @@ export function describeGroup(admin: AdminClient, group: string): GroupDescripti
       return found;
     }
     const request = { groups: [group], includeAuthorizedOperations: false };
-    const [described] = admin.call('describeConsumerGroups', 'DescribeGroups', request, options).groups;
+    const [described] = (yield* admin.call('describeConsumerGroups', 'DescribeGroups', request, options)).groups;
     if (!described) return failure('UNKNOWN_SERVER_ERROR');
     if (isConsumerType(described.protocolType)) return descriptionOf(described, options.nodeId);
     const message = `GroupId ${group} is not a consumer group (${described.protocolType}).`;
@@ -133,15 +134,15 @@ export function describeGroup(admin: AdminClient, group: string): GroupDescripti
  * Describes a group that uses the consumer protocol. Newer clients try this first (DescribeConsumerGroupsHandler).
  * Returns undefined or an error for other groups.
  */
-function describeConsumerGroup(
+function* describeConsumerGroup(
   admin: AdminClient,
   group: string,
   options: BrokerCall,
-): GroupDescription | Failure | undefined {
+): Waiting<GroupDescription | Failure | undefined> {
   // A client that supports only the classic protocol, such as 2.8, does not have this request.
   if (clientVersions[admin.environment.profile.toolVersion].groupProtocols === 'classic') return undefined;
   const request = { groupIds: [group], includeAuthorizedOperations: false };
-  const [found] = admin.call('describeConsumerGroups', 'ConsumerGroupDescribe', request, options).groups;
+  const [found] = (yield* admin.call('describeConsumerGroups', 'ConsumerGroupDescribe', request, options)).groups;
   if (found?.errorCode !== 'NONE') return found;
   const partitions = ({ topicPartitions }: MemberPartitions) =>
     topicPartitions.flatMap(({ topicName, partitions: numbers }) =>
@@ -191,11 +192,11 @@ function descriptionOf(described: DescribedGroup, coordinator: number): GroupDes
 }
 
 /** Admin.listConsumerGroupOffsets: all committed offsets of a group, or the error. @throws CallFailed */
-export function listGroupOffsets(admin: AdminClient, group: string): readonly CommittedOffset[] | Failure {
-  return askCoordinator(admin, 'listConsumerGroupOffsets', 'group', group, (options) => {
+export function listGroupOffsets(admin: AdminClient, group: string): Waiting<readonly CommittedOffset[] | Failure> {
+  return askCoordinator(admin, 'listConsumerGroupOffsets', 'group', group, function* (options) {
     const allTopics = null;
     const request = { groups: [{ groupId: group, topics: allTopics }] };
-    const [answer] = admin.call('listConsumerGroupOffsets', 'OffsetFetch', request, options).groups;
+    const [answer] = (yield* admin.call('listConsumerGroupOffsets', 'OffsetFetch', request, options)).groups;
     if (!answer || (answer.errorCode ?? 'NONE') !== 'NONE') return failure(answer?.errorCode ?? 'UNKNOWN_SERVER_ERROR');
     return answer.topics.flatMap(({ name = '', partitions }) =>
       partitions.map(({ partitionIndex, committedOffset, committedLeaderEpoch = -1 }) => ({
@@ -209,9 +210,10 @@ export function listGroupOffsets(admin: AdminClient, group: string): readonly Co
 }
 
 /** Admin.deleteConsumerGroups of one group. On success the result has the error code NONE. @throws CallFailed */
-export function deleteGroup(admin: AdminClient, group: string): Failure {
-  return askCoordinator(admin, 'deleteConsumerGroups', 'group', group, (options) => {
-    const [answer] = admin.call('deleteConsumerGroups', 'DeleteGroups', { groupsNames: [group] }, options).results;
+export function deleteGroup(admin: AdminClient, group: string): Waiting<Failure> {
+  return askCoordinator(admin, 'deleteConsumerGroups', 'group', group, function* (options) {
+    const [answer] = (yield* admin.call('deleteConsumerGroups', 'DeleteGroups', { groupsNames: [group] }, options))
+      .results;
     return failure(answer?.errorCode ?? 'UNKNOWN_SERVER_ERROR');
   });
 }
@@ -220,14 +222,14 @@ export function deleteGroup(admin: AdminClient, group: string): Failure {
  * Admin.deleteConsumerGroupOffsets: a result for each partition, in their order, or one error for the whole request.
  * @throws CallFailed
  */
-export function deleteGroupOffsets(
+export function* deleteGroupOffsets(
   admin: AdminClient,
   group: string,
   partitions: readonly TopicPartition[],
-): readonly Failure[] | Failure {
+): Waiting<readonly Failure[] | Failure> {
   const topics = topicEntries(partitions, ({ partition }) => ({ partitionIndex: partition }));
-  return askCoordinator(admin, 'deleteConsumerGroupOffsets', 'group', group, (options) => {
-    const answer = admin.call('deleteConsumerGroupOffsets', 'OffsetDelete', { groupId: group, topics }, options);
+  return yield* askCoordinator(admin, 'deleteConsumerGroupOffsets', 'group', group, function* (options) {
+    const answer = yield* admin.call('deleteConsumerGroupOffsets', 'OffsetDelete', { groupId: group, topics }, options);
     if (answer.errorCode !== 'NONE') return failure(answer.errorCode);
     const codes = new Map(
       answer.topics.flatMap(({ name, partitions: results }) =>

@@ -2,6 +2,7 @@ import { type JavaException, throwableText } from '../../../base/jvm/exception';
 import { type Failure, failure, isFailure } from '../../../base/protocol/errors';
 import { groupByKey } from '../../../base/protocol/perTopic';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import { unknownTopicError } from '../../../sim/model/topicNames';
 import type { AdminClient } from '../adminClient';
 import { logWithPrefix } from '../bootstrap';
@@ -16,13 +17,13 @@ import { resultOrFailure } from './outcomes';
  * The leaders of these topics' partitions. Keys look like "orders-0". `leader` is -1 if there is none.
  * @throws CallFailed
  */
-export function partitionLeaders(
+export function* partitionLeaders(
   admin: AdminClient,
   callName: string,
   topics: readonly string[],
-): ReadonlyMap<string, TopicPartition & { readonly leader: number }> {
+): Waiting<ReadonlyMap<string, TopicPartition & { readonly leader: number }>> {
   const request = { topics: topics.map((name) => ({ name })), allowAutoTopicCreation: false };
-  return admin.call(callName, 'Metadata', request, {}, ({ topics: described }) => {
+  return yield* admin.call(callName, 'Metadata', request, {}, ({ topics: described }) => {
     const leaders = new Map<string, TopicPartition & { leader: number }>();
     for (const { name, partitions } of described)
       for (const { partitionIndex, leaderId } of partitions)
@@ -51,15 +52,15 @@ export function lookupTimeout({ environment }: AdminClient, callName: string): J
  * @param isRetry true in the second and last attempt, after a leader has left the cluster
  * @throws CallFailed if a call fails, except after a timeout or an unsupported request: those become a `Failure`
  */
-export function askLeaders<P extends TopicPartition, R>(
+export function* askLeaders<P extends TopicPartition, R>(
   admin: AdminClient,
   callName: string,
   partitions: readonly P[],
-  ask: (options: BrokerCall, leaderPartitions: readonly P[]) => readonly R[],
+  ask: (options: BrokerCall, leaderPartitions: readonly P[]) => Waiting<readonly R[]>,
   isRetry = false,
-): readonly (R | Failure)[] {
+): Waiting<readonly (R | Failure)[]> {
   const deadline = new RetryDeadline(admin.environment.clock, admin.timeoutMs);
-  const leaders = resultOrFailure(() =>
+  const leaders = yield* resultOrFailure(() =>
     partitionLeaders(admin, callName, [...new Set(partitions.map(({ topic }) => topic))]),
   );
   if (isFailure(leaders)) return partitions.map(() => leaders);
@@ -70,28 +71,28 @@ export function askLeaders<P extends TopicPartition, R>(
     ([, partition]) => leaderOf(partition),
     ([index]) => index,
   );
-  const askLeader = (leader: number, indexes: readonly number[]) => {
+  const askLeader = function* (leader: number, indexes: readonly number[]) {
     const leaderPartitions = indexes.map((index) => partitions[index]!);
     const options = { nodeId: leader, timeoutMs: deadline.leftMs, failsIfBrokerLeft: true };
     const results =
-      resultOrFailure(() => unlessBrokerLeft(() => ask(options, leaderPartitions))) ??
+      (yield* resultOrFailure(() => unlessBrokerLeft(() => ask(options, leaderPartitions)))) ??
       // Undefined means that the leader has left the cluster. `failsIfBrokerLeft` lets the call stop waiting for such
       // a broker. There may be a new leader, so try once more.
       (isRetry
         ? failure('LEADER_NOT_AVAILABLE')
-        : askLeaders(admin, callName, leaderPartitions, ask, /* isRetry */ true));
+        : yield* askLeaders(admin, callName, leaderPartitions, ask, /* isRetry */ true));
     for (const [position, index] of indexes.entries())
       answers[index] = isFailure(results) ? results : results[position]!;
   };
-  const callsToUnreachableLeaders: (() => void)[] = [];
+  const callsToUnreachableLeaders: (() => Waiting<void>)[] = [];
   for (const [leader, indexes] of byLeader) {
     if (leader === undefined) continue;
     if (leader < 0) for (const index of indexes) answers[index] = failure('LEADER_NOT_AVAILABLE');
-    else if (admin.isBrokerReachable(leader)) askLeader(leader, indexes);
+    else if (yield* admin.isBrokerReachable(leader)) yield* askLeader(leader, indexes);
     else callsToUnreachableLeaders.push(() => askLeader(leader, indexes));
   }
   // Kafka sends the requests in parallel, with one shared timeout. These calls use up that time, so they come last.
-  for (const call of callsToUnreachableLeaders) call();
+  for (const call of callsToUnreachableLeaders) yield* call();
   for (const [index, { topic, partition }] of partitions.entries()) {
     const answer = answers[index];
     if (isFailure(answer) && answer.errorCode !== 'NONE')
@@ -128,26 +129,26 @@ export const leaderLookupErrors: ReadonlySet<string> = new Set([
  * 2.8, do not repeat them.
  * @throws CallFailed
  */
-export function askLeadersWithRetries<P extends TopicPartition, R extends Pick<Failure, 'errorCode'>>(
+export function* askLeadersWithRetries<P extends TopicPartition, R extends Pick<Failure, 'errorCode'>>(
   admin: AdminClient,
   callName: string,
   partitions: readonly P[],
-  ask: (options: BrokerCall, leaderPartitions: readonly P[]) => readonly R[],
-): readonly (R | Failure)[] {
-  const answers = [...askLeaders(admin, callName, partitions, ask)];
+  ask: (options: BrokerCall, leaderPartitions: readonly P[]) => Waiting<readonly R[]>,
+): Waiting<readonly (R | Failure)[]> {
+  const answers = [...(yield* askLeaders(admin, callName, partitions, ask))];
   const { clock, profile } = admin.environment;
   if (!clientVersions[profile.toolVersion].retriesLeaderLookup) return answers;
   const deadline = new RetryDeadline(clock, admin.timeoutMs);
   const indexesToRetry = () => [...answers.keys()].filter((index) => leaderLookupErrors.has(answers[index]!.errorCode));
   for (let indexes = indexesToRetry(); indexes.length > 0; indexes = indexesToRetry()) {
     // Wait for a change in the cluster before the next attempt.
-    const hadTimeLeft = deadline.pauseUntilChange();
+    const hadTimeLeft = yield* deadline.pauseUntilChange();
     if (!hadTimeLeft) {
       const failed = failure('REQUEST_TIMED_OUT', lookupTimeout(admin, callName).message);
       for (const index of indexes) answers[index] = failed;
       break;
     }
-    const retryResults = askLeaders(
+    const retryResults = yield* askLeaders(
       admin,
       callName,
       indexes.map((index) => partitions[index]!),

@@ -2,6 +2,7 @@ import { type Failure, failure } from '../../../base/protocol/errors';
 import type { DescribeLogDirsRequest } from '../../../base/protocol/messages/replicas';
 import { groupByTopic, topicEntries } from '../../../base/protocol/perTopic';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import type { CallOptions } from '../adminSettings';
 import { exceptionOf } from '../exceptions';
@@ -29,18 +30,18 @@ export interface ReplicaMove extends TopicPartition {
 }
 
 /** Admin.describeLogDirs of one broker, for all its directories. @throws CallFailed */
-export function describeLogDirs(admin: AdminClient, nodeId: number): readonly LogDirDescription[] {
+export function describeLogDirs(admin: AdminClient, nodeId: number): Waiting<readonly LogDirDescription[]> {
   return requestLogDirs(admin, 'describeLogDirs', nodeId, /* all topics */ null);
 }
 
 /** Admin.describeReplicaLogDirs: the directories in which one broker stores these partitions. @throws CallFailed */
-export function describeReplicaLogDirs(
+export function* describeReplicaLogDirs(
   admin: AdminClient,
   nodeId: number,
   partitions: readonly TopicPartition[],
-): readonly LogDirDescription[] {
+): Waiting<readonly LogDirDescription[]> {
   const topics = groupByTopic(partitions, ({ partition }) => partition);
-  return requestLogDirs(
+  return yield* requestLogDirs(
     admin,
     'describeReplicaLogDirs',
     nodeId,
@@ -48,13 +49,13 @@ export function describeReplicaLogDirs(
   );
 }
 
-function requestLogDirs(
+function* requestLogDirs(
   admin: AdminClient,
   callName: string,
   nodeId: number,
   topics: DescribeLogDirsRequest['topics'],
-): readonly LogDirDescription[] {
-  return admin.call(callName, 'DescribeLogDirs', { topics }, { nodeId }).results.map((result) => ({
+): Waiting<readonly LogDirDescription[]> {
+  return (yield* admin.call(callName, 'DescribeLogDirs', { topics }, { nodeId })).results.map((result) => ({
     dir: result.logDir,
     error: result.errorCode === 'NONE' ? null : exceptionOf(failure(result.errorCode)).exception,
     replicas: result.topics.flatMap(({ name, partitions }) =>
@@ -74,11 +75,11 @@ function requestLogDirs(
  * @returns one result for each move, in the order of `moves`. Its error code is NONE if the broker accepted the move
  * @throws CallFailed
  */
-export function alterReplicaLogDirs(
+export function* alterReplicaLogDirs(
   admin: AdminClient,
   moves: readonly ReplicaMove[],
   options: CallOptions,
-): readonly Failure[] {
+): Waiting<readonly Failure[]> {
   const paths = [...new Set(moves.map(({ logDir }) => logDir))];
   const dirs = paths.map((path) => ({
     path,
@@ -87,7 +88,7 @@ export function alterReplicaLogDirs(
       ({ partition }) => partition,
     ),
   }));
-  const { results } = admin.call('alterReplicaLogDirs', 'AlterReplicaLogDirs', { dirs }, options);
+  const { results } = yield* admin.call('alterReplicaLogDirs', 'AlterReplicaLogDirs', { dirs }, options);
   const answers = new Map(
     results.flatMap(({ topicName, partitions }) =>
       partitions.map(({ partitionIndex, errorCode }) => [`${topicName}-${partitionIndex}`, errorCode] as const),

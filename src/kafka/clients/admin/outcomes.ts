@@ -1,4 +1,5 @@
 import { type ErrorCode, failure } from '../../../base/protocol/errors';
+import type { Waiting } from '../../../base/waiting';
 import { CallFailed } from '../callFailures';
 import type { ClientFailure } from '../exceptions';
 
@@ -12,9 +13,9 @@ const clientSideErrors: ReadonlyMap<string, ErrorCode> = new Map([
  * Runs an admin call and returns its result. A timeout or an unsupported request is returned as a `Failure`.
  * @throws CallFailed after any other failure
  */
-export function resultOrFailure<T>(call: () => T): T | ClientFailure {
+export function* resultOrFailure<T>(call: () => Waiting<T>): Waiting<T | ClientFailure> {
   try {
-    return call();
+    return yield* call();
   } catch (error) {
     const errorCode = error instanceof CallFailed ? clientSideErrors.get(error.thrown.exception) : undefined;
     if (errorCode === undefined) throw error;

@@ -1,5 +1,6 @@
 import type { Uuid } from '../../../base/protocol/fields';
 import type { DescribeQuorumPartitionData, Listener } from '../../../base/protocol/messages/quorum';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import { throwIfFailed } from '../callFailures';
 
@@ -17,9 +18,9 @@ const metadataPartition = { topicName: '__cluster_metadata', partitions: [{ part
 const noClusterId = null;
 
 /** Admin.describeMetadataQuorum. @throws CallFailed */
-export function describeMetadataQuorum(admin: AdminClient): QuorumInfo {
+export function* describeMetadataQuorum(admin: AdminClient): Waiting<QuorumInfo> {
   const request = { topics: [metadataPartition] };
-  const answer = admin.call('describeMetadataQuorum', 'DescribeQuorum', request);
+  const answer = yield* admin.call('describeMetadataQuorum', 'DescribeQuorum', request);
   throwIfFailed(answer);
   const partition = answer.topics[0]!.partitions[0]!;
   throwIfFailed(partition);
@@ -27,18 +28,18 @@ export function describeMetadataQuorum(admin: AdminClient): QuorumInfo {
 }
 
 /** Admin.addRaftVoter. @throws CallFailed */
-export function addRaftVoter(
+export function* addRaftVoter(
   admin: AdminClient,
   voterId: number,
   voterDirectoryId: Uuid,
   listeners: readonly Listener[],
-): void {
+): Waiting<void> {
   const request = { clusterId: noClusterId, timeoutMs: admin.timeoutMs, voterId, voterDirectoryId, listeners };
-  throwIfFailed(admin.call('addRaftVoter', 'AddRaftVoter', request));
+  throwIfFailed(yield* admin.call('addRaftVoter', 'AddRaftVoter', request));
 }
 
 /** Admin.removeRaftVoter. @throws CallFailed */
-export function removeRaftVoter(admin: AdminClient, voterId: number, voterDirectoryId: Uuid): void {
+export function* removeRaftVoter(admin: AdminClient, voterId: number, voterDirectoryId: Uuid): Waiting<void> {
   const request = { clusterId: noClusterId, voterId, voterDirectoryId };
-  throwIfFailed(admin.call('removeRaftVoter', 'RemoveRaftVoter', request));
+  throwIfFailed(yield* admin.call('removeRaftVoter', 'RemoveRaftVoter', request));
 }

@@ -2,6 +2,7 @@ import type { Failure } from '../../../base/protocol/errors';
 import { brokerIdList } from '../../../base/protocol/fields';
 import { topicEntries } from '../../../base/protocol/perTopic';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import { throwIfFailed } from '../callFailures';
 
@@ -18,8 +19,8 @@ export interface NewReassignment extends TopicPartition {
 }
 
 /** Admin.listPartitionReassignments: all current reassignments. @throws CallFailed */
-export function listReassignments(admin: AdminClient): readonly OngoingReassignment[] {
-  const response = admin.call('listPartitionReassignments', 'ListPartitionReassignments', { topics: null });
+export function* listReassignments(admin: AdminClient): Waiting<readonly OngoingReassignment[]> {
+  const response = yield* admin.call('listPartitionReassignments', 'ListPartitionReassignments', { topics: null });
   throwIfFailed(response);
   return response.topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex, replicas, addingReplicas, removingReplicas }) => ({
@@ -33,14 +34,14 @@ export function listReassignments(admin: AdminClient): readonly OngoingReassignm
 }
 
 /** Admin.alterPartitionReassignments, with a result for each partition. @throws CallFailed */
-export function alterReassignments(
+export function* alterReassignments(
   admin: AdminClient,
   reassignments: readonly NewReassignment[],
   allowReplicationFactorChange: boolean,
-): readonly (TopicPartition & Failure)[] {
+): Waiting<readonly (TopicPartition & Failure)[]> {
   const topics = topicEntries(reassignments, ({ partition, replicas }) => ({ partitionIndex: partition, replicas }));
   const request = { topics, allowReplicationFactorChange };
-  const response = admin.call('alterPartitionReassignments', 'AlterPartitionReassignments', request);
+  const response = yield* admin.call('alterPartitionReassignments', 'AlterPartitionReassignments', request);
   throwIfFailed(response);
   return response.responses.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex, errorCode, errorMessage }) => ({

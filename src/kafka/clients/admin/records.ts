@@ -2,6 +2,7 @@ import { type Failure, failure } from '../../../base/protocol/errors';
 import { consumerReplicaId, offsetTimestamps, type SpecialOffset } from '../../../base/protocol/fields';
 import { topicEntries } from '../../../base/protocol/perTopic';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import { logWithPrefix } from '../bootstrap';
 import { RetryDeadline } from '../retryDeadline';
@@ -55,34 +56,34 @@ type OffsetQuery = TopicPartition & { readonly at: OffsetSpec };
  * client retries while a new leader's high watermark has not caught up (ListOffsetsHandler).
  * @throws CallFailed
  */
-export function listOffsets(admin: AdminClient, partitions: readonly OffsetQuery[]): readonly ListedOffset[] {
+export function* listOffsets(admin: AdminClient, partitions: readonly OffsetQuery[]): Waiting<readonly ListedOffset[]> {
   const { clock, profile } = admin.environment;
   const { retriesLeaderLookup, noNodeTimeout: timeoutMessageOf, callName } = clientVersions[profile.toolVersion];
   const deadline = new RetryDeadline(clock, admin.timeoutMs);
   const isLeaderCatchingUp = ({ errorCode }: Failure) => errorCode === 'OFFSET_NOT_AVAILABLE';
-  let listed = listOnce(admin, partitions);
+  let listed = yield* listOnce(admin, partitions);
   while (retriesLeaderLookup && listed.some(isLeaderCatchingUp)) {
-    const hasTimeLeft = deadline.pauseUntilChange();
+    const hasTimeLeft = yield* deadline.pauseUntilChange();
     if (!hasTimeLeft) {
       const timeoutMessage = timeoutMessageOf(callName('listOffsets', 'ListOffsets'), clock.nowMs);
       const failed = failure('REQUEST_TIMED_OUT', timeoutMessage);
       return listed.map((each) => (isLeaderCatchingUp(each) ? { ...each, ...failed } : each));
     }
     const lagging = partitions.filter((_, index) => isLeaderCatchingUp(listed[index]!));
-    const again = listOnce(admin, lagging);
+    const again = yield* listOnce(admin, lagging);
     listed = listed.map((each) => (isLeaderCatchingUp(each) ? again.shift()! : each));
   }
   return listed;
 }
 
-function listOnce(admin: AdminClient, partitions: readonly OffsetQuery[]): ListedOffset[] {
-  const answers = askLeaders(admin, 'listOffsets', partitions, (options, leaderPartitions) => {
+function* listOnce(admin: AdminClient, partitions: readonly OffsetQuery[]): Waiting<ListedOffset[]> {
+  const answers = yield* askLeaders(admin, 'listOffsets', partitions, function* (options, leaderPartitions) {
     const topics = topicEntries(leaderPartitions, ({ partition, at }) => ({
       partitionIndex: partition,
       timestamp: typeof at === 'number' ? at : offsetTimestamps[at],
     }));
     const request = { replicaId: consumerReplicaId, isolationLevel: 'read_uncommitted' as const, topics };
-    const response = admin.call('listOffsets', 'ListOffsets', request, options);
+    const response = yield* admin.call('listOffsets', 'ListOffsets', request, options);
     const found = new Map(
       response.topics.flatMap(({ name, partitions: listed }) =>
         listed.map((each) => [`${name}-${each.partitionIndex}`, each] as const),
@@ -100,30 +101,38 @@ function listOnce(admin: AdminClient, partitions: readonly OffsetQuery[]): Liste
 }
 
 /** Admin.deleteRecords, on the leaders. @throws CallFailed */
-export function deleteRecords(admin: AdminClient, deletions: readonly RecordsToDelete[]): readonly DeletedRecords[] {
-  const answers = askLeadersWithRetries(admin, 'deleteRecords', deletions, (options, leaderPartitions) => {
-    const topics = topicEntries(leaderPartitions, ({ partition, beforeOffset }) => ({
-      partitionIndex: partition,
-      offset: beforeOffset,
-    }));
-    // A 2.8 client does not retry (`retriesLeaderLookup` is false). It gives the broker request.timeout.ms as the
-    // limit. So the user sees the broker's REQUEST_TIMED_OUT, not the client's own timeout.
-    const { retriesLeaderLookup } = clientVersions[admin.environment.profile.toolVersion];
-    const timeoutMs = retriesLeaderLookup ? brokerTimeoutMs : admin.settings.requestTimeoutMs;
-    const request = { topics, timeoutMs };
-    const response = admin.call('deleteRecords', 'DeleteRecords', request, options);
-    const found = new Map(
-      response.topics.flatMap(({ name, partitions }) =>
-        partitions.map((each) => [`${name}-${each.partitionIndex}`, each] as const),
-      ),
-    );
-    return leaderPartitions.map(({ topic, partition }) => {
-      const result = found.get(`${topic}-${partition}`)!;
-      if (!unloggedErrors.has(result.errorCode))
-        logPartitionError(admin, 'DeleteRecords', `${topic}-${partition}`, result.errorCode);
-      return result;
-    });
-  });
+export function* deleteRecords(
+  admin: AdminClient,
+  deletions: readonly RecordsToDelete[],
+): Waiting<readonly DeletedRecords[]> {
+  const answers = yield* askLeadersWithRetries(
+    admin,
+    'deleteRecords',
+    deletions,
+    function* (options, leaderPartitions) {
+      const topics = topicEntries(leaderPartitions, ({ partition, beforeOffset }) => ({
+        partitionIndex: partition,
+        offset: beforeOffset,
+      }));
+      // A 2.8 client does not retry (`retriesLeaderLookup` is false). It gives the broker request.timeout.ms as the
+      // limit. So the user sees the broker's REQUEST_TIMED_OUT, not the client's own timeout.
+      const { retriesLeaderLookup } = clientVersions[admin.environment.profile.toolVersion];
+      const timeoutMs = retriesLeaderLookup ? brokerTimeoutMs : admin.settings.requestTimeoutMs;
+      const request = { topics, timeoutMs };
+      const response = yield* admin.call('deleteRecords', 'DeleteRecords', request, options);
+      const found = new Map(
+        response.topics.flatMap(({ name, partitions }) =>
+          partitions.map((each) => [`${name}-${each.partitionIndex}`, each] as const),
+        ),
+      );
+      return leaderPartitions.map(({ topic, partition }) => {
+        const result = found.get(`${topic}-${partition}`)!;
+        if (!unloggedErrors.has(result.errorCode))
+          logPartitionError(admin, 'DeleteRecords', `${topic}-${partition}`, result.errorCode);
+        return result;
+      });
+    },
+  );
   return answers.map((answer, index) => {
     const { topic, partition } = deletions[index]!;
     const { lowWatermark = -1 }: LeaderAnswer<{ lowWatermark: number }> = answer;

@@ -7,6 +7,7 @@ import type {
   ScramCredentialUpsertion,
 } from '../../../base/protocol/messages/security';
 import type { ScramMechanism } from '../../../base/protocol/security';
+import type { Waiting } from '../../../base/waiting';
 import { spendWork, workUnitsPer } from '../../../base/workBudget';
 import { maxIterations } from '../../../sim/cluster/scram';
 import type { AdminClient } from '../adminClient';
@@ -24,14 +25,14 @@ export interface NewPassword {
  * Admin.describeUserScramCredentials. Without names it returns all users. The error of a single user is in its result.
  * @throws CallFailed
  */
-export function describeUserScramCredentials(
+export function* describeUserScramCredentials(
   admin: AdminClient,
   names: readonly string[],
   options: CallOptions = {},
-): readonly DescribeUserScramCredentialsResult[] {
+): Waiting<readonly DescribeUserScramCredentialsResult[]> {
   const request = { users: names.map((name) => ({ name })) };
   // The first name is the method of Kafka's Admin, for timeout messages. The second name is the request's type.
-  const described = admin.call('describeUserScramCredentials', 'DescribeUserScramCredentials', request, options);
+  const described = yield* admin.call('describeUserScramCredentials', 'DescribeUserScramCredentials', request, options);
   throwIfFailed(described);
   return described.results;
 }
@@ -40,13 +41,13 @@ export function describeUserScramCredentials(
  * Admin.alterUserScramCredentials of one user. The client salts and hashes passwords itself and never sends them.
  * @throws CallFailed
  */
-export function alterUserScramCredentials(
+export function* alterUserScramCredentials(
   admin: AdminClient,
   user: string,
   deleted: readonly ScramMechanism[],
   passwords: readonly NewPassword[],
   options: CallOptions = {},
-): void {
+): Waiting<void> {
   // If a password is empty, the client still sends a request, but without this user's changes. Then it throws.
   const hasEmptyPassword = passwords.some(({ password }) => password === '');
   const upsertions = hasEmptyPassword
@@ -56,7 +57,7 @@ export function alterUserScramCredentials(
     ? []
     : deleted.map((mechanism) => ({ name: user, mechanism }));
   const request = { deletions, upsertions };
-  const { results } = admin.call('alterUserScramCredentials', 'AlterUserScramCredentials', request, options);
+  const { results } = yield* admin.call('alterUserScramCredentials', 'AlterUserScramCredentials', request, options);
   if (hasEmptyPassword)
     throw new CallFailed({
       exception: 'org.apache.kafka.common.errors.UnacceptableCredentialException',

@@ -4,6 +4,7 @@ import type {
   DescribeTopicPartitionsResponseTopic,
   MetadataResponseBroker,
 } from '../../../base/protocol/messages/metadata';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 
 /** org.apache.kafka.clients.admin.TopicListing */
@@ -60,7 +61,7 @@ export const emptyTopicName: Failure = failure(
 );
 
 /** Admin.listTopics: all topics, including internal ones, sorted by name. @throws CallFailed */
-export function listTopics(admin: AdminClient): readonly TopicListing[] {
+export function listTopics(admin: AdminClient): Waiting<readonly TopicListing[]> {
   // In a Metadata request, `topics: null` asks for all topics.
   return admin.call('listTopics', 'Metadata', { topics: null }, /* options */ {}, ({ topics }) =>
     Array.from(topics, ({ name, topicId = zeroUuid, isInternal = false }) => ({
@@ -75,8 +76,8 @@ export function listTopics(admin: AdminClient): readonly TopicListing[] {
  * Admin.describeCluster().nodes(): the live brokers, sorted by id. `method` names the call in timeout messages.
  * @throws CallFailed
  */
-export function describeNodes(admin: AdminClient, method = 'listNodes'): readonly MetadataResponseBroker[] {
-  return admin.call(method, 'Metadata', { topics: [] }).brokers;
+export function* describeNodes(admin: AdminClient, method = 'listNodes'): Waiting<readonly MetadataResponseBroker[]> {
+  return (yield* admin.call(method, 'Metadata', { topics: [] })).brokers;
 }
 
 /**
@@ -84,13 +85,13 @@ export function describeNodes(admin: AdminClient, method = 'listNodes'): readonl
  * in memory.
  * @throws CallFailed
  */
-export function describeTopics<T>(
+export function* describeTopics<T>(
   admin: AdminClient,
   names: readonly string[],
   visit: (topics: Iterable<TopicDescription>) => T,
-): T {
+): Waiting<T> {
   const request = { topics: names.map((name) => ({ name })) };
-  return admin.call('describeTopics', 'DescribeTopicPartitions', request, /* options */ {}, ({ topics }) =>
+  return yield* admin.call('describeTopics', 'DescribeTopicPartitions', request, /* options */ {}, ({ topics }) =>
     visit(toDescriptions(topics)),
   );
 }
@@ -115,7 +116,7 @@ function* toDescriptions(topics: Iterable<DescribeTopicPartitionsResponseTopic>)
 }
 
 /** Admin.createTopics of one topic. @throws CallFailed */
-export function createTopic(admin: AdminClient, topic: NewTopic): Failure {
+export function* createTopic(admin: AdminClient, topic: NewTopic): Waiting<Failure> {
   // In the request, -1 means "not specified".
   const { name, partitions = -1, replicationFactor = -1, assignments = [], configs } = topic;
   if (name === '') return emptyTopicName;
@@ -126,7 +127,7 @@ export function createTopic(admin: AdminClient, topic: NewTopic): Failure {
     assignments: assignments.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds })),
     configs: Array.from(configs, ([config, value]) => ({ name: config, value })),
   };
-  const { topics } = admin.call('createTopics', 'CreateTopics', {
+  const { topics } = yield* admin.call('createTopics', 'CreateTopics', {
     topics: [requestTopic],
     timeoutMs: requestTimeoutMs,
   });
@@ -134,8 +135,8 @@ export function createTopic(admin: AdminClient, topic: NewTopic): Failure {
 }
 
 /** Admin.createPartitions, with a result for each topic. @throws CallFailed */
-export function createPartitions(admin: AdminClient, topics: readonly NewPartitions[]): readonly Failure[] {
-  return admin.call('createPartitions', 'CreatePartitions', {
+export function* createPartitions(admin: AdminClient, topics: readonly NewPartitions[]): Waiting<readonly Failure[]> {
+  return (yield* admin.call('createPartitions', 'CreatePartitions', {
     topics: topics.map(({ name, count, assignments }) => ({
       name,
       count,
@@ -143,13 +144,13 @@ export function createPartitions(admin: AdminClient, topics: readonly NewPartiti
     })),
     timeoutMs: requestTimeoutMs,
     validateOnly: false,
-  }).results;
+  })).results;
 }
 
 /** Admin.deleteTopics, with a result for each topic. @throws CallFailed */
-export function deleteTopics(admin: AdminClient, names: readonly string[]): readonly Failure[] {
-  return admin.call('deleteTopics', 'DeleteTopics', {
+export function* deleteTopics(admin: AdminClient, names: readonly string[]): Waiting<readonly Failure[]> {
+  return (yield* admin.call('deleteTopics', 'DeleteTopics', {
     topics: names.map((name) => ({ name, topicId: zeroUuid })),
     timeoutMs: requestTimeoutMs,
-  }).responses;
+  })).responses;
 }

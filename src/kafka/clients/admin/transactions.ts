@@ -2,6 +2,7 @@ import { stackTraceText } from '../../../base/jvm/exception';
 import { type Failure, failure } from '../../../base/protocol/errors';
 import type { ProducerState, TransactionState } from '../../../base/protocol/messages/transactions';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import type { AdminClient } from '../adminClient';
 import type { CallOptions } from '../adminSettings';
 import { logWithPrefix } from '../bootstrap';
@@ -38,13 +39,13 @@ export interface AbortTransactionSpec extends TopicPartition {
  * list fails.
  * @throws CallFailed
  */
-export function listTransactions(
+export function* listTransactions(
   admin: AdminClient,
   { producerIds = [], durationMs = -1 }: ListTransactionsFilter = {},
-): readonly ListedTransaction[] {
+): Waiting<readonly ListedTransaction[]> {
   const request = { stateFilters: [], producerIdFilters: producerIds, durationFilter: durationMs };
   // Since Kafka 4.3, the whole list fails if a broker leaves the cluster during the call.
-  const answers = askEachBroker(admin, describeNodes(admin, 'listTransactions'), (options) =>
+  const answers = yield* askEachBroker(admin, yield* describeNodes(admin, 'listTransactions'), (options) =>
     admin.call('listTransactions', 'ListTransactions', request, { ...options, failsIfBrokerLeft: true }),
   );
   return answers.flatMap(({ broker, result }) => {
@@ -62,13 +63,14 @@ export function listTransactions(
  * Admin.describeTransactions of one id, with its coordinator's id. Returns the transaction or the error.
  * @throws CallFailed
  */
-export function describeTransaction(
+export function* describeTransaction(
   admin: AdminClient,
   transactionalId: string,
-): (Omit<TransactionState, 'errorCode'> & { readonly coordinator: number }) | Failure {
+): Waiting<(Omit<TransactionState, 'errorCode'> & { readonly coordinator: number }) | Failure> {
   const request = { transactionalIds: [transactionalId] };
-  return askCoordinator(admin, 'describeTransactions', 'transaction', transactionalId, (options) => {
-    const [state] = admin.call('describeTransactions', 'DescribeTransactions', request, options).transactionStates;
+  return yield* askCoordinator(admin, 'describeTransactions', 'transaction', transactionalId, function* (options) {
+    const [state] = (yield* admin.call('describeTransactions', 'DescribeTransactions', request, options))
+      .transactionStates;
     if (state?.errorCode !== 'NONE') return failure(state?.errorCode ?? 'UNKNOWN_SERVER_ERROR');
     const { errorCode: _none, ...description } = state;
     return { ...description, coordinator: options.nodeId };
@@ -79,20 +81,20 @@ export function describeTransaction(
  * Admin.describeProducers of one partition, from its leader or the given broker. Returns the producers or the error.
  * @throws CallFailed
  */
-export function describeProducers(
+export function* describeProducers(
   admin: AdminClient,
   topicPartition: TopicPartition,
   brokerId?: number,
-): readonly ProducerState[] | Failure {
-  const ask = (options: CallOptions) => {
+): Waiting<readonly ProducerState[] | Failure> {
+  const ask = function* (options: CallOptions) {
     const topics = [{ name: topicPartition.topic, partitionIndexes: [topicPartition.partition] }];
-    const response = admin.call('describeProducers', 'DescribeProducers', { topics }, options);
+    const response = yield* admin.call('describeProducers', 'DescribeProducers', { topics }, options);
     return response.topics.flatMap(({ partitions }) => partitions);
   };
   const [answer]: readonly LeaderAnswer<{ activeProducers: readonly ProducerState[] }>[] =
     brokerId === undefined
-      ? askLeadersWithRetries(admin, 'describeProducers', [topicPartition], ask)
-      : ask({ nodeId: brokerId });
+      ? yield* askLeadersWithRetries(admin, 'describeProducers', [topicPartition], ask)
+      : yield* ask({ nodeId: brokerId });
   if (answer?.errorCode === 'NONE' && answer.activeProducers) return answer.activeProducers;
   if (brokerId === undefined || answer!.errorCode !== 'NOT_LEADER_OR_FOLLOWER')
     return failure(answer!.errorCode, messageOf(answer!));
@@ -118,13 +120,13 @@ function logNoReplica({ environment, identity }: AdminClient, partitionName: str
  * Admin.abortTransaction: the partition's leader writes an abort marker. On success the result has the error code NONE.
  * @throws CallFailed
  */
-export function abortTransaction(admin: AdminClient, spec: AbortTransactionSpec): Failure {
-  const [answer] = askLeadersWithRetries(admin, 'abortTransaction', [spec], (options) => {
+export function* abortTransaction(admin: AdminClient, spec: AbortTransactionSpec): Waiting<Failure> {
+  const [answer] = yield* askLeadersWithRetries(admin, 'abortTransaction', [spec], function* (options) {
     const { topic, partition, producerId, producerEpoch, coordinatorEpoch } = spec;
     const topics = [{ name: topic, partitionIndexes: [partition] }];
     // `transactionResult` is false for an abort, and true for a commit.
     const marker = { producerId, producerEpoch, coordinatorEpoch, transactionResult: false, topics };
-    const response = admin.call('abortTransaction', 'WriteTxnMarkers', { markers: [marker] }, options);
+    const response = yield* admin.call('abortTransaction', 'WriteTxnMarkers', { markers: [marker] }, options);
     return response.markers.flatMap((written) => written.topics.flatMap(({ partitions }) => partitions));
   });
   return failure(answer!.errorCode, messageOf(answer!));
@@ -135,9 +137,13 @@ export function abortTransaction(admin: AdminClient, spec: AbortTransactionSpec)
  * aborts its open transaction. On success the result has the error code NONE.
  * @throws CallFailed
  */
-export function fenceProducer(admin: AdminClient, transactionalId: string, transactionTimeoutMs: number): Failure {
+export function* fenceProducer(
+  admin: AdminClient,
+  transactionalId: string,
+  transactionTimeoutMs: number,
+): Waiting<Failure> {
   const request = { transactionalId, transactionTimeoutMs };
-  return askCoordinator(admin, 'fenceProducers', 'transaction', transactionalId, (options) =>
-    failure(admin.call('fenceProducers', 'InitProducerId', request, options).errorCode),
-  );
+  return yield* askCoordinator(admin, 'fenceProducers', 'transaction', transactionalId, function* (options) {
+    return failure((yield* admin.call('fenceProducers', 'InitProducerId', request, options)).errorCode);
+  });
 }

@@ -14,6 +14,7 @@ import type {
 } from '../../../base/protocol/messages/groups';
 import type { InFlight, NodeConnection } from '../../../base/protocol/network';
 import { byTopicPartition, type TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import { type Assignor, type LastAssignment, type PartitionCounts, subscribedTopics } from '../assignors/assignor';
 import { logWithPrefix } from '../bootstrap';
 import { exceptionOf, kafkaException } from '../exceptions';
@@ -59,18 +60,18 @@ export class ClassicMembership extends GroupCoordinatorClient {
    * The member's partitions of these topics. Undefined during a rebalance, unless the member is cooperative and has
    * kept some partitions.
    */
-  override pollAssignment(
+  override *pollAssignment(
     connection: NodeConnection,
     topics: readonly string[],
     limitMs: number,
-    beforeRejoin: () => boolean,
-    mayRetry: () => boolean,
-  ): readonly TopicPartition[] | undefined {
+    beforeRejoin: () => Waiting<boolean>,
+    mayRetry: () => Waiting<boolean>,
+  ): Waiting<readonly TopicPartition[] | undefined> {
     const { clock } = this.cluster.clientContext.environment;
     const untilMs = clock.nowMs + limitMs;
     const remainingMs = () => Math.max(0, untilMs - clock.nowMs);
-    if (!this.mustJoin && this.mustRejoin(connection, topics)) {
-      if (!beforeRejoin()) return undefined;
+    if (!this.mustJoin && (yield* this.mustRejoin(connection, topics))) {
+      if (!(yield* beforeRejoin())) return undefined;
       this.mustJoin = true;
       // An eager member reports a revocation even if it has no partitions.
       if (!this.isCooperative && this.generation >= 0 && this.owned.length === 0) this.listener.revoked([]);
@@ -81,11 +82,11 @@ export class ClassicMembership extends GroupCoordinatorClient {
       // A member that has kept partitions does not wait for the rebalance, because it continues to read them.
       const waitMs = () => (keptPartitions ? 0 : remainingMs());
       const sinceMs = clock.nowMs;
-      if (!this.pendingJoin && !this.pendingSync) this.sendJoin(topics);
-      if (this.pendingJoin && !this.handleJoinResponse(connection, waitMs())) return keptPartitions;
-      if (this.pendingSync && !this.handleSyncResponse(waitMs())) return keptPartitions;
+      if (!this.pendingJoin && !this.pendingSync) yield* this.sendJoin(topics);
+      if (this.pendingJoin && !(yield* this.handleJoinResponse(connection, waitMs()))) return keptPartitions;
+      if (this.pendingSync && !(yield* this.handleSyncResponse(waitMs()))) return keptPartitions;
       const hasTimedOut = this.hasJoinFailed && clock.nowMs > sinceMs;
-      if (hasTimedOut && !mayRetry()) return this.owned.length > 0 ? this.owned : undefined;
+      if (hasTimedOut && !(yield* mayRetry())) return this.owned.length > 0 ? this.owned : undefined;
     }
     return this.mustJoin ? undefined : this.owned;
   }
@@ -96,9 +97,9 @@ export class ClassicMembership extends GroupCoordinatorClient {
   }
 
   /** Leaves the group, if the consumer is a member. A static member stays in it until its session expires. */
-  leave(): void {
+  *leave(): Waiting<void> {
     if (this.generation < 0 || !this.coordinator || this.settings.groupInstanceId !== null) return;
-    this.sendAndWait('LeaveGroup', { groupId: this.group, members: [{ memberId: this.memberId }] });
+    yield* this.sendAndWait('LeaveGroup', { groupId: this.group, members: [{ memberId: this.memberId }] });
     this.generation = -1;
   }
 
@@ -106,15 +107,17 @@ export class ClassicMembership extends GroupCoordinatorClient {
    * Whether the member must rejoin: the group rebalances, no longer knows it, or its topics have changed. Only the
    * leader reacts to new partitions.
    */
-  private mustRejoin(connection: NodeConnection, topics: readonly string[]): boolean {
-    const heartbeat = this.cluster.clientContext.environment.network.asRoutine(() =>
+  private *mustRejoin(connection: NodeConnection, topics: readonly string[]): Waiting<boolean> {
+    const heartbeat = yield* this.cluster.clientContext.environment.network.asRoutine(() =>
       this.sendAndWait('Heartbeat', { ...this.identity, generationId: this.generation }),
     );
     if (heartbeat?.errorCode === 'UNKNOWN_MEMBER_ID') this.forgetMembership();
     if (heartbeat?.errorCode === 'FENCED_INSTANCE_ID') throw this.fatalError(heartbeat.errorCode);
     if (heartbeat && heartbeat.errorCode !== 'NONE') return true;
     if (topics.join() !== this.topics.join()) return true;
-    return this.countsAtAssignment !== undefined && this.countsAtAssignment !== this.partitionCountsText(connection);
+    return (
+      this.countsAtAssignment !== undefined && this.countsAtAssignment !== (yield* this.partitionCountsText(connection))
+    );
   }
 
   /** The fields by which the coordinator recognizes the member. */
@@ -128,17 +131,17 @@ export class ClassicMembership extends GroupCoordinatorClient {
     this.memberId = '';
   }
 
-  private partitionCountsText(connection: NodeConnection): string {
+  private *partitionCountsText(connection: NodeConnection): Waiting<string> {
     // A topic with another id was deleted in between, which a real leader notices at its next fetch.
     const ids = this.topics.map((topic) => this.metadata.idOf(topic));
-    return [...this.metadata.partitionCounts(connection, this.topics), ...ids].join(';');
+    return [...(yield* this.metadata.partitionCounts(connection, this.topics)), ...ids].join(';');
   }
 
-  private sendJoin(topics: readonly string[]): void {
+  private *sendJoin(topics: readonly string[]): Waiting<void> {
     this.topics = topics;
     const { owned, generation, lastAssignments: last } = this;
     const { assignors } = this.settings;
-    this.pendingJoin = this.send('JoinGroup', {
+    this.pendingJoin = yield* this.send('JoinGroup', {
       ...this.identity,
       protocolType: 'consumer',
       sessionTimeoutMs: this.settings.sessionTimeoutMs,
@@ -152,38 +155,38 @@ export class ClassicMembership extends GroupCoordinatorClient {
   }
 
   /** Returns false if the member must wait for a later poll before it can continue. */
-  private handleJoinResponse(connection: NodeConnection, limitMs: number): boolean {
-    const joined = this.awaitResponse(this.pendingJoin, limitMs);
+  private *handleJoinResponse(connection: NodeConnection, limitMs: number): Waiting<boolean> {
+    const joined = yield* this.awaitResponse(this.pendingJoin, limitMs);
     if (joined === 'waiting') return false;
     this.pendingJoin = undefined;
     if (!joined) return false;
     this.hasJoinFailed = joined.errorCode !== 'NONE' && joined.errorCode !== 'MEMBER_ID_REQUIRED';
     if (joined.errorCode === 'MEMBER_ID_REQUIRED') this.memberId = joined.memberId;
     else if (joined.errorCode === 'UNKNOWN_MEMBER_ID') this.forgetMembership();
-    else if (joined.errorCode === 'NONE') this.sendSync(connection, joined);
+    else if (joined.errorCode === 'NONE') yield* this.sendSync(connection, joined);
     else if (fatalErrors.has(joined.errorCode)) throw this.fatalJoinError(joined.errorCode);
     else return joined.errorCode === 'REBALANCE_IN_PROGRESS';
     return true;
   }
 
-  private sendSync(connection: NodeConnection, joined: JoinGroupResponse): void {
+  private *sendSync(connection: NodeConnection, joined: JoinGroupResponse): Waiting<void> {
     this.memberId = joined.memberId;
     this.generation = joined.generationId ?? -1;
     const isLeader = joined.leader === joined.memberId;
-    this.countsAtAssignment = isLeader ? this.partitionCountsText(connection) : undefined;
-    this.pendingSync = this.send('SyncGroup', {
+    this.countsAtAssignment = isLeader ? yield* this.partitionCountsText(connection) : undefined;
+    this.pendingSync = yield* this.send('SyncGroup', {
       ...this.identity,
       generationId: this.generation,
       protocolType: 'consumer',
       protocolName: joined.protocolName,
-      assignments: isLeader ? this.assign(connection, joined) : [],
+      assignments: isLeader ? yield* this.assign(connection, joined) : [],
     });
   }
 
   /** Computes the assignments of all members, as the group's leader. */
-  private assign(connection: NodeConnection, { members, protocolName }: JoinGroupResponse) {
+  private *assign(connection: NodeConnection, { members, protocolName }: JoinGroupResponse) {
     const assignor = this.settings.assignors.find(({ name }) => name === protocolName);
-    return assignmentsOf(
+    return yield* assignmentsOf(
       assignor,
       members,
       (topics) => this.metadata.partitionCounts(connection, topics),
@@ -192,13 +195,13 @@ export class ClassicMembership extends GroupCoordinatorClient {
   }
 
   /** Returns false if the member must wait for a later poll before it can continue. */
-  private handleSyncResponse(limitMs: number): boolean {
+  private *handleSyncResponse(limitMs: number): Waiting<boolean> {
     const { environment } = this.cluster.clientContext;
     const { clock } = environment;
     const sinceMs = clock.nowMs;
     // The leader does not wait for other members, only for the coordinator's replicas.
     const isLeader = this.countsAtAssignment !== undefined;
-    const synced = this.awaitResponse(this.pendingSync, isLeader ? this.settings.requestTimeoutMs : limitMs);
+    const synced = yield* this.awaitResponse(this.pendingSync, isLeader ? this.settings.requestTimeoutMs : limitMs);
     if (synced === 'waiting') return false;
     this.pendingSync = undefined;
     if (!synced) return false;
@@ -242,9 +245,9 @@ export class ClassicMembership extends GroupCoordinatorClient {
   }
 
   /** Returns 'waiting' if the request is still open after `limitMs`, and undefined if it ended without a response. */
-  private awaitResponse<T>(request: InFlight<T> | undefined, limitMs: number): T | 'waiting' | undefined {
+  private *awaitResponse<T>(request: InFlight<T> | undefined, limitMs: number): Waiting<T | 'waiting' | undefined> {
     if (!request) return undefined;
-    if (request.state === 'waiting') this.cluster.clientContext.environment.network.poll([request], limitMs);
+    if (request.state === 'waiting') yield* this.cluster.clientContext.environment.network.poll([request], limitMs);
     return request.state === 'waiting' ? 'waiting' : request.value;
   }
 }
@@ -274,19 +277,19 @@ function offeredProtocols(
  * The assignments of all members, which the group's leader computes (ConsumerCoordinator.onLeaderElected).
  * @param assignor undefined if the leader does not have the assignor that the coordinator chose
  */
-function assignmentsOf(
+function* assignmentsOf(
   assignor: Assignor | undefined,
   members: readonly JoinGroupResponseMember[],
-  partitionCountsOf: (topics: readonly string[]) => PartitionCounts,
+  partitionCountsOf: (topics: readonly string[]) => Waiting<PartitionCounts>,
   assignmentVersion: number,
-): readonly SyncGroupRequestAssignment[] {
+): Waiting<readonly SyncGroupRequestAssignment[]> {
   const subscriptions = new Map(
     members.map(({ memberId, groupInstanceId = null, metadata }) => [
       memberId,
       { ...decodeSubscription(metadata), groupInstanceId },
     ]),
   );
-  const counts = partitionCountsOf([...subscribedTopics(subscriptions)].sort());
+  const counts = yield* partitionCountsOf([...subscribedTopics(subscriptions)].sort());
   const assignment = members.length === 0 ? [] : (assignor?.assign(subscriptions, counts) ?? []);
   return [...assignment].map(([memberId, partitions]) => ({
     memberId,

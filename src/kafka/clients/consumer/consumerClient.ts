@@ -2,6 +2,7 @@ import { illegalArgument, type JavaException } from '../../../base/jvm/exception
 import type { Subscription } from '../../../base/protocol/clientNeeds';
 import type { NodeConnection } from '../../../base/protocol/network';
 import { err, ok, type Result } from '../../../base/result';
+import { someWaiting, type Waiting } from '../../../base/waiting';
 import { warnOfStaticBackoff } from '../backoff';
 import { logWithPrefix, resolveBootstrap, setupTimeoutOf } from '../bootstrap';
 import { ClusterMetadata } from '../clusterMetadata';
@@ -126,34 +127,36 @@ export class ConsumerClient {
   }
 
   /** The next record. Undefined if none came within `timeoutMs` of the cluster's clock. @throws ConsumerFailure */
-  poll(timeoutMs: number): ConsumedRecord | undefined {
+  *poll(timeoutMs: number): Waiting<ConsumedRecord | undefined> {
     const { clock } = this.environment;
     const fetched = this.fetcher.next(this.positions);
     if (fetched) return fetched;
     const deadline = new RetryDeadline(clock, timeoutMs);
-    this.membership.pollCommits();
-    if (this.commits.hasIntervalPassed(clock.nowMs)) this.commitProgress();
+    yield* this.membership.pollCommits();
+    if (this.commits.hasIntervalPassed(clock.nowMs)) yield* this.commitProgress();
     // A tool without a time limit polls with 0. Its join goes on, because the clock may not move after this poll.
-    const mayRetry = () => timeoutMs === 0 || deadline.pauseAfterTimeout();
+    const mayRetry = function* () {
+      return timeoutMs === 0 || (yield* deadline.pauseAfterTimeout());
+    };
     for (;;) {
       const { leftMs } = deadline;
-      const connection = this.cluster.bootstrap(Math.min(leftMs, bootstrapTimeoutMs));
+      const connection = yield* this.cluster.bootstrap(Math.min(leftMs, bootstrapTimeoutMs));
       const connectedMs = clock.nowMs;
-      if (connection && this.prepare(connection, leftMs, mayRetry)) {
-        const hasFetched = this.fetch(connection, deadline.leftMs);
+      if (connection && (yield* this.prepare(connection, leftMs, mayRetry))) {
+        const hasFetched = yield* this.fetch(connection, deadline.leftMs);
         const record = this.fetcher.next(this.positions);
         if (record) return record;
         // The fetch had only control records or aborted ones, so there may be more after them.
         if (hasFetched) continue;
         if (!this.settings.isAutoCommitEnabled) this.environment.noteRead?.(offsetsOf(this.positions), false);
-        if (timeoutMs === 0) this.commitWhileIdle();
-        if (!deadline.pauseUntilChange(this.idleCommitMs() - clock.nowMs)) return undefined;
-        if (deadline.leftMs > 0) this.commitWhileIdle();
+        if (timeoutMs === 0) yield* this.commitWhileIdle();
+        if (!(yield* deadline.pauseUntilChange(this.idleCommitMs() - clock.nowMs))) return undefined;
+        if (deadline.leftMs > 0) yield* this.commitWhileIdle();
         continue;
       }
-      deadline.pauseIfTimedOut(connectedMs);
+      yield* deadline.pauseIfTimedOut(connectedMs);
       // Wait until something in the cluster changes. The result is false if no time is left.
-      if (!deadline.pauseUntilChange()) return undefined;
+      if (!(yield* deadline.pauseUntilChange())) return undefined;
     }
   }
 
@@ -166,13 +169,14 @@ export class ConsumerClient {
   }
 
   /** Commits the consumed offsets if auto-commit is on, and leaves the group. */
-  close(): void {
+  *close(): Waiting<void> {
     const limitMs = Math.min(closeTimeoutMs, this.settings.requestTimeoutMs);
     const consumed = offsetsOf(this.positions);
     // Offsets that are committed already get one attempt, so that the end of a consumer does not move the clock far.
-    if (this.settings.isAutoCommitEnabled) this.commitSync(consumed, this.commits.isCommitted(consumed) ? 0 : limitMs);
+    if (this.settings.isAutoCommitEnabled)
+      yield* this.commitSync(consumed, this.commits.isCommitted(consumed) ? 0 : limitMs);
     this.lastPositions = this.positions;
-    this.membership.leave();
+    yield* this.membership.leave();
     if (!this.settings.isAutoCommitEnabled) this.environment.noteRead?.(consumed, true);
   }
 
@@ -180,22 +184,23 @@ export class ConsumerClient {
    * Commits these offsets, by default all consumed ones.
    * @param limitMs how long to retry if the coordinator is unavailable or cannot replicate the commit
    */
-  commitSync(
+  *commitSync(
     consumed: readonly OffsetToCommit[] = offsetsOf(this.positions),
     limitMs = 0,
     isAsync = false,
-  ): CommitOutcome {
+  ): Waiting<CommitOutcome> {
     this.commits.noteAttempt(consumed, this.environment.clock.nowMs);
     if (consumed.length === 0) return 'committed';
     const deadline = new RetryDeadline(this.environment.clock, limitMs);
     for (;;) {
-      const connection = this.cluster.connectToAnyNode();
+      const connection = yield* this.cluster.connectToAnyNode();
       const outcome =
-        connection && this.membership.findCoordinator(connection)
-          ? this.membership.commit(consumed, isAsync)
+        connection && (yield* this.membership.findCoordinator(connection))
+          ? yield* this.membership.commit(consumed, isAsync)
           : 'retriable';
       if (outcome === 'committed') this.commits.noteSuccess();
-      if (outcome !== 'retriable' || limitMs === 0 || !deadline.waitForNextAttempt(commitBackoffMs)) return outcome;
+      if (outcome !== 'retriable' || limitMs === 0 || !(yield* deadline.waitForNextAttempt(commitBackoffMs)))
+        return outcome;
     }
   }
 
@@ -205,16 +210,16 @@ export class ConsumerClient {
     return outcome === 'refused' ? commitRefusalText(this.settings, this.membership.lastCommitError) : undefined;
   }
 
-  private autoCommit(): CommitOutcome {
+  private autoCommit(): Waiting<CommitOutcome> {
     return this.commitSync(offsetsOf(this.positions), /* limitMs */ 0, /* isAsync */ true);
   }
 
   /** Commits before a join. Returns false while the member retries a commit for a deleted topic (onJoinPrepare). */
-  private commitBeforeRejoin(connection: NodeConnection): boolean {
+  private *commitBeforeRejoin(connection: NodeConnection): Waiting<boolean> {
     const { clock, profile } = this.environment;
     const deleted = this.positions.filter(({ isTopicDeleted }) => isTopicDeleted);
     if (!this.settings.isAutoCommitEnabled || deleted.length === 0) {
-      this.commitProgress();
+      yield* this.commitProgress();
       return true;
     }
     const isRetry = this.rejoinDeadlineMs !== undefined;
@@ -223,16 +228,17 @@ export class ConsumerClient {
     const mustWait =
       clientVersions[profile.toolVersion].retriesCommitBeforeJoin &&
       clock.nowMs < this.rejoinDeadlineMs &&
-      deleted.some(({ topic }) => this.metadata.isUnknown(connection, topic));
+      (yield* someWaiting(deleted, ({ topic }) => this.metadata.isUnknown(connection, topic)));
     // The deletion has removed the committed offsets too, so even unchanged ones are committed again.
-    if (!mustWait || !isRetry || this.commits.hasIntervalPassed(clock.nowMs)) this.autoCommit();
+    if (!mustWait || !isRetry || this.commits.hasIntervalPassed(clock.nowMs)) yield* this.autoCommit();
     if (!mustWait) this.rejoinDeadlineMs = undefined;
     return !mustWait;
   }
 
   /** Commits the consumed offsets if auto-commit is on and they have changed. */
-  private commitProgress(): void {
-    if (this.settings.isAutoCommitEnabled && !this.commits.isCommitted(offsetsOf(this.positions))) this.autoCommit();
+  private *commitProgress(): Waiting<void> {
+    if (this.settings.isAutoCommitEnabled && !this.commits.isCommitted(offsetsOf(this.positions)))
+      yield* this.autoCommit();
   }
 
   /** The time (ms) of the next automatic commit if no record comes. Infinity if there is nothing to commit. */
@@ -242,42 +248,43 @@ export class ConsumerClient {
   }
 
   /** Commits if it is time to, even if the offsets have not changed. */
-  private commitWhileIdle(): void {
+  private *commitWhileIdle(): Waiting<void> {
     const { clock, network } = this.environment;
     if (clock.nowMs < this.idleCommitMs()) return;
-    if (this.commits.isCommitted(offsetsOf(this.positions))) network.asRoutine(() => this.autoCommit());
-    else this.autoCommit();
+    if (this.commits.isCommitted(offsetsOf(this.positions))) yield* network.asRoutine(() => this.autoCommit());
+    else yield* this.autoCommit();
   }
 
   /**
    * Joins the group, unless the consumer reads one fixed partition. Then finds the start offsets. Returns false if the
    * consumer has no coordinator or no assignment yet.
    */
-  private prepare(connection: NodeConnection, limitMs: number, mayRetry: () => boolean): boolean {
+  private *prepare(connection: NodeConnection, limitMs: number, mayRetry: () => Waiting<boolean>): Waiting<boolean> {
     if (this.subscription.kind !== 'partition') {
-      const topics = this.metadata.subscribedTopics(connection, this.subscription);
+      const topics = yield* this.metadata.subscribedTopics(connection, this.subscription);
       this.throwIfRefused();
-      if (!this.membership.findCoordinator(connection)) return false;
+      if (!(yield* this.membership.findCoordinator(connection))) return false;
       const beforeRejoin = () => {
         // With a pattern, the consumer looks for new topics before it rejoins.
         if (this.subscription.kind === 'pattern') this.metadata.expire();
         return this.commitBeforeRejoin(connection);
       };
-      if (!this.membership.pollAssignment(connection, topics, limitMs, beforeRejoin, mayRetry)) return false;
-    } else if (this.subscription.offset === 'committed' && !this.membership.findCoordinator(connection)) return false;
+      if (!(yield* this.membership.pollAssignment(connection, topics, limitMs, beforeRejoin, mayRetry))) return false;
+    } else if (this.subscription.offset === 'committed' && !(yield* this.membership.findCoordinator(connection)))
+      return false;
     this.metadata.forgetLeaders(); // The cached leaders may have changed.
     const mayCreate = !this.environment.hasOldEffect?.('consumerCreatesNoAssignedTopic');
     if (
       mayCreate &&
       this.subscription.kind === 'partition' &&
-      this.metadata.isUnknown(connection, this.subscription.topic)
+      (yield* this.metadata.isUnknown(connection, this.subscription.topic))
     ) {
       // This request logs the error, and may create the topic.
       this.metadata.expire();
-      this.metadata.subscribedTopics(connection, { kind: 'topics', topics: [this.subscription.topic] });
+      yield* this.metadata.subscribedTopics(connection, { kind: 'topics', topics: [this.subscription.topic] });
       this.metadata.forgetLeaders();
     }
-    this.offsetFetcher.findStartOffsets(connection, this.positions, () =>
+    yield* this.offsetFetcher.findStartOffsets(connection, this.positions, () =>
       this.membership.fetchCommittedOffsets(this.positions),
     );
     this.throwIfRefused();
@@ -293,9 +300,9 @@ export class ConsumerClient {
    * The broker from which to read a partition, if it answers. It is the replica that the leader recommended, if that is
    * online and the recommendation has not expired. Otherwise it is the leader (AbstractFetch.selectReadReplica).
    */
-  private replicaToRead(connection: NodeConnection, position: Position): number | undefined {
+  private *replicaToRead(connection: NodeConnection, position: Position): Waiting<number | undefined> {
     const { topic, partition, preferredReplica } = position;
-    const isTopicDeleted = position.currentLeader !== undefined && this.metadata.isUnknown(connection, topic);
+    const isTopicDeleted = position.currentLeader !== undefined && (yield* this.metadata.isUnknown(connection, topic));
     if (isTopicDeleted && !position.isTopicDeleted) {
       const { fetchLogger } = clientVersions[this.environment.profile.toolVersion];
       const message = `Received unknown topic or partition error in fetch for partition ${topic}-${partition}`;
@@ -309,26 +316,27 @@ export class ConsumerClient {
     position.isTopicDeleted = isTopicDeleted;
     if (preferredReplica && this.environment.clock.nowMs <= preferredReplica.untilMs) {
       const { nodeId } = preferredReplica;
-      if (this.metadata.isOnline(connection, topic, partition, nodeId)) return this.cluster.connectTo(nodeId)?.nodeId;
+      if (yield* this.metadata.isOnline(connection, topic, partition, nodeId))
+        return (yield* this.cluster.connectTo(nodeId))?.nodeId;
     }
     position.preferredReplica = undefined;
-    return this.metadata.connectToLeader(connection, topic, partition)?.nodeId;
+    return (yield* this.metadata.connectToLeader(connection, topic, partition))?.nodeId;
   }
 
   /** Returns whether any data came. If an offset is not in the log, auto.offset.reset decides where to continue. */
-  private fetch(connection: NodeConnection, limitMs: number): boolean {
+  private *fetch(connection: NodeConnection, limitMs: number): Waiting<boolean> {
     const nodeOf = (position: Position) => this.replicaToRead(connection, position);
     // The second round fetches from the offsets that the first round has reset.
     for (let round = 0; round < 2; round++) {
       if (round > 0) this.metadata.forgetLeaders();
       // After a change of the leader or its epoch, check whether the log was truncated (KIP-320).
-      this.offsetFetcher.validate(connection, this.positions);
-      const outOfRangePositions = this.fetcher.fetch(this.positions, nodeOf, limitMs);
+      yield* this.offsetFetcher.validate(connection, this.positions);
+      const outOfRangePositions = yield* this.fetcher.fetch(this.positions, nodeOf, limitMs);
       if (outOfRangePositions.length === 0) break;
       for (const position of outOfRangePositions) {
         if (this.settings.offsetReset === 'none')
           throw new ConsumerFailure(outOfRangeError(position, clientVersions[this.environment.profile.toolVersion]));
-        this.offsetFetcher.reset(connection, position, this.settings.offsetReset);
+        yield* this.offsetFetcher.reset(connection, position, this.settings.offsetReset);
       }
     }
     return this.positions.some(({ records }) => records !== undefined);

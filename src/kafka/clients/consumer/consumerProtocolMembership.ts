@@ -4,6 +4,7 @@ import type { HeartbeatTopicPartitions } from '../../../base/protocol/messages/c
 import type { NodeConnection } from '../../../base/protocol/network';
 import { groupByTopic } from '../../../base/protocol/perTopic';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import { logWithPrefix } from '../bootstrap';
 import type { ClusterMetadata } from '../clusterMetadata';
 import { exceptionOf } from '../exceptions';
@@ -46,16 +47,16 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
    * The consumer's current partitions, or undefined if the caller must try again. The method waits for no other member.
    * Partitions that others must release first come with a later heartbeat.
    */
-  override pollAssignment(
+  override *pollAssignment(
     _connection: NodeConnection,
     topics: readonly string[],
     _limitMs: number,
-    beforeLosingPartitions: () => void,
-  ): readonly TopicPartition[] | undefined {
+    beforeLosingPartitions: () => Waiting<unknown>,
+  ): Waiting<readonly TopicPartition[] | undefined> {
     const { network } = this.cluster.clientContext.environment;
     for (let round = 0; round < maxHeartbeats; round++) {
       const send = () => this.sendHeartbeat(topics);
-      const answer = this.generation > 0 ? network.asRoutine(send) : send();
+      const answer = this.generation > 0 ? yield* network.asRoutine(send) : yield* send();
       if (!answer) return undefined;
       if (answer.errorCode === 'UNKNOWN_MEMBER_ID' || answer.errorCode === 'FENCED_MEMBER_EPOCH') {
         this.forgetMembership();
@@ -68,17 +69,17 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
       if (!answer.assignment) return this.owned;
       const assigned = this.withTopicNames(answer.assignment.topicPartitions);
       const losesPartitions = !this.keepsAllPartitions(assigned);
-      if (losesPartitions) beforeLosingPartitions();
+      if (losesPartitions) yield* beforeLosingPartitions();
       if (isJoin || losesPartitions || assigned.length > this.owned.length) this.takeAssignment(assigned);
     }
     return this.owned;
   }
 
   /** Leaves the group. A static member reports that it will return. */
-  override leave(): void {
+  override *leave(): Waiting<void> {
     if (this.generation < 0 || !this.coordinator) return;
     const { groupInstanceId } = this.settings;
-    this.sendAndWait('ConsumerGroupHeartbeat', {
+    yield* this.sendAndWait('ConsumerGroupHeartbeat', {
       groupId: this.group,
       memberId: this.memberId,
       memberEpoch: groupInstanceId === null ? leaveGroupEpoch : staticLeaveGroupEpoch,
@@ -87,13 +88,13 @@ export class ConsumerProtocolMembership extends GroupCoordinatorClient {
     this.generation = -1;
   }
 
-  private sendHeartbeat(topics: readonly string[]) {
+  private *sendHeartbeat(topics: readonly string[]) {
     const isJoin = this.generation <= 0;
     const owned = this.owned.map(({ topic, partition }) => `${topic}-${partition}`).join();
     const subscribed = topics.join();
     const [sendsTopics, sendsOwned] = [isJoin || subscribed !== this.sentTopics, isJoin || owned !== this.sentOwned];
     [this.sentTopics, this.sentOwned] = [subscribed, owned];
-    return this.sendAndWait('ConsumerGroupHeartbeat', {
+    return yield* this.sendAndWait('ConsumerGroupHeartbeat', {
       groupId: this.group,
       memberId: this.memberId,
       memberEpoch: Math.max(0, this.generation),

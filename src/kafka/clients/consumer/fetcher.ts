@@ -6,6 +6,7 @@ import { CorruptBatchError, decodeBatches, type RecordBatch } from '../../../bas
 import { decodeRecords, type LogRecord } from '../../../base/protocol/records';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
 import { unlessThrown } from '../../../base/unlessFailed';
+import type { Waiting } from '../../../base/waiting';
 import type { ClusterMetadata } from '../clusterMetadata';
 import { kafkaException } from '../exceptions';
 import { ConsumerFailure } from './consumerFailure';
@@ -28,34 +29,38 @@ export class Fetcher {
    * @param nodeOf the id of the broker from which to read a partition, if that broker answers
    * @returns positions whose offset is not in the leader's log
    */
-  fetch(
+  *fetch(
     positions: readonly Position[],
-    nodeOf: (position: Position) => number | undefined,
+    nodeOf: (position: Position) => Waiting<number | undefined>,
     limitMs: number,
-  ): readonly Position[] {
+  ): Waiting<readonly Position[]> {
     const { clock } = this.cluster.clientContext.environment;
     const untilMs = clock.nowMs + limitMs;
-    const { outOfRange, isRedirected } = this.fetchOnce(positions, nodeOf, limitMs);
+    const { outOfRange, isRedirected } = yield* this.fetchOnce(positions, nodeOf, limitMs);
     if (!isRedirected || outOfRange.length > 0) return outOfRange;
     const hasRecords = positions.some(({ records }) => records !== undefined);
-    return this.fetchOnce(positions, nodeOf, hasRecords ? 0 : Math.max(0, untilMs - clock.nowMs)).outOfRange;
+    return (yield* this.fetchOnce(positions, nodeOf, hasRecords ? 0 : Math.max(0, untilMs - clock.nowMs))).outOfRange;
   }
 
-  private fetchOnce(
+  private *fetchOnce(
     positions: readonly Position[],
-    nodeOf: (position: Position) => number | undefined,
+    nodeOf: (position: Position) => Waiting<number | undefined>,
     limitMs: number,
-  ): { readonly outOfRange: readonly Position[]; readonly isRedirected: boolean } {
+  ): Waiting<{ readonly outOfRange: readonly Position[]; readonly isRedirected: boolean }> {
     const fetchable = positions.filter(
       ({ offset, needsValidation, records }) => offset !== undefined && !needsValidation && !records,
     );
-    const byNode = groupBy(fetchable, nodeOf);
+    const nodes = new Map<Position, number | undefined>();
+    for (const position of fetchable) nodes.set(position, yield* nodeOf(position));
+    const byNode = groupBy(fetchable, (position) => nodes.get(position));
     const replicasBefore = fetchable.map(({ preferredReplica }) => preferredReplica);
-    const sent = [...byNode].flatMap(([node, nodePositions]) =>
-      node === undefined ? [] : this.send(node, nodePositions, Math.min(limitMs, this.settings.fetchMaxWaitMs)),
-    );
+    const sent = [];
+    for (const [node, nodePositions] of byNode) {
+      if (node !== undefined)
+        sent.push(...(yield* this.send(node, nodePositions, Math.min(limitMs, this.settings.fetchMaxWaitMs))));
+    }
     if (sent.length > 0 && sent.every(({ request }) => request.state === 'waiting'))
-      this.cluster.clientContext.environment.network.poll(
+      yield* this.cluster.clientContext.environment.network.poll(
         sent.map(({ request }) => request),
         limitMs,
       );
@@ -90,8 +95,8 @@ export class Fetcher {
     }
   }
 
-  private send(nodeId: number, positions: readonly Position[], maxWaitMs: number) {
-    const node = this.cluster.connectTo(nodeId);
+  private *send(nodeId: number, positions: readonly Position[], maxWaitMs: number) {
+    const node = yield* this.cluster.connectTo(nodeId);
     if (!node) return [];
     const { isolation, fetchMinBytes, fetchMaxBytes, partitionMaxBytes, requestTimeoutMs, clientRack } = this.settings;
     const request = {
@@ -108,7 +113,7 @@ export class Fetcher {
       })).map(([topic, partitions]) => ({ topic, partitions })),
     };
     for (const position of positions) position.firstOffset ??= position.offset;
-    const sent: InFlight<FetchResponse> = this.cluster.send(
+    const sent: InFlight<FetchResponse> = yield* this.cluster.send(
       node.connection,
       'Fetch',
       request,

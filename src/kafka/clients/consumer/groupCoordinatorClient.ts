@@ -4,6 +4,7 @@ import type { OffsetFetchResponsePartitions } from '../../../base/protocol/messa
 import type { InFlight, NodeConnection } from '../../../base/protocol/network';
 import { groupByTopic, topicEntries } from '../../../base/protocol/perTopic';
 import { isSamePartition, partitionText, type TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import { awaitAnswer, logWithPrefix } from '../bootstrap';
 import type { ClusterMetadata } from '../clusterMetadata';
 import { exceptionOf } from '../exceptions';
@@ -75,23 +76,21 @@ export abstract class GroupCoordinatorClient {
     connection: NodeConnection,
     topics: readonly string[],
     limitMs: number,
-    beforeRejoin: () => boolean,
-    mayRetry: () => boolean,
-  ): readonly TopicPartition[] | undefined;
+    beforeRejoin: () => Waiting<boolean>,
+    mayRetry: () => Waiting<boolean>,
+  ): Waiting<readonly TopicPartition[] | undefined>;
 
-  abstract leave(): void;
+  abstract leave(): Waiting<void>;
 
   /**
    * Finds the group's coordinator. After an error it asks once more, because the first request may create
    * __consumer_offsets. Returns whether the client now has a connection to the coordinator.
    */
-  findCoordinator(connection: NodeConnection): boolean {
+  *findCoordinator(connection: NodeConnection): Waiting<boolean> {
     const request = { keyType: 'group', coordinatorKeys: [this.group] } as const;
-    const ask = () =>
-      this.cluster.sendAndWait(connection, 'FindCoordinator', request, this.settings.requestTimeoutMs).value
-        ?.coordinators[0];
-    let found = ask();
-    if (found?.errorCode !== 'NONE') found = ask();
+    const ask = () => this.cluster.sendAndWait(connection, 'FindCoordinator', request, this.settings.requestTimeoutMs);
+    let found = (yield* ask()).value?.coordinators[0];
+    if (found?.errorCode !== 'NONE') found = (yield* ask()).value?.coordinators[0];
     // Kafka gives the coordinator the node id Integer.MAX_VALUE - id, so that it gets a separate connection.
     this.coordinator =
       found?.errorCode === 'NONE'
@@ -103,18 +102,18 @@ export abstract class GroupCoordinatorClient {
     return this.coordinator !== undefined;
   }
 
-  commit(offsets: readonly OffsetToCommit[], isAsync: boolean): CommitOutcome {
+  *commit(offsets: readonly OffsetToCommit[], isAsync: boolean): Waiting<CommitOutcome> {
     const key = JSON.stringify(offsets);
-    const commit = this.openCommits.get(key) ?? this.sendCommit(offsets, isAsync);
-    return commit ? this.awaitCommit(key, commit, this.settings.requestTimeoutMs) : 'retriable';
+    const commit = this.openCommits.get(key) ?? (yield* this.sendCommit(offsets, isAsync));
+    return commit ? yield* this.awaitCommit(key, commit, this.settings.requestTimeoutMs) : 'retriable';
   }
 
   /** Reads the answers to earlier commits, and logs their errors. */
-  pollCommits(): void {
-    for (const [key, commit] of this.openCommits) this.awaitCommit(key, commit, /* limitMs */ 0);
+  *pollCommits(): Waiting<void> {
+    for (const [key, commit] of this.openCommits) yield* this.awaitCommit(key, commit, /* limitMs */ 0);
   }
 
-  private sendCommit(offsets: readonly OffsetToCommit[], isAsync: boolean): OpenCommit | undefined {
+  private *sendCommit(offsets: readonly OffsetToCommit[], isAsync: boolean): Waiting<OpenCommit | undefined> {
     const { requestTimeoutMs } = this.settings;
     const untilMs = this.cluster.clientContext.environment.clock.nowMs + requestTimeoutMs;
     const fields = {
@@ -129,13 +128,13 @@ export abstract class GroupCoordinatorClient {
         committedMetadata: '',
       })),
     };
-    const request = this.send('OffsetCommit', fields, requestTimeoutMs);
+    const request = yield* this.send('OffsetCommit', fields, requestTimeoutMs);
     return request && { offsets, request, untilMs, isAsync };
   }
 
-  private awaitCommit(key: string, commit: OpenCommit, limitMs: number): CommitOutcome {
+  private *awaitCommit(key: string, commit: OpenCommit, limitMs: number): Waiting<CommitOutcome> {
     const { clientContext } = this.cluster;
-    const { state, value: answer } = awaitAnswer(clientContext, commit.request, limitMs);
+    const { state, value: answer } = yield* awaitAnswer(clientContext, commit.request, limitMs);
     if (state === 'waiting' && clientContext.environment.clock.nowMs < commit.untilMs)
       this.openCommits.set(key, commit);
     else this.openCommits.delete(key);
@@ -173,13 +172,15 @@ export abstract class GroupCoordinatorClient {
    * The group's committed offsets. Partitions without one are left out. Undefined if the request fails, or if a
    * transaction that is still open has committed an offset of these partitions.
    */
-  fetchCommittedOffsets(requested: readonly TopicPartition[]): readonly CommittedOffset[] | undefined {
+  *fetchCommittedOffsets(requested: readonly TopicPartition[]): Waiting<readonly CommittedOffset[] | undefined> {
     const topics = groupByTopic(requested, ({ partition }) => partition).map(([name, partitionIndexes]) => ({
       name,
       partitionIndexes,
     }));
-    const group = this.sendAndWait('OffsetFetch', { groups: [{ groupId: this.group, topics }], requireStable: true })
-      ?.groups[0];
+    const group = (yield* this.sendAndWait('OffsetFetch', {
+      groups: [{ groupId: this.group, topics }],
+      requireStable: true,
+    }))?.groups[0];
     if (!group || (group.errorCode ?? 'NONE') !== 'NONE') return undefined;
     const found = group.topics.flatMap(({ name = '', partitions }) =>
       partitions.map((each) => ({ ...each, topic: name, partition: each.partitionIndex })),
@@ -213,18 +214,21 @@ export abstract class GroupCoordinatorClient {
   }
 
   /** Sends a request without waiting. JoinGroup and SyncGroup need the default timeout. */
-  protected send<A extends ApiName>(
+  protected *send<A extends ApiName>(
     apiKey: A,
     request: Request<A>,
     timeoutMs = this.settings.rebalanceTimeoutMs,
-  ): InFlight<Response<A>> | undefined {
-    return this.coordinator && this.cluster.send(this.coordinator, apiKey, request, timeoutMs, (response) => response);
-  }
-
-  protected sendAndWait<A extends ApiName>(apiKey: A, request: Request<A>): Response<A> | undefined {
+  ): Waiting<InFlight<Response<A>> | undefined> {
     return (
       this.coordinator &&
-      this.cluster.sendAndWait(this.coordinator, apiKey, request, this.settings.requestTimeoutMs).value
+      (yield* this.cluster.send(this.coordinator, apiKey, request, timeoutMs, (response) => response))
+    );
+  }
+
+  protected *sendAndWait<A extends ApiName>(apiKey: A, request: Request<A>): Waiting<Response<A> | undefined> {
+    return (
+      this.coordinator &&
+      (yield* this.cluster.sendAndWait(this.coordinator, apiKey, request, this.settings.requestTimeoutMs)).value
     );
   }
 }

@@ -1,6 +1,7 @@
 import { consumerReplicaId, offsetTimestamps } from '../../../base/protocol/fields';
 import type { NodeConnection } from '../../../base/protocol/network';
 import { groupBy, groupByTopic } from '../../../base/protocol/perTopic';
+import { mapWaiting, type Waiting } from '../../../base/waiting';
 import { logWithPrefix } from '../bootstrap';
 import type { ClusterMetadata, ConnectedNode } from '../clusterMetadata';
 import { type ClientVersion, clientVersions } from '../versions';
@@ -31,15 +32,15 @@ export class OffsetFetcher {
    * @param committed asks the group's coordinator for the committed offsets. It returns undefined if it gets none yet
    * @throws ConsumerFailure when there is neither an offset nor a reset policy
    */
-  findStartOffsets(
+  *findStartOffsets(
     connection: NodeConnection,
     positions: readonly Position[],
-    committed: () => readonly CommittedOffset[] | undefined,
-  ): void {
+    committed: () => Waiting<readonly CommittedOffset[] | undefined>,
+  ): Waiting<void> {
     const withoutOffset = positions.filter(({ offset }) => offset === undefined);
     if (withoutOffset.length === 0) return;
     const asksGroup = withoutOffset.some(({ startAt }) => startAt === 'committed');
-    const found = asksGroup ? committed() : [];
+    const found = asksGroup ? yield* committed() : [];
     if (!found) return;
     for (const position of withoutOffset) {
       const { topic, partition, startAt } = position;
@@ -52,7 +53,7 @@ export class OffsetFetcher {
       if (!this.cluster.clientContext.environment.hasOldEffect?.('consumerIgnoresCommittedEpoch'))
         position.minLeaderEpoch = commit?.committedLeaderEpoch ?? -1;
       if (commit) seek(position, commit.committedOffset, commit.committedLeaderEpoch);
-      else this.reset(connection, position, startAt === 'committed' ? this.settings.offsetReset : startAt);
+      else yield* this.reset(connection, position, startAt === 'committed' ? this.settings.offsetReset : startAt);
     }
   }
 
@@ -61,7 +62,7 @@ export class OffsetFetcher {
    * the position has no offset afterwards.
    * @throws ConsumerFailure if the reset policy is 'none'
    */
-  reset(connection: NodeConnection, position: Position, policy: OffsetReset): void {
+  *reset(connection: NodeConnection, position: Position, policy: OffsetReset): Waiting<void> {
     const { topic, partition } = position;
     position.offset = undefined;
     position.startAt = policy;
@@ -73,15 +74,15 @@ export class OffsetFetcher {
     const { nowMs } = this.cluster.clientContext.environment.clock;
     // 'earliest' and 'latest' have special timestamps. A policy with `beforeMs` is by_duration (KIP-1106).
     const timestamp = typeof policy === 'string' ? offsetTimestamps[policy] : nowMs - policy.beforeMs;
-    const leader = this.metadata.connectToLeader(connection, topic, partition);
-    const listed = leader && this.listOffset(leader, position, timestamp);
+    const leader = yield* this.metadata.connectToLeader(connection, topic, partition);
+    const listed = leader && (yield* this.listOffset(leader, position, timestamp));
     if (listed?.errorCode === 'NONE' && (listed.offset ?? -1) >= 0) seek(position, listed.offset!);
   }
 
-  private listOffset(leader: ConnectedNode, { topic, partition }: Position, timestamp: number) {
+  private *listOffset(leader: ConnectedNode, { topic, partition }: Position, timestamp: number) {
     const topics = [{ name: topic, partitions: [{ partitionIndex: partition, timestamp }] }];
     const request = { replicaId: consumerReplicaId, isolationLevel: this.settings.isolation, topics };
-    const { value } = this.cluster.sendAndWait(
+    const { value } = yield* this.cluster.sendAndWait(
       leader.connection,
       'ListOffsets',
       request,
@@ -95,10 +96,10 @@ export class OffsetFetcher {
    * were read (KIP-320). The consumer continues at the first different offset.
    * @throws ConsumerFailure when records were truncated and there is no reset policy
    */
-  validate(connection: NodeConnection, positions: readonly Position[]): void {
+  *validate(connection: NodeConnection, positions: readonly Position[]): Waiting<void> {
     for (const position of positions) {
       if (position.offset === undefined) continue;
-      const leader = this.metadata.leaderAndEpoch(connection, position.topic, position.partition);
+      const leader = yield* this.metadata.leaderAndEpoch(connection, position.topic, position.partition);
       const previousLeader = position.currentLeader;
       if (!leader || (leader.leader.nodeId === previousLeader?.leader.nodeId && leader.epoch === previousLeader.epoch))
         continue;
@@ -110,19 +111,19 @@ export class OffsetFetcher {
       .filter(({ offset, needsValidation }) => offset !== undefined && needsValidation)
       .filter(({ currentLeader, minLeaderEpoch = -1 }) => currentLeader!.epoch >= minLeaderEpoch);
     const byLeader = groupBy(toValidate, ({ currentLeader }) => currentLeader!.leader.nodeId);
-    const truncations = [...byLeader].flatMap(([leader, leaderPositions]) =>
+    const truncations = (yield* mapWaiting([...byLeader], ([leader, leaderPositions]) =>
       this.validateAtLeader(connection, leader, leaderPositions),
-    );
+    )).flat();
     if (truncations.length > 0) throw new ConsumerFailure(truncationError(truncations, this.version));
   }
 
   /** Asks one leader. A position keeps `needsValidation` if the leader does not answer or returns an error for it. */
-  private validateAtLeader(
+  private *validateAtLeader(
     connection: NodeConnection,
     leader: number,
     leaderPositions: readonly Position[],
-  ): readonly Truncation[] {
-    const node = this.cluster.connectTo(leader);
+  ): Waiting<readonly Truncation[]> {
+    const node = yield* this.cluster.connectTo(leader);
     if (!node) return [];
     const topics = groupByTopic(leaderPositions, ({ partition, leaderEpoch, currentLeader }) => ({
       partition,
@@ -130,7 +131,7 @@ export class OffsetFetcher {
       currentLeaderEpoch: currentLeader!.epoch,
     })).map(([topic, partitions]) => ({ topic, partitions }));
     const request = { replicaId: consumerReplicaId, topics };
-    const inFlight = this.cluster.sendAndWait(
+    const inFlight = yield* this.cluster.sendAndWait(
       node.connection,
       'OffsetForLeaderEpoch',
       request,
@@ -142,20 +143,24 @@ export class OffsetFetcher {
         partitions.map((end) => [`${topic}-${end.partition}`, end] as const),
       ),
     );
-    return leaderPositions.flatMap((position) => {
+    const truncations = [];
+    for (const position of leaderPositions) {
       const end = ends.get(`${position.topic}-${position.partition}`);
-      if (end?.errorCode !== 'NONE') return [];
-      return this.completeValidation(connection, position, end.endOffset ?? -1, end.leaderEpoch ?? -1);
-    });
+      if (end?.errorCode !== 'NONE') continue;
+      truncations.push(
+        yield* this.completeValidation(connection, position, end.endOffset ?? -1, end.leaderEpoch ?? -1),
+      );
+    }
+    return truncations.flat();
   }
 
   /** Moves a position back if the leader's log was truncated (SubscriptionState.maybeCompleteValidation). */
-  private completeValidation(
+  private *completeValidation(
     connection: NodeConnection,
     position: Position,
     endOffset: number,
     leaderEpoch: number,
-  ): readonly Truncation[] {
+  ): Waiting<readonly Truncation[]> {
     const knowsEpochEnd = endOffset >= 0 && leaderEpoch >= 0;
     if (knowsEpochEnd && endOffset >= position.offset!) {
       position.needsValidation = false;
@@ -168,7 +173,7 @@ export class OffsetFetcher {
     }
     position.needsValidation = false;
     if (knowsEpochEnd) Object.assign(position, { offset: endOffset, leaderEpoch });
-    else this.reset(connection, position, this.settings.offsetReset);
+    else yield* this.reset(connection, position, this.settings.offsetReset);
     return [];
   }
 

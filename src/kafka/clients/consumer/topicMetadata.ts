@@ -2,6 +2,7 @@ import type { TopicSubscription } from '../../../base/protocol/clientNeeds';
 import { brokerIdList } from '../../../base/protocol/fields';
 import type { MetadataResponsePartition, MetadataResponseTopic } from '../../../base/protocol/messages/metadata';
 import type { NodeConnection } from '../../../base/protocol/network';
+import type { Waiting } from '../../../base/waiting';
 import type { ClusterMetadata, ConnectedNode } from '../clusterMetadata';
 import { ConsumerFailure } from './consumerFailure';
 import type { ConsumerSettings } from './consumerSettings';
@@ -30,15 +31,15 @@ export class TopicMetadata {
    * This may create a missing topic, if that is allowed. Logs the errors of topics.
    * @throws ConsumerFailure
    */
-  subscribedTopics(connection: NodeConnection, subscription: TopicSubscription): readonly string[] {
+  *subscribedTopics(connection: NodeConnection, subscription: TopicSubscription): Waiting<readonly string[]> {
     const { nowMs } = this.cluster.clientContext.environment.clock;
     const isFresh = this.lastRefreshMs !== undefined && nowMs - this.lastRefreshMs < this.settings.metadataMaxAgeMs;
     if (isFresh && this.invalidationsAtRefresh === this.cluster.invalidationCount) return [...this.topics.keys()];
     this.invalidationsAtRefresh = this.cluster.invalidationCount;
     const isByName = subscription.kind === 'topics';
-    const names = isByName ? subscription.topics : this.matchingTopics(connection, subscription.matches);
+    const names = isByName ? subscription.topics : yield* this.matchingTopics(connection, subscription.matches);
     for (let attempt = 0; ; attempt++) {
-      const answers = this.fetchTopics(connection, names, isByName && this.settings.allowsAutoCreateTopics);
+      const answers = yield* this.fetchTopics(connection, names, isByName && this.settings.allowsAutoCreateTopics);
       const failed = answers.filter(({ errorCode }) => errorCode !== 'NONE');
       const errors = failed.map(({ name, errorCode }) => `${name}=${errorCode}`).join(', ');
       if (errors !== '' && errors !== this.lastLoggedErrors)
@@ -73,9 +74,9 @@ export class TopicMetadata {
   }
 
   /** The number of partitions of each existing topic. Requests the metadata of topics that are not subscribed. */
-  partitionCounts(connection: NodeConnection, names: readonly string[]): ReadonlyMap<string, number> {
+  *partitionCounts(connection: NodeConnection, names: readonly string[]): Waiting<ReadonlyMap<string, number>> {
     const others = names.filter((name) => !this.topics.has(name));
-    const answers = others.length > 0 ? this.fetchTopics(connection, others) : [];
+    const answers = others.length > 0 ? yield* this.fetchTopics(connection, others) : [];
     const knownTopics = new Map([...answers.map((topic) => [topic.name ?? '', topic] as const), ...this.topics]);
     return new Map(
       names.flatMap((name) => {
@@ -91,41 +92,41 @@ export class TopicMetadata {
   }
 
   /** Whether a broker has answered that the topic does not exist. */
-  isUnknown(connection: NodeConnection, topic: string): boolean {
-    return !this.partition(connection, topic, 0) && this.unknownTopics.has(topic);
+  *isUnknown(connection: NodeConnection, topic: string): Waiting<boolean> {
+    return !(yield* this.partition(connection, topic, 0)) && this.unknownTopics.has(topic);
   }
 
   /** The connection to a partition's leader, if it answers now. */
-  connectToLeader(connection: NodeConnection, topic: string, partition: number): ConnectedNode | undefined {
-    const leader = this.partition(connection, topic, partition)?.leaderId ?? -1;
-    const node = leader >= 0 ? this.cluster.connectTo(leader) : undefined;
+  *connectToLeader(connection: NodeConnection, topic: string, partition: number): Waiting<ConnectedNode | undefined> {
+    const leader = (yield* this.partition(connection, topic, partition))?.leaderId ?? -1;
+    const node = leader >= 0 ? yield* this.cluster.connectTo(leader) : undefined;
     if (!node) this.expire();
     return node;
   }
 
   /** Whether a broker has an online replica of a partition (Cluster.nodeIfOnline). */
-  isOnline(connection: NodeConnection, topic: string, partition: number, nodeId: number): boolean {
-    const described = this.partition(connection, topic, partition);
+  *isOnline(connection: NodeConnection, topic: string, partition: number, nodeId: number): Waiting<boolean> {
+    const described = yield* this.partition(connection, topic, partition);
     if (!described || !this.cluster.findNode(nodeId)) return false;
     const isOffline = brokerIdList(described.offlineReplicas ?? '').includes(nodeId);
     return brokerIdList(described.replicaNodes).includes(nodeId) && !isOffline;
   }
 
   /** The leader of a partition in the metadata, even if it does not answer; undefined if there is none. */
-  leaderAndEpoch(connection: NodeConnection, topic: string, partition: number): LeaderAndEpoch | undefined {
-    const described = this.partition(connection, topic, partition);
+  *leaderAndEpoch(connection: NodeConnection, topic: string, partition: number): Waiting<LeaderAndEpoch | undefined> {
+    const described = yield* this.partition(connection, topic, partition);
     const leader = described && this.cluster.findNode(described.leaderId);
     return leader && { leader, epoch: described.leaderEpoch ?? -1 };
   }
 
-  private partition(
+  private *partition(
     connection: NodeConnection,
     topic: string,
     partition: number,
-  ): MetadataResponsePartition | undefined {
+  ): Waiting<MetadataResponsePartition | undefined> {
     let partitions = this.leaders.get(topic);
     if (!partitions) {
-      const [answer] = this.fetchTopics(connection, [topic]);
+      const [answer] = yield* this.fetchTopics(connection, [topic]);
       if (answer) this.throwIfInvalid([answer]);
       if (answer?.errorCode === 'UNKNOWN_TOPIC_OR_PARTITION') this.unknownTopics.add(topic);
       else this.unknownTopics.delete(topic);
@@ -135,13 +136,13 @@ export class TopicMetadata {
     return partitions.get(partition);
   }
 
-  private fetchTopics(connection: NodeConnection, names: readonly string[], allowAutoTopicCreation = false) {
+  private *fetchTopics(connection: NodeConnection, names: readonly string[], allowAutoTopicCreation = false) {
     const timeoutMs = this.settings.requestTimeoutMs;
-    return this.cluster.fetchTopics(connection, names, { allowAutoTopicCreation, timeoutMs });
+    return yield* this.cluster.fetchTopics(connection, names, { allowAutoTopicCreation, timeoutMs });
   }
 
-  private matchingTopics(connection: NodeConnection, matches: (topic: string) => boolean): readonly string[] {
-    const inFlight = this.cluster.sendAndWait(
+  private *matchingTopics(connection: NodeConnection, matches: (topic: string) => boolean): Waiting<readonly string[]> {
+    const inFlight = yield* this.cluster.sendAndWait(
       connection,
       'Metadata',
       { topics: null }, // Null requests all topics.

@@ -2,6 +2,7 @@ import type { JavaException } from '../../../base/jvm/exception';
 import type { ProducerIdentity } from '../../../base/protocol/fields';
 import { type Header, serializedSize } from '../../../base/protocol/recordFields';
 import { err, ok, type Result } from '../../../base/result';
+import type { Waiting } from '../../../base/waiting';
 import { warnOfStaticBackoff } from '../backoff';
 import { resolveBootstrap, setupTimeoutOf } from '../bootstrap';
 import { ClusterMetadata } from '../clusterMetadata';
@@ -50,7 +51,7 @@ interface FirstRecord {
 /** The open transaction that new records belong to. */
 export interface Transaction extends ProducerIdentity {
   /** Called before each batch is sent. Adds the partition to the transaction, unless it was already added. */
-  readonly addPartition: (topic: string, partition: number) => JavaException | undefined;
+  readonly addPartition: (topic: string, partition: number) => Waiting<JavaException | undefined>;
   /** Called for each record that could not be written. */
   readonly onFailure: (thrown: JavaException) => void;
 }
@@ -131,13 +132,13 @@ export class ProducerClient {
    * Adds a record to its partition's batch. The callback gets errors, now or after the batch was sent. Returns the
    * exception that KafkaProducer.send would throw.
    */
-  send(record: ProducerRecord, onCompletion: SendCallback): JavaException | undefined {
+  *send(record: ProducerRecord, onCompletion: SendCallback): Waiting<JavaException | undefined> {
     const { transaction } = this;
     const callback: SendCallback = (thrown, written) => {
       if (thrown) transaction?.onFailure(thrown);
       onCompletion(thrown, written);
     };
-    const partitions = this.metadata.partitionsOf(record.topic, this.isPaced ? 0 : this.settings.maxBlockMs);
+    const partitions = yield* this.metadata.partitionsOf(record.topic, this.isPaced ? 0 : this.settings.maxBlockMs);
     if (!partitions.ok) return void callback(partitions.error);
     const size = serializedSize(record.key, record.value, record.headers);
     const sizeError = this.sizeError(size);
@@ -148,7 +149,7 @@ export class ProducerClient {
     const bytes = this.buffer.batchBytes(size);
     const thrown = (keepsRecordsSentBeforeInit ? undefined : noTransactionError) ?? this.buffer.limitError(bytes);
     if (thrown) return thrown;
-    this.add(record, partitions.value, callback, bytes);
+    yield* this.add(record, partitions.value, callback, bytes);
     return noTransactionError;
   }
 
@@ -188,12 +189,12 @@ export class ProducerClient {
   }
 
   /** Sends all batches and waits for the answers. */
-  flush(): void {
-    for (const [partitionName, batch] of this.openBatches) this.sendBatch(partitionName, batch);
-    this.sender.finishAll();
+  *flush(): Waiting<void> {
+    for (const [partitionName, batch] of this.openBatches) yield* this.sendBatch(partitionName, batch);
+    yield* this.sender.finishAll();
     if (!this.blocked) return;
     this.retryBlocked();
-    this.flush();
+    yield* this.flush();
   }
 
   /**
@@ -201,16 +202,17 @@ export class ProducerClient {
    * @param respectsLinger false sends all batches
    * @returns whether nothing is left to do
    */
-  poll(respectsLinger = true): boolean {
-    if (this.isPaced) this.sender.runWithoutWaiting();
+  *poll(respectsLinger = true): Waiting<boolean> {
+    if (this.isPaced) yield* this.sender.runWithoutWaiting();
     this.retryBlocked();
     const { ownMs } = this.environment.clock;
     for (const [partitionName, batch] of this.openBatches) {
       // A batch takes further records while it waits behind another one.
       if (this.isPaced && this.sender.isBusy(partitionName)) continue;
-      if (!respectsLinger || ownMs - batch.createdMs >= this.settings.lingerMs) this.sendBatch(partitionName, batch);
+      if (!respectsLinger || ownMs - batch.createdMs >= this.settings.lingerMs)
+        yield* this.sendBatch(partitionName, batch);
     }
-    this.sender.runWithoutWaiting();
+    yield* this.sender.runWithoutWaiting();
     return this.openBatches.size === 0 && this.sender.isIdle && !this.blocked;
   }
 
@@ -241,8 +243,8 @@ export class ProducerClient {
   }
 
   /** Moves the clock and retries until no batch is in its retry backoff. */
-  waitForBackoff(): void {
-    this.sender.waitForBackoff();
+  *waitForBackoff(): Waiting<void> {
+    yield* this.sender.waitForBackoff();
   }
 
   /** Drops all unsent records. Their callbacks get this exception (RecordAccumulator.abortUndrainedBatches). */
@@ -253,12 +255,12 @@ export class ProducerClient {
     for (const batch of openBatches) finishBatch(batch, () => thrown);
   }
 
-  private add(
+  private *add(
     record: ProducerRecord,
     partitions: readonly PartitionLeader[],
     callback: SendCallback,
     bytes: number,
-  ): void {
+  ): Waiting<void> {
     const { topic, key, value, headers } = record;
     const { clock } = this.environment;
     const { nowMs } = clock;
@@ -272,16 +274,16 @@ export class ProducerClient {
       return;
     }
     if (open) {
-      this.sendBatch(partitionName, open);
+      yield* this.sendBatch(partitionName, open);
       if (this.partitioner.isSticky(record)) {
         this.partitioner.switchPartition(topic); // The sticky partition changes when its batch is full.
-        return this.add(record, partitions, callback, bytes);
+        return yield* this.add(record, partitions, callback, bytes);
       }
     }
     const untilMs = clock.ownMs + this.settings.maxBlockMs;
     const first = { record, partition, firstRecordMs: nowMs, callback, bytes, untilMs };
     if (this.waitsForEachBatch || this.buffer.hasRoomFor(bytes)) this.openBatch(first);
-    else this.waitForRoom(first);
+    else yield* this.waitForRoom(first);
   }
 
   /** Then the default buffer never fills. A smaller one is the user's choice, and must be able to fill. */
@@ -315,9 +317,9 @@ export class ProducerClient {
   }
 
   /** A full buffer ends the linger time of all batches (RecordAccumulator.ready). A paced tool waits by itself. */
-  private waitForRoom(first: FirstRecord): void {
-    for (const [partitionName, batch] of this.openBatches) this.sendBatch(partitionName, batch);
-    if (!this.isPaced) this.sender.runUntil(() => this.buffer.hasRoomFor(first.bytes), first.untilMs);
+  private *waitForRoom(first: FirstRecord): Waiting<void> {
+    for (const [partitionName, batch] of this.openBatches) yield* this.sendBatch(partitionName, batch);
+    if (!this.isPaced) yield* this.sender.runUntil(() => this.buffer.hasRoomFor(first.bytes), first.untilMs);
     this.blocked = first;
     this.retryBlocked();
   }
@@ -331,28 +333,30 @@ export class ProducerClient {
     else blocked.callback(buffer.exhaustedError(blocked.bytes, profile.toolVersion));
   }
 
-  private sendBatch(partitionName: string, batch: OpenBatch): void {
+  private *sendBatch(partitionName: string, batch: OpenBatch): Waiting<void> {
     this.openBatches.delete(partitionName);
-    const addError = this.transaction?.addPartition(batch.topic, batch.partition);
+    const addError = this.transaction && (yield* this.transaction.addPartition(batch.topic, batch.partition));
     if (addError) return finishBatch(batch, () => addError);
     this.sender.add(batch);
-    if (this.waitsForEachBatch && this.sender.unfinishedCount >= this.settings.maxInFlight) this.sender.finishAll();
-    else this.sender.runWithoutWaiting();
+    if (this.waitsForEachBatch && this.sender.unfinishedCount >= this.settings.maxInFlight)
+      yield* this.sender.finishAll();
+    else yield* this.sender.runWithoutWaiting();
   }
 
   /** The producer id and epoch; 'none' without idempotence; undefined if there is no id yet. Requests it if needed. */
-  private ensureIdentity(): ProducerIdentity | 'none' | undefined {
+  private *ensureIdentity(): Waiting<ProducerIdentity | 'none' | undefined> {
     if (this.settings.isIdempotent && this.settings.transactionalId === undefined)
-      this.identity ??= this.initProducerId();
+      this.identity ??= yield* this.initProducerId();
     return this.settings.isIdempotent ? this.identity : 'none';
   }
 
-  private initProducerId(): ProducerIdentity | undefined {
+  private *initProducerId(): Waiting<ProducerIdentity | undefined> {
     const { cluster } = this.metadata;
-    const connection = cluster.connectToAnyNode();
+    const connection = yield* cluster.connectToAnyNode();
     const request = { transactionalId: null, transactionTimeoutMs: -1 };
     const answer =
-      connection && cluster.sendAndWait(connection, 'InitProducerId', request, this.settings.requestTimeoutMs).value;
+      connection &&
+      (yield* cluster.sendAndWait(connection, 'InitProducerId', request, this.settings.requestTimeoutMs)).value;
     return answer?.errorCode === 'NONE'
       ? { producerId: answer.producerId ?? -1, producerEpoch: answer.producerEpoch }
       : undefined;

@@ -2,6 +2,7 @@ import type { JavaException } from '../../../base/jvm/exception';
 import type { MetadataResponseTopic } from '../../../base/protocol/messages/metadata';
 import type { NodeConnection } from '../../../base/protocol/network';
 import { type Err, err, ok, type Result } from '../../../base/result';
+import type { Waiting } from '../../../base/waiting';
 import { isAnswering } from '../bootstrap';
 import type { ClusterMetadata, ConnectedNode } from '../clusterMetadata';
 import { exceptionOf, timeoutException } from '../exceptions';
@@ -40,7 +41,7 @@ export class ProducerMetadata {
   ) {}
 
   /** KafkaProducer.waitOnMetadata: asks until the topic is known, at most for `limitMs`. */
-  partitionsOf(topic: string, limitMs: number): Result<readonly PartitionLeader[], JavaException> {
+  *partitionsOf(topic: string, limitMs: number): Waiting<Result<readonly PartitionLeader[], JavaException>> {
     const known = this.topics.get(topic);
     if (known) return ok(known);
     if (this.invalidTopics.has(topic)) return err({ exception: invalidTopic, message: topic });
@@ -48,12 +49,12 @@ export class ProducerMetadata {
     const deadline = new RetryDeadline(clock, limitMs);
     const timedOut = (cause?: JavaException) =>
       err(timeoutException(`Topic ${topic} not present in metadata after ${this.maxBlockMs} ms.`, cause));
-    const connection = this.cluster.bootstrap(limitMs);
+    const connection = yield* this.cluster.bootstrap(limitMs);
     if (!connection) return timedOut();
     this.metadataSource = connection;
     for (;;) {
       const { correlationId } = this.cluster;
-      const answer = this.fetchTopic(connection, topic);
+      const answer = yield* this.fetchTopic(connection, topic);
       // Without time to wait, the answer comes too late for this record.
       if (answer?.errorCode === 'NONE') return this.maxBlockMs === 0 ? timedOut() : ok(this.topics.get(topic)!);
       if (this.cluster.fatalError) return err(this.cluster.fatalError);
@@ -61,7 +62,7 @@ export class ProducerMetadata {
       this.cluster.warnOfTopicErrors(correlationId, `${topic}=${error}`);
       if (error === 'INVALID_TOPIC_EXCEPTION') return this.markInvalid(topic);
       this.cluster.clientContext.environment.noteSetback?.({ kind: 'topic', topic });
-      const hasTimeToRetry = deadline.waitForNextAttempt(metadataBackoffMs);
+      const hasTimeToRetry = yield* deadline.waitForNextAttempt(metadataBackoffMs);
       if (hasTimeToRetry) continue;
       const { toolVersion } = this.cluster.clientContext.environment.profile;
       const hasCause = answer !== undefined && clientVersions[toolVersion].metadataTimeoutHasCause;
@@ -70,14 +71,14 @@ export class ProducerMetadata {
   }
 
   /** Asks once for an unknown topic. Returns whether `partitionsOf` would still have to wait. */
-  isMissing(topic: string): boolean {
-    return !this.partitionsOf(topic, 0).ok && !this.invalidTopics.has(topic) && !this.cluster.fatalError;
+  *isMissing(topic: string): Waiting<boolean> {
+    return !(yield* this.partitionsOf(topic, 0)).ok && !this.invalidTopics.has(topic) && !this.cluster.fatalError;
   }
 
   /** The cached connection to a partition's leader, or a new one. Undefined if no leader is cached or reachable. */
-  leaderOf(topic: string, partition: number): ConnectedNode | undefined {
+  *leaderOf(topic: string, partition: number): Waiting<ConnectedNode | undefined> {
     const partitionName = `${topic}-${partition}`;
-    const known = this.leaders.get(partitionName) ?? this.findLeader(topic, partition);
+    const known = this.leaders.get(partitionName) ?? (yield* this.findLeader(topic, partition));
     if (known) this.leaders.set(partitionName, known);
     else {
       this.metadataSource = undefined;
@@ -114,27 +115,31 @@ export class ProducerMetadata {
     if (earlierMs !== undefined && !hasOldEffect?.('producerAsksOneBroker')) this.cluster.askAnotherNode();
   }
 
-  private findLeader(topic: string, partition: number): ConnectedNode | undefined {
+  private *findLeader(topic: string, partition: number): Waiting<ConnectedNode | undefined> {
     const { metadataSource, cluster } = this;
     const connection =
-      metadataSource && isAnswering(cluster.clientContext, metadataSource)
+      metadataSource && (yield* isAnswering(cluster.clientContext, metadataSource))
         ? metadataSource
-        : cluster.connectToAnyNode();
+        : yield* cluster.connectToAnyNode();
     const mayCreate = !cluster.clientContext.environment.hasOldEffect?.('producerLeavesTopicDeleted');
-    const answer = connection && this.fetchTopic(connection, topic, mayCreate);
+    const answer = connection && (yield* this.fetchTopic(connection, topic, mayCreate));
     if (mayCreate && answer && answer.errorCode !== 'NONE' && this.topics.delete(topic)) {
       cluster.warnOfTopicErrors(cluster.correlationId, `${topic}=${answer.errorCode}`);
       // The topic was deleted, and the first request may have created it again.
-      this.fetchTopic(connection, topic);
+      yield* this.fetchTopic(connection, topic);
     }
     const leader = this.topics.get(topic)?.find((each) => each.partition === partition)?.leader ?? -1;
-    return leader < 0 ? undefined : this.cluster.connectTo(leader);
+    return leader < 0 ? undefined : yield* this.cluster.connectTo(leader);
   }
 
   /** Asks for a topic, which the broker may then create. Keeps its partitions and its id. */
-  private fetchTopic(connection: NodeConnection, topic: string, mayCreate = true): MetadataResponseTopic | undefined {
+  private *fetchTopic(
+    connection: NodeConnection,
+    topic: string,
+    mayCreate = true,
+  ): Waiting<MetadataResponseTopic | undefined> {
     const options = { allowAutoTopicCreation: mayCreate, timeoutMs: this.requestTimeoutMs };
-    const [answer] = this.cluster.fetchTopics(connection, [topic], options);
+    const [answer] = yield* this.cluster.fetchTopics(connection, [topic], options);
     if (answer?.errorCode !== 'NONE') return answer;
     const known = answer.partitions.map(({ partitionIndex, leaderId }) => ({
       partition: partitionIndex,

@@ -6,6 +6,7 @@ import type { Response } from '../../../base/protocol/messages';
 import type { InFlight } from '../../../base/protocol/network';
 import { encodeBatch } from '../../../base/protocol/recordBatch';
 import type { BatchBuilder } from '../../../base/protocol/records';
+import type { Waiting } from '../../../base/waiting';
 import { maxDurationMs } from '../../../sim/model/time';
 import { exponentialBackoffMs } from '../backoff';
 import { type ClientContext, logWithPrefix } from '../bootstrap';
@@ -49,7 +50,7 @@ export class Sender {
   constructor(
     private readonly metadata: ProducerMetadata,
     private readonly settings: ProducerSettings,
-    private readonly getIdentity: () => ProducerIdentity | 'none' | undefined,
+    private readonly getIdentity: () => Waiting<ProducerIdentity | 'none' | undefined>,
     private readonly bumpEpoch: () => void,
   ) {}
 
@@ -94,51 +95,51 @@ export class Sender {
   }
 
   /** Does everything that is possible now, without waiting. */
-  runWithoutWaiting(): void {
+  *runWithoutWaiting(): Waiting<void> {
     if (this.unreadRequests.length > 0)
-      this.metadata.cluster.clientContext.environment.network.poll(this.unreadRequests, /* limitMs */ 0);
+      yield* this.metadata.cluster.clientContext.environment.network.poll(this.unreadRequests, /* limitMs */ 0);
     this.unreadRequests = this.unreadRequests.filter(({ state }) => state === 'waiting');
     for (const [queueKey, queue] of this.queues) {
       while (queue[0]) {
-        if (this.tryComplete(queue[0])) queue.shift();
+        if (yield* this.tryComplete(queue[0])) queue.shift();
         else if (!requeueBehindSent(queue)) break;
       }
       if (queue.length === 0) this.queues.delete(queueKey);
-      else this.sendAhead(queue);
+      else yield* this.sendAhead(queue);
     }
   }
 
   /** Sends further batches while the first one waits for its answer. */
-  private sendAhead(queue: readonly Delivery[]): void {
+  private *sendAhead(queue: readonly Delivery[]): Waiting<void> {
     if (!queue[0]!.request) return;
     const { ownMs } = this.metadata.cluster.clientContext.environment.clock;
     for (const delivery of queue.slice(1, this.settings.maxInFlight))
-      if (!delivery.request && (ownMs < delivery.notBeforeMs || !this.send(delivery))) return;
+      if (!delivery.request && (ownMs < delivery.notBeforeMs || !(yield* this.send(delivery)))) return;
   }
 
   /** Runs until all batches are finished. Waiting moves the clock. */
-  finishAll(): void {
-    this.runUntil(() => this.isIdle, Number.POSITIVE_INFINITY);
+  *finishAll(): Waiting<void> {
+    yield* this.runUntil(() => this.isIdle, Number.POSITIVE_INFINITY);
   }
 
   /** Runs until `isDone` is true, or until the time `untilMs` of `ClientClock.ownMs`. Waiting moves the clock. */
-  runUntil(isDone: () => boolean, untilMs: number): void {
-    this.runWithoutWaiting();
+  *runUntil(isDone: () => boolean, untilMs: number): Waiting<void> {
+    yield* this.runWithoutWaiting();
     if (isDone()) return;
     const { clock } = this.metadata.cluster.clientContext.environment;
     const deadline = new RetryDeadline(clock, maxDurationMs);
     while (!isDone() && clock.ownMs < untilMs) {
-      deadline.pauseUntilChange(Math.min(this.timeUntilNextWorkMs(), untilMs - clock.ownMs));
-      this.runWithoutWaiting();
+      yield* deadline.pauseUntilChange(Math.min(this.timeUntilNextWorkMs(), untilMs - clock.ownMs));
+      yield* this.runWithoutWaiting();
     }
   }
 
   /** Moves the clock and retries until no batch is in its retry backoff. */
-  waitForBackoff(): void {
+  *waitForBackoff(): Waiting<void> {
     const { clock } = this.metadata.cluster.clientContext.environment;
     for (let backoffMs = this.remainingBackoffMs(); backoffMs > 0; backoffMs = this.remainingBackoffMs()) {
-      clock.sleep(backoffMs);
-      this.runWithoutWaiting();
+      yield* clock.sleep(backoffMs);
+      yield* this.runWithoutWaiting();
     }
   }
 
@@ -159,17 +160,17 @@ export class Sender {
   }
 
   /** Handles a batch as far as possible now. Returns whether it is finished, written or not. */
-  private tryComplete(delivery: Delivery): boolean {
+  private *tryComplete(delivery: Delivery): Waiting<boolean> {
     const { clock, profile } = this.metadata.cluster.clientContext.environment;
     const isExpired = () => clock.ownMs >= delivery.deadlineMs;
     for (;;) {
       if (!delivery.request) {
         if (clock.ownMs < delivery.notBeforeMs) return false;
         if (delivery.neverFits || (delivery.lastFailure && isExpired())) return this.expire(delivery);
-        if (!this.send(delivery)) return isExpired() && this.expire(delivery);
+        if (!(yield* this.send(delivery))) return isExpired() && this.expire(delivery);
       }
       const { answer } = delivery.request!;
-      const result = this.outcomeOf(delivery);
+      const result = yield* this.outcomeOf(delivery);
       if (result === 'waiting') return isExpired() && this.expire(delivery);
       if (result === 'not-sent') continue;
       if (this.settings.acks === 0) answer.countAsSent?.();
@@ -218,32 +219,39 @@ export class Sender {
   }
 
   /** Sends a batch to its partition's leader. Returns false if there is no leader or no producer id yet. */
-  private send(delivery: Delivery): boolean {
+  private *send(delivery: Delivery): Waiting<boolean> {
     const { topic, partition, firstRecordMs } = delivery.batch;
     const { acks, requestTimeoutMs, transactionalId = null } = this.settings;
     const { cluster } = this.metadata;
-    const leader = this.metadata.leaderOf(topic, partition);
+    const leader = yield* this.metadata.leaderOf(topic, partition);
     // A retry sends the same bytes again, so it needs no producer id.
-    const identity = leader && !delivery.bytes ? this.getIdentity() : 'none';
+    const identity = leader && !delivery.bytes ? yield* this.getIdentity() : 'none';
     if (!leader || !identity) return false;
     delivery.bytes ??= this.encode(delivery.batch, identity === 'none' ? undefined : identity);
     const topicData = [
       { name: topic, ...this.metadata.idOf(topic), partitionData: [{ index: partition, records: delivery.bytes }] },
     ];
     const request = { transactionalId, acks, timeoutMs: requestTimeoutMs, topicData };
-    const answer = cluster.send(leader.connection, 'Produce', request, requestTimeoutMs, batchResultOf, firstRecordMs);
+    const answer = yield* cluster.send(
+      leader.connection,
+      'Produce',
+      request,
+      requestTimeoutMs,
+      batchResultOf,
+      firstRecordMs,
+    );
     const untilMs = cluster.clientContext.environment.clock.ownMs + requestTimeoutMs;
     delivery.request = { answer, leader, untilMs };
     return true;
   }
 
   /** The result of the sent batch. With `producerTimesOutFirst`, a late REQUEST_TIMED_OUT counts as no answer. */
-  private outcomeOf(delivery: Delivery): BatchResult | 'waiting' | 'not-sent' {
+  private *outcomeOf(delivery: Delivery): Waiting<BatchResult | 'waiting' | 'not-sent'> {
     const { topic, partition } = delivery.batch;
     const { answer, leader, untilMs } = delivery.request!;
     const { network, clock } = this.metadata.cluster.clientContext.environment;
     const endedBeforePoll = answer.state !== 'waiting';
-    if (!endedBeforePoll) network.poll([answer], /* limitMs */ 0);
+    if (!endedBeforePoll) yield* network.poll([answer], /* limitMs */ 0);
     if (answer.state === 'waiting' && this.settings.acks === 0) {
       this.unreadRequests.push(answer);
       delete delivery.request;
@@ -266,9 +274,9 @@ export class Sender {
     const wasClosedBefore = endedBeforePoll && answer.state === 'disconnected';
     if (!wasClosedBefore) return result;
     // A real client notices a closed connection before it sends, so this is not an attempt.
-    if (!this.isAlwaysSending) return this.metadata.cluster.connectTo(leader.nodeId) ? result : 'not-sent';
+    if (!this.isAlwaysSending) return (yield* this.metadata.cluster.connectTo(leader.nodeId)) ? result : 'not-sent';
     // A broker that stops gives up its leadership first, and refuses the requests in flight.
-    const successor = this.metadata.leaderOf(topic, partition);
+    const successor = yield* this.metadata.leaderOf(topic, partition);
     return successor && successor.nodeId !== leader.nodeId ? failure('NOT_LEADER_OR_FOLLOWER') : result;
   }
 

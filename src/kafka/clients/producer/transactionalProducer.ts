@@ -3,6 +3,7 @@ import { type Failure, failure } from '../../../base/protocol/errors';
 import type { ProducerIdentity } from '../../../base/protocol/fields';
 import type { ApiName, Request, Response } from '../../../base/protocol/messages';
 import { err, ok, type Result } from '../../../base/result';
+import type { Waiting } from '../../../base/waiting';
 import type { ConnectedNode } from '../clusterMetadata';
 import { exceptionOf, timeoutException } from '../exceptions';
 import { RetryDeadline } from '../retryDeadline';
@@ -46,11 +47,11 @@ export class TransactionalProducer {
   }
 
   /** KafkaProducer.initTransactions. Pass the `previous` id and epoch to continue after an error (KIP-360). */
-  init(previous?: ProducerIdentity): JavaException | undefined {
+  *init(previous?: ProducerIdentity): Waiting<JavaException | undefined> {
     const { transactionalId } = this;
     const { transactionTimeoutMs } = this.producer.settings;
     const request = { transactionalId, transactionTimeoutMs, ...previous };
-    const answer = this.askWithRetries(
+    const answer = yield* this.askWithRetries(
       'InitProducerId',
       request,
       /* stepName */ 'InitProducerId',
@@ -68,8 +69,8 @@ export class TransactionalProducer {
   }
 
   /** commitTransaction and abortTransaction. A commit first sends all waiting records, an abort drops them. */
-  end(outcome: 'commit' | 'abort'): JavaException | undefined {
-    if (outcome === 'commit') this.producer.flush();
+  *end(outcome: 'commit' | 'abort'): Waiting<JavaException | undefined> {
+    if (outcome === 'commit') yield* this.producer.flush();
     else this.producer.discard(this.failure ?? transactionAborted);
     if (outcome === 'commit' && this.failure)
       return {
@@ -82,7 +83,7 @@ export class TransactionalProducer {
     if (this.addedPartitions.size === 0 || !this.identity) return undefined;
     const { transactionalId, identity } = this;
     const request = { transactionalId, ...identity, committed: outcome === 'commit' };
-    const answer = this.askWithRetries(
+    const answer = yield* this.askWithRetries(
       'EndTxn',
       request,
       `EndTxn(${outcome === 'commit'})`,
@@ -91,7 +92,7 @@ export class TransactionalProducer {
     if (!answer.ok) return answer.error;
     // Before transaction version 2 (KIP-890) the response has no producer id, and the identity does not change.
     const { producerId = -1, producerEpoch = -1 } = answer.value;
-    if (needsNewEpoch && producerId < 0) return this.init(identity);
+    if (needsNewEpoch && producerId < 0) return yield* this.init(identity);
     this.useIdentity(producerId < 0 ? identity : { producerId, producerEpoch });
     return undefined;
   }
@@ -108,7 +109,7 @@ export class TransactionalProducer {
     this.producer.useTransaction({ ...identity, addPartition, onFailure }, isNewEpoch);
   }
 
-  private addPartition(topic: string, partition: number): JavaException | undefined {
+  private *addPartition(topic: string, partition: number): Waiting<JavaException | undefined> {
     const partitionName = `${topic}-${partition}`;
     if (this.addedPartitions.has(partitionName) || !this.identity) return undefined;
     const { producerId, producerEpoch } = this.identity;
@@ -118,7 +119,7 @@ export class TransactionalProducer {
       producerEpoch,
       topics: [{ name: topic, partitions: [partition] }],
     };
-    const answer = this.askWithRetries(
+    const answer = yield* this.askWithRetries(
       'AddPartitionsToTxn',
       { transactions: [transaction] },
       /* stepName */ 'AddPartitionsToTxn',
@@ -136,23 +137,23 @@ export class TransactionalProducer {
    * Sends a request to the coordinator. Retries for at most max.block.ms while the coordinator is not ready.
    * @param stepName the request's name in the timeout message
    */
-  private askWithRetries<A extends ApiName>(
+  private *askWithRetries<A extends ApiName>(
     apiKey: A,
     request: Request<A>,
     stepName: string,
     errorOf: (response: Response<A>) => Failure['errorCode'] | undefined,
-  ): Result<Response<A>, JavaException> {
+  ): Waiting<Result<Response<A>, JavaException>> {
     const { environment, settings } = this.producer;
     const deadline = new RetryDeadline(environment.clock, settings.maxBlockMs);
     for (;;) {
       const sinceMs = environment.clock.nowMs;
-      const answer = this.ask(apiKey, request);
+      const answer = yield* this.ask(apiKey, request);
       const errorCode = answer ? (errorOf(answer) ?? 'NONE') : 'COORDINATOR_NOT_AVAILABLE';
       if (answer && errorCode === 'NONE') return ok(answer);
       if (!retriableErrors.has(errorCode)) return err(exceptionOf(failure(errorCode)));
       this.coordinator = undefined;
-      deadline.pauseIfTimedOut(sinceMs);
-      const hasTimeToRetry = deadline.waitForNextAttempt(settings.retryBackoffMs);
+      yield* deadline.pauseIfTimedOut(sinceMs);
+      const hasTimeToRetry = yield* deadline.waitForNextAttempt(settings.retryBackoffMs);
       if (hasTimeToRetry) continue;
       const { transactionTimeout } = clientVersions[environment.profile.toolVersion];
       return err(timeoutException(transactionTimeout(settings.maxBlockMs, stepName)));
@@ -160,22 +161,22 @@ export class TransactionalProducer {
   }
 
   /** Undefined if no coordinator answers. */
-  private ask<A extends ApiName>(apiKey: A, request: Request<A>): Response<A> | undefined {
-    this.coordinator ??= this.findCoordinator();
+  private *ask<A extends ApiName>(apiKey: A, request: Request<A>): Waiting<Response<A> | undefined> {
+    this.coordinator ??= yield* this.findCoordinator();
     if (!this.coordinator) return undefined;
     const { cluster } = this.producer.metadata;
     const { requestTimeoutMs } = this.producer.settings;
-    return cluster.sendAndWait(this.coordinator.connection, apiKey, request, requestTimeoutMs).value;
+    return (yield* cluster.sendAndWait(this.coordinator.connection, apiKey, request, requestTimeoutMs)).value;
   }
 
-  private findCoordinator(): ConnectedNode | undefined {
+  private *findCoordinator(): Waiting<ConnectedNode | undefined> {
     const { cluster } = this.producer.metadata;
     const { requestTimeoutMs } = this.producer.settings;
-    const connection = cluster.connectToAnyNode();
+    const connection = yield* cluster.connectToAnyNode();
     if (!connection) return undefined;
     const request = { keyType: 'transaction', coordinatorKeys: [this.transactionalId] } as const;
     const [found] =
-      cluster.sendAndWait(connection, 'FindCoordinator', request, requestTimeoutMs).value?.coordinators ?? [];
+      (yield* cluster.sendAndWait(connection, 'FindCoordinator', request, requestTimeoutMs)).value?.coordinators ?? [];
     if (found?.errorCode !== 'NONE') return undefined;
     const coordinatorConnection = cluster.connectToCoordinator(found);
     return coordinatorConnection && { nodeId: found.nodeId, connection: coordinatorConnection };

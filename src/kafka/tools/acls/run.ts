@@ -1,6 +1,7 @@
 import { toText } from '../../../base/bytes';
 import { type JavaException, stackTraceText } from '../../../base/jvm/exception';
 import type { AclBinding, AclEntry, AclResource } from '../../../base/protocol/security';
+import { awaited, mapWaiting, type Waiting } from '../../../base/waiting';
 import { aclFilter } from '../../clients/admin/acls';
 import { failAsJvmDoes, failOnStdout, failUncaught } from '../failures';
 import { nullPointerException } from '../javaExceptions';
@@ -36,14 +37,14 @@ interface Session {
   answers?: string[];
 }
 
-async function run(context: ToolContext, options: AclsOptions): Promise<number> {
+function* run(context: ToolContext, options: AclsOptions): Waiting<number> {
   const version = versions[context.profile.toolVersion];
   const orders = aclOrders(version, options);
-  const session: Session = { context, options, service: openService(context, options), orders, version };
+  const session: Session = { context, options, service: yield* openService(context, options), orders, version };
   const resources = orders.orderRequested(options.resources);
-  if (options.action === 'add') for (const each of resources) add(session, each);
-  if (options.action === 'remove') for (const each of resources) await remove(session, each);
-  if (options.action === 'list' || version.listsAfterChange) list(session);
+  if (options.action === 'add') for (const each of resources) yield* add(session, each);
+  if (options.action === 'remove') for (const each of resources) yield* remove(session, each);
+  if (options.action === 'list' || version.listsAfterChange) yield* list(session);
   return 0;
 }
 
@@ -58,9 +59,11 @@ function entriesText({ orders, version }: Session, entries: readonly AclEntry[])
   return lines.join('\n') + (version.hasLocalAuthorizer ? ' ' : '');
 }
 
-function add(session: Session, { entries, ...resource }: ResourceAcls): void {
+function* add(session: Session, { entries, ...resource }: ResourceAcls): Waiting<void> {
   const { context, service, version } = session;
-  const existing = new Set(version.skipsExistingAcls ? service.describe(aclFilter(resource)).map(entryText) : []);
+  const existing = new Set(
+    version.skipsExistingAcls ? (yield* service.describe(aclFilter(resource))).map(entryText) : [],
+  );
   const added = entries.filter((entry) => {
     if (!existing.has(entryText(entry))) return true;
     context.out(`Acl (pattern=${resourceText(resource)}, entry=${entryText(entry)}) already exists.`);
@@ -69,22 +72,22 @@ function add(session: Session, { entries, ...resource }: ResourceAcls): void {
   if (added.length === 0) return;
   context.out(`Adding ACLs for resource \`${resourceText(resource)}\`: \n ${entriesText(session, added)}\n`);
   const bindings: readonly AclBinding[] = added.map((entry) => ({ ...resource, ...entry }));
-  for (const refused of service.create(bindings)) {
+  for (const refused of yield* service.create(bindings)) {
     context.out(`Error while adding ACLs: ${refused.message}`);
     context.out(`${stackTraceText(refused)}\n`);
   }
 }
 
 /** Removes these entries from a resource. If `entries` is empty, it removes all ACLs that match the resource. */
-async function remove(session: Session, { entries, ...resource }: ResourceAcls): Promise<void> {
+function* remove(session: Session, { entries, ...resource }: ResourceAcls): Waiting<void> {
   const filter = resourceText(resource);
   const question =
     entries.length === 0
       ? `Are you sure you want to delete all ACLs for resource filter \`${filter}\`? (y/n)`
       : `Are you sure you want to remove ACLs: \n ${entriesText(session, entries)}\n from resource filter ` +
         `\`${filter}\`? (y/n)`;
-  if (!session.options.force && !(await isConfirmed(session, question))) return;
-  session.service.delete(
+  if (!session.options.force && !(yield* awaited(isConfirmed(session, question)))) return;
+  yield* session.service.delete(
     entries.length === 0 ? [aclFilter(resource)] : entries.map((entry) => aclFilter(resource, entry)),
   );
 }
@@ -107,11 +110,11 @@ async function nextPipedLine(session: Session): Promise<string | undefined> {
   return session.answers.shift()?.replace(/\r?\n$/, '');
 }
 
-function list(session: Session): void {
+function* list(session: Session): Waiting<void> {
   const { context, options, service, orders, version } = session;
   const { resources, principals } = options;
   const filters = resources.length === 0 ? [aclFilter()] : resources.map((resource) => aclFilter(resource));
-  const listed = orders.groupByResource(filters.flatMap((filter) => service.describe(filter)));
+  const listed = orders.groupByResource((yield* mapWaiting(filters, (filter) => service.describe(filter))).flat());
   const show = (isShown: (entry: AclEntry) => boolean) => {
     for (const { entries, ...resource } of listed) {
       const shown = entries.filter(isShown);

@@ -2,6 +2,7 @@ import { throwableText } from '../../../base/jvm/exception';
 import { javaHashOrder, javaStringHash } from '../../../base/jvm/hashOrder';
 import { LimitReached } from '../../../base/jvm/limit';
 import type { MetadataResponseBroker } from '../../../base/protocol/messages/metadata';
+import type { Waiting } from '../../../base/waiting';
 import { LegacyAdminClient } from '../../clients/legacyAdminClient';
 import { nodeText } from '../../clients/nodeText';
 import { clientVersions } from '../../clients/versions';
@@ -25,10 +26,10 @@ export const brokerApiVersions: Tool = (context) =>
     versions[context.profile.toolVersion].isScala ? failAsJvmDoes : failUncaught,
   );
 
-function run(context: ToolContext, { bootstrapServer, commandConfig }: BrokerApiVersionsOptions): void {
+function* run(context: ToolContext, { bootstrapServer, commandConfig }: BrokerApiVersionsOptions): Waiting<void> {
   const settings = clientSettings(context, bootstrapServer, commandConfig);
   const client = orThrow(LegacyAdminClient.create(context.environment, settings));
-  const brokers = client.findAllBrokers();
+  const brokers = yield* client.findAllBrokers();
   if (!brokers) {
     const triedNodes = client.bootstrapNodes
       .map((node) => nodeText(node, clientVersions[context.profile.toolVersion]))
@@ -40,7 +41,7 @@ function run(context: ToolContext, { bootstrapServer, commandConfig }: BrokerApi
   if (brokers.length === 0)
     throw new LimitReached('the metadata of this broker lists no brokers. The real tool waits until it lists one');
   for (const broker of javaHashOrder(brokers, nodeHash)) {
-    const brokerApis = client.apiVersions(broker);
+    const brokerApis = yield* client.apiVersions(broker);
     const answer = brokerApis.ok
       ? apiVersionsText(context.profile.id, brokerApis.value)
       : `ERROR: ${throwableText(brokerApis.error)}`;

@@ -2,6 +2,7 @@ import { throwableText } from '../../../base/jvm/exception';
 import { LimitReached } from '../../../base/jvm/limit';
 import type { EndpointType } from '../../../base/protocol/fields';
 import type { DescribeClusterBroker } from '../../../base/protocol/messages/metadata';
+import type { Waiting } from '../../../base/waiting';
 import { describeCluster, unregisterBroker } from '../../clients/admin/cluster';
 import type { AdminClient } from '../../clients/adminClient';
 import { CallFailed } from '../../clients/callFailures';
@@ -21,33 +22,33 @@ export const cluster: Tool = (context) => {
   return runCommand(context, parsed, (options) => run(context, options));
 };
 
-function run(context: ToolContext, options: ClusterOptions): void {
+function* run(context: ToolContext, options: ClusterOptions): Waiting<void> {
   const admin = openAdminFor(context, options);
   switch (options.command) {
     case 'cluster-id':
-      context.out(`Cluster ID: ${getOrExecutionException(() => describeCluster(admin)).clusterId}`);
+      context.out(`Cluster ID: ${(yield* getOrExecutionException(() => describeCluster(admin))).clusterId}`);
       return;
     case 'list-endpoints': {
-      const { brokers } = getOrExecutionException(() => describeCluster(admin, options.includeFencedBrokers));
+      const { brokers } = yield* getOrExecutionException(() => describeCluster(admin, options.includeFencedBrokers));
       printLines(context, endpointTable(brokers, admin.usesControllers ? 'controller' : 'broker'));
       return;
     }
     case 'api-versions':
-      return printApiVersions(context, admin);
+      return yield* printApiVersions(context, admin);
     case 'unregister-controller':
       throw new LimitReached('kafka-cluster unregister-controller is not simulated');
     case 'unregister':
       // Only 2.8 accepts this command without --id. Its Scala code converts the missing id to 0.
-      getOrExecutionException(() => unregister(context, admin, options.brokerId ?? 0));
+      yield* getOrExecutionException(() => unregister(context, admin, options.brokerId ?? 0));
   }
 }
 
-function printApiVersions(context: ToolContext, admin: AdminClient): void {
+function* printApiVersions(context: ToolContext, admin: AdminClient): Waiting<void> {
   const { id, toolVersion } = context.profile;
-  const { brokers } = getOrExecutionException(() => describeCluster(admin));
-  const answerOf = (nodeId: number): string => {
+  const { brokers } = yield* getOrExecutionException(() => describeCluster(admin));
+  const answerOf = function* (nodeId: number): Waiting<string> {
     try {
-      return apiVersionsText(id, admin.call('describeFeatures', 'ApiVersions', {}, { nodeId }).apiKeys);
+      return apiVersionsText(id, (yield* admin.call('describeFeatures', 'ApiVersions', {}, { nodeId })).apiKeys);
     } catch (error) {
       if (!(error instanceof CallFailed)) throw error;
       return `ERROR: ${throwableText(error.thrown)}`;
@@ -55,13 +56,13 @@ function printApiVersions(context: ToolContext, admin: AdminClient): void {
   };
   for (const node of brokers.toSorted((one, other) => one.brokerId - other.brokerId)) {
     const nodeId = node.brokerId;
-    context.out(`${nodeText({ ...node, nodeId }, clientVersions[toolVersion])} -> ${answerOf(nodeId)}`);
+    context.out(`${nodeText({ ...node, nodeId }, clientVersions[toolVersion])} -> ${yield* answerOf(nodeId)}`);
   }
 }
 
-function unregister(context: ToolContext, admin: AdminClient, brokerId: number): void {
+function* unregister(context: ToolContext, admin: AdminClient, brokerId: number): Waiting<void> {
   try {
-    unregisterBroker(admin, brokerId);
+    yield* unregisterBroker(admin, brokerId);
     context.out(`Broker ${brokerId} is no longer registered.`);
   } catch (error) {
     const isUnsupported =

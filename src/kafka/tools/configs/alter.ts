@@ -1,6 +1,7 @@
 import { illegalArgument } from '../../../base/jvm/exception';
 import { javaHashMapOrder, javaStringHash } from '../../../base/jvm/hashOrder';
 import { scalaSetOrder, scalaSetText } from '../../../base/jvm/scalaOrder';
+import type { ResultOf, Waiting } from '../../../base/waiting';
 import { invalidConfiguration } from '../../../sim/cluster/configs/configFailure';
 import { alterConfigs, incrementalAlterConfigs } from '../../clients/admin/configs';
 import type { AdminClient } from '../../clients/adminClient';
@@ -18,7 +19,7 @@ import { versions } from './versions';
 /** The timeout of the admin call itself, and how long the tool waits for its result in Future.get. */
 const alterTimeouts = { timeoutMs: 30_000, futureTimeoutMs: 60_000 } as const;
 
-type ConfigEntry = ReturnType<typeof resourceConfigs>[number];
+type ConfigEntry = ResultOf<typeof resourceConfigs>[number];
 
 interface Change {
   /** The value of --entity-type. It is a plural, such as 'topics'. */
@@ -30,7 +31,7 @@ interface Change {
 }
 
 /** Runs --alter. @throws Thrown */
-export function alter(context: ToolContext, admin: AdminClient, options: ConfigsOptions): void {
+export function* alter(context: ToolContext, admin: AdminClient, options: ConfigsOptions): Waiting<void> {
   const added = configsToAdd(context, options);
   const messageFormat = added.get('message.format.version');
   const { messageFormatWarning } = toolsVersions[context.profile.toolVersion];
@@ -39,8 +40,8 @@ export function alter(context: ToolContext, admin: AdminClient, options: Configs
   const name = options.entityNames[0] ?? '';
   const change: Change = { type, name, added, deleted: options.deleteConfig };
   // The entity types with quotas are users, clients and IP addresses.
-  if (type in quotaTypes) alterQuotasOrPasswords(admin, options, added, versions[context.profile.toolVersion]);
-  else alterResource(context, admin, change);
+  if (type in quotaTypes) yield* alterQuotasOrPasswords(admin, options, added, versions[context.profile.toolVersion]);
+  else yield* alterResource(context, admin, change);
   context.out(
     name === ''
       ? `Completed updating default config for ${type} in the cluster.`
@@ -48,23 +49,25 @@ export function alter(context: ToolContext, admin: AdminClient, options: Configs
   );
 }
 
-function alterResource(context: ToolContext, admin: AdminClient, change: Change): void {
+function* alterResource(context: ToolContext, admin: AdminClient, change: Change): Waiting<void> {
   const { type, name, added, deleted } = change;
   const entries = (which: 'all' | 'dynamic') => resourceConfigs(context.profile, admin, type, name, which === 'all');
-  if (type === 'broker-loggers') requireKnown([...deleted, ...added.keys()], entries('all'), 'broker logger');
+  if (type === 'broker-loggers') requireKnown([...deleted, ...added.keys()], yield* entries('all'), 'broker logger');
   const { checksDeletions, replacesAllBrokerConfigs } = versions[context.profile.toolVersion];
   // In some releases the tool refuses to delete a configuration that is not set.
   const mustBeSet = checksDeletions && type !== 'broker-loggers';
-  const old = mustBeSet ? entries('dynamic') : [];
+  const old = mustBeSet ? yield* entries('dynamic') : [];
   if (mustBeSet) requireKnown(deleted, old, 'config');
-  if (replacesAllBrokerConfigs && type === 'brokers') replaceBrokerConfigs(admin, change, old);
-  else alterIncrementally(admin, change);
+  if (replacesAllBrokerConfigs && type === 'brokers') yield* replaceBrokerConfigs(admin, change, old);
+  else yield* alterIncrementally(admin, change);
 }
 
-function alterIncrementally(admin: AdminClient, { type, name, added, deleted }: Change): void {
+function* alterIncrementally(admin: AdminClient, { type, name, added, deleted }: Change): Waiting<void> {
   // A null value deletes the configuration.
   const changes = [...added, ...deleted.map((key) => [key, null] as const)];
-  getOrExecutionException(() => incrementalAlterConfigs(admin, configResource(type, name), changes, alterTimeouts));
+  yield* getOrExecutionException(() =>
+    incrementalAlterConfigs(admin, configResource(type, name), changes, alterTimeouts),
+  );
 }
 
 function requireKnown(names: readonly string[], entries: readonly ConfigEntry[], entryKind: string): void {
@@ -76,7 +79,7 @@ function requireKnown(names: readonly string[], entries: readonly ConfigEntry[],
  * Tools up to 3.9 replace all dynamic configurations of a broker at once. They cannot read sensitive values, so they
  * refuse a change that would lose one.
  */
-function replaceBrokerConfigs(admin: AdminClient, change: Change, old: readonly ConfigEntry[]): void {
+function* replaceBrokerConfigs(admin: AdminClient, change: Change, old: readonly ConfigEntry[]): Waiting<void> {
   const { type, name, added, deleted } = change;
   const all = new Map<string, string | null>([...old.map((entry) => [entry.name, entry.value] as const), ...added]);
   for (const key of deleted) all.delete(key);
@@ -92,7 +95,7 @@ function replaceBrokerConfigs(admin: AdminClient, change: Change, old: readonly 
     const message = `All sensitive broker config entries must be specified for --alter, missing entries: ${set}`;
     throw new Thrown(invalidConfiguration(message));
   }
-  getOrExecutionException(() => alterConfigs(admin, configResource(type, name), configs, alterTimeouts));
+  yield* getOrExecutionException(() => alterConfigs(admin, configResource(type, name), configs, alterTimeouts));
 }
 
 /** The configurations from --add-config or --add-config-file. @throws Thrown for an invalid file */

@@ -1,5 +1,6 @@
 import { javaHashMapOrder, javaStringHash } from '../../../base/jvm/hashOrder';
 import { scalaSetOrder } from '../../../base/jvm/scalaOrder';
+import type { Waiting } from '../../../base/waiting';
 import { describeCluster } from '../../clients/admin/cluster';
 import { listConfigResources } from '../../clients/admin/configs';
 import { listGroups } from '../../clients/admin/groups';
@@ -14,21 +15,26 @@ import { describeQuotasAndPasswords } from './users';
 import { versions } from './versions';
 
 /** Runs --describe. @throws Thrown */
-export function describe(context: ToolContext, admin: AdminClient, options: ConfigsOptions): void {
+export function* describe(context: ToolContext, admin: AdminClient, options: ConfigsOptions): Waiting<void> {
   const [type] = options.entityTypes;
   // Entities with quotas are users, clients and IP addresses.
-  if (type in quotaTypes) describeQuotasAndPasswords(context, admin, options);
-  else describeResources(context, admin, type, options);
+  if (type in quotaTypes) yield* describeQuotasAndPasswords(context, admin, options);
+  else yield* describeResources(context, admin, type, options);
 }
 
-function describeResources(context: ToolContext, admin: AdminClient, type: string, options: ConfigsOptions): void {
+function* describeResources(
+  context: ToolContext,
+  admin: AdminClient,
+  type: string,
+  options: ConfigsOptions,
+): Waiting<void> {
   const [entityName] = options.entityNames;
   const singularType = type.slice(0, -1);
   const { checksEntityExists, checksNamesFirst } = versions[context.profile.toolVersion];
   const needsExistingNames = entityName === undefined || (checksEntityExists && !options.all);
   if (entityName !== undefined && (needsExistingNames || (checksNamesFirst && entityName !== '')))
     validateNameIfTopic(context.profile, type, entityName);
-  const existingNames = needsExistingNames ? getOrExecutionException(() => entityNames(admin, type)) : [];
+  const existingNames = needsExistingNames ? yield* getOrExecutionException(() => entityNames(admin, type)) : [];
   if (entityName !== undefined && needsExistingNames && !existingNames.includes(entityName)) {
     context.out(`The ${singularType} '${entityName}' doesn't exist and doesn't have dynamic config.`);
     return;
@@ -40,7 +46,7 @@ function describeResources(context: ToolContext, admin: AdminClient, type: strin
         ? `Default configs for ${type} in the cluster are:`
         : `${options.all ? 'All' : 'Dynamic'} configs for ${singularType} ${name} are:`,
     );
-    for (const entry of resourceConfigs(context.profile, admin, type, name, options.all)) {
+    for (const entry of yield* resourceConfigs(context.profile, admin, type, name, options.all)) {
       const synonyms = entry.synonyms?.map((each) => `${each.source}:${each.name}=${each.value}`).join(', ');
       context.out(`  ${entry.name}=${entry.value} sensitive=${entry.isSensitive} synonyms={${synonyms}}`);
     }
@@ -48,20 +54,20 @@ function describeResources(context: ToolContext, admin: AdminClient, type: strin
 }
 
 /** Names of all entities of a type. '' means the default for all brokers. */
-function entityNames(admin: AdminClient, type: string): readonly string[] {
+function* entityNames(admin: AdminClient, type: string): Waiting<readonly string[]> {
   switch (type) {
     case 'brokers':
     case 'broker-loggers':
-      return [...describeCluster(admin).brokers.map(({ brokerId }) => String(brokerId)), ''];
+      return [...(yield* describeCluster(admin)).brokers.map(({ brokerId }) => String(brokerId)), ''];
     case 'topics':
-      return javaHashMapOrder(listTopics(admin).map(({ name }) => name));
+      return javaHashMapOrder((yield* listTopics(admin)).map(({ name }) => name));
     case 'groups': {
       // Existing groups, and groups that only have configurations.
-      const groups = javaHashMapOrder(listGroups(admin).map(({ group }) => group));
-      const configured = listConfigResources(admin, configResource(type, '').resourceType);
+      const groups = javaHashMapOrder((yield* listGroups(admin)).map(({ group }) => group));
+      const configured = yield* listConfigResources(admin, configResource(type, '').resourceType);
       return scalaSetOrder([...new Set([...groups, ...configured])], javaStringHash);
     }
     default:
-      return listConfigResources(admin, configResource(type, '').resourceType);
+      return yield* listConfigResources(admin, configResource(type, '').resourceType);
   }
 }

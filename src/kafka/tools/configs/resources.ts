@@ -2,6 +2,7 @@ import { compareTexts } from '../../../base/compareTexts';
 import type { Profile } from '../../../base/profiles/profile';
 import type { ConfigResourceType, ConfigSource } from '../../../base/protocol/fields';
 import type { ConfigResource, DescribeConfigsResourceResult } from '../../../base/protocol/messages/configs';
+import type { Waiting } from '../../../base/waiting';
 import { topicNameProblem } from '../../../sim/model/topicNames';
 import { describeConfigs } from '../../clients/admin/configs';
 import type { AdminClient } from '../../clients/adminClient';
@@ -45,18 +46,20 @@ export function validateNameIfTopic(profile: Profile, entityType: string, name: 
  * @param all whether to include entries that are not dynamic
  * @throws Thrown
  */
-export function resourceConfigs(
+export function* resourceConfigs(
   profile: Profile,
   admin: AdminClient,
   entityType: string,
   name: string,
   all: boolean,
-): readonly DescribeConfigsResourceResult[] {
+): Waiting<readonly DescribeConfigsResourceResult[]> {
   const resource = configResource(entityType, name);
   const { resourceType } = resource;
   if (name !== '') validateNameIfTopic(profile, entityType, name);
-  const configs = getOrExecutionException(() => {
-    const described = describeConfigs(admin, [resource], ([first]) => first, { futureTimeoutMs: describeTimeoutMs });
+  const configs = yield* getOrExecutionException(function* () {
+    const described = yield* describeConfigs(admin, [resource], ([first]) => first, {
+      futureTimeoutMs: describeTimeoutMs,
+    });
     throwIfFailed(described);
     return described?.configs ?? [];
   });

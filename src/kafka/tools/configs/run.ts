@@ -1,4 +1,5 @@
 import { type JavaException, stackTraceText } from '../../../base/jvm/exception';
+import type { Waiting } from '../../../base/waiting';
 import { openAdminFor } from '../adminSession';
 import { runCommand } from '../runCommand';
 import type { Tool, ToolContext } from '../tool';
@@ -20,11 +21,11 @@ export const configs: Tool = (context) => {
   return runCommand(context, parsed, (options) => run(context, options), fail);
 };
 
-function run(context: ToolContext, options: ConfigsOptions): void {
-  if (options.zookeeper !== undefined) return configsThroughZooKeeper(context, options.zookeeper, options);
+function* run(context: ToolContext, options: ConfigsOptions): Waiting<void> {
+  if (options.zookeeper !== undefined) return yield* configsThroughZooKeeper(context, options.zookeeper, options);
   const admin = openAdminFor(context, options);
-  if (options.action === 'describe') describe(context, admin, options);
-  else alter(context, admin, options);
+  if (options.action === 'describe') yield* describe(context, admin, options);
+  else yield* alter(context, admin, options);
 }
 
 function fail(context: ToolContext, thrown: JavaException): number {

@@ -5,6 +5,7 @@ import { javaDoubleText, parseJavaDouble } from '../../../base/jvm/numbers';
 import { scalaMutableOrder, scalaSetOrder, scalaSetText } from '../../../base/jvm/scalaOrder';
 import { configCatalog } from '../../../base/profiles/configs/configCatalog';
 import { ipQuotaRows, userAndClientQuotaRows } from '../../../base/profiles/configs/quotaConfigs';
+import type { Waiting } from '../../../base/waiting';
 import { checkTopicConfigs } from '../../../sim/cluster/configs/checkTopicConfigs';
 import { invalidConfiguration } from '../../../sim/cluster/configs/configFailure';
 import { checkNamesAndTypes, isPasswordSetting } from '../../../sim/cluster/configs/validateBrokerConfigs';
@@ -34,8 +35,12 @@ const throttles = new Set([
 type Entity = readonly { readonly type: string; readonly name: string | undefined }[];
 
 /** Executes kafka-configs with --zookeeper (ConfigCommand.processCommandWithZk). @throws Thrown */
-export function configsThroughZooKeeper(context: ToolContext, connectString: string, options: ConfigsOptions): void {
-  const admin = orThrow(ZooKeeperAdmin.connect(context, connectString));
+export function* configsThroughZooKeeper(
+  context: ToolContext,
+  connectString: string,
+  options: ConfigsOptions,
+): Waiting<void> {
+  const admin = orThrow(yield* ZooKeeperAdmin.connect(context, connectString));
   const parts = options.entityTypes.map((type, index) => ({ type, name: options.entityNames[index] }));
   // For a client of a user, the user comes first.
   const entity: Entity = parts.length === 2 && parts[0]!.type === 'clients' ? [parts[1]!, parts[0]!] : parts;

@@ -1,6 +1,7 @@
 import { illegalArgument } from '../../../base/jvm/exception';
 import { javaDoubleText } from '../../../base/jvm/numbers';
 import type { ScramMechanism } from '../../../base/protocol/security';
+import type { Waiting } from '../../../base/waiting';
 import { invalidConfiguration } from '../../../sim/cluster/configs/configFailure';
 import { parseQuotaValue } from '../../../sim/cluster/configs/validateQuotas';
 import {
@@ -26,45 +27,45 @@ import type { ConfigsVersion } from './versions';
 const alterTimeoutMs = 60_000;
 
 /** Changes quotas of users, clients or IP addresses, or a user's passwords. @throws Thrown */
-export function alterQuotasOrPasswords(
+export function* alterQuotasOrPasswords(
   admin: AdminClient,
   options: ConfigsOptions,
   added: ReadonlyMap<string, string>,
   { isScala }: ConfigsVersion,
-): void {
+): Waiting<void> {
   const names = namesInScalaMapOrder(added);
   const { entityTypes, entityNames, deleteConfig } = options;
   const problem = quotaProblem(entityTypes, entityNames, names, deleteConfig, isScala);
   if (problem !== undefined) throw new Thrown(illegalArgument(problem));
-  if ([...names, ...deleteConfig].some(isScram)) alterPasswords(admin, options, names.filter(isScram), added);
-  else alterQuotas(admin, options, added);
+  if ([...names, ...deleteConfig].some(isScram)) yield* alterPasswords(admin, options, names.filter(isScram), added);
+  else yield* alterQuotas(admin, options, added);
 }
 
-function alterPasswords(
+function* alterPasswords(
   admin: AdminClient,
   { entityNames, deleteConfig }: ConfigsOptions,
   mechanisms: readonly ScramMechanism[],
   added: ReadonlyMap<string, string>,
-): void {
+): Waiting<void> {
   // 'broker': the tool sends the passwords to a broker, and does not write them to ZooKeeper.
   const passwords = mechanisms.map((name) => parsePassword(name, added.get(name)!, 'broker'));
   const deleted = deleteConfig.filter(isScram);
-  getOrExecutionException(() =>
+  yield* getOrExecutionException(() =>
     alterUserScramCredentials(admin, entityNames[0]!, deleted, passwords, { futureTimeoutMs: alterTimeoutMs }),
   );
 }
 
-function alterQuotas(
+function* alterQuotas(
   admin: AdminClient,
   { entityTypes, entityNames, deleteConfig }: ConfigsOptions,
   added: ReadonlyMap<string, string>,
-): void {
+): Waiting<void> {
   // The default entity has the name '' in the options, and null in Kafka's quota API.
   const entity: QuotaEntity = Object.fromEntries(
     entityTypes.map((type, index) => [quotaTypes[type]!, entityNames[index] || null]),
   );
   const components = Object.entries(entity).map(([type, name]) => ({ type, name }));
-  const [old] = getOrExecutionException(() =>
+  const [old] = yield* getOrExecutionException(() =>
     describeClientQuotas(admin, components, { futureTimeoutMs: describeTimeoutMs }),
   );
   const unknown = deleteConfig.filter((key) => !old?.values.has(key));
@@ -73,7 +74,7 @@ function alterQuotas(
     ...Array.from(added, ([key, text]) => [key, orThrow(parseQuotaValue(key, text))] as const),
     ...deleteConfig.map((key) => [key, null] as const),
   ];
-  getOrExecutionException(() => alterClientQuotas(admin, entity, changes, { futureTimeoutMs: alterTimeoutMs }));
+  yield* getOrExecutionException(() => alterClientQuotas(admin, entity, changes, { futureTimeoutMs: alterTimeoutMs }));
 }
 
 /**
@@ -81,7 +82,11 @@ function alterQuotas(
  * default user.
  * @throws Thrown
  */
-export function describeQuotasAndPasswords(context: ToolContext, admin: AdminClient, options: ConfigsOptions): void {
+export function* describeQuotasAndPasswords(
+  context: ToolContext,
+  admin: AdminClient,
+  options: ConfigsOptions,
+): Waiting<void> {
   const { entityTypes, entityNames } = options;
   if (entityNames.length > entityTypes.length)
     throw new Thrown(illegalArgument('More entity names specified than entity types'));
@@ -90,15 +95,16 @@ export function describeQuotasAndPasswords(context: ToolContext, admin: AdminCli
     const name = entityNames[index];
     return { type: quotaTypes[type]!, name: name === '' ? null : name };
   });
-  const quotas = getOrExecutionException(() =>
+  const quotas = yield* getOrExecutionException(() =>
     describeClientQuotas(admin, components, { futureTimeoutMs: describeTimeoutMs }),
   );
   for (const quota of quotas) context.out(quotaLine(quota));
-  if (entityTypes.join() === 'users' && !entityNames.includes('')) describePasswords(context, admin, entityNames);
+  if (entityTypes.join() === 'users' && !entityNames.includes(''))
+    yield* describePasswords(context, admin, entityNames);
 }
 
-function describePasswords(context: ToolContext, admin: AdminClient, names: readonly string[]): void {
-  const users = getOrExecutionException(() =>
+function* describePasswords(context: ToolContext, admin: AdminClient, names: readonly string[]): Waiting<void> {
+  const users = yield* getOrExecutionException(() =>
     describeUserScramCredentials(admin, names, { futureTimeoutMs: describeTimeoutMs }),
   );
   for (const { user, errorCode, errorMessage, credentialInfos } of users) {

@@ -11,7 +11,7 @@ import { skipToGroupTimer } from '../groupTimer';
 import { classLoadingException } from '../namedClass';
 import { printLog } from '../output';
 import { type PausingWork, runWithPauses } from '../pausingWork';
-import { joinScriptToPoll, pollInScript } from '../pollInScript';
+import { pollOfOldLink } from '../pollOfOldLink';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -75,7 +75,7 @@ function* run(context: ToolContext, options: ConsoleConsumerOptions): PausingWor
   // Go back to the first record that was fetched but not consumed, so that `close` does not commit its offset.
   consumer.seekToUnconsumed();
   context.waitsInRealTime = false;
-  untilDeadline(() => consumer.close());
+  yield* untilDeadline(() => consumer.close());
   context.err(`Processed a total of ${result.count} messages`);
   const thrown = options.maxMessages.ok ? result.thrown : options.maxMessages.error;
   if (thrown) throw new Thrown(thrown);
@@ -102,7 +102,7 @@ function* consume(
   const { clock } = context.environment;
   // A person may write the records in another terminal.
   const isLive = !!timeoutMs && context.isTerminal && context.beginPacing(/* needsEvenRate */ false) === 'real-time';
-  const sleep = timeoutMs && !isLive ? joinScriptToPoll(context, timeoutMs) : undefined;
+  const isOldLink = !!timeoutMs && !isLive && context.replaysScriptPauses();
   const pollMs = isLive ? 0 : (timeoutMs ?? 0);
   let idleSinceMs = clock.ownMs;
   const leftMs = () => idleSinceMs + (timeoutMs ?? Number.POSITIVE_INFINITY) - clock.ownMs;
@@ -112,8 +112,8 @@ function* consume(
     try {
       // With a timeout of 0 the tool does not fetch anything.
       if (timeoutMs !== 0)
-        record = sleep ? yield* pollInScript(context, consumer, timeoutMs!, sleep) : consumer.poll(pollMs);
-      if (!record && timeoutMs === undefined && skipToGroupTimer(context)) continue;
+        record = isOldLink ? yield* pollOfOldLink(context, consumer, timeoutMs!) : yield* consumer.poll(pollMs);
+      if (!record && timeoutMs === undefined && (yield* skipToGroupTimer(context))) continue;
     } catch (error) {
       if (!(error instanceof ConsumerFailure)) return { count, exitCode: caughtSignal(error) };
       logError(context, 'Error processing message, terminating consumer process: ', error.thrown);

@@ -1,5 +1,6 @@
 import { type JavaException, stackTraceText, wrappedIn } from '../../../base/jvm/exception';
 import type { IOException } from '../../../base/jvm/ioException';
+import { awaited, type Waiting } from '../../../base/waiting';
 import { ProducerClient, type ProducerRecord } from '../../clients/producer/producerClient';
 import { failAsJvmDoes } from '../failures';
 import { executionException } from '../futureCalls';
@@ -45,19 +46,22 @@ function fail(context: ToolContext, thrown: JavaException): number {
  * Sends lines as they arrive. While more input may come, waiting takes real time. After the end of the input, waiting
  * moves the cluster's clock.
  */
-async function produce(context: ToolContext, options: ConsoleProducerOptions): Promise<number> {
+function* produce(context: ToolContext, options: ConsoleProducerOptions): Waiting<number> {
   const producer = orThrow(ProducerClient.create(context.environment, options.producerProperties));
   const input = new InputChunks(context);
   const { closesInShutdownHook } = versions[context.profile.toolVersion];
   try {
-    const exitCode = await sendLines(context, options, producer, input).finally(() => {
+    let exitCode: number | undefined;
+    try {
+      exitCode = yield* sendLines(context, options, producer, input);
+    } finally {
       context.waitsInRealTime = false;
       context.noteWaitingRecords?.(false);
-    });
+    }
     if (input.readError) throw new Thrown(readerException(context, input.readError));
     // The real tool closes the producer, which sends the remaining records. After Ctrl-C (`exitCode` is defined), this
     // happens only in releases that close the producer in a shutdown hook.
-    if (exitCode === undefined || closesInShutdownHook) producer.flush();
+    if (exitCode === undefined || closesInShutdownHook) yield* producer.flush();
     return exitCode ?? 0;
   } catch (error) {
     const thrown =
@@ -67,48 +71,48 @@ async function produce(context: ToolContext, options: ConsoleProducerOptions): P
     if (!thrown) throw error;
     const missingInLine = error instanceof ReaderError && error.missingInLine;
     context.noteFailure?.(missingInLine ? { ...thrown, subject: { missingInLine } } : thrown);
-    if (!closesInShutdownHook) producer.flush();
+    if (!closesInShutdownHook) yield* producer.flush();
     fail(context, thrown);
-    if (closesInShutdownHook) producer.flush();
+    if (closesInShutdownHook) yield* producer.flush();
     return 1;
   }
 }
 
 /** Reads and sends lines until the input ends. Returns an exit code if the user stopped the tool. */
-async function sendLines(
+function* sendLines(
   context: ToolContext,
   { topic, sync, isLingerGiven, readerProperties }: ConsoleProducerOptions,
   producer: ProducerClient,
   input: InputChunks,
-): Promise<number | undefined> {
+): Waiting<number | undefined> {
   const parseRecords = lineReader(readerProperties, versions[context.profile.toolVersion].readerMessageStyle);
   const splitter = new LineSplitter();
   const prompt = () => context.isTerminal && context.write('>');
-  const send = async (lines: Iterable<Uint8Array>): Promise<number | undefined> => {
+  const send = function* (lines: Iterable<Uint8Array>): Waiting<number | undefined> {
     for (const record of parseRecords(lines)) {
       const exitCode = sync
-        ? await sendAndWait(context, producer, { topic, ...record }, input)
-        : sendAsync(context, producer, { topic, ...record });
+        ? yield* sendAndWait(context, producer, { topic, ...record }, input)
+        : yield* sendAsync(context, producer, { topic, ...record });
       if (exitCode !== undefined) return exitCode;
       prompt();
     }
     return undefined;
   };
   prompt();
-  await context.prepareToPoll();
+  yield* awaited(context.prepareToPoll());
   let isLikeFile = context.isClockManual && !context.isTerminal;
   for (;;) {
     // 'nothing' means that no input is available yet.
     const chunk = input.nextChunk();
-    if (chunk === 'end') return send(splitter.end());
+    if (chunk === 'end') return yield* send(splitter.end());
     // After the end of the input, the producer may wait by moving the cluster's clock. Before that, it uses real time.
     // No read may come between 'nothing' and its wait, because a link would replay that wait as a quiet one.
     producer.isBlocking = isLikeFile || (chunk !== 'nothing' && input.peek() === 'end');
     context.waitsInRealTime = !producer.isBlocking;
     const exitCode =
       chunk === 'nothing'
-        ? await waitForInput(context, producer, input, isLingerGiven, () => (isLikeFile = false))
-        : await send(splitter.add(chunk));
+        ? yield* waitForInput(context, producer, input, isLingerGiven, () => (isLikeFile = false))
+        : yield* send(splitter.add(chunk));
     if (exitCode !== undefined) return exitCode;
   }
 }
@@ -118,21 +122,25 @@ async function sendLines(
  * @param usesLinger true if the user has set linger.ms. Otherwise batches are sent without that delay
  * @param onQuiet is called if no input comes in time
  */
-async function waitForInput(
+function* waitForInput(
   context: ToolContext,
   producer: ProducerClient,
   input: InputChunks,
   usesLinger: boolean,
   onQuiet: () => void,
-): Promise<number | undefined> {
+): Waiting<number | undefined> {
   const hasInput = () => input.peek() !== 'nothing';
-  let exitCode = await context.pause(context.isClockManual && !context.isTerminal ? quietPipeMs : 0, hasInput);
+  let exitCode = yield* awaited(
+    context.pause(context.isClockManual && !context.isTerminal ? quietPipeMs : 0, hasInput),
+  );
   while (exitCode === undefined && !hasInput()) {
     onQuiet();
     producer.isBlocking = false;
     context.waitsInRealTime = true;
-    const isDone = pollOnce(context, producer, { usesLinger });
-    exitCode = await context.pause(isDone ? idleMs : pollMs, () => hasInput() || (!isDone && context.hasChanged()));
+    const isDone = yield* pollOnce(context, producer, { usesLinger });
+    exitCode = yield* awaited(
+      context.pause(isDone ? idleMs : pollMs, () => hasInput() || (!isDone && context.hasChanged())),
+    );
   }
   return exitCode;
 }
@@ -141,17 +149,21 @@ async function waitForInput(
  * Tries to send the unsent records. Returns whether all are sent. With a manual clock, it moves the clock by the retry
  * backoff, because nothing else would move it.
  */
-function pollOnce(context: ToolContext, producer: ProducerClient, { usesLinger }: { usesLinger: boolean }): boolean {
-  const isDone = producer.poll(usesLinger);
+function* pollOnce(
+  context: ToolContext,
+  producer: ProducerClient,
+  { usesLinger }: { usesLinger: boolean },
+): Waiting<boolean> {
+  const isDone = yield* producer.poll(usesLinger);
   if (!context.isClockManual) return isDone;
-  if (!isDone) producer.waitForBackoff();
+  if (!isDone) yield* producer.waitForBackoff();
   context.noteWaitingRecords?.(!isDone);
   return isDone;
 }
 
 /** Sends a record and logs a failure. @throws Thrown if the record cannot be sent at all */
-function sendAsync(context: ToolContext, producer: ProducerClient, record: ProducerRecord): undefined {
-  const thrown = producer.send(record, (failed) => failed && logError(context, record, failed));
+function* sendAsync(context: ToolContext, producer: ProducerClient, record: ProducerRecord): Waiting<undefined> {
+  const thrown = yield* producer.send(record, (failed) => failed && logError(context, record, failed));
   if (thrown) throw new Thrown(thrown);
 }
 
@@ -159,19 +171,19 @@ function sendAsync(context: ToolContext, producer: ProducerClient, record: Produ
  * --sync: waits until the record is written. Returns an exit code if the user stopped the tool.
  * @throws Thrown if the write fails
  */
-async function sendAndWait(
+function* sendAndWait(
   context: ToolContext,
   producer: ProducerClient,
   record: ProducerRecord,
   input: InputChunks,
-): Promise<number | undefined> {
+): Waiting<number | undefined> {
   let outcome: { readonly thrown: JavaException | undefined } | undefined;
-  const rejected = producer.send(record, (thrown) => (outcome = { thrown }));
+  const rejected = yield* producer.send(record, (thrown) => (outcome = { thrown }));
   if (rejected) throw new Thrown(rejected);
   while (!outcome) {
-    if (producer.isBlocking || input.peek() === 'end') producer.flush();
-    else if (!pollOnce(context, producer, { usesLinger: false })) {
-      const exitCode = await context.pause(pollMs, () => context.hasChanged());
+    if (producer.isBlocking || input.peek() === 'end') yield* producer.flush();
+    else if (!(yield* pollOnce(context, producer, { usesLinger: false }))) {
+      const exitCode = yield* awaited(context.pause(pollMs, () => context.hasChanged()));
       if (exitCode !== undefined) return exitCode;
     }
   }

@@ -14,6 +14,7 @@ import {
   partitionText,
   type TopicPartition,
 } from '../../../base/protocol/topicPartition';
+import { mapWaiting, type ResultOf, type Waiting } from '../../../base/waiting';
 import { findCoordinator } from '../../clients/admin/coordinators';
 import {
   type CommittedOffset,
@@ -37,17 +38,19 @@ import { missingValue, printTable } from './table';
 import type { OutputRules } from './versions';
 
 /** Describes groups (--describe). */
-export function describeGroups(
+export function* describeGroups(
   session: Session,
   rules: OutputRules,
   options: ConsumerGroupsOptions,
   groups: readonly string[],
-): void {
-  const descriptions = [...fetchDescriptions(session, rules, groups)].sort((a, b) => compareTexts(a.group, b.group));
+): Waiting<void> {
+  const descriptions = [...(yield* fetchDescriptions(session, rules, groups))].sort((a, b) =>
+    compareTexts(a.group, b.group),
+  );
   if (options.view === 'offsets') {
     // Read everything before printing, because reading may fail.
-    const rows = withWrappedFailures(rules.groupExceptionWrapping, () =>
-      descriptions.map((description) => offsetRows(session, rules, description)),
+    const rows = yield* withWrappedFailures(rules.groupExceptionWrapping, () =>
+      mapWaiting(descriptions, (description) => offsetRows(session, rules, description)),
     );
     for (const [index, description] of descriptions.entries())
       printOffsets(session, rules, options, description, rows[index]!);
@@ -55,19 +58,19 @@ export function describeGroups(
   }
   for (const description of descriptions) {
     if (options.view === 'members') printMembers(session, rules, options, description);
-    else printState(session, rules, options, description);
+    else yield* printState(session, rules, options, description);
   }
 }
 
 /** Reads each group's description from its coordinator. This may create __consumer_offsets. @throws Thrown */
-export function fetchDescriptions(
+export function* fetchDescriptions(
   session: Session,
   rules: OutputRules,
   groups: readonly string[],
-): readonly GroupDescription[] {
-  for (const group of groups) requireCoordinator(session, 'describeConsumerGroups', group);
-  const descriptions = groups.map((group) => {
-    const description = describeGroup(session.admin, group);
+): Waiting<readonly GroupDescription[]> {
+  for (const group of groups) yield* requireCoordinator(session, 'describeConsumerGroups', group);
+  const descriptions = yield* mapWaiting(groups, function* (group) {
+    const description = yield* describeGroup(session.admin, group);
     if (isFailure(description)) throw new Thrown(exceptionOf(description));
     return description;
   });
@@ -85,11 +88,11 @@ export function fetchDescriptions(
  * @param method the name of the Admin method, for the error message
  * @throws CallFailed
  */
-export function requireCoordinator({ admin, context }: Session, method: string, group: string): void {
-  if (findCoordinator(admin, method, 'group', group).errorCode === 'NONE') return;
+export function* requireCoordinator({ admin, context }: Session, method: string, group: string): Waiting<void> {
+  if ((yield* findCoordinator(admin, method, 'group', group)).errorCode === 'NONE') return;
   const { clock, profile } = context.environment;
   const callName = clientVersions[profile.toolVersion].callName(method, 'FindCoordinator');
-  clock.sleep(admin.timeoutMs);
+  yield* clock.sleep(admin.timeoutMs);
   throw new CallFailed(timeoutAfterRetries(admin, callName));
 }
 
@@ -127,12 +130,12 @@ function assignmentInRowOrder(rules: OutputRules, { assignment }: MemberDescript
  * The rows of assigned partitions, followed by unassigned ones (ConsumerGroupCommand.collectGroupsOffsets). A row's
  * `end` is the log end offset.
  */
-function offsetRows(
+function* offsetRows(
   session: Session,
   rules: OutputRules,
   { group, members }: GroupDescription,
-): readonly (OffsetRow & { readonly end: number | undefined })[] {
-  const committed = committedOffsets(session, group);
+): Waiting<readonly (OffsetRow & { readonly end: number | undefined })[]> {
+  const committed = yield* committedOffsets(session, group);
   const offsetOf = ({ topic, partition }: TopicPartition) =>
     committed.find((each) => each.topic === topic && each.partition === partition);
   const assigned = [...members]
@@ -147,13 +150,13 @@ function offsetRows(
     committed.filter((each) => !isAssigned(each)),
   ).map((each): OffsetRow => ({ ...each, committed: each, member: undefined }));
   const rows = [...assignedRows, ...unassignedRows];
-  const logEndOffsets = rows.length > 0 ? fetchOffsets(session, rules, rows) : [];
+  const logEndOffsets = rows.length > 0 ? yield* fetchOffsets(session, rules, rows) : [];
   // The check of the leaders fails if a member still has a partition of a deleted topic.
   for (const [index, { member, topic }] of rows.entries())
     if (
       member &&
       logEndOffsets[index] === undefined &&
-      !partitionLeaders(session.admin, 'describeTopics', [topic]).size
+      !(yield* partitionLeaders(session.admin, 'describeTopics', [topic])).size
     )
       throw new Thrown(exceptionOf(failure('UNKNOWN_TOPIC_OR_PARTITION')));
   return rows.map((row, index) => ({ ...row, end: logEndOffsets[index] }));
@@ -164,7 +167,7 @@ function printOffsets(
   rules: OutputRules,
   options: ConsumerGroupsOptions,
   description: GroupDescription,
-  rows: ReturnType<typeof offsetRows>,
+  rows: ResultOf<typeof offsetRows>,
 ): void {
   const { group } = description;
   // This call also prints a notice if the group is not stable.
@@ -206,8 +209,8 @@ function printOffsets(
 }
 
 /** All committed offsets of a group. @throws Thrown */
-export function committedOffsets({ admin }: Session, group: string): readonly CommittedOffset[] {
-  const fetched = listGroupOffsets(admin, group);
+export function* committedOffsets({ admin }: Session, group: string): Waiting<readonly CommittedOffset[]> {
+  const fetched = yield* listGroupOffsets(admin, group);
   if (isFailure(fetched)) throw new Thrown(exceptionOf(fetched));
   return fetched;
 }
@@ -222,13 +225,13 @@ export function committedOffsets({ admin }: Session, group: string): readonly Co
  * @param at 'earliest', 'latest', or a timestamp (ms)
  * @throws Thrown
  */
-export function fetchOffsets(
+export function* fetchOffsets(
   { admin, context }: Session,
   rules: OutputRules,
   partitions: readonly TopicPartition[],
   at: OffsetSpec = 'latest',
-): readonly (number | undefined)[] {
-  const listed = listOffsets(
+): Waiting<readonly (number | undefined)[]> {
+  const listed = yield* listOffsets(
     admin,
     partitions.map(({ topic, partition }) => ({ topic, partition, at })),
   );
@@ -238,13 +241,13 @@ export function fetchOffsets(
     return listed.map(({ errorCode, offset }) => (errorCode === 'NONE' ? offset : undefined));
   const failed = listed.find(({ errorCode }) => errorCode !== 'NONE');
   if (failed) {
-    const leaders = partitionLeaders(admin, 'describeTopics', [failed.topic]);
+    const leaders = yield* partitionLeaders(admin, 'describeTopics', [failed.topic]);
     const isOlderClient = rules.unavailablePartitions === 'metadata-time-out';
     const waitsForLeader =
       leaders.has(partitionText(failed)) && !context.environment.hasOldEffect?.('groupToolAwaitsNoLeader');
     if (isOlderClient && leaders.size > 0 && !waitsForLeader)
       throw new Thrown(exceptionOf(failure('LEADER_NOT_AVAILABLE')));
-    context.environment.clock.sleep(admin.timeoutMs);
+    yield* context.environment.clock.sleep(admin.timeoutMs);
     if (!isOlderClient) throw new Thrown(lookupTimeout(admin, 'listOffsets'));
     const cause = timeoutException('Timed out waiting for a node assignment. Call: metadata');
     throw new Thrown(timeoutAfterRetries(admin, 'metadata', cause));

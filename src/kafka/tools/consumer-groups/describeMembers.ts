@@ -1,5 +1,6 @@
 import { groupByTopic } from '../../../base/protocol/perTopic';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import type { GroupDescription, MemberDescription } from '../../clients/admin/groups';
 import { describeNodes } from '../../clients/admin/topics';
 import type { Session } from '../adminSession';
@@ -97,16 +98,16 @@ function assignmentText(assignment: readonly TopicPartition[], style: OutputRule
 }
 
 /** Prints the state of one group (--describe --state). */
-export function printState(
+export function* printState(
   session: Session,
   rules: OutputRules,
   options: ConsumerGroupsOptions,
   description: GroupDescription,
-): void {
+): Waiting<void> {
   const rowCount = 1;
   if (!printStateNoticeAndCheckRows(session, description, rowCount)) return;
   const { group, state, members, assignor, groupEpoch, assignmentEpoch } = description;
-  const broker = describeNodes(session.admin).find(({ nodeId }) => nodeId === description.coordinator);
+  const broker = (yield* describeNodes(session.admin)).find(({ nodeId }) => nodeId === description.coordinator);
   const coordinator = `${broker?.host}:${broker?.port}${rules.coordinatorSeparator}(${description.coordinator})`;
   const coordinatorWidth = Math.max(25, coordinator.length);
   const verbose = options.verbose && rules.hasEpochColumns;

@@ -1,4 +1,5 @@
 import { type JavaException, wrappedIn } from '../../../base/jvm/exception';
+import type { Waiting } from '../../../base/waiting';
 import type { GroupDescription } from '../../clients/admin/groups';
 import { CallFailed } from '../../clients/callFailures';
 import type { Session } from '../adminSession';
@@ -21,9 +22,9 @@ export class ToolError extends Thrown {}
 export type ExceptionWrapping = 'execution' | 'runtime' | 'bare';
 
 /** Runs `action`, and wraps its exception as `wrapping` says. A ToolError stays unchanged. @throws Thrown */
-export function withWrappedFailures<T>(wrapping: ExceptionWrapping, action: () => T): T {
+export function* withWrappedFailures<T>(wrapping: ExceptionWrapping, action: () => Waiting<T>): Waiting<T> {
   try {
-    return action();
+    return yield* action();
   } catch (error) {
     if (error instanceof ToolError || !(error instanceof Thrown || error instanceof CallFailed)) throw error;
     throw new ToolError(wrapped(error.thrown, wrapping));

@@ -3,6 +3,7 @@ import { javaTopicPartitionOrder, topicPartitionHash } from '../../../base/jvm/h
 import { scalaSetOrder } from '../../../base/jvm/scalaOrder';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
 import { logLine } from '../../../base/text/logLine';
+import type { Waiting } from '../../../base/waiting';
 import type { Session } from '../adminSession';
 import { committedOffsets, fetchOffsets } from './describe';
 import { ToolError } from './messages';
@@ -11,18 +12,18 @@ import { type NewOffset, readPlan, resetError } from './resetPlan';
 import type { OutputRules } from './versions';
 
 /** Calculates the new offsets of one group (ConsumerGroupService.prepareOffsetsToReset). */
-export function calculateOffsets(
+export function* calculateOffsets(
   session: Session,
   rules: OutputRules,
   options: ConsumerGroupsOptions,
   group: string,
   partitions: readonly TopicPartition[],
-): readonly NewOffset[] {
+): Waiting<readonly NewOffset[]> {
   const { scenario } = options;
   const withPartitions = (offsets: readonly (number | undefined)[]) =>
     partitions.map((each, index) => ({ topic: each.topic, partition: each.partition, offset: offsets[index] ?? 0 }));
-  const committed = () => {
-    const all = committedOffsets(session, group);
+  const committed = function* () {
+    const all = yield* committedOffsets(session, group);
     return partitions.map(
       ({ topic, partition }) => all.find((each) => each.topic === topic && each.partition === partition)?.offset,
     );
@@ -31,17 +32,17 @@ export function calculateOffsets(
     case undefined:
       throw usageError(session.context.profile, resetScenarioMissing(session.context.profile));
     case 'to-earliest':
-      return withPartitions(fetchOffsets(session, rules, partitions, 'earliest'));
+      return withPartitions(yield* fetchOffsets(session, rules, partitions, 'earliest'));
     case 'to-latest':
-      return withPartitions(fetchOffsets(session, rules, partitions)); // The default is 'latest'.
+      return withPartitions(yield* fetchOffsets(session, rules, partitions)); // The default is 'latest'.
     case 'to-offset':
-      return clampToLog(
+      return yield* clampToLog(
         session,
         rules,
         partitions.map(({ topic, partition }) => ({ topic, partition, offset: scenario.offset })),
       );
     case 'shift-by': {
-      const offsets = committed();
+      const offsets = yield* committed();
       const noOffset = partitions.find((_, index) => offsets[index] === undefined);
       if (noOffset)
         throw usageError(
@@ -49,21 +50,21 @@ export function calculateOffsets(
           `Cannot shift offset for partition ${noOffset.topic}-${noOffset.partition} since there is no current ` +
             'committed offset',
         );
-      return clampToLog(
+      return yield* clampToLog(
         session,
         rules,
         withPartitions(offsets).map((each) => ({ ...each, offset: shifted(session, each.offset, scenario.shift) })),
       );
     }
     case 'to-current': {
-      const offsets = committed();
-      const ends = fetchOffsets(session, rules, partitions);
+      const offsets = yield* committed();
+      const ends = yield* fetchOffsets(session, rules, partitions);
       return withPartitions(offsets.map((offset, index) => offset ?? ends[index]));
     }
     case 'to-datetime': {
       const parsed = parseKafkaDateTime(scenario.dateTime);
       if (!parsed.ok) throw resetError(rules, parsed.error);
-      return withPartitions(offsetsAt(session, rules, partitions, parsed.value));
+      return withPartitions(yield* offsetsAt(session, rules, partitions, parsed.value));
     }
     case 'by-duration': {
       const parsed = parseJavaDuration(scenario.duration);
@@ -71,23 +72,23 @@ export function calculateOffsets(
       // Add 1 ms, because a real clock moves between two commands. Here, the cluster's clock may not have moved since
       // an earlier command wrote its records.
       return withPartitions(
-        offsetsAt(session, rules, partitions, session.context.environment.clock.nowMs + 1 - parsed.value),
+        yield* offsetsAt(session, rules, partitions, session.context.environment.clock.nowMs + 1 - parsed.value),
       );
     }
     case 'from-file':
-      return clampToLog(session, rules, readPlan(session, rules, options, scenario.path, group));
+      return yield* clampToLog(session, rules, readPlan(session, rules, options, scenario.path, group));
   }
 }
 
 /** The offsets of the first records at or after a time. A partition without such a record gets its end offset. */
-function offsetsAt(
+function* offsetsAt(
   session: Session,
   rules: OutputRules,
   partitions: readonly TopicPartition[],
   timestampMs: number,
-): readonly (number | undefined)[] {
-  const found = fetchOffsets(session, rules, partitions, timestampMs);
-  const ends = fetchOffsets(session, rules, partitions);
+): Waiting<readonly (number | undefined)[]> {
+  const found = yield* fetchOffsets(session, rules, partitions, timestampMs);
+  const ends = yield* fetchOffsets(session, rules, partitions);
   const noRecord = -1;
   const withoutRecord = partitions.filter((_, index) => found[index] === noRecord);
   if (rules.warnsOfEmptyPartitions)
@@ -99,10 +100,14 @@ function offsetsAt(
 }
 
 /** If an offset is outside the log, warns and uses the log's start or end (ConsumerGroupService.checkOffsetsRange). */
-function clampToLog(session: Session, rules: OutputRules, requested: readonly RequestedOffset[]): readonly NewOffset[] {
+function* clampToLog(
+  session: Session,
+  rules: OutputRules,
+  requested: readonly RequestedOffset[],
+): Waiting<readonly NewOffset[]> {
   const ordered = inMapOrder(rules, requested);
-  const starts = fetchOffsets(session, rules, ordered, 'earliest');
-  const ends = fetchOffsets(session, rules, ordered);
+  const starts = yield* fetchOffsets(session, rules, ordered, 'earliest');
+  const ends = yield* fetchOffsets(session, rules, ordered);
   const { context } = session;
   const clamp = (each: RequestedOffset, to: number, relation: string) => {
     context.err(

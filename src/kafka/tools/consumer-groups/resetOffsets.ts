@@ -1,6 +1,7 @@
 import { javaHashMapOrder, javaMapCopyCapacity, javaTopicPartitionOrder } from '../../../base/jvm/hashOrder';
 import { type ErrorCode, type Failure, failure, isFailure } from '../../../base/protocol/errors';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
+import { mapWaiting, type Waiting } from '../../../base/waiting';
 import { unknownTopicError } from '../../../sim/model/topicNames';
 import { alterGroupOffsets } from '../../clients/admin/alterGroupOffsets';
 import { partitionLeaders } from '../../clients/admin/leaders';
@@ -19,12 +20,12 @@ import { printTable } from './table';
 import type { OutputRules } from './versions';
 
 /** Runs --reset-offsets: calculates the new offsets, commits them unless it is a dry run, and prints them. */
-export function resetOffsets(
+export function* resetOffsets(
   session: Session,
   rules: OutputRules,
   options: ConsumerGroupsOptions,
   groups: readonly string[],
-): void {
+): Waiting<void> {
   const { context } = session;
   const results = new Map<string, readonly NewOffset[]>();
   const hashedGroups = javaHashMapOrder(groups);
@@ -33,7 +34,7 @@ export function resetOffsets(
     rules.resetOrder === 'scala'
       ? javaHashMapOrder(hashedGroups, javaMapCopyCapacity(hashedGroups.length))
       : hashedGroups;
-  const described = withWrappedFailures(rules.groupExceptionWrapping, () =>
+  const described = yield* withWrappedFailures(rules.groupExceptionWrapping, () =>
     fetchDescriptions(session, { ...rules, refusesUnknownGroups: false }, ids),
   );
   for (const { group, state } of described) {
@@ -45,20 +46,20 @@ export function resetOffsets(
       results.set(group, []);
       continue;
     }
-    const targets = partitionsToReset(session, options, group);
+    const targets = yield* partitionsToReset(session, options, group);
     // In all releases, the admin client returns the committed offsets in a Java map. The real tool copies them into a
     // Scala or Java map (`inMapOrder`). Both maps affect the order of the partitions.
     const partitions = options.allTopics ? inMapOrder(rules, javaTopicPartitionOrder(targets)) : targets;
     // Some releases check for unknown partitions and missing leaders before they ask for offsets.
     if (rules.unavailablePartitions === 'check-first')
-      withWrappedFailures(rules.groupExceptionWrapping, () => requireLeaders(session, partitions));
-    const calculated = withWrappedFailures(rules.groupExceptionWrapping, () =>
+      yield* withWrappedFailures(rules.groupExceptionWrapping, () => requireLeaders(session, partitions));
+    const calculated = yield* withWrappedFailures(rules.groupExceptionWrapping, () =>
       calculateOffsets(session, rules, options, group, partitions),
     );
-    const capacity = initialCapacity(session, options, group, partitions);
+    const capacity = yield* initialCapacity(session, options, group, partitions);
     const newOffsets = inMapOrder(rules, calculated, capacity);
     if (!options.dryRun && newOffsets.length > 0) {
-      const answer = alterGroupOffsets(session.admin, group, newOffsets);
+      const answer = yield* alterGroupOffsets(session.admin, group, newOffsets);
       if (answer.errorCode !== 'NONE') throw new Thrown(exceptionOf(answer));
     }
     results.set(group, inMapOrder(rules, inInsertionOrder(rules, options, calculated), capacity));
@@ -91,28 +92,34 @@ export function resetOffsets(
  * The initial capacity of the Java map with the new offsets, if it is not the default. With --to-current and no
  * committed offsets, the tool adds all partitions to an empty map in one step.
  */
-function initialCapacity(
+function* initialCapacity(
   session: Session,
   { scenario }: ConsumerGroupsOptions,
   group: string,
   partitions: readonly TopicPartition[],
-): number | undefined {
+): Waiting<number | undefined> {
   if (scenario?.kind !== 'to-current') return undefined;
-  const committed = new Set(committedOffsets(session, group).map(({ topic, partition }) => `${topic}-${partition}`));
+  const committed = new Set(
+    (yield* committedOffsets(session, group)).map(({ topic, partition }) => `${topic}-${partition}`),
+  );
   const hasNoCommittedOffset = !partitions.some(({ topic, partition }) => committed.has(`${topic}-${partition}`));
   return hasNoCommittedOffset ? javaMapCopyCapacity(partitions.length) : undefined;
 }
 
-function partitionsToReset(session: Session, options: ConsumerGroupsOptions, group: string): readonly TopicPartition[] {
-  if (options.allTopics) return committedOffsets(session, group);
+function* partitionsToReset(
+  session: Session,
+  options: ConsumerGroupsOptions,
+  group: string,
+): Waiting<readonly TopicPartition[]> {
+  if (options.allTopics) return yield* committedOffsets(session, group);
   if (options.topics.length === 0) {
     if (options.scenario?.kind !== 'from-file')
       throw usageError(session.context.profile, 'One of the reset scopes should be defined: --all-topics, --topic.');
     return [];
   }
-  const named = options.topics.flatMap(({ topic, partitions }) =>
-    (partitions ?? partitionsOf(session, topic)).map((partition) => ({ topic, partition })),
-  );
+  const named = (yield* mapWaiting(options.topics, function* ({ topic, partitions }) {
+    return (partitions ?? (yield* partitionsOf(session, topic))).map((partition) => ({ topic, partition }));
+  })).flat();
   return distinctPartitions(named);
 }
 
@@ -134,21 +141,23 @@ export function distinctPartitions(partitions: readonly TopicPartition[]): reado
 }
 
 /** The partition numbers of a topic, or the error if it does not exist. */
-export function findPartitions({ admin, context }: Session, topic: string): readonly number[] | Failure {
+export function* findPartitions({ admin, context }: Session, topic: string): Waiting<readonly number[] | Failure> {
   if (topic === '') return emptyTopicName;
-  const found = [...partitionLeaders(admin, 'describeTopics', [topic]).values()].map(({ partition }) => partition);
+  const found = [...(yield* partitionLeaders(admin, 'describeTopics', [topic])).values()].map(
+    ({ partition }) => partition,
+  );
   return found.length > 0 ? found : failure(unknownTopicError(context.profile, topic));
 }
 
-function partitionsOf(session: Session, topic: string): readonly number[] {
-  const found = findPartitions(session, topic);
+function* partitionsOf(session: Session, topic: string): Waiting<readonly number[]> {
+  const found = yield* findPartitions(session, topic);
   if (isFailure(found)) throw new Thrown(exceptionOf(found));
   return found;
 }
 
 /** Checks that each partition exists and has a leader (OffsetsUtils.checkAllTopicPartitionsValid). @throws ToolError */
-function requireLeaders({ admin }: Session, partitions: readonly TopicPartition[]): void {
-  const leaders = partitionLeaders(admin, 'describeTopics', [...new Set(partitions.map(({ topic }) => topic))]);
+function* requireLeaders({ admin }: Session, partitions: readonly TopicPartition[]): Waiting<void> {
+  const leaders = yield* partitionLeaders(admin, 'describeTopics', [...new Set(partitions.map(({ topic }) => topic))]);
   const leaderOf = ({ topic, partition }: TopicPartition) => leaders.get(`${topic}-${partition}`)?.leader;
   const refuse = (errorCode: ErrorCode, refused: readonly TopicPartition[], reason: string) => {
     const names = refused.map(({ topic, partition }) => `${topic}-${partition}`).join();

@@ -2,6 +2,7 @@ import { compareTexts } from '../../../base/compareTexts';
 import { type JavaException, throwableText } from '../../../base/jvm/exception';
 import { compileRe2 } from '../../../base/jvm/re2';
 import { type Failure, failure, isFailure } from '../../../base/protocol/errors';
+import { mapWaiting, type Waiting } from '../../../base/waiting';
 import { deleteGroup, deleteGroupOffsets, groupTypeText, listConsumerGroups } from '../../clients/admin/groups';
 import { resultOrFailure } from '../../clients/admin/outcomes';
 import { exceptionOf } from '../../clients/exceptions';
@@ -29,7 +30,7 @@ export const consumerGroups: Tool = (context) =>
   runCommand(
     context,
     parseConsumerGroupsOptions(context.argv, context.profile),
-    (options) => {
+    function* (options) {
       if (options.action === 'validate-regex') return validateRegex(context, options.regex ?? '');
       const rules = outputRules[context.profile.toolVersion];
       const open = () => openAdmin(context, options.bootstrapServer ?? '', options.commandConfig);
@@ -39,7 +40,7 @@ export const consumerGroups: Tool = (context) =>
       // The outer exception around the failure of an admin call (a Java future): 'execution' (ExecutionException),
       // 'runtime' (RuntimeException) or 'bare' (none).
       const wrapping = options.action === 'reset-offsets' ? rules.resetExceptionWrapping.future : 'execution';
-      withWrappedFailures(wrapping, () => runAction({ context, admin }, rules, options));
+      yield* withWrappedFailures(wrapping, () => runAction({ context, admin }, rules, options));
       return 0;
     },
     fail,
@@ -65,19 +66,21 @@ function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): 
   return 0;
 }
 
-function runAction(session: Session, rules: OutputRules, options: ConsumerGroupsOptions): void {
-  const groups = () => (options.allGroups ? listNames(session, rules) : [...new Set(options.groups)]);
+function* runAction(session: Session, rules: OutputRules, options: ConsumerGroupsOptions): Waiting<void> {
+  const groups = function* () {
+    return options.allGroups ? yield* listNames(session, rules) : [...new Set(options.groups)];
+  };
   switch (options.action) {
     case 'list':
-      return listGroups(session, rules, options);
+      return yield* listGroups(session, rules, options);
     case 'describe':
-      return describeGroups(session, rules, options, groups());
+      return yield* describeGroups(session, rules, options, yield* groups());
     case 'delete':
-      return deleteGroups(session, rules, groups());
+      return yield* deleteGroups(session, rules, yield* groups());
     case 'reset-offsets':
-      return resetOffsets(session, rules, options, groups());
+      return yield* resetOffsets(session, rules, options, yield* groups());
     case 'delete-offsets':
-      return deleteOffsets(session, rules, options);
+      return yield* deleteOffsets(session, rules, options);
     case 'validate-regex':
       return;
   }
@@ -95,21 +98,23 @@ function validateRegex(context: ToolContext, regex: string): number {
   return 0;
 }
 
-function orderedGroups({ admin }: Session) {
-  return inHashMapOrder(listConsumerGroups(admin), ({ group }) => group);
+function* orderedGroups({ admin }: Session) {
+  return inHashMapOrder(yield* listConsumerGroups(admin), ({ group }) => group);
 }
 
-function listNames(session: Session, rules: OutputRules): readonly string[] {
-  return withWrappedFailures(rules.groupExceptionWrapping, () => orderedGroups(session)).map(({ group }) => group);
+function* listNames(session: Session, rules: OutputRules): Waiting<readonly string[]> {
+  return (yield* withWrappedFailures(rules.groupExceptionWrapping, () => orderedGroups(session))).map(
+    ({ group }) => group,
+  );
 }
 
-function listGroups(session: Session, rules: OutputRules, { states, types }: ConsumerGroupsOptions): void {
+function* listGroups(session: Session, rules: OutputRules, { states, types }: ConsumerGroupsOptions): Waiting<void> {
   const { context } = session;
   if (states === undefined && types === undefined) {
-    for (const group of listNames(session, rules)) context.out(group);
+    for (const group of yield* listNames(session, rules)) context.out(group);
     return;
   }
-  const groups = orderedGroups(session);
+  const groups = yield* orderedGroups(session);
   const lower = (names: readonly string[] | undefined) => names?.map((name) => name.toLowerCase()) ?? [];
   const [stateFilter, typeFilter] = [lower(states), lower(types)];
   const shown = groups.filter(
@@ -129,13 +134,15 @@ function listGroups(session: Session, rules: OutputRules, { states, types }: Con
   for (const { group, state, type } of shown) context.out(row(group, groupTypeText(type), state));
 }
 
-function deleteGroups(session: Session, rules: OutputRules, groups: readonly string[]): void {
+function* deleteGroups(session: Session, rules: OutputRules, groups: readonly string[]): Waiting<void> {
   const { context } = session;
-  const remove = (group: string) => {
-    requireCoordinator(session, 'deleteConsumerGroups', group);
-    return deleteGroup(session.admin, group);
+  const remove = function* (group: string) {
+    yield* requireCoordinator(session, 'deleteConsumerGroups', group);
+    return yield* deleteGroup(session.admin, group);
   };
-  const results = groups.map((group) => ({ group, ...resultOrFailure(() => remove(group)) }));
+  const results = yield* mapWaiting(groups, function* (group) {
+    return { group, ...(yield* resultOrFailure(() => remove(group))) };
+  });
   const inOrder = (selected: typeof results) => inHashMapOrder(selected, ({ group }) => group);
   const deleted = inOrder(results.filter(({ errorCode }) => errorCode === 'NONE')).map(({ group }) => group);
   const failed = inOrder(results.filter(({ errorCode }) => errorCode !== 'NONE'));
@@ -154,20 +161,24 @@ function deleteGroups(session: Session, rules: OutputRules, groups: readonly str
     context.out(`\nThese consumer groups were deleted successfully: ${rules.partlyDeletedList(deleted)}`);
 }
 
-function deleteOffsets(session: Session, rules: OutputRules, { groups, topics }: ConsumerGroupsOptions): void {
+function* deleteOffsets(
+  session: Session,
+  rules: OutputRules,
+  { groups, topics }: ConsumerGroupsOptions,
+): Waiting<void> {
   const { context } = session;
   const [group = ''] = groups;
   const { errorTexts } = clientVersions[context.profile.toolVersion];
   const failedTopics: { readonly topic: string; readonly answer: Failure }[] = [];
-  const named = topics.flatMap(({ topic, partitions: ids }) => {
-    const known = ids ?? resultOrFailure(() => findPartitions(session, topic));
+  const named = (yield* mapWaiting(topics, function* ({ topic, partitions: ids }) {
+    const known = ids ?? (yield* resultOrFailure(() => findPartitions(session, topic)));
     if (isFailure(known)) failedTopics.push({ topic, answer: known });
     return isFailure(known) ? [] : known.map((partition) => ({ topic, partition }));
-  });
+  })).flat();
   const partitions = distinctPartitions(named);
-  const result = resultOrFailure(() => {
-    requireCoordinator(session, 'deleteConsumerGroupOffsets', group);
-    return deleteGroupOffsets(session.admin, group, partitions);
+  const result = yield* resultOrFailure(function* () {
+    yield* requireCoordinator(session, 'deleteConsumerGroupOffsets', group);
+    return yield* deleteGroupOffsets(session.admin, group, partitions);
   });
   const answers = isFailure(result)
     ? partitions.map(() => failure(result.errorCode, errorTexts[result.errorCode] ?? result.errorMessage))

@@ -17,7 +17,7 @@ import {
 import type { ToolVersion } from '../../parsing/toolVersion';
 import { nullPointerException } from '../javaExceptions';
 import { type PausingWork, runWithPauses } from '../pausingWork';
-import { joinScriptToPoll, pollInScript } from '../pollInScript';
+import { pollOfOldLink } from '../pollOfOldLink';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -80,7 +80,7 @@ function* runTest(context: ToolContext, options: ConsumerPerfTestOptions): Pausi
     const groups = consumerMetricGroups(consumer, partitions, progress.recordCount, context.profile.toolVersion);
     for (const line of metricLines(client, groups)) context.out(line);
   }
-  consumer.close();
+  yield* consumer.close();
   return 0;
 }
 
@@ -124,13 +124,13 @@ function* readRecords(
 ): PausingWork<number | undefined> {
   const { clock } = context.environment;
   const isLive = context.beginPacing(/* needsEvenRate */ false) === 'real-time';
-  const sleep = context.isClockManual ? joinScriptToPoll(context, timeoutMs) : undefined;
+  const isOldLink = context.isClockManual && context.replaysScriptPauses();
   try {
     // With a timeout of 0 no consumer can join its group.
     while (timeoutMs > 0 && progress.recordCount < numRecords) {
       let record: ConsumedRecord | number | undefined;
-      if (sleep) record = yield* pollInScript(context, consumer, timeoutMs, sleep);
-      else record = isLive ? yield* pollInRealTime(context, consumer, timeoutMs) : consumer.poll(timeoutMs);
+      if (isOldLink) record = yield* pollOfOldLink(context, consumer, timeoutMs);
+      else record = isLive ? yield* pollInRealTime(context, consumer, timeoutMs) : yield* consumer.poll(timeoutMs);
       if (typeof record === 'number') return record;
       if (!record) break;
       const bytes = (record.key?.length ?? 0) + (record.value?.length ?? 0);
@@ -158,7 +158,7 @@ function* pollInRealTime(
   context.waitsInRealTime = true;
   try {
     for (let untilMs: number | undefined; ; ) {
-      const record = consumer.poll(/* timeoutMs */ 0);
+      const record = yield* consumer.poll(/* timeoutMs */ 0);
       if (record) return record;
       untilMs ??= clock.ownMs + timeoutMs;
       if (clock.ownMs >= untilMs) return undefined;

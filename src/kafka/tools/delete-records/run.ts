@@ -6,6 +6,7 @@ import type { JsonNode } from '../../../base/jvm/jsonNode';
 import { JsonMappingError, jsonField, jsonFields, jsonItems, jsonString } from '../../../base/jvm/kafkaJson';
 import { duplicatesIn } from '../../../base/protocol/duplicates';
 import { partitionText } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import { type RecordsToDelete, deleteRecords as requestDeletion } from '../../clients/admin/records';
 import type { AdminClient } from '../../clients/adminClient';
 import { exceptionOf } from '../../clients/exceptions';
@@ -19,19 +20,23 @@ import { parseDeleteRecordsOptions } from './options';
 
 /** kafka-delete-records (org.apache.kafka.tools.DeleteRecordsCommand; in 2.8 kafka.admin.DeleteRecordsCommand). */
 export const deleteRecords: Tool = (context) =>
-  runCommand(context, parseDeleteRecordsOptions(context.argv, context.profile), (options) => {
+  runCommand(context, parseDeleteRecordsOptions(context.argv, context.profile), function* (options) {
     const admin = openAdmin(context, options.bootstrapServer, options.commandConfig);
     const text = readTextFile(context, options.offsetJsonFile);
-    deleteAndPrint(
+    yield* deleteAndPrint(
       context,
       admin,
       wrapJsonErrors(() => readDeletions(context, text)),
     );
   });
 
-function deleteAndPrint(context: ToolContext, admin: AdminClient, deletions: readonly RecordsToDelete[]): void {
+function* deleteAndPrint(
+  context: ToolContext,
+  admin: AdminClient,
+  deletions: readonly RecordsToDelete[],
+): Waiting<void> {
   context.out('Executing records delete operation');
-  const results = requestDeletion(admin, javaTopicPartitionOrder(deletions));
+  const results = yield* requestDeletion(admin, javaTopicPartitionOrder(deletions));
   context.out('Records delete operation completed:');
   for (const { topic, partition, lowWatermark, ...failure } of results) {
     const outcome =

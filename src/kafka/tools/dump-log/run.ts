@@ -19,7 +19,7 @@ import { type DumpRules, dumpRules } from './versions';
 /** kafka-dump-log (kafka.tools.DumpLogSegments, org.apache.kafka.tools.DumpLogSegments in 4.3). */
 export const dumpLog: Tool = (context) => {
   const parsed = parseDumpLogOptions(context.argv, context.profile);
-  const dumpAll = (options: DumpLogOptions) => {
+  const dumpAll = (options: DumpLogOptions): undefined => {
     // Collects inconsistencies, such as gaps between offsets. They are printed after all files.
     const findings = new Findings(dumpRules[context.profile.toolVersion]);
     for (const file of options.files.flatMap((pattern) => context.disks.expand(pattern)))

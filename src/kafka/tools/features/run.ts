@@ -2,6 +2,7 @@ import { compareTexts } from '../../../base/compareTexts';
 import { type JavaException, throwableText } from '../../../base/jvm/exception';
 import { metadataVersionText } from '../../../base/profiles/metadataVersions';
 import type { Profile } from '../../../base/profiles/profile';
+import type { Waiting } from '../../../base/waiting';
 import {
   describeFeatures,
   type FeatureMetadata,
@@ -30,7 +31,7 @@ export const features: Tool = (context) => {
   return runCommand(context, parsed, (options) => run(context, options), fail);
 };
 
-function run(context: ToolContext, options: FeaturesOptions): void {
+function* run(context: ToolContext, options: FeaturesOptions): Waiting<void> {
   const { profile } = context;
   if (options.command === 'version-mapping')
     return printLines(context, versionMapping(profile, options.releaseVersion));
@@ -41,24 +42,24 @@ function run(context: ToolContext, options: FeaturesOptions): void {
     case 'upgrade-all':
     case 'downgrade-all':
       // Only Kafka 2.8 has these commands. It has no feature that can be changed, so the tool only reads the features.
-      getOrExecutionException(() => describeFeatures(admin));
+      yield* getOrExecutionException(() => describeFeatures(admin));
       return;
     case 'describe': {
       const { nodeId } = options;
       if (nodeId !== undefined && nodeId < 0) throw exitError(`Invalid node id ${nodeId}: must be non-negative.`);
-      const metadata = getOrExecutionException(() => describeFeatures(admin, nodeId));
+      const metadata = yield* getOrExecutionException(() => describeFeatures(admin, nodeId));
       return printLines(context, describedFeatures(profile, metadata));
     }
     default:
-      update(context, admin, options);
+      yield* update(context, admin, options);
   }
 }
 
-function update(context: ToolContext, admin: AdminClient, options: UpdateOptions): void {
+function* update(context: ToolContext, admin: AdminClient, options: UpdateOptions): Waiting<void> {
   const { command, dryRun } = options;
   const updates = requestedUpdates(context, options);
   if (updates.length === 0) throw exitError(`You must specify at least one feature to ${command}`);
-  const errors = sendUpdates(admin, updates, dryRun);
+  const errors = yield* sendUpdates(admin, updates, dryRun);
   for (const { name, level } of [...updates].sort((a, b) => compareTexts(a.name, b.name))) {
     const message = errors.get(name);
     const target = command === 'disable' ? `disable ${name}` : `${command} ${name} to ${level}`;
@@ -73,13 +74,15 @@ function update(context: ToolContext, admin: AdminClient, options: UpdateOptions
  * Returns the error message of each failed update, by feature; null if the exception has no message. If the whole call
  * fails, all updates get the message of that exception.
  */
-function sendUpdates(
+function* sendUpdates(
   admin: AdminClient,
   updates: readonly FeatureUpdate[],
   dryRun: boolean,
-): ReadonlyMap<string, string | null> {
+): Waiting<ReadonlyMap<string, string | null>> {
   try {
-    const failed = [...updateFeatures(admin, updates, dryRun)].filter(([, { errorCode }]) => errorCode !== 'NONE');
+    const failed = [...(yield* updateFeatures(admin, updates, dryRun))].filter(
+      ([, { errorCode }]) => errorCode !== 'NONE',
+    );
     return new Map(failed.map(([name, failure]) => [name, exceptionOf(failure).message]));
   } catch (error) {
     if (!(error instanceof CallFailed)) throw error;

@@ -3,6 +3,7 @@ import { illegalArgument, type JavaException, stackTraceText, throwableText } fr
 import { javaTopicPartitionOrder } from '../../../base/jvm/hashOrder';
 import { topicFilter } from '../../../base/jvm/topicFilter';
 import { partitionText, type TopicPartition } from '../../../base/protocol/topicPartition';
+import { someWaiting, type Waiting } from '../../../base/waiting';
 import { leaderLookupErrors, lookupTimeout, partitionLeaders } from '../../clients/admin/leaders';
 import { listOffsets } from '../../clients/admin/records';
 import { listTopics } from '../../clients/admin/topics';
@@ -33,12 +34,12 @@ export const getOffsets: Tool = (context) =>
   runCommand(
     context,
     parseGetOffsetsOptions(context.argv, context.profile),
-    (options) => {
+    function* (options) {
       const admin = openAdmin(context, options.bootstrapServer, options.commandConfig, clientId);
       const session = { context, admin };
       return options.filter.kind === 'topic'
-        ? printOneTopic(session, options, options.filter)
-        : printMatchingPartitions(session, options, options.filter.rules);
+        ? yield* printOneTopic(session, options, options.filter)
+        : yield* printMatchingPartitions(session, options, options.filter.rules);
     },
     toolsVersions[context.profile.toolVersion].uncaughtPrintedBy === 'jvm' ? printAsUncaughtInJvm : printAsCaughtInMain,
   );
@@ -53,27 +54,27 @@ function printAsCaughtInMain(context: ToolContext, thrown: JavaException): numbe
   return 1;
 }
 
-function partitionsOf({ admin }: Session, topics: readonly string[]): PartitionInfo[] {
+function* partitionsOf({ admin }: Session, topics: readonly string[]): Waiting<PartitionInfo[]> {
   const callNameInErrors = 'listTopics';
-  return [...partitionLeaders(admin, callNameInErrors, topics).values()];
+  return [...(yield* partitionLeaders(admin, callNameInErrors, topics)).values()];
 }
 
 /**
  * Prints one topic's offsets as the tool of 2.8 does. That tool uses a consumer. This code uses the admin client, with
  * the consumer's timeouts and error message.
  */
-function printOneTopic(
+function* printOneTopic(
   session: Session,
   { time }: GetOffsetsOptions,
   filter: { readonly topic: string; readonly partitions: readonly number[] },
-): number {
+): Waiting<number> {
   const { context } = session;
   const { topic, partitions: requested } = filter;
   const failWith = (line: string) => {
     context.err(line);
     return 1;
   };
-  const all = partitionsOf(session, [topic]);
+  const all = yield* partitionsOf(session, [topic]);
   if (all.length === 0) return failWith(`Topic ${topic} does not exist`);
   const found = requested.length === 0 ? all : all.filter(({ partition }) => requested.includes(partition));
   if (found.length === 0)
@@ -90,50 +91,57 @@ function printOneTopic(
     const target = `The target time for partition ${partitionText(withLeader[0])} is ${time}`;
     throw new Thrown(illegalArgument(`${target}. The target time cannot be negative.`));
   }
-  awaitLeaders(
+  yield* awaitLeaders(
     session,
     topic,
     withLeader,
     consumerTimeoutsMs[typeof time === 'number' ? 'byTimestamp' : 'specialOffset'],
   );
-  const listed = fetchOffsets(session, withLeader, time);
+  const listed = yield* fetchOffsets(session, withLeader, time);
   for (const { partition, offset } of listed) context.out(`${topic}:${partition}:${offset === noOffset ? '' : offset}`);
   return 0;
 }
 
 /** Asks for leaders until all partitions have one or the timeout (ms) is over. @throws Thrown */
-function awaitLeaders(session: Session, topic: string, requested: readonly PartitionInfo[], timeoutMs: number): void {
+function* awaitLeaders(
+  session: Session,
+  topic: string,
+  requested: readonly PartitionInfo[],
+  timeoutMs: number,
+): Waiting<void> {
   const deadline = new RetryDeadline(session.context.environment.clock, timeoutMs);
   const isRequested = ({ partition }: TopicPartition) => requested.some((each) => each.partition === partition);
-  const isUnavailable = ({ leader }: PartitionInfo) => leader < 0 || !session.admin.isBrokerReachable(leader);
-  while (partitionsOf(session, [topic]).some((found) => isRequested(found) && isUnavailable(found)))
-    if (!deadline.pauseUntilChange())
+  const isUnavailable = function* ({ leader }: PartitionInfo) {
+    return leader < 0 || !(yield* session.admin.isBrokerReachable(leader));
+  };
+  while (yield* someWaiting((yield* partitionsOf(session, [topic])).filter(isRequested), isUnavailable))
+    if (!(yield* deadline.pauseUntilChange()))
       throw new Thrown(timeoutException(`Failed to get offsets by times in ${timeoutMs}ms`));
 }
 
 /** Prints the offsets of the partitions that match one of the rules, as the releases after 2.8 do. */
-function printMatchingPartitions(
+function* printMatchingPartitions(
   session: Session,
   { time, excludeInternalTopics }: GetOffsetsOptions,
   rules: readonly OffsetsRule[],
-): number {
+): Waiting<number> {
   const { context } = session;
   const matchers = rules.map(matcher);
-  const names = getOrExecutionException(() => listTopics(session.admin))
+  const names = (yield* getOrExecutionException(() => listTopics(session.admin)))
     .filter(({ isInternal }) => !(excludeInternalTopics && isInternal))
     .map(({ name }) => name);
-  const found = partitionsOf(session, names).filter((each) => matchers.some((matches) => matches(each)));
+  const found = (yield* partitionsOf(session, names)).filter((each) => matchers.some((matches) => matches(each)));
   if (found.length === 0)
     throw new Thrown({
       exception: terseException,
       message: 'Could not match any topic-partitions with the specified filters',
     });
   const order = (a: TopicPartition, b: TopicPartition) => compareTexts(partitionText(a), partitionText(b));
-  const listed = fetchOffsets(session, found, time);
+  const listed = yield* fetchOffsets(session, found, time);
   for (const failed of javaTopicPartitionOrder(listed)) {
     if (failed.errorCode === 'NONE') continue;
     const name = partitionText(failed);
-    const reason = leaderLookupErrors.has(failed.errorCode) ? waitForTimeout(session) : exceptionOf(failed);
+    const reason = leaderLookupErrors.has(failed.errorCode) ? yield* waitForTimeout(session) : exceptionOf(failed);
     context.err(`Skip getting offsets for topic-partition ${name} due to error: ${throwableText(reason)}`);
   }
   for (const { topic, partition, offset, errorCode } of [...listed].sort(order))
@@ -159,7 +167,7 @@ function fetchOffsets(session: Session, partitions: readonly PartitionInfo[], ti
 }
 
 /** The client keeps asking for a partition without a leader until it times out. */
-function waitForTimeout(session: Session): JavaException {
-  session.context.environment.clock.sleep(session.admin.timeoutMs);
+function* waitForTimeout(session: Session): Waiting<JavaException> {
+  yield* session.context.environment.clock.sleep(session.admin.timeoutMs);
   return lookupTimeout(session.admin, 'listOffsets');
 }

@@ -1,3 +1,4 @@
+import type { Waiting } from '../../../base/waiting';
 import { type GroupListing, groupTypeText, listGroups } from '../../clients/admin/groups';
 import { openAdmin } from '../adminSession';
 import { failUncaught, logStackTrace } from '../failures';
@@ -21,9 +22,9 @@ export const groups: Tool = (context) =>
     },
   );
 
-function list(context: ToolContext, options: GroupsOptions): number {
+function* list(context: ToolContext, options: GroupsOptions): Waiting<number> {
   const admin = openAdmin(context, options.bootstrapServer, options.commandConfig);
-  const listed = listGroups(admin).filter((group) => matchesFilter(group, options));
+  const listed = (yield* listGroups(admin)).filter((group) => matchesFilter(group, options));
   const ordered = inHashMapOrder(listed, ({ group }) => group);
   const rows = ordered.map(({ group, type, protocol }) => [group, groupTypeText(type), protocol]);
   const minWidth = 20;

@@ -1,4 +1,5 @@
 import { type JavaException, stackTraceText, throwableText } from '../../../base/jvm/exception';
+import { awaited, type Waiting } from '../../../base/waiting';
 import type { JmxServers } from '../../../sim/metrics/jmxServers';
 import { usageLines } from '../../parsing/commandLine';
 import { nullPointerException } from '../javaExceptions';
@@ -22,13 +23,13 @@ const defaultRmiPort = '1099';
 export const jmx: Tool = (context) =>
   runCommand(context, parseJmxOptions(context.argv, context.profile), (options) => report(context, options));
 
-async function report(context: ToolContext, options: JmxOptions): Promise<number> {
+function* report(context: ToolContext, options: JmxOptions): Waiting<number> {
   const { format, intervalMs, timeText } = options;
-  const servers = await context.openJmx();
-  const [host, port] = connect(context, options.url, servers);
+  const servers = yield* awaited(context.openJmx());
+  const [host, port] = yield* connect(context, options.url, servers);
   const queries = options.objectNames?.map((text) => queryOf(context, text));
   const readAgain = () => servers.read(host, port, (beans) => readObjects(beans, queries, options.attributes));
-  const found = findObjects(context, options, queries, readAgain);
+  const found = yield* findObjects(context, options, queries, readAgain);
   const expected = expectedValueCount(context, options, queries, found);
   const keys = ['time', ...[...found.values.keys()].sort()];
   // As in the real tool, nothing is printed if the number of values is not the expected one. In some releases this
@@ -39,13 +40,17 @@ async function report(context: ToolContext, options: JmxOptions): Promise<number
     if (values.size === expected + 1) printLines(context, reportLines(keys, values, format));
     if (intervalMs === undefined) return 0;
     context.waitsInRealTime = true;
-    const exitCode = await pauseForInterval(context, intervalMs);
+    const exitCode = yield* pauseForInterval(context, intervalMs);
     if (exitCode !== undefined) return exitCode;
   }
 }
 
 /** Returns the host and port of a node that answers. @throws ToolExit if no node answers in time */
-function connect(context: ToolContext, url: string, servers: JmxServers): readonly [host: string, port: number] {
+function* connect(
+  context: ToolContext,
+  url: string,
+  servers: JmxServers,
+): Waiting<readonly [host: string, port: number]> {
   const { connectingMessage, connectFailedMessage, exitMessage } = jmxRules[context.profile.toolVersion];
   const [, host = '', port = defaultRmiPort] = /\/jndi\/rmi:\/\/([^/:]*)(?::(\d+))?\/jmxrmi$/.exec(url) ?? [];
   const refused = connectionRefused(host || 'localhost');
@@ -54,7 +59,7 @@ function connect(context: ToolContext, url: string, servers: JmxServers): readon
     if (servers.isListening(host, Number(port))) return [host, Number(port)];
     context.err(connectFailedMessage(url, refused.message));
     context.err(stackTraceText(refused));
-    context.environment.clock.sleep(pauseMs);
+    yield* context.environment.clock.sleep(pauseMs);
   }
   throw timeoutError(`Could not connect to JMX url ${url} after ${timeoutMs} ms.`, exitMessage);
 }
@@ -91,12 +96,12 @@ function queryOf({ profile }: ToolContext, text: string): ObjectQuery {
  * Finds the objects. With --wait (`waits`) and names without wildcards, it tries again until all of them exist.
  * @throws ToolExit if the wait times out. In 2.8, a name with a wildcard always fails: with ToolExit or Thrown
  */
-function findObjects(
+function* findObjects(
   context: ToolContext,
   { attributes, waits }: JmxOptions,
   queries: readonly ObjectQuery[] | undefined,
   read: () => QueryResult,
-): QueryResult {
+): Waiting<QueryResult> {
   const { wildcardErrorMessage, exitMessage, missingSeparator } = jmxRules[context.profile.toolVersion];
   const hasPattern = queries?.some(({ isPattern }) => isPattern) === true;
   // Only a release in which wildcards do not work (2.8) has a `wildcardErrorMessage`.
@@ -115,7 +120,7 @@ function findObjects(
   for (let waitedMs = 0; queries === undefined || missing().length > 0; waitedMs += pauseMs) {
     if (waitedMs >= timeoutMs) giveUp(missing());
     if (found.names.size > 0) context.err('Could not find all object names, retrying');
-    context.environment.clock.sleep(pauseMs);
+    yield* context.environment.clock.sleep(pauseMs);
     found = read();
   }
   return found;

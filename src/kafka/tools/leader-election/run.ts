@@ -17,7 +17,7 @@ const defaultTimeoutMs = 30_000;
 export const leaderElection: Tool = (context) =>
   runCommand(context, parseLeaderElectionOptions(context.argv, context.profile), (options) => elect(context, options));
 
-function elect(context: ToolContext, options: LeaderElectionOptions) {
+function* elect(context: ToolContext, options: LeaderElectionOptions) {
   const { target, electionType, bootstrapServer, commandConfig } = options;
   const { isScala, usesConfiguredTimeout } = versions[context.profile.toolVersion];
   const partitions = partitionsToElect(context, target);
@@ -27,7 +27,7 @@ function elect(context: ToolContext, options: LeaderElectionOptions) {
   const configured = usesConfiguredTimeout ? settings.properties.get('default.api.timeout.ms') : undefined;
   const type = electionType === 'PREFERRED' ? 'preferred' : 'unclean';
   const timeoutMs = Number(configured ?? defaultTimeoutMs);
-  electLeaders(context, client, { type, partitions }, electionTexts(electionType, isScala), timeoutMs);
+  yield* electLeaders(context, client, { type, partitions }, electionTexts(electionType, isScala), timeoutMs);
 }
 
 function electionTexts(type: LeaderElectionOptions['electionType'], isScala: boolean): ElectionTexts {

@@ -1,4 +1,5 @@
 import { javaIntHashSetOrder, javaTopicPartitionOrder } from '../../../base/jvm/hashOrder';
+import { mapWaiting, type Waiting } from '../../../base/waiting';
 import { describeLogDirs, type LogDirDescription } from '../../clients/admin/logDirs';
 import { describeNodes } from '../../clients/admin/topics';
 import { openAdmin } from '../adminSession';
@@ -13,7 +14,7 @@ import { versions } from './versions';
 export const logDirs: Tool = (context) =>
   runCommand(context, parseLogDirsOptions(context.argv, context.profile), (options) => describe(context, options));
 
-function describe(context: ToolContext, options: LogDirsOptions): number {
+function* describe(context: ToolContext, options: LogDirsOptions): Waiting<number> {
   const { topics, brokers, bootstrapServer, commandConfig } = options;
   const clientId = 'log-dirs-tool';
   const admin = openAdmin(context, bootstrapServer, commandConfig, clientId);
@@ -22,7 +23,7 @@ function describe(context: ToolContext, options: LogDirsOptions): number {
   const liveIds =
     isScala && brokers
       ? []
-      : javaIntHashSetOrder(getOrExecutionException(() => describeNodes(admin)).map(({ nodeId }) => nodeId));
+      : javaIntHashSetOrder((yield* getOrExecutionException(() => describeNodes(admin))).map(({ nodeId }) => nodeId));
   const brokerIds = isScala
     ? (brokers ?? liveIds)
     : javaIntHashSetOrder(brokers && brokers.length > 0 ? brokers : liveIds);
@@ -35,10 +36,12 @@ function describe(context: ToolContext, options: LogDirsOptions): number {
     return 1;
   }
   context.out('Querying brokers for log directories information');
-  const answers = javaIntHashSetOrder(brokerIds).map((brokerId) => ({
-    brokerId,
-    dirs: getOrExecutionException(() => describeLogDirs(admin, brokerId)),
-  }));
+  const answers = yield* mapWaiting(javaIntHashSetOrder(brokerIds), function* (brokerId) {
+    return {
+      brokerId,
+      dirs: yield* getOrExecutionException(() => describeLogDirs(admin, brokerId)),
+    };
+  });
   context.out(`Received log directory information from brokers ${brokerIds.join()}`);
   const dirJson = ({ dir: logDir, error, replicas }: LogDirDescription) => {
     const selected = topics.length > 0 ? replicas.filter(({ topic }) => topics.includes(topic)) : replicas;

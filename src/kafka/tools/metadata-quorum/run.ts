@@ -1,5 +1,6 @@
 import { LimitReached } from '../../../base/jvm/limit';
 import { parseUuid } from '../../../base/jvm/uuid';
+import type { Waiting } from '../../../base/waiting';
 import { describeCluster } from '../../clients/admin/cluster';
 import { addRaftVoter, describeMetadataQuorum, removeRaftVoter } from '../../clients/admin/quorum';
 import type { AdminClient } from '../../clients/adminClient';
@@ -21,7 +22,7 @@ export const metadataQuorum: Tool = (context) => {
   return runCommand(context, parsed, (options) => run(context, options));
 };
 
-function run(context: ToolContext, options: MetadataQuorumOptions): void {
+function* run(context: ToolContext, options: MetadataQuorumOptions): Waiting<void> {
   const { commandConfig } = options;
   const { missingFileText, gapAfterVerb } = versions[context.profile.toolVersion];
   if (commandConfig !== undefined && context.readFile(commandConfig) === undefined)
@@ -29,13 +30,13 @@ function run(context: ToolContext, options: MetadataQuorumOptions): void {
   const admin = openAdminFor(context, options);
   switch (options.command) {
     case 'describe':
-      return printLines(context, describeLines(context, admin, options));
+      return printLines(context, yield* describeLines(context, admin, options));
     case 'add-controller': {
       const { id, directoryId, listeners } = readNewController(
         loadProperties(context, commandConfig ?? ''),
         context.disks,
       );
-      if (!options.dryRun) getOrExecutionException(() => addRaftVoter(admin, id, directoryId, listeners));
+      if (!options.dryRun) yield* getOrExecutionException(() => addRaftVoter(admin, id, directoryId, listeners));
       context.out(
         `${options.dryRun ? 'DRY RUN of adding' : 'Added'} controller ${id} with directory id ${directoryId} and ` +
           `endpoints: ${listeners.map(listenerText).join(', ')}`,
@@ -47,7 +48,7 @@ function run(context: ToolContext, options: MetadataQuorumOptions): void {
       const directoryId = parseUuid(options.controllerDirectoryId);
       if (!directoryId.ok) throw exitError(`Failed to parse --controller-directory-id: ${directoryId.error.message}`);
       if (unregisters && !dryRun) throw new LimitReached('--unregister is not simulated. Nothing was removed.');
-      if (!dryRun) getOrExecutionException(() => removeRaftVoter(admin, controllerId, directoryId.value));
+      if (!dryRun) yield* getOrExecutionException(() => removeRaftVoter(admin, controllerId, directoryId.value));
       context.out(
         `${dryRun ? 'DRY RUN of removing' : 'Removed'}${gapAfterVerb}KRaft controller ${controllerId} ` +
           `with directory id ${directoryId.value}`,
@@ -57,16 +58,16 @@ function run(context: ToolContext, options: MetadataQuorumOptions): void {
   }
 }
 
-function describeLines(
+function* describeLines(
   { profile, environment }: ToolContext,
   admin: AdminClient,
   { status: showsStatus, humanReadable }: MetadataQuorumOptions & { command: 'describe' },
-): readonly string[] {
+): Waiting<readonly string[]> {
   if (!showsStatus) {
-    const quorum = getOrExecutionException(() => describeMetadataQuorum(admin));
+    const quorum = yield* getOrExecutionException(() => describeMetadataQuorum(admin));
     return replicationTable(quorum, humanReadable, environment.clock.nowMs);
   }
-  const { clusterId } = getOrExecutionException(() => describeCluster(admin));
-  const quorum = getOrExecutionException(() => describeMetadataQuorum(admin));
+  const { clusterId } = yield* getOrExecutionException(() => describeCluster(admin));
+  const quorum = yield* getOrExecutionException(() => describeMetadataQuorum(admin));
   return statusLines(profile, clusterId, quorum);
 }

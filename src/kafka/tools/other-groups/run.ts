@@ -1,6 +1,7 @@
 import { javaHashMapOrder } from '../../../base/jvm/hashOrder';
 import { LimitReached } from '../../../base/jvm/limit';
 import { failure } from '../../../base/protocol/errors';
+import type { Waiting } from '../../../base/waiting';
 import { describeFeatures } from '../../clients/admin/features';
 import { listGroups } from '../../clients/admin/groups';
 import { logWithPrefix } from '../../clients/bootstrap';
@@ -33,10 +34,10 @@ function runForGroupKind(context: ToolContext, kind: GroupKind) {
 }
 
 /** Prints the output for a cluster without groups of this kind. */
-function runAction(context: ToolContext, kind: GroupKind, options: OtherGroupsOptions): number {
+function* runAction(context: ToolContext, kind: GroupKind, options: OtherGroupsOptions): Waiting<number> {
   const admin = openAdmin(context, options.bootstrapServer, options.commandConfig);
   admin.timeoutMs = options.timeoutMs;
-  const groupIds = getOrRuntimeException(() => listGroups(admin)).map(({ group }) => group);
+  const groupIds = (yield* getOrRuntimeException(() => listGroups(admin))).map(({ group }) => group);
   switch (options.action) {
     case 'list':
       if (options.showsStates) context.out(`${'GROUP'.padEnd(15)} STATE`);
@@ -47,7 +48,7 @@ function runAction(context: ToolContext, kind: GroupKind, options: OtherGroupsOp
       const [group] = javaHashMapOrder(options.groups);
       if (group === undefined || !groupKinds[context.profile.toolVersion][kind].asksForUnknownGroup) return 0;
       const reason = groupIds.includes(group) ? `Group ${group} is not a ${kind} group.` : `Group ${group} not found.`;
-      const isFeatureDisabled = kind === 'share' && !describeFeatures(admin).finalized.get('share.version');
+      const isFeatureDisabled = kind === 'share' && !(yield* describeFeatures(admin)).finalized.get('share.version');
       if (isFeatureDisabled)
         logWithPrefix(
           admin.identity,

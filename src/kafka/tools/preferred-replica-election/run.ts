@@ -26,14 +26,14 @@ const texts: ElectionTexts = {
 
 /** kafka-preferred-replica-election, which exists only in 2.8 (kafka.admin.PreferredReplicaLeaderElectionCommand). */
 export const preferredReplicaElection: Tool = (context) =>
-  runCommand(context, parsePreferredReplicaElectionOptions(context.argv, context.profile), (options) => {
+  runCommand(context, parsePreferredReplicaElectionOptions(context.argv, context.profile), function* (options) {
     const { jsonFile, zookeeper, bootstrapServer, adminConfig } = options;
     // Null means all partitions.
     const partitions = jsonFile === undefined ? null : readElectionFile(context, jsonFile, fileTexts);
-    if (zookeeper !== undefined) electThroughZooKeeper(context, zookeeper, partitions);
+    if (zookeeper !== undefined) yield* electThroughZooKeeper(context, zookeeper, partitions);
     else {
       // The parser requires either --zookeeper or --bootstrap-server, so `bootstrapServer` is defined here.
       const client = openAdmin(context, bootstrapServer ?? '', adminConfig);
-      electLeaders(context, client, { type: 'preferred', partitions }, texts, timeoutMs);
+      yield* electLeaders(context, client, { type: 'preferred', partitions }, texts, timeoutMs);
     }
   });

@@ -2,6 +2,7 @@ import { topicPartitionHash } from '../../../base/jvm/hashOrder';
 import { jacksonText } from '../../../base/jvm/jacksonText';
 import { scalaSetOrder, scalaSetText } from '../../../base/jvm/scalaOrder';
 import { partitionText, type TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import { ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
 import { warnOfZooKeeperOption } from '../optionChecks';
 import { commandFailed, orThrow } from '../thrown';
@@ -13,13 +14,13 @@ import type { ToolContext } from '../tool';
  * @param requested null means all partitions
  * @throws Thrown if the connection fails, or if an election is already requested
  */
-export function electThroughZooKeeper(
+export function* electThroughZooKeeper(
   context: ToolContext,
   connectString: string,
   requested: readonly TopicPartition[] | null,
-): void {
+): Waiting<void> {
   warnOfZooKeeperOption({ print: context.out });
-  const admin = orThrow(ZooKeeperAdmin.connect(context, connectString));
+  const admin = orThrow(yield* ZooKeeperAdmin.connect(context, connectString));
   const existing = admin.partitions();
   const known = new Set(existing.map(partitionText));
   const inOrder = (partitions: readonly TopicPartition[]) =>

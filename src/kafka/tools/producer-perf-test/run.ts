@@ -1,6 +1,7 @@
 import { toBytes } from '../../../base/bytes';
 import { illegalArgument, type JavaException, stackTraceText } from '../../../base/jvm/exception';
 import { makeValue, nextState } from '../../../base/loadValues';
+import type { Waiting } from '../../../base/waiting';
 import { readText } from '../../clients/configDef';
 import { initialMetrics, type MetricGroup, metricLines, nodeMetricGroups } from '../../clients/metrics/metricLines';
 import { producerMetrics, producerTopicMetrics } from '../../clients/metrics/versions';
@@ -37,9 +38,10 @@ export const producerPerfTest: Tool = (context) =>
     failAsJvmDoes,
   );
 
-async function runTest(context: ToolContext, options: ProducerPerfTestOptions): Promise<number> {
+function* runTest(context: ToolContext, options: ProducerPerfTestOptions): Waiting<number> {
   const plannedMs = (1000 * options.numRecords) / options.throughput;
-  const pacing = options.throughput > 0 ? choosePacing(context, options.producerProperties, plannedMs) : undefined;
+  const pacing =
+    options.throughput > 0 ? yield* choosePacing(context, options.producerProperties, plannedMs) : undefined;
   const { payloadOf, meanBytes } = readPayloads(context, options);
   const limits = limitsOf(context, options);
   // A record larger than the heap needs no limit: the run fails before it writes (see `allocationError`).
@@ -53,13 +55,17 @@ async function runTest(context: ToolContext, options: ProducerPerfTestOptions): 
     options.transactionDurationMs === undefined
       ? undefined
       : new TransactionalProducer(producer, readText(properties, 'transactional.id')!);
-  throwIf(transactions?.init());
+  if (transactions) throwIf(yield* transactions.init());
   throwIf(allocationError(options) ?? statisticsError(options.numRecords));
-  const load = pacing && (await PacedLoad.start(context, producer, options.throughput, pacing));
+  const load = pacing && (yield* PacedLoad.start(context, producer, options.throughput, pacing));
   if (load) load.limits = limits;
   const writer = { producer, transactions, load };
-  const exitCode = await sendRecords(context, options, writer, payloadOf).finally(() => load?.endProtection());
-  if (exitCode !== undefined) return exitCode;
+  try {
+    const exitCode = yield* sendRecords(context, options, writer, payloadOf);
+    if (exitCode !== undefined) return exitCode;
+  } finally {
+    load?.endProtection();
+  }
   if (!options.printsMetrics) return 0;
   const client = { id: producer.settings.clientId, startMs, profile: context.profile };
   printLines(context, metricLines(client, producerMetricGroups(producer, options, context.profile.toolVersion)));
@@ -120,12 +126,12 @@ interface Writer {
  * Returns an exit code after a signal. The real tool has no shutdown hook. So it then prints no total, and its unsent
  * records are gone.
  */
-async function sendRecords(
+function* sendRecords(
   context: ToolContext,
   options: ProducerPerfTestOptions,
   { producer, transactions, load }: Writer,
   payloadOf: (index: number) => Uint8Array,
-): Promise<number | undefined> {
+): Waiting<number | undefined> {
   const { clock } = context.environment;
   const { throughput, numRecords, transactionDurationMs = 0 } = options;
   const stats = new PerfStats(clock.ownMs, options.reportingIntervalMs);
@@ -145,7 +151,7 @@ async function sendRecords(
       const payload = payloadOf(index);
       checkGrowth(index, payload.length);
       if (!load && index % recordsPerReport === 0) context.reportProgress?.(index, numRecords);
-      if (load && !(await load.waitToSend(options.topic, payload.length))) return load.exitCode;
+      if (load && !(yield* load.waitToSend(options.topic, payload.length))) return load.exitCode;
       if (transactions && uncommittedCount === 0) {
         transactionStartMs = clock.ownMs;
         load?.beginTransaction();
@@ -161,30 +167,30 @@ async function sendRecords(
         if (index >= options.warmupRecords) steadyStats?.addRecord(payload.length, clock.ownMs - sentMs);
         if (load) reportInterval();
       };
-      throwIf(producer.send({ topic: options.topic, key: keyOf(index), value: payload }, onCompletion));
+      throwIf(yield* producer.send({ topic: options.topic, key: keyOf(index), value: payload }, onCompletion));
       uncommittedCount++;
       if (transactions && clock.ownMs - transactionStartMs >= transactionDurationMs) {
-        if (load && !(await load.flush())) return load.exitCode;
+        if (load && !(yield* load.flush())) return load.exitCode;
         load?.endProtection();
-        throwIf(transactions.end('commit'));
+        throwIf(yield* transactions.end('commit'));
         uncommittedCount = 0;
       }
-      if (throughput === 0 && index + 1 === recordsAtRateZero) return waitForSignal(context, producer);
+      if (throughput === 0 && index + 1 === recordsAtRateZero) return yield* waitForSignal(context, producer);
       // After every `throughput` records, wait until one second has passed since the last of them was sent. If
       // `throughput` is below 1, wait for 1 / `throughput` seconds after every record.
       if (!load && throughput > 0 && (index + 1) % Math.max(1, Math.round(throughput)) === 0) {
-        finishSecond(producer, () => sentMs + Math.round(1000 / Math.min(1, throughput)));
+        yield* finishSecond(producer, () => sentMs + Math.round(1000 / Math.min(1, throughput)));
         reportInterval();
       }
     }
   } finally {
     context.groupWrites?.(false);
   }
-  await load?.end();
+  if (load) yield* load.end();
   if (load?.exitCode !== undefined) return load.exitCode;
   load?.endProtection();
-  if (uncommittedCount > 0) throwIf(transactions?.end('commit'));
-  producer.flush();
+  if (transactions && uncommittedCount > 0) throwIf(yield* transactions.end('commit'));
+  yield* producer.flush();
   context.out(stats.totalLine(clock.ownMs, versions[context.profile.toolVersion].rateDecimals));
   if (steadyStats) context.out(steadyStats.totalLine(clock.ownMs, versions[context.profile.toolVersion].rateDecimals));
   return undefined;

@@ -1,6 +1,7 @@
 import { jacksonText } from '../../../base/jvm/jacksonText';
 import { failure } from '../../../base/protocol/errors';
 import { partitionText, type TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import { exceptionOf } from '../../clients/exceptions';
 import { executionFailed } from './failure';
 import { describeReplicaDirs } from './logDirMoves';
@@ -9,8 +10,11 @@ import { anyLogDir, type PartitionAssignment } from './plan';
 import type { AdminSession, Session } from './session';
 
 /** Current replicas of whole topics (getReplicaAssignmentForTopics). Fails if a topic does not exist. */
-export function topicAssignments(session: Session, topics: readonly string[]): readonly PartitionAssignment[] {
-  const found = session.replicasOf(topics);
+export function* topicAssignments(
+  session: Session,
+  topics: readonly string[],
+): Waiting<readonly PartitionAssignment[]> {
+  const found = yield* session.replicasOf(topics);
   return [...found].flatMap(([topic, partitions]) => {
     if (!partitions)
       throw notFoundError(session.version.checksPartitionsExist ? `Topic ${topic} not found.` : undefined);
@@ -19,12 +23,12 @@ export function topicAssignments(session: Session, topics: readonly string[]): r
 }
 
 /** Current replicas of the partitions in a plan (getReplicaAssignmentForPartitions). 2.8 ignores missing partitions. */
-export function partitionAssignments(
+export function* partitionAssignments(
   session: Session,
   partitions: readonly TopicPartition[],
-): readonly PartitionAssignment[] {
+): Waiting<readonly PartitionAssignment[]> {
   const planNames = new Set(partitions.map(partitionText));
-  const topics = topicAssignments(
+  const topics = yield* topicAssignments(
     session,
     partitions.map(({ topic }) => topic),
   );
@@ -56,16 +60,16 @@ export function assignmentJson(
 }
 
 /** The directories of the replicas on running brokers (getReplicaToLogDir). Empty if the release does not show them. */
-export function currentLogDirs(
+export function* currentLogDirs(
   session: AdminSession,
   assignments: readonly PartitionAssignment[],
-): ReadonlyMap<string, string> {
+): Waiting<ReadonlyMap<string, string>> {
   if (!session.version.showsLogDirs) return new Map();
-  const liveIds = new Set(session.brokers().map(({ id }) => id));
+  const liveIds = new Set((yield* session.brokers()).map(({ id }) => id));
   const replicas = assignments.flatMap(({ topic, partition, replicas: ids }) =>
     ids.filter((broker) => liveIds.has(broker)).map((broker) => ({ topic, partition, broker })),
   );
-  const replicaDirs = describeReplicaDirs(session, replicas);
+  const replicaDirs = yield* describeReplicaDirs(session, replicas);
   return new Map(
     [...replicaDirs].flatMap(([name, { current }]) => (current === undefined ? [] : [[name, current] as const])),
   );

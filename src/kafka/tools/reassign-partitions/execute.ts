@@ -1,4 +1,5 @@
 import { partitionText } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import { alterReassignments } from '../../clients/admin/reassignments';
 import { exceptionOf } from '../../clients/exceptions';
 import { commandFailed } from '../thrown';
@@ -21,27 +22,27 @@ export const alreadyRunningText =
   'throttle by resubmitting the current reassignment.';
 
 /** Runs --execute (ReassignPartitionsCommand.executeAssignment). In `options`, a throttle of -1 means no throttle. */
-export function execute(session: AdminSession, planJson: string, options: ReassignPartitionsOptions): void {
+export function* execute(session: AdminSession, planJson: string, options: ReassignPartitionsOptions): Waiting<void> {
   const { targets, moves: logDirMoves } = readExecutablePlan(session.context, planJson);
-  const ongoing = session.reassignments();
+  const ongoing = yield* session.reassignments();
   if (!options.additional && ongoing.length > 0) throw exitErrorOnStdout(alreadyRunningText);
-  requireBrokers(session, targets);
-  const current = partitionAssignments(session, targets);
-  session.out(rollbackText(assignmentJson(current, currentLogDirs(session, current))));
+  yield* requireBrokers(session, targets);
+  const current = yield* partitionAssignments(session, targets);
+  session.out(rollbackText(assignmentJson(current, yield* currentLogDirs(session, current))));
   if (options.throttle >= 0 || options.replicaAlterLogDirsThrottle >= 0) {
     session.out(verifyWarning);
     if (options.throttle >= 0)
-      throttleReassignment(session, partitionMoves(ongoing, targets, current), options.throttle);
+      yield* throttleReassignment(session, partitionMoves(ongoing, targets, current), options.throttle);
     if (options.replicaAlterLogDirsThrottle >= 0)
-      throttleLogDirs(session, logDirMoves, options.replicaAlterLogDirsThrottle);
+      yield* throttleLogDirs(session, logDirMoves, options.replicaAlterLogDirsThrottle);
   }
-  const results = alterReassignments(session.admin, targets, !options.disallowReplicationFactorChange);
+  const results = yield* alterReassignments(session.admin, targets, !options.disallowReplicationFactorChange);
   const failed = sortedPartitions(results)
     .filter(({ errorCode }) => errorCode !== 'NONE')
     .map((result) => `${partitionText(result)}: ${exceptionOf(result).message}`);
   if (failed.length > 0) throw exitErrorOnStdout(`Error reassigning partition(s):\n${failed.join('\n')}`);
   session.out(startedText(targets));
-  if (logDirMoves.length > 0) startMoves(session, logDirMoves, options.timeoutMs);
+  if (logDirMoves.length > 0) yield* startMoves(session, logDirMoves, options.timeoutMs);
 }
 
 /** The current assignment with the advice to save it (currentPartitionReplicaAssignmentToString). */
@@ -64,8 +65,8 @@ export function startedText(targets: readonly PartitionAssignment[]): string {
  * Checks that all target brokers run (verifyBrokerIds). If several do not, it reports the same one as the real tool,
  * which iterates over a hash set.
  */
-function requireBrokers(session: AdminSession, targets: readonly PartitionAssignment[]): void {
-  const liveIds = new Set(session.brokers().map(({ id }) => id));
+function* requireBrokers(session: AdminSession, targets: readonly PartitionAssignment[]): Waiting<void> {
+  const liveIds = new Set((yield* session.brokers()).map(({ id }) => id));
   const targetIds = brokerSetOrder(
     session.version,
     partitionSetOrder(session.version, targets).flatMap(({ replicas }) => replicas),

@@ -1,4 +1,5 @@
 import { type Failure, failure, isFailure } from '../../../base/protocol/errors';
+import type { Waiting } from '../../../base/waiting';
 import { type BrokerWithRack, placeShifted } from '../../../sim/cluster/placement/shiftedPlacer';
 import { placeStriped } from '../../../sim/cluster/placement/stripedPlacer';
 import { exceptionOf } from '../../clients/exceptions';
@@ -14,12 +15,12 @@ import type { AdminSession, Session } from './session';
 // Method names in parentheses are those of Kafka's ReassignPartitionsCommand.
 
 /** Runs --generate (generateAssignment). Only prints a proposal. */
-export function generate(session: AdminSession, options: ReassignPartitionsOptions): void {
+export function* generate(session: AdminSession, options: ReassignPartitionsOptions): Waiting<void> {
   const topicsJson = readTextFile(session.context, options.topicsToMoveJsonFile!);
   const { topics, brokers } = readMoveRequest(session.context, topicsJson, options.brokerList!);
-  const current = topicAssignments(session, topics);
-  const logDirs = currentLogDirs(session, current);
-  printProposal(session, current, logDirs, brokersWithRacks(session, brokers, options.rackAware));
+  const current = yield* topicAssignments(session, topics);
+  const logDirs = yield* currentLogDirs(session, current);
+  printProposal(session, current, logDirs, yield* brokersWithRacks(session, brokers, options.rackAware));
 }
 
 export function printProposal(
@@ -34,13 +35,12 @@ export function printProposal(
 }
 
 /** The running brokers among `ids`, with their racks (getBrokerMetadata). */
-export function brokersWithRacks(
+export function* brokersWithRacks(
   session: Session,
   ids: readonly number[],
   isRackAware: boolean,
-): readonly BrokerWithRack[] {
-  const brokers = session
-    .brokers()
+): Waiting<readonly BrokerWithRack[]> {
+  const brokers = (yield* session.brokers())
     .filter(({ id }) => ids.includes(id))
     .map(({ id, rack }) => ({ id, rack: isRackAware ? rack : null }));
   const withoutRack = brokers.filter(({ rack }) => rack === null).length;

@@ -1,6 +1,7 @@
 import { failure } from '../../../base/protocol/errors';
 import { groupBy } from '../../../base/protocol/perTopic';
 import { partitionText } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import { alterReplicaLogDirs, describeReplicaLogDirs } from '../../clients/admin/logDirs';
 import { exceptionOf } from '../../clients/exceptions';
 import { RetryDeadline } from '../../clients/retryDeadline';
@@ -20,13 +21,13 @@ export interface ReplicaDirs {
 }
 
 /** The directories of these replicas (Admin.describeReplicaLogDirs). The map's keys are `replicaText(replica)`. */
-export function describeReplicaDirs(
+export function* describeReplicaDirs(
   session: AdminSession,
   replicas: readonly Replica[],
-): ReadonlyMap<string, ReplicaDirs> {
+): Waiting<ReadonlyMap<string, ReplicaDirs>> {
   const replicaDirs = new Map<string, ReplicaDirs>();
   for (const [brokerId, brokerReplicas] of byBroker(replicas)) {
-    const dirs = describeReplicaLogDirs(session.admin, brokerId, brokerReplicas);
+    const dirs = yield* describeReplicaLogDirs(session.admin, brokerId, brokerReplicas);
     const dirsByPartition = ({ isFuture }: { readonly isFuture: boolean }) =>
       new Map(
         dirs.flatMap(({ dir, replicas: dirReplicas }) =>
@@ -43,8 +44,8 @@ export function describeReplicaDirs(
 }
 
 /** Prints the status of the moves for --verify (replicaMoveStatesToString). Returns whether a move is not done. */
-export function printMoveStates(session: AdminSession, moves: readonly LogDirMove[]): boolean {
-  const replicaDirs = describeReplicaDirs(session, moves);
+export function* printMoveStates(session: AdminSession, moves: readonly LogDirMove[]): Waiting<boolean> {
+  const replicaDirs = yield* describeReplicaDirs(session, moves);
   const states = sortedReplicas(moves).map((move) => moveState(move, replicaDirs.get(replicaText(move))!));
   session.out(states.map(({ text }) => text).join('\n'));
   return states.some(({ isDone }) => !isDone);
@@ -54,8 +55,8 @@ export function printMoveStates(session: AdminSession, moves: readonly LogDirMov
  * The running moves, with the current directories as their targets. Starting the returned moves cancels the running
  * ones.
  */
-export function movesThatCancel(session: AdminSession, moves: readonly LogDirMove[]): readonly LogDirMove[] {
-  const replicaDirs = describeReplicaDirs(session, moves);
+export function* movesThatCancel(session: AdminSession, moves: readonly LogDirMove[]): Waiting<readonly LogDirMove[]> {
+  const replicaDirs = yield* describeReplicaDirs(session, moves);
   return moves.flatMap((move) => {
     const { current, future } = replicaDirs.get(replicaText(move))!;
     return current !== undefined && future !== undefined ? [{ ...move, logDir: current }] : [];
@@ -66,11 +67,11 @@ export function movesThatCancel(session: AdminSession, moves: readonly LogDirMov
  * Starts moves between log directories (executeMoves). A replica that its new broker has not created yet cannot move,
  * so the tool retries until the timeout is over.
  */
-export function startMoves(session: AdminSession, moves: readonly LogDirMove[], timeoutMs: number): void {
+export function* startMoves(session: AdminSession, moves: readonly LogDirMove[], timeoutMs: number): Waiting<void> {
   const deadline = new RetryDeadline(session.context.environment.clock, timeoutMs);
   let pending = moves;
   for (;;) {
-    const started = new Set(alterLogDirs(session, pending).map(replicaText));
+    const started = new Set((yield* alterLogDirs(session, pending)).map(replicaText));
     printStarted(
       session,
       pending.filter((move) => started.has(replicaText(move))),
@@ -84,15 +85,15 @@ export function startMoves(session: AdminSession, moves: readonly LogDirMove[], 
           `${sortedReplicas(pending).map(replicaText).join()}`,
       );
     }
-    deadline.pauseFullBackoff(retryMs); // Waits at least `retryMs`, even if the deadline passes.
+    yield* deadline.pauseFullBackoff(retryMs); // Waits at least `retryMs`, even if the deadline passes.
   }
 }
 
 /** Asks the brokers to move the replicas. Returns the moves that have started. */
-function alterLogDirs(session: AdminSession, moves: readonly LogDirMove[]): readonly LogDirMove[] {
+function* alterLogDirs(session: AdminSession, moves: readonly LogDirMove[]): Waiting<readonly LogDirMove[]> {
   const started: LogDirMove[] = [];
   for (const [brokerId, brokerMoves] of byBroker(moves)) {
-    const results = alterReplicaLogDirs(session.admin, brokerMoves, { nodeId: brokerId });
+    const results = yield* alterReplicaLogDirs(session.admin, brokerMoves, { nodeId: brokerId });
     for (const [index, { errorCode }] of results.entries()) {
       const move = brokerMoves[index]!;
       if (errorCode === 'NONE') started.push(move);

@@ -1,4 +1,5 @@
 import type { JavaException } from '../../../base/jvm/exception';
+import type { Waiting } from '../../../base/waiting';
 import { openAdmin } from '../adminSession';
 import { failAsJvmDoes, failOnStdout } from '../failures';
 import { getOrExecutionException } from '../futureCalls';
@@ -20,11 +21,11 @@ export const reassignPartitions: Tool = (context) =>
   runCommand(
     context,
     parseReassignPartitionsOptions(context.argv, context.profile),
-    (given) => {
+    function* (given) {
       const options = withThrottlesOfRelease(context, given);
       if (options.bootstrapServer === undefined && options.zookeeper !== undefined)
-        runOnZooKeeper(context, options.zookeeper, options);
-      else getOrExecutionException(() => run(openSession(context, options), options));
+        yield* runOnZooKeeper(context, options.zookeeper, options);
+      else yield* getOrExecutionException(() => run(openSession(context, options), options));
     },
     fail,
   );
@@ -53,20 +54,20 @@ function openSession(context: ToolContext, options: ReassignPartitionsOptions): 
   return new AdminSession(context, client);
 }
 
-function run(session: AdminSession, options: ReassignPartitionsOptions): void {
+function* run(session: AdminSession, options: ReassignPartitionsOptions): Waiting<void> {
   const { context } = session;
   const planText = () => readTextFile(context, options.reassignmentJsonFile!);
   switch (options.action) {
     case 'verify':
-      return verify(session, planText(), options.preserveThrottles);
+      return yield* verify(session, planText(), options.preserveThrottles);
     case 'generate':
-      return generate(session, options);
+      return yield* generate(session, options);
     case 'execute':
-      return execute(session, planText(), options);
+      return yield* execute(session, planText(), options);
     case 'cancel':
-      return cancel(session, planText(), options.preserveThrottles, options.timeoutMs);
+      return yield* cancel(session, planText(), options.preserveThrottles, options.timeoutMs);
     case 'list':
-      return list(session);
+      return yield* list(session);
   }
 }
 

@@ -1,4 +1,5 @@
 import type { ConfigResource } from '../../../base/protocol/messages/configs';
+import type { Waiting } from '../../../base/waiting';
 import { describeCluster } from '../../clients/admin/cluster';
 import { incrementalAlterConfigs } from '../../clients/admin/configs';
 import { listReassignments, type OngoingReassignment } from '../../clients/admin/reassignments';
@@ -22,16 +23,18 @@ export abstract class Session {
   }
 
   /** Returns the running brokers, or the controllers if the tool is connected to controllers. @throws CallFailed */
-  abstract brokers(): readonly { readonly id: number; readonly rack: string | null }[];
+  abstract brokers(): Waiting<readonly { readonly id: number; readonly rack: string | null }[]>;
 
   /** Replicas by topic and partition number. Undefined for a topic that does not exist. @throws CallFailed, Thrown */
-  abstract replicasOf(topics: readonly string[]): ReadonlyMap<string, readonly (readonly number[])[] | undefined>;
+  abstract replicasOf(
+    topics: readonly string[],
+  ): Waiting<ReadonlyMap<string, readonly (readonly number[])[] | undefined>>;
 
   /**
    * Changes configurations of a resource. Null removes a value. An admin client sends a broker's changes to that
    * broker. @throws CallFailed, Thrown
    */
-  abstract alterConfigs(resource: ConfigResource, changes: ReadonlyMap<string, string | null>): void;
+  abstract alterConfigs(resource: ConfigResource, changes: ReadonlyMap<string, string | null>): Waiting<void>;
 }
 
 /** Reaches the cluster through an admin client, which may be connected to controllers (KIP-919). */
@@ -43,32 +46,34 @@ export class AdminSession extends Session {
     super(context);
   }
 
-  override brokers(): readonly { readonly id: number; readonly rack: string | null }[] {
+  override *brokers(): Waiting<readonly { readonly id: number; readonly rack: string | null }[]> {
     if (this.admin.usesControllers)
-      return describeCluster(this.admin).brokers.map(({ brokerId }) => ({
+      return (yield* describeCluster(this.admin)).brokers.map(({ brokerId }) => ({
         id: brokerId,
         rack: null,
       }));
-    return describeNodes(this.admin).map(({ nodeId, rack = null }) => ({ id: nodeId, rack }));
+    return (yield* describeNodes(this.admin)).map(({ nodeId, rack = null }) => ({ id: nodeId, rack }));
   }
 
   /** The reassignments that are in progress. @throws CallFailed */
-  reassignments(): readonly OngoingReassignment[] {
+  reassignments(): Waiting<readonly OngoingReassignment[]> {
     return listReassignments(this.admin);
   }
 
-  override replicasOf(topics: readonly string[]): ReadonlyMap<string, readonly (readonly number[])[] | undefined> {
+  override *replicasOf(
+    topics: readonly string[],
+  ): Waiting<ReadonlyMap<string, readonly (readonly number[])[] | undefined>> {
     const distinct = [...new Set(topics)];
     if (distinct.length === 0) return new Map();
-    return describeTopics(
+    return yield* describeTopics(
       this.admin,
       distinct,
       (described) => new Map(Array.from(described, (topic) => [topic.name, replicasOrMissing(topic)])),
     );
   }
 
-  override alterConfigs(resource: ConfigResource, changes: ReadonlyMap<string, string | null>): void {
-    incrementalAlterConfigs(this.admin, resource, changes);
+  override *alterConfigs(resource: ConfigResource, changes: ReadonlyMap<string, string | null>): Waiting<void> {
+    yield* incrementalAlterConfigs(this.admin, resource, changes);
   }
 }
 

@@ -2,6 +2,7 @@ import { javaHashMapOrder, javaStringHash } from '../../../base/jvm/hashOrder';
 import { scalaSetOrder } from '../../../base/jvm/scalaOrder';
 import { groupByTopic } from '../../../base/protocol/perTopic';
 import { partitionText } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import type { OngoingReassignment } from '../../clients/admin/reassignments';
 import { CallFailed } from '../../clients/callFailures';
 import { runtimeException } from '../javaExceptions';
@@ -28,13 +29,13 @@ interface PartitionMove {
  * Throttles a reassignment (modifyReassignmentThrottle). Sets the throttled replicas of each topic, and the rate of
  * each broker in bytes per second.
  */
-export function throttleReassignment(
+export function* throttleReassignment(
   session: Session,
   moves: readonly PartitionMove[],
   bytesPerSecond: number | bigint,
-): void {
+): Waiting<void> {
   for (const [topic, topicMoves] of groupByTopic(moves, (move) => move)) {
-    session.alterConfigs(
+    yield* session.alterConfigs(
       { resourceType: 'topic', resourceName: topic },
       new Map([
         [leaderReplicas, throttledReplicas(topicMoves, ({ sources }) => sources)],
@@ -50,7 +51,7 @@ export function throttleReassignment(
   const brokers = [...new Set(moves.flatMap(({ sources, destinations }) => [...sources, ...destinations]))].sort(
     (a, b) => a - b,
   );
-  alterBrokers(session, brokers, [
+  yield* alterBrokers(session, brokers, [
     [leaderRate, String(bytesPerSecond)],
     [followerRate, String(bytesPerSecond)],
   ]);
@@ -58,8 +59,12 @@ export function throttleReassignment(
 }
 
 /** Throttles moves between a broker's directories (modifyLogDirThrottle). */
-export function throttleLogDirs(session: Session, replicas: readonly Replica[], bytesPerSecond: number | bigint): void {
-  alterBrokers(
+export function* throttleLogDirs(
+  session: Session,
+  replicas: readonly Replica[],
+  bytesPerSecond: number | bigint,
+): Waiting<void> {
+  yield* alterBrokers(
     session,
     brokerSetOrder(
       session.version,
@@ -107,14 +112,14 @@ export function partitionMoves(
  * Removes every throttle that a reassignment may have set. The tool does not know which brokers took part, so it also
  * removes the throttles of all running brokers.
  */
-export function clearAllThrottles(session: Session, targets: readonly PartitionAssignment[]): void {
+export function* clearAllThrottles(session: Session, targets: readonly PartitionAssignment[]): Waiting<void> {
   const { version } = session;
   const brokers = brokerSetOrder(version, [
-    ...session.brokers().map(({ id }) => id),
+    ...(yield* session.brokers()).map(({ id }) => id),
     ...targets.flatMap(({ replicas }) => replicas),
   ]);
   session.out(`Clearing broker-level throttles on broker${brokers.length === 1 ? '' : 's'} ${brokers.join()}`);
-  alterBrokers(session, brokers, [
+  yield* alterBrokers(session, brokers, [
     [leaderRate, null],
     [followerRate, null],
     [logDirRate, null],
@@ -124,7 +129,7 @@ export function clearAllThrottles(session: Session, targets: readonly PartitionA
   const topics = version.collections === 'scala' ? scalaSetOrder(names, javaStringHash) : javaHashMapOrder(names);
   session.out(`Clearing topic-level throttles on topic${topics.length === 1 ? '' : 's'} ${topics.join()}`);
   for (const name of topics) {
-    session.alterConfigs(
+    yield* session.alterConfigs(
       { resourceType: 'topic', resourceName: name },
       new Map([
         [leaderReplicas, null],
@@ -141,11 +146,11 @@ type Changes = readonly (readonly [name: string, value: string | null])[];
  * Changes each broker's configurations. The real tool sends all requests at once. So if one broker fails, the other
  * brokers are still changed, and the first error is thrown at the end.
  */
-function alterBrokers(session: Session, brokers: readonly number[], changes: Changes): void {
+function* alterBrokers(session: Session, brokers: readonly number[], changes: Changes): Waiting<void> {
   let firstError: unknown;
   for (const id of brokers) {
     try {
-      session.alterConfigs({ resourceType: 'broker', resourceName: String(id) }, new Map(changes));
+      yield* session.alterConfigs({ resourceType: 'broker', resourceName: String(id) }, new Map(changes));
     } catch (error) {
       if (!(error instanceof Thrown || error instanceof CallFailed)) throw error;
       firstError ??= error;

@@ -1,5 +1,7 @@
 import type { ConfigResource } from '../../../base/protocol/messages/configs';
 import { partitionText } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
+import { withoutWait } from '../../../base/waiting';
 import { changedTexts } from '../../../sim/cluster/configs/validateTopicConfigs';
 import {
   parseReassignments,
@@ -35,25 +37,27 @@ class ToolRunOnZooKeeper extends Session {
     super(context);
   }
 
-  override brokers(): readonly { readonly id: number; readonly rack: string | null }[] {
-    return this.zooKeeper.liveBrokers();
+  override brokers(): Waiting<readonly { readonly id: number; readonly rack: string | null }[]> {
+    return withoutWait(this.zooKeeper.liveBrokers());
   }
 
-  override replicasOf(topics: readonly string[]): ReadonlyMap<string, readonly (readonly number[])[] | undefined> {
-    return new Map(
+  override replicasOf(topics: readonly string[]): ReturnType<Session['replicasOf']> {
+    const replicasByTopic = new Map(
       [...new Set(topics)].map((name) => [
         name,
         this.zooKeeper.topic(name)?.partitions.map(({ replicas }) => replicas.split(',').map(Number)),
       ]),
     );
+    return withoutWait(replicasByTopic);
   }
 
   override alterConfigs(
     { resourceType: type, resourceName: name }: ConfigResource,
     changes: ReadonlyMap<string, string | null>,
-  ): void {
-    if (type !== 'topic' && type !== 'broker') return;
-    this.zooKeeper.writeConfigs(type, name, changedTexts(this.zooKeeper.configs(type, name), changes));
+  ): Waiting<void> {
+    if (type === 'topic' || type === 'broker')
+      this.zooKeeper.writeConfigs(type, name, changedTexts(this.zooKeeper.configs(type, name), changes));
+    return withoutWait(undefined);
   }
 }
 
@@ -61,29 +65,38 @@ class ToolRunOnZooKeeper extends Session {
  * Runs kafka-reassign-partitions of Kafka 2.8 with only `--zookeeper`. It reads ZooKeeper, and writes the reassignment
  * to a znode that the controller watches.
  */
-export function runOnZooKeeper(context: ToolContext, connectString: string, options: ReassignPartitionsOptions): void {
-  const connection = orThrow(connectToZooKeeper(context, connectString));
+export function* runOnZooKeeper(
+  context: ToolContext,
+  connectString: string,
+  options: ReassignPartitionsOptions,
+): Waiting<void> {
+  const connection = orThrow(yield* connectToZooKeeper(context, connectString));
   const session = new ToolRunOnZooKeeper(context, context.zooKeeper.forChroot(connection.chroot));
   const zooKeeper = new ZooKeeperClient(context.zooKeeper, connection.chroot, sessionTimeoutMs);
   switch (options.action) {
     case 'verify':
-      return verify(
+      return yield* verify(
         session,
         zooKeeper,
         readTextFile(context, options.reassignmentJsonFile!),
         options.preserveThrottles,
       );
     case 'generate':
-      return generate(session, options);
+      return yield* generate(session, options);
     case 'execute':
-      return execute(session, zooKeeper, readTextFile(context, options.reassignmentJsonFile!), options.throttle);
+      return yield* execute(session, zooKeeper, readTextFile(context, options.reassignmentJsonFile!), options.throttle);
     case 'cancel':
     case 'list':
       throw new Thrown(runtimeException('Unsupported action.'));
   }
 }
 
-function verify(session: Session, zooKeeper: ZooKeeperClient, text: string, preservesThrottles: boolean): void {
+function* verify(
+  session: Session,
+  zooKeeper: ZooKeeperClient,
+  text: string,
+  preservesThrottles: boolean,
+): Waiting<void> {
   const { targets, moves: logDirMoves } = readPlan(session.context, text);
   refuseLogDirMoves(session, logDirMoves);
   session.out(
@@ -94,7 +107,10 @@ function verify(session: Session, zooKeeper: ZooKeeperClient, text: string, pres
   const ongoingNames = new Set(ongoing.map(partitionText));
   const byName = new Map(targets.map((target) => [partitionText(target), target]));
   const current = new Map(
-    existingPartitions(session, targets).map(({ replicas, ...partition }) => [partitionText(partition), replicas]),
+    (yield* existingPartitions(session, targets)).map(({ replicas, ...partition }) => [
+      partitionText(partition),
+      replicas,
+    ]),
   );
   const finished = [...byName.keys()].filter((name) => !ongoingNames.has(name));
   session.out(
@@ -104,24 +120,29 @@ function verify(session: Session, zooKeeper: ZooKeeperClient, text: string, pres
       session.version.wordForCompleted,
     ),
   );
-  if (ongoing.length === 0 && !preservesThrottles) clearAllThrottles(session, targets);
+  if (ongoing.length === 0 && !preservesThrottles) yield* clearAllThrottles(session, targets);
 }
 
-function generate(session: Session, options: ReassignPartitionsOptions): void {
+function* generate(session: Session, options: ReassignPartitionsOptions): Waiting<void> {
   const topicsJson = readTextFile(session.context, options.topicsToMoveJsonFile!);
   const { topics, brokers } = readMoveRequest(session.context, topicsJson, options.brokerList!);
-  const current = existingPartitions(
+  const current = yield* existingPartitions(
     session,
     topics.map((topic) => ({ topic })),
   );
-  printProposal(session, current, noLogDirs, brokersWithRacks(session, brokers, options.rackAware));
+  printProposal(session, current, noLogDirs, yield* brokersWithRacks(session, brokers, options.rackAware));
 }
 
-function execute(session: Session, zooKeeper: ZooKeeperClient, text: string, throttle: number | bigint): void {
+function* execute(
+  session: Session,
+  zooKeeper: ZooKeeperClient,
+  text: string,
+  throttle: number | bigint,
+): Waiting<void> {
   const { version } = session;
   const { targets, moves: logDirMoves } = readExecutablePlan(session.context, text);
   refuseLogDirMoves(session, logDirMoves);
-  const found = existingPartitions(session, targets);
+  const found = yield* existingPartitions(session, targets);
   const names = new Set(found.map(partitionText));
   const missing = partitionSetOrder(version, targets).filter((target) => !names.has(partitionText(target)));
   if (missing.length > 0)
@@ -129,7 +150,7 @@ function execute(session: Session, zooKeeper: ZooKeeperClient, text: string, thr
       session.context.profile,
       `The proposed assignment contains non-existent partitions: List(${missing.map(partitionText).join(', ')})`,
     );
-  const alive = new Set(session.brokers().map(({ id }) => id));
+  const alive = new Set((yield* session.brokers()).map(({ id }) => id));
   const dead = [...new Set(partitionSetOrder(version, targets).flatMap(({ replicas }) => replicas))].filter(
     (id) => !alive.has(id),
   );
@@ -144,7 +165,7 @@ function execute(session: Session, zooKeeper: ZooKeeperClient, text: string, thr
   session.out(rollbackText(assignmentJson(current, noLogDirs)));
   if (throttle >= 0) {
     session.out(verifyWarning);
-    throttleReassignment(session, partitionMoves(/* ongoing */ [], targets, found), throttle);
+    yield* throttleReassignment(session, partitionMoves(/* ongoing */ [], targets, found), throttle);
   }
   zooKeeper.create({
     path: reassignmentZnode,
@@ -156,11 +177,11 @@ function execute(session: Session, zooKeeper: ZooKeeperClient, text: string, thr
 }
 
 /** All partitions of these topics. A missing topic has none (getReplicaAssignmentForTopics). */
-function existingPartitions(
+function* existingPartitions(
   session: Session,
   entries: readonly { readonly topic: string }[],
-): readonly PartitionAssignment[] {
-  const found = session.replicasOf(entries.map(({ topic }) => topic));
+): Waiting<readonly PartitionAssignment[]> {
+  const found = yield* session.replicasOf(entries.map(({ topic }) => topic));
   return [...found].flatMap(([topic, partitions]) =>
     (partitions ?? []).map((replicas, partition) => ({ topic, partition, replicas })),
   );

@@ -1,4 +1,5 @@
 import { partitionText } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import { Thrown } from '../thrown';
 import { printMoveStates } from './logDirMoves';
 import { sortedPartitions } from './partitions';
@@ -10,23 +11,23 @@ import { clearAllThrottles } from './throttles';
  * Runs --verify (verifyAssignment). It removes the throttles if no reassignment is running in the cluster, and the
  * plan's moves between log directories have ended. With --preserve-throttles it never removes them.
  */
-export function verify(session: AdminSession, planJson: string, preservesThrottles: boolean): void {
+export function* verify(session: AdminSession, planJson: string, preservesThrottles: boolean): Waiting<void> {
   const { targets, moves: logDirMoves } = readPlan(session.context, planJson);
-  const ongoing = session.reassignments();
-  session.out(statusText(session, targets, new Set(ongoing.map(partitionText))));
-  const hasRunningLogDirMoves = printMoveStates(session, logDirMoves);
-  if (ongoing.length === 0 && !hasRunningLogDirMoves && !preservesThrottles) clearAllThrottles(session, targets);
+  const ongoing = yield* session.reassignments();
+  session.out(yield* statusText(session, targets, new Set(ongoing.map(partitionText))));
+  const hasRunningLogDirMoves = yield* printMoveStates(session, logDirMoves);
+  if (ongoing.length === 0 && !hasRunningLogDirMoves && !preservesThrottles) yield* clearAllThrottles(session, targets);
 }
 
 /** The status of the partitions (findPartitionReassignmentStates, partitionReassignmentStatesToString). */
-function statusText(
+function* statusText(
   session: AdminSession,
   targets: readonly PartitionAssignment[],
   ongoing: ReadonlySet<string>,
-): string {
+): Waiting<string> {
   const byName = new Map(targets.map((target) => [partitionText(target), target]));
   const finished = [...byName.values()].filter((target) => !ongoing.has(partitionText(target)));
-  const replicas = replicasByTopic(session, finished);
+  const replicas = yield* replicasByTopic(session, finished);
   // Look up every partition before printing, because a lookup may fail.
   const current = new Map(
     finished.map((target) => [partitionText(target), replicasAt(replicas.get(target.topic), target.partition)]),
@@ -72,12 +73,12 @@ function replicasAt(partitions: readonly (readonly number[])[] | undefined, part
   return replicas;
 }
 
-function replicasByTopic(
+function* replicasByTopic(
   session: AdminSession,
   targets: readonly PartitionAssignment[],
 ): ReturnType<AdminSession['replicasOf']> {
   try {
-    return session.replicasOf(targets.map(({ topic }) => topic));
+    return yield* session.replicasOf(targets.map(({ topic }) => topic));
   } catch (error) {
     const cause = error instanceof Thrown ? error.thrown.cause : undefined;
     throw cause && session.version.unwrapsTopicErrors ? new Thrown(cause) : error;

@@ -2,6 +2,7 @@ import { javaTopicPartitionOrder } from '../../../base/jvm/hashOrder';
 import { simpleDateFormat } from '../../../base/jvm/simpleDateFormat';
 import { topicFilter } from '../../../base/jvm/topicFilter';
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
+import type { Waiting } from '../../../base/waiting';
 import { describeReplicaLogDirs } from '../../clients/admin/logDirs';
 import { listOffsets } from '../../clients/admin/records';
 import { describeTopics, listTopics } from '../../clients/admin/topics';
@@ -32,10 +33,10 @@ export const replicaVerification: Tool = (context) => {
   return runCommand(context, parsed, (options) => verify(context, options));
 };
 
-async function verify(context: ToolContext, options: ReplicaVerificationOptions): Promise<number> {
+function* verify(context: ToolContext, options: ReplicaVerificationOptions): Waiting<number> {
   const { topicsOptionName, startMessageEnd: finalPunctuation } = versions[context.profile.toolVersion];
   const admin = openAdmin(context, options.bootstrapServer, /* propertiesFile */ undefined);
-  const partitions = javaTopicPartitionOrder(partitionsOf(admin, options.topics));
+  const partitions = javaTopicPartitionOrder(yield* partitionsOf(admin, options.topics));
   if (partitions.length === 0) {
     const reason = 'if specified, is either filtering out all topics or there is no topic.';
     log(context, 'ERROR', `No topics found. [${topicsOptionName}] ${reason}`);
@@ -46,9 +47,9 @@ async function verify(context: ToolContext, options: ReplicaVerificationOptions)
   context.out(`${now()}: verification process is started${finalPunctuation}`);
   context.waitsInRealTime = true;
   for (;;) {
-    const exitCode = await pauseForInterval(context, options.reportIntervalMs);
+    const exitCode = yield* pauseForInterval(context, options.reportIntervalMs);
     if (exitCode !== undefined) return exitCode;
-    const maxLag = findMaxLag(admin, partitions);
+    const maxLag = yield* findMaxLag(admin, partitions);
     if (maxLag)
       context.out(
         `${now()}: max lag is ${maxLag.lag} for partition ${maxLag.topic}-${maxLag.partition} at offset ` +
@@ -57,11 +58,11 @@ async function verify(context: ToolContext, options: ReplicaVerificationOptions)
   }
 }
 
-function partitionsOf(admin: AdminClient, pattern: string): readonly PartitionReplicas[] {
+function* partitionsOf(admin: AdminClient, pattern: string): Waiting<readonly PartitionReplicas[]> {
   const filter = topicFilter(pattern);
   if (!filter.ok) throw new Thrown(runtimeException(`${pattern} is an invalid regex`));
-  const names = listTopics(admin).flatMap(({ name }) => (filter.value.matches(name) ? [name] : []));
-  return describeTopics(admin, names, (topics) =>
+  const names = (yield* listTopics(admin)).flatMap(({ name }) => (filter.value.matches(name) ? [name] : []));
+  return yield* describeTopics(admin, names, (topics) =>
     Array.from(topics).flatMap(({ name, partitions }) =>
       partitions.map(({ partition, replicas }) => ({
         topic: name,
@@ -76,11 +77,11 @@ function partitionsOf(admin: AdminClient, pattern: string): readonly PartitionRe
  * The first partition with the largest lag. `offset` is the leader's latest offset minus that lag. Undefined if a
  * broker does not answer DescribeLogDirs. The tool then skips this report.
  */
-function findMaxLag(admin: AdminClient, partitions: readonly PartitionReplicas[]) {
+function* findMaxLag(admin: AdminClient, partitions: readonly PartitionReplicas[]) {
   const lags = new Map<string, number>();
   try {
     for (const nodeId of new Set(partitions.flatMap(({ replicas }) => replicas)))
-      for (const { replicas } of describeReplicaLogDirs(admin, nodeId, partitions))
+      for (const { replicas } of yield* describeReplicaLogDirs(admin, nodeId, partitions))
         for (const { topic, partition, offsetLag } of replicas) {
           const name = `${topic}-${partition}`;
           lags.set(name, Math.max(offsetLag, lags.get(name) ?? 0));
@@ -89,7 +90,7 @@ function findMaxLag(admin: AdminClient, partitions: readonly PartitionReplicas[]
     if (error instanceof CallFailed) return undefined;
     throw error;
   }
-  const ends = listOffsets(
+  const ends = yield* listOffsets(
     admin,
     partitions.map(({ topic, partition }) => ({ topic, partition, at: 'latest' })),
   );

@@ -75,7 +75,8 @@ export const kafkaServerStop: Tool = async (context) => {
   const [nodeId, role] = [valueOf('--node-id'), valueOf('--process-role')];
   if (nodeId && role)
     context.out('When both node-id and process-role are provided, the value for node-id will take precedence');
-  const exitCode = (await context.openServers()).stopKafka((properties) => {
+  const servers = await context.openServers();
+  const exitCode = await servers.stopKafka((properties) => {
     if (nodeId) return properties['node.id'] === nodeId;
     return !role || properties['process.roles'] === role;
   });

@@ -34,7 +34,7 @@ export interface Servers {
    * Sends the signal in the variable SIGNAL to the nodes whose properties are selected.
    * @returns undefined if no node has a process
    */
-  stopKafka(isSelected: (properties: Readonly<Record<string, string>>) => boolean): number | undefined;
+  stopKafka(isSelected: (properties: Readonly<Record<string, string>>) => boolean): Promise<number | undefined>;
   startZooKeeper(start: ZooKeeperStart): Promise<number>;
   /** @returns undefined if ZooKeeper does not run */
   stopZooKeeper(): number | undefined;

@@ -1,6 +1,7 @@
 import { type JavaException, wrappedIn } from '../../../base/jvm/exception';
 import { javaHashMapOrder, javaMapCopyCapacity } from '../../../base/jvm/hashOrder';
 import type { DescribeConfigsResult } from '../../../base/protocol/messages/configs';
+import type { Waiting } from '../../../base/waiting';
 import { describeConfigs } from '../../clients/admin/configs';
 import { listReassignments, type OngoingReassignment } from '../../clients/admin/reassignments';
 import { describeNodes, describeTopics, type TopicDescription } from '../../clients/admin/topics';
@@ -19,20 +20,22 @@ import { describedNames, selectedTopicId } from './selection';
  * Runs --describe. It reads and prints one topic after the other, so that not all topics are in memory at once.
  * @throws Thrown
  */
-export function describe(session: Session, options: TopicsOptions): void {
+export function* describe(session: Session, options: TopicsOptions): Waiting<void> {
   const { admin } = session;
-  const names = describedNames(session, options);
+  const names = yield* describedNames(session, options);
   if (names.length === 0) return;
   const ordered = inAnswerOrder(names);
-  const ongoing = ongoingReassignments(session).map((each) => [`${each.topic}-${each.partition}`, each] as const);
+  const ongoing = (yield* ongoingReassignments(session)).map(
+    (each) => [`${each.topic}-${each.partition}`, each] as const,
+  );
   const clusterState = {
     reassignments: new Map(ongoing),
-    liveBrokers: new Set(describeNodes(admin).map(({ nodeId }) => nodeId)),
+    liveBrokers: new Set((yield* describeNodes(admin)).map(({ nodeId }) => nodeId)),
   };
   // Read the settings first. The callback of `describeTopics` runs inside an SQLite transaction, so a request from
   // there could not wait for a slow or frozen broker.
-  const configs = readConfigs(session, ordered);
-  describeTopics(admin, ordered, (descriptions) => {
+  const configs = yield* readConfigs(session, ordered);
+  yield* describeTopics(admin, ordered, (descriptions) => {
     const shown = selectedTopicId(options) === undefined ? descriptions : Array.from(descriptions, withoutElr);
     printTopics(session.context, options, shown, configs, clusterState);
   });
@@ -43,10 +46,13 @@ function withoutElr(topic: TopicDescription): TopicDescription {
   return { ...topic, partitions: topic.partitions.map((each) => ({ ...each, elr: null, lastKnownElr: null })) };
 }
 
-function readConfigs({ admin }: Session, names: readonly string[]): readonly ReturnType<typeof shownConfigs>[] {
+function* readConfigs(
+  { admin }: Session,
+  names: readonly string[],
+): Waiting<readonly ReturnType<typeof shownConfigs>[]> {
   const resources = names.map((name) => ({ resourceType: 'topic' as const, resourceName: name }));
   try {
-    return describeConfigs(admin, resources, (results) => Array.from(results, shownConfigs));
+    return yield* describeConfigs(admin, resources, (results) => Array.from(results, shownConfigs));
   } catch (error) {
     // The real tool sends both calls at once, and first waits for the reassignments.
     const earlier = error instanceof CallFailed && admin.timedOutBehindConfigs('listPartitionReassignments');
@@ -112,9 +118,9 @@ function inAnswerOrder(names: readonly string[]): readonly string[] {
  * The call fails if the cluster has no controller. The tool of 2.8 (`uncaughtPrintedBy` is 'jvm') rethrows that
  * exception. Later releases wrap it in a RuntimeException.
  */
-function ongoingReassignments({ admin, context }: Session): readonly OngoingReassignment[] {
+function* ongoingReassignments({ admin, context }: Session): Waiting<readonly OngoingReassignment[]> {
   try {
-    return listReassignments(admin);
+    return yield* listReassignments(admin);
   } catch (error) {
     if (!(error instanceof CallFailed) || toolsVersions[context.profile.toolVersion].uncaughtPrintedBy === 'jvm')
       throw error;

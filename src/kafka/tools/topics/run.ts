@@ -1,5 +1,6 @@
 import { illegalArgument, type JavaException } from '../../../base/jvm/exception';
 import { javaHashMapOrder } from '../../../base/jvm/hashOrder';
+import type { Waiting } from '../../../base/waiting';
 import { hasCollisionChars } from '../../../sim/model/topicNames';
 import {
   createPartitions,
@@ -28,14 +29,15 @@ export const topics: Tool = (context) =>
   runCommand(
     context,
     parseTopicsOptions(context.argv, context.profile),
-    (options) => {
+    function* (options) {
       const { action, zookeeper, bootstrapServer = '', commandConfig } = options;
       if (zookeeper !== undefined) {
-        const admin = outsideTryBlock(() => orThrow(ZooKeeperAdmin.connect(context, zookeeper)));
+        const connected = yield* ZooKeeperAdmin.connect(context, zookeeper);
+        const admin = outsideTryBlock(() => orThrow(connected));
         topicsThroughZooKeeper[action](context, admin, options);
       } else {
         const admin = outsideTryBlock(() => openAdmin(context, bootstrapServer, commandConfig));
-        actions[action]({ context, admin }, options);
+        yield* actions[action]({ context, admin }, options);
       }
     },
     fail,
@@ -43,15 +45,18 @@ export const topics: Tool = (context) =>
 
 const javaShortMax = 32767;
 
-const actions: Readonly<Record<TopicsOptions['action'], (session: Session, options: TopicsOptions) => void>> = {
-  create,
-  list: (session, options) => session.context.out(matchingTopics(session, options).join('\n')),
-  alter,
-  describe: (session, options) => describe(session, options),
-  delete: remove,
-};
+const actions: Readonly<Record<TopicsOptions['action'], (session: Session, options: TopicsOptions) => Waiting<void>>> =
+  {
+    create,
+    list: function* (session, options) {
+      return session.context.out((yield* matchingTopics(session, options)).join('\n'));
+    },
+    alter,
+    describe: (session, options) => describe(session, options),
+    delete: remove,
+  };
 
-function create({ context, admin }: Session, options: TopicsOptions): void {
+function* create({ context, admin }: Session, options: TopicsOptions): Waiting<void> {
   const name = options.topic ?? '';
   checkConfigs(context, options);
   const { messageFormatWarning } = toolsVersions[context.profile.toolVersion];
@@ -64,23 +69,25 @@ function create({ context, admin }: Session, options: TopicsOptions): void {
     throw new Thrown(illegalArgument('The replication factor must be between 1 and 32767 inclusive'));
   if (partitions !== undefined && partitions < 1)
     throw new Thrown(illegalArgument('The partitions must be greater than 0'));
-  const result = createTopic(admin, { name, partitions, replicationFactor, assignments, configs });
+  const result = yield* createTopic(admin, { name, partitions, replicationFactor, assignments, configs });
   if (result.errorCode === 'TOPIC_ALREADY_EXISTS' && options.ifNotExists) return;
   throwFirstFailure([result]);
   context.out(`Created topic ${name}.`);
 }
 
-function alter(session: Session, options: TopicsOptions): void {
-  const names = existingTopics(session, options);
+function* alter(session: Session, options: TopicsOptions): Waiting<void> {
+  const names = yield* existingTopics(session, options);
   if (names.length === 0) return;
-  const counts = options.replicaAssignment && describeTopics(session.admin, names, partitionCounts);
+  const counts = options.replicaAssignment && (yield* describeTopics(session.admin, names, partitionCounts));
   // --replica-assignment lists all partitions. The request contains only those after the existing ones.
   const requested = names.map((name) => ({
     name,
     count: options.partitions ?? 0,
     assignments: options.replicaAssignment?.slice(counts?.get(name)),
   }));
-  const results = new Map(createPartitions(session.admin, requested).map((result, index) => [names[index], result]));
+  const results = new Map(
+    (yield* createPartitions(session.admin, requested)).map((result, index) => [names[index], result]),
+  );
   // The client keeps the results in a hash map, whose order decides which failure is reported.
   throwFirstFailure(javaHashMapOrder(names, names.length).map((name) => results.get(name)!));
 }
@@ -89,8 +96,8 @@ function partitionCounts(described: Iterable<TopicDescription>): ReadonlyMap<str
   return new Map(Array.from(described, ({ name, partitions }) => [name, partitions.length]));
 }
 
-function remove(session: Session, options: TopicsOptions): void {
-  throwFirstFailure(deleteTopics(session.admin, existingTopics(session, options)));
+function* remove(session: Session, options: TopicsOptions): Waiting<void> {
+  throwFirstFailure(yield* deleteTopics(session.admin, yield* existingTopics(session, options)));
 }
 
 function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): number {

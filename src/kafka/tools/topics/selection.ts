@@ -2,6 +2,7 @@ import { illegalArgument } from '../../../base/jvm/exception';
 import { topicFilter } from '../../../base/jvm/topicFilter';
 import { parseUuid } from '../../../base/jvm/uuid';
 import { zeroUuid } from '../../../base/protocol/fields';
+import type { Waiting } from '../../../base/waiting';
 import { listTopics } from '../../clients/admin/topics';
 import type { Session } from '../adminSession';
 import { orThrow, Thrown } from '../thrown';
@@ -16,10 +17,10 @@ export function selectedTopicId({ topicId }: TopicsOptions): string | undefined 
 }
 
 /** @throws Thrown */
-export function describedNames(session: Session, options: TopicsOptions): readonly string[] {
+export function* describedNames(session: Session, options: TopicsOptions): Waiting<readonly string[]> {
   const id = selectedTopicId(options);
-  if (id === undefined) return existingTopics(session, options);
-  const found = listTopics(session.admin).filter(
+  if (id === undefined) return yield* existingTopics(session, options);
+  const found = (yield* listTopics(session.admin)).filter(
     (topic) => topic.topicId === id && !(options.excludeInternal && topic.isInternal),
   );
   if (found.length === 0 && !options.ifExists)
@@ -28,8 +29,8 @@ export function describedNames(session: Session, options: TopicsOptions): readon
 }
 
 /** Like `matchingTopics`. @throws Thrown if --topic is given and matches no topic, except with --if-exists */
-export function existingTopics(session: Session, options: TopicsOptions): readonly string[] {
-  const names = matchingTopics(session, options);
+export function* existingTopics(session: Session, options: TopicsOptions): Waiting<readonly string[]> {
+  const names = yield* matchingTopics(session, options);
   const { missingTopicText, ignoresEmptyTopic } = versions[session.context.profile.toolVersion];
   if (options.topic === undefined || (options.topic === '' && ignoresEmptyTopic)) return names;
   if (names.length === 0 && !options.ifExists) {
@@ -42,8 +43,10 @@ export function existingTopics(session: Session, options: TopicsOptions): readon
  * Names of the topics that match --topic, or of all topics if it is not given. --exclude-internal leaves out internal
  * topics. `listTopics` has sorted the names. @throws Thrown
  */
-export function matchingTopics(session: Session, options: TopicsOptions): readonly string[] {
-  const visible = listTopics(session.admin).filter(({ isInternal }) => !(options.excludeInternal && isInternal));
+export function* matchingTopics(session: Session, options: TopicsOptions): Waiting<readonly string[]> {
+  const visible = (yield* listTopics(session.admin)).filter(
+    ({ isInternal }) => !(options.excludeInternal && isInternal),
+  );
   const names = visible.map(({ name }) => name);
   return filterTopics(names, options.topic);
 }

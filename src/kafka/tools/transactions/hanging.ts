@@ -1,5 +1,6 @@
 import { isFailure } from '../../../base/protocol/errors';
 import { brokerIdList } from '../../../base/protocol/fields';
+import { mapWaiting, type Waiting } from '../../../base/waiting';
 import { resultOrFailure } from '../../clients/admin/outcomes';
 import { describeTopics, listTopics } from '../../clients/admin/topics';
 import { describeProducers, describeTransaction, listTransactions } from '../../clients/admin/transactions';
@@ -15,16 +16,18 @@ export const minuteMs = 60_000;
  * last write to the partition is older than --max-transaction-timeout. Each result has the partition and the producer's
  * state there. @throws ToolExit if a request fails
  */
-export function hangingTransactions(
+export function* hangingTransactions(
   admin: AdminClient,
   { topic, partition, brokerId, maxTransactionTimeoutMinutes }: CommandOf<'find-hanging'>,
   nowMs: number,
 ) {
   // Kafka does not check that a given partition exists, or that the broker has a replica of it.
   const targets =
-    topic !== undefined && partition !== undefined ? [{ topic, partition }] : partitionsOf(admin, topic, brokerId);
-  const candidates = targets.flatMap((target) => {
-    const producers = resultOrFailure(() => describeProducers(admin, target, brokerId));
+    topic !== undefined && partition !== undefined
+      ? [{ topic, partition }]
+      : yield* partitionsOf(admin, topic, brokerId);
+  const candidates = (yield* mapWaiting(targets, function* (target) {
+    const producers = yield* resultOrFailure(() => describeProducers(admin, target, brokerId));
     if (isFailure(producers)) {
       const brokerText = brokerId === undefined ? 'Optional.empty' : `Optional[${brokerId}]`;
       throw requestFailed(
@@ -37,16 +40,18 @@ export function hangingTransactions(
         return start >= 0 && nowMs - lastTimestamp > maxTransactionTimeoutMinutes * minuteMs;
       })
       .map((producer) => ({ ...target, ...producer }));
-  });
+  })).flat();
   if (candidates.length === 0) return [];
-  const knownToCoordinators = openPartitions(admin, [...new Set(candidates.map(({ producerId }) => producerId))]);
+  const knownToCoordinators = yield* openPartitions(admin, [
+    ...new Set(candidates.map(({ producerId }) => producerId)),
+  ]);
   return candidates.filter((each) => !knownToCoordinators.has(`${each.producerId} ${each.topic}-${each.partition}`));
 }
 
 /** The partitions of one topic or of all topics. With `brokerId`, only those that have a replica on this broker. */
-function partitionsOf(admin: AdminClient, topic: string | undefined, brokerId: number | undefined) {
-  const names = topic === undefined ? listTopics(admin).map(({ name }) => name) : [topic];
-  const descriptions = describeTopics(admin, names, (lazyTopics) => [...lazyTopics]);
+function* partitionsOf(admin: AdminClient, topic: string | undefined, brokerId: number | undefined) {
+  const names = topic === undefined ? (yield* listTopics(admin)).map(({ name }) => name) : [topic];
+  const descriptions = yield* describeTopics(admin, names, (lazyTopics) => [...lazyTopics]);
   const failed = descriptions.find(({ errorCode }) => errorCode !== 'NONE');
   if (failed) throw requestFailed(`Failed to describe ${names.length} topics`, failed);
   return descriptions.flatMap(({ name, partitions }) =>
@@ -57,12 +62,12 @@ function partitionsOf(admin: AdminClient, topic: string | undefined, brokerId: n
 }
 
 /** The partitions in the transactions that coordinators know for these producers, as "producerId topic-partition". */
-function openPartitions(admin: AdminClient, producerIds: readonly number[]): ReadonlySet<string> {
+function* openPartitions(admin: AdminClient, producerIds: readonly number[]): Waiting<ReadonlySet<string>> {
   const known = new Set<string>();
-  const listed = resultOrFailure(() => listTransactions(admin, { producerIds }));
+  const listed = yield* resultOrFailure(() => listTransactions(admin, { producerIds }));
   if (isFailure(listed)) throw requestFailed(`Failed to list transactions for ${producerIds.length} producers`, listed);
   for (const { transactionalId } of listed) {
-    const description = resultOrFailure(() => describeTransaction(admin, transactionalId));
+    const description = yield* resultOrFailure(() => describeTransaction(admin, transactionalId));
     if (isFailure(description)) {
       if (description.errorCode === 'TRANSACTIONAL_ID_NOT_FOUND') continue;
       throw requestFailed(`Failed to describe ${listed.length} transactions`, description);

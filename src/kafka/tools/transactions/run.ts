@@ -2,6 +2,7 @@ import type { JavaException } from '../../../base/jvm/exception';
 import { javaIntHashSetOrder } from '../../../base/jvm/hashOrder';
 import { compileJavaPattern } from '../../../base/jvm/pattern';
 import { failure, isFailure } from '../../../base/protocol/errors';
+import type { Waiting } from '../../../base/waiting';
 import { resultOrFailure } from '../../clients/admin/outcomes';
 import {
   abortTransaction,
@@ -29,9 +30,9 @@ export const transactions: Tool = (context) =>
   runCommand(
     context,
     parseTransactionsOptions(context.argv, context.profile),
-    (options) => {
+    function* (options) {
       const admin = outsideTryBlock(() => openAdmin(context, options.bootstrapServer, options.commandConfig));
-      runAction({ context, admin }, options);
+      yield* runAction({ context, admin }, options);
     },
     fail,
   );
@@ -54,20 +55,20 @@ const failureMessages: Readonly<Record<TransactionsOptions['command'], string>> 
   forceTerminateTransaction: 'Failed to force terminate transaction',
 };
 
-function runAction(session: Session, options: TransactionsOptions): void {
+function* runAction(session: Session, options: TransactionsOptions): Waiting<void> {
   switch (options.command) {
     case 'list':
-      return list(session, options);
+      return yield* list(session, options);
     case 'describe':
-      return describe(session, options.transactionalId);
+      return yield* describe(session, options.transactionalId);
     case 'describe-producers':
-      return describeProducers(session, options);
+      return yield* describeProducers(session, options);
     case 'find-hanging':
-      return findHanging(session, options);
+      return yield* findHanging(session, options);
     case 'abort':
-      return abort(session, options);
+      return yield* abort(session, options);
     case 'forceTerminateTransaction':
-      return forceTerminate(session, options.transactionalId);
+      return yield* forceTerminate(session, options.transactionalId);
   }
 }
 
@@ -79,9 +80,9 @@ function printTable<T>(context: ToolContext, items: readonly T[], columns: Colum
   printLines(context, prettyTable(Object.keys(columns), rows));
 }
 
-function list(session: Session, { durationFilterMs, transactionalIdPattern }: CommandOf<'list'>): void {
+function* list(session: Session, { durationFilterMs, transactionalIdPattern }: CommandOf<'list'>): Waiting<void> {
   const { context, admin } = session;
-  const listed = listTransactions(admin, durationFilterMs === undefined ? {} : { durationMs: durationFilterMs });
+  const listed = yield* listTransactions(admin, durationFilterMs === undefined ? {} : { durationMs: durationFilterMs });
   const pattern = transactionalIdPattern === undefined ? undefined : compileJavaPattern(transactionalIdPattern);
   if (pattern && !pattern.ok)
     throw exitError(
@@ -101,8 +102,8 @@ function list(session: Session, { durationFilterMs, transactionalIdPattern }: Co
   });
 }
 
-function describe({ context, admin }: Session, transactionalId: string): void {
-  const description = resultOrFailure(() => describeTransaction(admin, transactionalId));
+function* describe({ context, admin }: Session, transactionalId: string): Waiting<void> {
+  const description = yield* resultOrFailure(() => describeTransaction(admin, transactionalId));
   if (isFailure(description)) {
     const notFound =
       `DescribeTransactions request for transactionalId \`${transactionalId}\` failed because the ID ` +
@@ -126,11 +127,11 @@ function describe({ context, admin }: Session, transactionalId: string): void {
   });
 }
 
-function describeProducers(
+function* describeProducers(
   { context, admin }: Session,
   { topic, partition, brokerId }: CommandOf<'describe-producers'>,
-): void {
-  const producers = resultOrFailure(() => requestProducers(admin, { topic, partition }, brokerId));
+): Waiting<void> {
+  const producers = yield* resultOrFailure(() => requestProducers(admin, { topic, partition }, brokerId));
   const nodeText = brokerId === undefined ? 'leader' : `broker ${brokerId}`;
   if (isFailure(producers))
     throw requestFailed(`Failed to describe producers for partition ${topic}-${partition} on ${nodeText}`, producers);
@@ -144,9 +145,9 @@ function describeProducers(
   });
 }
 
-function findHanging({ context, admin }: Session, options: CommandOf<'find-hanging'>): void {
+function* findHanging({ context, admin }: Session, options: CommandOf<'find-hanging'>): Waiting<void> {
   const { nowMs } = context.environment.clock;
-  printTable(context, hangingTransactions(admin, options, nowMs), {
+  printTable(context, yield* hangingTransactions(admin, options, nowMs), {
     Topic: (row) => row.topic,
     Partition: (row) => row.partition,
     ProducerId: (row) => row.producerId,
@@ -158,11 +159,11 @@ function findHanging({ context, admin }: Session, options: CommandOf<'find-hangi
   });
 }
 
-function abort({ admin }: Session, { topic, partition, transaction }: CommandOf<'abort'>): void {
+function* abort({ admin }: Session, { topic, partition, transaction }: CommandOf<'abort'>): Waiting<void> {
   const name = `${topic}-${partition}`;
   let producer: { readonly producerId: number; readonly producerEpoch: number; readonly coordinatorEpoch: number };
   if (transaction.kind === 'start-offset') {
-    const producers = requestProducers(admin, { topic, partition });
+    const producers = yield* requestProducers(admin, { topic, partition });
     if (isFailure(producers)) throw requestFailed(`Failed to validate producer state for partition ${name}`, producers);
     const open = producers.find(({ currentTxnStartOffset }) => currentTxnStartOffset === transaction.startOffset);
     if (!open)
@@ -174,7 +175,7 @@ function abort({ admin }: Session, { topic, partition, transaction }: CommandOf<
   const { producerId, producerEpoch } = producer;
   // The epoch is -1 if no coordinator has written a marker for this producer yet. The real tool then sends 0.
   const coordinatorEpoch = Math.max(0, producer.coordinatorEpoch);
-  const answer = abortTransaction(admin, { topic, partition, producerId, producerEpoch, coordinatorEpoch });
+  const answer = yield* abortTransaction(admin, { topic, partition, producerId, producerEpoch, coordinatorEpoch });
   if (answer.errorCode !== 'NONE')
     throw requestFailed(
       `Failed to abort transaction AbortTransactionSpec(topicPartition=${name}, producerId=${producerId}, ` +
@@ -184,8 +185,8 @@ function abort({ admin }: Session, { topic, partition, transaction }: CommandOf<
 }
 
 /** Fences the transactional id like a new producer. This aborts its open transaction (KIP-939). */
-function forceTerminate({ admin }: Session, transactionalId: string): void {
-  const answer = resultOrFailure(() => fenceProducer(admin, transactionalId, transactionTimeoutMs));
+function* forceTerminate({ admin }: Session, transactionalId: string): Waiting<void> {
+  const answer = yield* resultOrFailure(() => fenceProducer(admin, transactionalId, transactionTimeoutMs));
   if (answer.errorCode !== 'NONE')
     throw requestFailed(`Failed to force terminate transactionalId \`${transactionalId}\``, answer);
 }

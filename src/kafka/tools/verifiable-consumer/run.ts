@@ -63,7 +63,7 @@ function* consume(context: ToolContext, options: VerifiableConsumerOptions): Pau
   if (assigned.length > 0) listener.revoked(assigned);
   // From now on, waiting moves the cluster's clock.
   context.waitsInRealTime = false;
-  untilDeadline(() => consumer.close());
+  yield* untilDeadline(() => consumer.close());
   printEvent('shutdown_complete');
   if (!hasSignal) runShutdownHook();
   return exitCode;
@@ -84,12 +84,12 @@ function* readRecords(
     const records: ConsumedRecord[] = [];
     while (records.length < maxPollRecords) {
       const timeoutMs = 0;
-      const record = consumer.poll(timeoutMs);
+      const record = yield* consumer.poll(timeoutMs);
       if (!record) break;
       records.push(record);
     }
     if (records.length === 0) {
-      if (skipToGroupTimer(context)) continue;
+      if (yield* skipToGroupTimer(context)) continue;
       // Wait in real time, until another process changes the cluster. An exit code means that the user pressed Ctrl-C.
       context.waitsInRealTime = true;
       const exitCode = yield { ms: pollIntervalMs, isWoken: () => context.hasChanged() };
@@ -111,11 +111,11 @@ function* readRecords(
     const commit = () => consumer.commitSync(toCommit);
     const { clock } = context.environment;
     const untilMs = clock.ownMs + (context.waitsInRealTime && !context.isClockManual ? apiTimeoutMs : 0);
-    let outcome = commit();
+    let outcome = yield* commit();
     while (outcome === 'retriable' && clock.ownMs < untilMs) {
       const exitCode = yield { ms: pollIntervalMs };
       if (exitCode !== undefined) return exitCode;
-      outcome = commit();
+      outcome = yield* commit();
     }
     printEvent('offsets_committed', {
       offsets,

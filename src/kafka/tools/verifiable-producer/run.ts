@@ -1,8 +1,9 @@
 import { toBytes } from '../../../base/bytes';
-import { caughtSignal, untilDeadline } from '../../../base/deadline';
+import { untilDeadline } from '../../../base/deadline';
 import type { JavaException } from '../../../base/jvm/exception';
 import { LimitReached } from '../../../base/jvm/limit';
 import { javaDoubleText } from '../../../base/jvm/numbers';
+import type { Waiting } from '../../../base/waiting';
 import { spendWork, workUnitsPer } from '../../../base/workBudget';
 import { ProducerClient } from '../../clients/producer/producerClient';
 import type { RecordMetadata } from '../../clients/producer/readyBatch';
@@ -79,13 +80,13 @@ export const verifiableProducer: Tool = (context) => {
   return runCommand(context, parsed, (options) => produce(context, options), failAsJvmDoes);
 };
 
-async function produce(context: ToolContext, options: VerifiableProducerOptions): Promise<number> {
+function* produce(context: ToolContext, options: VerifiableProducerOptions): Waiting<number> {
   const { throughput, topic } = options;
   const stalls = throughput === 0 && (options.maxMessages < 0 || options.maxMessages >= recordsAtRateZero);
   const maxMessages = stalls ? recordsAtRateZero : options.maxMessages;
   const isEndless = maxMessages < 0 || maxMessages > loadLimits.records;
   const plannedMs = isEndless ? Number.POSITIVE_INFINITY : (1000 * maxMessages) / throughput;
-  const pacing = throughput > 0 || isEndless ? choosePacing(context, options.properties, plannedMs) : undefined;
+  const pacing = throughput > 0 || isEndless ? yield* choosePacing(context, options.properties, plannedMs) : undefined;
   if (isEndless && !canBeStopped(pacing))
     throw new LimitReached('A simulated producer cannot run forever. Set --max-messages to at most 1,000,000.');
   if (!canBeStopped(pacing)) spendWork(maxMessages * workUnitsPer.record);
@@ -95,28 +96,32 @@ async function produce(context: ToolContext, options: VerifiableProducerOptions)
   };
   const producer = orThrow(ProducerClient.create(context.environment, options.properties));
   const load =
-    pacing && (await PacedLoad.start(context, producer, throughput > 0 ? throughput : endlessThroughput, pacing));
+    pacing && (yield* PacedLoad.start(context, producer, throughput > 0 ? throughput : endlessThroughput, pacing));
   const startMs = clock.ownMs;
   let sent = 0;
   let acked = 0;
   let timestampMs = options.createTimeMs === -1 ? undefined : options.createTimeMs;
   // After a signal, the real tool's shutdown hook does this.
-  const shutDown = () => {
-    untilDeadline(() => producer.flush());
+  const shutDown = function* () {
+    yield* untilDeadline(() => producer.flush());
     printEvent('shutdown_complete');
     const average = (1000 * acked) / Math.max(1, clock.ownMs - startMs);
     const counts = `"sent":${sent},"acked":${acked},"target_throughput":${throughput}`;
     const head = `"timestamp":${clock.nowMs},"name":"tool_data"`;
     context.out(`{${head},${counts},"avg_throughput":${javaDoubleText(average)}}`);
   };
-  const shutDownAtLimit = (error: unknown) => {
-    if (error instanceof LimitReached && load?.isAtLimit) shutDown();
-    throw error;
+  const waitToSend = function* (load: PacedLoad, bytes: number) {
+    try {
+      return yield* load.waitToSend(topic, bytes);
+    } catch (error) {
+      if (error instanceof LimitReached && load.isAtLimit) yield* shutDown();
+      throw error;
+    }
   };
-  const sendRecords = async () => {
+  const sendRecords = function* () {
     for (; sent !== maxMessages; sent++) {
       const { key, value } = recordAt(options, sent);
-      if (load && !(await load.waitToSend(topic, value.length).catch(shutDownAtLimit))) break;
+      if (load && !(yield* waitToSend(load, value.length))) break;
       const onCompletion = (thrown: JavaException | undefined, metadata?: RecordMetadata) => {
         if (thrown) return printEvent('producer_send_error', failedFields(topic, key, value, thrown));
         acked++;
@@ -129,19 +134,20 @@ async function produce(context: ToolContext, options: VerifiableProducerOptions)
         });
       };
       const record = { topic, key: key === null ? null : toBytes(key), value: toBytes(value), timestampMs };
-      const rejected = producer.send(record, onCompletion);
+      const rejected = yield* producer.send(record, onCompletion);
       if (rejected) onCompletion(rejected);
       // As in the real tool, the timestamp grows by the time since the start, not by the time since the last record.
       if (timestampMs !== undefined) timestampMs += clock.ownMs - startMs;
       // After every `throughput` records, move the clock by one second.
-      if (!load && throughput > 0 && (sent + 1) % throughput === 0) finishSecond(producer, (nowMs) => nowMs + 1000);
+      if (!load && throughput > 0 && (sent + 1) % throughput === 0)
+        yield* finishSecond(producer, (nowMs) => nowMs + 1000);
     }
-    await load?.end();
-    return stalls ? waitForSignal(context, producer) : load?.exitCode;
+    if (load) yield* load.end();
+    return stalls ? yield* waitForSignal(context, producer) : load?.exitCode;
   };
   printEvent('startup_complete');
-  const exitCode = await sendRecords().catch(caughtSignal);
-  shutDown();
+  const exitCode = yield* untilDeadline(sendRecords);
+  yield* shutDown();
   return exitCode ?? 0;
 }
 

@@ -10,9 +10,9 @@ export const getAcl: ShellCommand = {
   usage: '[-s] path',
   options: { s: false },
   minWordsWithName: 2,
-  run(shell, { options, args }) {
+  *run(shell, { options, args }) {
     const path = validPath(args[1]!);
-    const client = shell.clientOrThrow(path);
+    const client = yield* shell.clientOrThrow(path);
     for (const { scheme, id, permissions } of resultOrThrow(shell, path, client.getAcl(path))) {
       shell.out(`'${escaped(scheme)},'${escaped(id)}`);
       shell.out(`: ${permissions}`);
@@ -26,13 +26,13 @@ export const setAcl: ShellCommand = {
   usage: '[-s] [-v version] [-R] path acl',
   options: { s: false, v: true, R: false },
   minWordsWithName: 3,
-  run(shell, { options, args }) {
+  *run(shell, { options, args }) {
     const acl = parseAcl(shell, args[2]!);
     const version = expectedVersion(options);
     const path = validPath(args[1]!);
-    const client = shell.clientOrThrow(path);
+    const client = yield* shell.clientOrThrow(path);
     if (options.has('R')) {
-      for (const each of subtree(shell, path)) {
+      for (const each of yield* subtree(shell, path)) {
         const outcome = client.setAcl(each, acl, version);
         if (!outcome.ok) shell.write(`KeeperErrorCode = ${outcome.error} for ${each}`);
       }
@@ -49,8 +49,8 @@ export const addAuth: ShellCommand = {
   usage: 'scheme auth',
   options: {},
   minWordsWithName: 2,
-  run(shell, { args }) {
-    if (!shell.clientOrThrow('/').addIdentity(args[1]!, args[2] ?? '')) shell.failAuthentication();
+  *run(shell, { args }) {
+    if (!(yield* shell.clientOrThrow('/')).addIdentity(args[1]!, args[2] ?? '')) shell.failAuthentication();
   },
 };
 
@@ -59,9 +59,9 @@ export const whoAmI: ShellCommand = {
   usage: '',
   options: {},
   minWordsWithName: 1,
-  run(shell) {
+  *run(shell) {
     shell.out('Auth scheme: User');
-    for (const { scheme, id } of shell.clientOrThrow('/').whoAmI()) shell.out(`${scheme}: ${id}`);
+    for (const { scheme, id } of (yield* shell.clientOrThrow('/')).whoAmI()) shell.out(`${scheme}: ${id}`);
   },
 };
 

@@ -1,3 +1,4 @@
+import type { Waiting } from '../../../base/waiting';
 import type { ZooKeeperClient } from '../../clients/zooKeeper';
 import type { CommonsLine, CommonsOptions, OptionGroup } from '../../parsing/commonsCli';
 
@@ -18,7 +19,7 @@ export interface ShellCommand {
   readonly deprecatedArgument?: 'watch' | 'version';
   /** The shell passes the arguments to the command without parsing or checking them. */
   readonly skipsParsing?: true;
-  run(shell: Shell, line: CommonsLine): void;
+  run(shell: Shell, line: CommonsLine): Waiting<void>;
 }
 
 /** Differences between ZooKeeper's releases. */
@@ -53,14 +54,14 @@ export interface Shell {
    * @param path appears in the error message
    * @param command `get` passes its name, because its error message differs (see `printsExceptionsInGet`)
    */
-  clientOrThrow(path: string, command?: 'get'): ZooKeeperClient;
+  clientOrThrow(path: string, command?: 'get'): Waiting<ZooKeeperClient>;
   /** Ends the ZooKeeper session. The shell keeps running. */
   close(): void;
   /** Ends the session, because the server has refused an authentication. */
   failAuthentication(): void;
-  watch(path: string, kind: WatchKind): void;
+  watch(path: string, kind: WatchKind): Waiting<void>;
   /** Removes watches. Returns whether there were any. */
   unwatch(path: string, kinds: readonly WatchKind[]): boolean;
   /** The paths of this session's ephemeral znodes that start with `prefix`. */
-  ephemerals(prefix: string): readonly string[];
+  ephemerals(prefix: string): Waiting<readonly string[]>;
 }

@@ -1,3 +1,4 @@
+import type { Waiting } from '../../../base/waiting';
 import type { ZnodeContent } from '../../../sim/zookeeper/zooKeeper';
 import { pathProblem } from '../../clients/znodePaths';
 import type { Shell } from './command';
@@ -11,8 +12,8 @@ export function validPath(path: string): string {
 }
 
 /** Reads a znode's data and children. @throws ShellFailure if it does not exist or the client may not read it */
-export function readZnode(shell: Shell, path: string): ZnodeContent {
-  const client = shell.clientOrThrow(path); // The path is only for the error message if no server answers.
+export function* readZnode(shell: Shell, path: string): Waiting<ZnodeContent> {
+  const client = yield* shell.clientOrThrow(path); // The path is only for the error message if no server answers.
   const znode = client.read(path);
   if (!znode) throw znodeFailure(shell, 'NoNode', path);
   if (!client.mayRead(path)) throw znodeFailure(shell, 'NoAuth', path);
@@ -20,10 +21,11 @@ export function readZnode(shell: Shell, path: string): ZnodeContent {
 }
 
 /** The path and all paths below it, level by level (ZKUtil.listSubTreeBFS). */
-export function subtree(shell: Shell, path: string): string[] {
+export function* subtree(shell: Shell, path: string): Waiting<string[]> {
   const tree = [path];
   for (const each of tree)
-    for (const child of shell.clientOrThrow(each).read(each)?.children ?? []) tree.push(childPath(each, child));
+    for (const child of (yield* shell.clientOrThrow(each)).read(each)?.children ?? [])
+      tree.push(childPath(each, child));
   return tree;
 }
 

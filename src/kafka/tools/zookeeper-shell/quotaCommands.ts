@@ -1,5 +1,6 @@
 import { compareTexts } from '../../../base/compareTexts';
 import { parseJavaInt, parseJavaLong } from '../../../base/jvm/numbers';
+import type { Waiting } from '../../../base/waiting';
 import { pathProblem } from '../../clients/znodePaths';
 import type { ZooKeeperClient } from '../../clients/zooKeeper';
 import type { Shell, ShellCommand } from './command';
@@ -40,7 +41,7 @@ const setQuota = ({ options, hasHardLimits }: QuotaRelease): ShellCommand => ({
   options: Object.fromEntries(Object.keys(options).map((letter) => [letter, /* takesValue */ true])),
   optionGroup: { options, isRequired: true },
   minWordsWithName: 2,
-  run(shell, { options: givenOptions, args }) {
+  *run(shell, { options: givenOptions, args }) {
     const path = args[1]!;
     const [[letter, text]] = [...givenOptions] as [[string, string]];
     if (hasHardLimits && path.startsWith(quotaRoot))
@@ -56,8 +57,8 @@ const setQuota = ({ options, hasHardLimits }: QuotaRelease): ShellCommand => ({
       return shell.err(
         isCount ? 'the num quota must be greater than zero' : 'the bytes quota must be greater than or equal to zero',
       );
-    const client = shell.clientOrThrow(validPath(path));
-    const problem = quotaProblem(shell, client, path, hasHardLimits);
+    const client = yield* shell.clientOrThrow(validPath(path));
+    const problem = yield* quotaProblem(shell, client, path, hasHardLimits);
     if (problem !== undefined)
       throw hasHardLimits ? new ShellFailure(problem) : new ShellCrash('java.lang.IllegalArgumentException', problem);
     writeLimit(shell, client, path, limitNames[letter]!, value, hasHardLimits);
@@ -68,14 +69,19 @@ const setQuota = ({ options, hasHardLimits }: QuotaRelease): ShellCommand => ({
  * An error if the znode is missing, or if a path above or below it has a quota (SetQuotaCommand.createQuota). Without
  * `hasHardLimits`, an existing quota of the path itself is an error too.
  */
-function quotaProblem(shell: Shell, client: ZooKeeperClient, path: string, hasHardLimits: boolean): string | undefined {
+function* quotaProblem(
+  shell: Shell,
+  client: ZooKeeperClient,
+  path: string,
+  hasHardLimits: boolean,
+): Waiting<string | undefined> {
   if (!client.stat(path)) return `${path} does not exist.`;
   const quotaPath = quotaRoot + path;
   // The root can't have a quota, because the path of its quota would end with a slash.
   const problem = pathProblem(quotaPath);
   if (problem !== undefined) return problem;
   const limitPaths = client.read(quotaPath)
-    ? subtree(shell, quotaPath).filter((each) => each.endsWith('/zookeeper_limits'))
+    ? (yield* subtree(shell, quotaPath)).filter((each) => each.endsWith('/zookeeper_limits'))
     : [];
   const child = limitPaths.map((each) => each.slice(0, -'/zookeeper_limits'.length)).find((each) => each !== quotaPath);
   if (child !== undefined)
@@ -133,14 +139,16 @@ const listQuota: ShellCommand = {
   usage: 'path',
   options: {},
   minWordsWithName: 2,
-  run(shell, { args }) {
+  *run(shell, { args }) {
     const path = args[1]!;
     const limits = `${quotaRoot}${path}/zookeeper_limits`;
     shell.err(`absolute path is ${limits}`);
-    const client = shell.clientOrThrow(validPath(limits));
+    const client = yield* shell.clientOrThrow(validPath(limits));
     if (!client.read(limits)) return shell.err(`quota for ${path} does not exist.`);
-    shell.out(`Output quota for ${path} ${statsTrackText(parseStatsTrack(readZnode(shell, limits).data ?? ''))}`);
-    const stats = readZnode(shell, `${quotaRoot}${path}/zookeeper_stats`);
+    shell.out(
+      `Output quota for ${path} ${statsTrackText(parseStatsTrack((yield* readZnode(shell, limits)).data ?? ''))}`,
+    );
+    const stats = yield* readZnode(shell, `${quotaRoot}${path}/zookeeper_stats`);
     shell.out(`Output stat for ${path} ${statsTrackText(parseStatsTrack(stats.data ?? ''))}`);
   },
 };
@@ -151,11 +159,11 @@ const deleteQuota = ({ options, hasHardLimits }: QuotaRelease): ShellCommand => 
   options: Object.fromEntries(Object.keys(options).map((letter) => [letter, /* takesValue */ false])),
   optionGroup: { options, isRequired: false },
   minWordsWithName: 2,
-  run(shell, { options: givenOptions, args }) {
+  *run(shell, { options: givenOptions, args }) {
     const path = args[1]!;
     const quotaPath = quotaRoot + path;
     const limits = `${quotaPath}/zookeeper_limits`;
-    const client = shell.clientOrThrow(validPath(limits));
+    const client = yield* shell.clientOrThrow(validPath(limits));
     const before = client.read(limits);
     if (!before) return shell.out(`Quota does not exist for ${path}`);
     const [letter] = givenOptions.keys();

@@ -1,4 +1,5 @@
 import { javaDateText } from '../../../base/jvm/dates';
+import type { Waiting } from '../../../base/waiting';
 import type { ZnodeStat } from '../../../sim/zookeeper/zooKeeper';
 import type { ZooKeeperClient } from '../../clients/zooKeeper';
 import type { Shell, ShellCommand } from './command';
@@ -11,10 +12,10 @@ export const stat: ShellCommand = {
   options: { w: false },
   minWordsWithName: 2,
   deprecatedArgument: 'watch',
-  run(shell, { options, args }) {
+  *run(shell, { options, args }) {
     const path = validPath(args[1]!);
-    const found = shell.clientOrThrow(path).stat(path);
-    if (options.has('w')) shell.watch(path, 'data');
+    const found = (yield* shell.clientOrThrow(path)).stat(path);
+    if (options.has('w')) yield* shell.watch(path, 'data');
     if (!found) throw znodeFailure(shell, 'NoNode', path);
     printStat(shell, found);
   },
@@ -26,19 +27,19 @@ export const get: ShellCommand = {
   options: { s: false, w: false },
   minWordsWithName: 2,
   deprecatedArgument: 'watch',
-  run(shell, { options, args }) {
+  *run(shell, { options, args }) {
     const path = validPath(args[1]!);
     // In older releases `get` prints errors as Java exceptions. The argument 'get' applies this to connection errors.
-    const client = shell.clientOrThrow(path, 'get');
+    const client = yield* shell.clientOrThrow(path, 'get');
     const problem = whyUnreadable(client, path);
     if (problem && shell.release.printsExceptionsInGet)
       throw new ShellFailure(
         `org.apache.zookeeper.KeeperException$${problem}Exception: KeeperErrorCode = ${problem} for ${path}`,
       );
-    const znode = readZnode(shell, path);
-    if (options.has('w')) shell.watch(path, 'data');
+    const znode = yield* readZnode(shell, path);
+    if (options.has('w')) yield* shell.watch(path, 'data');
     shell.out(znode.data ?? 'null');
-    if (options.has('s')) printStat(shell, shell.clientOrThrow(path).stat(path)!);
+    if (options.has('s')) printStat(shell, (yield* shell.clientOrThrow(path)).stat(path)!);
   },
 };
 
@@ -48,19 +49,19 @@ export const ls: ShellCommand = {
   options: { '?': false, s: false, w: false, R: false },
   minWordsWithName: 2,
   deprecatedArgument: 'watch',
-  run(shell, { options, args }) {
+  *run(shell, { options, args }) {
     const path = validPath(args[1]!);
-    const znode = readZnode(shell, path);
-    if (options.has('w')) shell.watch(path, 'children');
+    const znode = yield* readZnode(shell, path);
+    if (options.has('w')) yield* shell.watch(path, 'children');
     if (options.has('R')) {
       shell.out(path);
-      printTree(shell, path, znode.children);
+      yield* printTree(shell, path, znode.children);
     } else if (!options.has('s')) {
       shell.out(`[${znode.children.join(', ')}]`);
     } else {
       const { printsNewlineBeforeStatInLs: endsListBeforeStat } = shell.release;
       shell.write(`[${znode.children.join(', ')}]${endsListBeforeStat ? '\n' : ''}`);
-      printStat(shell, shell.clientOrThrow(path).stat(path)!);
+      printStat(shell, (yield* shell.clientOrThrow(path)).stat(path)!);
       if (!endsListBeforeStat) shell.out('');
     }
   },
@@ -71,13 +72,13 @@ export const ls2: ShellCommand = {
   usage: 'path [watch]',
   options: {},
   minWordsWithName: 2,
-  run(shell, { args }) {
+  *run(shell, { args }) {
     shell.err("'ls2' has been deprecated. Please use 'ls [-s] path' instead.");
     const path = validPath(args[1]!);
-    readZnode(shell, path); // Throws if the znode does not exist or the client may not read it.
-    if (args.length > 2) shell.watch(path, 'children');
-    shell.out(`[${shell.clientOrThrow(path).children(path).join(', ')}]`);
-    printStat(shell, shell.clientOrThrow(path).stat(path)!);
+    yield* readZnode(shell, path); // Throws if the znode does not exist or the client may not read it.
+    if (args.length > 2) yield* shell.watch(path, 'children');
+    shell.out(`[${(yield* shell.clientOrThrow(path)).children(path).join(', ')}]`);
+    printStat(shell, (yield* shell.clientOrThrow(path)).stat(path)!);
   },
 };
 
@@ -86,18 +87,22 @@ export const getAllChildrenNumber: ShellCommand = {
   usage: 'path',
   options: {},
   minWordsWithName: 2,
-  run(shell, { args }) {
+  *run(shell, { args }) {
     const path = validPath(args[1]!);
-    readZnode(shell, path);
-    shell.out(String(subtree(shell, path).length - 1));
+    yield* readZnode(shell, path);
+    shell.out(String((yield* subtree(shell, path)).length - 1));
   },
 };
 
 /** Prints the children first, and then the znodes below each of them (ZKUtil.visitSubTreeDFS). */
-function printTree(shell: Shell, path: string, children: readonly string[]): void {
+function* printTree(shell: Shell, path: string, children: readonly string[]): Waiting<void> {
   for (const child of children) shell.out(childPath(path, child));
   for (const child of children)
-    printTree(shell, childPath(path, child), shell.clientOrThrow(path).read(childPath(path, child))?.children ?? []);
+    yield* printTree(
+      shell,
+      childPath(path, child),
+      (yield* shell.clientOrThrow(path)).read(childPath(path, child))?.children ?? [],
+    );
 }
 
 /** org.apache.zookeeper.cli.StatPrinter */

@@ -1,4 +1,5 @@
 import { toText } from '../../../base/bytes';
+import { awaited, runWaiting, type Waiting } from '../../../base/waiting';
 import { printLog } from '../output';
 import { InputChunks, LineSplitter } from '../standardInput';
 import { Thrown } from '../thrown';
@@ -12,7 +13,7 @@ import { versions } from './versions';
 export const zooKeeperShell: Tool = async (context) => {
   const release = versions[context.profile.toolVersion];
   try {
-    const exitCode = await runShell(context, release);
+    const exitCode = await runWaiting(runShell(context, release));
     if (exitCode !== 0 && release.logsExit)
       printLog(context, 'ERROR', `Exiting JVM with code ${exitCode}`, 'org.apache.zookeeper.util.ServiceUtils');
     return exitCode;
@@ -27,12 +28,12 @@ export const zooKeeperShell: Tool = async (context) => {
 /** How often the shell checks its watches while it waits for a command, ms. */
 const watchPollMs = 300;
 
-async function runShell(context: ToolContext, release: ShellRelease): Promise<number> {
+function* runShell(context: ToolContext, release: ShellRelease): Waiting<number> {
   const { server, timeoutMs, command } = readArguments(context);
   context.out(`Connecting to ${server}`);
   const shell = new InteractiveShell(context, release, server, timeoutMs);
   if (command.length > 0) {
-    shell.run(command);
+    yield* shell.run(command);
     return shell.exitCode;
   }
   context.out('Welcome to ZooKeeper!');
@@ -41,28 +42,30 @@ async function runShell(context: ToolContext, release: ShellRelease): Promise<nu
   if (context.isTerminal) {
     shell.connect();
     for (;;) {
-      const line = await context.readLine(shell.prompt(), { intervalMs: watchPollMs, run: () => shell.printChanges() });
+      const line = yield* awaited(
+        context.readLine(shell.prompt(), { intervalMs: watchPollMs, run: () => shell.printChanges() }),
+      );
       if (line === undefined) break;
-      lastCommand = shell.runLine(line, lastCommand);
+      lastCommand = yield* shell.runLine(line, lastCommand);
       if (shell.hasQuit) break;
     }
     return shell.exitCode;
   }
   // Each line runs when it arrives, because a script may set a watch and then change the cluster.
-  await context.prepareToPoll();
+  yield* awaited(context.prepareToPoll());
   const [input, splitter] = [new InputChunks(context), new LineSplitter()];
   for (;;) {
     const chunk = input.nextChunk();
     // 'nothing' means that no new input has arrived yet.
     if (chunk === 'nothing') {
-      const ctrlCExitCode = await context.pause(watchPollMs, () => input.peek() !== 'nothing');
+      const ctrlCExitCode = yield* awaited(context.pause(watchPollMs, () => input.peek() !== 'nothing'));
       if (ctrlCExitCode !== undefined) return ctrlCExitCode;
       shell.printChanges();
       continue;
     }
     for (const line of chunk === 'end' ? splitter.end() : splitter.add(chunk)) {
       shell.connect();
-      lastCommand = shell.runLine(toText(line), lastCommand);
+      lastCommand = yield* shell.runLine(toText(line), lastCommand);
       if (shell.hasQuit) return shell.exitCode;
     }
     if (chunk === 'end') break;

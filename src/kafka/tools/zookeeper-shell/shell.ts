@@ -1,4 +1,5 @@
 import { throwableText } from '../../../base/jvm/exception';
+import type { Waiting } from '../../../base/waiting';
 import { zooKeeperSocketText } from '../../clients/bootstrap';
 import { type ConnectString, parseConnectString } from '../../clients/connectString';
 import { ZooKeeperClient, zooKeeperAnswers } from '../../clients/zooKeeper';
@@ -126,7 +127,7 @@ export class InteractiveShell implements Shell {
   }
 
   /** Returns the client, or throws if there is no session. `path` and `command` affect only the error message. */
-  clientOrThrow(path: string, command?: 'get'): ZooKeeperClient {
+  *clientOrThrow(path: string, command?: 'get'): Waiting<ZooKeeperClient> {
     const client = this.connect();
     if (client) return client;
     if (this.hasPendingAuthError) {
@@ -135,7 +136,7 @@ export class InteractiveShell implements Shell {
     }
     const address = this.connection.addresses[0]!;
     const isFrozen = this.context.zooKeeper.isFrozenAt(address);
-    if (isFrozen) this.context.environment.clock.sleep(this.sessionTimeoutMs);
+    if (isFrozen) yield* this.context.environment.clock.sleep(this.sessionTimeoutMs);
     const entries = isFrozen || this.isDisconnected ? [] : connectionLog(this.context, address, this.release);
     for (const { level, message, logger, exception } of entries) {
       printLog(this.context, level, message, logger, { exception, message: null });
@@ -189,8 +190,8 @@ export class InteractiveShell implements Shell {
     this.printEvent(state, /* type */ 'None', /* path */ 'null');
   }
 
-  watch(path: string, kind: WatchKind): void {
-    this.watches.add(this.clientOrThrow(path), path, kind);
+  *watch(path: string, kind: WatchKind): Waiting<void> {
+    this.watches.add(yield* this.clientOrThrow(path), path, kind);
   }
 
   unwatch(path: string, kinds: readonly WatchKind[]): boolean {
@@ -199,29 +200,29 @@ export class InteractiveShell implements Shell {
     return events.length > 0;
   }
 
-  ephemerals(prefix: string): readonly string[] {
-    return this.clientOrThrow('/').ephemerals(prefix);
+  *ephemerals(prefix: string): Waiting<readonly string[]> {
+    return (yield* this.clientOrThrow('/')).ephemerals(prefix);
   }
 
   /**
    * Runs a typed line and returns the words of the command that ran last. A line with only a quote has no words. Such a
    * line repeats `lastCommand`, as in the real shell.
    */
-  runLine(line: string, lastCommand: readonly string[]): readonly string[] {
+  *runLine(line: string, lastCommand: readonly string[]): Waiting<readonly string[]> {
     if (line === '') return lastCommand;
     const words = splitLine(line);
     this.history.set(this.commandCount, line);
     const argv = words.length > 0 ? words : lastCommand;
-    if (argv.length > 0) this.run(argv);
+    if (argv.length > 0) yield* this.run(argv);
     this.commandCount++;
     return argv;
   }
 
   /** Runs a command. If it fails, the shell prints the message and stores the failure's exit code. */
-  run(argv: readonly string[]): void {
+  *run(argv: readonly string[]): Waiting<void> {
     try {
       this.checkConnection()?.ping();
-      this.dispatch(argv);
+      yield* this.dispatch(argv);
       // "quit" exits with the code of the command before it.
       if (!this.hasQuit) this.exitCode = 0;
     } catch (error) {
@@ -232,7 +233,7 @@ export class InteractiveShell implements Shell {
     this.printChanges();
   }
 
-  private dispatch(argv: readonly string[]): void {
+  private *dispatch(argv: readonly string[]): Waiting<void> {
     const [name, argument] = [argv[0]!, argv[1]];
     const commands = this.release.commands;
     if (!Object.hasOwn(commands, name) && !Object.hasOwn(ownCommands, name)) {
@@ -244,7 +245,7 @@ export class InteractiveShell implements Shell {
       this.close();
       return;
     }
-    if (name === 'redo' && argument !== undefined) this.redo(argument);
+    if (name === 'redo' && argument !== undefined) yield* this.redo(argument);
     if (name === 'history') {
       for (let i = Math.max(0, this.commandCount - historyLength); i <= this.commandCount; i++)
         this.out(`${i} - ${this.history.get(i) ?? 'null'}`);
@@ -259,7 +260,7 @@ export class InteractiveShell implements Shell {
       return;
     }
     const command = commands[name];
-    if (command) command.run(this, this.parse(name, argv));
+    if (command) yield* command.run(this, this.parse(name, argv));
   }
 
   private parse(name: string, argv: readonly string[]): CommonsLine {
@@ -285,7 +286,7 @@ export class InteractiveShell implements Shell {
     return command.deprecatedArgument === 'watch' ? read(argv.map((word, index) => (index === 2 ? '-w' : word))) : line;
   }
 
-  private redo(argument: string): void {
+  private *redo(argument: string): Waiting<void> {
     // Java's Integer.decode also reads hexadecimal numbers.
     const index = /^0x[\da-f]+$/i.test(argument) ? Number(argument) : parseIntOption(argument);
     if (!(index >= 0 && index < this.commandCount)) throw new ShellFailure('Command index out of range');
@@ -293,7 +294,7 @@ export class InteractiveShell implements Shell {
     const words = splitLine(line);
     if (words[0] === 'redo') throw new ShellFailure('No redoing redos');
     this.history.set(this.commandCount, line);
-    this.run(words);
+    yield* this.run(words);
   }
 
   private reconnect(server: string): void {

@@ -1,4 +1,5 @@
 import { factsByRelease } from '../../../base/profiles/releases';
+import { withoutWait } from '../../../base/waiting';
 import { addAuth, getAcl, setAcl, whoAmI } from './aclCommands';
 import type { ShellCommand, ShellRelease, WatchKind } from './command';
 import { ShellFailure } from './failures';
@@ -11,8 +12,8 @@ const sync: ShellCommand = {
   usage: 'path',
   options: {},
   minWordsWithName: 2,
-  run(shell, { args }) {
-    shell.clientOrThrow(validPath(args[1]!));
+  *run(shell, { args }) {
+    yield* shell.clientOrThrow(validPath(args[1]!));
     shell.out('Sync is OK');
   },
 };
@@ -21,10 +22,10 @@ const config: ShellCommand = {
   usage: '[-c] [-w] [-s]',
   options: { s: false, w: false, c: false },
   minWordsWithName: 1,
-  run(shell, { options }) {
+  *run(shell, { options }) {
     const path = '/zookeeper/config';
-    const found = shell.clientOrThrow(path).stat(path);
-    if (options.has('w')) shell.watch(path, 'data');
+    const found = (yield* shell.clientOrThrow(path)).stat(path);
+    if (options.has('w')) yield* shell.watch(path, 'data');
     // A single server has no dynamic configuration. With -c the output is a version and a list of servers, both empty.
     shell.out(options.has('c') ? ' ' : '');
     if (options.has('s') && found) printStat(shell, found);
@@ -35,9 +36,9 @@ const removeWatches: ShellCommand = {
   usage: 'path [-c|-d|-a] [-l]',
   options: { c: false, d: false, a: false, l: false },
   minWordsWithName: 2,
-  run(shell, { options, args }) {
+  *run(shell, { options, args }) {
     const path = validPath(args[1]!);
-    shell.clientOrThrow(path);
+    yield* shell.clientOrThrow(path);
     if (!shell.unwatch(path, watchKindsOf(options)))
       throw new ShellFailure(`KeeperErrorCode = No such watcher for ${path}`);
   },
@@ -50,10 +51,10 @@ const addWatch: ShellCommand = {
   usage: watchUsage,
   options: { m: true },
   minWordsWithName: 2,
-  run(shell, { options, args }) {
+  *run(shell, { options, args }) {
     const mode = (options.get('m') ?? 'PERSISTENT_RECURSIVE').toUpperCase();
     if (args.length !== 2 || !/^PERSISTENT(_RECURSIVE)?$/.test(mode)) throw new ShellFailure(`addWatch ${watchUsage}`);
-    shell.watch(validPath(args[1]!), mode === 'PERSISTENT' ? 'persistent' : 'recursive');
+    yield* shell.watch(validPath(args[1]!), mode === 'PERSISTENT' ? 'persistent' : 'recursive');
   },
 };
 
@@ -68,7 +69,7 @@ const reconfig: ShellCommand = {
   options: {},
   minWordsWithName: 1,
   skipsParsing: true,
-  run(shell, { args }) {
+  *run(shell, { args }) {
     const has = (option: string) => args.includes(option);
     if (!['-file', '-members', '-add', '-remove'].some(has)) throw new ShellFailure(`reconfig ${reconfig.usage}`);
     if ((has('-file') || has('-members')) && (has('-add') || has('-remove')))
@@ -78,19 +79,21 @@ const reconfig: ShellCommand = {
       );
     if (has('-file') && has('-members'))
       throw new ShellFailure("Can't use -file and -members together (conflicting non-incremental modes)");
-    shell.clientOrThrow('/');
+    yield* shell.clientOrThrow('/');
     throw new ShellFailure('KeeperErrorCode = Reconfig is disabled');
   },
 };
 
-const close: ShellCommand = { usage: '', options: {}, minWordsWithName: 1, run: (shell) => shell.close() };
+const close: ShellCommand = { usage: '', options: {}, minWordsWithName: 1, run: (shell) => withoutWait(shell.close()) };
 
 const version: ShellCommand = {
   usage: '',
   options: {},
   minWordsWithName: 1,
   run: (shell) =>
-    shell.out('ZooKeeper CLI version: 3.8.4-9316c2a7a97e1666d8f4593f34dd6fc36ecc436c, built on 2024-02-12 22:16 UTC'),
+    withoutWait(
+      shell.out('ZooKeeper CLI version: 3.8.4-9316c2a7a97e1666d8f4593f34dd6fc36ecc436c, built on 2024-02-12 22:16 UTC'),
+    ),
 };
 
 const shared: Readonly<Record<string, ShellCommand>> = {
@@ -141,7 +144,9 @@ export const versions = factsByRelease<ShellRelease>({
         usage: 'path',
         options: {},
         minWordsWithName: 1,
-        run: (shell, { args }) => shell.out(`[${shell.ephemerals(args[1] ?? '/').join(', ')}]`),
+        run: function* (shell, { args }) {
+          return shell.out(`[${(yield* shell.ephemerals(args[1] ?? '/')).join(', ')}]`);
+        },
       },
       version,
       whoami: whoAmI,

@@ -10,7 +10,7 @@ export const create: ShellCommand = {
   usage: '[-s] [-e] [-c] [-t ttl] path [data] [acl]',
   options: { e: false, s: false, c: false, t: true },
   minWordsWithName: 2,
-  run(shell, { options, args }) {
+  *run(shell, { options, args }) {
     const [isEphemeral, isSequential, isContainer, ttl] = [
       options.has('e'),
       options.has('s'),
@@ -27,7 +27,7 @@ export const create: ShellCommand = {
     // that number.
     validPath(isSequential ? `${path}1` : path);
     const acl = args[3] === undefined ? undefined : parseAcl(shell, args[3]);
-    const client = shell.clientOrThrow(path);
+    const client = yield* shell.clientOrThrow(path);
     // By default the server refuses TTLs (zookeeper.extendedTypesEnabled).
     if (ttl !== undefined) throw new ShellFailure(`KeeperErrorCode = Unimplemented for ${path}`);
     const outcome = client.create({ path, data: args[2] ?? null, isSequential, isEphemeral, ...(acl && { acl }) });
@@ -40,10 +40,10 @@ export const set: ShellCommand = {
   usage: '[-s] [-v version] path data',
   options: { s: false, v: true },
   minWordsWithName: 3,
-  run(shell, { options, args }) {
+  *run(shell, { options, args }) {
     const version = expectedVersion(options);
     const path = validPath(args[1]!);
-    const client = shell.clientOrThrow(path);
+    const client = yield* shell.clientOrThrow(path);
     resultOrThrow(shell, path, client.set(path, args[2]!, version));
     if (options.has('s')) printStat(shell, client.stat(path)!);
   },
@@ -55,10 +55,10 @@ export const deleteOne: ShellCommand = {
   options: { v: true },
   minWordsWithName: 2,
   deprecatedArgument: 'version',
-  run(shell, { options, args }) {
+  *run(shell, { options, args }) {
     const version = expectedVersion(options);
     const path = validPath(args[1]!);
-    resultOrThrow(shell, path, shell.clientOrThrow(path).delete(path, version));
+    resultOrThrow(shell, path, (yield* shell.clientOrThrow(path)).delete(path, version));
   },
 };
 
@@ -68,14 +68,14 @@ export function deleteAll({ hasBatchSizeOption }: { readonly hasBatchSizeOption:
     usage: hasBatchSizeOption ? 'path [-b batch size]' : 'path',
     options: hasBatchSizeOption ? { b: true } : {},
     minWordsWithName: 2,
-    run(shell, { options, args }) {
+    *run(shell, { options, args }) {
       const batch = options.get('b');
       if (batch !== undefined && !parseJavaInt(batch).ok) throw new ShellFailure('-b argument must be an int value');
       if (args[0] === 'rmr') shell.err("The command 'rmr' has been deprecated. Please use 'deleteall' instead.");
       const path = validPath(args[1]!);
-      const client = shell.clientOrThrow(path);
+      const client = yield* shell.clientOrThrow(path);
       if (!client.read(path)) throw znodeFailure(shell, 'NoNode', path);
-      for (const each of subtree(shell, path).reverse()) {
+      for (const each of (yield* subtree(shell, path)).reverse()) {
         const anyVersion = undefined;
         const outcome = client.delete(each, anyVersion);
         if (outcome.ok) continue;

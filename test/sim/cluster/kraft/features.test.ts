@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import type { ProfileId } from '../../../../src/base/profiles/profile';
 import type { UpgradeType } from '../../../../src/base/protocol/fields';
+import { atOnce } from '../../../../src/base/waiting';
 import { updateFeatures } from '../../../../src/kafka/clients/admin/features';
 import { describeMetadataQuorum } from '../../../../src/kafka/clients/admin/quorum';
 import { killNode } from '../../../../src/sim/cluster/nodes';
@@ -17,7 +18,7 @@ function update(
   lab?.remove();
   lab = new TestCluster(profile, /* brokers */ 3);
   const asked = updates.map(([name, level, type = 'upgrade']) => ({ name, level, type }));
-  const answers = updateFeatures(lab.admin, asked, /* validateOnly */ false);
+  const answers = atOnce(updateFeatures(lab.admin, asked, /* validateOnly */ false));
   return Array.from(answers.values(), ({ errorCode, errorMessage }) => (errorCode === 'NONE' ? 'done' : errorMessage!));
 }
 
@@ -58,7 +59,7 @@ describe('finalized features', () => {
   test('voters have directory ids after 4.3 has made the quorum dynamic', () => {
     /** For each voter: whether its directory id is the zero id. */
     const lacksDirectoryId = () =>
-      describeMetadataQuorum(lab!.admin).currentVoters.map(
+      atOnce(describeMetadataQuorum(lab!.admin)).currentVoters.map(
         ({ replicaDirectoryId }) => replicaDirectoryId === 'AAAAAAAAAAAAAAAAAAAAAA',
       );
     update('4.3-kraft', ['kraft.version', 1]);
@@ -74,7 +75,7 @@ test('the leader reports a voter that never fetched, and an observer that stoppe
   lab.session.advance(20_000);
   lab.applyToNode(3, killNode);
   lab.session.advance(15_000);
-  const { leaderId, currentVoters: voters, observers, highWatermark } = describeMetadataQuorum(lab.admin);
+  const { leaderId, currentVoters: voters, observers, highWatermark } = atOnce(describeMetadataQuorum(lab.admin));
   const leader = voters.find(({ replicaId }) => replicaId === leaderId)!;
   expect(leader.logEndOffset).toBe(highWatermark);
   expect(voters[0]).toMatchObject({ replicaId: 101, logEndOffset: -1, lastFetchTimestamp: -1 });
@@ -82,5 +83,5 @@ test('the leader reports a voter that never fetched, and an observer that stoppe
   // There are two NoOpRecords per second, and two records for the fencing.
   expect(leader.logEndOffset - silent.logEndOffset).toBeGreaterThanOrEqual(30);
   lab.session.advance(300_000);
-  expect(describeMetadataQuorum(lab.admin).observers.map(({ replicaId }) => replicaId)).toEqual([1, 2]);
+  expect(atOnce(describeMetadataQuorum(lab.admin)).observers.map(({ replicaId }) => replicaId)).toEqual([1, 2]);
 });

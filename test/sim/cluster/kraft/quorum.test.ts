@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import type { ProfileId } from '../../../../src/base/profiles/profile';
 import type { ApiName, Request } from '../../../../src/base/protocol/messages';
+import { atOnce } from '../../../../src/base/waiting';
 import { CommandNetwork } from '../../../../src/sim/broker/commandNetwork';
 import { hasQuorum } from '../../../../src/sim/cluster/kraft/quorum';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../../../src/sim/cluster/nodes';
@@ -31,7 +32,7 @@ function isAnswered<A extends ApiName>(
 ): boolean {
   const broker = new CommandNetwork(session, { kind: 'command', words: ['test'] }).connect({ host: '', port });
   const options = { clientId: 'test', correlationId: 0, timeoutMs: 1000 };
-  return broker?.send(apiKey, request, options, () => true).state === 'answered';
+  return !!broker && atOnce(broker.send(apiKey, request, options, () => true)).state === 'answered';
 }
 
 describe.each(['3.9-kraft', '4.3-kraft'] as const)('the quorum of %s', (profile) => {

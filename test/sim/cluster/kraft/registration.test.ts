@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
+import { atOnce } from '../../../../src/base/waiting';
 import { incrementalAlterConfigs } from '../../../../src/kafka/clients/admin/configs';
 import { readMetadataLog } from '../../../../src/sim/cluster/kraft/readMetadataLog';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../../../src/sim/cluster/nodes';
@@ -159,7 +160,8 @@ test('with ELR the last replica is eligible after a clean stop, and only the las
 test('a change of min.insync.replicas clears the ELR', () => {
   const lab = labOf('4.3-kraft');
   lab.create('t', [1, 2]);
-  const setMinIsr = (value: string) => incrementalAlterConfigs(lab.admin, topicT, [['min.insync.replicas', value]]);
+  const setMinIsr = (value: string) =>
+    atOnce(incrementalAlterConfigs(lab.admin, topicT, [['min.insync.replicas', value]]));
   setMinIsr('2');
   lab.applyToNode(2, stopNode);
   expect(lab.partition('t').elr).toEqual([2]);
@@ -170,7 +172,7 @@ test('a change of min.insync.replicas clears the ELR', () => {
 test("the effective min.insync.replicas is at most the number of the topic's replicas", () => {
   const lab = labOf('4.3-kraft');
   lab.create('t', [1]);
-  incrementalAlterConfigs(lab.admin, topicT, [['min.insync.replicas', '3']]);
+  atOnce(incrementalAlterConfigs(lab.admin, topicT, [['min.insync.replicas', '3']]));
   lab.applyToNode(1, stopNode);
   lab.applyToNode(1, startNode);
   lab.session.advance(9000);

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { atOnce } from '../../../../src/base/waiting';
 import { updateFeatures } from '../../../../src/kafka/clients/admin/features';
 import { addRaftVoter, removeRaftVoter } from '../../../../src/kafka/clients/admin/quorum';
 import { describeQuorum } from '../../../../src/sim/cluster/kraft/describeQuorum';
@@ -35,12 +36,12 @@ describe('voters of a dynamic quorum (KIP-853)', () => {
 
   it('can be added and removed, also the leader, and count for majorities', () => {
     const validateOnly = false;
-    updateFeatures(lab.admin, [{ name: 'kraft.version', level: 1, type: 'upgrade' }], validateOnly);
+    atOnce(updateFeatures(lab.admin, [{ name: 'kraft.version', level: 1, type: 'upgrade' }], validateOnly));
     expect(add().value).toBe(104);
     expect(quorum()).toBe('leader 101, voters 101,102,103, observers 1,104');
-    addRaftVoter(lab.admin, 104, directoryOf(104), [{ name: 'CONTROLLER', host: 'localhost', port: 19095 }]);
+    atOnce(addRaftVoter(lab.admin, 104, directoryOf(104), [{ name: 'CONTROLLER', host: 'localhost', port: 19095 }]));
     expect(quorum()).toBe('leader 101, voters 101,102,103,104, observers 1');
-    removeRaftVoter(lab.admin, 101, directoryOf(101));
+    atOnce(removeRaftVoter(lab.admin, 101, directoryOf(101)));
     expect(quorum()).toBe('leader 102, voters 102,103,104, observers 1,101');
     lab.applyToNode(103, killNode);
     lab.session.advance(10_000);
@@ -55,7 +56,7 @@ describe('voters of a dynamic quorum (KIP-853)', () => {
     (profile) => {
       recreateWithDynamicQuorum(profile);
       expect(add().value).toBe(104);
-      removeRaftVoter(lab.admin, 103, directoryOf(103));
+      atOnce(removeRaftVoter(lab.admin, 103, directoryOf(103)));
       expect(quorum()).toBe('leader 101, voters 101,102, observers 1,103,104');
       const properties = [1, 101, 104].map((id) => lab.session.read((view) => view.node(id)!.properties));
       for (const each of properties) expect(each['controller.quorum.voters']).toBeUndefined();

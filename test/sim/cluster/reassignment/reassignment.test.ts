@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import type { ProfileId } from '../../../../src/base/profiles/profile';
+import { atOnce } from '../../../../src/base/waiting';
 import { createPartitions, deleteTopics } from '../../../../src/kafka/clients/admin/topics';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../../../src/sim/cluster/nodes';
 import { TestCluster } from '../testCluster';
@@ -129,7 +130,7 @@ describe.each(zooKeeper)('%s, the steps of KafkaController', (profile) => {
     lab.create('t', [1, 2]);
     lab.applyToNode(3, pauseNode);
     lab.reassign('t', [2, 3]);
-    const [result] = createPartitions(lab.admin, [{ name: 't', count: 2, assignments: undefined }]);
+    const [result] = atOnce(createPartitions(lab.admin, [{ name: 't', count: 2, assignments: undefined }]));
     expect(result).toMatchObject({
       errorCode: 'REASSIGNMENT_IN_PROGRESS',
       errorMessage: "A partition reassignment is in progress for the topic 't'.",
@@ -141,7 +142,7 @@ describe.each(zooKeeper)('%s, the steps of KafkaController', (profile) => {
     lab.create('t', [1, 2]);
     lab.applyToNode(3, pauseNode);
     lab.reassign('t', [2, 3]);
-    deleteTopics(lab.admin, ['t']);
+    atOnce(deleteTopics(lab.admin, ['t']));
     expect(lab.session.read((view) => view.topic('t')?.deleting)).toBe(true);
     lab.applyToNode(3, resumeNode);
     lab.session.settle();

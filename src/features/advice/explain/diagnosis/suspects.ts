@@ -1,4 +1,5 @@
 import { countPhrase, nodePhrase, type Phrase } from '../../../../base/text/phrase';
+import { atOnce } from '../../../../base/waiting';
 import { updateContainer } from '../../../../sim/cluster/containers/storedProject';
 import { missingBytes } from '../../../../sim/log/partialCopy';
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
@@ -196,10 +197,10 @@ function idSuspect(view: StoredCluster, { old, successor, settings, text, advice
       commands: [commandStep(['kafka-lab', 'broker', 'stop', String(successor.id)]), ...stepsThatStart([old])],
     };
   const recreate = (session: ClusterSession) => {
-    stopContainers(session, trialCause, [name]);
+    atOnce(stopContainers(session, trialCause, [name]));
     const changes = { program: { ...program, properties: { ...program.properties, ...settings } }, usedDirs: [] };
     session.change(trialCause, (turn) => updateContainer(turn, name, changes));
-    startContainers(session, trialCause, [name]);
+    atOnce(startContainers(session, trialCause, [name]));
   };
   return { ...suspect, removal: [{ kind: 'change', apply: recreate }] };
 }

@@ -3,6 +3,7 @@ import { throwableText } from '../../../../base/jvm/exception';
 import type { TopicPartition } from '../../../../base/protocol/topicPartition';
 import { logLine } from '../../../../base/text/logLine';
 import type { Phrase } from '../../../../base/text/phrase';
+import { atOnce } from '../../../../base/waiting';
 import { ConsumerClient } from '../../../../kafka/clients/consumer/consumerClient';
 import { ConsumerFailure } from '../../../../kafka/clients/consumer/consumerFailure';
 import type { DeliveryException } from '../../../../kafka/clients/producer/delivery';
@@ -110,10 +111,10 @@ function produce({ environment, application, report, partitionCount }: Round): b
       acknowledgedCount++;
       application.values.push(value);
     };
-    const thrown = created.value.send({ topic, partition, key: null, value: toBytes(value) }, onCompletion);
+    const thrown = atOnce(created.value.send({ topic, partition, key: null, value: toBytes(value) }, onCompletion));
     if (thrown) onCompletion(thrown);
   }
-  created.value.flush();
+  atOnce(created.value.flush());
   return acknowledgedCount === partitionCount;
 }
 
@@ -156,7 +157,7 @@ function consumePartition({ environment, application, report }: Round, partition
   const values: string[] = [];
   const offsets: number[] = [];
   try {
-    for (let record = consumer.poll(pollMs); record; record = consumer.poll(pollMs)) {
+    for (let record = atOnce(consumer.poll(pollMs)); record; record = atOnce(consumer.poll(pollMs))) {
       values.push(record.value ? toText(record.value) : '');
       offsets.push(record.offset);
     }
@@ -171,7 +172,7 @@ function consumePartition({ environment, application, report }: Round, partition
   const committed = application.committedOffsets?.[partition] ?? 0;
   const repeats = values.filter((value, index) => known.has(value) && offsets[index]! < committed);
   application.repeatedCount = (application.repeatedCount ?? 0) + repeats.length;
-  const isCommitted = consumer.commitSync() === 'committed';
+  const isCommitted = atOnce(consumer.commitSync()) === 'committed';
   const next = Math.max(committed, (offsets.at(-1) ?? -1) + 1);
   if (isCommitted) application.committedOffsets = { ...application.committedOffsets, [partition]: next };
   if (!isCommitted) report('ERROR', `Cannot commit the offset of ${topic}-${partition}`);
