@@ -1,3 +1,4 @@
+import { shellClocks } from './features/common/command/shellClock';
 import { storedWords } from './base/secrets/storedWords';
 import { english } from './base/text/phrase';
 import { ColourCodes } from './base/text/visible';
@@ -224,6 +225,8 @@ function noteRunInLab(words: readonly string[], exitCode: number): void {
 
 /** Like `runCommand`, but it also finishes the output. If a part of it is lost, the command fails. */
 export async function runAsProgram(name: string, argv: readonly string[], streams: Streams): Promise<number> {
+  if (argv[0] !== scriptClockCommand)
+    await bashScriptAround()?.waitForStartingJobs(() => !!shellClocks.user(streams.output)?.advance);
   const exitCode = await runCommand(name, argv, streams);
   const writeError = streams.output.finish();
   return writeError === undefined ? exitCode : reportLostOutput(streams, writeError, exitCode);

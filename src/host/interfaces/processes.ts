@@ -73,6 +73,8 @@ export interface BashScript {
    * @param onOverdue is called if a sleep ends in real time, because the script does not stop working
    */
   newSleeper(nowMs: () => number, onOverdue: () => void): BashSleeper;
+  /** Returns when each job that began before this process has reached its first wait, or its end. */
+  waitForStartingJobs(hasScriptClock: () => boolean): Promise<void>;
   /** No `sleep` moves the clock during the action, although this process looks idle. */
   holdClock<T>(action: () => T): T;
   /** The earliest `timeout` around a command with these variables and this cluster file. */

@@ -1,3 +1,4 @@
+import { waitForStartingJobs } from './startingJobs';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
 import { shellQuote } from '../../../base/text/shell';
@@ -55,11 +56,13 @@ export function scriptOnPath(path: string): BashScript | undefined {
     .map((each) => join(each, folderName));
   const folder = folders.find((each) => isAbsolute(each) && existsSync(each));
   if (folder === undefined) return undefined;
+  const owner = (): ScriptOwner => JSON.parse(readFileSync(join(folder, 'owner'), 'utf8'));
   const newSleeper = (nowMs: () => number, onOverdue?: () => void) =>
-    new Sleeper(join(folder, 'sleepers'), JSON.parse(readFileSync(join(folder, 'owner'), 'utf8')), nowMs, onOverdue);
+    new Sleeper(join(folder, 'sleepers'), owner(), nowMs, onOverdue);
   return {
     forgetClockMode: () => unlessFailed(() => removeIfExists(join(folder, otherClockName))),
     newSleeper,
+    waitForStartingJobs: (hasScriptClock) => waitForStartingJobs(folder, owner(), newSleeper(() => 0), hasScriptClock),
     holdClock: (action) => {
       const sleeper = newSleeper(() => 0);
       sleeper.holdAt(0);

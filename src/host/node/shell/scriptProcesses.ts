@@ -36,6 +36,20 @@ export function otherProcessesOfScript(owner: ScriptOwner): readonly ListedProce
   return found.filter(({ id, state }) => id !== process.pid && state !== 'Z').map(withBusiestThread);
 }
 
+/** The jobs that the script has started before this process. Each has its descendants after its first process. */
+export function earlierJobs(owner: ScriptOwner): readonly (readonly ListedProcess[])[] {
+  const others = otherProcessesOfScript(owner) ?? [];
+  const childrenOf = (parent: number) => others.filter(({ parentId }) => parentId === parent);
+  const ancestry = [{ id: process.pid, parentId: process.ppid }];
+  for (const { parentId } of ancestry) ancestry.push(...others.filter(({ id }) => id === parentId));
+  const jobs = ancestry.flatMap((own) => childrenOf(own.parentId).filter(({ id }) => id < own.id));
+  return jobs.map((first) => {
+    const job = [first];
+    for (const { id } of job) job.push(...childrenOf(id));
+    return job;
+  });
+}
+
 /** Linux gives the state of a process's first thread, which may wait for another one. */
 function withBusiestThread(listed: ListedProcess): ListedProcess {
   const threads = unlessFailed(() => processesIn(`/proc/${listed.id}/task`)) ?? [];

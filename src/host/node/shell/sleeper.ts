@@ -12,11 +12,11 @@ import { isWorking, otherProcessesOfScript, type ScriptOwner } from './scriptPro
 // earliest end of a sleep. Each sleeper has a file, whose name has the fields of its `Sleep`. A sleeper that a change
 // of the cluster wakes writes the real time of its last look into that file.
 
-const pollMs = 10;
+export const pollMs = 10;
 /** Two tools may take turns hundreds of times, so a wait begins with short polls. */
 const quickPolls = { count: 20, ms: 2 } as const;
 /** One list of processes can miss the moment between two commands. */
-const quietPolls = 3;
+export const quietPolls = 3;
 /** Beside a process that never waits, a sleep takes its real time, but at least this long. */
 export const minPatienceMs = 10_000;
 
