@@ -1,4 +1,3 @@
-import { shellClocks } from './features/common/command/shellClock';
 import { storedWords } from './base/secrets/storedWords';
 import { english } from './base/text/phrase';
 import { ColourCodes } from './base/text/visible';
@@ -8,6 +7,7 @@ import { flushBeforeWait, pause, terminalColumns, wholeInput } from './features/
 import type { CliContext } from './features/common/command/context';
 import { reportOldFile } from './features/common/command/oldFileHint';
 import { reportFailure, reportLostOutput } from './features/common/command/reportFailure';
+import { shellClocks } from './features/common/command/shellClock';
 import { runInTimeLimit } from './features/common/command/timeLimit';
 import type { DockerContext } from './features/operations/docker/call';
 import { currentHost } from './host/host';

@@ -199,7 +199,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/advice/slips': [
     ...forCommands,
     'features/advice/explain',
-    'features/views/status/groups',
+    'features/views/status',
     'kafka/parsing',
     'kafka/tools',
   ],

@@ -1,4 +1,3 @@
-import { waitForStartingJobs } from './startingJobs';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
 import { shellQuote } from '../../../base/text/shell';
@@ -10,6 +9,7 @@ import { removeIfExists } from '../removal';
 import { isCallOfBats } from './batsCalls';
 import type { ScriptOwner } from './scriptProcesses';
 import { Sleeper } from './sleeper';
+import { waitForStartingJobs } from './startingJobs';
 import { childFileOf, timeoutAround } from './timeoutFiles';
 import { passedSignals, TimeoutWatcher } from './timeoutWatcher';
 
@@ -62,7 +62,13 @@ export function scriptOnPath(path: string): BashScript | undefined {
   return {
     forgetClockMode: () => unlessFailed(() => removeIfExists(join(folder, otherClockName))),
     newSleeper,
-    waitForStartingJobs: (hasScriptClock) => waitForStartingJobs(folder, owner(), newSleeper(() => 0), hasScriptClock),
+    waitForStartingJobs: (hasScriptClock) =>
+      waitForStartingJobs(
+        folder,
+        owner(),
+        newSleeper(() => 0),
+        hasScriptClock,
+      ),
     holdClock: (action) => {
       const sleeper = newSleeper(() => 0);
       sleeper.holdAt(0);

@@ -66,7 +66,7 @@ function* runAction(session: Session, options: TransactionsOptions): Waiting<voi
     case 'find-hanging':
       return yield* findHanging(session, options);
     case 'abort':
-      return yield* abort(session, options);
+      return yield* runAbort(session, options);
     case 'forceTerminateTransaction':
       return yield* forceTerminate(session, options.transactionalId);
   }
@@ -159,7 +159,7 @@ function* findHanging({ context, admin }: Session, options: CommandOf<'find-hang
   });
 }
 
-function* abort({ admin }: Session, { topic, partition, transaction }: CommandOf<'abort'>): Waiting<void> {
+function* runAbort({ admin }: Session, { topic, partition, transaction }: CommandOf<'abort'>): Waiting<void> {
   const name = `${topic}-${partition}`;
   let producer: { readonly producerId: number; readonly producerEpoch: number; readonly coordinatorEpoch: number };
   if (transaction.kind === 'start-offset') {
