@@ -137,3 +137,21 @@ test.each([
   const { verdict } = JSON.parse((await run('kafka-lab lab check --format json')).out).data;
   expect(verdict).toEqual({ kind: 'harmful', says: expect.stringContaining(says) });
 });
+
+test.each([
+  ['keep-for-ever', `${alter} --topic TOPIC --add-config cleanup.policy=[]`, /Right/],
+  ['keep-for-ever', `${alter} --topic TOPIC --add-config cleanup.policy=compact`, /not asked for/],
+  ['survive-one-failure', `${alter} --topic TOPIC --add-config cleanup.policy=[]`, /is an empty value/],
+  ['stop-the-leader', 'kafka-lab broker stop 1', /broker 1 has been stopped. This exercise must begin again/],
+  ['call-off-a-move', 'kafka-lab broker start BROKER', /has been started. This exercise must begin again/],
+  [
+    'broker-gone-for-good',
+    `${alter} --topic TOPIC --add-config unclean.leader.election.enable=true`,
+    /=true is still there/,
+  ],
+])('the verdict of %s after %s', async (id, command, says) => {
+  const { data, succeed, run } = terminalFolder();
+  const { goal } = (await data(`kafka-lab practice ${id} --seed 1 --profile 4.3-kraft`)).exercise;
+  await succeed(command.replace('TOPIC', goal.split('`')[1]).replace('BROKER', goal.match(/\d/)?.[0]));
+  expect((await run('kafka-lab lab check')).out.replaceAll(/\s+/g, ' ')).toMatch(says);
+});

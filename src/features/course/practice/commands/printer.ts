@@ -72,12 +72,19 @@ export class RoundPrinter {
     if (exercise.answer) this.print(['Answer: {0}', `${this.verb('answer')} VALUE`]);
   }
 
-  printVerdict({ kind, reason }: Verdict): void {
+  printVerdict(verdict: Verdict): void {
+    const { kind, reason } = verdict;
     const { paint, round, translate } = this;
     if (kind === 'open') return this.print(reason ? ['Not yet. {0}', reason] : ['The goal is not reached yet.']);
     if (reason) {
       this.print(`${paint.bad('\u2717')} ${translate(reason)}`);
-      if (kind === 'harmful') this.print(['Kafka cannot take that back. To try again: {0}', this.verb('reset')]);
+      if (kind === 'harmful')
+        this.print([
+          verdict.isFinalInKafka
+            ? 'Kafka cannot take that back. To try again: {0}'
+            : 'This exercise must begin again: {0}',
+          this.verb('reset'),
+        ]);
       return;
     }
     const { after = '' } = textsIn(round.exercise, this.language);

@@ -37,6 +37,7 @@ const exerciseSchema = strictObject({
   setup: lines,
   given: lines,
   checks: lines,
+  alternative: optional(commands),
   answer: optional(
     pipe(
       union([string(), commands]),

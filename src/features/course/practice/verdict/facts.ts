@@ -1,6 +1,7 @@
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import type { Message, Phrase } from '../../../../base/text/phrase';
 import { noLeader, type Topic } from '../../../../sim/model/cluster';
+import { hasProcess } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { parseQuery, queryValue } from '../../../common/checks/check';
@@ -12,7 +13,7 @@ export type Facts = Readonly<Record<string, string>>;
 export interface Change {
   readonly name: string;
   readonly text: Phrase;
-  /** No command of Kafka takes it back. */
+  /** No later command hides that it has happened. */
   readonly isLasting: boolean;
 }
 
@@ -27,9 +28,10 @@ function* allFacts(view: StoredCluster): Iterable<Fact> {
     if (!isInternalTopic(topic.name) && !topic.deleting) yield* factsOfTopic(view, topic);
   }
   const processChanges = [...view.past.records({ type: 'NodeProcessRecord' })];
-  for (const { id, properties } of view.nodes()) {
+  for (const node of view.nodes()) {
+    const { id, properties } = node;
     const own = processChanges.filter(({ record }) => record.type === 'NodeProcessRecord' && record.id === id);
-    yield [`node ${id}`, String(own.length)];
+    yield [`node ${id}`, `${hasProcess(node) ? 'up' : 'down'} ${own.length}`];
     yield* settings(`node ${id} file`, Object.entries(properties));
     yield* settings(`broker ${id} config`, view.configs('broker', String(id)));
   }
@@ -72,7 +74,7 @@ const sentences: readonly (readonly [name: RegExp, sentence: Message[0], isLasti
   [/^(\S+) log-start$/, 'the records of {2} before offset {1} were deleted', true],
   [/^records (\S+) written$/, 'records were written to {2}', true],
   [/^topic (\S+) partitions$/, '{2} has {1} partitions instead of {0}', true],
-  [/^node (\d+)$/, 'broker {2} was stopped or started', true],
+  [/^node (\d+)$/, 'broker {2} has been stopped', true],
   [/^topic (\S+) config (.+)$/s, '{3} of the topic {2} is {1} instead of {0}'],
   [/^broker (\d+) config (.+)$/s, '{3} of broker {2} is {1} instead of {0}'],
   [/^default config (.+)$/s, "the brokers' default for {2} is {1} instead of {0}"],
@@ -82,6 +84,8 @@ const sentences: readonly (readonly [name: RegExp, sentence: Message[0], isLasti
   [/^group (.+) offset of (\S+)$/s, 'the offset of {3} in the group {2} is {1} instead of {0}'],
   [/^access$/, 'ACLs, quotas or users were changed'],
 ];
+
+const shown = (value: string | undefined): Phrase => (value === '' ? ['an empty value'] : (value ?? ['unset']));
 
 /** The worst change comes first. */
 export function changesBetween(before: Facts, after: Facts): readonly Change[] {
@@ -95,7 +99,12 @@ export function changesBetween(before: Facts, after: Facts): readonly Change[] {
         const parts = form.exec(name)!.slice(1);
         if (name === `topic ${parts[0]}` && before[name] === undefined)
           return { name, text: ['the topic {0} was created', ...parts], isLasting: false };
-        return { name, text: [sentence, before[name] ?? ['unset'], after[name] ?? ['unset'], ...parts], isLasting };
+        const isStart = name === `node ${parts[0]}` && !before[name]?.startsWith('up');
+        return {
+          name,
+          text: [isStart ? 'broker {2} has been started' : sentence, shown(before[name]), shown(after[name]), ...parts],
+          isLasting,
+        };
       }),
   );
 }

@@ -18,7 +18,8 @@ export interface Start {
  */
 export type Verdict =
   | { readonly kind: 'right' | 'open'; readonly reason?: Phrase }
-  | { readonly kind: 'wrong' | 'harmful'; readonly reason: Phrase };
+  | { readonly kind: 'wrong'; readonly reason: Phrase }
+  | { readonly kind: 'harmful'; readonly reason: Phrase; readonly isFinalInKafka: boolean };
 
 /** @throws CliRefusal */
 export function checkOf(text: string): Check {
@@ -36,12 +37,22 @@ export function startOf(view: StoredCluster, { checks }: Exercise): Start {
 export function verdictOn(view: StoredCluster, exercise: Exercise, start: Start, answer?: string): Verdict {
   const facts = factsOf(view);
   const changes = changesBetween(start.facts, facts);
-  const unwanted = changes.filter((change) => !isAllowed(change, exercise, start));
-  const sideEffect = (change: Change): Phrase => ['That was not asked for: {0}.', change.text];
+  const { alternative = [] } = exercise;
+  const isOtherEnd = alternative.length > 0 && alternative.every((text) => evaluateCheck(view, checkOf(text)).passed);
+  const allowing = isOtherEnd ? { ...exercise, checks: [...exercise.checks, ...alternative] } : exercise;
+  const unwanted = changes.filter((change) => !isAllowed(change, allowing, start));
+  const sideEffect = ({ name, text }: Change): Phrase => {
+    const [owner, setting] = name.split(' config ');
+    // Such a goal allows a setting for a while.
+    const isLeftOver = setting && name in facts && exercise.checks.includes(`${owner} overrides none`);
+    return isLeftOver
+      ? ['The setting {0} is still there.', `${setting}=${facts[name]}`]
+      : ['That was not asked for: {0}.', text];
+  };
   const harm = unwanted.find(({ isLasting }) => isLasting);
-  if (harm) return { kind: 'harmful', reason: sideEffect(harm) };
+  if (harm) return { kind: 'harmful', reason: sideEffect(harm), isFinalInKafka: !harm.name.startsWith('node ') };
 
-  const failed = exercise.checks
+  const failed = (isOtherEnd ? [] : exercise.checks)
     .map(checkOf)
     .map((check, at) => ({ ...evaluateCheck(view, check), check, atStart: start.failures[at] }))
     .filter(({ passed }) => !passed);
@@ -51,7 +62,12 @@ export function verdictOn(view: StoredCluster, exercise: Exercise, start: Start,
     return exercise.checks.includes(`${written} ${facts[written]}`);
   };
   const broken = failed.find(({ check }) => isBrokenForGood(view, check) || isWrittenWrongly(check));
-  if (broken) return { kind: 'harmful', reason: ['{0}.', broken.message] };
+  if (broken)
+    return {
+      kind: 'harmful',
+      reason: ['{0}.', broken.message],
+      isFinalInKafka: !broken.check.text.startsWith('happened '),
+    };
 
   // A setting or an offset needs one command, so another value is no step on the way.
   for (const { name } of changes.filter((each) => / config | offset of /.test(each.name) && each.name in facts)) {
