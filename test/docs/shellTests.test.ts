@@ -27,3 +27,9 @@ test.runIf(hasBats)('the bats file of docs/guide/testing.md passes', () => {
   const answer = runWith({ 'failover.bats': blocksIn('bats')[0]! }, 'bats failover.bats');
   expect(answer).toEqual({ stdout: expect.stringMatching(/^1\.\.1\nok 1 /), stderr: '', exitCode: 0 });
 });
+
+test('the stand-in of docs/guide/testing.md stops a broker', () => {
+  const calls = "stand-ins/ssh kafka2 sudo systemctl stop kafka; kafka-lab assert 'broker 2 stopped'";
+  const answer = runWith({}, `kafka-lab init --seed 7 --quiet; ${blocksIn('sh')[2]}${calls}`);
+  expect(answer).toMatchObject({ stderr: '', exitCode: 0 });
+});
