@@ -15,6 +15,8 @@ if (major < 20 || (major === 20 && minor < 17)) {
   console.error(`Node ${process.versions.node} is too old for kafka-lab. Install Node 22.14 or newer from nodejs.org`);
   process.exit(1);
 }
+// SIGUSR1 would open the port of Node's debugger. After a listener's removal, it ends the process like any other.
+process.on('SIGUSR1', () => undefined).removeAllListeners('SIGUSR1');
 const fs = require('node:fs');
 const { basename, dirname, isAbsolute, join } = require('node:path');
 const { runInThisContext } = require('node:vm');

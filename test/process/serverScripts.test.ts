@@ -13,6 +13,7 @@ test.each([
   ['SIGINT', 130, 'stopped'],
   ['kafka-server-stop', 143, 'stopped'],
   ['SIGKILL', null, 'killed'],
+  ['SIGUSR1', null, 'killed'],
 ] as const)('%s ends a broker in the foreground', async (end, exitCode, state) => {
   const file = join(sandbox.folder, 'server.properties');
   sandbox.run('kafka-lab init --force --seed 1 --profile 3.9-zk');

@@ -4,7 +4,7 @@ import { currentHost } from '../../../host/host';
 import { currentCommand, runWithState } from '../../../host/process/commandState';
 import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { realProgramCodes } from '../../../host/process/scriptClock';
-import { durationMs } from '../../../host/shell/commands/options';
+import { sleepMs } from '../../../host/shell/commands/options';
 import { parseTimeout } from '../../../host/shell/commands/timeoutCall';
 import type { Streams } from '../../../host/terminal/streams';
 import { currentPaths } from '../../../storage/locations/clusterPaths';
@@ -24,7 +24,7 @@ interface WaitCall {
 const leftBehindWaitMs = 1000;
 
 export async function runSleep(call: WaitCall, startMs: number): Promise<number> {
-  const ms = unlessFailed(() => call.args.map((each) => durationMs(each)).reduce((sum, each) => sum + each));
+  const ms = unlessFailed(() => sleepMs(call.args));
   if (ms === undefined || !bashScriptAround()) return realProgramCodes.onlyThisCall;
   return sleepUntil(call, startMs, startMs + Math.round(ms));
 }

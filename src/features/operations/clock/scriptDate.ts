@@ -6,8 +6,10 @@ import type { ProgramResult } from '../../../host/interfaces/processes';
 import type { ShellClock } from '../../../host/interfaces/shell';
 import { currentCommand, runWithState } from '../../../host/process/commandState';
 import { realProgramCodes } from '../../../host/process/scriptClock';
-import { type Arguments, parseGnuOptions, parseOptions } from '../../../host/shell/commands/options';
+import { wallClock } from '../../../host/process/wallClock';
+import { type Arguments, parseGnuOptions, parseOptions, withBeginnings } from '../../../host/shell/commands/options';
 import { ShellSession } from '../../../host/shell/shellSession';
+import { dateText } from '../../../host/shell/text/dateText';
 import type { Streams } from '../../../host/terminal/streams';
 import { completedDates } from './completedDates';
 
@@ -30,16 +32,57 @@ const gnuNames = {
   utc: 'u',
 };
 
+const parseGnu = (args: readonly string[]): Arguments => parseGnuOptions(args, gnuLetters, withBeginnings(gnuNames));
+
 /**
- * `date` in a real shell. Our own `date` answers if it can, because it prints the same bytes on each system. Otherwise
- * the computer's gets the call together with the cluster's time.
+ * `date` in a real shell. Our own `date` answers if it is sure, because it prints the same bytes on each system.
+ * Otherwise the computer's gets the call together with the cluster's time.
  */
 export async function runDate(clock: ShellClock, args: readonly string[], streams: Streams): Promise<number> {
-  if (await ownDatePrints(clock, args, streams)) return 0;
+  const isGuess = await computerKnowsBetter(clock, args);
+  if (!(await ownDatePrints(clock, args, streams, isGuess))) return runComputersDate(clock, args, streams);
+  if (!isGuess) return 0;
+  // A call that our own `date` accepts is English in every zone.
+  const command = currentCommand();
+  const environment = { ...command.environment, LC_ALL: 'C' };
+  return runWithState({ ...command, environment }, () => runComputersDate(clock, args, streams));
+}
+
+const plainDate = /^(?:now|@\d+(?:\.\d{1,3})?|[-+]?\d+ (?:sec|second|min|minute|hour)s?(?: ago)?)$/;
+const unusualFlag = /%(?![1-9]N|[-_0][deHIjklmMSy])[-_^\d]/;
+
+/** Our own `date` guesses a zone's short name, a zone without a region, and unusual dates and flags. */
+async function computerKnowsBetter(clock: ShellClock, args: readonly string[]): Promise<boolean> {
+  const parsed = unlessFailed(() => parseGnu(args));
+  if (!parsed) return false;
+  const { options, operands } = parsed;
+  const zone = options.has('u') ? 'UTC' : (currentCommand().environment.TZ ?? clock.timeZone);
+  const format = operands[0] ?? (options.has('I') || options.has('R') ? '' : '%Z');
+  const guessesZone = zone !== 'UTC' && (format.includes('%Z') || zone?.includes('/') === false);
+  if (!guessesZone && !unusualFlag.test(format) && plainDate.test(options.get('d') ?? 'now')) return false;
+  const needsGnu = options.size > 0 || /%[^%A-MO-Za-z]/.test(format);
+  if (needsGnu && (await computersDate(clock, ['--version'])).exitCode !== 0) return false;
+  return computerHasZone(clock, zone);
+}
+
+/** Without the files of time zones, `date` shows UTC under the name of the region. */
+async function computerHasZone(clock: ShellClock, zone: string | undefined): Promise<boolean> {
+  if (!zone?.includes('/')) return true;
+  const [name = '', offset] = wordsOf(await computersDate(clock, ['+%Z %z']));
+  const isAtZero = unlessFailed(() => dateText('%z', wallClock(), zone)) === '+0000';
+  return !zone.startsWith(name) && (offset !== '+0000' || isAtZero);
+}
+
+const wordsOf = ({ texts }: ProgramResult): readonly string[] =>
+  texts
+    .map(({ text }) => text)
+    .join('')
+    .trim()
+    .split(' ');
+
+async function runComputersDate(clock: ShellClock, args: readonly string[], streams: Streams): Promise<number> {
   const isBsd = (await computersDate(clock, ['-v+0S'])).exitCode === 0;
-  const parsed = unlessFailed(() =>
-    isBsd ? parseOptions(args, bsdLetters) : parseGnuOptions(args.map(withFullName), gnuLetters, gnuNames),
-  );
+  const parsed = unlessFailed(() => (isBsd ? parseOptions(args, bsdLetters) : parseGnu(args)));
   // The computer's program explains a wrong option, and only it can read the dates of GNU's -f from the script's input.
   if (!parsed || (!isBsd && parsed.options.has('f'))) return realProgramCodes.onlyThisCall;
   const { options, operands } = parsed;
@@ -48,7 +91,8 @@ export async function runDate(clock: ShellClock, args: readonly string[], stream
     streams.output.printMessage(translate(['date cannot set a script clock. Use kafka-lab clock advance']));
     return 1;
   }
-  const translated = isBsd && bsdAsOwn(parsed);
+  const translated =
+    isBsd && !(await computerKnowsBetter(clock, wordsWithout(['j', 'r', 'v'], parsed))) && bsdAsOwn(parsed);
   if (translated && (await ownDatePrints(clock, translated, streams))) return 0;
   const { texts, exitCode } =
     options.has('r') || options.has('resolution')
@@ -60,11 +104,16 @@ export async function runDate(clock: ShellClock, args: readonly string[], stream
   return exitCode;
 }
 
-async function ownDatePrints(clock: ShellClock, args: readonly string[], streams: Streams): Promise<boolean> {
+async function ownDatePrints(
+  clock: ShellClock,
+  args: readonly string[],
+  streams: Streams,
+  isTrial = false,
+): Promise<boolean> {
   const { folder, environment } = currentCommand();
   const tools = { names: [], run: async () => 0, clock: () => clock };
   const session = new ShellSession({ system: currentHost(), folder, environment: { TZ: environment.TZ }, tools });
-  return (await session.run(`${shellText(['date', ...args])} 2>/dev/null`, streams)) === 0;
+  return (await session.run(`${shellText(['date', ...args])} ${isTrial ? '&>' : '2>'}/dev/null`, streams)) === 0;
 }
 
 function computersDate(clock: ShellClock, args: readonly string[], zone?: string): Promise<ProgramResult> {
@@ -77,14 +126,6 @@ function computersDate(clock: ShellClock, args: readonly string[], zone?: string
   return runWithState({ ...command, environment }, () =>
     programs.capture('date', args, new Uint8Array(), command.folder),
   );
-}
-
-/** GNU's programs accept the beginning of a long option. */
-function withFullName(word: string): string {
-  return word.replace(/(?<=^--)[^=]+/, (start) => {
-    const names = Object.keys(gnuNames).filter((name) => name.startsWith(start));
-    return names.length === 1 ? names[0]! : start;
-  });
 }
 
 function wordsWithout(letters: readonly string[], { list, operands }: Arguments): readonly string[] {
@@ -114,11 +155,7 @@ async function gnuDate(clock: ShellClock, parsed: Arguments): Promise<ProgramRes
   const [prefix = '', zone = parsed.options.has('u') ? 'UTC0' : undefined] = /^\s*TZ="([^"]*)"/.exec(given) ?? [];
   const local = await computersDate(clock, ['-d', now, '+%F %T.%N'], zone);
   if (local.exitCode !== 0) return local;
-  const [day = '', time = ''] = local.texts
-    .map(({ text }) => text)
-    .join('')
-    .trim()
-    .split(' ');
+  const [day = '', time = ''] = wordsOf(local);
   for (const text of completedDates(given.slice(prefix.length), day, time)) {
     const result = await printed(`${prefix} ${text}`.trim());
     if (result.exitCode === 0) return result;

@@ -117,6 +117,7 @@ export class TimeoutWatcher {
   /** A shell gets the signal before its children, so that it does not go on after their end. */
   private send(name: string): void {
     const ids = processesBelow(this.watch.parentId, this.watch.sparesChildren);
-    for (const each of [name, 'CONT']) for (const id of ids) unlessFailed(() => process.kill(id, `SIG${each}`));
+    for (const each of [name, 'CONT'])
+      for (const id of ids) unlessFailed(() => process.kill(id, Number(each) || `SIG${each}`));
   }
 }

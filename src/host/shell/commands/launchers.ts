@@ -5,7 +5,7 @@ import { type Command, type Context, print, printLines } from '../context';
 import { CommandError, usageExitCode } from '../errors';
 import { runText } from '../parse';
 import { runToEnd, subshellOf } from '../subshell';
-import { durationMs, parseOptions } from './options';
+import { durationMs, parseOptions, sleepMs } from './options';
 import { timeout } from './timeout';
 
 const clearScreen = '\u001b[H\u001b[2J';
@@ -43,8 +43,7 @@ const printenv: Command = async (context, names) => {
 };
 
 const sleep: Command = async (context, times) => {
-  if (times.length === 0) throw new CommandError('missing operand');
-  const ms = times.reduce((sum, time) => sum + durationMs(time), 0);
+  const ms = sleepMs(times);
   await sleepFor(context, ms);
   // An endless wait ends as after Ctrl-C if nothing else can happen.
   return Number.isFinite(ms) ? 0 : interruptedExitCode;

@@ -12,6 +12,17 @@ export interface Arguments {
 /** The letters of options such as --append. An option without a letter has a name of its own, with the same colons. */
 type LongNames = Readonly<Record<string, string>>;
 
+/** GNU's programs accept each beginning that fits only one option. So the table must have all of a program's options. */
+export function withBeginnings(longNames: LongNames): LongNames {
+  const all = Object.entries({ ...longNames, help: 'help', version: 'version' });
+  const beginnings = Object.entries(longNames).flatMap(([name, letter]) =>
+    Array.from(name, (_, at) => name.slice(0, at + 1))
+      .filter((start) => all.every(([other, otherLetter]) => otherLetter === letter || !other.startsWith(start)))
+      .map((start) => [start, letter]),
+  );
+  return { ...Object.fromEntries(beginnings), ...longNames };
+}
+
 /**
  * Reads the options before the first operand.
  * @param letters as for getopts: a colon follows each letter that has a value, and two colons if the value is optional
@@ -80,12 +91,24 @@ const invalid = (option: string): CommandError => new CommandError(`${option}: i
 
 const unitMs: Readonly<Record<string, number>> = { '': 1000, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
-/** A time such as 0.5 or 2m, in ms. @throws CommandError */
+/** A number for C's strtod, and a unit. */
+const durationForm =
+  /^\s*([-+]?)(?:(inf(?:inity)?)|0x(?=\.?[\da-f])([\da-f]*)(?:\.([\da-f]*))?(?:p([-+]?\d+))?|((?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?))(.?)$/i;
+
+/** A time such as 0.5, 1e3 or 2m, in ms. @throws CommandError */
 export function durationMs(text: string, exitCode = 1): number {
-  if (/^inf(?:inity)?$/.test(text)) return Number.POSITIVE_INFINITY;
-  const [, count, unit = ''] = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(text) ?? [];
-  if (count === undefined) throw new CommandError(`invalid time interval '${text}'`, exitCode);
-  return Number(count) * unitMs[unit]!;
+  const [, sign, endless, hex = '', hexFraction = '', power = 0, decimal, unit = ''] = durationForm.exec(text) ?? [];
+  const hexCount = Number(`0x${hex}${hexFraction}`) * 2 ** (Number(power) - 4 * hexFraction.length);
+  const ms = (endless ? Number.POSITIVE_INFINITY : Number(decimal ?? hexCount)) * (unitMs[unit] ?? Number.NaN);
+  if (Number.isNaN(ms) || (sign === '-' && ms > 0)) throw new CommandError(`invalid time interval '${text}'`, exitCode);
+  return ms;
+}
+
+/** The time for the arguments of `sleep`. @throws CommandError */
+export function sleepMs(args: readonly string[]): number {
+  const times = args.filter((_, at) => at !== args.indexOf('--'));
+  if (times.length === 0) throw new CommandError('missing operand');
+  return times.reduce((sum, time) => sum + durationMs(time), 0);
 }
 
 /** @throws CommandError if the text is no whole number */

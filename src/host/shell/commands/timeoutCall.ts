@@ -1,6 +1,6 @@
 import { CommandError } from '../errors';
-import { exitCodeFor, signalNamed, signalNames } from '../signals';
-import { durationMs, parseOptions } from './options';
+import { exitCodeFor, signalNames } from '../signals';
+import { durationMs, parseOptions, withBeginnings } from './options';
 
 /** The exit codes of GNU's `timeout`. */
 const exitCodes = { timedOut: 124, wrongUse: 125 } as const;
@@ -20,16 +20,31 @@ export interface TimeoutCall {
   exitCodeAfter(lastSignal: number | undefined): number | undefined;
 }
 
-export const nameOfSignal = (signal: number): string => signalNames.find((name) => exitCodeFor(name) === signal)!;
+const noSignal = exitCodeFor('EXIT');
+const [firstRealTime, lastRealTime] = [34, 64];
+const otherNames: Readonly<Record<string, string>> = { IOT: 'ABRT', CLD: 'CHLD', POLL: 'IO' };
+
+/** A real-time signal has only its number. */
+export const nameOfSignal = (signal: number): string => signalNames[signal - noSignal] ?? `${signal - noSignal}`;
+
+/** GNU's `timeout` knows more names than bash, and takes an exit code such as 143 for its signal. */
+function signalOf(text: string): number {
+  const name = text.toUpperCase().replace(/^SIG/, '');
+  const [, end, distance = 0] = /^RT(MIN(?!-)|MAX(?!\+))([-+]?\d+)?$/.exec(name) ?? [];
+  let number = /^\d+$/.test(name) ? Number(name) % noSignal : signalNames.indexOf(otherNames[name] ?? name);
+  if (end) number = (end === 'MIN' ? firstRealTime : lastRealTime) + Number(distance);
+  if ((!end && number in signalNames) || (number >= firstRealTime && number <= lastRealTime)) return noSignal + number;
+  throw new CommandError(`${text}: invalid signal specification`);
+}
 
 /** @throws CommandError */
 export function parseTimeout(args: readonly string[]): TimeoutCall {
   try {
-    const { options, operands } = parseOptions(args, 'fk:ps:v', longNames);
+    const { options, operands } = parseOptions(args, 'fk:ps:v', withBeginnings(longNames));
     const [limit = '', ...words] = operands;
     if (words.length === 0) throw new CommandError('missing operand');
     const lengthMs = (text: string) => (durationMs(text) > 0 ? Math.max(1, Math.round(durationMs(text))) : endlessMs);
-    const first = { afterMs: lengthMs(limit), signal: exitCodeFor(signalNamed(options.get('s') ?? 'TERM')) };
+    const first = { afterMs: lengthMs(limit), signal: signalOf(options.get('s') ?? 'TERM') };
     const kill = { afterMs: first.afterMs + lengthMs(options.get('k') ?? '0'), signal: exitCodeFor('KILL') };
     return {
       words,

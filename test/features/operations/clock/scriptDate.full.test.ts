@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { hasGnuShell } from '../../../machine';
@@ -7,6 +7,8 @@ import { inBash, newCluster, newSandbox } from './fourWays';
 test.runIf(hasGnuShell).each([
   ['date --rfc-3339=seconds', '2026-01-01 01:30:00+00:00'],
   ['date +%G-%V-%q', '2026-01-1'],
+  ['TZ=JST date +%R', '01:30'],
+  ['date +%12F/%-z/%12N', '002026-01-01/+0/000000000000'],
   ['TZ=KST-9 date +%R', '10:30'],
   ["date --da='-2 hours' --iso=minutes", '2025-12-31T23:30+00:00'],
   ["date -d '1 fortnight ago' +%FT%R", '2025-12-18T01:30'],
@@ -25,6 +27,11 @@ test.runIf(hasGnuShell).each([
   const cluster = await newCluster();
   await cluster.run('kafka-lab clock advance 90m');
   expect(inBash(cluster, line)).toMatchObject({ stdout: `${expected}\n`, stderr: '' });
+});
+
+test.runIf(hasGnuShell && existsSync('/usr/share/zoneinfo/Europe/Moscow'))('a zone has its real name', async () => {
+  const line = 'export TZ=Europe/Moscow; date; TZDIR=/none date "+%R %Z" | cut -c1-5';
+  expect(inBash(await newCluster(), line).stdout).toBe('Thu Jan  1 03:00:00 MSK 2026\n03:00\n');
 });
 
 test.each([
