@@ -1,6 +1,7 @@
 import { storedWords } from './base/secrets/storedWords';
 import { english } from './base/text/phrase';
 import { ColourCodes } from './base/text/visible';
+import { unlessFailed } from './base/unlessFailed';
 import { printNoticeForNodes } from './features/advice/explain/hints/notices';
 import { bashScriptAround } from './features/common/command/bashScript';
 import { flushBeforeWait, pause, terminalColumns, wholeInput } from './features/common/command/commandStreams';
@@ -10,7 +11,8 @@ import { reportFailure, reportLostOutput } from './features/common/command/repor
 import { shellClocks } from './features/common/command/shellClock';
 import { runInTimeLimit } from './features/common/command/timeLimit';
 import type { DockerContext } from './features/operations/docker/call';
-import { currentHost } from './host/host';
+import { waitForServedPorts } from './features/waysIn/serve/servedPorts';
+import { currentHost, fileSystem } from './host/host';
 import type { CommandState } from './host/interfaces/processes';
 import type { ToolCall, ToolResult } from './host/interfaces/shell';
 import type { Pager } from './host/interfaces/terminal';
@@ -23,7 +25,7 @@ import { runCli } from './runCli';
 import { runTool } from './runTool';
 import { runToolWithHint } from './runToolWithHint';
 import { addStepRun, outcomeOfRun } from './storage/files/stepRuns';
-import { activeLab, clusterHome, currentPaths } from './storage/locations/clusterPaths';
+import { activeLab, clusterHome, currentPaths, foregroundFolderOf } from './storage/locations/clusterPaths';
 import { isDrillRunning } from './storage/locations/drillFolder';
 import { CommandRecorder } from './storage/sessions/commandRecorder';
 import { closeSessions, openSession, withRecorder, withSession } from './storage/sessions/openSessions';
@@ -207,9 +209,15 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
     return reportFailure(error, streams, english);
   } finally {
     closeSessions();
+    unlessFailed(letServeFollow);
     if (!isTool && mayChangeClockMode.test(argv[0] ?? '')) bashScriptAround()?.forgetClockMode();
     if (![undefined, keptEarlier].includes(currentCommand().keptOldFile)) reportOldFile(streams);
   }
+}
+
+function letServeFollow(): void {
+  const { path } = currentPaths;
+  if (fileSystem().exists(foregroundFolderOf(path))) waitForServedPorts(path);
 }
 
 function noteRunInLab(words: readonly string[], exitCode: number): void {

@@ -9,13 +9,17 @@ import { readRecorder } from './features/common/command/lastRead';
 import { toolInput } from './features/common/command/toolInput';
 import { toolWaits } from './features/common/command/toolWaits';
 import type { ToolWatcher } from './features/common/command/toolWatcher';
+import { waitForStartingServers } from './features/operations/servers/afterStart';
 import { currentHost, fileSystem } from './host/host';
 import { currentCommand } from './host/process/commandState';
 import type { Streams } from './host/terminal/streams';
 import { missingToolMessage, runClassHint, tools } from './kafka/tools/registry';
 import type { ToolContext } from './kafka/tools/tool';
 import { runBeforeInit } from './runBeforeInit';
+import { Addresses } from './sim/model/addresses';
+import { hasProcess } from './sim/model/liveness';
 import { currentPaths } from './storage/locations/clusterPaths';
+import type { ClusterSession } from './storage/sessions/clusterSession';
 import { isReplayed, openSession } from './storage/sessions/openSessions';
 import { pathExists } from './storage/store/clusterFile';
 
@@ -35,7 +39,9 @@ export async function runTool(
   if (tool?.runsWithoutCluster?.(argv) && !pathExists(currentPaths.path)) return runBeforeInit(tool, argv, streams);
   const state = currentCommand();
   const clusterPath = currentPaths.path;
-  const session = openSession(clusterPath, output, [name, ...argv]);
+  const open = () => openSession(clusterPath, output, [name, ...argv]);
+  const first = open();
+  const session = lacksServer(first, argv) && (await waitForStartingServers(name, streams)) ? open() : first;
   watcher?.noteCluster(session);
   const labOutput = isTerminal(2) && !isReplayed() ? LabOutput.ifForLearner(streams) : undefined;
   const printLine = (stream: 1 | 2, line: string, end = '\n') => {
@@ -123,4 +129,12 @@ export async function runTool(
     },
   };
   return withProgress(streams, english, async () => tool(context)).finally(() => labOutput?.endFolding());
+}
+
+/** Whether the arguments name ports, but none of a node that has joined. */
+function lacksServer({ view }: ClusterSession, argv: readonly string[]): boolean {
+  const addresses = new Addresses(view);
+  const ports = argv.join().match(/(?<=:)\d{4,5}\b/g);
+  const nodes = ports?.map((port) => addresses.listenerOnThisComputer(Number(port))?.node);
+  return nodes?.some((node) => node?.incarnationRegistered && hasProcess(node)) === false;
 }

@@ -580,6 +580,7 @@ test("only replaceUserFile replaces a user's file", () => {
     ...below('features/course/drills', 'playing/runningDrill scoring/replay scoring/results'),
     ...below('features/course/labs', 'attempt/labFolder commands/handIn real/kafkaHome running/sandbox'),
     ...below('features/operations', 'docker/copy servers/markedDirs'),
+    ...below('features/waysIn', 'serve/servedPorts'),
     ...below('site', 'paste/tryCopy'),
     ...below('storage', 'locations/clusterPaths locations/userFolder sessions/foregroundNodes store/oldFile'),
     ...below('storage/files', 'backups labProgress preparedFiles shellHistory stepRuns'),

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, test } from 'vitest';
+import { isStartingServer } from '../../src/host/node/startingServers';
 import { Sandbox } from './sandbox';
 
 const sandbox = new Sandbox();
@@ -30,4 +31,27 @@ test.each([
   expect((await answer).exitCode).toBe(exitCode);
   expect(log.includes('shut down completed')).toBe(state === 'stopped');
   await expect.poll(processOfBroker1).toBe(state);
+});
+
+test('a tool waits for a server whose process is still starting', () => {
+  sandbox.run('kafka-lab init --force --seed 1 --profile 3.9-zk');
+  writeFileSync(join(sandbox.folder, 'server.properties'), sandbox.run('kafka-lab broker config 1').stdout);
+  writeFileSync(join(sandbox.folder, 'slow.cjs'), 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500)');
+  sandbox.run('kafka-lab broker stop 1');
+  const answer = sandbox.shell(`hash kafka-lab
+    NODE_OPTIONS='-r ./slow.cjs' kafka-server-start server.properties > /dev/null &
+    kafka-topics --bootstrap-server localhost:9092 --create --topic t; kill $!; wait`);
+  expect(answer).toMatchObject({ stdout: 'Created topic t.\n', stderr: '' });
+});
+
+test.each([
+  ['S', 'node /my kafka/bin/zookeeper-server-start.sh a', true],
+  ['R', '/bin/sh\0bin/kafka-server-start.sh\0a', true],
+  ['S', '/bin/sh\0bin/kafka-server-start.sh\0a', false],
+  ['S', '/usr/bin/node\0/tmp/start.cjs\0/tmp/sh/kafka-server-start\0a', true],
+  ['T', 'node\0kafka-server-start\0a', false],
+  ['R', 'vi\0bin/kafka-server-start.sh\0', false],
+  ['R', 'zookeeper-server-start.sh a', false],
+])('a process in the state %s with the line %j is a starting server: %s', (state, line, expected) => {
+  expect(isStartingServer({ state, line })).toBe(expected);
 });

@@ -138,6 +138,8 @@ export interface Processes {
   beforeSignalEnd(cleanUp: () => void): () => Promise<void>;
   /** The script that has given a command this PATH. */
   scriptOnPath?(path: string): BashScript | undefined;
+  /** Undefined if no other process is starting a server. Otherwise it resolves when all these starts are over. */
+  startingServers?(): Promise<void> | undefined;
   programSupport?(): ProgramSupport;
   /** Replaces what `ps` shows for this process. A text that is longer than the real command line is cut. */
   setCommandLine?(text: string): void;

@@ -26,6 +26,7 @@ import { isOpenInBash, PromptBash, runBashScript } from './shell/userBash';
 import { unixShell, windowsShell } from './shell/withoutBash';
 import { beforeSignalEnd, forgetInterrupt, sleepUntilSignal } from './signals';
 import { keepingSqliteLocks, keepLocksOf } from './sqliteLocks';
+import { startingServers } from './startingServers';
 import { nodeTerminal } from './terminal/nodeTerminal';
 import { closeAllConnections, rememberConnection } from './windows/openConnections';
 import { nameForSqlite, windowsFiles } from './windows/windowsFiles';
@@ -138,6 +139,7 @@ const processes: Processes = {
       cleanUp();
     }),
   scriptOnPath: (path) => scriptOnPath(path),
+  startingServers: () => (isWindows ? undefined : startingServers()),
   programSupport: () => programSupport,
   setCommandLine: (text) => {
     // On Windows, this would rename the console's window.

@@ -24,6 +24,9 @@ export function clusterFileIn(home: string): string {
   return join(home, fileName);
 }
 
+/** Running servers keep their files in this folder. It exists only while one runs. */
+export const foregroundFolderOf = (clusterPath: string): string => join(dirname(clusterPath), 'foreground');
+
 /** Whether an entry of a cluster's folder belongs to the cluster: its file, journals, drafts, snapshots or servers. */
 export function isPartOfCluster(name: string): boolean {
   return /^(?:cluster\.db[\w.-]*|\.new-\d+[\w.-]*|snapshots|foreground)$/.test(name);

@@ -11,6 +11,7 @@ import { projectOf } from '../../sim/model/containers';
 import { hasProcess } from '../../sim/model/liveness';
 import type { ClusterView, Turn } from '../../sim/model/turn';
 import { isZooKeeperStopped, zooKeeperStartsMeta } from '../../sim/model/zooKeeperState';
+import { foregroundFolderOf } from '../locations/clusterPaths';
 import type { ClusterSession } from './clusterSession';
 
 /*
@@ -30,8 +31,6 @@ export interface ForegroundNode {
   readonly start: string;
 }
 
-const folderOf = (clusterPath: string): string => join(dirname(clusterPath), 'foreground');
-
 /** Identifies the present process of a server. */
 export function lastStartOf(view: ClusterView, id: ServerId): string {
   if (typeof id !== 'number') return view.meta(zooKeeperStartsMeta) ?? '';
@@ -48,14 +47,14 @@ export function lastStartOf(view: ClusterView, id: ServerId): string {
 const [aliveEnding, frozenEnding] = ['.alive', '.frozen'];
 
 const ownFile = (clusterPath: string, id: ServerId): string =>
-  join(folderOf(clusterPath), `${id}-${ownWriterId()}.json`);
+  join(foregroundFolderOf(clusterPath), `${id}-${ownWriterId()}.json`);
 
 /** Ties a node to the current command's process. Returns a function that unties it. */
 export function tieToProcess(clusterPath: string, node: ForegroundNode): () => void {
   const file = ownFile(clusterPath, node.id);
   // Without the file, the node survives `kill -9`.
   unlessFailed(() => {
-    fileSystem().makeFolder(folderOf(clusterPath), { recursive: true, mode: 0o755 });
+    fileSystem().makeFolder(foregroundFolderOf(clusterPath), { recursive: true, mode: 0o755 });
     fileSystem().write(file, JSON.stringify({ ...node, identity: currentCommand().identity }));
   });
   return () => remove(file);
@@ -76,7 +75,7 @@ export function followScripts(
 ): void {
   const { processes } = currentHost();
   const files = fileSystem();
-  for (const { file, id, role, start, identity, aliveMs } of tiesIn(folderOf(clusterPath))) {
+  for (const { file, id, role, start, identity, aliveMs } of tiesIn(foregroundFolderOf(clusterPath))) {
     const send = (signal: Signal, words: readonly string[], untilMs = Number.POSITIVE_INFINITY) => {
       useAndClose(open(words, untilMs), (session) =>
         session.change({ kind: 'command', words }, (turn) => {

@@ -3,10 +3,8 @@ import type { Phrase } from '../../../base/text/phrase';
 import { createTcpServer } from '../../../host/node/sockets';
 import { type Brokers, isWithoutPower } from '../../../sim/broker/brokers';
 import type { ClusterHost } from '../../../sim/broker/host';
-import { Addresses } from '../../../sim/model/addresses';
 import { roundTripMs } from '../../../sim/model/linkedNodes';
-import { hasProcess } from '../../../sim/model/liveness';
-import type { ClusterView } from '../../../sim/model/turn';
+import { runningNodesByPort } from '../../../sim/model/openPorts';
 import type { RunningMembers } from '../../../storage/sessions/runningMembers';
 import { ConnectedMembers } from './connectedMembers';
 import { Connection, type ConnectionEvents } from './connection';
@@ -269,10 +267,4 @@ export class WireServer implements ConnectionEvents {
     this.connections.set(connection, client);
     this.events.connected(client, nodeId);
   }
-}
-
-function runningNodesByPort(view: ClusterView): ReadonlyMap<number, number> {
-  const addresses = new Addresses(view);
-  const running = view.nodes().filter(hasProcess);
-  return new Map(running.flatMap((node) => addresses.portsOf(node).map((port) => [port, node.id] as const)));
 }

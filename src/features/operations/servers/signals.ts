@@ -37,3 +37,12 @@ export function tieToScript({ cli }: ScriptContext, server: ForegroundNode): (()
     cancel();
   };
 }
+
+/** Tutorials find a server's process by the text "kafka.Kafka FILE". The new line also ends `startingServers`. */
+export function showAsStarted({ cause }: ScriptContext): void {
+  const [name = '', ...argv] = cause.words;
+  const { ownsProcess, isInner } = currentCommand();
+  if (!name.endsWith('-server-start') || !ownsProcess || isInner || isReplayed()) return;
+  const program = name === 'kafka-server-start' ? 'kafka-lab kafka.Kafka' : `${name}.sh`;
+  currentHost().processes.setCommandLine?.([program, ...argv].join(' '));
+}

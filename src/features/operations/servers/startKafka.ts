@@ -1,7 +1,6 @@
 import type { JavaException } from '../../../base/jvm/exception';
 import { verbatim } from '../../../base/text/phrase';
 import { runWaiting } from '../../../base/waiting';
-import { currentHost } from '../../../host/host';
 import { currentCommand } from '../../../host/process/commandState';
 import { signalExitCodes } from '../../../host/process/exitCodes';
 import type { KafkaStart } from '../../../kafka/tools/servers/servers';
@@ -21,7 +20,7 @@ import { readLogTexts } from '../../../sim/nodeLogs/texts';
 import { waitForJoin } from '../../../sim/operations/nodes';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { lastStartOf, noteSignOfLife } from '../../../storage/sessions/foregroundNodes';
-import { closeSessions, isReplayed } from '../../../storage/sessions/openSessions';
+import { closeSessions } from '../../../storage/sessions/openSessions';
 import { printHintLine, showsHints } from '../../common/command/hint';
 import { localized } from '../../common/command/language';
 import { missingMajority } from '../../common/command/missingMajority';
@@ -30,7 +29,7 @@ import { waitForOtherServer, waitTimeoutMs } from './awaitedServer';
 import { keepEarlyBroker } from './earlyBrokers';
 import { switchCluster } from './replaceCluster';
 import { pollMs, printHint, refuse, type ScriptContext } from './scriptContext';
-import { tieToScript } from './signals';
+import { showAsStarted, tieToScript } from './signals';
 import { shutDown } from './stopKafka';
 
 const killedExitCode = 137;
@@ -77,7 +76,7 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
     hintAtKill(script, session, node, before);
     return 0;
   }
-  showMainClass(script);
+  showAsStarted(script);
   const untie = session.read((view) => {
     const result = tieToScript(script, { id: node.id, role: roleOf(node), start: lastStartOf(view, node.id) });
     log.printNewLines(view);
@@ -118,14 +117,6 @@ function hintAtWait(script: ScriptContext, view: ClusterView, node: NodeDescript
   const seconds = Math.ceil(waitTimeoutMs(view, node, 'zookeeper') / 1000);
   const command = isZooKeeperStopped(view) ? 'zookeeper-server-start FILE' : 'kafka-lab fault resume zookeeper';
   printHint(script, ['the broker exits unless ZooKeeper answers within {0} s: {1}', seconds, command]);
-}
-
-/** Tutorials find a server's process by the text "kafka.Kafka FILE". */
-function showMainClass({ cause }: ScriptContext): void {
-  const [name, ...argv] = cause.words;
-  const { ownsProcess, isInner } = currentCommand();
-  if (name === 'kafka-server-start' && ownsProcess && !isInner && !isReplayed())
-    currentHost().processes.setCommandLine?.(['kafka-lab', 'kafka.Kafka', ...argv].join(' '));
 }
 
 /** An empty KRaft cluster takes the id with which the directory of its first node was formatted. */

@@ -31,7 +31,7 @@ import { takeEarlyBrokers } from './earlyBrokers';
 import { updateHomeLog, withHomeLog, zooKeeperLog } from './homeLogs';
 import { isEmptyCluster, switchCluster } from './replaceCluster';
 import { pollMs, printHint, refuse, type ScriptContext } from './scriptContext';
-import { chosenSignal, tieToScript } from './signals';
+import { chosenSignal, showAsStarted, tieToScript } from './signals';
 import { startKafka, waitForStart } from './startKafka';
 
 const isRunning = (view: ClusterView): boolean => isZooKeeperAt(view, zooKeeperPort);
@@ -93,6 +93,7 @@ export async function startZooKeeper(
   for (const broker of earlyBrokers) await withHomeLog(script, broker.isDaemon, (each) => startKafka(each, broker));
   closeSessions();
   if (isDaemon || currentCommand().isInner) return 0;
+  showAsStarted(script);
   const untie = tieToScript(script, { id: 'zookeeper', role: 'zookeeper', start });
   return runInForeground(script, start).finally(untie);
 }

@@ -12,6 +12,7 @@ import { requireInstalledTool } from '../../common/command/installedTool';
 import { userTranslator } from '../../common/command/language';
 import type { ServerEvents } from '../../common/wire/server';
 import { MetricsServer } from '../../views/metrics/serveMetrics';
+import { ServedPorts } from './servedPorts';
 import { createWireServer } from './wireServer';
 
 export interface ServeOptions {
@@ -52,21 +53,34 @@ export async function serveCluster(context: CliContext, options: ServeOptions): 
     context.out(translate(['Metrics for Prometheus: {0}', await metrics.start(options.metrics!, options.listen)]));
   printNoticeForClients(context);
   const warned = new Set<string>();
+  const served = new ServedPorts(context.path);
   try {
     // While no node has a port, the file stays closed, so that a fresh start can replace it.
-    while ((await serveOpenPorts(context, options, warned)) && (await context.pause(closedPollMs)) === 'slept');
+    while ((await serveOpenPorts(context, options, warned, served)) && (await context.pause(closedPollMs)) === 'slept');
   } finally {
+    served.remove();
     metrics?.stop();
   }
 }
 
 /** Serves until no node has a port. Returns false after a signal. @throws CliRefusal if a port cannot be opened */
-async function serveOpenPorts(context: CliContext, options: ServeOptions, warned: Set<string>): Promise<boolean> {
+async function serveOpenPorts(
+  context: CliContext,
+  options: ServeOptions,
+  warned: Set<string>,
+  served: ServedPorts,
+): Promise<boolean> {
   const session = openSessions().at(-1) ?? context.open();
   const failures: Message[] = [];
   const { readOnly, listen: listenAddress, advertise: host, portOffset } = options;
   const ports = { isReadOnly: readOnly === true, listenAddress, host, portOffset };
-  const server = createWireServer(session, causeOf(context), context, ports, eventPrinter(context, options, failures));
+  const server = createWireServer(
+    session,
+    causeOf(context),
+    context,
+    ports,
+    eventPrinter(context, options, failures, served),
+  );
   const warn = createAddressWarner(context, session, options, warned);
   warn();
   server.start();
@@ -131,7 +145,12 @@ function* addressWarnings(view: ClusterView, givenHost: string | undefined): Ite
 }
 
 /** Returns callbacks that print the server's events. A port that cannot be opened is added to `failures`. */
-function eventPrinter(context: CliContext, { log, portOffset }: ServeOptions, failures: Message[]): ServerEvents {
+function eventPrinter(
+  context: CliContext,
+  { log, portOffset }: ServeOptions,
+  failures: Message[],
+  served: ServedPorts,
+): ServerEvents {
   const translate = userTranslator(context);
   const time = () => new Date(context.wallClock()).toISOString().slice('yyyy-mm-ddT'.length, -'Z'.length);
   const printLine = (line: Message) => {
@@ -139,8 +158,14 @@ function eventPrinter(context: CliContext, { log, portOffset }: ServeOptions, fa
     context.flush();
   };
   return {
-    portOpened: (nodeId, port) => printLine(['node {0} listens on port {1}', nodeId, port]),
-    portClosed: (nodeId, port) => printLine(['node {0} is down: port {1} is closed', nodeId, port]),
+    portOpened: (nodeId, port) => {
+      served.note(port - portOffset, /* isOpen */ true);
+      printLine(['node {0} listens on port {1}', nodeId, port]);
+    },
+    portClosed: (nodeId, port) => {
+      served.note(port - portOffset, /* isOpen */ false);
+      printLine(['node {0} is down: port {1} is closed', nodeId, port]);
+    },
     portFailed: (nodeId, port, reason) => failures.push(portFailure(nodeId, port, reason, portOffset)),
     internalError: (error) => context.err(`kafka-lab: ${translate(phraseOf(error))}`),
     connected: (client, nodeId) => printLine(['{0} connects to node {1}', client, nodeId]),

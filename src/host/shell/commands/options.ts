@@ -12,7 +12,7 @@ export interface Arguments {
 /** The letters of options such as --append. An option without a letter has a name of its own, with the same colons. */
 type LongNames = Readonly<Record<string, string>>;
 
-/** GNU's programs accept each beginning that fits only one option. So the table must have all of a program's options. */
+/** GNU's programs accept each beginning that fits only one option. So the table must be complete. */
 export function withBeginnings(longNames: LongNames): LongNames {
   const all = Object.entries({ ...longNames, help: 'help', version: 'version' });
   const beginnings = Object.entries(longNames).flatMap(([name, letter]) =>
@@ -91,9 +91,10 @@ const invalid = (option: string): CommandError => new CommandError(`${option}: i
 
 const unitMs: Readonly<Record<string, number>> = { '': 1000, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
+const hexNumber = String.raw`0x(?=\.?[\da-f])([\da-f]*)(?:\.([\da-f]*))?(?:p([-+]?\d+))?`;
+const decimalNumber = String.raw`((?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?)`;
 /** A number for C's strtod, and a unit. */
-const durationForm =
-  /^\s*([-+]?)(?:(inf(?:inity)?)|0x(?=\.?[\da-f])([\da-f]*)(?:\.([\da-f]*))?(?:p([-+]?\d+))?|((?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?))(.?)$/i;
+const durationForm = new RegExp(String.raw`^\s*([-+]?)(?:(inf(?:inity)?)|${hexNumber}|${decimalNumber})(.?)$`, 'i');
 
 /** A time such as 0.5, 1e3 or 2m, in ms. @throws CommandError */
 export function durationMs(text: string, exitCode = 1): number {
