@@ -116,7 +116,6 @@ const maxSilenceMs = 10_000;
 
 /** The script that was stopped first comes first, because the cluster's clock cannot go back. */
 function tiesIn(folder: string): readonly Tie[] {
-  if (!fileSystem().exists(folder)) return [];
   const tieName = new RegExp(`^(?:\\d+|zookeeper)-(${writerIdPattern})\\.json$`);
   const names = unlessFailed(() => fileSystem().list(folder)) ?? [];
   const ties = names.flatMap((name) => {

@@ -2,11 +2,12 @@ import { setDefaultZone } from '../../base/jvm/timeZone';
 import { ClusterFileError, damagedFileError } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { onFileRead } from '../../host/files/wholeText';
+import { fileSystem } from '../../host/host';
 import type { CommandState } from '../../host/interfaces/processes';
 import { currentCommand } from '../../host/process/commandState';
 import { wallClock } from '../../host/process/wallClock';
 import type { Output } from '../../host/terminal/output';
-import { homeOf } from '../locations/clusterPaths';
+import { foregroundFolderOf, homeOf } from '../locations/clusterPaths';
 import { requireCluster } from '../store/clusterFile';
 import { HeldFile } from '../store/heldFile';
 import { type KeptFile, openStore } from '../store/sqliteStore';
@@ -132,6 +133,7 @@ export function openSession(path: string, output: Output, words?: readonly strin
 export function followForegroundScripts(path: string, output: Output): void {
   const command = currentCommand();
   if (keptFiles.has(command) || heldFiles.get(command)?.path === path || replays.has(command)) return;
+  if (!fileSystem().exists(foregroundFolderOf(path))) return;
   followScripts(path, (words, untilMs) => {
     const store = openStore(path);
     const clock = () => Math.min(wallClock(), Math.max(untilMs, Number(store.view.meta('wallMs'))));
