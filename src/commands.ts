@@ -233,8 +233,9 @@ function noteRunInLab(words: readonly string[], exitCode: number): void {
 
 /** Like `runCommand`, but it also finishes the output. If a part of it is lost, the command fails. */
 export async function runAsProgram(name: string, argv: readonly string[], streams: Streams): Promise<number> {
-  if (argv[0] !== scriptClockCommand)
-    await bashScriptAround()?.waitForStartingJobs(() => !!shellClocks.user(streams.output)?.advance);
+  const script = bashScriptAround();
+  if (script && argv[0] !== scriptClockCommand)
+    await script.waitForStartingJobs(() => !!shellClocks.user(streams.output)?.advance);
   const exitCode = await runCommand(name, argv, streams);
   const writeError = streams.output.finish();
   return writeError === undefined ? exitCode : reportLostOutput(streams, writeError, exitCode);

@@ -40,9 +40,9 @@ export const kafka28zk: Profile = {
   offersConsumerProtocol: 'never',
   validatesMemberInOneCheck: false, // A group member's id, generation and group.instance.id are checked one by one.
   rejoiningUpdatesTimeouts: false, // A group member that rejoins keeps its old timeouts.
-  brokerLoggers: brokerLoggers28zk,
+  brokerLoggers: () => brokerLoggers28zk,
   // Loggers that a broker has only after the first change of a configuration, or after the first quota was set.
-  extraBrokerLoggers: { configChange: loggersOfConfigChanges, quota: loggersOfQuotas28zk },
+  extraBrokerLoggers: () => ({ configChange: loggersOfConfigChanges, quota: loggersOfQuotas28zk }),
   brokerLoggerOrder: 'scala-map',
   hasElr: false, // KIP-966: eligible leader replicas.
   strictMinIsr: false, // The high watermark moves even while the ISR is below min.insync.replicas.

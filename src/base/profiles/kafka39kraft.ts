@@ -16,8 +16,8 @@ export const kafka39kraft: Profile = {
   id: '3.9-kraft',
   mode: 'kraft',
   offersConsumerProtocol: 'by-config', // Only if group.coordinator.rebalance.protocols includes it.
-  brokerLoggers: brokerLoggers39kraft,
-  extraBrokerLoggers: { configChange: '', quota: '' }, // Changes of configurations or quotas add no loggers.
+  brokerLoggers: () => brokerLoggers39kraft,
+  extraBrokerLoggers: () => ({ configChange: '', quota: '' }), // Changes of configurations or quotas add no loggers.
   brokerLoggerOrder: 'name', // A broker's response lists the loggers sorted by name.
   metaPropertiesVersion: 1, // The format of the file meta.properties.
   // The schema version of each record type in __cluster_metadata. Other types have version 0.

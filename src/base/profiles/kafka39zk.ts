@@ -9,9 +9,9 @@ export const kafka39zk: Profile = {
   kafkaVersion: '3.9.2',
   commit: '5e9866f43ab8e7e4',
   toolVersion: '3.9',
-  brokerLoggers: brokerLoggers39zk,
+  brokerLoggers: () => brokerLoggers39zk,
   // The loggers that appear after the first change of a configuration, and after the first quota (here: none).
-  extraBrokerLoggers: { configChange: loggersOfConfigChanges, quota: '' },
+  extraBrokerLoggers: () => ({ configChange: loggersOfConfigChanges, quota: '' }),
   brokerLoggerOrder: 'name',
   defaults: {
     ...kafka28zk.defaults,

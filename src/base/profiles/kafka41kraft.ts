@@ -17,7 +17,7 @@ export const kafka41kraft: Profile = {
   kafkaVersion: '4.1.1',
   commit: 'be816b82d25370ce',
   toolVersion: '4.1',
-  brokerLoggers: brokerLoggers41kraft,
+  brokerLoggers: () => brokerLoggers41kraft,
   hasElr: true,
   defaults: {
     ...kafka39kraft.defaults,

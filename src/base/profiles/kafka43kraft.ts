@@ -11,7 +11,7 @@ export const kafka43kraft: Profile = {
   kafkaVersion: '4.3.1',
   commit: '26b251a451ce941d',
   toolVersion: '4.3',
-  brokerLoggers: brokerLoggers43kraft,
+  brokerLoggers: () => brokerLoggers43kraft,
   hasAssignmentTimestamps: true, // KIP-1263: the assignments of a consumer group have a timestamp.
   // A group member may commit offsets with an earlier epoch if it already had the partitions in that epoch.
   acceptsCommitsWithOldEpoch: true,

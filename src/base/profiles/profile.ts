@@ -112,10 +112,10 @@ export interface Profile {
    * quorum's voters.
    */
   readonly serverProperties: Readonly<Record<string, string>>;
-  /** The broker's loggers for kafka-configs --broker-logger, as a list in the format of brokerLoggers.ts. */
-  readonly brokerLoggers: string;
+  /** The broker's loggers for kafka-configs --broker-logger, from brokerLoggers.ts. A function delays its loading. */
+  readonly brokerLoggers: () => string;
   /** Loggers that a broker has only after the first change of a configuration, or after the first quota was set. */
-  readonly extraBrokerLoggers: { readonly configChange: string; readonly quota: string };
+  readonly extraBrokerLoggers: () => { readonly configChange: string; readonly quota: string };
   /** The broker's error for an invalid log level. */
   readonly badLogLevel: {
     readonly errorCode: 'INVALID_REQUEST' | 'INVALID_CONFIG';

@@ -134,7 +134,8 @@ function lacksSharedMemory(db: Connection): boolean {
 /** Migrates the file. If the file is read-only, closes it and returns a migrated, read-only copy in memory. */
 function migrated(db: Connection, path: string): Connection {
   try {
-    migrate(db, () => keepOldFile(path));
+    // Most commands need not load the migrations.
+    if (db.pragma('user_version', { simple: true }) !== schemaVersion) migrate(db, () => keepOldFile(path));
     return db;
   } catch (error) {
     if ((error as { code?: unknown }).code !== 'SQLITE_READONLY') throw error;

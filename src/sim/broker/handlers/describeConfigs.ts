@@ -122,9 +122,9 @@ function loggersOf(view: ClusterView): readonly (readonly [string, string])[] {
     return false;
   };
   const spaceSeparatedLoggers = [
-    brokerLoggers,
-    historyHas('ConfigRecord', 'ClientQuotaRecord') ? extraBrokerLoggers.configChange : '',
-    historyHas('ClientQuotaRecord') ? extraBrokerLoggers.quota : '',
+    brokerLoggers(),
+    historyHas('ConfigRecord', 'ClientQuotaRecord') ? extraBrokerLoggers().configChange : '',
+    historyHas('ClientQuotaRecord') ? extraBrokerLoggers().quota : '',
   ].join(' ');
   const levels = [...loggerLevels(spaceSeparatedLoggers)];
   return brokerLoggerOrder === 'name'
