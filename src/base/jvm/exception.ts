@@ -8,6 +8,7 @@ export interface JavaException<Message extends string | null = string | null> {
   readonly subject?:
     | { readonly unknownBrokerId: number }
     | { readonly replicaWithWrongDir: string }
+    | { readonly settings: readonly string[] }
     | { readonly missingInLine: string };
 }
 

@@ -4,7 +4,7 @@ import type { ConfigCatalog } from '../../../base/profiles/configs/configCatalog
 import { compressionTypes } from '../../../base/profiles/configs/sharedValidators';
 import { ok, type Result } from '../../../base/result';
 import { brokerValues } from './brokerConfigState';
-import { requirementFailed } from './configFailure';
+import { blame, requirementFailed } from './configFailure';
 import { type ConfigTexts, type ConfigValues, parseConfigs } from './configValue';
 import { checkListeners, parsePairs } from './listeners';
 import { retentionMs, rollMs } from './topicDefaults';
@@ -40,8 +40,10 @@ function checkAssignmentIntervals(catalog: ConfigCatalog, config: ConfigValues):
     const min = `group.${protocol}.min.assignment.interval.ms`;
     const max = `group.${protocol}.max.assignment.interval.ms`;
     if (!catalog.broker.has(min)) continue;
-    if (config.int(name) < config.int(min)) return illegalArgument(`${name} must be greater than or equal to ${min}`);
-    if (config.int(name) > config.int(max)) return illegalArgument(`${name} must be less than or equal to ${max}`);
+    if (config.int(name) < config.int(min))
+      return blame(illegalArgument(`${name} must be greater than or equal to ${min}`), name, min);
+    if (config.int(name) > config.int(max))
+      return blame(illegalArgument(`${name} must be less than or equal to ${max}`), name, max);
   }
   return undefined;
 }
@@ -49,17 +51,24 @@ function checkAssignmentIntervals(catalog: ConfigCatalog, config: ConfigValues):
 const minBytesPerCleaner = 1024n * 1024n;
 
 function checkLog(config: ConfigValues): JavaException<string> | undefined {
-  if (rollMs(config) < 1n) return requirementFailed('log.roll.ms must be greater than or equal to 1');
+  if (rollMs(config) < 1n)
+    return blame(requirementFailed('log.roll.ms must be greater than or equal to 1'), 'log.roll.ms');
   if (config.has('log.roll.jitter.ms') && config.long('log.roll.jitter.ms') < 0n)
-    return requirementFailed('log.roll.jitter.ms must be greater than or equal to 0');
+    return blame(requirementFailed('log.roll.jitter.ms must be greater than or equal to 0'), 'log.roll.jitter.ms');
   const retention = retentionMs(config);
   if (retention < 1n && retention !== -1n) {
-    return requirementFailed('log.retention.ms must be unlimited (-1) or, greater than or equal to 1');
+    return blame(
+      requirementFailed('log.retention.ms must be unlimited (-1) or, greater than or equal to 1'),
+      'log.retention.ms',
+    );
   }
   const cleaners = BigInt(config.int('log.cleaner.threads'));
   if (cleaners === 0n) return { exception: 'java.lang.ArithmeticException', message: '/ by zero' };
   if (config.long('log.cleaner.dedupe.buffer.size') / cleaners <= minBytesPerCleaner) {
-    return requirementFailed('log.cleaner.dedupe.buffer.size must be at least 1MB per cleaner thread.');
+    return blame(
+      requirementFailed('log.cleaner.dedupe.buffer.size must be at least 1MB per cleaner thread.'),
+      'log.cleaner.dedupe.buffer.size',
+    );
   }
   return undefined;
 }
@@ -69,7 +78,10 @@ function checkCompression(catalog: ConfigCatalog, config: ConfigValues): JavaExc
   if (catalog.broker.get('compression.type')?.validator !== undefined) return undefined;
   const type = String(config.get('compression.type'));
   if (compressionTypes.includes(type.toLowerCase())) return undefined;
-  return requirementFailed(`compression.type : ${type} is not valid. Valid options are ${compressionTypes.join(',')}`);
+  return blame(
+    requirementFailed(`compression.type : ${type} is not valid. Valid options are ${compressionTypes.join(',')}`),
+    'compression.type',
+  );
 }
 
 function checkCordonedLogDirs(config: ConfigValues): JavaException<string> | undefined {
@@ -78,13 +90,21 @@ function checkCordonedLogDirs(config: ConfigValues): JavaException<string> | und
   if (cordoned.includes('*')) {
     return cordoned.length === 1
       ? undefined
-      : requirementFailed('When cordoned.log.dirs is set to *, it must not contain other values');
+      : blame(
+          requirementFailed('When cordoned.log.dirs is set to *, it must not contain other values'),
+          'cordoned.log.dirs',
+        );
   }
   const logDirs = config.list(config.has('log.dirs') ? 'log.dirs' : 'log.dir');
   const missing = cordoned.filter((dir) => !logDirs.includes(dir));
   if (missing.length === 0) return undefined;
-  return requirementFailed(
-    `All entries in cordoned.log.dirs must be present in log.dirs or log.dir. Missing entries : ${missing.join(', ')}`,
+  return blame(
+    requirementFailed(
+      `All entries in cordoned.log.dirs must be present in log.dirs or log.dir. Missing entries : ${missing.join(', ')}`,
+    ),
+    'cordoned.log.dirs',
+    'log.dirs',
+    'log.dir',
   );
 }
 
@@ -103,11 +123,18 @@ function checkConnectionOverrides(
   addresses: readonly string[],
 ): JavaException<string> | undefined {
   if (config.get('max.connections.per.ip') === 0 && addresses.length === 0) {
-    return requirementFailed(
-      'max.connections.per.ip can be set to zero only if max.connections.per.ip.overrides property is set.',
+    return blame(
+      requirementFailed(
+        'max.connections.per.ip can be set to zero only if max.connections.per.ip.overrides property is set.',
+      ),
+      'max.connections.per.ip',
+      'max.connections.per.ip.overrides',
     );
   }
   const invalid = addresses.filter((address) => !/^[0-9a-zA-Z\-%._:]*$/.test(address));
   if (invalid.length === 0) return undefined;
-  return illegalArgument(`max.connections.per.ip.overrides contains invalid addresses : ${invalid.join(',')}`);
+  return blame(
+    illegalArgument(`max.connections.per.ip.overrides contains invalid addresses : ${invalid.join(',')}`),
+    'max.connections.per.ip.overrides',
+  );
 }

@@ -5,7 +5,7 @@ import type { ClusterNode } from '../../model/cluster';
 import { addressConfigs, controllerListenerNames, parseListeners } from '../../model/listeners';
 import { maxConfiguredId } from '../zookeeper/generatedIds';
 import { checkServerProperties } from './checkServerProperties';
-import { configException, requirementFailed } from './configFailure';
+import { blame, configException, requirementFailed } from './configFailure';
 import { parseConfigs } from './configValue';
 
 type Properties = ClusterNode['properties'];
@@ -52,9 +52,12 @@ export function checkNodeFile(catalog: ConfigCatalog, properties: Properties): J
   const { 'node.id': nodeId, 'broker.id': brokerId } = properties;
   const usesKraft = processRoles(properties).length > 0;
   if (!usesKraft && !catalog.broker.has('zookeeper.connect'))
-    return configException('Missing required configuration "process.roles" which has no default value.');
+    return blame(
+      configException('Missing required configuration "process.roles" which has no default value.'),
+      'process.roles',
+    );
   if (nodeId !== undefined && brokerId !== undefined && Number(nodeId) !== Number(brokerId))
-    return configException('You must set `node.id` to the same value as `broker.id`.');
+    return blame(configException('You must set `node.id` to the same value as `broker.id`.'), 'node.id', 'broker.id');
   const modeFailure = usesKraft
     ? (checkQuorum(catalog, properties) ?? checkRoles(properties))
     : checkZooKeeper(properties);
@@ -77,12 +80,19 @@ function brokerTexts(properties: Properties): ReadonlyMap<string, string> {
 
 function checkZooKeeper(properties: Properties): JavaException<string> | undefined {
   if (properties['zookeeper.connect'] === undefined)
-    return configException('Missing required configuration `zookeeper.connect` which has no default value.');
+    return blame(
+      configException('Missing required configuration `zookeeper.connect` which has no default value.'),
+      'zookeeper.connect',
+    );
   const id = configuredId(properties);
   if (settingIn(properties, 'broker.id.generation.enable') === false)
-    return id >= 0 ? undefined : requirementFailed('broker.id must be greater than or equal to 0');
+    return id >= 0 ? undefined : blame(requirementFailed('broker.id must be greater than or equal to 0'), 'broker.id');
   if (id >= -1 && id <= maxConfiguredId(properties)) return undefined;
-  return requirementFailed('broker.id must be greater than or equal to -1 and not greater than reserved.broker.max.id');
+  return blame(
+    requirementFailed('broker.id must be greater than or equal to -1 and not greater than reserved.broker.max.id'),
+    'broker.id',
+    'reserved.broker.max.id',
+  );
 }
 
 function checkQuorum(catalog: ConfigCatalog, properties: Properties): JavaException<string> | undefined {
@@ -90,19 +100,28 @@ function checkQuorum(catalog: ConfigCatalog, properties: Properties): JavaExcept
   if (unknownRole !== undefined)
     return configException(`Unknown process role '${unknownRole}' (only 'broker' and 'controller' are allowed roles)`);
   if (configuredId(properties) < 0)
-    return configException(
-      catalog.broker.has('zookeeper.connect')
-        ? 'Missing configuration `node.id` which is required when `process.roles` is defined (i.e. when running in ' +
-            'KRaft mode).'
-        : 'Missing required configuration "node.id" which has no default value.',
+    return blame(
+      configException(
+        catalog.broker.has('zookeeper.connect')
+          ? 'Missing configuration `node.id` which is required when `process.roles` is defined (i.e. when running in ' +
+              'KRaft mode).'
+          : 'Missing required configuration "node.id" which has no default value.',
+      ),
+      'node.id',
+      'process.roles',
     );
   const malformed = voterTexts(properties).find((text) => !voterPattern.test(text));
-  if (malformed !== undefined) return configException(voterProblem(malformed));
+  if (malformed !== undefined) return blame(configException(voterProblem(malformed)), 'controller.quorum.voters');
   if (voterTexts(properties).length > 0 || settingIn(properties, 'controller.quorum.bootstrap.servers')?.length)
     return undefined;
-  return configException(
-    'If using process.roles, either controller.quorum.bootstrap.servers must contain the set of bootstrap ' +
-      'controllers or controller.quorum.voters must contain a parseable set of controllers.',
+  return blame(
+    configException(
+      'If using process.roles, either controller.quorum.bootstrap.servers must contain the set of bootstrap ' +
+        'controllers or controller.quorum.voters must contain a parseable set of controllers.',
+    ),
+    'process.roles',
+    'controller.quorum.bootstrap.servers',
+    'controller.quorum.voters',
   );
 }
 
@@ -128,20 +147,25 @@ function checkRoles(properties: Properties): JavaException<string> | undefined {
   const advertisedCount = names.filter((name) => advertised.includes(name) || bound.includes(name)).length;
   const ifRoles = 'If process.roles contains';
   const inListeners = "appearing in the 'listeners' configuration when running";
-  const requirements: readonly (readonly [isMet: boolean, message: string])[] =
+  const ofVoters = ['process.roles', 'controller.quorum.voters'];
+  const ofNames = ['controller.listener.names', 'listeners'];
+  const requirements: readonly (readonly [isMet: boolean, message: string, settings: readonly string[]])[] =
     role === 'broker'
       ? [
           [
             !voterIds.includes(id),
             `${ifRoles} just the 'broker' role, the node id ${id} must not be included in ${voters}`,
+            ofVoters,
           ],
           [
             names.length > 0,
             'controller.listener.names must contain at least one value when running KRaft with just the broker role',
+            ['controller.listener.names'],
           ],
           [
             boundCount === 0,
             `controller.listener.names must not contain a value ${inListeners} KRaft with just the broker role`,
+            ofNames,
           ],
         ]
       : [
@@ -149,20 +173,24 @@ function checkRoles(properties: Properties): JavaException<string> | undefined {
             role === 'combined' || advertisedCount === bound.length,
             'The listeners config must only contain KRaft controller listeners from controller.listener.names ' +
               'when process.roles=controller',
+            ['listeners', 'controller.listener.names', 'process.roles'],
           ],
           [
             voterIds.length === 0 || voterIds.includes(id),
             `${ifRoles} the 'controller' role, the node id ${id} must be included in ${voters}`,
+            ofVoters,
           ],
           [
             advertisedCount > 0,
             `controller.listener.names must contain at least one value ${inListeners} the KRaft controller role`,
+            ofNames,
           ],
           [
             boundCount === names.length,
             `controller.listener.names must only contain values ${inListeners} the KRaft controller role`,
+            ofNames,
           ],
         ];
   const unmet = requirements.find(([isMet]) => !isMet);
-  return unmet && requirementFailed(unmet[1]);
+  return unmet && blame(requirementFailed(unmet[1]), ...unmet[2]);
 }

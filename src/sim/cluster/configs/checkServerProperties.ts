@@ -3,7 +3,7 @@ import type { ConfigCatalog } from '../../../base/profiles/configs/configCatalog
 import { logDirsOf, reportedDir } from '../../model/logDirs';
 import { brokerValue } from './brokerConfigState';
 import { checkBrokerConfigs } from './checkBrokerConfigs';
-import { requirementFailed } from './configFailure';
+import { blame, requirementFailed } from './configFailure';
 import type { ConfigTexts } from './configValue';
 
 /**
@@ -32,24 +32,40 @@ function checkLogDirs(texts: ConfigTexts): JavaException<string> | undefined {
 function checkRequirements(valueOf: (name: string) => number): JavaException<string> | undefined {
   const fetchWaitMs = valueOf('replica.fetch.wait.max.ms');
   if (fetchWaitMs > valueOf('replica.socket.timeout.ms'))
-    return requirementFailed(
-      'replica.socket.timeout.ms should always be at least replica.fetch.wait.max.ms to prevent unnecessary socket ' +
-        'timeouts',
+    return blame(
+      requirementFailed(
+        'replica.socket.timeout.ms should always be at least replica.fetch.wait.max.ms to prevent unnecessary socket ' +
+          'timeouts',
+      ),
+      'replica.socket.timeout.ms',
+      'replica.fetch.wait.max.ms',
     );
   if (fetchWaitMs > valueOf('replica.lag.time.max.ms'))
-    return requirementFailed(
-      'replica.fetch.wait.max.ms should always be less than or equal to replica.lag.time.max.ms to prevent frequent ' +
-        'changes in ISR',
+    return blame(
+      requirementFailed(
+        'replica.fetch.wait.max.ms should always be less than or equal to replica.lag.time.max.ms to prevent frequent ' +
+          'changes in ISR',
+      ),
+      'replica.fetch.wait.max.ms',
+      'replica.lag.time.max.ms',
     );
   const queuedBytes = valueOf('queued.max.request.bytes');
   if (queuedBytes > 0 && queuedBytes < valueOf('socket.request.max.bytes'))
-    return requirementFailed('queued.max.request.bytes must be larger or equal to socket.request.max.bytes');
+    return blame(
+      requirementFailed('queued.max.request.bytes must be larger or equal to socket.request.max.bytes'),
+      'queued.max.request.bytes',
+      'socket.request.max.bytes',
+    );
   const delayMs = valueOf('connection.failed.authentication.delay.ms');
   const idleMs = valueOf('connections.max.idle.ms');
   if (idleMs < 0 || delayMs < idleMs) return undefined;
-  return requirementFailed(
-    `connection.failed.authentication.delay.ms=${delayMs} should always be less than connections.max.idle.ms=` +
-      `${idleMs} to prevent failed authentication responses from timing out`,
+  return blame(
+    requirementFailed(
+      `connection.failed.authentication.delay.ms=${delayMs} should always be less than connections.max.idle.ms=` +
+        `${idleMs} to prevent failed authentication responses from timing out`,
+    ),
+    'connection.failed.authentication.delay.ms',
+    'connections.max.idle.ms',
   );
 }
 
@@ -67,12 +83,13 @@ function checkGroups(catalog: ConfigCatalog, texts: ConfigTexts): JavaException<
       const [name, min, max] = [`${group}.${suffix}`, `${group}.min.${suffix}`, `${group}.max.${suffix}`] as const;
       for (const each of [max, name])
         if (valueOf(each) < valueOf(min))
-          return illegalArgument(`${each} must be greater than ${orEqualWording} ${min}`);
-      if (valueOf(name) > valueOf(max)) return illegalArgument(`${name} must be less than ${orEqualWording} ${max}`);
+          return blame(illegalArgument(`${each} must be greater than ${orEqualWording} ${min}`), each, min);
+      if (valueOf(name) > valueOf(max))
+        return blame(illegalArgument(`${name} must be less than ${orEqualWording} ${max}`), name, max);
     }
     const [interval, timeout] = [`${group}.heartbeat.interval.ms`, `${group}.session.timeout.ms`];
     if (comparesHeartbeats && valueOf(interval) >= valueOf(timeout))
-      return illegalArgument(`${interval} must be less than ${timeout}`);
+      return blame(illegalArgument(`${interval} must be less than ${timeout}`), interval, timeout);
   }
   return undefined;
 }

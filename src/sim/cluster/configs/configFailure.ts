@@ -36,3 +36,13 @@ export function requirementFailed(message: string): JavaException<string> {
 export function isClientError(failure: JavaException<string>): boolean {
   return clientErrorClasses.has(failure.exception);
 }
+
+/** Adds the settings that may cause a failure, the most likely one first. */
+export function blame(failure: JavaException<string>, ...settings: readonly string[]): JavaException<string> {
+  return { ...failure, subject: { settings } };
+}
+
+/** The settings that `blame` has added. */
+export function blamedSettings({ subject }: JavaException): readonly string[] {
+  return subject && 'settings' in subject ? subject.settings : [];
+}

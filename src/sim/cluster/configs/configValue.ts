@@ -12,7 +12,7 @@ import type { ConfigDefinition, ConfigTable } from '../../../base/profiles/confi
 import { parseSetting } from '../../../base/profiles/settingValues';
 import { err, ok, type Result } from '../../../base/result';
 import { type ConfigValue, checkConfigValue } from './checkConfigValue';
-import { invalidValue } from './configFailure';
+import { blame, invalidValue } from './configFailure';
 
 /** Unparsed values by name, from server.properties or dynamic configurations. */
 export type ConfigTexts = ReadonlyMap<string, string>;
@@ -79,7 +79,7 @@ export function parseConfigs(
   const values = new Map<string, ConfigValue>();
   for (const definition of table.values()) {
     const parsed = parseConfig(definition, texts.get(definition.name));
-    if (!parsed.ok) return parsed;
+    if (!parsed.ok) return err(blame(parsed.error, definition.name));
     values.set(definition.name, parsed.value);
   }
   return ok(values);

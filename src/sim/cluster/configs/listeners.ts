@@ -7,7 +7,7 @@ import { err, ok, type Result } from '../../../base/result';
 import { listenersOfOldSettings } from '../../model/oldAddresses';
 import { brokerValue } from './brokerConfigState';
 import type { ConfigValue } from './checkConfigValue';
-import { configException, requirementFailed } from './configFailure';
+import { blame, configException, requirementFailed } from './configFailure';
 import type { ConfigTexts } from './configValue';
 
 // In this file, `texts` are a broker's unparsed configuration values by name. `catalog` has the release's definitions
@@ -34,7 +34,12 @@ export function parsePairs(configName: string, text: string): Parsed<ReadonlyMap
     // Without a colon, Kafka calls String.substring(0, -1). The text "begin 0, end -1" is Java's message for that.
     if (colon < 0)
       return err(
-        illegalArgument(`Error parsing configuration property '${configName}': begin 0, end -1, length ${pair.length}`),
+        blame(
+          illegalArgument(
+            `Error parsing configuration property '${configName}': begin 0, end -1, length ${pair.length}`,
+          ),
+          configName,
+        ),
       );
     pairs.set(pair.slice(0, colon).trim(), pair.slice(colon + 1).trim());
   }
@@ -49,7 +54,7 @@ function listenerProtocols(catalog: ConfigCatalog, texts: ConfigTexts): Parsed<R
   const protocols = new Map<string, string>();
   for (const [listener, protocol] of pairs.value) {
     if (!securityProtocols.includes(protocol.toUpperCase())) {
-      return err(configException(`Invalid security protocol \`${protocol}\` defined in ${name}`));
+      return err(blame(configException(`Invalid security protocol \`${protocol}\` defined in ${name}`), name));
     }
     protocols.set(listener.toUpperCase(), protocol.toUpperCase());
   }
@@ -64,12 +69,12 @@ function listenerProtocols(catalog: ConfigCatalog, texts: ConfigTexts): Parsed<R
 
 /**
  * Parses `listeners` or `advertised.listeners` (listenerListToEndPoints).
- * @param needsUniquePorts false for advertised listeners, which may share a port
+ * Advertised listeners may share a port.
  */
 function parseEndpoints(
   value: ConfigValue,
   protocols: ReadonlyMap<string, string>,
-  { needsUniquePorts }: { readonly needsUniquePorts: boolean },
+  name: 'listeners' | 'advertised.listeners',
 ): Parsed<readonly Endpoint[]> {
   const items =
     typeof value === 'string'
@@ -77,7 +82,7 @@ function parseEndpoints(
       : ((value ?? []) as readonly string[]);
   const valueText = typeof value === 'string' ? value : `[${items.join(', ')}]`;
   const parseError = (reason: string): Parsed<never> =>
-    err(illegalArgument(`Error creating broker listeners from '${valueText}': ${reason}`));
+    err(blame(illegalArgument(`Error creating broker listeners from '${valueText}': ${reason}`), name));
   const endpoints: Endpoint[] = [];
   for (const item of items) {
     const match = /^(.*):\/\/\[?([0-9a-zA-Z\-%._:]*)\]?:(-?[0-9]+)$/.exec(item);
@@ -90,12 +95,12 @@ function parseEndpoints(
   }
   // In Kafka 4 the value is a list, and a duplicate is reported like a parse error.
   const duplicateError = (reason: string): Parsed<never> =>
-    typeof value === 'string' ? err(requirementFailed(reason)) : parseError(reason);
+    typeof value === 'string' ? err(blame(requirementFailed(reason), name)) : parseError(reason);
   const ports = endpoints.map(({ port }) => port).filter((port) => port !== 0);
   if (new Set(endpoints.map(({ listener }) => listener)).size < endpoints.length) {
     return duplicateError(`Each listener must have a different name, listeners: ${valueText}`);
   }
-  if (needsUniquePorts && new Set(ports).size < ports.length)
+  if (name === 'listeners' && new Set(ports).size < ports.length)
     return duplicateError(`Each listener must have a different port, listeners: ${valueText}`);
   return ok(endpoints);
 }
@@ -106,10 +111,10 @@ export function checkListeners(catalog: ConfigCatalog, texts: ConfigTexts): Java
   if (!protocols.ok) return protocols.error;
   const old = catalog.broker.has('port') ? listenersOfOldSettings(Object.fromEntries(texts)) : {};
   const value = brokerValue(catalog, texts, 'listeners') ?? old.listeners ?? 'PLAINTEXT://:9092';
-  const listeners = parseEndpoints(value, protocols.value, { needsUniquePorts: true });
+  const listeners = parseEndpoints(value, protocols.value, 'listeners');
   if (!listeners.ok) return listeners.error;
   const advertisedValue = brokerValue(catalog, texts, 'advertised.listeners') ?? old['advertised.listeners'] ?? value;
-  const advertised = parseEndpoints(advertisedValue, protocols.value, { needsUniquePorts: false });
+  const advertised = parseEndpoints(advertisedValue, protocols.value, 'advertised.listeners');
   if (!advertised.ok) return advertised.error;
   const controllerNames = parseUpperCaseNames(brokerValue(catalog, texts, 'controller.listener.names'));
   // Only KRaft nodes have process.roles.
@@ -117,18 +122,26 @@ export function checkListeners(catalog: ConfigCatalog, texts: ConfigTexts): Java
     ? controllerNames.find((name) => !protocols.value.has(name))
     : undefined;
   if (nameWithoutProtocol !== undefined) {
-    return configException(
-      `Controller listener with name ${nameWithoutProtocol} defined in controller.listener.names ` +
-        'not found in listener.security.protocol.map  (an explicit security mapping for each controller listener ' +
-        'is required if listener.security.protocol.map is non-empty, ' +
-        'or if there are security protocols other than PLAINTEXT in use)',
+    return blame(
+      configException(
+        `Controller listener with name ${nameWithoutProtocol} defined in controller.listener.names ` +
+          'not found in listener.security.protocol.map  (an explicit security mapping for each controller listener ' +
+          'is required if listener.security.protocol.map is non-empty, ' +
+          'or if there are security protocols other than PLAINTEXT in use)',
+      ),
+      'controller.listener.names',
+      'listener.security.protocol.map',
     );
   }
   const interBroker = interBrokerListener(catalog, texts);
   if (texts.has('inter.broker.listener.name') && !protocols.value.has(interBroker))
-    return configException(
-      `Listener with name ${interBroker} defined in inter.broker.listener.name not found in ` +
-        'listener.security.protocol.map.',
+    return blame(
+      configException(
+        `Listener with name ${interBroker} defined in inter.broker.listener.name not found in ` +
+          'listener.security.protocol.map.',
+      ),
+      'inter.broker.listener.name',
+      'listener.security.protocol.map',
     );
   return checkAdvertised(advertised.value, listeners.value, interBroker);
 }
@@ -141,21 +154,33 @@ function checkAdvertised(
   const advertisedNames = namesInScalaOrder(advertised);
   const names = namesInScalaOrder(listeners);
   if (!advertisedNames.includes(interBroker)) {
-    return requirementFailed(
-      'inter.broker.listener.name must be a listener name defined in advertised.listeners. ' +
-        `The valid options based on currently configured listeners are ${advertisedNames.join(',')}`,
+    return blame(
+      requirementFailed(
+        'inter.broker.listener.name must be a listener name defined in advertised.listeners. ' +
+          `The valid options based on currently configured listeners are ${advertisedNames.join(',')}`,
+      ),
+      'inter.broker.listener.name',
+      'advertised.listeners',
+      'listeners',
     );
   }
   if (!advertisedNames.every((name) => names.includes(name))) {
-    return requirementFailed(
-      'advertised.listeners listener names must be equal to or a subset of the ones defined in listeners. ' +
-        `Found ${advertisedNames.join(',')}. ` +
-        `The valid options based on the current configuration are ${names.join(',')}`,
+    return blame(
+      requirementFailed(
+        'advertised.listeners listener names must be equal to or a subset of the ones defined in listeners. ' +
+          `Found ${advertisedNames.join(',')}. ` +
+          `The valid options based on the current configuration are ${names.join(',')}`,
+      ),
+      'advertised.listeners',
+      'listeners',
     );
   }
   if (advertised.some(({ host }) => host === '0.0.0.0')) {
-    return requirementFailed(
-      'advertised.listeners cannot use the nonroutable meta-address 0.0.0.0. Use a routable IP address.',
+    return blame(
+      requirementFailed(
+        'advertised.listeners cannot use the nonroutable meta-address 0.0.0.0. Use a routable IP address.',
+      ),
+      'advertised.listeners',
     );
   }
   return undefined;

@@ -11,13 +11,14 @@ import {
   type KafkaProgram,
   projectOf,
 } from '../../model/containers';
-import { addressConfigs, controllerListener, externalListener, listenersIn } from '../../model/listeners';
+import { controllerListener, externalListener, listenersIn } from '../../model/listeners';
 import { isController } from '../../model/liveness';
 import { metadataDirOf } from '../../model/logDirs';
 import { withOldAddresses } from '../../model/oldAddresses';
 import type { NodeDescription } from '../../model/storage';
 import type { ClusterView, Turn } from '../../model/turn';
 import { checkNodeFile, configuredId, listedVoters, roleIn } from '../configs/checkNodeFile';
+import { blamedSettings } from '../configs/configFailure';
 import { ownerProblem } from '../metaProperties';
 import { fillPlaceholders, firstBrokerPort, firstControllerPort, newDirectoryId } from '../newNodes';
 import { catalogOf } from '../nodeConfigs';
@@ -41,10 +42,7 @@ export function startKafkaIn(turn: Turn, container: Container, program: KafkaPro
 function settingsProblem(view: ClusterView, { properties, origins }: KafkaProgram): ContainerProblem | undefined {
   const invalid = checkNodeFile(catalogOf(view), properties);
   if (invalid) {
-    // Kafka's error for a malformed listener quotes the value, and says "listeners" for both settings.
-    const quoted = addressConfigs.find((name) => invalid.message.includes(`'${properties[name]}'`));
-    const words = invalid.message.match(/[a-z][a-z\d.]*[a-z\d]/g) ?? [];
-    const setting = [...(quoted ? [quoted] : []), ...words].find((word) => Object.hasOwn(origins, word));
+    const setting = blamedSettings(invalid).find((name) => Object.hasOwn(origins, name));
     return { message: verbatim(invalid.message), ...(setting !== undefined && { setting }) };
   }
   const isSameMode = usesKraft(properties) === usesKraft(view.profile.serverProperties);
