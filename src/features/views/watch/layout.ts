@@ -27,6 +27,8 @@ interface Part {
   readonly lines: readonly string[];
   /** The fraction of the available height that this part gets if the parts do not all fit on the screen. */
   readonly share: number;
+  /** The height that shows all its failures. The log lines make room for it. */
+  readonly urgentHeight?: number;
   /** Returns at most `height` lines: the most important rows, and the number of hidden rows. */
   readonly shortenTo: (height: number) => readonly string[];
 }
@@ -86,9 +88,12 @@ function partsOf({ overview, logLines }: Content, scrollOffset: number, canvas: 
     share,
     shortenTo: (height) => truncatedTable(byPriority, draw, height, totalCount, canvas),
   });
-  const unhealthyFirst = brokers.toSorted((one, other) => Number(isHealthy(one)) - Number(isHealthy(other)));
+  const byPriority = brokers.toSorted((one, other) => urgencyOf(other) - urgencyOf(one));
+  const brokerPart = table(brokers, (subset) => brokerTable(subset, canvas), { share: 0.2, byPriority });
+  const healthyCount = brokers.filter((broker) => urgencyOf(broker) === 0).length;
   return [
-    table(brokers, (subset) => brokerTable(subset, canvas), { share: 0.2, byPriority: unhealthyFirst }),
+    // One line counts the hidden brokers.
+    { ...brokerPart, urgentHeight: brokerPart.lines.length - Math.max(0, healthyCount - 1) },
     partitionCount === 0
       ? { lines: [canvas.translate(['No topics yet.'])], share: 0, shortenTo: () => [] }
       : table(partitions, (subset) => partitionTable(subset, brokers, canvas), {
@@ -116,8 +121,10 @@ function logPart(logLines: Content['logLines'], { paint, translate }: Canvas): P
   };
 }
 
-function isHealthy({ state, process }: BrokerOverview): boolean {
-  return state === 'alive' && process === 'running';
+/** 0 for a healthy broker. A failure that the cluster has not noticed yet is the newest, so it ranks highest. */
+function urgencyOf({ state, process }: BrokerOverview): number {
+  if (state === 'silent') return 2;
+  return state === 'alive' && process === 'running' ? 0 : 1;
 }
 
 /** The latest events, oldest first. */
@@ -174,9 +181,18 @@ function partHeights(parts: readonly Part[], height: number, gap: number): reado
   );
   for (const index of leastImportantFirst)
     heights[index]! -= Math.min(heights[index]! - minimums[index]!, Math.max(0, sum(heights) - height));
-  for (const index of leastImportantFirst.toReversed())
-    if (heights[index]! > 0)
-      heights[index]! += Math.min(needs[index]! - heights[index]!, Math.max(0, height - sum(heights)));
+  const growTo = (targets: readonly number[]): void => {
+    for (const index of leastImportantFirst.toReversed())
+      if (heights[index]! > 0)
+        heights[index]! += Math.max(0, Math.min(targets[index]! - heights[index]!, height - sum(heights)));
+  };
+  const urgentHeights = parts.map(({ urgentHeight = 0 }) => urgentHeight);
+  growTo(urgentHeights);
+  if (urgentHeights.some((urgent, index) => heights[index]! < urgent)) {
+    heights[leastImportantFirst[0]] = 0;
+    growTo(urgentHeights);
+  }
+  growTo(needs);
   return heights;
 }
 

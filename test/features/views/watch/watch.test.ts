@@ -65,6 +65,16 @@ describe('the screen', () => {
     expect(all).toContain('by kafka-lab broker kill 1');
   });
 
+  test('hides log lines before a failed broker, and shows the newest failure first', async () => {
+    await console.ok('kafka-lab broker kill 2', 'kafka-lab clock advance 3s');
+    const logLines = Array(2).fill({ timeMs: 0, node: 3, level: 'WARN', message: 'Connection failed' });
+    const content = { overview: overviewOf(), position: undefined, alerts: [], logLines };
+    const style = { paint: await loadPaint(undefined), translate: english };
+    const shown = (rows: number) => screenLines(content, initialOptions, style, { columns: 80, rows }).join('\n');
+    expect(shown(24)).toMatch(/^2 +killed.*\n1 +killed/m);
+    expect(shown(50)).toContain('Last log lines');
+  });
+
   test('shows no empty table', async () => {
     expect((await screen({ ...overviewOf(), groups: [] }, 100, 60)).join('\n')).not.toContain('Group ');
   });
