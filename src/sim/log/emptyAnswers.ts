@@ -15,11 +15,19 @@ function idleRate(view: ClusterView, followers: Iterable<number>): number {
   return [...followers].reduce((sum, id) => sum + (emptyAnswerBytes * 1000) / waitMs(id), 0);
 }
 
+/**
+ * Whether writes to any topic can use up this rate in Kafka, because each one ends the followers' wait for an answer.
+ * That is not simulated. We assume that no follower gets more than one answer each millisecond.
+ */
+export function canBeUsedUpByWrites(view: ClusterView, rate: number): boolean {
+  return rate < view.nodes().length * emptyAnswerBytes * 1000;
+}
+
 /** False if the rate is enough for a leader that every broker follows. */
 export function canBeUsedUp(view: ClusterView, rate: number): boolean {
+  // The first test spares usual rates the reading of settings.
+  if (!canBeUsedUpByWrites(view, rate) || hasOldEffect(view, 'emptyAnswersAreFree')) return false;
   const ids = view.nodes().map(({ id }) => id);
-  // No follower gets more than one answer each millisecond. That spares usual rates the reading of settings.
-  if (rate >= ids.length * emptyAnswerBytes * 1000 || hasOldEffect(view, 'emptyAnswersAreFree')) return false;
   return rate < idleRate(view, ids);
 }
 

@@ -47,6 +47,10 @@ export const rehearsalSentences = {
   'kafka-lab found no order without an interruption. The best order: {0}':
     '중단이 없는 순서를 찾지 못했습니다. 가장 나은 순서: {0}',
   'The plan completes: {0}, {1} to copy': '계획을 완료할 수 있습니다: {0}, 복사할 데이터 {1}',
+  'Without writes, the plan completes: {0}, {1} to copy':
+    '쓰기가 없으면 계획을 완료할 수 있습니다: {0}, 복사할 데이터 {1}',
+  'Writes to any topic can use up such a low throttle, and then the move never ends. Use a higher one':
+    '스로틀이 너무 낮아 다른 토픽의 쓰기만으로도 소진될 수 있고, 그러면 재할당이 끝나지 않습니다. 값을 높이세요',
   'The plan does not complete: {0} stuck': '계획이 완료되지 않습니다: {0} 멈춤',
   '{0} less safe afterwards': '재할당 뒤 장애에 더 취약해짐: {0}',
   'If the real partitions have data, copy the cluster again and add the output of kafka-log-dirs --describe':

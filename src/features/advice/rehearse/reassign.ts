@@ -6,7 +6,7 @@ import { fileSystem } from '../../../host/host';
 import type { ToolResult } from '../../../host/interfaces/shell';
 import { join } from '../../../host/paths';
 import { parseReassignments, type ZnodeReassignment } from '../../../sim/cluster/zookeeper/reassignmentZnode';
-import { canBeUsedUp, isUsedUp } from '../../../sim/log/emptyAnswers';
+import { canBeUsedUp, canBeUsedUpByWrites, isUsedUp } from '../../../sim/log/emptyAnswers';
 import { missingBytes } from '../../../sim/log/partialCopy';
 import { copyDurationMs, type ThrottledReplica } from '../../../sim/log/transfers';
 import { Addresses } from '../../../sim/model/addresses';
@@ -57,6 +57,8 @@ export interface Move extends ZnodeReassignment {
 /** What a plan does to the cluster. */
 export interface Reassignment {
   readonly isComplete: boolean;
+  /** Set if the plan completes, but its throttle is so low that writes to any topic can prevent that. */
+  readonly canStall?: true;
   /** Bytes/s; null without a throttle. */
   readonly throttle: number | null;
   /** The time until the last replica has its copy; null without a throttle, or if the plan never completes. */
@@ -86,23 +88,30 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     const { folder } = copy;
     const planFile = join(folder, 'plan.json');
     fileSystem().write(planFile, plan);
-    const { server, plannedMoves, brokers, copyMs, knowledge, faults, unknowns, isTiny } = copy.use((session) => {
-      return session.read((view) => {
-        const traffic = planTraffic(view, parseReassignments(toText(plan)), throttle);
-        const ids = new Set(traffic.plannedMoves.flatMap(({ target, before }) => [...target.replicas, before.leader]));
-        // --throttle replaces the rates that the brokers have now.
-        const keepsThrottles = !throttle && listsThrottledReplicas(view);
-        const slowest = keepsThrottles ? slowestFollower(view, traffic.plannedMoves.flatMap(newFollowers)) : undefined;
-        const faults = [...brokerRisks(view, (id) => ids.has(id)), ...throttleRisks([slowest])];
-        const knowledge = knowledgeOf(view);
-        const unknowns = [
-          ...unknownsOf(knowledge, keepsThrottles && !additional ? ['racks', 'throttles'] : ['racks']),
-          ...quorumLagUnknowns(view, []),
-        ];
-        const isTiny = throttle !== null && canBeUsedUp(view, throttle);
-        return { server: reachableServer(view), isTiny, knowledge, faults, unknowns, ...traffic };
-      });
-    });
+    const { server, plannedMoves, brokers, copyMs, knowledge, faults, unknowns, isLow, isTiny } = copy.use(
+      (session) => {
+        return session.read((view) => {
+          const traffic = planTraffic(view, parseReassignments(toText(plan)), throttle);
+          const ids = new Set(
+            traffic.plannedMoves.flatMap(({ target, before }) => [...target.replicas, before.leader]),
+          );
+          // --throttle replaces the rates that the brokers have now.
+          const keepsThrottles = !throttle && listsThrottledReplicas(view);
+          const slowest = keepsThrottles
+            ? slowestFollower(view, traffic.plannedMoves.flatMap(newFollowers))
+            : undefined;
+          const faults = [...brokerRisks(view, (id) => ids.has(id)), ...throttleRisks([slowest])];
+          const knowledge = knowledgeOf(view);
+          const unknowns = [
+            ...unknownsOf(knowledge, keepsThrottles && !additional ? ['racks', 'throttles'] : ['racks']),
+            ...quorumLagUnknowns(view, []),
+          ];
+          const isLow = !!throttle && traffic.brokers.length > 0 && canBeUsedUpByWrites(view, throttle);
+          const isTiny = throttle !== null && canBeUsedUp(view, throttle);
+          return { server: reachableServer(view), isLow, isTiny, knowledge, faults, unknowns, ...traffic };
+        });
+      },
+    );
     let failure: JavaException | undefined;
     const { exitCode, texts } = await context.runCall({
       folder,
@@ -141,7 +150,17 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     const isComplete = partitions.every((move) => move.isComplete);
     const durationMs = isComplete ? copyMs : null;
     const judgement = judgePlan(!isComplete || partitions.some(isWeakened), faults, unknowns, wrongLogDirs, knowledge);
-    return { isComplete, throttle, durationMs, brokers, partitions, wrongLogDirs, judgement };
+    const canStall = isComplete && isLow;
+    return {
+      isComplete,
+      ...(canStall && { canStall }),
+      throttle,
+      durationMs,
+      brokers,
+      partitions,
+      wrongLogDirs,
+      judgement,
+    };
   });
 }
 

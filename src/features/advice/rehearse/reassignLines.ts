@@ -8,6 +8,10 @@ import { limitedTable, sentenceLines } from './layout';
 import type { Move, Reassignment } from './reassign';
 import { paintIfSafe } from './verdict';
 
+const stallWarning: Phrase = [
+  'Writes to any topic can use up such a low throttle, and then the move never ends. Use a higher one',
+];
+
 /**
  * Describes what a reassignment plan does: a summary, a table of the brokers' traffic, and a table of the partitions.
  * Partitions with a problem come first.
@@ -15,18 +19,19 @@ import { paintIfSafe } from './verdict';
  */
 export function* reassignLines(result: Reassignment, canvas: Canvas, showAll: boolean): Iterable<string> {
   const { paint, translate } = canvas;
-  const { brokers, partitions, isComplete } = result;
+  const { brokers, partitions, isComplete, canStall } = result;
   const stuck = partitions.filter((move) => !move.isComplete).length;
   const bytes = sizeText(partitions.reduce((sum, move) => sum + move.bytes, 0));
   const problemMoves = partitions.filter((move) => problemsOf(move).length > 0);
   if (isComplete) {
     const summary: Phrase = [
-      'The plan completes: {0}, {1} to copy',
+      canStall ? 'Without writes, the plan completes: {0}, {1} to copy' : 'The plan completes: {0}, {1} to copy',
       countPhrase(partitions.length, 'partition'),
       bytes,
     ];
-    yield* sentenceLines(canvas, summary, paintIfSafe(result.judgement, canvas));
+    yield* sentenceLines(canvas, summary, canStall ? paint.warning : paintIfSafe(result.judgement, canvas));
     yield* sentenceLines(canvas, durationOrHint(result));
+    if (canStall) yield* sentenceLines(canvas, stallWarning, paint.warning);
     const weakened = countPhrase(problemMoves.length, 'partition');
     if (problemMoves.length > 0) yield* sentenceLines(canvas, ['{0} less safe afterwards', weakened], paint.warning);
   } else {
