@@ -135,6 +135,10 @@ export const oldEffects = {
   emptyAnswersAreFree: '1.8.0',
   /** A throttled copy ends only when its quotas have also allowed the bytes of the last fetch. */
   copyPaysForLastFetch: '1.8.0',
+  /** A KRaft controller elects at most 1,000 preferred leaders in each interval. */
+  leaderBalanceHasOneRound: '1.9.0',
+  /** A KRaft controller elects more than 10,000 leaders for one request. */
+  electionsAreNotCounted: '1.9.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

@@ -5,6 +5,7 @@ import type { Address, InFlight, Network, NodeConnection } from '../../base/prot
 import { err, ok, type Result } from '../../base/result';
 import { logLine } from '../../base/text/logLine';
 import type { Waiting } from '../../base/waiting';
+import { warnOfDuplicates } from './duplicateValues';
 import { type ClientEnvironment, logNow } from './environment';
 import { configException, kafkaException } from './exceptions';
 import { nodeText } from './nodeText';
@@ -97,16 +98,10 @@ function validatedList(
   urls: readonly string[],
 ): Result<readonly string[], JavaException> {
   if (!clientVersions[environment.profile.toolVersion].validatesBootstrapList) return ok(urls);
-  const distinct = [...new Set(urls)];
-  if (distinct.length < urls.length) {
-    const message =
-      `Configuration key "${name}" contains duplicate values. Duplicates will be removed. ` +
-      `The original value is: [${urls.join(', ')}], the updated value is: [${distinct.join(', ')}]`;
-    logNow(environment, 'WARN', message, 'org.apache.kafka.common.config.ConfigDef');
-  }
+  warnOfDuplicates(environment, name, urls);
   const refuse = (reason: string) => err(configException(`Configuration '${name}' ${reason}`));
   if (urls.length === 0) return refuse('must not be empty. Valid values include: any non-empty value');
-  return urls.includes('') ? refuse('values must not be empty.') : ok(distinct);
+  return urls.includes('') ? refuse('values must not be empty.') : ok([...new Set(urls)]);
 }
 
 /** What every Kafka client needs to connect and to log. `addresses` is its bootstrap list. */

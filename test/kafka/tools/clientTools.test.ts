@@ -241,3 +241,29 @@ test('4.3: kafka-consumer-groups fails while a member has a partition of a delet
       'org.apache.kafka.common.errors.UnknownTopicOrPartitionException',
   );
 });
+
+test('with ZooKeeper, an election fails for a topic whose deletion waits', async () => {
+  await cluster('2.8-zk');
+  const topics = `kafka-topics ${server} --topic old`;
+  await console.ok(`${topics} --create --replica-assignment 3:2`, 'kafka-lab broker stop 3', `${topics} --delete`);
+  const elect = `kafka-leader-election ${server} --election-type preferred --topic old --partition`;
+  expect((await console.expectExit(1, `${elect} 0`)).out).toContain(
+    'InvalidTopicException: The topic is being deleted',
+  );
+  expect((await console.expectExit(1, `${elect} 1`)).out).toContain('UnknownTopicOrPartitionException');
+});
+
+test.each([
+  ['4.1-kraft', '', false],
+  ['4.3-kraft', '', true],
+  ['4.3-kraft', ' --config unknown=1', false],
+] as const)('kafka-topics of %s%s warns of a repeated value: %s', async (profile, more, warns) => {
+  await cluster(profile);
+  const { err } = await console.run(
+    `kafka-topics ${server} --create --topic c --config cleanup.policy=compact,compact${more}`,
+  );
+  const warning =
+    'WARN Configuration key "cleanup.policy" contains duplicate values. Duplicates will be removed. ' +
+    'The original value is: [compact, compact], the updated value is: [compact]';
+  expect(err.includes(warning)).toBe(warns);
+});

@@ -1,4 +1,5 @@
 import { javaMapCopyCapacity, javaTopicPartitionOrder } from '../../../base/jvm/hashOrder';
+import { hasOldEffect } from '../../../base/oldEffects';
 import { failure } from '../../../base/protocol/errors';
 import { controllerProfile } from '../../model/controllerProfile';
 import type { PartitionControl } from '../../model/turn';
@@ -7,7 +8,7 @@ import { newPartitions } from '../newPartitions';
 import { forEachPartition, partitionChanger, removeFromIsrs } from './partitionChanger';
 import { cancelReassignment, startReassignment } from './reassignment';
 
-/** QuorumController.MAX_ELECTIONS_PER_IMBALANCE. */
+/** QuorumController.MAX_ELECTIONS_PER_IMBALANCE. After that many, the next round follows at once. */
 const maxElectionsPerImbalance = 1000;
 const initialEpoch = 0;
 
@@ -36,9 +37,10 @@ export const kraftPartitions: PartitionControl = {
 
   balanceLeaders(turn) {
     const change = partitionChanger(turn);
+    const limit = hasOldEffect(turn, 'leaderBalanceHasOneRound') ? maxElectionsPerImbalance : Number.POSITIVE_INFINITY;
     let elections = 0;
     forEachPartition(turn.partitionsWithoutPreferredLeader(), (partition) => {
-      if (elections < maxElectionsPerImbalance && change(partition, { election: 'preferred' })) elections++;
+      if (elections < limit && change(partition, { election: 'preferred' })) elections++;
     });
   },
 

@@ -150,6 +150,7 @@ const searches: Partial<Record<ErrorCode, Search>> = {
   INVALID_REPLICATION_FACTOR: inNewTopic,
   INVALID_REPLICA_ASSIGNMENT: inAssignment,
   UNKNOWN_TOPIC_OR_PARTITION: ({ view, topic }) => (topic ? missingTopicReason(view, topic, []) : undefined),
+  INVALID_TOPIC_EXCEPTION: ({ view, topic = '' }) => deletionReason(view, topic),
   TOPIC_ALREADY_EXISTS: ({ view, topic = '' }) => {
     const existing = existingTopic(view, topic);
     return (
