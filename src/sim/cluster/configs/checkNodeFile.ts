@@ -99,17 +99,14 @@ function checkQuorum(catalog: ConfigCatalog, properties: Properties): JavaExcept
   const unknownRole = processRoles(properties).find((role) => role !== 'broker' && role !== 'controller');
   if (unknownRole !== undefined)
     return configException(`Unknown process role '${unknownRole}' (only 'broker' and 'controller' are allowed roles)`);
-  if (configuredId(properties) < 0)
-    return blame(
-      configException(
-        catalog.broker.has('zookeeper.connect')
-          ? 'Missing configuration `node.id` which is required when `process.roles` is defined (i.e. when running in ' +
-              'KRaft mode).'
-          : 'Missing required configuration "node.id" which has no default value.',
-      ),
-      'node.id',
-      'process.roles',
-    );
+  if (configuredId(properties) < 0) {
+    if (!catalog.broker.has('zookeeper.connect'))
+      return blame(configException('Missing required configuration "node.id" which has no default value.'), 'node.id');
+    const message =
+      'Missing configuration `node.id` which is required when `process.roles` is defined (i.e. when running in ' +
+      'KRaft mode).';
+    return blame(configException(message), 'node.id', 'process.roles');
+  }
   const malformed = voterTexts(properties).find((text) => !voterPattern.test(text));
   if (malformed !== undefined) return blame(configException(voterProblem(malformed)), 'controller.quorum.voters');
   if (voterTexts(properties).length > 0 || settingIn(properties, 'controller.quorum.bootstrap.servers')?.length)
