@@ -100,7 +100,8 @@ function checkCordonedLogDirs(config: ConfigValues): JavaException<string> | und
   if (missing.length === 0) return undefined;
   return blame(
     requirementFailed(
-      `All entries in cordoned.log.dirs must be present in log.dirs or log.dir. Missing entries : ${missing.join(', ')}`,
+      'All entries in cordoned.log.dirs must be present in log.dirs or log.dir. ' +
+        `Missing entries : ${missing.join(', ')}`,
     ),
     'cordoned.log.dirs',
     'log.dirs',

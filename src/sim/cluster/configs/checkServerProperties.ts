@@ -43,8 +43,8 @@ function checkRequirements(valueOf: (name: string) => number): JavaException<str
   if (fetchWaitMs > valueOf('replica.lag.time.max.ms'))
     return blame(
       requirementFailed(
-        'replica.fetch.wait.max.ms should always be less than or equal to replica.lag.time.max.ms to prevent frequent ' +
-          'changes in ISR',
+        'replica.fetch.wait.max.ms should always be less than or equal to replica.lag.time.max.ms to prevent ' +
+          'frequent changes in ISR',
       ),
       'replica.fetch.wait.max.ms',
       'replica.lag.time.max.ms',
