@@ -139,6 +139,8 @@ export const oldEffects = {
   leaderBalanceHasOneRound: '1.9.0',
   /** A KRaft controller elects more than 10,000 leaders for one request. */
   electionsAreNotCounted: '1.9.0',
+  /** The client of kafka-leader-election gets the file's timeouts, or else the defaults of other tools. */
+  electionToolPresetsNoTimeouts: '1.9.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

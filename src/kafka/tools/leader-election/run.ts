@@ -10,8 +10,11 @@ import type { Tool, ToolContext } from '../tool';
 import { type LeaderElectionOptions, parseLeaderElectionOptions } from './options';
 import { versions } from './versions';
 
-/** The election's timeout. In releases after 2.8, default.api.timeout.ms in the properties file overrides it. */
-const defaultTimeoutMs = 30_000;
+/** The timeouts that the tool gives its client. */
+const ownTimeouts = [
+  ['default.api.timeout.ms', '30000'],
+  ['request.timeout.ms', '15000'],
+] as const;
 
 /** kafka-leader-election (org.apache.kafka.tools.LeaderElectionCommand; in 2.8 a Scala class in kafka.admin). */
 export const leaderElection: Tool = (context) =>
@@ -23,10 +26,13 @@ function* elect(context: ToolContext, options: LeaderElectionOptions) {
   const partitions = partitionsToElect(context, target);
   if (options.usesDeprecatedOption) warnOfRenamedOption({ print: context.out }, 'admin.config', 'command-config');
   const settings = clientSettings(context, bootstrapServer, commandConfig);
-  const client = orThrow(AdminClient.create(context.environment, settings));
-  const configured = usesConfiguredTimeout ? settings.properties.get('default.api.timeout.ms') : undefined;
+  const properties = new Map(settings.properties);
+  for (const [name, value] of ownTimeouts)
+    if (!usesConfiguredTimeout || !properties.has(name)) properties.set(name, value);
+  const presetsNone = context.environment.hasOldEffect?.('electionToolPresetsNoTimeouts');
+  const client = orThrow(AdminClient.create(context.environment, presetsNone ? settings : { ...settings, properties }));
   const type = electionType === 'PREFERRED' ? 'preferred' : 'unclean';
-  const timeoutMs = Number(configured ?? defaultTimeoutMs);
+  const timeoutMs = Number(properties.get('default.api.timeout.ms'));
   yield* electLeaders(context, client, { type, partitions }, electionTexts(electionType, isScala), timeoutMs);
 }
 

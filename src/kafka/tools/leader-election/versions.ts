@@ -38,7 +38,7 @@ interface LeaderElectionVersion {
   readonly requiredOptions: readonly ('bootstrap-server' | 'election-type')[];
   /** The tool accepts --admin.config for --command-config, with a warning. */
   readonly deprecatesAdminConfig: boolean;
-  /** default.api.timeout.ms in the properties file replaces the tool's own timeout. */
+  /** The timeouts in the properties file replace the tool's own. */
   readonly usesConfiguredTimeout: boolean;
 }
 
