@@ -1,6 +1,7 @@
 // npm run build: writes the program and the web page into dist. bin/kafka-lab.cjs starts the program.
 import { chmodSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
+import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { jqSource, writeJq } from './build/jq.mjs';
 import { writeJustBash } from './build/justBash.mjs';
@@ -37,17 +38,25 @@ const [modules, page, clientPaths, shellPaths] = await Promise.all([
   }),
   writeKafkaClient(),
   writeJustBash(),
+  build({
+    entryPoints: ['src/host/loader/debugging.ts'],
+    outfile: 'dist/debugging.cjs',
+    format: 'cjs',
+    target: 'node20',
+  }),
 ]);
 await writeSqlite();
 writeJq();
 writeLicenses([...libraryPaths, ...clientPaths, ...shellPaths, jqSource, ...Object.keys(page.metafile?.inputs ?? {})]);
 // Replace the file instead of overwriting it, because a running command may still load modules from the old file.
-writeFileSync('dist/modules.new', modules);
+writeFileSync('dist/modules.new', modules.table);
 renameSync('dist/modules.new', 'dist/modules.js');
+writeFileSync('dist/sources.json.gz', gzipSync(JSON.stringify(modules.sources)));
 writeToolLaunchers();
 await writeLibrary();
 // The loader's cache of compiled code belongs to the old file.
 await rm('dist/cache', { recursive: true, force: true });
 // bin/kafka-lab.cjs refuses code that other users can change.
 chmodSync('dist', 0o755);
-for (const name of ['modules.js', 'page.js', 'page.css']) chmodSync(`dist/${name}`, 0o644);
+for (const name of ['modules.js', 'debugging.cjs', 'sources.json.gz', 'page.js', 'page.css'])
+  chmodSync(`dist/${name}`, 0o644);

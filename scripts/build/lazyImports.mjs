@@ -4,7 +4,9 @@ import { readModule, sourceError } from './moduleSyntax.mjs';
 /**
  * @typedef {import('./moduleSyntax.mjs').ModuleSyntax} ModuleSyntax
  * @typedef {import('./moduleSyntax.mjs').ImportedName} ImportedName
- * @typedef {{ name: string, code?: string }} LinkedModule A source file with its code, or a library without code.
+ * @typedef {import('./sourcePlaces.mjs').Anchor} Anchor
+ * @typedef {{ code: string, anchors: readonly Anchor[], functions: ModuleSyntax['functions'] }} LinkedCode
+ * @typedef {{ name: string, linked?: LinkedCode }} LinkedModule A source file with its code, or a library without code.
  */
 
 /**
@@ -41,7 +43,7 @@ export function linkModules(sources, entry, outsideTable) {
   const idOf = (target) => indices.get(target) ?? outsideTable(target);
 
   /** @param {string} path @param {ModuleSyntax} file */
-  const link = (path, { code, uses, exports }) => {
+  const link = (path, { code, uses, exports, functions }) => {
     /** The variables that keep the exports of other modules. @type {Map<string, string>} */
     const variables = new Map();
 
@@ -75,12 +77,18 @@ export function linkModules(sources, entry, outsideTable) {
       ? `{${exports.map(({ name }, at) => `${JSON.stringify(name)}: ${values[at]}`)}}`
       : `[${values}]`;
     const declarations = variables.size > 0 ? `var ${[...variables.values()]};` : '';
-    return `'use strict';${declarations}${body}\nmodule.exports = ${exported};`;
+    const head = `'use strict';${declarations}`;
+    let linkedLength = 0;
+    const anchors = [head, ...parts].map((part, at) => {
+      linkedLength += part.length;
+      return { linked: linkedLength, plain: uses[at - 1]?.end ?? 0 };
+    });
+    return { code: `${head}${body}\nmodule.exports = ${exported};`, anchors, functions };
   };
 
   return [...indices.keys()].map((name) => {
     const file = files.get(name);
-    return file ? { name, code: link(name, file) } : { name };
+    return file ? { name, linked: link(name, file) } : { name };
   });
 }
 

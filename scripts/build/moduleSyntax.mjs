@@ -1,6 +1,7 @@
 import { dirname, relative, resolve } from 'node:path';
 import { parse } from 'acorn';
 import { simple as walk } from 'acorn-walk';
+import { namedFunctions } from './sourcePlaces.mjs';
 
 /**
  * A place in the code that needs another module. The `target` is the path of a source file, or the name of a library.
@@ -12,6 +13,7 @@ import { simple as walk } from 'acorn-walk';
  * @property {string} code the module without its `import` and `export` statements
  * @property {readonly Use[]} uses in the order of the code
  * @property {readonly { name: string, value: string | ImportedName }[]} exports each a variable or a re-export
+ * @property {readonly import('./sourcePlaces.mjs').NamedFunction[]} functions
  */
 
 /** The code that lazyImports.mjs writes needs these names. */
@@ -119,7 +121,7 @@ export function readModule(path, sources) {
   if (looseRequires.size > 0) refuse('uses require as a value. Call it with a string, or use createRequire.');
 
   const exports = exported.map(({ name, local }) => ({ name, value: imported.get(local) ?? local }));
-  return { code, uses: uses.sort((a, b) => a.start - b.start), exports };
+  return { code, uses: uses.sort((a, b) => a.start - b.start), exports, functions: namedFunctions(program) };
 }
 
 /** @param {import('acorn').Identifier | import('acorn').Literal} node */

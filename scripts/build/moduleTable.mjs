@@ -1,12 +1,13 @@
 import { readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { build, transform } from 'esbuild';
 import { justBashFile, justBashImport } from './justBash.mjs';
 import { kafkaClientFile } from './kafkaClient.mjs';
 import { linkModules } from './lazyImports.mjs';
 import { sourceError } from './moduleSyntax.mjs';
 import { withoutModule } from './patches.mjs';
+import { sourceSpans } from './sourcePlaces.mjs';
 import { sqliteModuleSource } from './sqlite.mjs';
 
 // A command should take little more time than an empty Node program. So each source file becomes its own function in
@@ -26,29 +27,38 @@ export const libraryPaths = new Set();
 /** @satisfies {import('esbuild').CommonOptions} */
 const nodeOptions = { format: 'cjs', platform: 'node', target: 'node20', supported: { 'dynamic-import': false } };
 
+/** @satisfies {import('esbuild').CommonOptions} */
+const mapOptions = { sourcemap: 'external', sourcesContent: false };
+
 /** The launcher (bin/kafka-lab.cjs) and the loader (src/host/loader) split the table at this text. */
 const separator = '\n// next module\n';
+const moduleHead = '(function(module,require,__filename,__dirname){';
 /** The launcher reads this many bytes to get the loader. */
 const maxLoaderBytes = 8192;
 
 /**
  * Compiles a program into the module table: a text with one function for each source file, and one for each library.
  * A module requires another one by its index in the table. The loader has the index 0, and the entry has the index 1.
+ * `sources` says for each index where the code comes from.
  * @param {string} loader @param {string} entry
  */
 export async function moduleTable(loader, entry) {
-  const linked = linkModules(await readSources(dirname(resolve(entry))), resolve(entry), outsideTable);
-  const texts = await Promise.all([loaderCode(loader), ...linked.map(moduleCode)]);
-  const table = texts.map((code) => `(function(module,require,__filename,__dirname){${code}})`).join(separator);
+  const files = await readSources(dirname(resolve(entry)));
+  const linked = linkModules(new Map([...files].map(([path, { code }]) => [path, code])), resolve(entry), outsideTable);
+  const modules = await Promise.all([
+    loaderCode(loader).then((code) => ({ code, source: { name: loader } })),
+    ...linked.map((each) => compileModule(each, files.get(each.name))),
+  ]);
+  const table = modules.map(({ code }) => `${moduleHead}${code}})`).join(separator);
   if (!table.slice(0, maxLoaderBytes).includes(separator)) throw new Error('The loader is too long for the launcher');
-  for (const [index, name] of [loader, ...linked.map((each) => each.name)].entries()) {
-    const text = texts[index] ?? '';
+  for (const { code: text, source } of modules) {
+    const { name } = source;
     // The table must be ASCII, because the loader reads it as Latin-1, which is faster than UTF-8. esbuild escapes
     // other characters in strings, but not in regular expressions and tagged templates.
     if (Buffer.byteLength(text) !== text.length) throw sourceError(name, 'is not ASCII. Write \\uXXXX in patterns.');
     if (text.includes(separator)) throw sourceError(name, 'contains the text that separates the modules.');
   }
-  return table;
+  return { table, sources: modules.map(({ source }) => source) };
 }
 
 /** Each .ts file below the folder as an ES module without types, by its path. @param {string} folder */
@@ -62,12 +72,18 @@ async function readSources(folder) {
     outbase: '.',
     outdir: '.',
     write: false,
+    ...mapOptions,
     format: 'esm',
     platform: 'node',
     target: nodeOptions.target,
     logOverride: { 'unsupported-require-call': 'silent', 'commonjs-variable-in-esm': 'error' },
   });
-  return new Map(outputFiles.map(({ path, text }) => [path.replace(/js$/, 'ts'), text]));
+  const texts = new Map(outputFiles.map(({ path, text }) => [path, text]));
+  return new Map(
+    [...texts]
+      .filter(([path]) => path.endsWith('.js'))
+      .map(([path, code]) => [path.replace(/js$/, 'ts'), { code, map: texts.get(`${path}.map`) ?? '' }]),
+  );
 }
 
 /** The code for the argument of `require`, if the library is not in the table. @param {string} name */
@@ -77,10 +93,17 @@ function outsideTable(name) {
   return name.startsWith('node:') || external.includes(name) ? JSON.stringify(name) : undefined;
 }
 
-/** @param {import('./lazyImports.mjs').LinkedModule} linked */
-async function moduleCode({ name, code }) {
-  if (code === undefined) return libraryCode(name);
-  return (await transform(code, { ...nodeOptions, sourcefile: name, minify: true, treeShaking: true })).code;
+/**
+ * @param {import('./lazyImports.mjs').LinkedModule} module
+ * @param {import('./sourcePlaces.mjs').Compiled | undefined} plain
+ * @returns {Promise<{ code: string, source: import('../../src/host/loader/debugging').ModuleSource }>}
+ */
+async function compileModule({ name, linked }, plain) {
+  if (!linked || !plain) return { code: await libraryCode(name), source: { name } };
+  const options = { ...nodeOptions, ...mapOptions, sourcefile: name, minify: true, treeShaking: true };
+  const minified = await transform(linked.code, options);
+  const path = relative('.', name).replaceAll('\\', '/');
+  return { code: minified.code, source: { name: path, ...sourceSpans(plain, linked, minified, moduleHead.length) } };
 }
 
 /** The loader with its imports, as one module. @param {string} path */

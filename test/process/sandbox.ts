@@ -206,9 +206,14 @@ export class Sandbox {
   /** Copies the built package and its SQLite addon, for tests that damage them. Returns the folder of the copy. */
   copyPackage(name = 'package'): string {
     const copy = join(this.folder, name);
-    const built = ['modules.js', 'repair.cjs', 'kafkaClient.cjs', `sqlite/${addonName()}`].map(
-      (each) => `dist/${each}`,
-    );
+    const built = [
+      'modules.js',
+      'debugging.cjs',
+      'sources.json.gz',
+      'repair.cjs',
+      'kafkaClient.cjs',
+      `sqlite/${addonName()}`,
+    ].map((each) => `dist/${each}`);
     for (const path of ['package.json', 'bin/kafka-lab.cjs', ...built])
       cpSync(join(projectFolder, path), join(copy, path), { recursive: true, dereference: true });
     return copy;

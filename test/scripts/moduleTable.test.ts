@@ -2,10 +2,11 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { compileFunction } from 'node:vm';
+import { runInThisContext } from 'node:vm';
 import { afterAll, describe, expect, test } from 'vitest';
 import { moduleTable } from '../../scripts/build/moduleTable.mjs';
 import { stringsIn } from '../../scripts/build/usedSentences.mjs';
+import { withSources } from '../../src/host/loader/debugging';
 
 const root = mkdtempSync(join(tmpdir(), 'kafka-lab-forms-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -18,30 +19,67 @@ const commonFiles: Files = {
   'a.ts': 'export const one = 1; export const two = 2; export type Count = number;',
 };
 
-/** Builds a program in which use.ts has this code, and returns the export `result` of that file. */
+/** Builds a program in which use.ts has this code, and returns the export `result` of that file, or an error's stack. */
 async function resultOf(code: string, others: Files = {}): Promise<unknown> {
   const folder = mkdtempSync(join(root, 'program-'));
   for (const [name, text] of Object.entries({ ...commonFiles, 'use.ts': code, ...others })) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);
   }
-  const table = (await moduleTable(join(folder, 'loader.ts'), join(folder, 'main.ts'))).split('\n// next module\n');
+  const built = await moduleTable(join(folder, 'loader.ts'), join(folder, 'main.ts'));
+  const table = built.table.split('\n// next module\n');
   const modules = new Map();
   const load = (id: number | string) => {
     if (typeof id === 'string') return createRequire(import.meta.url)(id);
     if (!modules.has(id)) {
       const module = { exports: {} };
-      compileFunction(`return ${table[id]}`)()(module, load);
+      runInThisContext(table[id], `kafka-lab-module-${id}`)(module, load);
       modules.set(id, module.exports);
     }
     return modules.get(id);
   };
-  return load(1).main();
+  const result = load(1).main();
+  return result instanceof Error ? withSources(result.stack, table, built.sources) : result;
 }
 
 const b = (text: string): Files => ({ 'b.ts': text });
 const returnsThis = b('export function self(this: unknown) { return typeof this; }');
 const failsToLoad = b("export const value = 0; throw new Error('loaded');");
+
+test('a stack trace names the function, the file and the line', async () => {
+  const use = `import { one, two } from './a';
+    import { Log } from './b';
+    type Removed = number;
+    export const text = \`a line break
+      in the built code\`;
+    const appendAll = (log: Log) =>
+      [one, two, one, two]
+        .filter((each) => each > one)
+        .map((each) =>
+          log.append(each));
+    export const [result] = appendAll(new Log());`;
+  const log = b(`export class Log {
+      append(offset: number) {
+        return refusal(offset);
+      }
+    }
+    // 한글
+    function refusal(offset: number) {
+      return new Error('at ' + offset);
+    }`);
+  const lines = String(await resultOf(use, log))
+    .replaceAll(/(?<=\(|at )[^(\n]*\//g, '')
+    .split('\n    at ');
+  expect(lines.slice(0, 7)).toEqual([
+    'Error: at 2',
+    'refusal (b.ts:8)',
+    'Log.append (b.ts:3)',
+    'appendAll (use.ts:10)',
+    'Array.map (<anonymous>)',
+    'appendAll (use.ts:9)',
+    'use.ts:11',
+  ]);
+});
 
 describe('the build compiles', () => {
   test.each<[string, string, unknown, Files?]>([

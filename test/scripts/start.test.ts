@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { Sandbox } from '../process/sandbox';
+import { projectFolder, Sandbox } from '../process/sandbox';
 
 const sandbox = new Sandbox();
 const server = '--bootstrap-server localhost:9092';
@@ -27,4 +27,12 @@ test.each([
   expect(modules.length).toBeGreaterThan(budget.maxModules / 2);
   expect(modules.length).toBeLessThanOrEqual(budget.maxModules);
   expect(sourceBytes / 1000).toBeLessThanOrEqual(budget.maxKilobytes);
+});
+
+test('with KAFKA_LAB_DEBUG, a package without sources names the line of a bug', () => {
+  writeFileSync(join(sandbox.folder, 'bug.cjs'), 'Array.prototype.flatMap = () => { throw new Error("planted"); };');
+  const { stderr } = sandbox.shell(`KAFKA_LAB_DEBUG=1 NODE_OPTIONS='-r ./bug.cjs' ./kafka-topics ${server} --describe`);
+  expect(stderr).toMatch(/^ +at (?:async )?\w{4,} \(src\/kafka\/tools\/topics\/\w+\.ts:\d+\)$/m);
+  const [, path, line] = /(src\/\S+\.ts):(\d+)/.exec(stderr)!;
+  expect(readFileSync(join(projectFolder, path), 'utf8').split('\n')[Number(line) - 1]).toContain('.flatMap(');
 });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import type { AddonLauncher } from './launcher';
-import { loadMain } from './mainModule';
+import { compilerIfDebugging, loadMain } from './mainModule';
 
 // The loader for a program that imports kafka-lab. It runs the same module table as the command line, but it writes no
 // cache and never ends the process.
@@ -18,4 +18,7 @@ const launcher: AddonLauncher = {
 };
 const table = readFileSync(moduleBundlePath, 'latin1').split('\n// next module\n');
 
-export const mainModule = loadMain(launcher, { compile: (index) => runInThisContext(table[index]!, moduleBundlePath) });
+export const mainModule = loadMain(
+  launcher,
+  compilerIfDebugging(launcher) ?? { compile: (index) => runInThisContext(table[index]!, moduleBundlePath) },
+);

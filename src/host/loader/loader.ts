@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { openCodeCache } from './codeCache';
 import type { Launcher } from './launcher';
-import { loadMain } from './mainModule';
+import { compilerIfDebugging, loadMain } from './mainModule';
 
 const usageExitCode = 2;
 /** Each of these actions of Kafka's tools has its own cache, so that it does not read the code of the others. */
@@ -9,7 +9,7 @@ const commonActions = ['--list', '--describe', '--create', '--alter', '--delete'
 
 /** Runs main.ts. The modules come from the command's cache if possible. The cache is updated when the command ends. */
 export function runProgram(launcher: Launcher): void {
-  const cache = openCodeCache(launcher, commandName());
+  const cache = compilerIfDebugging(launcher) ?? openCodeCache(launcher, commandName());
   const { main } = loadMain(launcher, cache) as { main(): void };
   process.on('exit', (exitCode) => {
     // A mistyped subcommand gets no cache.

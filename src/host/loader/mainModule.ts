@@ -31,6 +31,15 @@ export function loadMain(launcher: AddonLauncher, cache: Pick<CodeCache, 'compil
   return load(mainIndex);
 }
 
+/** With KAFKA_LAB_DEBUG, returns a replacement for the code cache that makes stack traces readable. */
+export function compilerIfDebugging(launcher: AddonLauncher): CodeCache | undefined {
+  if (process.env.KAFKA_LAB_DEBUG === undefined) return undefined;
+  const dist = dirname(launcher.moduleBundlePath);
+  const path = join(dist, 'debugging.cjs');
+  launcher.requireTrusted(path);
+  return (require(path) as typeof import('./debugging')).debuggingCompiler(dist);
+}
+
 /** Loads the compiled part of better-sqlite3 from dist/sqlite. Its JavaScript is bundled in dist/modules.js. */
 function loadSqliteAddon(launcher: AddonLauncher): unknown {
   const dist = dirname(launcher.moduleBundlePath);
