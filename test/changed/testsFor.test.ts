@@ -1,10 +1,12 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { pathsBelow } from '../projectFiles';
-import { distantTests, projectFolder, testsFor } from './testsFor';
+import { distantTests, projectFolder, testsFor, testsWithoutFolder } from './testsFor';
 
 test.each([
   ['src/sim/rules/isr.ts', 'test/sim/rules/isr.test.ts'],
+  ['src/features/views/events.ts', 'test/features/views/events.test.ts'],
+  ['src/features/operations/undo.ts', 'test/property/undo.full.test.ts'],
   ['src/sim/model/logConfig.ts', 'test/conformance/replay.test.ts'],
   ['src/kafka/tools/get-offsets/options.ts', 'test/conformance/replay.test.ts'],
   ['src/features/common/command/olderEffects.ts', 'test/kafka/parsing/optionalArguments.test.ts'],
@@ -22,14 +24,22 @@ test.each(['src/main.ts', 'src/features/new/run.ts', 'package.json'])('%s gets a
   expect(testsFor(path, false).join()).not.toMatch(/\.(?:full|long)\./);
 });
 
+test('only the sources that every command runs get all tests. Others need a folder or a row in testsWithoutFolder', () => {
+  const sources = pathsBelow(join(projectFolder, 'src'))
+    .filter((path) => /^(?:features\/\w+\/(?:\w+\/)?)?\w+\.ts$/.test(path))
+    .map((path) => `src/${path}`);
+  const withAllTests = sources.filter((path) => testsFor(path, false).includes('test/scripts/markAddons.test.ts'));
+  expect(withAllTests.sort()).toEqual(['src/commands.ts', 'src/main.ts']);
+});
+
 test('--full adds the slow tests', () => {
   const slow = 'test/conformance/generated.full.test.ts';
   expect(testsFor('src/kafka/tools/topics/run.ts', false)).not.toContain(slow);
   expect(testsFor('src/kafka/tools/topics/run.ts', true)).toContain(slow);
 });
 
-test('the table names only tests that exist', () => {
+test('the tables name only tests that exist', () => {
   const paths = pathsBelow(join(projectFolder, 'test')).map((path) => `test/${path}`);
-  const starts = Object.values(distantTests).flat();
+  const starts = [distantTests, testsWithoutFolder].flatMap(Object.values).flat();
   expect(starts.filter((start) => !paths.some((path) => path.startsWith(start)))).toEqual([]);
 });

@@ -33,6 +33,36 @@ export const distantTests: Readonly<Record<string, readonly string[]>> = {
   CHANGELOG: ['test/docs/'],
 };
 
+/** The nearest tests of the sources that have no folder in `test`. Both sides are beginnings of paths. */
+export const testsWithoutFolder: Readonly<Record<string, readonly string[]>> = {
+  'src/features/course/drillLinks': ['test/features/course/share/', 'test/features/course/share/open'],
+  'src/features/course/tour/': ['test/process/tour', 'test/docs/readme'],
+  'src/features/operations/faults/': ['test/sim/scenarios', 'test/sim/cluster/', 'test/features/operations/'],
+  'src/features/operations/migration': ['test/process/migration', 'test/sim/cluster/zookeeper/'],
+  'src/features/operations/produce': ['test/sim/scenarios', 'test/cli/messages'],
+  'src/features/operations/snapshots/': ['test/process/keptClusters', 'test/features/waysIn/api/api'],
+  'src/features/operations/undo': ['test/property/undo', 'test/cli/messages'],
+  'src/features/views/events': ['test/features/views/events', 'test/cli/messages'],
+  'src/features/views/logs': ['test/sim/nodeLogs/'],
+  'src/features/views/metadata': ['test/process/metadataLog', 'test/sim/cluster/kraft/'],
+  'src/features/views/replication': ['test/kafka/clients/stepwiseFailover', 'test/features/views/picture/steps'],
+  'src/features/views/verify': ['test/process/corrupt', 'test/cli/messages'],
+  'src/features/waysIn/serve/': [
+    'test/features/common/wire/',
+    'test/features/views/metrics/serveMetrics',
+    'test/features/waysIn/api/',
+  ],
+  'src/host/loader/': ['test/scripts/moduleTable', 'test/scripts/start', 'test/process/launcher'],
+  'src/runBeforeInit': ['test/process/serverScripts', 'test/process/kafkaHome'],
+  'src/runCli': ['test/cli/', 'test/released/'],
+  'src/runTool.ts': ['test/kafka/', 'test/conformance/', 'test/released/'],
+  'src/runToolWithHint': [
+    'test/features/advice/explain/hints/',
+    'test/features/advice/explain/terminal',
+    'test/features/advice/slips/',
+  ],
+};
+
 const testCode = pathsBelow(join(projectFolder, 'test'))
   .filter((path) => path.endsWith('.ts'))
   .map((path) => `test/${path}`);
@@ -76,11 +106,14 @@ export function testsFor(path: string, withFull: boolean): string[] {
     return withFull || fast.length === 0 ? tests : fast;
   };
   const beside = testsBeside(path);
-  const distant = Object.entries(distantTests)
-    .filter(([start]) => path.startsWith(start))
-    .flatMap(([, starts]) => starts.flatMap((start) => preferFast(testsBeginningWith(start))));
+  const testsIn = (table: typeof distantTests) =>
+    Object.entries(table)
+      .filter(([start]) => path.startsWith(start))
+      .flatMap(([, starts]) => starts.flatMap((start) => preferFast(testsBeginningWith(start))));
+  const listed = testsIn(testsWithoutFolder);
+  const distant = testsIn(distantTests);
   const isSource = path.startsWith('src/');
-  if (beside.length === 0 && (isSource || distant.length === 0)) return preferFast(allTests);
+  if (beside.length + listed.length === 0 && (isSource || distant.length === 0)) return preferFast(allTests);
   const near = preferFast([...beside, ...testsImporting(path)]);
-  return [...new Set([...near, ...distant, ...(isSource ? ['test/tidy.test.ts'] : [])])];
+  return [...new Set([...near, ...listed, ...distant, ...(isSource ? ['test/tidy.test.ts'] : [])])];
 }
