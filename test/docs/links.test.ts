@@ -52,12 +52,18 @@ test('every page is at most two clicks from the README', () => {
   expect(pages.filter((page) => page !== 'README.md' && !reached.includes(page))).toEqual([]);
 });
 
-test.each(['docs/ARCHITECTURE.md', 'docs/CONTRIBUTING.md'])('the paths in %s exist', (page) => {
-  const paths = Array.from(
-    read(page).matchAll(/`((?:base|sim|host|storage|kafka|features|cli|src|test|scripts)\/[\w/.-]+)`/g),
-    ([, path]) => path,
-  );
-  expect(paths.length).toBeGreaterThan(10);
-  const exists = (path) => ['', 'src'].some((top) => existsSync(join(projectFolder, top, path)));
-  expect(paths.filter((path) => !exists(path) && !exists(`${path}.ts`))).toEqual([]);
-});
+test.each([[['docs/ARCHITECTURE.md']], [['docs/CONTRIBUTING.md', 'docs/RECIPES.md']]])(
+  'the paths in %s exist',
+  (group) => {
+    const paths = Array.from(
+      group
+        .map(read)
+        .join('')
+        .matchAll(/`((?:base|sim|host|storage|kafka|features|cli|src|test|scripts)\/[\w/.-]+)`/g),
+      ([, path]) => path,
+    );
+    expect(paths.length).toBeGreaterThan(10);
+    const exists = (path) => ['', 'src'].some((top) => existsSync(join(projectFolder, top, path)));
+    expect(paths.filter((path) => !exists(path) && !exists(`${path}.ts`))).toEqual([]);
+  },
+);
