@@ -24,7 +24,7 @@ test.each(['src/main.ts', 'src/features/new/run.ts', 'package.json'])('%s gets a
   expect(testsFor(path, false).join()).not.toMatch(/\.(?:full|long)\./);
 });
 
-test('only the sources that every command runs get all tests. Others need a folder or a row in testsWithoutFolder', () => {
+test('a source has a test folder or a row in testsWithoutFolder, unless every command runs it', () => {
   const sources = pathsBelow(join(projectFolder, 'src'))
     .filter((path) => /^(?:features\/\w+\/(?:\w+\/)?)?\w+\.ts$/.test(path))
     .map((path) => `src/${path}`);

@@ -53,7 +53,7 @@ export const testsWithoutFolder: Readonly<Record<string, readonly string[]>> = {
     'test/features/waysIn/api/',
   ],
   'src/host/loader/': ['test/scripts/moduleTable', 'test/scripts/start', 'test/process/launcher'],
-  'src/runBeforeInit': ['test/process/serverScripts', 'test/process/kafkaHome'],
+  'src/runBeforeInit': ['test/features/advice/explain/hints/hints'],
   'src/runCli': ['test/cli/', 'test/released/'],
   'src/runTool.ts': ['test/kafka/', 'test/conformance/', 'test/released/'],
   'src/runToolWithHint': [

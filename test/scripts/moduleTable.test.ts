@@ -19,7 +19,7 @@ const commonFiles: Files = {
   'a.ts': 'export const one = 1; export const two = 2; export type Count = number;',
 };
 
-/** Builds a program in which use.ts has this code, and returns the export `result` of that file, or an error's stack. */
+/** Builds a program in which use.ts has this code, and returns its export `result`, or that error's stack. */
 async function resultOf(code: string, others: Files = {}): Promise<unknown> {
   const folder = mkdtempSync(join(root, 'program-'));
   for (const [name, text] of Object.entries({ ...commonFiles, 'use.ts': code, ...others })) {

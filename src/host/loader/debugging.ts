@@ -7,7 +7,7 @@ import type { CodeCache } from './codeCache';
 // With KAFKA_LAB_DEBUG, the same minified modules run, but stack traces name their sources. This file becomes
 // dist/debugging.cjs, so that a normal start does not read it.
 
-/** From this offset on, a module's text comes from this line and this function. Outside of functions, the index is -1. */
+/** From this offset on, a module's text comes from this line and this function. The top level has the index -1. */
 export type Span = readonly [offset: number, line: number, functionIndex: number];
 
 /** Where a module of the table comes from. A library has only its name. */
