@@ -35,7 +35,7 @@ export function namedFunctions(program) {
 function nameAt(ancestors, index) {
   const [node, parent] = [ancestors.at(index), ancestors.at(index - 1)];
   const own = node && 'id' in node ? node.id : undefined;
-  const key = parent && 'key' in parent && !parent.computed ? parent.key : undefined;
+  const key = parent && 'key' in parent && !('computed' in parent && parent.computed) ? parent.key : undefined;
   const name = own ?? (parent?.type === 'VariableDeclarator' ? parent.id : key);
   if (name?.type === 'Literal') return String(name.value);
   return name && 'name' in name ? name.name : undefined;
