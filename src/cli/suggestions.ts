@@ -39,8 +39,10 @@ export function suggestCommands(
   }
   const tool = toolNames.find((each) => [word, `kafka-${word}`, `kafka-${word}s`].includes(each));
   if (tool !== undefined) return [toolLine(tool, rest, context)];
+  // `practice` only repeats the verbs of a lab.
+  const groups = program.commands.filter((each) => each.name() !== 'practice');
   return bestLines(
-    program.commands.map((each) => subcommand(each, word)),
+    groups.map((each) => subcommand(each, word)),
     rest,
   );
 }
