@@ -29,8 +29,12 @@ export interface LoadValue {
 /**
  * The values that this process has made and not stored yet. Their states cannot travel with the records, because
  * Kafka's protocol has no place for them, and finding a state from its letters takes milliseconds.
+ * Most values are stored in the order in which they were made, so they wait in a queue.
  */
-const unstored = new Map<number, LoadValue>();
+let queue: LoadValue[] = [];
+let queueStart = 0;
+/** The values that a later one has overtaken, by `keyOf`. */
+const overtaken = new Map<number, LoadValue>();
 let unstoredBytes = 0;
 
 /** More than a producer holds back by default (buffer.memory). A value that is forgotten is stored in full. */
@@ -41,24 +45,41 @@ export function makeValue(bytes: number, firstState: number): LoadValue {
   const letters = uninitializedBytes(bytes);
   const value = { letters, firstState, lastState: fillWithLetters(letters, firstState) };
   if (unstoredBytes > maxUnstoredBytes) forgetValues();
-  unstored.set(keyOf(letters), value);
+  queue.push(value);
   unstoredBytes += bytes + bytesPerEntry;
   return value;
 }
 
 function forgetValues(): void {
-  unstored.clear();
+  [queue, queueStart] = [[], 0];
+  overtaken.clear();
   unstoredBytes = 0;
 }
 
-export const hasUnstoredValues = (): boolean => unstored.size > 0;
+export const hasUnstoredValues = (): boolean => queueStart < queue.length || overtaken.size > 0;
+
+export const oldestValues = (count: number): readonly LoadValue[] => queue.slice(queueStart, queueStart + count);
+
+export function forgetOldestValues(count: number): void {
+  for (let index = 0; index < count; index++) unstoredBytes -= dequeue().letters.length + bytesPerEntry;
+}
+
+function dequeue(): LoadValue {
+  const value = queue[queueStart++]!;
+  if (2 * queueStart > queue.length) [queue, queueStart] = [queue.slice(queueStart), 0];
+  return value;
+}
 
 /** Finds a result of `makeValue` by its letters, and forgets it. */
 export function takeValue(letters: Uint8Array): LoadValue | undefined {
   const key = keyOf(letters);
-  const value = unstored.get(key);
+  while (!overtaken.has(key) && queueStart < queue.length) {
+    const oldest = dequeue();
+    overtaken.set(keyOf(oldest.letters), oldest);
+  }
+  const value = overtaken.get(key);
   if (!value || !equalBytes(value.letters, letters)) return undefined;
-  unstored.delete(key);
+  overtaken.delete(key);
   unstoredBytes -= letters.length + bytesPerEntry;
   return value;
 }

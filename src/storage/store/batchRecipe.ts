@@ -1,5 +1,12 @@
 import { equalBytes, toBytes, toText } from '../../base/bytes';
-import { fillWithLetters, hasUnstoredValues, type LoadValue, takeValue } from '../../base/loadValues';
+import {
+  fillWithLetters,
+  forgetOldestValues,
+  hasUnstoredValues,
+  type LoadValue,
+  oldestValues,
+  takeValue,
+} from '../../base/loadValues';
 import { crc32c } from '../../base/protocol/crc32c';
 import { BatchBuilder, type LogRecord, recordsBeforeDamage } from '../../base/protocol/records';
 import { asTimestamp, datedMs } from '../../base/protocol/timestamp';
@@ -21,11 +28,31 @@ const minRecordOverhead = 7;
 /** The value for the column `records`. A recipe is used only if it has given the same bytes. */
 export function storedFormOf(batch: StoredBatch): Uint8Array | string {
   const { records, compression } = batch;
-  const recipe = hasUnstoredValues() && compression === 0 && records.length <= maxBatchBytes && recipeOf(batch);
+  if (!hasUnstoredValues() || compression !== 0 || records.length > maxBatchBytes) return records;
+  const recipe = recipeOfOldestValues(batch) ?? recipeOf(batch);
   if (!recipe) return records;
   const json = JSON.stringify(recipe);
   const text = `${sealOf(batch, json)} ${json}`;
   return text.length < records.length ? text : records;
+}
+
+/** The usual batch has the oldest values, without keys and with one timestamp. Trying that saves its decoding. */
+function recipeOfOldestValues({ records, baseOffset, lastOffset }: StoredBatch): Recipe | undefined {
+  const values = oldestValues(lastOffset - baseOffset + 1);
+  const [first] = values;
+  const last = values.at(-1)?.letters;
+  // The last byte of a record is the number of its headers.
+  if (!first || !last || !equalBytes(last, records.subarray(-1 - last.length, -1))) return undefined;
+  const builder = newBuilder();
+  let state = first.firstState;
+  for (const { letters, firstState, lastState } of values) {
+    if (firstState !== state || letters.length !== last.length) return undefined;
+    builder.add(0, null, letters);
+    state = lastState;
+  }
+  if (!equalBytes(builder.records(), records)) return undefined;
+  forgetOldestValues(values.length);
+  return [last.length, [values.length, first.firstState, 0, null]];
 }
 
 function recipeOf({ records, baseOffset, lastOffset }: StoredBatch): Recipe | undefined {

@@ -138,7 +138,9 @@ export class ProducerClient {
       if (thrown) transaction?.onFailure(thrown);
       onCompletion(thrown, written);
     };
-    const partitions = yield* this.metadata.partitionsOf(record.topic, this.isPaced ? 0 : this.settings.maxBlockMs);
+    const partitions =
+      this.metadata.knownPartitionsOf(record.topic) ??
+      (yield* this.metadata.partitionsOf(record.topic, this.isPaced ? 0 : this.settings.maxBlockMs));
     if (!partitions.ok) return void callback(partitions.error);
     const size = serializedSize(record.key, record.value, record.headers);
     const sizeError = this.sizeError(size);

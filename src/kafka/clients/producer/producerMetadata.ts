@@ -40,10 +40,16 @@ export class ProducerMetadata {
     private readonly requestTimeoutMs: number,
   ) {}
 
+  /** Unlike `partitionsOf`, it creates no generator. That counts in a load of millions of records. */
+  knownPartitionsOf(topic: string): Result<readonly PartitionLeader[], JavaException> | undefined {
+    const known = this.topics.get(topic);
+    return known && ok(known);
+  }
+
   /** KafkaProducer.waitOnMetadata: asks until the topic is known, at most for `limitMs`. */
   *partitionsOf(topic: string, limitMs: number): Waiting<Result<readonly PartitionLeader[], JavaException>> {
-    const known = this.topics.get(topic);
-    if (known) return ok(known);
+    const known = this.knownPartitionsOf(topic);
+    if (known) return known;
     if (this.invalidTopics.has(topic)) return err({ exception: invalidTopic, message: topic });
     const { clock } = this.cluster.clientContext.environment;
     const deadline = new RetryDeadline(clock, limitMs);
