@@ -60,7 +60,7 @@ test('a broker uses only its other directories', async () => {
     const admin = AdminClient.create(environment, { bootstrapServers: 'localhost:9092', properties: new Map() }).value;
     const [moved] = atOnce(alterReplicaLogDirs(admin, [{ topic: 't', partition: 0, logDir: '/b-2' }], { nodeId: 2 }));
     expect(moved.errorCode).toBe('INVALID_REPLICA_ASSIGNMENT');
-    expect(admin.call('test', 'DescribeLogDirs', { topics: null }, { nodeId: 2 }).results).toMatchObject([
+    expect(atOnce(admin.call('test', 'DescribeLogDirs', { topics: null }, { nodeId: 2 })).results).toMatchObject([
       { logDir: '/a-2', isCordoned: false, topics: [{ name: 'old' }, { name: 't' }] },
       { logDir: '/b-2', isCordoned: true, topics: [] },
     ]);

@@ -40,6 +40,7 @@ async function env(): Promise<{ readonly exitCode: number; readonly text: string
     argv: ['env'],
     path: join(home, 'cluster.db'),
     packageFolder: '/dev/null/kafka-lab',
+    streams: { isTerminal: () => false },
     out: (line: string) => lines.push(line),
     err: (line: string) => lines.push(line),
   } as unknown as CliContext;
