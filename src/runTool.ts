@@ -66,8 +66,6 @@ export async function runTool(
     return pause(streams, ms, isWoken);
   };
   const cluster = reachableCluster(session, [name, ...argv], (line) => printLine(2, line), watcher?.trace);
-  const { clock } = cluster.environment;
-  const giveUpMs = state.givesUpAfterMs && clock.ownMs + state.givesUpAfterMs;
   const context: ToolContext = {
     argv,
     profile,
@@ -78,16 +76,7 @@ export async function runTool(
     get zooKeeper() {
       return cluster.zooKeeper;
     },
-    environment: {
-      ...cluster.environment,
-      noteError: (message) => {
-        watcher?.noteError(message);
-        state.hasLoggedError = true;
-        if (giveUpMs && clock.ownMs >= giveUpMs) throw new LimitReached('The tool keeps failing.');
-      },
-      noteClient: watcher?.noteClient,
-      noteRead: watcher && !streams.hidesHints ? readRecorder(session) : undefined,
-    },
+    environment: watchedEnvironment(cluster.environment, session, streams, watcher),
     openServers: async () => {
       const words = [name, ...argv];
       const cli = await openContext(watcher ? { ...streams, holdHint: watcher.holdHint } : streams);
@@ -129,6 +118,27 @@ export async function runTool(
     },
   };
   return withProgress(streams, english, async () => tool(context)).finally(() => labOutput?.endFolding());
+}
+
+/** Lets hints and labs learn what the tool's clients do. */
+function watchedEnvironment(
+  environment: ToolContext['environment'],
+  session: ClusterSession,
+  { hidesHints }: Streams,
+  watcher: ToolWatcher | undefined,
+): ToolContext['environment'] {
+  const state = currentCommand();
+  const giveUpMs = state.givesUpAfterMs && environment.clock.ownMs + state.givesUpAfterMs;
+  return {
+    ...environment,
+    noteError: (message) => {
+      watcher?.noteError(message);
+      state.hasLoggedError = true;
+      if (giveUpMs && environment.clock.ownMs >= giveUpMs) throw new LimitReached('The tool keeps failing.');
+    },
+    noteClient: watcher?.noteClient,
+    noteRead: watcher && !hidesHints ? readRecorder(session) : undefined,
+  };
 }
 
 /** Whether the arguments name ports, but none of a node that has joined. */
