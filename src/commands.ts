@@ -28,7 +28,7 @@ import { addStepRun, outcomeOfRun } from './storage/files/stepRuns';
 import { activeLab, clusterHome, currentPaths, foregroundFolderOf } from './storage/locations/clusterPaths';
 import { isDrillRunning } from './storage/locations/drillFolder';
 import { CommandRecorder } from './storage/sessions/commandRecorder';
-import { closeSessions, openSession, withRecorder, withSession } from './storage/sessions/openSessions';
+import { closeSessions, openSession, openSessions, withRecorder, withSession } from './storage/sessions/openSessions';
 
 // The numbers in `isTerminal` and `output.write` are file descriptors: 0 is stdin, 1 is stdout and 2 is stderr.
 
@@ -208,8 +208,9 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
   } catch (error) {
     return reportFailure(error, streams, english);
   } finally {
+    const hasUsedCluster = openSessions().length > 0;
     closeSessions();
-    unlessFailed(letServeFollow);
+    if (hasUsedCluster) unlessFailed(letServeFollow);
     if (!isTool && mayChangeClockMode.test(argv[0] ?? '')) bashScriptAround()?.forgetClockMode();
     if (![undefined, keptEarlier].includes(currentCommand().keptOldFile)) reportOldFile(streams);
   }
