@@ -82,7 +82,8 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
     expect(await terminal.type('hint')).not.toContain('✗');
     expect(await terminal.type(`${alter}$((${days} * 86400000))`)).toMatch(/✓ Right\.[\s\S]*2\/2 .*Two\?/);
     child!.stdin!.write('2\n');
-    await terminal.shows('You knew 2 of 2.');
+    // The first exercise had a wrong try.
+    await terminal.shows('You knew 1 of 2.');
     await expect.poll(() => child!.exitCode).toBe(0);
   });
 

@@ -11,7 +11,8 @@ const init = 'kafka-lab init --seed 7 --clock script --quiet';
 const printed = (stdout: string): Answer => ({ stdout, stderr: '', exitCode: 0 });
 
 function run(script: string, shell = 'sh', sandbox = newSandbox()): Answer {
-  return sandbox.shell(`${shell} -euc ${shellQuote(script)}`, { TZ: 'America/Lima', TMPDIR: sandbox.folder });
+  // At the top level, bash takes a socket as its input for ssh, and reads its start-up files.
+  return sandbox.shell(`SHLVL=1 ${shell} -euc ${shellQuote(script)}`, { TZ: 'America/Lima', TMPDIR: sandbox.folder });
 }
 
 test.each(['sh', 'bash', ...(hasZsh ? ['zsh'] : [])])('%s gets the clock before and after init', (shell) => {
