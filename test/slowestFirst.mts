@@ -5,6 +5,8 @@ const slowest = [
   'labs.full',
   'translations.full',
   'drills.full',
+  'clock/timeout.full',
+  'frames/frames.full',
   'conformance/replay',
   'conformance/generated',
   'released/output',

@@ -16,6 +16,7 @@ const guide = namesIn(join(projectFolder, 'docs/guide'))
 const otherLanguages = {
   'docs/guide/install.md': 'sh', // readme.full.test.ts
   'docs/guide/follow-a-course.md': 'sh', // test/process/kafkaHome.full.test.ts
+  'docs/guide/practice.md': 'text', // test/process/shell.full.test.ts
   'docs/guide/docker.md': 'sh', // this file
   'docs/guide/testing.md': 'bash', // this file
   'docs/guide/clients.md': 'js', // this file

@@ -15,6 +15,12 @@ const outages = fc.record({
     ['fault pause 1', 'fault resume 1'],
     ['fault pause 3', 'fault resume 3'],
   ),
+  client: fc.constantFrom(
+    'true',
+    `kafka-verifiable-producer ${pay} --throughput 1 --max-messages 30`,
+    `kafka-console-consumer ${pay} --group h --from-beginning --timeout-ms 25000`,
+    `kafka-console-producer ${pay} < records`,
+  ),
   seconds: fc.constantFrom(17, 26.5, 41, 73),
   tools: fc.array(
     fc.constantFrom(
@@ -37,6 +43,8 @@ const outages = fc.record({
 const scriptWith = ({ commands: [fault], tools }, ...jobs: string[]) =>
   [
     `seq 3 > records; kafka-lab produce pay a b; kafka-lab ${fault}`,
+    // The exception in time.md: beside any job, a writer spreads its records. A pending action does that without one.
+    'kafka-lab broker stop 1 --after 9h',
     ...jobs,
     ...tools.map((tool) => `${tool} 2>&1; echo "$? at $(date +%T.%3N)"`),
     `kafka-lab clock advance 100s; wait; kafka-topics ${pay} --describe; kafka-lab ledger pay`,
@@ -65,10 +73,8 @@ test('a job that only looks sees each state on time, and changes no result', { t
   check(6, async (outage) => {
     const look = '$(date +%s) $(kafka-lab assert "pay-0 isr with 1" "pay-0 isr with 3" >/dev/null 2>&1; echo $?)';
     const monitor = `for i in $(seq 19); do echo ${look}; sleep 5; done > seen &`;
-    // The exception in time.md: beside any job, a writer spreads its records. A pending action does that without a job.
-    const actions = `${repairAfter(outage)}; kafka-lab broker stop 1 --after 9h`;
-    const { cluster, stdout } = await run(scriptWith(outage, actions, monitor));
-    expect(stdout).toBe((await run(scriptWith(outage, actions))).stdout);
+    const { cluster, stdout } = await run(scriptWith(outage, repairAfter(outage), monitor));
+    expect(stdout).toBe((await run(scriptWith(outage, repairAfter(outage)))).stdout);
     const looks = (await cluster.shell('cat seen')).stdout.trim().split('\n');
     const times = looks.map((line) => Number.parseInt(line, 10) - Number.parseInt(looks[0], 10));
     expect(times).toEqual(Array.from({ length: 19 }, (_, index) => 5 * index));
@@ -76,9 +82,9 @@ test('a job that only looks sees each state on time, and changes no result', { t
   }),
 );
 
-test('a link repeats a script with a job', { timeout: 1_800_000 }, () =>
+test('a link repeats a script with jobs', { timeout: 1_800_000 }, () =>
   check(4, async (outage) => {
-    const { cluster } = await run(scriptWith(outage, repairJob(outage)));
+    const { cluster } = await run(scriptWith(outage, repairJob(outage), `${outage.client} > client.log 2>&1 &`));
     const [link] = (await cluster.run('kafka-lab share')).stdout.split('\n');
     const other = await newCluster({ throwOnFailure: true });
     await other.run(['kafka-lab', 'open', link, '--yes']);

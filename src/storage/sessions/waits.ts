@@ -44,6 +44,7 @@ const forever = Number.POSITIVE_INFINITY;
 /** All waits of one command for the cluster's clock. */
 export class Waits implements ClockWaits {
   private readonly script: ScriptWaits | undefined;
+  private nextWakingAtMs = forever;
 
   constructor(
     private readonly clock: MovableClock,
@@ -151,7 +152,11 @@ export class Waits implements ClockWaits {
     const { isSignalled = false } = currentCommand();
     const signal = sleep && (yield* optionalWait(() => script.sleep(sleep.ms, sleep.isWoken, isSignalled)));
     const wakingMs = signal ? 0 : yield* optionalWait(() => script.msUntilOthersWake(isSignalled));
-    if (signal || this.workOfCommands !== before) hooks.recorder?.noteGivingWay(clock.store, atMs);
+    // A job that has changed nothing may still have read the time, and act on that later.
+    const nextWakingAtMs = atMs + (wakingMs ?? forever);
+    const haveOthersRun = !!sleep || nextWakingAtMs !== this.nextWakingAtMs || this.workOfCommands !== before;
+    this.nextWakingAtMs = nextWakingAtMs;
+    if (haveOthersRun) hooks.recorder?.noteGivingWay(clock.store, atMs);
     this.throwIfSignalled(signal);
     return Math.max(0, wakingMs ?? forever);
   }
