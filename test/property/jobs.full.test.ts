@@ -42,9 +42,9 @@ const outages = fc.record({
 
 const scriptWith = ({ commands: [fault], tools }, ...jobs: string[]) =>
   [
-    `seq 3 > records; kafka-lab produce pay a b; kafka-lab ${fault}`,
     // The exception in time.md: beside any job, a writer spreads its records. A pending action does that without one.
     'kafka-lab broker stop 1 --after 9h',
+    `seq 3 > records; kafka-lab produce pay a b; kafka-lab ${fault}`,
     ...jobs,
     ...tools.map((tool) => `${tool} 2>&1; echo "$? at $(date +%T.%3N)"`),
     `kafka-lab clock advance 100s; wait; kafka-topics ${pay} --describe; kafka-lab ledger pay`,
