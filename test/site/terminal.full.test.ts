@@ -32,6 +32,13 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
     expect(await timed(`5 kafka-topics ${server} --list`)).toContain('code 124 at 01:00:10');
   });
 
+  test('a tool that waits lets a job work', async () => {
+    await terminal.run(`kafka-topics ${server} --create --topic t; kafka-lab fault pause 1`);
+    const job = '(sleep 5; kafka-lab fault resume 1) &';
+    const output = await terminal.run(`${job} kafka-topics ${server} --list; echo "code $? at $(date +%T)"; wait`);
+    expect(output).toContain('code 0 at 00:00:05');
+  });
+
   test('has completion, a history and the clipboard, and the keyboard can leave it', async () => {
     await terminal.type('kafka-topi\t--bootstrap-s\tlocalhost:9092 --cre\t--topic payments --replication-f\t3\n');
     await terminal.waitForText(`$ kafka-topics ${server} --create --topic payments --replication-factor 3\nCreated`);
