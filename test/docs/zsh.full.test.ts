@@ -29,9 +29,11 @@ const shells = { bash: ['--norc', '--noediting', '-i'], zsh: ['-f', '-i', '+Z'] 
 /** For each command, the words that its programs get when it is pasted at the shell's prompt. */
 function paste(shell: keyof typeof shells, commands: readonly string[]): readonly string[] {
   const cwd = mkdtempSync(join(tmpdir(), 'kafka-lab-test-'));
-  // The page about drills names the reader's files with a pattern.
+  // The pages about drills and practice name the reader's files with a pattern.
   mkdirSync(join(cwd, 'our-drills'));
   writeFileSync(join(cwd, 'our-drills/01-mine.md'), '');
+  mkdirSync(join(cwd, 'our-topics'));
+  writeFileSync(join(cwd, 'our-topics/mine.yaml'), '');
   // An absolute path would name a real program or file.
   const lines = commands.map(
     (command, index) => `report NEXT ${index}\n${command.replaceAll(/(?<=^|[\s>])\/(?=\w)/g, './')}\nwait`,
