@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { unlessFailed } from '../../base/unlessFailed';
+import { isWorking } from './shell/scriptProcesses';
 
 // Before Node has loaded a start script, only the list of processes knows of it. When its server has started, the
 // script ends, or changes its command line.
@@ -40,7 +41,7 @@ export function isStartingServer({ state, line }: ListedCommand): boolean {
   const program = startLine.exec(line)?.[1];
   if (program === 'node') return !'TtZ'.includes(state);
   // A shell that waits is a user's wrapper. The line is empty while a process changes its program.
-  return (program !== undefined || line === '') && 'RDU'.includes(state);
+  return (program !== undefined || line === '') && isWorking({ state });
 }
 
 /** The processes of the same terminal or script, on Linux. */

@@ -16,7 +16,7 @@ interface ListedProcess {
 }
 
 /** Whether a process computes, or waits only for the processor or the disk. */
-export const isWorking = ({ state }: ListedProcess): boolean => 'RDU'.includes(state);
+export const isWorking = ({ state }: Pick<ListedProcess, 'state'>): boolean => 'RDU'.includes(state);
 
 /**
  * The other processes of the script to which this process belongs. Empty on a system that lists no processes.
@@ -31,8 +31,7 @@ export function otherProcessesOfScript(owner: ScriptOwner): readonly ListedProce
     root = root.id > 1 ? all.get(root.parentId) : undefined;
   }
   if (!root) return undefined;
-  const found = [root];
-  for (const { id } of found) found.push(...[...all.values()].filter(({ parentId }) => parentId === id));
+  const found = withDescendants(root, [...all.values()]);
   return found.filter(({ id, state }) => id !== process.pid && state !== 'Z').map(withBusiestThread);
 }
 
@@ -43,11 +42,13 @@ export function earlierJobs(owner: ScriptOwner): readonly (readonly ListedProces
   const ancestry = [{ id: process.pid, parentId: process.ppid }];
   for (const { parentId } of ancestry) ancestry.push(...others.filter(({ id }) => id === parentId));
   const jobs = ancestry.flatMap((own) => childrenOf(own.parentId).filter(({ id }) => id < own.id));
-  return jobs.map((first) => {
-    const job = [first];
-    for (const { id } of job) job.push(...childrenOf(id));
-    return job;
-  });
+  return jobs.map((first) => withDescendants(first, others));
+}
+
+function withDescendants(first: ListedProcess, all: readonly ListedProcess[]): readonly ListedProcess[] {
+  const found = [first];
+  for (const { id } of found) found.push(...all.filter(({ parentId }) => parentId === id));
+  return found;
 }
 
 /** Linux gives the state of a process's first thread, which may wait for another one. */
