@@ -1,8 +1,5 @@
-import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
-import { unlessFailed } from '../../base/unlessFailed';
-import { isWorking } from './shell/scriptProcesses';
+import { allProcesses, isWorking } from './processList';
 
 // Before Node has loaded a start script, only the list of processes knows of it. When its server has started, the
 // script ends, or changes its command line.
@@ -34,35 +31,16 @@ async function waitForServers(): Promise<void> {
   while (performance.now() < endMs && hasStartingServer());
 }
 
-const hasStartingServer = (): boolean =>
-  (existsSync('/proc/self/stat') ? commandsOfSession() : commandsOfUser()).some(isStartingServer);
+function hasStartingServer(): boolean {
+  const all = allProcesses();
+  const ownSession = all.find(({ id }) => id === process.pid)?.session;
+  const neighbours = all.filter(({ session }) => session === ownSession);
+  return neighbours.some(({ state, commandLine }) => isStartingServer({ state, line: commandLine() }));
+}
 
 export function isStartingServer({ state, line }: ListedCommand): boolean {
   const program = startLine.exec(line)?.[1];
   if (program === 'node') return !'TtZ'.includes(state);
   // A shell that waits is a user's wrapper. The line is empty while a process changes its program.
   return (program !== undefined || line === '') && isWorking({ state });
-}
-
-/** The processes of the same terminal or script, on Linux. */
-function commandsOfSession(): readonly ListedCommand[] {
-  const read = (id: string, name: string) => unlessFailed(() => readFileSync(`/proc/${id}/${name}`, 'utf8')) ?? '';
-  const statusOf = (id: string) => {
-    const [state = '', , , session] = read(id, 'stat')
-      .replace(/^.*\) /s, '')
-      .split(' ', 4);
-    return { id, state, session };
-  };
-  const own = statusOf('self');
-  return readdirSync('/proc')
-    .filter((name) => /^\d+$/.test(name))
-    .map(statusOf)
-    .filter(({ session }) => session === own.session)
-    .map(({ id, state }) => ({ state, line: read(id, 'cmdline') }));
-}
-
-/** For macOS. */
-function commandsOfUser(): readonly ListedCommand[] {
-  const { stdout } = spawnSync('/bin/ps', ['-xww', '-o', 'stat=', '-o', 'command='], { encoding: 'utf8' });
-  return Array.from((stdout ?? '').matchAll(/^ *(\S)\S* +(.+)/gm), ([, state = '', line = '']) => ({ state, line }));
 }

@@ -85,7 +85,7 @@ export async function startZooKeeper(
   }
   const earlyBrokers = takeEarlyBrokers(session);
   const hasBrokers = session.view.nodes().some(hasProcess);
-  const started = unlessRefused(() => startProcess(script, session, settings));
+  const started = unlessRefused(() => startProcess(script, session, settings, hasBrokers));
   if (!started.ok) return refuse(script, started.error);
   const start = started.value;
   if (hasBrokers) await waitForBrokers(script, session, settings.get('dataDir')!);
@@ -99,10 +99,14 @@ export async function startZooKeeper(
 }
 
 /** Returns the new process's `lastStartOf`. */
-function startProcess(script: ScriptContext, first: ClusterSession, settings: ReadonlyMap<string, string>): string {
+function startProcess(
+  script: ScriptContext,
+  first: ClusterSession,
+  settings: ReadonlyMap<string, string>,
+  hasBrokers: boolean,
+): string {
   const dataDir = settings.get('dataDir')!;
   const hasContainers = zooKeeperContainers(first.view).length > 0;
-  const hasBrokers = first.view.nodes().some(hasProcess);
   const isReplaced = !hasContainers && !hasBrokers && switchCluster(script, (view) => otherClusterIn(view, dataDir));
   const session = isReplaced ? script.cli.open() : first;
   return session.change(script.cause, (turn) => {

@@ -1,22 +1,12 @@
-import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { readlinkSync } from 'node:fs';
 import { unlessFailed } from '../../../base/unlessFailed';
+import { allProcesses, type ListedProcess, withBusiestThread } from '../processList';
 
 /** The process that has started a script, or whose `cluster.env` the script has. */
 export interface ScriptOwner {
   readonly id: number;
   readonly runsTools: boolean;
 }
-
-interface ListedProcess {
-  readonly id: number;
-  readonly parentId: number;
-  /** The first letter of what `ps` shows. */
-  readonly state: string;
-}
-
-/** Whether a process computes, or waits only for the processor or the disk. */
-export const isWorking = ({ state }: Pick<ListedProcess, 'state'>): boolean => 'RDU'.includes(state);
 
 /**
  * The other processes of the script to which this process belongs. Empty on a system that lists no processes.
@@ -51,38 +41,6 @@ function withDescendants(first: ListedProcess, all: readonly ListedProcess[]): r
   return found;
 }
 
-/** Linux gives the state of a process's first thread, which may wait for another one. */
-function withBusiestThread(listed: ListedProcess): ListedProcess {
-  const threads = unlessFailed(() => processesIn(`/proc/${listed.id}/task`)) ?? [];
-  return { ...listed, state: (threads.find(isWorking) ?? listed).state };
-}
-
-function allProcesses(): readonly ListedProcess[] {
-  if (process.platform === 'win32') return [];
-  return existsSync('/proc/self/stat') ? processesIn('/proc') : processesFromPs();
-}
-
-function processesIn(folder: string): readonly ListedProcess[] {
-  const found: ListedProcess[] = [];
-  for (const id of readdirSync(folder).map(Number).filter(Number.isInteger)) {
-    const text = unlessFailed(() => readFileSync(`${folder}/${id}/stat`, 'utf8'));
-    // The fields follow the program's name, which may contain anything.
-    const [state, parentId] = text?.slice(text.lastIndexOf(')') + 2).split(' ', 2) ?? [];
-    if (state) found.push({ id, parentId: Number(parentId), state });
-  }
-  return found;
-}
-
-/** For macOS. */
-export function processesFromPs(): readonly ListedProcess[] {
-  const { stdout, pid } = spawnSync('/bin/ps', ['-A', '-o', 'pid=', '-o', 'ppid=', '-o', 'stat='], {
-    encoding: 'utf8',
-  });
-  const rows = [...(stdout ?? '').matchAll(/^ *(\d+) +(\d+) +(\S)/gm)];
-  const found = rows.map(([, id, parentId, state]) => ({ id: Number(id), parentId: Number(parentId), state: state! }));
-  return found.filter(({ id }) => id !== pid);
-}
-
 /** The children of a process, except this one. Their own descendants follow, unless `onlyChildren` is true. */
 export function processesBelow(rootId: number, onlyChildren = false): readonly number[] {
   const all = allProcesses().filter(({ id, state }) => id !== process.pid && state !== 'Z');
@@ -96,10 +54,7 @@ const toolLine = /(?:sh|node|\.cjs)[\0 ](?!-c)[^\0\n]*\/(?:kafka-|zookeeper-|doc
 
 /** Whether one of these processes has the name of one of our commands, after that of sh or Node. */
 export function includesTool(ids: readonly number[]): boolean {
-  const lines = existsSync('/proc/self/stat')
-    ? ids.map((id) => unlessFailed(() => readFileSync(`/proc/${id}/cmdline`, 'utf8')) ?? '').join('\n')
-    : spawnSync('/bin/ps', ['-o', 'command=', '-p', ids.join()], { encoding: 'utf8' }).stdout;
-  return toolLine.test(lines ?? '');
+  return allProcesses().some(({ id, commandLine }) => ids.includes(id) && toolLine.test(commandLine()));
 }
 
 /** Whether a pipe leads from the output of one process to the input of another. Only Linux shows that. */

@@ -4,9 +4,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { unlessFailed } from '../../../base/unlessFailed';
 import type { BashSleeper } from '../../interfaces/processes';
 import { currentCommand } from '../../process/commandState';
+import { isWorking } from '../processList';
 import { removeIfExists } from '../removal';
 import { processExists } from '../runningProcess';
-import { isWorking, otherProcessesOfScript, type ScriptOwner } from './scriptProcesses';
+import { otherProcessesOfScript, type ScriptOwner } from './scriptProcesses';
 
 // A real bash follows the rule of our own shell: the clock moves when no part of the script works, and only to the
 // earliest end of a sleep. Each sleeper has a file, whose name has the fields of its `Sleep`. A sleeper that a change

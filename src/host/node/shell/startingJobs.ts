@@ -2,7 +2,8 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { unlessFailed } from '../../../base/unlessFailed';
-import { earlierJobs, isWorking, type ScriptOwner } from './scriptProcesses';
+import { isWorking } from '../processList';
+import { earlierJobs, type ScriptOwner } from './scriptProcesses';
 import { minPatienceMs, pollMs, quietPolls, type Sleeper } from './sleeper';
 
 /**

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import { processesFromPs } from '../../../../src/host/node/shell/scriptProcesses';
+import { processesFromPs } from '../../../../src/host/node/processList';
 import { inRunbook, newCluster, newSandbox, outputInFourWays } from './fourWays';
 
 const pay = '--bootstrap-server localhost:9094 --topic pay';
@@ -108,8 +108,10 @@ test("snapshot list shows times in the cluster's zone", () => {
 });
 
 test.runIf(existsSync('/bin/ps'))('ps lists the processes on a system without /proc', () => {
-  expect(processesFromPs()).toContainEqual({
-    id: process.pid,
+  const own = processesFromPs().find(({ id }) => id === process.pid);
+  expect(own.commandLine()).toContain('node');
+  expect(own).toMatchObject({
+    session: process.getuid(),
     parentId: process.ppid,
     state: expect.stringMatching(/^[A-Z]$/),
   });
