@@ -8,6 +8,7 @@ import type { AppendRecord, RecordOf } from '../model/records';
 import { offsetsTopic, transactionsTopic } from '../model/topicNames';
 import { mutableMapOrder } from './collections';
 import type { LoggedCluster } from './loggedCluster';
+import type { Values } from './passageValues';
 import type { LoggedNode, LoggedPartition, LoggedTopic, Replica } from './state';
 
 /** A broker has applied new states of these replicas. It loads or unloads their groups and transactions. */
@@ -111,16 +112,19 @@ export function logGroupRecords(append: AppendRecord, cluster: LoggedCluster): v
 
 type GroupRecordOf<Kind> = Extract<GroupRecord, { readonly kind: Kind }>;
 
-function logAssignment(
-  cluster: LoggedCluster,
-  replica: Replica,
-  group: string,
-  { generation, leader, members }: NonNullable<GroupRecordOf<'group'>['value']>,
-): void {
+interface Assignment extends Pick<GroupMetadata, 'generation' | 'leader'> {
+  readonly members: readonly Pick<JoiningMember, 'groupInstanceId'>[];
+}
+
+function logAssignment(cluster: LoggedCluster, replica: Replica, group: string, assignment: Assignment): void {
   const metadata = cluster.groups.get(group);
   if (metadata?.phase !== 'CompletingRebalance' || metadata.written) return;
+  cluster.writeForReplica(replica, 'group-assigned', assignmentValues(group, assignment));
+}
+
+function assignmentValues(group: string, { generation, leader, members }: Assignment): Values<'group-assigned'> {
   const staticCount = members.filter(({ groupInstanceId }) => groupInstanceId !== null).length;
-  cluster.writeForReplica(replica, 'group-assigned', { group, generation, leader, count: members.length, staticCount });
+  return { group, generation, leader, count: members.length, staticCount };
 }
 
 /**
@@ -201,7 +205,12 @@ export function logGroup({ group, metadata: after }: RecordOf<'GroupMetadataReco
   for (const { memberId } of membersExcept(after.pendingMembers, before?.pendingMembers)) {
     cluster.write(coordinator, 'member-gets-id', { ...values, memberId });
   }
-  logMembers(cluster, coordinator, before?.members ?? [], after, values);
+  const { syncError } = after;
+  if (syncError && before?.phase === 'CompletingRebalance') {
+    // A refused write leaves no record for `logGroupRecords`.
+    if (!before.written) cluster.write(coordinator, 'group-assigned', assignmentValues(group, before));
+    cluster.write(coordinator, 'assignment-not-stored', { ...values, leader: before.leader, syncError });
+  } else logMembers(cluster, coordinator, before?.members ?? [], after, values);
   if (before && after.generation > before.generation) {
     cluster.write(coordinator, 'generation-begins', { ...values, count: after.members.length });
   }

@@ -15,6 +15,7 @@ import { discoverController } from './quorum';
 import { logReaders, logSmallIsr } from './readers';
 import { refuseFetchesWithOldEpoch } from './replicas';
 import type { LogTexts } from './texts';
+import { scheduleIsrCheck } from './unansweredShrinks';
 import { logRequestedElections, logZooKeeperDecisions } from './zooKeeperController';
 
 // Log lines are not stored. They are created in one pass over the history. This code makes no decisions: leaders, ISRs
@@ -149,6 +150,7 @@ export class NodeLogs {
       // A node that does not get the controller's decisions may fetch with an old leader epoch, which leaders refuse.
       if (node.isRunning && !cluster.getsDecisions(node)) refuseFetchesWithOldEpoch(cluster, node);
       checkConnections(cluster, node);
+      scheduleIsrCheck(cluster, node);
     }
     // Run the actions that this turn has scheduled without a delay.
     cluster.advanceTo(cluster.nowMs);

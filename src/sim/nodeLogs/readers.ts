@@ -215,6 +215,7 @@ function logFault(record: FaultRecord, cluster: LoggedCluster): void {
     logZooKeeperProcess(cluster, sinceMs === null ? 'running' : fault.process);
   const node = 'broker' in fault ? cluster.nodes.get(fault.broker) : undefined;
   if (!node) return;
+  if (fault.kind === 'slow-follower') node.slowSinceMs = sinceMs;
   if (fault.kind === 'wrong-address') setMember(node.wrongAddressFor, fault.affectedPeer, sinceMs !== null);
   const dir = 'dir' in fault ? reportedDir(fault.dir) : '';
   if (fault.kind === 'full-disk') setMember(node.fullDirs, dir, sinceMs !== null);

@@ -7,6 +7,7 @@ import { immutableMapOrder, mutableMapOrder, scalaClassName, settingsOf, trieOrd
 import { sendToController } from './controllerChannels';
 import type { LoggedCluster } from './loggedCluster';
 import { type LoggedNode, type LoggedPartition, type PartitionState, Replica, replicaLogOf } from './state';
+import { requestedIsr } from './unansweredShrinks';
 
 // What a broker logs about its replicas in both modes: kafka.cluster.Partition and the fetcher threads.
 
@@ -107,29 +108,10 @@ export function logIsrChange(cluster: LoggedCluster, partition: LoggedPartition,
     endOffset: replicaLogOf(partition, id).fetchedOffset,
     caughtUpMs: partition.caughtUpMs?.get(id) ?? 0,
   }));
-
-  if (outOfSync.length > 0)
+  const requested = requestedIsr(replica, before) ?? before.isr;
+  if (dropped.some((id) => requested.includes(id)))
     cluster.writeForReplica(replica, 'isr-shrinks', { ...state, oldIsr: before.isr, outOfSync });
   cluster.writeForReplica(replica, 'isr-updated', { ...state, isUnderMinIsr: isUnderMinIsr(cluster, replica, state) });
-}
-
-/**
- * A broker that is no longer the leader has written a record, and no follower fetches it. The broker asks the
- * controller to shrink the ISR, but gets no answer. `failedShrinkState` makes sure that this is logged only once for
- * each state of the partition.
- */
-export function logFailedShrink(cluster: LoggedCluster, partition: LoggedPartition, leaderId: number): void {
-  const replica = cluster.nodes.get(leaderId)?.localReplicas.get(partition);
-  if (replica?.appliedState?.leader !== leaderId || replica.failedShrinkState === replica.appliedState) return;
-  const { appliedState } = replica;
-  replica.failedShrinkState = appliedState;
-  const position = { endOffset: replica.log.highWatermark, caughtUpMs: cluster.nowMs };
-  const outOfSync = appliedState.isr.filter((id) => id !== leaderId).map((id) => ({ id, ...position }));
-  const isrCheckIntervalMs = cluster.numberSetting(replica.node, 'replica.lag.time.max.ms') / 2;
-  cluster.schedule(replica.node, isrCheckIntervalMs, () => {
-    if (replica.appliedState === appliedState && outOfSync.length > 0)
-      cluster.writeForReplica(replica, 'isr-shrinks', { oldIsr: appliedState.isr, isr: [leaderId], outOfSync });
-  });
 }
 
 /**

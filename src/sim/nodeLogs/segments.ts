@@ -7,8 +7,8 @@ import type { Deletion, ReplicaLog } from '../model/log';
 import type { AppendRecord, ReplicaLogsRecord } from '../model/records';
 import { epochAt } from '../rules/lineage';
 import type { LoggedCluster } from './loggedCluster';
-import { logFailedShrink } from './replicas';
 import { type LoggedNode, type LoggedPartition, type Replica, replicaLogOf } from './state';
+import { logShrinkOfOldLeader } from './unansweredShrinks';
 
 // What a broker logs about the files of its replicas: kafka.log.UnifiedLog. A segment is identified by its base offset.
 
@@ -52,7 +52,7 @@ export function logAppend(record: AppendRecord, cluster: LoggedCluster): void {
   }
   updateLog(cluster, partition, logAfterAppend(before, record));
   // The writer has missed an election, so no follower fetches from it. It tries to shrink the ISR, and fails.
-  if (writerId !== partition.state.leader) logFailedShrink(cluster, partition, writerId);
+  if (writerId !== partition.state.leader) logShrinkOfOldLeader(cluster, partition, writerId);
 }
 
 /** Replicas have fetched, truncated or deleted records. */

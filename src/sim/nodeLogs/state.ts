@@ -50,6 +50,8 @@ export interface KnownController {
   readonly epoch: number;
 }
 
+type ShrinkRequest = Pick<PartitionState, 'isr' | 'partitionEpoch'> & Pick<ReplicaLog, 'highWatermark'>;
+
 /** What a node's process has in memory. */
 export class NodeMemory {
   /** The broker has loaded its logs, and applies the controller's decisions. */
@@ -88,6 +90,9 @@ export class NodeMemory {
   readonly unappliedPartitions = new Set<LoggedPartition>();
   /** The connections whose failure the node logs repeatedly. The key is the passage's name and the peer's id. */
   readonly failedConnections = new Map<string, object>();
+  /** For each led replica, the last request for a smaller ISR that got no answer at once. */
+  readonly shrinkRequests = new Map<Replica, ShrinkRequest>();
+  isIsrCheckScheduled = false;
   /** Actions that wait while the node is frozen or cannot receive the controller's messages. */
   waitingActions: (() => void)[] = [];
 }
@@ -111,6 +116,8 @@ export class LoggedNode {
   zooKeeperSessionId = '';
   /** The end offset of the node's metadata log when its process last ended. */
   lastMetadataOffset = 0;
+  /** Cluster time (ms) at which the fault slow-follower began. Null without that fault. */
+  slowSinceMs: number | null = null;
   readonly failedDirs = new Set<string>();
   readonly fullDirs = new Set<string>();
   /** Single directories that were replaced with empty ones since the broker last loaded its logs. */
@@ -200,8 +207,6 @@ export class LoggedNode {
 export class Replica {
   /** The last partition state that the broker's process has applied. The controller may have a newer one. */
   appliedState: PartitionState | undefined;
-  /** The partition state in which this broker, as a stale leader, tried to shrink the ISR. It logs this only once. */
-  failedShrinkState: PartitionState | undefined;
   /** The id of the leader that this replica fetches from, or `noLeader`. */
   fetchesFrom = noLeader;
   /**
