@@ -54,6 +54,8 @@ function fieldSize(value: Uint8Array | null): number {
 
 /** The size of a signed number as a varint with zigzag encoding, bytes. */
 export function varintSize(value: number): number {
+  // Nearly all numbers of a record are this small.
+  if (value >= 0 && value < 8192) return value < 64 ? 1 : 2;
   let rest = value < 0 ? -2 * value - 1 : 2 * value;
   let size = 1;
   for (; rest > 127; size++) rest = Math.floor(rest / 128);

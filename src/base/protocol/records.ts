@@ -97,7 +97,7 @@ export class BatchBuilder {
   private varint(value: number): void {
     let rest = value < 0 ? -2 * value - 1 : 2 * value;
     while (rest > 127) {
-      this.buffer[this.length++] = (rest % 128) | 128;
+      this.buffer[this.length++] = (rest & 127) | 128;
       rest = Math.floor(rest / 128);
     }
     this.buffer[this.length++] = rest;

@@ -15,12 +15,17 @@ type ShortLog = readonly [
 ];
 
 /** A link has a digest of the long form's text, so only a log with this order of fields can be shortened. */
-const logFields = 'broker,startOffset,endOffset,highWatermark,fetchedOffset,lineage,firstSegment,cleaned';
+const logFields = 'broker startOffset endOffset highWatermark fetchedOffset lineage firstSegment cleaned'.split(' ');
+const epochFields = ['epoch', 'startOffset'];
+
+function hasExactly(value: object, fields: readonly string[]): boolean {
+  const own = Object.keys(value);
+  return own.length === fields.length && own.every((name, index) => name === fields[index]);
+}
 
 function shortLog(log: ReplicaLog): ShortLog | ReplicaLog {
   const { broker, startOffset, endOffset, highWatermark, fetchedOffset, firstSegment, lineage, cleaned } = log;
-  const isUsual =
-    Object.keys(log).join() === logFields && lineage.every((each) => Object.keys(each).join() === 'epoch,startOffset');
+  const isUsual = hasExactly(log, logFields) && lineage.every((each) => hasExactly(each, epochFields));
   if (cleaned !== null || !isUsual) return log;
   const epochs = lineage.map((each) => [each.epoch, each.startOffset] as const);
   return [broker, startOffset, endOffset, highWatermark, fetchedOffset, firstSegment, ...epochs];

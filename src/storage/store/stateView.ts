@@ -165,7 +165,8 @@ export class StateView extends LogsView implements ClusterView {
       const rows = changed.filter((row) => row !== undefined) as NodeRow[];
       cache.nodes = [...unchanged, ...rows.map(nodeFromRow)].sort((a, b) => a.id - b.id);
     }
-    changedNodes.clear();
+    // Clearing an empty set takes time too, and each step of the simulation comes here.
+    if (changedNodes.size > 0) changedNodes.clear();
     cache.nodes ??= this.readNodes();
     return cache.nodes;
   }

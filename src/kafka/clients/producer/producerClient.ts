@@ -44,6 +44,9 @@ interface FirstRecord {
   readonly firstRecordMs: number;
   readonly callback: SendCallback;
   readonly bytes: number;
+}
+
+interface BlockedRecord extends FirstRecord {
   /** The end of max.block.ms (`ClientClock.ownMs`). */
   readonly untilMs: number;
 }
@@ -62,11 +65,12 @@ export interface Transaction extends ProducerIdentity {
  */
 export class ProducerClient {
   private readonly openBatches = new Map<string, OpenBatch>();
+  private lastNamed: { readonly topic: string; readonly partition: number; readonly name: string } | undefined;
   private readonly partitioner: PartitionChooser;
   private readonly sender: Sender;
   private readonly buffer: BufferPool;
   /** The record that waits for room in the buffer. */
-  private blocked: FirstRecord | undefined;
+  private blocked: BlockedRecord | undefined;
   private identity: ProducerIdentity | undefined;
   private transaction: Transaction | undefined;
   /**
@@ -133,11 +137,7 @@ export class ProducerClient {
    * exception that KafkaProducer.send would throw.
    */
   *send(record: ProducerRecord, onCompletion: SendCallback): Waiting<JavaException | undefined> {
-    const { transaction } = this;
-    const callback: SendCallback = (thrown, written) => {
-      if (thrown) transaction?.onFailure(thrown);
-      onCompletion(thrown, written);
-    };
+    const callback = this.transaction ? reportingFailuresTo(this.transaction, onCompletion) : onCompletion;
     const partitions =
       this.metadata.knownPartitionsOf(record.topic) ??
       (yield* this.metadata.partitionsOf(record.topic, this.isPaced ? 0 : this.settings.maxBlockMs));
@@ -151,7 +151,8 @@ export class ProducerClient {
     const bytes = this.buffer.batchBytes(size);
     const thrown = (keepsRecordsSentBeforeInit ? undefined : noTransactionError) ?? this.buffer.limitError(bytes);
     if (thrown) return thrown;
-    yield* this.add(record, partitions.value, callback, bytes);
+    const adding = this.add(record, partitions.value, callback, bytes);
+    if (adding) yield* adding;
     return noTransactionError;
   }
 
@@ -257,33 +258,43 @@ export class ProducerClient {
     for (const batch of openBatches) finishBatch(batch, () => thrown);
   }
 
-  private *add(
+  /** Returns undefined if the record fits into an open batch. A generator for each record would slow down a load. */
+  private add(
     record: ProducerRecord,
     partitions: readonly PartitionLeader[],
     callback: SendCallback,
     bytes: number,
-  ): Waiting<void> {
+  ): Waiting<void> | undefined {
     const { topic, key, value, headers } = record;
-    const { clock } = this.environment;
-    const { nowMs } = clock;
-    const isOpen = (chosen: number) => this.openBatches.has(`${topic}-${chosen}`);
+    const { nowMs } = this.environment.clock;
+    const isOpen = (chosen: number) => this.openBatches.has(this.nameOf(topic, chosen));
     const partition = this.partitioner.choose(record, partitions, isOpen);
-    const partitionName = `${topic}-${partition}`;
-    const open = this.openBatches.get(partitionName);
-    // `builder.add` returns false if the record does not fit into the batch.
-    if (open?.builder.add(record.timestampMs ?? nowMs, key, value, headers)) {
-      open.callbacks.push(callback);
-      return;
-    }
-    if (open) {
-      yield* this.sendBatch(partitionName, open);
+    const open = this.openBatches.get(this.nameOf(topic, partition));
+    if (!open?.builder.add(record.timestampMs ?? nowMs, key, value, headers))
+      return this.addToNewBatch({ record, partition, firstRecordMs: nowMs, callback, bytes }, partitions);
+    open.callbacks.push(callback);
+    return undefined;
+  }
+
+  /** The key in `openBatches`. Most records go where the last one went, and a map finds a used text much faster. */
+  private nameOf(topic: string, partition: number): string {
+    if (this.lastNamed?.topic !== topic || this.lastNamed.partition !== partition)
+      this.lastNamed = { topic, partition, name: `${topic}-${partition}` };
+    return this.lastNamed.name;
+  }
+
+  private *addToNewBatch(first: FirstRecord, partitions: readonly PartitionLeader[]): Waiting<void> {
+    const { record, partition, callback, bytes } = first;
+    const partitionName = this.nameOf(record.topic, partition);
+    const full = this.openBatches.get(partitionName);
+    if (full) {
+      yield* this.sendBatch(partitionName, full);
       if (this.partitioner.isSticky(record)) {
-        this.partitioner.switchPartition(topic); // The sticky partition changes when its batch is full.
-        return yield* this.add(record, partitions, callback, bytes);
+        this.partitioner.switchPartition(record.topic); // The sticky partition changes when its batch is full.
+        const adding = this.add(record, partitions, callback, bytes);
+        return adding && (yield* adding);
       }
     }
-    const untilMs = clock.ownMs + this.settings.maxBlockMs;
-    const first = { record, partition, firstRecordMs: nowMs, callback, bytes, untilMs };
     if (this.waitsForEachBatch || this.buffer.hasRoomFor(bytes)) this.openBatch(first);
     else yield* this.waitForRoom(first);
   }
@@ -308,7 +319,7 @@ export class ProducerClient {
       callback(thrown, written);
     };
     const createdMs = this.environment.clock.ownMs;
-    this.openBatches.set(`${topic}-${partition}`, {
+    this.openBatches.set(this.nameOf(topic, partition), {
       topic,
       partition,
       builder,
@@ -320,9 +331,10 @@ export class ProducerClient {
 
   /** A full buffer ends the linger time of all batches (RecordAccumulator.ready). A paced tool waits by itself. */
   private *waitForRoom(first: FirstRecord): Waiting<void> {
+    const untilMs = this.environment.clock.ownMs + this.settings.maxBlockMs;
     for (const [partitionName, batch] of this.openBatches) yield* this.sendBatch(partitionName, batch);
-    if (!this.isPaced) yield* this.sender.runUntil(() => this.buffer.hasRoomFor(first.bytes), first.untilMs);
-    this.blocked = first;
+    if (!this.isPaced) yield* this.sender.runUntil(() => this.buffer.hasRoomFor(first.bytes), untilMs);
+    this.blocked = { ...first, untilMs };
     this.retryBlocked();
   }
 
@@ -363,6 +375,13 @@ export class ProducerClient {
       ? { producerId: answer.producerId ?? -1, producerEpoch: answer.producerEpoch }
       : undefined;
   }
+}
+
+function reportingFailuresTo(transaction: Transaction, onCompletion: SendCallback): SendCallback {
+  return (thrown, written) => {
+    if (thrown) transaction.onFailure(thrown);
+    onCompletion(thrown, written);
+  };
 }
 
 /**

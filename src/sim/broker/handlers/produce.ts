@@ -197,12 +197,13 @@ function write(
   const { baseOffset } = written;
   // Sockets share `sentBatches`, and a real client's retry cannot be recognized.
   if (!connection.isSocket) sentBatches.noteWrite(sent, written);
-  const answer = { ...topicPartition, ...noError, ...appendTime, baseOffset, logStartOffset };
+  // V8 is slow to add fields to an object that begins with a spread.
+  const answer = { baseOffset, logStartOffset, ...topicPartition, ...noError, ...appendTime };
   const isNewBatch = baseOffset >= endOffset; // `endOffset` is the end of the log before the append.
   if (cannotWait && isNewBatch) return { ...answer, ...failure('REQUEST_TIMED_OUT') };
   // If `cannotWait` is true here, the batch is a retry. Its status is 'written' if the ISR has fetched it by now.
   if (cannotWait && status === 'written' && !losesAnswer) storeAcknowledgement(turn, written);
-  return { ...answer, ...(status === 'waiting' && { waiting: written }) };
+  return status === 'waiting' ? { ...answer, waiting: written } : answer;
 }
 
 function answerWhenConfirmed(turn: Turn, writes: readonly WriteResult[], timeoutMs: number): Outcome<'Produce'> {

@@ -19,6 +19,7 @@ import type { NodeDescription } from '../../model/storage';
 import type { ClusterView, Turn } from '../../model/turn';
 import { checkNodeFile, configuredId, listedVoters, roleIn } from '../configs/checkNodeFile';
 import { blamedSettings } from '../configs/configFailure';
+import { listedVoterIds } from '../kraft/quorum';
 import { ownerProblem } from '../metaProperties';
 import { fillPlaceholders, firstBrokerPort, firstControllerPort, newDirectoryId } from '../newNodes';
 import { catalogOf } from '../nodeConfigs';
@@ -207,7 +208,7 @@ function awaitVoters(turn: Turn, first: NodeDescription): void {
 
 /** The voters that a node's settings list. If they list none, all controllers of the project vote. */
 export function voterIds(properties: ClusterNode['properties'], all: readonly ContainerSpec[]): readonly number[] {
-  const listed = properties['controller.quorum.voters']?.match(/\d+(?=@)/g)?.map(Number);
+  const listed = listedVoterIds(properties);
   const controllerIds = all.flatMap(({ program }) =>
     program.kind === 'kafka' && roleIn(program.properties) !== 'broker' ? configuredId(program.properties) : [],
   );

@@ -59,13 +59,23 @@ export function voters(view: ClusterView): readonly ClusterNode[] {
   });
 }
 
+/** Each search for timers asks for the voters, and nearly always with the same text. */
+let lastVoterList: { readonly text: string | undefined; readonly ids: readonly number[] | undefined } | undefined;
+
+/** The ids in controller.quorum.voters. Undefined if it has none. */
+export function listedVoterIds(properties: ClusterNode['properties']): readonly number[] | undefined {
+  const text = properties['controller.quorum.voters'];
+  if (lastVoterList?.text !== text) lastVoterList = { text, ids: text?.match(/\d+(?=@)/g)?.map(Number) };
+  return lastVoterList?.ids;
+}
+
 /**
  * Each controller of a static quorum follows its own controller.quorum.voters. If the lists differ, one with a majority
  * decides, and the last leader's list comes first.
  */
 function staticVoters(view: ClusterView, controllers: readonly ClusterNode[]): readonly ClusterNode[] {
   const votersFor = ({ id, properties }: ClusterNode) => {
-    const listed = properties['controller.quorum.voters']?.match(/\d+(?=@)/g)?.map(Number);
+    const listed = listedVoterIds(properties);
     return listed?.includes(id) ? controllers.filter((node) => listed.includes(node.id)) : controllers;
   };
   const listsAll = (node: ClusterNode) => votersFor(node).length === controllers.length;
