@@ -109,6 +109,8 @@ const minutesSince = (startMs) => `${((performance.now() - startMs) / 60_000).to
 /** Runs a program, and prints its lines under the suite's name. Returns whether it succeeded. */
 async function succeeds(name, [program, ...argv]) {
   const env = { ...process.env, KAFKA_LAB_LONG: '1' };
+  // `releases` saves a build with it. Other tests would run that release instead of this code.
+  if (name !== 'releases') delete env.KAFKA_LAB_RELEASE;
   const child = spawn(program, argv, { cwd: projectFolder, stdio: ['ignore', 'pipe', 'pipe'], env });
   for (const input of [child.stdout, child.stderr])
     createInterface({ input }).on('line', (line) => console.log(lineOf(name, line)));
