@@ -1,4 +1,5 @@
-import { rmSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { projectFolder, Sandbox } from '../../../process/sandbox';
@@ -25,10 +26,21 @@ export function testLint(names: readonly string[], { showsEveryVariant = false }
     const answer = sandbox.run(['kafka-lab', 'lab', 'lint', join(labsFolder, name)], { STEPS_FOLDER: steps });
     expect(answer).toMatchObject({ stderr: '', exitCode: 0 });
     if (translations.includes(name)) return;
-    for (const scenario of namesIn(steps).slice(showsEveryVariant ? 0 : -1))
-      for (const step of namesIn(join(steps, scenario))) expectToBeShown(sandbox, join(steps, scenario, step));
+    const scenarios = pathsIn(steps).slice(showsEveryVariant ? 0 : -1);
+    for (const home of withDifferentClusters(scenarios.flatMap(pathsIn))) expectToBeShown(sandbox, home);
     rmSync(steps, { recursive: true });
   });
+}
+
+const pathsIn = (folder: string): string[] => namesIn(folder).map((name) => join(folder, name));
+
+/** A step that only looks leaves the same file as the step before it. */
+function withDifferentClusters(homes: readonly string[]): Iterable<string> {
+  const hashOf = (home: string) =>
+    createHash('sha256')
+      .update(readFileSync(join(home, 'cluster.db')))
+      .digest('hex');
+  return new Map(homes.map((home) => [hashOf(home), home])).values();
 }
 
 function expectToBeShown(sandbox: Sandbox, home: string): void {
