@@ -31,7 +31,10 @@ export const setupLines: Readonly<Record<string, string>> = {
   ),
   'drill finish': 'kafka-lab drill start 1 --seed 1; kafka-lab drill diagnose slow-follower',
   ...Object.fromEntries(
-    ['status', 'hint', 'solution', 'skip', 'reset', 'quit'].map((name) => [`practice ${name}`, 'kafka-lab practice']),
+    ['status', 'hint', 'solution', 'skip', 'reset', 'quit'].map((name) => [
+      `practice ${name}`,
+      'kafka-lab practice --seed 1',
+    ]),
   ),
   'practice answer': askQuestion,
   'practice check': `${askQuestion}; kafka-lab practice answer 2`,
