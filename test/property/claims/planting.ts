@@ -30,8 +30,10 @@ export async function wrongAnswersTo(cause: PlantedCause, number: number, harmle
     const findings = isLong ? await findingsOf(cluster, '', []) : [];
     const roles = rolesIn(cluster, layout);
     await play(cause.plant(roles));
-    for (const question of (cause.questions ?? ['t-1', 't', '']).slice(0, isLong ? undefined : 1))
-      findings.push(...(await findingsOf(cluster, question, cause.causes(roles, question), cause.says)));
+    const { questions = ['t-1', 't', ''] } = cause;
+    const planted = questions.flatMap((question) => cause.causes(roles, question));
+    for (const question of questions.slice(0, isLong ? undefined : 1))
+      findings.push(...(await findingsOf(cluster, question, cause.causes(roles, question), cause.says, planted)));
     return findings.length > 0 ? [`# ${cause.name}, number ${number}`, ...played, ...findings].join('\n') : '';
   } finally {
     cluster.remove();
@@ -80,16 +82,29 @@ function rolesIn(cluster: Probe, layout: Layout): Roles {
   return { ...layout, leader, follower, otherFollower, followersDirectory, coordinator };
 }
 
-async function findingsOf(cluster: Probe, question: string, expected: readonly string[], says?: RegExp) {
-  const answer = await cluster.json(`explain ${question}`.trimEnd());
+/** @param planted the causes that a line's page may name under "This also fails now" */
+async function findingsOf(
+  cluster: Probe,
+  question: string,
+  expected: readonly string[],
+  says?: RegExp,
+  planted = expected,
+) {
+  const { otherDiagnoses, ...answer } = await cluster.json(`explain ${question}`.trimEnd());
   const page = says && (await cluster.run(`kafka-lab explain ${question}`.trimEnd())).out.replace(/\s+/g, ' ');
-  const causes = diagnosesIn(answer).flatMap((each) => each.causes);
-  const named = new Set(causes.map(({ kind, nodes, isProved }) => [kind, ...nodes].join(' ') + (isProved ? '' : '?')));
+  const named = causesIn(answer);
+  const unplanted = [...causesIn(otherDiagnoses)].filter((cause) => !planted.includes(cause));
   const isRight = sorted([...named]) === sorted(expected);
   return [
     ...(isRight ? [] : [`# explain ${question} names [${[...named]}] instead of [${expected}]`]),
+    ...unplanted.map((cause) => `# explain ${question} also names ${cause}`),
     ...(says && !says.test(page!) ? [`# explain ${question} does not say ${says}`] : []),
   ];
+}
+
+function causesIn(data: unknown): ReadonlySet<string> {
+  const causes = diagnosesIn(data).flatMap((each) => each.causes);
+  return new Set(causes.map(({ kind, nodes, isProved }) => [kind, ...nodes].join(' ') + (isProved ? '' : '?')));
 }
 
 /** The answers about a group and about a line have their diagnoses at a deeper level. */
