@@ -141,6 +141,8 @@ export const oldEffects = {
   electionsAreNotCounted: '1.9.0',
   /** The client of kafka-leader-election gets the file's timeouts, or else the defaults of other tools. */
   electionToolPresetsNoTimeouts: '1.9.0',
+  /** `cluster unwritable` overlooks a follower that is only in the ISR which a cut-off leader knows. */
+  checksUseControllersIsr: '1.9.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

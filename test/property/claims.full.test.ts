@@ -59,7 +59,7 @@ test('a loss does not name an election that has only waited for a controller', a
   expect([...verdicts.tested.keys()]).toContain('a loss names the needed events, and no others');
 });
 
-// Release 1.7.0 makes a false claim in each of these clusters.
+// Release 1.7.0 or 1.9.0 makes a false claim in each of these clusters.
 test.each([
   [
     'the last member of the ISR has lost its disk',
@@ -72,6 +72,12 @@ test.each([
     '--profile 4.3-kraft',
     '2',
     'produce t a1, controller stop 101 102, broker kill 2, clock advance 1m',
+  ],
+  [
+    'the leader has not learned that its follower left the ISR',
+    '--profile 4.3-kraft',
+    '1:3',
+    'produce t a1, fault pause 3, clock advance 5s, fault cut 1 controllers, clock advance 5s',
   ],
   ['the only broker is dead', '--profile 2.8-zk --brokers 1', '1', 'broker kill 1'],
   ['the follower is cut off from the controller', '--profile 3.9-zk', '2:3', 'fault cut 1 3, clock advance 2m'],

@@ -176,6 +176,8 @@ export const explainSentences = {
     'acks=all을 포함해 모든 쓰기가 성공합니다. ISR의 레플리카는 {0}개이고 min.insync.replicas는 {1}입니다({2}).',
   'The leader refuses acks=all (NOT_ENOUGH_REPLICAS): the ISR size is {0}, but min.insync.replicas is {1} ({2}).':
     '리더가 acks=all 쓰기를 거부합니다(NOT_ENOUGH_REPLICAS). ISR 크기가 {0}인데 min.insync.replicas는 {1}입니다({2}).',
+  'That is the ISR which the leader knows. It has not learned of the smaller one.':
+    '리더가 알고 있는 ISR 기준입니다. 리더는 ISR이 줄어든 것을 아직 모릅니다.',
   'Writes with acks=all wait. Still in the ISR, but not keeping up: {0}.':
     'acks=all 쓰기는 대기합니다. {0}{이/가} 리더를 따라가지 못하는데 아직 ISR에 있기 때문입니다.',
   'They fail when the ISR has fewer than {0}, because min.insync.replicas is {1}.':

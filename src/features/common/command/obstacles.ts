@@ -1,3 +1,4 @@
+import { hasOldEffect } from '../../../base/oldEffects';
 import { partitionText } from '../../../base/protocol/topicPartition';
 import { nodePhrase, type Phrase } from '../../../base/text/phrase';
 import { dirsWithFault } from '../../../sim/cluster/fullDisks';
@@ -96,9 +97,16 @@ export function unmeetableSizeLimit(view: ClusterView, partition: Partition): nu
   return limit < smallestBatchBytes ? limit : undefined;
 }
 
-/** The followers in the ISR that do not fetch, or whose link is too slow for them to stay there. */
+/** A leader that is cut off from the controller still waits for a follower that the controller has removed. */
+export function asKnownToLeader(view: ClusterView, partition: Partition): Partition {
+  const known = view.partitionKnownTo(partition.leader, partition);
+  const isOlder = known !== partition && known?.leaderEpoch === partition.leaderEpoch;
+  return isOlder && !hasOldEffect(view, 'checksUseControllersIsr') ? known : partition;
+}
+
+/** The followers in the leader's ISR that do not fetch, or whose link is too slow for them to stay there. */
 export function hangingFollowers(view: ClusterView, partition: Partition): readonly number[] {
-  const { leader, isr } = partition;
+  const { leader, isr } = asKnownToLeader(view, partition);
   const isTooSlow = (id: number) =>
     view.delays().length > 0 && roundTripMs(view, id, leader) > allowedLagMs(view, leader);
   return isr.filter((id) => id !== leader && (!isFetchingFrom(view, partition, id) || isTooSlow(id)));

@@ -227,6 +227,8 @@ function* writesLines(answer: PartitionAnswer): Iterable<Phrase> {
     return yield ['The leader of {0} refuses every record as too large.', partitionText(answer.partition)];
   if (outcome !== 'succeeds' && !refusesAcksAll) {
     yield ['Writes with acks=all wait. Still in the ISR, but not keeping up: {0}.', brokersPhrase(waitFor)];
+    if (waitFor.some((id) => !isr.includes(id)))
+      yield ['That is the ISR which the leader knows. It has not learned of the smaller one.'];
     const required = countPhrase(Math.min(minIsr, replicas.length), 'broker');
     if (writes.canChangeIsr && outcome === 'times-out')
       yield ['On a copy of this cluster, such a write was not confirmed in time.'];

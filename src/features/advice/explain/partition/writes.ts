@@ -11,7 +11,7 @@ import { cutSinceMs, type LinkEnd } from '../../../../sim/model/links';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../../sim/model/turn';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
-import { hangingFollowers, unmeetableSizeLimit } from '../../../common/command/obstacles';
+import { asKnownToLeader, hangingFollowers, unmeetableSizeLimit } from '../../../common/command/obstacles';
 import { smallestBatch } from '../../../common/command/smallestBatch';
 import { trialCause, type Words } from '../diagnosis/trials';
 import { diskRepair } from '../repairs/repairs';
@@ -137,7 +137,9 @@ const deliveryTimeoutMs = 120_000;
  * Undefined if the leader refuses the record or is replaced.
  */
 export function tryWaitingWrite(session: ClusterSession, partition: Partition): WaitingOutcome | undefined {
-  const result = session.change(trialCause, (turn) => appendBatch(turn, partition, -1, smallestBatch(turn.nowMs)));
+  const result = session.change(trialCause, (turn) =>
+    appendBatch(turn, asKnownToLeader(turn, partition), -1, smallestBatch(turn.nowMs)),
+  );
   if (isFailure(result)) return undefined;
   const { endOffset } = session.read((view) => leaderLog(view, partition));
   const outcomeIn = (view: ClusterView): WaitingOutcome | undefined => {
@@ -154,7 +156,9 @@ export function tryWaitingWrite(session: ClusterSession, partition: Partition): 
 
 /** Whether consumers get a record that a producer writes with acks=1 in this copy. */
 export function isReadAfterAcks1(session: ClusterSession, partition: Partition): boolean {
-  const result = session.change(trialCause, (turn) => appendBatch(turn, partition, 1, smallestBatch(turn.nowMs)));
+  const result = session.change(trialCause, (turn) =>
+    appendBatch(turn, asKnownToLeader(turn, partition), 1, smallestBatch(turn.nowMs)),
+  );
   const { endOffset } = session.read((view) => leaderLog(view, partition));
   const isRead = (view: ClusterView) => leaderLog(view, partition).highWatermark >= endOffset;
   return !isFailure(result) && session.advanceUntil(isRead, deliveryTimeoutMs);
