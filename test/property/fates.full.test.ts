@@ -78,6 +78,8 @@ const step = fc.oneof(
 );
 type Step = typeof step extends fc.Arbitrary<infer T> ? T : never;
 
+const valueOf = ({ record }: RecordWithFate) => Buffer.from(record.value!).toString();
+
 class Walk {
   readonly shell = new Console((path) => path.slice('plan:'.length));
   readonly judge = new Judge();
@@ -109,8 +111,19 @@ class Walk {
       );
       this.judge.see(out.match(/^(v|\d+\.)\d+$/gm) ?? [], isRemoval);
     }
+    if (!this.canRead && step.kind === 'cancel') await this.readReturnedValues();
     this.compare();
     if (this.canRead) await this.compareSummary();
+  }
+
+  /** A cancellation can put a stopped replica with lost records into the ISR. A read must prove their return. */
+  private async readReturnedValues(): Promise<void> {
+    const fates = this.shell.withSession((session) => session.read((view) => [...view.ledger.fates(view.topic('t')!)]));
+    const committed = fates.filter(({ fate, removedBy }) => fate === 'committed' && !removedBy).map(valueOf);
+    const returned = committed.filter((value) => this.reasons.get(value) !== undefined);
+    if (returned.length === 0) return;
+    await this.take(recover);
+    expect(this.judge.readable).toEqual(expect.arrayContaining(returned));
   }
 
   /** False if the broker is cut off from the clients. */
@@ -213,7 +226,6 @@ class Walk {
       ),
     );
     expect(count).toBe(fates.filter(({ fate }) => fate === 'lost').length);
-    const valueOf = ({ record }: RecordWithFate) => Buffer.from(record.value!).toString();
     for (const each of fates.filter(({ fate }) => fate === 'lost'))
       expect(this.judge.acknowledged, 'only an acknowledged record can be lost').toContain(valueOf(each));
     // A retry may have written a value several times. The best fate of these copies counts.
@@ -259,6 +271,7 @@ const examples: [Step[]][] = [
       { kind: 'start', broker: 2 },
     ],
   ],
+  [[accident('1', 'fault cut 4 2', 0), { kind: 'move', replicas: [3, 4] }, alone(2), alone(4), { kind: 'cancel' }]],
   [[alone(2), write, write, { kind: 'compaction' }, { kind: 'disk', broker: 2 }, alone(2)]],
   [
     [
@@ -292,7 +305,7 @@ test.each(['2.8-zk', '3.9-kraft', '4.3-kraft'])(
           walk.shell.remove();
         }
       }),
-      { numRuns: isLong ? 60 : 8, examples, endOnFailure: true },
+      { numRuns: isLong ? 60 : 9, examples, endOnFailure: true },
     );
     expect([...verdicts].sort()).toEqual(['committed', 'lost', 'removed']);
   },
