@@ -42,20 +42,18 @@ function withDescendants(first: ListedProcess, all: readonly ListedProcess[]): r
 }
 
 /** The children of a process, except this one. Their own descendants follow, unless `onlyChildren` is true. */
-export function processesBelow(rootId: number, onlyChildren = false): readonly number[] {
+export function processesBelow(rootId: number, onlyChildren = false): readonly ListedProcess[] {
   const all = allProcesses().filter(({ id, state }) => id !== process.pid && state !== 'Z');
-  const childrenOf = (parent: number) => all.filter(({ parentId }) => parentId === parent).map(({ id }) => id);
+  const childrenOf = (parent: number) => all.filter(({ parentId }) => parentId === parent);
   const found = childrenOf(rootId);
-  if (!onlyChildren) for (const id of found) found.push(...childrenOf(id));
+  if (!onlyChildren) for (const { id } of found) found.push(...childrenOf(id));
   return found;
 }
 
 const toolLine = /(?:sh|node|\.cjs)[\0 ](?!-c)[^\0\n]*\/(?:kafka-|zookeeper-|docker)[\w-]*(?:\.sh|\.cjs)?(?:[\0 ]|$)/m;
 
-/** Whether one of these processes has the name of one of our commands, after that of sh or Node. */
-export function includesTool(ids: readonly number[]): boolean {
-  return allProcesses().some(({ id, commandLine }) => ids.includes(id) && toolLine.test(commandLine()));
-}
+/** Whether a process has the name of one of our commands, after that of sh or Node. */
+export const isTool = ({ commandLine }: ListedProcess): boolean => toolLine.test(commandLine());
 
 /** Whether a pipe leads from the output of one process to the input of another. Only Linux shows that. */
 export function writesTo(writerId: number, readerId: number): boolean {

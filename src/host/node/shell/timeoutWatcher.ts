@@ -5,7 +5,7 @@ import type { TimeoutWatch } from '../../interfaces/processes';
 import { nameOfSignal } from '../../shell/commands/timeoutCall';
 import { removeIfExists } from '../removal';
 import { processExists } from '../runningProcess';
-import { includesTool, processesBelow, writesTo } from './scriptProcesses';
+import { isTool, processesBelow, writesTo } from './scriptProcesses';
 import { minPatienceMs, type Sleeper } from './sleeper';
 import { childFileOf, dueFileOf, timeoutAround, writeDeadline } from './timeoutFiles';
 
@@ -98,10 +98,10 @@ export class TimeoutWatcher {
       const sleeps = JSON.stringify(sleeper.otherSleeps());
       if (sleeps !== lastSleeps && watch.nowMs() !== nowMs) return undefined;
       lastSleeps = sleeps;
-      const ids = processesBelow(watch.parentId);
+      const below = processesBelow(watch.parentId);
       const lateSleeps = sleeper.otherSleeps().filter((each) => !each.isBarrier && each.untilMs > untilMs);
-      if (!includesTool(ids)) foreignMs += lookMs;
-      else if (lateSleeps.some((writer) => ids.some((id) => writesTo(writer.id, id)))) {
+      if (!below.some(isTool)) foreignMs += lookMs;
+      else if (lateSleeps.some((writer) => below.some(({ id }) => writesTo(writer.id, id)))) {
         await sleeper.letOthersWork(leftMs, this.isOver);
         return this.isOver() ? undefined : 'no-input';
       }
@@ -116,7 +116,7 @@ export class TimeoutWatcher {
 
   /** A shell gets the signal before its children, so that it does not go on after their end. */
   private send(name: string): void {
-    const ids = processesBelow(this.watch.parentId, this.watch.sparesChildren);
+    const ids = processesBelow(this.watch.parentId, this.watch.sparesChildren).map(({ id }) => id);
     for (const each of [name, 'CONT'])
       for (const id of ids) unlessFailed(() => process.kill(id, Number(each) || `SIG${each}`));
   }
