@@ -1,3 +1,4 @@
+import { sameItems } from '../../base/lists';
 import type { ReplicaLog } from '../../sim/model/log';
 import type { ClusterRecord } from '../../sim/model/records';
 
@@ -18,14 +19,10 @@ type ShortLog = readonly [
 const logFields = 'broker startOffset endOffset highWatermark fetchedOffset lineage firstSegment cleaned'.split(' ');
 const epochFields = ['epoch', 'startOffset'];
 
-function hasExactly(value: object, fields: readonly string[]): boolean {
-  const own = Object.keys(value);
-  return own.length === fields.length && own.every((name, index) => name === fields[index]);
-}
-
 function shortLog(log: ReplicaLog): ShortLog | ReplicaLog {
   const { broker, startOffset, endOffset, highWatermark, fetchedOffset, firstSegment, lineage, cleaned } = log;
-  const isUsual = hasExactly(log, logFields) && lineage.every((each) => hasExactly(each, epochFields));
+  const isUsual =
+    sameItems(Object.keys(log), logFields) && lineage.every((each) => sameItems(Object.keys(each), epochFields));
   if (cleaned !== null || !isUsual) return log;
   const epochs = lineage.map((each) => [each.epoch, each.startOffset] as const);
   return [broker, startOffset, endOffset, highWatermark, fetchedOffset, firstSegment, ...epochs];
