@@ -79,6 +79,11 @@ test.each([
 describe('each command that writes gives the reason for', { timeout: 120_000 }, () => {
   test('a file in the place of a folder', () => expectAllToFail(at('ana.json/out'), /not a folder/));
 
+  test('a broken link in the place of a folder', () => {
+    fs.symlinkSync(at('nowhere'), at('link'));
+    expectAllToFail(at('link/out'), /not a folder|folder does not exist/);
+  });
+
   test('a folder in the place of a file', () => {
     fs.mkdirSync(at('folder/ana.json'), { recursive: true });
     for (const [home, words] of writers)

@@ -141,8 +141,9 @@ export function makeFolder(folder: string): readonly string[] {
     return [folder, ...newParents];
   } catch (error) {
     // Another process may have created it at the same time.
-    if (!fileSystem().statusIfExists(folder)?.isDirectory()) throw error;
-    return newParents;
+    if (fileSystem().statusIfExists(folder)?.isDirectory()) return newParents;
+    // Something else has the folder's name. The path is at fault, but an uncaught EEXIST is reported as our bug.
+    throw (error as SystemError).code === 'EEXIST' ? Object.assign(error as Error, { code: 'ENOTDIR' }) : error;
   }
 }
 
