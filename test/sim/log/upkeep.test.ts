@@ -5,14 +5,11 @@ import { english } from '../../../src/base/text/phrase';
 import { appendBatch } from '../../../src/sim/log/append';
 import { segmentsOf } from '../../../src/sim/log/segments';
 import type { ReplicaLog } from '../../../src/sim/model/log';
-import { isLong } from '../../long';
-import { expectWithinTimeLimit } from '../../soon';
+import { isLong, printFigure } from '../../long';
 import { TestCluster } from '../cluster/testCluster';
 
 const cause = { kind: 'command', words: ['test'] } as const;
 const hourMs = 3_600_000;
-/** The limit of the CPU time for each deleted segment, ms. A machine without other load needs 0.2 ms. */
-const maxCpuMsPerSegment = 0.5;
 
 let lab: TestCluster;
 afterEach(() => lab.remove());
@@ -105,12 +102,12 @@ describe.each<ProfileId>(['2.8-zk', '4.3-kraft'])('segments in %s', (profile) =>
   });
 });
 
-test('a simulated year in which retention deletes thousands of segments needs only seconds of CPU time', () => {
+/** The processor time of a simulated year in which retention deletes this many segments of one log. */
+function millisecondsToDelete(count: number): number {
   lab = new TestCluster('4.3-kraft', 3);
   const allowsFuture = { 'message.timestamp.after.max.ms': String(8000 * hourMs) };
   lab.createWith('long', { 'segment.ms': '1000', 'retention.ms': String(24 * hourMs), ...allowsFuture }, [[1, 2, 3]]);
   const startMs = lab.session.view.nowMs;
-  const count = isLong ? 10_000 : 2000;
   const everyMs = (8000 * hourMs) / count;
   write('long', Array(count).fill(['k:v']), (index) => startMs + index * everyMs);
   expect(segments('long')).toHaveLength(count);
@@ -118,7 +115,17 @@ test('a simulated year in which retention deletes thousands of segments needs on
   lab.session.advance(8760 * hourMs);
   const { user, system } = process.cpuUsage(before);
   expect(segments('long')).toEqual([[count, 0]]);
-  expectWithinTimeLimit((user + system) / 1000, maxCpuMsPerSegment * count);
+  return (user + system) / 1000;
+}
+
+test('retention needs about the same time for a segment of a long log as for one of a short log', () => {
+  const count = isLong ? 10_000 : 2000;
+  const shortLogMs = millisecondsToDelete(count / 10);
+  lab.remove();
+  const growth = millisecondsToDelete(count) / shortLogMs;
+  printFigure(`retention of ${count} segments: growth ${growth.toFixed(1)}`);
+  // Linear work grows 10 times, and a scan of the log for each deletion up to 100 times.
+  expect(growth).toBeLessThan(25);
 });
 
 test('segment.jitter.ms ends segments earlier, at random times that the seed determines', () => {
