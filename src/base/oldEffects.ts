@@ -143,6 +143,8 @@ export const oldEffects = {
   electionToolPresetsNoTimeouts: '1.9.0',
   /** `cluster unwritable` overlooks a follower that is only in the ISR which a cut-off leader knows. */
   checksUseControllersIsr: '1.9.0',
+  /** With ZooKeeper, a broker that the controller cannot reach still acts as a leader after a restart. */
+  restartedBrokerStillLeads: '1.9.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

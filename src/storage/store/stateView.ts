@@ -3,7 +3,14 @@ import type { Profile } from '../../base/profiles/profile';
 import type { ScramCredential } from '../../base/protocol/security';
 import type { Connection } from '../../host/interfaces/databases';
 import type { ScheduledAction } from '../../sim/model/actions';
-import type { ActiveController, ClusterNode, Partition, PartitionKey, Topic } from '../../sim/model/cluster';
+import {
+  type ActiveController,
+  type ClusterNode,
+  noLeader,
+  type Partition,
+  type PartitionKey,
+  type Topic,
+} from '../../sim/model/cluster';
 import type {
   ClusterState,
   HistoryPart,
@@ -17,7 +24,7 @@ import type { LoggedRecord, MigrationPhase, NodeProcessRecord, RecordType } from
 import type { ClusterView, Controller } from '../../sim/model/turn';
 import type { StoredConfigType } from '../../sim/model/unusedConfigs';
 import { withoutZooKeeperSinceMs } from '../../sim/model/zooKeeperState';
-import { lastProcessRecord, partitionCounts, startOffset } from './countsAndStarts';
+import { hasStartedAfter, lastProcessRecord, partitionCounts, startOffset } from './countsAndStarts';
 import { EarlierPartitions } from './earlierPartitions';
 import { lastOffsetBefore } from './history';
 import { wholeRecord } from './historyRows';
@@ -134,7 +141,11 @@ export class StateView extends LogsView implements ClusterView {
   partitionKnownTo(brokerId: number, partition: Partition): Partition | undefined {
     const broker = this.cuts().length === 0 ? undefined : this.node(brokerId);
     if (broker?.metadataCutSinceMs === undefined) return partition;
-    return this.earlierPartitions.partition(partition, broker.metadataCutSinceMs, broker.firstMissedOffset);
+    const known = this.earlierPartitions.partition(partition, broker.metadataCutSinceMs, broker.firstMissedOffset);
+    if (known?.leader !== brokerId || known.leaderEpoch === partition.leaderEpoch) return known;
+    // A new process can register in ZooKeeper without hearing the controller. It does not lead what the old one led.
+    const isNewProcess = broker.incarnationRegistered && hasStartedAfter(this, brokerId, broker.metadataCutSinceMs);
+    return isNewProcess && !hasOldEffect(this, 'restartedBrokerStillLeads') ? { ...known, leader: noLeader } : known;
   }
 
   partitionAt(partition: Partition, timeMs: number): Partition | undefined {

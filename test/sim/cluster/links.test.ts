@@ -190,3 +190,18 @@ test('a ZooKeeper leader that loses only the controller stays leader, and cannot
   );
   expect(await isr()).toEqual(['1', '2', '3']);
 });
+
+test.each([
+  ['fault power-off 2', 'broker start 2', false],
+  ['broker kill 2', 'broker start 2', false],
+  ['fault pause 2', 'fault resume 2', true],
+])('only the same process leads on without its ZooKeeper controller: %s, %s', async (failure, end, leadsOn) => {
+  await console.ok('kafka-lab init --seed 7 --profile 3.9-zk', create('2:3'), 'kafka-lab fault cut 1 2');
+  await console.run(...write(9093, 'before', '1'));
+  await console.ok(...[failure, 'clock advance 30s', end, 'clock advance 10s'].map((words) => `kafka-lab ${words}`));
+  expect((await console.ok('kafka-lab status')).includes('Two leaders')).toBe(leadsOn);
+  await console.run(...write(9093, 'after', '1'));
+  expect(/^after .* epoch 0 /m.test(await console.ok('kafka-lab ledger'))).toBe(leadsOn);
+  await console.ok('kafka-lab fault clear', 'kafka-lab clock advance 10s', 'kafka-lab verify');
+  expect(await isr()).toEqual(['2', '3']);
+});
