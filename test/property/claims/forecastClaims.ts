@@ -23,8 +23,9 @@ async function judgeLossWarnings(hearing: Hearing, diagnoses: readonly Diagnosis
     .filter(({ kind, newLeader }) => kind === 'restore' && !newLeader);
   const page = removals.every(({ isSafe }) => isSafe) ? '' : (await cluster.run('kafka-lab explain')).out;
   for (const { commands, isSafe } of removals) {
-    const isWarned =
-      !isSafe && new RegExp(`can lose records.*\\n +\\$ ${commands[0]!.slice(0, 3).join(' ')}`).test(page);
+    // Another kind of fix can begin with the same command.
+    const warning = `can lose records.*Remove the cause.*\\n +\\$ ${commands[0]!.slice(0, 3).join(' ')}`;
+    const isWarned = !isSafe && new RegExp(warning).test(page);
     await cluster.withCopy(async (copy) => {
       await runRepair(hearing, copy, commands);
       copy.wait();
