@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import {
   installedClientPath,
   isInstalled,
@@ -63,11 +63,14 @@ describe.skipIf(skipReason !== undefined)(
           const streamsApp = served.run(command, words);
           const [client, ...others] = java('kafka-clients-4.3.1', program('Clients.java'), servers, 'from');
           const writer = served.run(client, others);
-          while (numbersPrintedAfter(writer, 'written').length < 20 || committed(served, 'to').length === 0)
-            await sleep(200);
+          const outputs = () => [writer, streamsApp, served.server].map(lastOutputOf).join('\n\n');
+          const hasBegun = () =>
+            numbersPrintedAfter(writer, 'written').length >= 20 && committed(served, 'to').length > 0;
+          await vi.waitFor(() => expect(hasBegun(), outputs()).toBe(true), { timeout: 150_000, interval: 200 });
           await moveLeaders(served);
           writer.endInput();
-          expect(await writer.ended, lastOutputOf(writer)).toBe(0);
+          // The program never ends if a write has failed, or if its consumer misses a record.
+          expect(await Promise.race([writer.ended, sleep(150_000, 'late')]), outputs()).toBe(0);
           const written = sortedDistinct(numbersPrintedAfter(writer, 'written'));
           for (let waited = 0; waited < 120 && committed(served, 'to').length < written.length; waited++)
             await sleep(500);
