@@ -41,9 +41,3 @@ export function startOffset(file: Statements, nodeId: number): number {
     return lastEnd === -1 ? -1 : (changes[lastEnd + 1] ?? changes[lastEnd]!).offset;
   });
 }
-
-/** Whether a node's latest process started after this cluster time (ms). */
-export function hasStartedAfter(file: Statements, nodeId: number, timeMs: number): boolean {
-  const laterStart = file.sql('SELECT 1 FROM record WHERE offset = ? AND time_ms > ?');
-  return laterStart.get(startOffset(file, nodeId), timeMs) !== undefined;
-}

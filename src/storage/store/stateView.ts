@@ -24,7 +24,7 @@ import type { LoggedRecord, MigrationPhase, NodeProcessRecord, RecordType } from
 import type { ClusterView, Controller } from '../../sim/model/turn';
 import type { StoredConfigType } from '../../sim/model/unusedConfigs';
 import { withoutZooKeeperSinceMs } from '../../sim/model/zooKeeperState';
-import { hasStartedAfter, lastProcessRecord, partitionCounts, startOffset } from './countsAndStarts';
+import { lastProcessRecord, partitionCounts, startOffset } from './countsAndStarts';
 import { EarlierPartitions } from './earlierPartitions';
 import { lastOffsetBefore } from './history';
 import { wholeRecord } from './historyRows';
@@ -144,7 +144,8 @@ export class StateView extends LogsView implements ClusterView {
     const known = this.earlierPartitions.partition(partition, broker.metadataCutSinceMs, broker.firstMissedOffset);
     if (known?.leader !== brokerId || known.leaderEpoch === partition.leaderEpoch) return known;
     // A new process can register in ZooKeeper without hearing the controller. It does not lead what the old one led.
-    const isNewProcess = broker.incarnationRegistered && hasStartedAfter(this, brokerId, broker.metadataCutSinceMs);
+    const startedMs = this.recordTimeMs(this.startOffset(brokerId)) ?? -Infinity;
+    const isNewProcess = broker.incarnationRegistered && startedMs > broker.metadataCutSinceMs;
     return isNewProcess && !hasOldEffect(this, 'restartedBrokerStillLeads') ? { ...known, leader: noLeader } : known;
   }
 
