@@ -4,11 +4,13 @@ import { wrapWords } from '../base/text/columns';
 import { languageCodes } from '../base/text/language';
 import type { Phrase } from '../base/text/phrase';
 import { CheckFailed, type CliContext, CliExit, CliRefusal, CliUsageError } from '../features/common/command/context';
+import { printHintLine } from '../features/common/command/hint';
 import { localized, userTranslator } from '../features/common/command/language';
 import { warnOfLoss } from '../features/common/command/lossWarning';
 import { refuseIfClosedByExam } from '../features/course/exams/closedCommands';
 import { printWaitingWork } from '../features/course/exams/waitingWork';
 import { requireOpenInRound, withPracticeForLab } from '../features/course/practice/round/openCommands';
+import { refusedIdsHint, type TypedCommand } from '../features/operations/nodes/refusedIds';
 import type { OwnHelp } from '../features/waysIn/completion/commandLine';
 import { fileSystem } from '../host/host';
 import { ShellEndedError } from '../host/interfaces/shell';
@@ -230,6 +232,7 @@ export async function cli(context: CliContext): Promise<number> {
   const failUsage = (problem: Phrase) => fail(['error: {0} (see --help)', problem], usageExitCode);
   const isInRound = isPractising();
   const argv = isInRound ? withPracticeForLab(context.argv) : context.argv;
+  let typed: TypedCommand | undefined;
   const program = emptyProgram()
     .description("Learn how Kafka keeps data safe, on a simulated cluster with Kafka's own commands.")
     .exitOverride()
@@ -244,6 +247,7 @@ export async function cli(context: CliContext): Promise<number> {
     })
     .configureHelp(helpWithMainTools(context))
     .hook('preAction', (_, command) => {
+      typed = { names: namesOf(command), list: command.registeredArguments[0]?.variadic ? command.args : [] };
       if (isInRound) requireOpenInRound(namesOf(command));
       return refuseIfClosedByExam(namesOf(command));
     })
@@ -267,7 +271,9 @@ export async function cli(context: CliContext): Promise<number> {
     if (error instanceof CliExit) return error.exitCode;
     if (error instanceof CliRefusal || error instanceof RefusedOperation) {
       const exitCode = fail(error.phrase);
-      warnOfLoss(context, [error.phrase]);
+      const hint = typed && error instanceof RefusedOperation && refusedIdsHint(typed, argv, error.acceptedIds);
+      if (hint) printHintLine(context.streams, localized(context, hint));
+      warnOfLoss(context, hint ? [error.phrase, hint] : [error.phrase]);
       return exitCode;
     }
     if (error instanceof CliUsageError) return failUsage(error.problem);

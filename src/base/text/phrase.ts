@@ -120,3 +120,21 @@ export function joinPhrases(
 ): Phrase | undefined {
   return phrases.length === 0 ? undefined : phrases.reduce((one, other) => [sentence, one, other]);
 }
+
+/** What a command does. A `recovery` brings back nodes or links, or lets time pass. An `outage` ends a process. */
+export type Change = 'recovery' | 'outage';
+
+/** JSON omits a property of an array, so a stored message has no offer. */
+type MessageWithOffer = Message & { readonly offer?: Change };
+
+/** Marks a command, or a message that offers one. If it offers both changes, mark it as an `outage`. */
+export function offering(offer: Change, text: Phrase): Message {
+  const message: Message = typeof text === 'string' ? verbatim(text) : [...text];
+  return Object.assign(message, { offer });
+}
+
+/** The change that these phrases or their values offer. An outage comes first, because it can lose more. */
+export function offeredChange(phrases: readonly (MessageWithOffer | string | number)[]): Change | undefined {
+  const offers = phrases.flatMap((each) => (typeof each === 'object' ? [each.offer, offeredChange(each)] : []));
+  return (['outage', 'recovery'] as const).find((change) => offers.includes(change));
+}

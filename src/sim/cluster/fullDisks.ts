@@ -1,4 +1,4 @@
-import type { Message } from '../../base/text/phrase';
+import { type Message, offering } from '../../base/text/phrase';
 import type { ClusterNode, PartitionKey } from '../model/cluster';
 import { allDirsOf, logDirsOf, metadataDirOf } from '../model/logDirs';
 import { faultRecord } from '../model/records';
@@ -53,5 +53,7 @@ export function fullDiskProblem(view: ClusterView, broker: ClusterNode): Message
   const needsRecovery = (dir: string) => broker.process === 'killed' || view.failedDirs(broker.id).has(dir);
   const fullDirs = dirsWithFault(view, 'full-disk', broker);
   const dir = fullDirs.find((each) => needsRecovery(each) && hasLogs(view, broker, each));
-  return dir === undefined ? undefined : ['{0} is full. Free some space: kafka-lab fault clear {1}', dir, broker.id];
+  return dir === undefined
+    ? undefined
+    : offering('recovery', ['{0} is full. Free some space: kafka-lab fault clear {1}', dir, broker.id]);
 }

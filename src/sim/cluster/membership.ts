@@ -1,4 +1,4 @@
-import type { Message, Phrase } from '../../base/text/phrase';
+import { type Message, offering, type Phrase } from '../../base/text/phrase';
 import type { ClusterNode } from '../model/cluster';
 import { projectOf } from '../model/containers';
 import { hasProcess, isBroker } from '../model/liveness';
@@ -11,7 +11,9 @@ import { type Refusal, refused, stopNode } from './nodes';
 const maxListedPartitions = 3;
 
 /** The error of a command that needs a node, after `kafka-lab init --empty`. */
-export const noNodesMessage: Message = ['This cluster has no node yet. Start the first one: kafka-server-start FILE'];
+export const noNodesMessage: Message = offering('recovery', [
+  'This cluster has no node yet. Start the first one: kafka-server-start FILE',
+]);
 
 /** Why a command cannot add a node to this cluster. Undefined if it can. */
 export function addNodeProblem(view: ClusterView): Message | undefined {
@@ -20,9 +22,9 @@ export function addNodeProblem(view: ClusterView): Message | undefined {
 }
 
 /** The error of a command that would add or remove a node of a cluster from a compose file. */
-export const composeNodesMessage: Message = [
+export const composeNodesMessage: Message = offering('outage', [
   'The nodes of this cluster come from a compose file. Edit the file, then run: docker compose up',
-];
+]);
 
 /** The id for a new broker. It follows the highest broker id, but skips the ids of controllers. */
 export function nextBrokerId(view: ClusterView): number {

@@ -1,4 +1,4 @@
-import { type Message, nodePhrase, verbatim } from '../../base/text/phrase';
+import { type Message, nodePhrase, offering, verbatim } from '../../base/text/phrase';
 import type { ClusterNode } from '../model/cluster';
 import { controllerProfile } from '../model/controllerProfile';
 import { brokerSetting } from '../model/effectiveConfig';
@@ -43,16 +43,26 @@ const wrongState = (
 /** Starts a node's process. A broker registers later, in a due event. */
 export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (node.process === 'paused')
-    return refused(['{0} is frozen, not stopped: kafka-lab fault resume {1}', nodePhrase(node.role, node.id), node.id]);
+    return refused(
+      offering('recovery', [
+        '{0} is frozen, not stopped: kafka-lab fault resume {1}',
+        nodePhrase(node.role, node.id),
+        node.id,
+      ]),
+    );
   if (stoppingSinceMs(turn, node.id) !== undefined)
-    return refused(['broker {0} is still shutting down. To end it now: kafka-lab broker kill {0}', node.id]);
+    return refused(
+      offering('outage', ['broker {0} is still shutting down. To end it now: kafka-lab broker kill {0}', node.id]),
+    );
   if (node.process === 'running') return wrongState(node, 'already running');
   const cannotStart = (reason: Message, failure?: StartFailure) =>
     refused(['{0} cannot start: {1}', nodePhrase(node.role, node.id), reason], failure);
   // The broker waits for a ZooKeeper that has failed. `zooKeeperStartRefusal` then decides at its return.
   const waitsForZooKeeper = zooKeeperOutage(turn) !== undefined;
   if (isZooKeeperStopped(turn) && !waitsForZooKeeper)
-    return cannotStart(['ZooKeeper is not running. Start it: zookeeper-server-start FILE'], { reason: 'no-zookeeper' });
+    return cannotStart(offering('recovery', ['ZooKeeper is not running. Start it: zookeeper-server-start FILE']), {
+      reason: 'no-zookeeper',
+    });
   const clusterError = earlierClusterProblem(turn, node);
   if (clusterError) return cannotStart(clusterError.message, clusterError.failure);
   const diskError = fullDiskProblem(turn, node);
@@ -92,7 +102,12 @@ function takenIdRefusal(view: ClusterView, node: ClusterNode): Refusal | undefin
 /** Refuses a second process with a broker's id. If its registration would conflict, the message is Kafka's. */
 export function startDuplicate(turn: Turn, node: ClusterNode): Refusal {
   if (!isConsideredAlive(node))
-    return refused(['broker {0} has no session to conflict with. Start it: kafka-lab broker start {0}', node.id]);
+    return refused(
+      offering('recovery', [
+        'broker {0} has no session to conflict with. Start it: kafka-lab broker start {0}',
+        node.id,
+      ]),
+    );
   if (!turn.controller.sessions.canOpenAndEndSessions(turn) || node.sessionCutSinceMs !== undefined)
     return refused(['the second broker {0} waits: no controller is available for its registration', node.id]);
   return refused(verbatim(controllerProfile(turn).messages.duplicateBroker(node.id)), { reason: 'id-taken' });
@@ -104,11 +119,13 @@ export function startDuplicate(turn: Turn, node: ClusterNode): Refusal {
  */
 export function stopNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (node.process === 'paused')
-    return refused([
-      '{0} is frozen and does not react to SIGTERM: kafka-lab fault resume {1}, or kafka-lab broker kill {1}',
-      nodePhrase(node.role, node.id),
-      node.id,
-    ]);
+    return refused(
+      offering('outage', [
+        '{0} is frozen and does not react to SIGTERM: kafka-lab fault resume {1}, or kafka-lab broker kill {1}',
+        nodePhrase(node.role, node.id),
+        node.id,
+      ]),
+    );
   if (node.process !== 'running') return refuseEnd(turn, node);
   if (shutdownWaitMs(turn, node) === 0) turn.controller.sessions.shutDown(turn, node);
   else if (stoppingSinceMs(turn, node.id) === undefined)

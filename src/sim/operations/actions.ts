@@ -6,7 +6,7 @@ import { fillDisk, loseDisk } from './disks';
 import { clearFaults, loseNextAcknowledgement, slowDownFollower } from './faults';
 import { cutNodeLink, delayBrokerLink } from './links';
 import { changeEachNode, nodeWithRole } from './nodes';
-import { existingPartition } from './operation';
+import { existingPartition, forEachId } from './operation';
 import { powerOff } from './power';
 import { changeZooKeeper, requireZooKeeper } from './zooKeeper';
 
@@ -21,13 +21,13 @@ export function runAction(turn: Turn, action: Action): Message | undefined {
     case 'clear':
       return clearFaults(turn, action.ids);
     case 'slow-follower':
-      for (const id of action.ids) slowDownFollower(turn, id);
+      forEachId(action.ids, (id) => slowDownFollower(turn, id));
       break;
     case 'power-off':
       powerOff(turn, action.ids);
       break;
     case 'lose-disk':
-      for (const id of action.ids) loseDisk(turn, id, action);
+      forEachId(action.ids, (id) => loseDisk(turn, id, action));
       break;
     case 'fill-disk':
       changeEachNode(turn, 'broker', action.ids, (_, broker) => fillDisk(turn, broker, action.dir));
@@ -73,5 +73,7 @@ const targetRoles: Readonly<Record<FaultCommand, 'node' | 'broker'>> = {
 export function requireTargets(view: ClusterView, action: Action): void {
   if (action.kind === 'change-zookeeper') return requireZooKeeper(view);
   if (action.kind === 'lose-ack') existingPartition(view, action);
-  for (const id of nodeIdsOf(action)) nodeWithRole(view, 'role' in action ? action.role : targetRoles[action.kind], id);
+  forEachId(nodeIdsOf(action), (id) =>
+    nodeWithRole(view, 'role' in action ? action.role : targetRoles[action.kind], id),
+  );
 }

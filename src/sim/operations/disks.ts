@@ -1,4 +1,4 @@
-import { nodePhrase } from '../../base/text/phrase';
+import { nodePhrase, offering } from '../../base/text/phrase';
 import type { SimulatedDir } from '../cluster/disks/tree';
 import { dirsWithFault, endDirFaults } from '../cluster/fullDisks';
 import { cancelMovesOfDir, failDir } from '../cluster/replicaDirs';
@@ -22,10 +22,12 @@ export function loseDisk(turn: Turn, id: number, { dir: typedDir, unformatted }:
     ]);
   if (hasProcess(broker)) {
     if (dir === undefined || unformatted)
-      throw new RefusedOperation([
-        'Broker {0} is running. Kill it first, then take its disk away: kafka-lab broker kill {0}',
-        id,
-      ]);
+      throw new RefusedOperation(
+        offering('outage', [
+          'Broker {0} is running. Kill it first, then take its disk away: kafka-lab broker kill {0}',
+          id,
+        ]),
+      );
     if (turn.failedDirs(id).has(dir)) throw new RefusedOperation(['{0} of broker {1} has failed already', dir, id]);
     failDir(turn, broker, dir);
     return;
@@ -57,7 +59,7 @@ export function removeKafkaDirs(turn: Turn, dirs: readonly SimulatedDir[]): void
 function removeDirsOf(turn: Turn, node: ClusterNode, paths: readonly string[]): void {
   const { id, role } = node;
   if (hasProcess(node)) {
-    const stop = `kafka-lab ${role === 'controller' ? 'controller' : 'broker'} stop ${id}`;
+    const stop = offering('outage', `kafka-lab ${role === 'controller' ? 'controller' : 'broker'} stop ${id}`);
     throw new RefusedOperation(['{0} is running, and uses {1}. First run: {2}', nodePhrase(role, id), paths[0]!, stop]);
   }
   const isUnformatted = metadataDirOf(node) !== undefined;

@@ -1,10 +1,10 @@
 import type { TopicPartition } from '../../base/protocol/topicPartition';
-import type { Message } from '../../base/text/phrase';
+import { type Message, offering } from '../../base/text/phrase';
 import { type FaultOf, type FaultReaders, parseFault, readFault } from '../model/faults';
 import { hasProcess } from '../model/liveness';
 import { faultRecord } from '../model/records';
 import type { ClusterView, Turn } from '../model/turn';
-import { existingBroker, existingNode, existingPartition, RefusedOperation } from './operation';
+import { existingBroker, existingNode, existingPartition, forEachId, RefusedOperation } from './operation';
 import { endFault } from './repairs';
 
 /** The broker stops fetching until the fault is cleared. */
@@ -36,7 +36,7 @@ export function setStepwiseReplication(turn: Turn, isStepwise: boolean): void {
  * @throws RefusedOperation with that message if no fault has ended
  */
 export function clearFaults(turn: Turn, ids: readonly number[]): Message | undefined {
-  for (const id of ids) existingNode(turn, id);
+  forEachId(ids, (id) => existingNode(turn, id));
   const faultCount = turn.faults().length;
   for (const fault of turn.faults()) readFault(clearHandlers, fault, turn, ids);
   const problem = unrepairedDirProblem(turn, ids);
@@ -97,11 +97,11 @@ function isRunningOn(turn: Turn, fault: FaultOf<'failed-dir' | 'offline-dir'>): 
 function unrepairedDirProblem(turn: Turn, ids: readonly number[]): Message | undefined {
   for (const fault of turn.faults().map(parseFault)) {
     if (fault.kind !== 'failed-dir' || !isSelected(ids, fault.broker)) continue;
-    return [
+    return offering('outage', [
       'broker {0} does not check {1} again while it runs: kafka-lab broker stop {0}, then kafka-lab fault clear {0}',
       fault.broker,
       fault.dir,
-    ];
+    ]);
   }
   return undefined;
 }

@@ -1,6 +1,7 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import type { ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
+import { offering } from '../../base/text/phrase';
 import type { Waiting } from '../../base/waiting';
 import { withoutWait } from '../../base/waiting';
 import { startNode, stopNode } from '../cluster/nodes';
@@ -83,10 +84,12 @@ const enterPhaseActions: Readonly<
     session.change(migration.cause, (turn) => {
       const firstRunning = turn.nodes().find((node) => isController(node) && node.process === 'running');
       if (!firstRunning)
-        throw new RefusedOperation([
-          'No KRaft controller is running. Start one: kafka-lab controller start {0}',
-          turn.nodes().find(isController)!.id,
-        ]);
+        throw new RefusedOperation(
+          offering('recovery', [
+            'No KRaft controller is running. Start one: kafka-lab controller start {0}',
+            turn.nodes().find(isController)!.id,
+          ]),
+        );
       takeOver(turn, firstRunning.id); // It becomes the active controller, and copies the metadata from ZooKeeper.
     });
     return withoutWait(undefined);
@@ -200,9 +203,11 @@ function* restart(
 function requireNoCutLinks(session: MigratingCluster): void {
   // Cuts from the clients are allowed. So is a cut with `affectedPeer`, which simulates a wrong advertised address.
   if (session.read((view) => view.cuts().some(({ other, affectedPeer }) => other !== 'clients' && !affectedPeer)))
-    throw new RefusedOperation([
-      'The migration needs links between all nodes and to ZooKeeper. Repair the links: kafka-lab fault clear',
-    ]);
+    throw new RefusedOperation(
+      offering('recovery', [
+        'The migration needs links between all nodes and to ZooKeeper. Repair the links: kafka-lab fault clear',
+      ]),
+    );
 }
 
 function requireUsableZooKeeper(view: ClusterView): void {
@@ -210,7 +215,10 @@ function requireUsableZooKeeper(view: ClusterView): void {
     throw new RefusedOperation(['ZooKeeper has lost its data, so there is nothing to migrate']);
   const process = zooKeeperProcess(view);
   if (process !== 'running' && !hasOldEffect(view, 'zooKeeperCannotFail')) {
-    const command = process === 'paused' ? 'kafka-lab fault resume zookeeper' : 'kafka-lab zookeeper start';
+    const command = offering(
+      'recovery',
+      process === 'paused' ? 'kafka-lab fault resume zookeeper' : 'kafka-lab zookeeper start',
+    );
     throw new RefusedOperation(['The migration needs ZooKeeper. First run: {0}', command]);
   }
   requireNoMigrationZnode(view);

@@ -1,5 +1,5 @@
 import { settingIn } from '../../base/profiles/settingValues';
-import type { Message } from '../../base/text/phrase';
+import { type Message, offering } from '../../base/text/phrase';
 import type { Waiting } from '../../base/waiting';
 import { checkServerProperties } from '../cluster/configs/checkServerProperties';
 import { hasQuorum } from '../cluster/kraft/quorum';
@@ -17,7 +17,7 @@ import { hasProcess, isBroker, isConsideredAlive, isController, isHeartbeating }
 import { withOldAddresses } from '../model/oldAddresses';
 import { controllerPort } from '../model/ports';
 import type { ClusterView, Turn } from '../model/turn';
-import { type OperatedCluster, RefusedOperation, type Role, unknownNode } from './operation';
+import { forEachId, type OperatedCluster, RefusedOperation, type Role, unknownNode } from './operation';
 
 /** Longest time (ms of cluster time) that `start` waits until a broker has joined and caught up. */
 const joinLimitMs = 60_000;
@@ -52,12 +52,12 @@ export function changeNodes(
 
 /** `changeNodes` inside a turn. */
 export function changeEachNode(turn: Turn, role: Role | 'node', ids: readonly number[], action: NodeChange): void {
-  for (const id of ids) {
+  forEachId(ids, (id) => {
     const refusal = action(turn, nodeWithRole(turn, role, id));
     // `failure` is set if Kafka's process would start, log this failure, and exit.
     if (refusal?.failure) throw new RefusedStart(refusal.message, id, refusal.failure);
     if (refusal) throw new RefusedOperation(refusal.message);
-  }
+  });
 }
 
 /** @throws RefusedOperation if no node with this role has the id */
@@ -169,10 +169,12 @@ export function startWithConfigs(
 ): Refusal | undefined {
   const { id } = broker;
   if (broker.process === 'running')
-    throw new RefusedOperation([
-      'broker {0} reads server.properties only when it starts. Stop it first: kafka-lab broker stop {0}',
-      id,
-    ]);
+    throw new RefusedOperation(
+      offering('outage', [
+        'broker {0} reads server.properties only when it starts. Stop it first: kafka-lab broker stop {0}',
+        id,
+      ]),
+    );
   const catalog = catalogOf(turn);
   for (const name of Object.keys(changes)) {
     if (fixedConfigs.some((each) => each.test(name)))

@@ -1,5 +1,5 @@
 import type { TopicPartition } from '../../base/protocol/topicPartition';
-import { type Phrase, PhraseError } from '../../base/text/phrase';
+import { offering, type Phrase, PhraseError } from '../../base/text/phrase';
 import type { Cause } from '../model/causes';
 import type { ClockWaits } from '../model/clockWaits';
 import type { ClusterNode, Partition } from '../model/cluster';
@@ -18,7 +18,31 @@ export interface OperatedCluster {
 }
 
 /** The operation is not possible in the cluster's present state. The phrase tells the user why. */
-export class RefusedOperation extends PhraseError {}
+export class RefusedOperation extends PhraseError {
+  /** The ids for which the operation is possible, if it was refused for another id of a list. */
+  acceptedIds: readonly number[] = [];
+}
+
+/**
+ * Runs an action for each id. After a refusal it goes on, to find the `acceptedIds`.
+ * @throws the first error. The caller must roll the turn back
+ */
+export function forEachId(ids: readonly number[], action: (id: number) => void): void {
+  const acceptedIds: number[] = [];
+  let refusal: RefusedOperation | undefined;
+  for (const id of ids) {
+    try {
+      action(id);
+      acceptedIds.push(id);
+    } catch (error) {
+      if (!(error instanceof RefusedOperation)) throw refusal ?? error;
+      refusal ??= error;
+    }
+  }
+  if (!refusal) return;
+  refusal.acceptedIds = acceptedIds;
+  throw refusal;
+}
 
 export type Role = 'broker' | 'controller';
 
@@ -36,7 +60,7 @@ export function unknownNode(id: number, nodes: readonly ClusterNode[], role: Rol
     return new RefusedOperation(['There is no {0}. Valid ids: {1}', node, nodes.map((each) => each.id).join(', ')]);
   if (role === 'controller')
     return new RefusedOperation(['There is no {0}: with ZooKeeper, a broker is the controller', node]);
-  return new RefusedOperation(['There is no {0}. Start it: kafka-server-start FILE', node]);
+  return new RefusedOperation(offering('recovery', ['There is no {0}. Start it: kafka-server-start FILE', node]));
 }
 
 /** @throws RefusedOperation if there is no such partition */

@@ -5,13 +5,14 @@ import type { ReplicaLog, Truncation } from '../model/log';
 import type { Turn } from '../model/turn';
 import { logAfterPowerFailure } from '../rules/flush';
 import { nodeWithRole } from './nodes';
+import { forEachId } from './operation';
 
 /**
  * The machines of these nodes lose power at the same moment. A node without a process is accepted, because the page
  * cache of a killed broker may still hold records.
  */
 export function powerOff(turn: Turn, ids: readonly number[]): void {
-  for (const id of ids) nodeWithRole(turn, 'node', id);
+  forEachId(ids, (id) => nodeWithRole(turn, 'node', id));
   const unsaved = unsavedRecords(turn);
   for (const id of ids) {
     const node = turn.node(id)!;

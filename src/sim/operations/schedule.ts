@@ -1,9 +1,9 @@
-import type { Message } from '../../base/text/phrase';
+import { type Message, offering } from '../../base/text/phrase';
 import type { Action, ScheduledAction } from '../model/actions';
 import type { Turn } from '../model/turn';
 import { nodeIdsOf, requireTargets, runAction } from './actions';
 import { RefusedStart } from './nodes';
-import { existingNode, RefusedOperation } from './operation';
+import { existingNode, forEachId, RefusedOperation } from './operation';
 
 /** Each search for timers reads all pending actions. */
 const maxPending = 100;
@@ -16,10 +16,12 @@ export function scheduleAction(turn: Turn, planned: Omit<ScheduledAction, 'id'>)
   requireTargets(turn, planned.action);
   const pending = turn.scheduledActions().filter(({ problem }) => !problem);
   if (pending.length >= maxPending)
-    throw new RefusedOperation([
-      '{0} actions are pending already. Cancel them: kafka-lab fault clear --pending',
-      maxPending,
-    ]);
+    throw new RefusedOperation(
+      offering('recovery', [
+        '{0} actions are pending already. Cancel them: kafka-lab fault clear --pending',
+        maxPending,
+      ]),
+    );
   for (const scheduled of turn.scheduledActions()) if (scheduled.problem) removeAction(turn, scheduled);
   turn.emit({ type: 'ScheduledActionRecord', state: 'pending', scheduled: { id: turn.nextOffset(), ...planned } });
   return pending.some(({ atMs }) => atMs <= planned.atMs) ? undefined : refusalOf(turn, planned.action)?.phrase;
@@ -27,7 +29,7 @@ export function scheduleAction(turn: Turn, planned: Omit<ScheduledAction, 'id'>)
 
 /** Removes the pending and failed actions that name one of these nodes, or all of them if `ids` is empty. */
 export function cancelActions(turn: Turn, ids: readonly number[] = []): void {
-  for (const id of ids) existingNode(turn, id);
+  forEachId(ids, (id) => existingNode(turn, id));
   for (const scheduled of turn.scheduledActions())
     if (ids.length === 0 || nodeIdsOf(scheduled.action).some((id) => ids.includes(id))) removeAction(turn, scheduled);
 }

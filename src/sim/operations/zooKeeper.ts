@@ -1,5 +1,5 @@
 import { hasOldEffect } from '../../base/oldEffects';
-import type { Message } from '../../base/text/phrase';
+import { type Message, offering } from '../../base/text/phrase';
 import { isZooKeeper, updateContainer } from '../cluster/containers/storedProject';
 import { withoutZooKeeperDir, zooKeeperDirs, zooKeeperDirsMeta } from '../cluster/zookeeper/dataDirs';
 import { loseZooKeeperData } from '../cluster/zookeeper/dataLoss';
@@ -45,7 +45,9 @@ function start(turn: Turn, servers: readonly Container[]): void {
   }
   for (const server of servers.filter((each) => !isUp(each) && each.state !== 'removed')) startContainer(turn, server);
   if (isZooKeeperStopped(turn))
-    throw new RefusedOperation(['Too few containers of ZooKeeper can start. Try: docker compose up -d']);
+    throw new RefusedOperation(
+      offering('outage', ['Too few containers of ZooKeeper can start. Try: docker compose up -d']),
+    );
 }
 
 function loseDisks(turn: Turn, servers: readonly Container[]): void {
@@ -70,8 +72,9 @@ function stateProblem(process: ProcessState, change: ZooKeeperChange): Message |
   const needsProcess = change !== 'start' && change !== 'lose-disk';
   if (!hasProcess({ process })) return needsProcess ? ['{0} is not running', name] : undefined;
   if (change === 'kill') return undefined;
-  if (change === 'lose-disk') return ['ZooKeeper uses its disk. Kill it first: kafka-lab zookeeper kill'];
+  if (change === 'lose-disk')
+    return offering('outage', ['ZooKeeper uses its disk. Kill it first: kafka-lab zookeeper kill']);
   if (process === 'paused')
-    return ['ZooKeeper is frozen: kafka-lab fault resume zookeeper, or kafka-lab zookeeper kill'];
+    return offering('outage', ['ZooKeeper is frozen: kafka-lab fault resume zookeeper, or kafka-lab zookeeper kill']);
   return change === 'start' ? ['{0} is already running', name] : undefined;
 }

@@ -91,4 +91,6 @@ export const nodeSentences = {
   'It expires in {0} s: kafka-lab clock advance {0}s': '세션은 {0}초 뒤에 만료됩니다: kafka-lab clock advance {0}s',
   'broker {0} cannot be unregistered: the controllers have no majority':
     '컨트롤러가 과반수에 못 미쳐 브로커 {0}의 등록을 해제할 수 없습니다',
+  'nothing was done for any of the ids': '어느 ID에도 적용하지 않았습니다',
+  'nothing was done. Without the refused ids: {0}': '아무 작업도 하지 않았습니다. 거부된 ID를 빼고 실행하려면: {0}',
 } as const;

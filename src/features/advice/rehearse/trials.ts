@@ -1,4 +1,4 @@
-import { joinPhrases, nodePhrase, type Phrase } from '../../../base/text/phrase';
+import { joinPhrases, nodePhrase, offering, type Phrase } from '../../../base/text/phrase';
 import { atOnce } from '../../../base/waiting';
 import { voters } from '../../../sim/cluster/kraft/quorum';
 import { killNode, startNode, stopNode } from '../../../sim/cluster/nodes';
@@ -143,7 +143,7 @@ export function restartBrokers(
   const running = session.read((view) => view.nodes().filter((node) => isBroker(node) && node.process === 'running'));
   if (running.length === 0) {
     const first = session.read((view) => view.nodes().find(isBroker));
-    const command = first ? `kafka-lab broker start ${first.id}` : 'kafka-server-start FILE';
+    const command = offering('recovery', first ? `kafka-lab broker start ${first.id}` : 'kafka-server-start FILE');
     throw new CliRefusal(['No broker is running. Start one: {0}', command]);
   }
   const ids = running.map(({ id }) => id).sort((one, other) => one - other);

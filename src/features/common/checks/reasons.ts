@@ -1,5 +1,5 @@
 import { partitionText } from '../../../base/protocol/topicPartition';
-import type { Phrase } from '../../../base/text/phrase';
+import { offering, type Phrase } from '../../../base/text/phrase';
 import { nextExpiryMs } from '../../../sim/cluster/nodes';
 import { isByCommand, isLagCause } from '../../../sim/model/causes';
 import { type ClusterNode, noLeader, type Partition } from '../../../sim/model/cluster';
@@ -49,7 +49,7 @@ export function whyOutOfSync(view: StoredCluster, partition: Partition, ids: rea
       ? ['broker {0} left the ISR {1}', id, afterCause(removal.cause)]
       : ['broker {0} has not joined the ISR', id];
     const isCatchingUp = view.node(id)?.catchUpSinceMs !== null;
-    return isCatchingUp ? ['{0}, and is catching up (kafka-lab settle)', reason] : reason;
+    return isCatchingUp ? offering('recovery', ['{0}, and is catching up (kafka-lab settle)', reason]) : reason;
   });
 }
 
@@ -78,7 +78,9 @@ export function undetectedFailure(view: StoredCluster, id: number): Phrase | und
   if (problem && zooKeeperFailureOf(view)) return ['{0}, and the cluster cannot notice it without ZooKeeper', problem];
   if (problem && node && nextExpiryMs(view, node) === null)
     return ['{0}, and no controller is active that could notice it', problem];
-  return problem && ['{0}, and the cluster has not noticed yet (kafka-lab clock advance 20s)', problem];
+  return (
+    problem && offering('recovery', ['{0}, and the cluster has not noticed yet (kafka-lab clock advance 20s)', problem])
+  );
 }
 
 export function whyNotLeading(view: StoredCluster, partition: Partition, id: number): readonly Phrase[] {
@@ -87,7 +89,11 @@ export function whyNotLeading(view: StoredCluster, partition: Partition, id: num
   if (isWaiting && !view.controller.isAvailable(view))
     return [['no controller is active that could elect broker {0}', id]];
   if (isWaiting && uncleanElectionEnabled(view, partition.topic))
-    return [['unclean election is enabled, but the controller has not checked yet (kafka-lab clock advance 5m)']];
+    return [
+      offering('recovery', [
+        'unclean election is enabled, but the controller has not checked yet (kafka-lab clock advance 5m)',
+      ]),
+    ];
   const removal = isWaiting && !partition.isr.includes(id) && lastIsrRemoval(view, partition, id);
   if (removal)
     return [

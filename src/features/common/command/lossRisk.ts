@@ -1,3 +1,4 @@
+import type { Change } from '../../../base/text/phrase';
 import { hasActiveLeader } from '../../../sim/log/replication';
 import type { Partition } from '../../../sim/model/cluster';
 import { uncleanElectionEnabled } from '../../../sim/model/effectiveConfig';
@@ -6,9 +7,6 @@ import { emptyLog } from '../../../sim/model/log';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
 import { commonEndOffset } from '../../../sim/rules/lineage';
-
-/** A `recovery` brings back nodes or links, or lets time pass. An `outage` ends a process. */
-export type Change = 'recovery' | 'outage';
 
 /**
  * A partition that may lose records by a change, because a replica that lacks some leads it or can be elected. The

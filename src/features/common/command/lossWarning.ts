@@ -1,5 +1,5 @@
 import { partitionText } from '../../../base/protocol/topicPartition';
-import { english, type Phrase } from '../../../base/text/phrase';
+import { offeredChange, type Phrase } from '../../../base/text/phrase';
 import type { Partition } from '../../../sim/model/cluster';
 import { isDrillRunning } from '../../../storage/locations/drillFolder';
 import { isPractising } from '../../../storage/locations/practiceFolder';
@@ -8,17 +8,7 @@ import { pathExists } from '../../../storage/store/clusterFile';
 import type { CliContext } from './context';
 import { ignoreFailedSearch, printHintLine, showsHints } from './hint';
 import { localized } from './language';
-import { type Change, partitionAtRisk } from './lossRisk';
-
-/** A command counts as an offer after a colon, a comma or a bracket. "by kafka-lab broker stop 1" tells the past. */
-const offers: readonly (readonly [Change, RegExp])[] = [
-  ['outage', /(?:: |, or )(?:kafka-lab \w+ (?:stop|kill)|docker compose (?:up|restart))\b/],
-  [
-    'recovery',
-    /(?:: |\()kafka-lab (?:(?:broker|controller|zookeeper) start|fault (?:clear|resume)|clock advance|settle)\b/,
-  ],
-  ['recovery', /: (?:docker (?:compose )?(?:start|unpause)|\w+-server-start)\b/],
-];
+import { partitionAtRisk } from './lossRisk';
 
 export function lossWarning(partition: Partition): Phrase {
   const command = `kafka-lab explain ${partitionText(partition)}`;
@@ -28,7 +18,7 @@ export function lossWarning(partition: Partition): Phrase {
 /** The warning for a terminal, if one of these texts offers a command that may lose records now. */
 function warningAbout(context: CliContext, texts: readonly Phrase[]): string | undefined {
   if (!showsHints(context.streams) || isReplayed()) return undefined;
-  const [change] = offers.find(([, pattern]) => texts.some((text) => pattern.test(english(text)))) ?? [];
+  const change = offeredChange(texts);
   try {
     if (!change || isDrillRunning() || isPractising() || !pathExists(context.path)) return undefined;
     const partition = partitionAtRisk((openSessions().at(-1) ?? context.open()).view, change);

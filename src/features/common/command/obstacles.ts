@@ -1,6 +1,6 @@
 import { hasOldEffect } from '../../../base/oldEffects';
 import { partitionText } from '../../../base/protocol/topicPartition';
-import { nodePhrase, type Phrase } from '../../../base/text/phrase';
+import { nodePhrase, offering, type Phrase } from '../../../base/text/phrase';
 import { dirsWithFault } from '../../../sim/cluster/fullDisks';
 import { maxMessageBytes } from '../../../sim/log/append';
 import { isUsedUp } from '../../../sim/log/emptyAnswers';
@@ -31,7 +31,7 @@ export function nodeProblem(view: StoredCluster, id: number): Phrase | undefined
   const subject = nodePhrase(node.role, id);
   const cause = view.events.lastOfNode(id)?.cause;
   if (node.process !== 'running' && dirsWithFault(view, 'full-disk', node).length > 0)
-    return ['{0} has a full disk (kafka-lab fault clear {1})', subject, id];
+    return offering('recovery', ['{0} has a full disk (kafka-lab fault clear {1})', subject, id]);
   if (hasNeverStarted(view, node)) return ['{0} has never started', subject];
   if (node.process !== 'running')
     return cause && isByCommand(cause)

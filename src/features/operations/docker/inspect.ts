@@ -1,3 +1,4 @@
+import { offering } from '../../../base/text/phrase';
 import { type Container, isUp } from '../../../sim/model/containers';
 import { isBroker, isConsideredAlive } from '../../../sim/model/liveness';
 import { CliRefusal } from '../../common/command/context';
@@ -40,7 +41,9 @@ function notSimulated(): CliRefusal {
 /** The check's command never runs. A broker counts as healthy while it is a member of the cluster. */
 function healthOf({ name, state, nodeId, hasHealthCheck }: Container, { context }: DockerCall): string {
   if (!hasHealthCheck)
-    throw new CliRefusal(['{0} has no health status. It needs a healthcheck, and then: docker compose up -d', name]);
+    throw new CliRefusal(
+      offering('outage', ['{0} has no health status. It needs a healthcheck, and then: docker compose up -d', name]),
+    );
   if (state !== 'running') return 'unhealthy';
   if (nodeId === undefined) return 'healthy';
   const node = context.withCluster(context.path, (session) => session.read((view) => view.node(nodeId)));

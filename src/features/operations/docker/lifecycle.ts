@@ -1,4 +1,4 @@
-import type { Message } from '../../../base/text/phrase';
+import { type Message, offering } from '../../../base/text/phrase';
 import { runWaiting } from '../../../base/waiting';
 import { type Container, containersOf, isUp, projectOf } from '../../../sim/model/containers';
 import {
@@ -72,7 +72,7 @@ export async function changeState(call: DockerCall, command: keyof typeof stateC
     if (reason) throw daemonError(container, reason);
   }
   if (line.isCompose && command === 'start' && selected.length === 0)
-    throw new CliRefusal(['There is no container to start. Create them: docker compose up -d']);
+    throw new CliRefusal(offering('outage', ['There is no container to start. Create them: docker compose up -d']));
   const signal = options.get('--signal')?.at(-1);
   const chosen = signal === undefined ? operations : [operationOfSignal(call, signal)];
   const names = containers.map(({ name }) => name);

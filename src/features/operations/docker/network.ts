@@ -1,3 +1,4 @@
+import { offering } from '../../../base/text/phrase';
 import { isZooKeeper } from '../../../sim/cluster/containers/storedProject';
 import { type Container, networksOf } from '../../../sim/model/containers';
 import { connectContainer, disconnectContainer, isCutOff } from '../../../sim/operations/containers';
@@ -41,11 +42,13 @@ export function changeConnection(call: DockerCall): number {
   requireSimulated(container);
   const isMember = networksOf(container).includes(key) && !container.usesHostNetwork && !container.sharesNetworkOf;
   if (!isMember && isConnect)
-    throw new CliRefusal([
-      'Add {0} to the networks of {1} in the file, then: docker compose up -d',
-      key,
-      container.service,
-    ]);
+    throw new CliRefusal(
+      offering('outage', [
+        'Add {0} to the networks of {1} in the file, then: docker compose up -d',
+        key,
+        container.service,
+      ]),
+    );
   if (isMember && !isOneCut(call, container))
     throw notSimulated(
       `${title} ${network} ${name}`,

@@ -1,9 +1,9 @@
-import type { Message } from '../../../base/text/phrase';
+import { type Message, offering, type Phrase } from '../../../base/text/phrase';
 import type { Project } from '../../../sim/model/containers';
 import { CliRefusal } from '../../common/command/context';
 
 /** What to type in place of a refused line. A pattern matches the words after "docker" or "docker compose". */
-const substitutes: readonly (readonly [RegExp, string])[] = [
+const substitutes: readonly (readonly [RegExp, Phrase])[] = [
   [/^(?:stats|top)\b/, 'kafka-lab metrics'],
   [/^events\b/, 'kafka-lab events'],
   [/^attach\b/, 'docker logs -f CONTAINER'],
@@ -12,8 +12,8 @@ const substitutes: readonly (readonly [RegExp, string])[] = [
   [/^(?:port|ls|images|image ls|wait)\b/, 'docker ps -a'],
   [/^(?:network|volume) (?:inspect|ls)\b/, 'docker compose config'],
   [/^volume rm\b/, 'kafka-lab fault lose-disk ID'],
-  [/^scale\b/, 'docker compose up -d --scale SERVICE=NUMBER'],
-  [/^create\b/, 'docker compose up --no-start'],
+  [/^scale\b/, offering('outage', 'docker compose up -d --scale SERVICE=NUMBER')],
+  [/^create\b/, offering('outage', 'docker compose up --no-start')],
   [/^exec (?:-d|--detach)$/, 'docker exec CONTAINER COMMAND &'],
   [/^run --mount$/, 'docker run -v SOURCE:TARGET'],
   [/^run --(?:link|add-host)\b/, 'docker run --network NETWORK'],
@@ -21,7 +21,7 @@ const substitutes: readonly (readonly [RegExp, string])[] = [
   [/^run .*pumba\b|^exec tc$/, 'kafka-lab fault delay ID 200ms'],
   [/^exec df$/, 'kafka-log-dirs --describe'],
   [/^exec iptables$/, 'kafka-lab fault cut ID'],
-  [/^exec p?kill$/, 'docker kill -s TERM CONTAINER'],
+  [/^exec p?kill$/, offering('outage', 'docker kill -s TERM CONTAINER')],
 ];
 
 /** Adds the command with a similar effect to a message, if there is one. @param typed such as "docker stats" */
@@ -38,8 +38,9 @@ export function withToolsContainer({ containers }: Project, message: Message): M
   );
   const found = withTools.find(({ state }) => state === 'running') ?? withTools[0];
   if (!found) return message;
-  const start = found.state === 'running' ? '' : 'docker compose up -d && ';
-  return ["{0}. For Kafka's tools, use: {1}", message, `${start}docker exec -it ${found.name} bash`];
+  const enter = `docker exec -it ${found.name} bash`;
+  const command = found.state === 'running' ? enter : offering('outage', `docker compose up -d && ${enter}`);
+  return ["{0}. For Kafka's tools, use: {1}", message, command];
 }
 
 /** The refusal of a command or an option. @param substitute replaces the usual one */

@@ -1,3 +1,4 @@
+import { offering } from '../../../base/text/phrase';
 import { absolutePath } from '../../../host/process/commandState';
 import { runContainerName } from '../../../sim/model/clientLocations';
 import { type ContainerSpec, type Mount, networksOf, temporaryContainer } from '../../../sim/model/containers';
@@ -34,11 +35,13 @@ export function run(call: DockerCall): Promise<number> {
     : ofImage(call, source, owner ? 'bridge' : given);
   const words = [...(options.get('--entrypoint')?.slice(-1).filter(Boolean) ?? []), ...command];
   if (words.length === 0 || options.has('--detach'))
-    throw new CliRefusal([
-      '{0} runs only a tool or a shell in the foreground. Add other containers to {1}, then: docker compose up -d',
-      title,
-      call.project.file,
-    ]);
+    throw new CliRefusal(
+      offering('outage', [
+        '{0} runs only a tool or a shell in the foreground. Add other containers to {1}, then: docker compose up -d',
+        title,
+        call.project.file,
+      ]),
+    );
   const mounts = [...(options.get('--volume') ?? []).map(typedMount), ...template.mounts];
   const container = { ...temporaryContainer(runContainerName(network), network), ...template, mounts };
   return runIn(call, container, options, words, owner?.name);

@@ -1,4 +1,4 @@
-import type { Message } from '../../../base/text/phrase';
+import { type Message, offering } from '../../../base/text/phrase';
 import { runWaiting } from '../../../base/waiting';
 import { fullDiskProblem } from '../../../sim/cluster/fullDisks';
 import { killNode, shutdownWaitMs, startDuplicate, startNode } from '../../../sim/cluster/nodes';
@@ -86,7 +86,10 @@ export function failedStartNotes(view: ClusterView, ids: readonly number[]): rea
 function shutdownNotes(view: ClusterView, ids: readonly number[]): readonly Message[] {
   return stoppingBrokerIds(view, ids).map((id) =>
     shutdownWaitMs(view, view.node(id)!) === Infinity
-      ? ['broker {0} keeps running until ZooKeeper returns. To end it now: kafka-lab broker kill {0}', id]
+      ? offering('outage', [
+          'broker {0} keeps running until ZooKeeper returns. To end it now: kafka-lab broker kill {0}',
+          id,
+        ])
       : [
           'no controller approves the shutdown of broker {0}, so it keeps running for up to {1} s of cluster time',
           id,

@@ -1,5 +1,5 @@
 import type { JavaException } from '../../../base/jvm/exception';
-import { verbatim } from '../../../base/text/phrase';
+import { offering, verbatim } from '../../../base/text/phrase';
 import { runWaiting } from '../../../base/waiting';
 import { currentCommand } from '../../../host/process/commandState';
 import { signalExitCodes } from '../../../host/process/exitCodes';
@@ -115,7 +115,10 @@ function hintAtKill({ cli }: ScriptContext, session: ClusterSession, node: NodeD
 
 function hintAtWait(script: ScriptContext, view: ClusterView, node: NodeDescription): void {
   const seconds = Math.ceil(waitTimeoutMs(view, node, 'zookeeper') / 1000);
-  const command = isZooKeeperStopped(view) ? 'zookeeper-server-start FILE' : 'kafka-lab fault resume zookeeper';
+  const command = offering(
+    'recovery',
+    isZooKeeperStopped(view) ? 'zookeeper-server-start FILE' : 'kafka-lab fault resume zookeeper',
+  );
   printHint(script, ['the broker exits unless ZooKeeper answers within {0} s: {1}', seconds, command]);
 }
 

@@ -1,5 +1,5 @@
 import type { Address } from '../../../base/protocol/network';
-import type { Message } from '../../../base/text/phrase';
+import { type Message, offering } from '../../../base/text/phrase';
 import type { ClusterNode } from '../../model/cluster';
 import type { ContainerNetwork } from '../../model/containerNetwork';
 import { type Container, hostNamesOf, isUp } from '../../model/containers';
@@ -31,7 +31,8 @@ export function connectionProblem(
   node: ClusterNode,
 ): ContainerProblem | undefined {
   const container = network.containerOf(node);
-  if (!container || container.state === 'removed') return { message: ['it has no container: docker compose up'] };
+  if (!container || container.state === 'removed')
+    return { message: offering('outage', ['it has no container: docker compose up']) };
   const usesKraft = node.properties['process.roles'] !== undefined;
   return (
     listenerProblem(network, container) ??

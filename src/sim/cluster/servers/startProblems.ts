@@ -2,7 +2,7 @@ import { logFacts } from '../../../base/profiles/logFacts';
 import type { Profile } from '../../../base/profiles/profile';
 import { defaultProfileId, modeNames, profiles } from '../../../base/profiles/profiles';
 import { settingIn } from '../../../base/profiles/settingValues';
-import { type Message, nodePhrase, verbatim } from '../../../base/text/phrase';
+import { type Message, nodePhrase, offering, verbatim } from '../../../base/text/phrase';
 import type { ClusterNode } from '../../model/cluster';
 import { projectOf } from '../../model/containers';
 import { controllerListener, listenersIn } from '../../model/listeners';
@@ -90,7 +90,9 @@ function zooKeeperProblem(view: ClusterView, node: NodeDescription): Refusal | u
   // While no broker runs, ZooKeeper's start may replace the cluster. So the script must wait, and not the node.
   if (!isZooKeeperAt(view, zooKeeperPort) && !(zooKeeperOutage(view) && view.nodes().some(hasProcess)))
     return {
-      ...refused(['ZooKeeper is not running. Start it: zookeeper-server-start FILE'], { reason: 'no-zookeeper' }),
+      ...refused(offering('recovery', ['ZooKeeper is not running. Start it: zookeeper-server-start FILE']), {
+        reason: 'no-zookeeper',
+      }),
       awaits: 'zookeeper',
     };
   const hasData = allDirsOf(node).some((dir) => storedMeta(view, node, dir));

@@ -1,6 +1,6 @@
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { printEnvelope } from '../../../../base/text/envelope';
-import { english, type Phrase } from '../../../../base/text/phrase';
+import { english, offering, type Phrase } from '../../../../base/text/phrase';
 import { dirsWithFault } from '../../../../sim/cluster/fullDisks';
 import { clientPlaces } from '../../../../sim/model/addresses';
 import type { ClusterNode } from '../../../../sim/model/cluster';
@@ -45,7 +45,9 @@ export async function explainBroker(context: CliContext, id: number, { format, l
       // A container that exits at its first start has no broker.
       if (advice?.mistakes.some(({ kind }) => kind === 'exit') && format !== 'json') printAdvice(printer, advice);
       if (brokers.length === 0 && projectOf(view))
-        throw new CliRefusal(['There is no broker {0}. Start it in kafka-lab shell: docker compose up -d', id]);
+        throw new CliRefusal(
+          offering('outage', ['There is no broker {0}. Start it in kafka-lab shell: docker compose up -d', id]),
+        );
       throw unknownNode(id, brokers, 'broker');
     }
     const { bound, advertised } = addresses.listenersOf(broker);
@@ -171,9 +173,9 @@ function* faultRepairs(view: ClusterView, broker: ClusterNode): Iterable<Phrase>
     heartbeatCutMs(view, broker) !== undefined ||
     otherIds.some((other) => !isLinked(view, other, id) || !isLinked(view, id, other));
   const isSlow = ['clients' as const, ...otherIds].some((from) => roundTripMs(view, from, id) > 0);
-  if (isCut || isSlow) yield ['Repair the links: kafka-lab fault clear'];
+  if (isCut || isSlow) yield offering('recovery', ['Repair the links: kafka-lab fault clear']);
   for (const dir of dirsWithFault(view, 'full-disk', broker))
-    yield ['The disk of {0} is full. Free some space: kafka-lab fault clear {1}', dir, id];
+    yield offering('recovery', ['The disk of {0} is full. Free some space: kafka-lab fault clear {1}', dir, id]);
 }
 
 function heartbeatCutMs(view: ClusterView, broker: ClusterNode): number | undefined {

@@ -1,4 +1,5 @@
 import type { Address } from '../../../../base/protocol/network';
+import { offering, type Phrase } from '../../../../base/text/phrase';
 import { clusterChroot } from '../../../../sim/cluster/zookeeper/chroot';
 import { Addresses } from '../../../../sim/model/addresses';
 import { type ClientLocation, clientPlaces, inContainer } from '../../../../sim/model/clientLocations';
@@ -17,7 +18,7 @@ import type { ToolRun } from '../../../common/command/toolWatcher';
 import { adviceForMistakes } from '../repairs/composeFile';
 
 /** The values for the placeholders of hints. A fact that does not hold is undefined. */
-export type Facts = Readonly<Record<string, string | undefined>>;
+export type Facts = Readonly<Record<string, Phrase | undefined>>;
 
 const maxAddresses = 3;
 
@@ -136,10 +137,11 @@ function noAddressFacts(view: ClusterView): Facts | undefined {
 /** The facts about a ZooKeeper that does not run, or is not at the address in the command line. */
 export function zooKeeperFacts({ words }: ToolRun, view: ClusterView): Facts {
   const servers = containersOf(view).filter(({ program }) => program.kind === 'zookeeper');
-  if (servers[0] && servers.every(({ state }) => state !== 'running')) return { zooKeeperContainer: servers[0].name };
+  if (servers[0] && servers.every(({ state }) => state !== 'running'))
+    return { startContainer: offering('recovery', `docker start ${servers[0].name}`) };
   if (zooKeeperFailureOf(view)?.isEmptied) return { explainDataLoss: 'kafka-lab explain' };
   const [returnCommand] = zooKeeperReturn(view);
-  if (returnCommand) return { zooKeeperReturn: returnCommand.join(' ') };
+  if (returnCommand) return { zooKeeperReturn: offering('recovery', returnCommand.join(' ')) };
   if (isZooKeeperStopped(view) && !projectOf(view)) return { zooKeeperScript: 'zookeeper-server-start' };
   const typed = /(?:^zookeeper-shell|--zookeeper|zookeeper\.connect)[ =]([^\s-]\S*)/.exec(words.join(' '))?.[1];
   if (typed === undefined) return {};

@@ -3,6 +3,7 @@ import { homeLayouts } from '../../../../base/profiles/homeLayouts';
 import type { Profile, ProfileId } from '../../../../base/profiles/profile';
 import { profiles } from '../../../../base/profiles/profiles';
 import { partitionText } from '../../../../base/protocol/topicPartition';
+import { offering } from '../../../../base/text/phrase';
 import { readTextIfReadable } from '../../../../host/files/wholeText';
 import { fileSystem } from '../../../../host/host';
 import { pathToOpen } from '../../../../host/process/commandState';
@@ -68,7 +69,10 @@ export function fileFacts({ words, unreadFile }: ToolRun, view: StoredCluster | 
 export function fittedToLab(facts: Facts, { words }: ToolRun): Facts {
   if (!isInLab()) return facts;
   const { lowerReplicas, zooKeeperReturn, replaceByKafkaHome, ...others } = facts;
-  const ownStart = words[0] === 'zookeeper-server-start' ? 'kafka-lab zookeeper start' : 'kafka-lab broker start ID';
+  const ownStart = offering(
+    'recovery',
+    words[0] === 'zookeeper-server-start' ? 'kafka-lab zookeeper start' : 'kafka-lab broker start ID',
+  );
   return {
     ...others,
     labHint: 'kafka-lab lab hint',
@@ -152,8 +156,9 @@ export function offsetsTopicFacts(view: StoredCluster): Facts {
   if (brokers.length >= replicationFactor) return {};
   // No way to join two commands works in both cmd and PowerShell 5.
   if (usesWindowsShell() || ids === '' || partitionAtRisk(view, 'outage')) return facts;
-  const restart = `kafka-lab broker stop ${ids} && kafka-lab broker start ${ids}`;
-  return { ...facts, lowerReplicas: `${restart} --broker-config ${setting}=${count}` };
+  const option = `--broker-config ${setting}=${count}`;
+  const restart = offering('outage', `kafka-lab broker stop ${ids} && kafka-lab broker start ${ids} ${option}`);
+  return { ...facts, lowerReplicas: restart };
 }
 
 function failedStartFacts({ isStuck, followsFailure, earlierFailureId }: ToolRun, view: StoredCluster): Facts {
@@ -209,5 +214,8 @@ function clockFacts(view: StoredCluster): Facts {
   const leftMs = Math.max(...silent.map((node) => nextExpiryMs(view, node)!)) - view.nowMs;
   // One more second lets the controller elect the new leaders.
   const seconds = Math.max(0, Math.ceil(leftMs / 1000)) + 1;
-  return { silentBroker: String(silent[0]!.id), advanceClock: `kafka-lab clock advance ${seconds}s` };
+  return {
+    silentBroker: String(silent[0]!.id),
+    advanceClock: offering('recovery', `kafka-lab clock advance ${seconds}s`),
+  };
 }

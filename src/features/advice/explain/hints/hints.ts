@@ -1,4 +1,5 @@
 import { translationOf } from '../../../../base/text/language';
+import { english, offeredChange, offering, type Phrase } from '../../../../base/text/phrase';
 import { isReplayed, openSessions } from '../../../../storage/sessions/openSessions';
 import { pathExists } from '../../../../storage/store/clusterFile';
 import type { CliContext } from '../../../common/command/context';
@@ -26,7 +27,7 @@ export function hintForTool(context: CliContext, run: ToolRun): string | undefin
   const situation = { isClockManual: isClockManual(), hasReason: reason !== undefined };
   const allFacts = { ...fileFacts(run, view), ...(view && clusterFacts(run, view, situation)) };
   const facts = withoutRiskyCommands(fittedToLab(allFacts, run), view);
-  const lines = [...(run.isStuck ? run.lines : []), facts.startFailure ?? ''];
+  const lines = [...(run.isStuck ? run.lines : []), english(facts.startFailure ?? '')];
   const withHints = [...errors, ...logs].filter(({ hasHints }) => hasHints);
   const matching = lines.flatMap((line) => errorIn(withHints, line) ?? []);
   for (const entry of new Set([...matching, ...withHints.filter(({ isOftenSilent }) => isOftenSilent)])) {
@@ -48,16 +49,21 @@ export function warnOfFewBrokers(context: CliContext): void {
     .map((entry) => entry.read())
     .flatMap((entry) => (translationOf(entry, userLanguage(context)) ?? entry).hints ?? []);
   const hint = firstComplete(hints, facts);
-  if (hint !== undefined) printHintLine(context.streams, hint);
+  if (hint !== undefined) printHintLine(context.streams, withLossWarning(context, hint));
 }
 
 function isClockManual(): boolean {
   return (openSessions().at(-1)?.clock().mode ?? 'live') !== 'live';
 }
 
-/** Fills in the first hint for which all facts are known. */
-function firstComplete(hints: readonly string[], facts: Facts): string | undefined {
-  return hints
-    .find((hint) => [...hint.matchAll(placeholder)].every(([, name]) => facts[name!] !== undefined))
-    ?.replace(placeholder, (_, name: string) => facts[name]!);
+/** Fills in the first hint for which all facts are known. It offers what its facts offer. */
+function firstComplete(hints: readonly string[], facts: Facts): Phrase | undefined {
+  for (const hint of hints) {
+    const values = Array.from(hint.matchAll(placeholder), ([, name]) => facts[name!]);
+    if (!values.every((value) => value !== undefined)) continue;
+    const text = hint.replace(placeholder, (_, name: string) => english(facts[name]!));
+    const change = offeredChange(values);
+    return change ? offering(change, text) : text;
+  }
+  return undefined;
 }

@@ -5,7 +5,7 @@ import { markdownLines } from '../../../../base/text/markdownLines';
 import type { Paint } from '../../../../base/text/paint';
 import type { Phrase, Translator } from '../../../../base/text/phrase';
 import { fittedOutput } from '../../../../base/text/tabs';
-import { type CheckResult, checkResultText } from '../../../common/checks/check';
+import { type CheckResult, checkResultPhrase, checkResultText } from '../../../common/checks/check';
 import type { CliContext } from '../../../common/command/context';
 import { isBesideGuide } from '../../../common/command/guide';
 import { warnOfLoss } from '../../../common/command/lossWarning';
@@ -165,15 +165,15 @@ export class LabPrinter {
       shownResults = [];
     }
     // After a mistake, omit the reasons: their advice could contradict the recovery command.
-    const lines = shownResults.map((verdict) =>
-      verdict.passed
-        ? `${paint.good('✓')} ${translate(verdict.message)}`
-        : `${paint.bad('✗')} ${stuck?.mistake ? translate(verdict.message) : checkResultText(verdict, translate)}`,
+    const textOf = (verdict: CheckResult) =>
+      verdict.passed || stuck?.mistake ? verdict.message : checkResultPhrase(verdict);
+    const lines = shownResults.map(
+      (verdict) => `${verdict.passed ? paint.good('✓') : paint.bad('✗')} ${translate(textOf(verdict))}`,
     );
     // If a topic is missing, several checks give the same line. Print it once.
     for (const line of new Set(lines)) this.print(...wrapLine(line, this.columns));
     // Otherwise the lab's solution still works, and a loss is its lesson.
-    if (stuck && !stuck.repair) warnOfLoss(this.context, lines);
+    if (stuck && !stuck.repair) warnOfLoss(this.context, shownResults.map(textOf));
     if (isDone && this.isBesideGuide && step === attempt.step)
       return this.print(paint.good(translate(['Step {0} is done.', step.number])));
     if (!isDone) {

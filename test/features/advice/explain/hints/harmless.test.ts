@@ -25,6 +25,16 @@ it('warns of the command in a refusal, but not in a pipe', async () => {
   const { run } = await clusterAfter('', '1:2', 'fault slow-follower 2', 'produce pay a --acks 1', 'fault pause 1');
   expect((await run('kafka-lab broker stop 1')).hints.at(-1)).toMatch(/may lose.*explain pay-0$/);
   expect((await run('kafka-lab broker stop 1', { isTerminal: false })).err).not.toContain('may lose');
+  expect((await run('kafka-lab broker kill 1 9')).hints).toEqual([
+    expect.stringMatching(/kafka-lab broker kill 1$/),
+    expect.stringContaining('may lose'),
+  ]);
+});
+
+it('warns of the command in a reason of a check, also in Korean', async () => {
+  const { run } = await clusterAfter('', '1:2', 'fault slow-follower 2', 'produce pay a --acks 1', 'broker kill 1');
+  const { out, hints } = await run('kafka-lab assert "pay-0 leader 2" --lang ko');
+  expect([out, hints[0]]).toEqual([expect.stringContaining('clock advance'), expect.stringMatching(/explain pay-0$/)]);
 });
 
 it('keeps the failure of the offsets topic apart from that of a line', async () => {

@@ -1,0 +1,32 @@
+import { type Message, offering } from '../../../base/text/phrase';
+import { isNodeId } from '../../../sim/model/nodeIds';
+import { isDrillRunning } from '../../../storage/locations/drillFolder';
+import { suggestedCommand } from '../../common/command/suggestedCommand';
+
+const groupsThatChangeNodes = ['broker', 'controller', 'fault'];
+const recoveringVerbs = ['start', 'resume', 'clear'];
+
+export interface TypedCommand {
+  /** Such as "broker" and "start". */
+  readonly names: readonly string[];
+  /** The arguments, if the command takes a list. */
+  readonly list: readonly string[];
+}
+
+/** The hint for a command with several ids that did nothing, because it was refused for one of them. */
+export function refusedIdsHint(
+  { names: [group = '', verb = ''], list }: TypedCommand,
+  argv: readonly string[],
+  acceptedIds: readonly number[],
+): Message | undefined {
+  const hasSeveralIds = list.filter(isNodeId).length > 1;
+  if (!hasSeveralIds || !groupsThatChangeNodes.includes(group)) return undefined;
+  // In a drill, the ids would show which nodes have a fault.
+  if (acceptedIds.length === 0 || isDrillRunning()) return ['nothing was done for any of the ids'];
+  const unusedIds = new Set(acceptedIds);
+  const words = argv.filter((word) => !list.includes(word) || unusedIds.delete(Number(word)));
+  return offering(recoveringVerbs.includes(verb) ? 'recovery' : 'outage', [
+    'nothing was done. Without the refused ids: {0}',
+    suggestedCommand(['kafka-lab', ...words]),
+  ]);
+}
