@@ -49,6 +49,8 @@ const oldFiles = [
   [15, 'version15.zookeeper'],
   [16, 'version16.kraft'],
   [16, 'version16.zookeeper'],
+  [16, 'version16-1.10.0.kraft'],
+  [16, 'version16-1.10.0.zookeeper'],
 ] as const;
 
 /** Replaces the wording of earlier releases by today's. All values must still be the same. */
