@@ -7,7 +7,8 @@ import { toolNames } from '../kafka/tools/registry';
 import { fittedCall } from './fittedCall';
 
 /**
- * The command lines that the user may have meant by an unknown word.
+ * The command lines that the user may have meant by an unknown word. A pipe gets them all, and a terminal gets
+ * the choice of `guessCommands`.
  * @param rest the words after the unknown word
  * @param parent the command before the unknown word. It may be kafka-lab itself
  */
@@ -47,11 +48,11 @@ export function suggestCommands(
   );
 }
 
-const subcommand = ({ commands }: Command, name?: string): Command | undefined =>
+export const subcommand = ({ commands }: Command, name?: string): Command | undefined =>
   commands.find((each) => each.name() === name);
 const lineOf = (words: readonly string[]): string => (usesWindowsShell() ? windowsText(words) : shellText(words));
 
-function verbLines(parent: Command, verb: string | undefined, rest: readonly string[]): readonly string[] {
+export function verbLines(parent: Command, verb: string | undefined, rest: readonly string[]): readonly string[] {
   if (verb !== 'restart') return bestLines([subcommand(parent, verb)], rest);
   const [stop, start] = [subcommand(parent, 'stop'), subcommand(parent, 'start')];
   if (!stop || !start) return bestLines([subcommand(parent, 'reset')], rest);
@@ -75,7 +76,7 @@ const toolWithOptions =
   /^kafka-(?:topics|configs|acls|log-dirs|get-offsets|leader-.*|reassign-.*|delete-.*|.*groups|console-.*)$/;
 const toolWithSubcommands = /^kafka-(?:features|metadata-quorum|transactions)$/;
 
-function toolLine(tool: string, typed: readonly string[], context: CliContext): string {
+export function toolLine(tool: string, typed: readonly string[], context: CliContext): string {
   const isOwnOption = (word: string, at: number) =>
     /^--(?:lang|format)(?:=|$)/.test(word) || /^--(?:lang|format)$/.test(typed[at - 1] ?? '');
   const rest = typed.filter((word, at) => !isOwnOption(word, at));

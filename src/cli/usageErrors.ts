@@ -2,6 +2,8 @@ import type { Command } from 'commander';
 import type { Sentence } from '../base/text/korean/sentences';
 import type { Phrase } from '../base/text/phrase';
 import type { CliContext } from '../features/common/command/context';
+import { worksNow } from '../features/course/exams/worksNow';
+import { guessCommands } from './guesses';
 import { suggestCommands } from './suggestions';
 
 const maxSuggestions = 3;
@@ -49,10 +51,14 @@ export function usageError(text: string, program: Command, context: CliContext):
   const problem: Phrase = ["unknown command '{0}'", word];
   const parent = program.commands.find((command) => command.name() === argv[0]);
   const rest = argv.slice(argv.indexOf(word, parent ? 1 : 0) + 1);
-  const suggestions = suggestCommands(word, rest, parent ?? program, context);
-  if (parent && suggestions.length + similarNames.length === 0)
-    return ['{0}. Choose one of: {1}', problem, subcommandNames(parent).join(', ')];
-  return withSuggestions(problem, suggestions.length > 0 ? suggestions : similarNames);
+  const isOnTerminal = context.streams.isTerminal(2);
+  const lines = isOnTerminal
+    ? guessCommands({ parent: parent ?? program, word, rest }, context)
+    : suggestCommands(word, rest, parent ?? program, context);
+  const suggestions = isOnTerminal || lines.length > 0 ? lines : similarNames;
+  if (!parent || suggestions.length > 0) return withSuggestions(problem, suggestions);
+  const choices = subcommandNames(parent).filter((name) => !isOnTerminal || worksNow([parent.name(), name], context));
+  return choices.length > 0 ? ['{0}. Choose one of: {1}', problem, choices.join(', ')] : problem;
 }
 
 /**

@@ -28,6 +28,8 @@ export const terminalSentences = {
   'show the options of a tool': '도구의 옵션 보기',
   "edit a file in the page's editor": '페이지의 편집기로 파일 편집',
   'list your earlier commands': '이전에 입력한 명령 보기',
+  'Other programs, such as systemctl and rm, are real and act on your computer. To stop a simulated broker: {0}':
+    'systemctl, rm 같은 다른 프로그램은 이 컴퓨터에서 실제로 실행됩니다. 시뮬레이션 브로커 종료: {0}',
   'Pipes, loops, grep, sed, awk and jq work. Tab completes, and Ctrl-C ends a command.':
     '파이프, 반복문, grep, sed, awk, jq를 쓸 수 있습니다. Tab은 자동 완성, Ctrl-C는 명령 중단입니다.',
   "There is no such manual. Try one of Kafka's tools: man kafka-topics":

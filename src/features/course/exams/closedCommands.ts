@@ -21,12 +21,16 @@ const exceptions: readonly string[] = ['lab list', 'lab hand-in', 'lab quit'];
  * @throws CliRefusal if the command could give away the answer to the open question of an exam
  */
 export function refuseIfClosedByExam(names: readonly string[]): void {
-  const isCommand = (command: string) => command.split(' ').every((name, index) => names[index] === name);
-  if (!closedCommands.some(isCommand) || exceptions.some(isCommand) || !isQuestionOpen()) return;
+  if (!isClosedByExam(names)) return;
   throw new CliRefusal([
     "{0} is closed during an exam's questions. Go on with: kafka-lab exam. To end it: kafka-lab exam hand-in",
     ['kafka-lab', ...names].join(' '),
   ]);
+}
+
+export function isClosedByExam(names: readonly string[]): boolean {
+  const isCommand = (command: string) => command.split(' ').every((name, index) => names[index] === name);
+  return closedCommands.some(isCommand) && !exceptions.some(isCommand) && isQuestionOpen();
 }
 
 /** An opened link has a folder of its own, and must not hide an exam in the user's folder. */

@@ -46,6 +46,11 @@ const installedRows: readonly HelpRow[] = [
   ['exit', ['leave this shell']],
 ];
 
+const realPrograms: Message = [
+  'Other programs, such as systemctl and rm, are real and act on your computer. To stop a simulated broker: {0}',
+  'kafka-lab broker stop ID',
+];
+
 /** In a narrower terminal, each purpose gets a line of its own. */
 const tableColumns = 78;
 
@@ -74,7 +79,8 @@ export function helpLines(translate: Translator, columns: number, ownRows: reado
 /** Replaces bash's `help` at the beginning of a line by a command that prints ours. A pipe may follow it. */
 export function withOwnHelp(context: CliContext, line: string): string {
   return line.replace(/^help(?: +[a-z-]+)*(?=$| *[;&|>#])/, () => {
-    const lines = helpLines(userTranslator(context), context.columns || tableColumns, installedRows);
+    const [translate, columns] = [userTranslator(context), context.columns || tableColumns];
+    const lines = [...helpLines(translate, columns, installedRows), ...wrapWords(translate(realPrograms), columns)];
     return shellText(['printf', '%s\\n', ...lines]);
   });
 }

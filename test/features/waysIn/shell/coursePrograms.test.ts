@@ -24,3 +24,7 @@ test('only the first start with -daemon says how to kill the node', async () => 
   await shell.type('kafka-lab broker stop 0');
   expect(await shell.type(start)).toBe('');
 });
+
+test('help says that other programs are real', async () => {
+  expect(await (await TypedShell.open({})).type('help')).toContain('systemctl and rm, are real');
+});

@@ -1,0 +1,101 @@
+import type { Command } from 'commander';
+import { nearestWord } from '../base/text/nearestWord';
+import type { CliContext } from '../features/common/command/context';
+import { worksNow } from '../features/course/exams/worksNow';
+import { meanings, meaningsAlone } from './meanings';
+import { subcommand, suggestCommands, toolLine, verbLines } from './suggestions';
+
+/** A word that is no command, with the command before it and the words after it. */
+interface UnknownCommand {
+  readonly parent: Command;
+  readonly word: string;
+  readonly rest: readonly string[];
+}
+
+/** They delete data, or end a learner's work for good. */
+const destructiveCommands: readonly string[] = [
+  ...['init', 'destroy', 'reset', 'compact', 'import', 'snapshot delete', 'snapshot restore', 'broker remove'],
+  ...['fault lose-disk', 'fault power-off', 'migrate next', 'migrate rollback'],
+  ...['lab reset', 'lab back', 'lab goto', 'drill quit', 'drill finish', 'exam next', 'exam hand-in'],
+];
+
+const destructiveNames = (argv: readonly string[]): readonly string[] | undefined =>
+  destructiveCommands.map((each) => each.split(' ')).find((names) => names.every((name, at) => argv[at] === name));
+
+/** What a terminal suggests for an unknown command: by its meaning, by the typed words, or else by its spelling. */
+export function guessCommands(typed: UnknownCommand, context: CliContext): readonly string[] {
+  const works = (line: string) => !line.startsWith('kafka-lab ') || worksNow(argvOf(line), context);
+  const ordered = inUsualOrder(typed);
+  const { parent, word, rest } = ordered;
+  const named = verbLines(parent, subcommand(parent, word)?.name(), rest);
+  const meant = named.length > 0 ? [named] : byMeaning(ordered, context);
+  const candidates =
+    meant.length > 0 ? meant : [suggestCommands(word, rest, parent, context).flatMap(helpIfDestructive(word))];
+  // A word that has a meaning is not misspelt, even if its command is closed now.
+  if (candidates.flat().length === 0) return bySpelling(ordered, context);
+  return candidates.map((lines) => lines.filter(works)).find(({ length }) => length > 0) ?? [];
+}
+
+const argvOf = (line: string): readonly string[] => line.split(' ').slice(1);
+
+/** Reads "reboot broker 1" and "broker 1 reboot" as "broker reboot 1", and "list topics" as "topics list". */
+function inUsualOrder({ parent, word, rest }: UnknownCommand): UnknownCommand {
+  const [next = '', ...others] = rest;
+  const isSwapped = parent.parent
+    ? /^\d+$/.test(word) && /^[a-z]/.test(next)
+    : /^(?:list|ls|show|describe|add|new|delete|remove|rm) (?:topic|group)s?$/.test(`${word} ${next}`);
+  if (isSwapped) return { parent, word: next, rest: [word, ...others] };
+  const object = parent.parent ? undefined : subcommand(parent, next.replace(/s$/, ''));
+  return object?.commands.length ? { parent: object, word, rest: others } : { parent, word, rest };
+}
+
+/** The command lines of each meaning of the word. */
+function byMeaning(typed: UnknownCommand, context: CliContext): readonly (readonly string[])[] {
+  const { parent, word, rest } = typed;
+  const program = parent.parent ?? parent;
+  const linesOf = (command: string): readonly string[] => {
+    const [name = '', ...words] = command.split(' ');
+    if (name.startsWith('kafka-')) return [toolLine(name, toolArguments(name, words, typed), context)];
+    const values = command === 'clock advance' ? [durationIn(rest)] : rest;
+    return words[0] === 'restart'
+      ? verbLines(subcommand(program, name)!, 'restart', values)
+      : verbLines(program, name, [...words, ...values]);
+  };
+  const isAlone = parent === program && rest.length === 0;
+  return [...(isAlone ? meaningsAlone : []), ...(meanings[parent.name()] ?? [])]
+    .filter(([words]) => words.split(' ').includes(word.toLowerCase()))
+    .map(([, ...commands]) => commands.flatMap(linesOf));
+}
+
+/** Shortens "5 minutes". A plain number counts seconds, as for `sleep`. */
+const durationIn = (words: readonly string[]): string =>
+  words
+    .join(' ')
+    .replace(/^\d+$/, '$&s')
+    .replace(/^(\d+) ?(?:([smhd])|(s)ec(?:ond)?s?|(m)in(?:ute)?s?|(h)ours?|(d)ays?)$/, '$1$2$3$4$5$6');
+
+/** Without arguments, the tool's line shows its help. Options such as --delete never move to a guessed tool. */
+function toolArguments(tool: string, usual: readonly string[], { word, rest }: UnknownCommand): readonly string[] {
+  const [first] = rest;
+  const isConsumer = tool === 'kafka-console-consumer';
+  if (first?.startsWith('-')) return isConsumer || [`kafka-${word}`, `kafka-${word}s`].includes(tool) ? rest : [];
+  if (isConsumer) return first === undefined ? [] : ['--topic', first, ...usual];
+  return rest.every((each) => ['list', 'ls', 'show', 'describe'].includes(each)) ? usual : [];
+}
+
+/** The user has not typed such a command as a whole. Only its exact verb leads to its help. */
+const helpIfDestructive = (word: string) => (line: string) => {
+  const names = destructiveNames(argvOf(line));
+  if (!names) return [line];
+  return names[1] === word ? [`kafka-lab ${names.join(' ')} --help`] : [];
+};
+
+function bySpelling({ parent, word, rest }: UnknownCommand, context: CliContext): readonly string[] {
+  const name = nearestWord(
+    word,
+    parent.commands.map((each) => each.name()),
+  );
+  if (name === undefined) return [];
+  const argv = [...(parent.parent ? [parent.name()] : []), name, ...rest];
+  return !destructiveNames(argv) && worksNow(argv, context) ? [name] : [];
+}
