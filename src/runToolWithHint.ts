@@ -5,14 +5,13 @@ import { localized } from './features/common/command/language';
 import { reportFailure } from './features/common/command/reportFailure';
 import { type NoteSearches, type ToolRun, ToolWatcher } from './features/common/command/toolWatcher';
 import { hintAtSimulation, mayConfuseWithRealKafka } from './features/common/commandsOnPath/realToolHints';
+import { isClusterHidden } from './features/course/labs/attempt/hiddenCluster';
 import { clockDistanceHint, clockJumpHint } from './features/operations/clock/clockDistance';
 import { NoClusterError } from './host/files/fileErrors';
 import { currentCommand } from './host/process/commandState';
 import type { Streams } from './host/terminal/streams';
 import { tools } from './kafka/tools/registry';
 import { type OpenContext, runTool } from './runTool';
-import { activeLab, clusterHome } from './storage/locations/clusterPaths';
-import { drillLabId } from './storage/locations/drillFolder';
 import { isPractising } from './storage/locations/practiceFolder';
 import { isReplayed, openSessions } from './storage/sessions/openSessions';
 
@@ -57,13 +56,6 @@ export async function runToolWithHint(
   }
 }
 
-/** The cluster of a drill stays hidden, also between the tasks of an exam. */
-async function isClusterHidden({ hidesHints }: Streams): Promise<boolean> {
-  const lab = activeLab(clusterHome());
-  if (hidesHints || lab === drillLabId) return true;
-  return lab !== undefined && (await import('./features/course/labs/attempt/hiddenCause')).labHidesCause();
-}
-
 function noteSearches(streams: Streams, openContext: OpenContext): NoteSearches {
   const currentView = () => openSessions().at(-1)?.view;
   const slip = async (run: ToolRun) => {
@@ -84,6 +76,11 @@ function noteSearches(streams: Streams, openContext: OpenContext): NoteSearches 
       const { needlessElectionNote } = await import('./features/advice/explain/hints/reasons/needlessElection');
       const note = needlessElectionNote(view, run);
       if (note) return localized(context, note);
+    }
+    if (run.words[0] === 'kafka-configs' && view?.hasPartitionWithoutLeader() && !isPractising()) {
+      const { uncleanSettingNote } = await import('./features/advice/explain/hints/reasons/uncleanSetting');
+      const note = uncleanSettingNote(view, run.firstOffset);
+      if (note && !(await isClusterHidden(streams))) return localized(context, note);
     }
     return (await import('./features/advice/explain/hints/notices')).noticeForTool(context, run);
   };

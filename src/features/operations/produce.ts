@@ -14,10 +14,13 @@ import { isBroker } from '../../sim/model/liveness';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { clientPlace } from '../../storage/sessions/clientPlace';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
+import { isReplayed } from '../../storage/sessions/openSessions';
 import { commandEnvironment } from '../common/command/commandEnvironment';
-import { type CliContext, CliRefusal, causeOf } from '../common/command/context';
-import { userTranslator } from '../common/command/language';
+import { type CliContext, CliExit, CliRefusal, causeOf } from '../common/command/context';
+import { ignoreFailedSearch, printHintLine, showsHints } from '../common/command/hint';
+import { localized, userTranslator } from '../common/command/language';
 import { printWrapped } from '../common/command/output';
+import { RequestTrace } from '../common/command/requestTrace';
 
 export interface ProduceOptions {
   readonly acks?: string;
@@ -33,14 +36,39 @@ export function warnOfTransactionOptions(context: CliContext, names: readonly st
     context.err(userTranslator(context)(['kafka-lab: --{0} has no effect without --transactional-id', name]));
 }
 
-/** `kafka-lab produce` */
+/** Looks for the cause after Kafka has refused a write. `firstOffset` is the history's offset before the write. */
+type ReasonSearch = (view: StoredCluster, trace: RequestTrace, firstOffset: number) => Promise<Phrase | undefined>;
+
+/** `kafka-lab produce`. On a terminal, a failure is followed by its cause. */
 export async function produceRecords(
   context: CliContext,
   topic: string,
   values: readonly string[],
   options: ProduceOptions,
+  findReason: ReasonSearch,
 ): Promise<void> {
   const session = context.open();
+  if (!showsHints(context.streams) || isReplayed())
+    return writeRecords(context, session, { ...options, topic, values });
+  const [trace, firstOffset] = [new RequestTrace(), session.view.past.nextOffset()];
+  try {
+    await writeRecords(context, session, { ...options, topic, values }, trace);
+  } catch (error) {
+    if (!(error instanceof CliRefusal)) throw error;
+    const reason = await findReason(session.view, trace, firstOffset).catch(ignoreFailedSearch);
+    if (!reason) throw error;
+    context.err(localized(context, error.phrase));
+    printHintLine(context.streams, localized(context, reason));
+    throw new CliExit(1);
+  }
+}
+
+async function writeRecords(
+  context: CliContext,
+  session: ClusterSession,
+  { topic, values, ...options }: ProduceOptions & { readonly topic: string; readonly values: readonly string[] },
+  trace?: RequestTrace,
+): Promise<void> {
   const { firstHistoryOffset, startMs } = session.read((view) => ({
     firstHistoryOffset: view.past.nextOffset(),
     startMs: view.nowMs,
@@ -52,7 +80,10 @@ export async function produceRecords(
   ]);
   if (options.acks !== undefined) properties.set('acks', options.acks);
   if (options.transactionalId !== undefined) properties.set('transactional.id', options.transactionalId);
-  const created = ProducerClient.create(commandEnvironment(session, causeOf(context).words, log.add), properties);
+  const created = ProducerClient.create(
+    commandEnvironment(session, causeOf(context).words, log.add, trace),
+    properties,
+  );
   if (!created.ok) throw refusalFor(created.error);
   const producer = created.value;
   const transactions =

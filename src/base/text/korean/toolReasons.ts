@@ -88,4 +88,22 @@ export const toolReasonSentences = {
   '{0} has exited with an error': '{0}{이/가} 오류로 종료되었습니다',
   '{0} was stopped': '{0}{이/가} 종료되었습니다',
   '{0} was killed': '{0}{이/가} 강제 종료되었습니다',
+  'Broker {0} is first in every partition of {1}.': '{1}의 모든 파티션에서 브로커 {0}{이/가} 첫 번째입니다.',
+  'Broker {0} is first in every partition of these {1} topics.':
+    '토픽 {1}개의 모든 파티션에서 브로커 {0}{이/가} 첫 번째입니다.',
+  'To spread the leaders, put other brokers first with kafka-reassign-partitions, and elect again.':
+    '리더를 분산하려면 kafka-reassign-partitions로 다른 브로커를 맨 앞에 둔 뒤 다시 선출하세요.',
+  '{0} has {1}, and Kafka deletes records by offset only if that policy includes delete.':
+    '{0} 토픽의 설정은 {1}입니다. 이 정책에 delete가 있어야 오프셋 기준으로 레코드를 삭제할 수 있습니다.',
+  'With delete, retention also removes old records, even the last one of a key.':
+    'delete를 넣으면 보존 한도를 넘은 레코드는 키의 마지막 값이라도 삭제됩니다.',
+  '{0} has no leader yet: a KRaft controller acts on this setting at its periodic check, every {1} s.':
+    '{0}에는 아직 리더가 없습니다. KRaft 컨트롤러는 {1}초마다 하는 주기 검사에서 이 설정을 반영합니다.',
+  'Let that time pass ({0}), or run an unclean election with kafka-leader-election.':
+    '그때까지 시간을 보내거나({0}) kafka-leader-election으로 언클린 선출을 실행하세요.',
+  'Either way, the records that the new leader lacks are lost.': '어느 쪽이든 새 리더에 없는 레코드는 유실됩니다.',
+  "the topic's own {0} overrides the brokers' value": '토픽에 지정한 {0} 설정이 브로커 설정보다 우선합니다',
+  'the controller elects leaders, and it still has {0}': '리더를 선출하는 컨트롤러의 설정은 여전히 {0}입니다',
+  'The producer reaches no broker': '프로듀서가 어느 브로커에도 연결하지 못합니다',
+  '{0} has only {1}, and the numbers begin at 0.': '{0} 토픽에는 {1}만 있고, 번호는 0부터 시작합니다.',
 } as const;

@@ -11,6 +11,9 @@ export interface Reason {
   readonly command?: string | undefined;
 }
 
+export const reasonText = (reason: Reason | undefined): Phrase | undefined =>
+  reason?.command === undefined ? reason?.text : ['{0} See: {1}', reason.text, reason.command];
+
 const maxBlockers = 3;
 
 /** @param subject what `kafka-lab explain` takes to show more */

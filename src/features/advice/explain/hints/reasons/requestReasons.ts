@@ -161,6 +161,15 @@ const searches: Partial<Record<ErrorCode, Search>> = {
     const limit = `max.message.bytes=${maxMessageBytes(view, partition)}`;
     return explained(['The batch is larger than {0} of the topic {1}.', limit, partition.topic], 'max.message.bytes');
   }),
+  POLICY_VIOLATION: inPartition((view, { topic, leader }, { exchange }) => {
+    if (exchange.apiKey !== 'DeleteRecords') return undefined;
+    const policy = `cleanup.policy=${new LogConfig(view, topic, leader).isCompacted ? 'compact' : ''}`;
+    const text = inOneText([
+      ['{0} has {1}, and Kafka deletes records by offset only if that policy includes delete.', topic, policy],
+      ['With delete, retention also removes old records, even the last one of a key.'],
+    ]);
+    return explained(text, 'compaction');
+  }),
   INVALID_RECORD: inPartition((view, { topic, leader }) =>
     new LogConfig(view, topic, leader).isCompacted
       ? explained(['{0} is compacted, so each record needs a key.', topic], 'cleanup.policy')

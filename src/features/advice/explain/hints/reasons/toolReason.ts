@@ -9,7 +9,7 @@ import { cutsToController, firstOf, ofBroker, ofController, slowLinks } from './
 import { bootstrapReason } from './bootstrapReason';
 import { brokerReason, controllerReason, lateGroupReason, missingTopicReason, placementReason } from './clusterReasons';
 import { leaderReason } from './partitionReasons';
-import { blockedAt, firstReason, inOneText, type Reason } from './reason';
+import { blockedAt, firstReason, inOneText, type Reason, reasonText } from './reason';
 import { exchangeReason } from './requestReasons';
 import { fetchReason, noRecordsReason, unreadPartitionReason } from './unreadRecords';
 
@@ -19,7 +19,7 @@ export function toolReason(view: StoredCluster, run: ToolRun): Phrase | undefine
   const reason = reader
     ? unreadPartitionReason(view, reader)
     : (bootstrapReason(view, run) ?? reasonAfterBootstrap(view, run) ?? ownPlacementReason(view, run));
-  return reason?.command === undefined ? reason?.text : ['{0} See: {1}', reason.text, reason.command];
+  return reasonText(reason);
 }
 
 /** With --zookeeper, the tool places the replicas itself, so no request shows that brokers are missing. */
@@ -28,7 +28,9 @@ function ownPlacementReason(view: StoredCluster, { clients, words }: ToolRun): R
   return replicas && clients.includes('zookeeper-client') ? placementReason(view, Number(replicas)) : undefined;
 }
 
-function reasonAfterBootstrap(view: StoredCluster, run: ToolRun): Reason | undefined {
+type ClientRun = Pick<ToolRun, 'trace' | 'clients' | 'firstOffset' | 'hasEnded'>;
+
+export function reasonAfterBootstrap(view: StoredCluster, run: ClientRun): Reason | undefined {
   const { all, lacksAnswer } = run.trace;
   const exchanges = all.filter((entry) => entry.kind === 'exchange');
   const askedIds = exchanges.filter(({ apiKey }) => apiKey === 'Metadata').map(({ nodeId }) => nodeId);
@@ -59,7 +61,7 @@ function reasonAfterBootstrap(view: StoredCluster, run: ToolRun): Reason | undef
 
 function setbackReason(
   view: StoredCluster,
-  { clients }: ToolRun,
+  { clients }: ClientRun,
   setback: Setback,
   askedIds: readonly number[],
 ): Reason | undefined {

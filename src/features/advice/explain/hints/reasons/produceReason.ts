@@ -1,0 +1,42 @@
+import { countPhrase, type Phrase } from '../../../../../base/text/phrase';
+import { isBroker } from '../../../../../sim/model/liveness';
+import type { StoredCluster } from '../../../../../sim/model/storedCluster';
+import type { RequestTrace } from '../../../../common/command/requestTrace';
+import { ofBroker } from './blockers';
+import { blockedAt, type Reason, reasonText } from './reason';
+import { reasonAfterBootstrap } from './toolReason';
+
+interface Write {
+  readonly topic: string;
+  readonly partition: number | undefined;
+  readonly trace: RequestTrace;
+  /** The history's offset when the command began. */
+  readonly firstOffset: number;
+}
+
+/** Why `kafka-lab produce` has failed. Undefined if that is not known. */
+export function produceReason(view: StoredCluster, write: Write): Phrase | undefined {
+  if (write.trace.all.length === 0) return undefined;
+  return reasonText(
+    noBrokerReason(view) ??
+      missingPartitionReason(view, write) ??
+      reasonAfterBootstrap(view, { ...write, clients: [], hasEnded: true }),
+  );
+}
+
+function noBrokerReason(view: StoredCluster): Reason | undefined {
+  const ids = view
+    .nodes()
+    .filter(isBroker)
+    .map(({ id }) => id);
+  if (ids.some((id) => ofBroker(view, id).length === 0)) return undefined;
+  return blockedAt(view, ['The producer reaches no broker'], ids, (id) => ofBroker(view, id));
+}
+
+function missingPartitionReason(view: StoredCluster, { topic: name, partition }: Write): Reason | undefined {
+  const topic = view.topic(name);
+  if (!topic || partition === undefined) return undefined;
+  const { length } = view.partitions(topic);
+  if (partition < length) return undefined;
+  return { text: ['{0} has only {1}, and the numbers begin at 0.', name, countPhrase(length, 'partition')] };
+}
