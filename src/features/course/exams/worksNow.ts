@@ -61,22 +61,17 @@ function fitsCluster(words: readonly string[], context: CliContext): boolean {
   return context.withCluster(context.path, ({ view }) => hasPartsFor(words, view));
 }
 
-function hasPartsFor([name, verb, id = '']: readonly string[], view: StoredCluster): boolean {
+function hasPartsFor([name = '', verb, id = '']: readonly string[], view: StoredCluster): boolean {
   const isNamed = (node: ClusterNode) => node.id === Number(id) && (verb !== 'start' || node.process !== 'running');
   const nodes = /^\d+$/.test(id) ? view.nodes().filter(isNamed) : view.nodes();
-  switch (name) {
-    case 'init':
-      return false;
-    case 'broker':
-      return nodes.some(isBroker);
-    case 'controller':
-    case 'metadata':
-      return nodes.some(({ role }) => role !== 'broker');
-    case 'migrate':
-      return view.profile.migration !== null;
-    case 'zookeeper':
-      return view.nodes().every(({ role }) => role === 'broker');
-    default:
-      return true;
-  }
+  const hasController = nodes.some(({ role }) => role !== 'broker');
+  const byCommand: Readonly<Record<string, boolean>> = {
+    init: false,
+    broker: nodes.some(isBroker),
+    controller: hasController,
+    metadata: hasController,
+    migrate: view.profile.migration !== null,
+    zookeeper: !view.controller.quorum.brokersUseKraft,
+  };
+  return byCommand[name] ?? true;
 }
