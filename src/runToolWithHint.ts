@@ -1,9 +1,8 @@
-import { shortened } from './base/text/columns';
 import { english } from './base/text/phrase';
 import { ignoreFailedSearch, printHintLine, showsHints } from './features/common/command/hint';
 import { localized } from './features/common/command/language';
 import { reportFailure } from './features/common/command/reportFailure';
-import { type NoteSearches, type ToolRun, ToolWatcher } from './features/common/command/toolWatcher';
+import { type NoteSearches, shortError, type ToolRun, ToolWatcher } from './features/common/command/toolWatcher';
 import { hintAtSimulation, mayConfuseWithRealKafka } from './features/common/commandsOnPath/realToolHints';
 import { isClusterHidden } from './features/course/labs/attempt/hiddenCluster';
 import { clockDistanceHint, clockJumpHint } from './features/operations/clock/clockDistance';
@@ -19,9 +18,6 @@ const speedNotice = ['The speed figures come from a simulation, and say nothing 
 
 /** The options with a time that the user may have taken from `date`. */
 const absoluteTime = /(?:^| )--(?:to-datetime|time)[ =]\d/;
-
-/** Three rows of a small screen. */
-const maxRepeatedLength = 200;
 
 /** Runs one of Kafka's tools, such as kafka-topics. On a terminal, a hint follows if the user is stuck. */
 export async function runToolWithHint(
@@ -59,14 +55,17 @@ export async function runToolWithHint(
 function noteSearches(streams: Streams, openContext: OpenContext): NoteSearches {
   const currentView = () => openSessions().at(-1)?.view;
   const slip = async (run: ToolRun) => {
-    const view = currentView();
-    if (!view) return undefined;
+    const session = openSessions().at(-1);
+    if (!session) return undefined;
     const { slipNote } = await import('./features/advice/slips/slipNote');
     const context = await openContext(streams);
-    const facts = { profile: view.profile, packageFolder: context.packageFolder };
-    let note = await slipNote(run, { ...facts, view });
-    // Only a command with a slip takes the time to read its lab.
-    if (note && (await isClusterHidden(streams))) note = await slipNote(run, { ...facts, view: undefined });
+    const note = await slipNote(run, {
+      session,
+      packageFolder: context.packageFolder,
+      isClusterHidden: () => isClusterHidden(streams),
+      errorOnCopy: async (words, options) =>
+        (await import('./runOnCopy')).errorOnCopy(words, { ...options, view: session.view }, openContext),
+    });
     return note && { ...note, text: localized(context, note.text) };
   };
   const notice = async (run: ToolRun) => {
@@ -98,9 +97,6 @@ function noteSearches(streams: Streams, openContext: OpenContext): NoteSearches 
     slip: (run) => slip(run).catch(ignoreFailedSearch),
     notice: (run) => notice(run).catch(ignoreFailedSearch),
     hint: (run) => hint(run).catch(ignoreFailedSearch),
-    repetition: async (error) => {
-      const firstLine = shortened(error.trim().split('\n')[0]!, maxRepeatedLength);
-      return localized(await openContext(streams), ["Kafka's error was: {0}", firstLine]);
-    },
+    repetition: async (error) => localized(await openContext(streams), ["Kafka's error was: {0}", shortError(error)]),
   };
 }

@@ -5,12 +5,14 @@ import { isLong } from '../long';
 import { seed } from '../seed';
 import { type Damage, damagesOf } from './slips/damages';
 import { flawOfRightCommand, flawOfSlip, hasFailed, hintsIn, type Outcome } from './slips/judge';
+import { judgeWish } from './slips/judgeWish';
 import { type Call, guideScripts, isTool, labScripts, recordedScripts, type Script } from './slips/scripts';
 import { restorableTerminal, type Terminal } from './slips/terminal';
 import { isWellFormed, optionsIn } from './slips/wellFormed';
+import { setUp, wishesByKind } from './slips/wishes';
 
-// Damages the right commands of labs, guides and recordings, and judges what a terminal shows. It uses no code of the
-// hints, so it also runs in a checkout of an earlier release.
+// Damages the right commands of labs, guides and recordings, types wishes for something else, and judges what a terminal
+// shows. It uses no code of the hints, so it also runs in a checkout of an earlier release.
 
 const commandsPerSource = isLong ? Infinity : 20;
 const commandsPerScript = isLong ? Infinity : 3;
@@ -113,3 +115,34 @@ test('each slip gets an answer, and a right command gets none', { timeout: 3_600
   expect.soft(new Set(testedKinds).size, 'kinds of damage').toBeGreaterThanOrEqual(isLong ? 10 : 8);
   expect(flaws.length, 'the flaws that are listed above').toBe(0);
 });
+
+test.each(isLong ? ['2.8-zk', '3.9-kraft', '4.3-kraft'] : ['4.3-kraft'])(
+  'an offer does what was meant, in %s',
+  { timeout: 3_600_000 },
+  async (profile) => {
+    const terminal = restorableTerminal();
+    const init = `kafka-lab init --seed 7 --clock manual --profile ${profile} --broker-config offsets.topic.num.partitions=1`;
+    for (const line of [init, ...setUp]) expect((await terminal.run(line)).exitCode, line).toBe(0);
+    terminal.save();
+    const deletion = 'kafka-topics --bootstrap-server localhost:9092 --delete --topic';
+    const planted = await judgeWish(
+      terminal,
+      { kind: '', typed: `${deletion} x` },
+      () => `No x. Try: ${deletion} orders`,
+    );
+    expect(planted?.flaw).toBe('the offer does something else');
+
+    const wishes = wishesByKind.flatMap((all) => shuffled(all).slice(0, isLong ? Infinity : 10));
+    const offers = [];
+    for (const wish of wishes) {
+      const offer = await judgeWish(terminal, wish);
+      if (offer) offers.push({ ...wish, ...offer });
+    }
+    const wrong = offers.filter(({ flaw }) => flaw);
+    console.log(
+      `figure: ${wrong.length} wrong offers of ${offers.length}, after ${wishes.length} wishes in ${profile}`,
+    );
+    expect(offers.length).toBeGreaterThan(0);
+    expect(wrong.map(({ flaw, kind, typed, note }) => `${flaw} (${kind}): ${typed} => ${note}`)).toEqual([]);
+  },
+);

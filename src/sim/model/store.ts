@@ -37,6 +37,8 @@ export interface ClusterStore {
    */
   undo(count: number): UndoRedoResult;
   redo(count: number): UndoRedoResult;
+  /** Whether `undo(1)` would take back the command that uses this store. */
+  isNextToUndo(): boolean;
   /** Frees unused space, including the data for undo and redo. Call it outside a transaction. */
   compact(): void;
   close(): void;

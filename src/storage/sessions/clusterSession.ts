@@ -236,6 +236,11 @@ export class ClusterSession implements ClusterHost {
     return this.undoOrRedo(() => this.store.undo(count));
   }
 
+  /** Whether `undo(1)` would take back this session's command, and no other. */
+  isNextToUndo(): boolean {
+    return this.store.isNextToUndo();
+  }
+
   /** Redoes undone commands, as long as nothing else has changed. */
   redo(count: number): UndoRedoResult {
     return this.undoOrRedo(() => this.store.redo(count));

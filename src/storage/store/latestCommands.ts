@@ -37,10 +37,15 @@ export interface NewCommand {
   readonly start: string;
 }
 
+interface CommandKey {
+  readonly id: number;
+  readonly start: string;
+}
+
 /** Stores the latest commands and the table rows from before each of them, for undo. */
 export class LatestCommands {
   /** The row of the command that this process runs. */
-  private ownCommand: { readonly id: number; readonly start: string } | undefined;
+  private ownCommand: CommandKey | undefined;
   /** The before-images of a single command exceeded `maxBytes`. This process then stores nothing more for undo. */
   private isOverLimit = false;
   /** A command gets its row with its first effect. Its failed actions can come earlier, from this id on. */
@@ -104,6 +109,12 @@ export class LatestCommands {
     if (!images.isEmpty) this.addImages(id, images.drain());
   }
 
+  /** Whether the latest command that changed something is this process's own. */
+  isNextToUndo(): boolean {
+    const next = this.view.sql('SELECT id, start FROM command WHERE changes = 1 ORDER BY id DESC LIMIT 1').get();
+    return this.isOwn(next as CommandKey | undefined);
+  }
+
   /** Makes undo and redo impossible from here on. */
   clear(): void {
     this.clearUndone();
@@ -126,14 +137,17 @@ export class LatestCommands {
   }
 
   private continuesLast(): boolean {
-    const last = this.lastCommandRow();
-    // Compare `start` too, because SQLite reuses the id of a deleted row.
-    return this.ownCommand !== undefined && last?.id === this.ownCommand.id && last.start === this.ownCommand.start;
+    return this.isOwn(this.lastCommandRow());
   }
 
-  private lastCommandRow(): { readonly id: number; readonly start: string } | undefined {
+  private isOwn(row: CommandKey | undefined): boolean {
+    // Compare `start` too, because SQLite reuses the id of a deleted row.
+    return this.ownCommand !== undefined && row?.id === this.ownCommand.id && row.start === this.ownCommand.start;
+  }
+
+  private lastCommandRow(): CommandKey | undefined {
     const read = () => this.view.sql('SELECT id, start FROM command ORDER BY id DESC LIMIT 1').get();
-    return this.view.cached('command', 'last', read) as { id: number; start: string } | undefined;
+    return this.view.cached('command', 'last', read) as CommandKey | undefined;
   }
 
   private lastRowId(table: HistoryTable): number {

@@ -191,6 +191,10 @@ export class SqliteStore implements ClusterStore {
     return this.view.sql('SELECT data FROM step WHERE id < ? ORDER BY id').pluck().all(count) as string[];
   }
 
+  isNextToUndo(): boolean {
+    return this.commands.isNextToUndo();
+  }
+
   undo(count: number): UndoRedoResult {
     const result = undoCommands(this.view, count);
     this.view.reads.clear();

@@ -105,6 +105,12 @@ export const clusterFacts: readonly Fact[] = [
     );
     return Object.fromEntries(tables.map(([name, table]) => [name, Array.isArray(table) ? table : entriesOf(table)]));
   }),
+  jsonFact<unknown>('clientSettings', 'test/features/advice/slips/facts/clientSettings.json', () => {
+    const clients = ['producer', 'consumer'];
+    const answers = versions.map((version) => askJava(version, 'ClientSettings', clients) as string[][]);
+    const inAnyRelease = (at: number) => [...new Set(answers.flatMap((names) => names[at]))].sort();
+    return Object.fromEntries(clients.map((client, at) => [client, inAnyRelease(at)]));
+  }),
   jsonFact<unknown>('errors', 'test/base/protocol/facts/errors.json', () => {
     const tables = versions.map((version) => [version, askJava(version, 'ErrorCodes', ['all'])[0]] as const);
     return Object.fromEntries(tables);

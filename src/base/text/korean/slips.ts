@@ -4,10 +4,36 @@ export const slipSentences = {
   'Kafka accepts this, but it may not be what you meant. {0}':
     'Kafka는 이 명령을 받아들이지만 의도와 다를 수 있습니다. {0}',
   '{0} Try: {1}': '{0} 고친 명령: {1}',
-  '{0} Careful, this can remove records. Try: {1}': '{0} 레코드가 삭제될 수 있으니 주의하세요. 고친 명령: {1}',
   '{0} Begin with: {1}': '{0} 먼저 실행해 보세요: {1}',
-  '{0} The topic exists now, so run kafka-lab undo first.':
-    '{0} 토픽이 이미 만들어졌으니 kafka-lab undo로 먼저 되돌리세요.',
+  '{0} Similar: {1}.': '{0} 비슷한 이름: {1}.',
+  'After that correction, Kafka says: {0}': '이를 고쳐도 Kafka가 오류를 냅니다: {0}',
+  'The topic exists now, so run kafka-lab undo first.': '토픽이 이미 만들어졌으니 kafka-lab undo로 먼저 되돌리세요.',
+  'kafka-lab undo takes that back, which a real cluster cannot.':
+    '여기서는 kafka-lab undo로 되돌릴 수 있지만 실제 클러스터에는 undo가 없습니다.',
+  'Kafka has deleted the whole topic {0}.': '{0} 토픽 전체가 삭제되었습니다.',
+  '{0} now has its default value.': '이제 {0} 설정은 기본값을 따릅니다.',
+  '{0} is now {1}.': '이제 {0} 값은 {1}입니다.',
+  '{0} is now {1}, so records expire after {1} ms.': '이제 {0} 값이 {1}이므로 레코드는 {1}ms 뒤에 만료됩니다.',
+
+  'Your command has run, and it {0}.': '입력한 명령은 이미 실행되었습니다. 이 명령은 {0}.',
+  'Careful, this {0}.': '주의하세요. 이 명령은 {0}.',
+  'Careful, such a command {0}.': '주의하세요. 그렇게 고친 명령은 {0}.',
+  'deletes the whole topic with its records': '토픽 전체를 레코드와 함께 삭제합니다',
+  'adds partitions, which cannot be removed and move keys':
+    '파티션을 늘립니다. 다시 줄일 수 없고 키가 가는 파티션도 바뀝니다',
+  "deletes the group's committed offsets": '그룹이 커밋한 오프셋을 삭제합니다',
+  "overwrites the group's committed offsets": '그룹이 커밋한 오프셋을 덮어씁니다',
+  'deletes records': '레코드를 삭제합니다',
+  'can delete replicas': '레플리카를 삭제할 수 있습니다',
+  'applies all settings of the file': '파일에 있는 설정을 모두 적용합니다',
+  'removes access rules': '접근 규칙을 삭제합니다',
+  'discards the records of the transaction': '트랜잭션의 레코드를 버립니다',
+  'makes a change that may be final': '되돌리지 못할 수 있습니다',
+  'lets a replica lead that may lack acknowledged records':
+    'ack를 받은 레코드가 없는 레플리카도 리더가 될 수 있게 합니다',
+  'can let fewer replicas acknowledge a write': '쓰기에 필요한 레플리카 수를 줄일 수 있습니다',
+  'can remove records': '레코드를 삭제할 수 있습니다',
+
   '{0} Use {1}.': '{0} 대신 {1}{을/를} 쓰세요.',
   '{0} Leave it out.': '{0} 빼고 실행하세요.',
 
@@ -40,6 +66,9 @@ export const slipSentences = {
   '--{0} must stand before the command {1}.': '--{0} 옵션은 {1} 명령 앞에 써야 합니다.',
   '--{0} must stand after the command {1}.': '--{0} 옵션은 {1} 명령 뒤에 써야 합니다.',
   '--{0} has no value, so Kafka takes {1} for it.': '--{0} 옵션에 값이 없어서 Kafka가 {1}{을/를} 값으로 읽습니다.',
+  'A space is missing before {0}.': '{0} 앞에 공백이 빠졌습니다.',
+  '--{0} replaces both --entity-type and --entity-name.':
+    '--{0} 옵션은 --entity-type과 --entity-name을 대신하므로 함께 쓰지 않습니다.',
   '--{0} needs a value.': '--{0} 옵션에는 값이 필요합니다.',
   '--{0} does not work together with --{1}.': '--{0} 옵션은 --{1} 옵션과 함께 쓸 수 없습니다.',
   'This tool takes --{0} only once.': '이 도구에서 --{0} 옵션은 한 번만 쓸 수 있습니다.',
@@ -58,6 +87,8 @@ export const slipSentences = {
   '{0} takes bytes, as a plain number.': '{0} 값은 바이트 수를 숫자로만 씁니다.',
   '{0} {1} is {2}.': '{0} {1}{은/는} {2}입니다.',
   "'{1}' is no value of {0}. It takes {2}.": "{0}에는 '{1}' 값을 쓸 수 없습니다. 가능한 값은 {2}입니다.",
+  '{0} preferred elects the first replica if it is in sync. unclean may elect one that lacks acknowledged records.':
+    '{0} preferred는 첫 번째 레플리카가 ISR에 있을 때 리더로 선출합니다. unclean은 ack를 받은 레코드가 없는 레플리카도 선출할 수 있습니다.',
   '{0} has a form such as {1}.': '{0} 값은 {1} 같은 형식으로 씁니다.',
   'An assignment such as 1:2,2:3 has commas between partitions, and as many brokers for each.':
     '배치는 1:2,2:3처럼 파티션을 쉼표로 구분하고, 파티션마다 브로커 수가 같아야 합니다.',
@@ -84,6 +115,11 @@ export const slipSentences = {
     '{0} 설정에는 클러스터 기본값을 둘 수 없습니다. 브로커마다 설정하세요.',
   'A broker reads {0} only from server.properties, so a change needs a restart.':
     '브로커는 {0} 설정을 server.properties에서만 읽으므로 바꾸려면 재시작해야 합니다.',
+  '{0} can be at most {1}.': '{0} 값은 {1} 이하여야 합니다.',
+  'This tool takes {0} only from --{1}.': '이 도구는 {0} 값을 --{1} 옵션으로만 받습니다.',
+  'Topics get their defaults from the brokers: --entity-type brokers --entity-default.':
+    '토픽의 기본값은 브로커 설정으로 정합니다(--entity-type brokers --entity-default).',
+  '{0} There, use {1}.': '{0} 브로커 쪽 설정 이름은 {1}입니다.',
   '{0} must be at least {1} in this release.': '이 버전에서 {0} 값은 {1} 이상이어야 합니다.',
 
   'To change the replication factor, give kafka-reassign-partitions --execute a plan with the new replicas.':
@@ -95,6 +131,8 @@ export const slipSentences = {
   'Partitions follow the topic, as in --topic orders:0,1.': '파티션은 --topic orders:0,1처럼 토픽 뒤에 씁니다.',
   'The order of the replicas decides who is elected. kafka-reassign-partitions changes it.':
     '리더는 레플리카 순서에 따라 선출됩니다. 순서는 kafka-reassign-partitions로 바꿉니다.',
+  'Kafka cannot remove a partition from a topic.': 'Kafka에서는 토픽의 파티션을 삭제할 수 없습니다.',
+  '--alter --delete-config NAME removes a setting.': '설정은 --alter --delete-config NAME으로 지웁니다.',
   'Kafka cannot rename a topic.': 'Kafka에서는 토픽 이름을 바꿀 수 없습니다.',
   'kafka-delete-records removes the records of a topic.': '토픽의 레코드는 kafka-delete-records로 지웁니다.',
   'This tool needs KRaft, but the cluster uses ZooKeeper.':
@@ -111,6 +149,7 @@ export const slipSentences = {
   '{0} names a partition. Its topic is {1}.': '{0}{은/는} 파티션 이름입니다. 토픽 이름은 {1}입니다.',
   '--{0} takes a regular expression here, in which .* stands for any text.':
     '여기서 --{0} 값은 정규식입니다. 임의의 문자열은 .*로 씁니다.',
+  "{0} Careful, {1} also matches Kafka's internal topics.": '{0} {1} 패턴에는 Kafka의 내부 토픽도 포함되니 주의하세요.',
   '--topic takes one name here. --{0} takes a pattern.':
     '여기서 --topic에는 이름 하나만 쓸 수 있습니다. 패턴은 --{0}에 쓰세요.',
   "'{0}' is no topic name, which has only ASCII letters, digits, '.', '_' and '-'.":

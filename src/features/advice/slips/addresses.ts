@@ -3,6 +3,7 @@ import { zooKeeperPort } from '../../../sim/model/ports';
 import { suggestedServer } from '../../common/command/suggestedServer';
 import { usesZooKeeper } from '../explain/hints/hintFacts';
 import type { Call } from './call';
+import { certain } from './correction';
 import type { Situation, Slip } from './slip';
 
 /** Slips in the form of a bootstrap address. Where an address leads is a matter of `explain/hints/addressFacts`. */
@@ -16,7 +17,8 @@ export function* addressSlips(call: Call, { view }: Situation): Iterable<Slip> {
     text = ["{0} is ZooKeeper's port, but --bootstrap-server needs a broker.", zooKeeperPort];
   if (addresses.length === 0 || addresses.some((each) => !/:\d+\s*$/.test(each)))
     text = ['An address has the form HOST:PORT.'];
-  if (text) yield { text, effect: 'no-connection', mended: view && call.withValue(option, suggestedServer(view)) };
+  if (text)
+    yield { text, effect: 'no-connection', mended: view && certain(call.withValue(option, suggestedServer(view))) };
 }
 
 /** Whether an address without its right option was meant for --zookeeper, which the tool still has. */

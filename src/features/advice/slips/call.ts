@@ -52,6 +52,11 @@ export class Call {
     return parsed?.reading && new Call(words, parsed, profile, this.files);
   }
 
+  /** The tool's name, or the class after kafka-run-class. */
+  get program(): string {
+    return this.withArgv([]).at(-1)!;
+  }
+
   /** The tool's subcommands, such as "format" of kafka-storage. */
   get commands(): readonly string[] {
     const { grammar } = this.reading;
@@ -89,6 +94,12 @@ export class Call {
   /** It also looks at the words that the parser has not reached. */
   has(...names: readonly string[]): boolean {
     return this.argv.some((word) => word.startsWith('-') && names.includes(optionNameIn(word)));
+  }
+
+  /** Whether the parser has read all these options or subcommands, such as "reset-offsets execute". */
+  does(action: string): boolean {
+    const given = [this.argv[this.commandAt], ...this.reading.given.map(({ name }) => name)];
+    return action.split(' ').every((name) => given.includes(name));
   }
 
   /** The given options of these names that have a value. Without names, all that have one. */

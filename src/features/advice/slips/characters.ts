@@ -1,4 +1,5 @@
 import type { Call } from './call';
+import { certain } from './correction';
 import type { Slip } from './slip';
 
 // A word processor or a web page replaces the characters that a shell needs by others that look alike.
@@ -15,7 +16,7 @@ export function* characterSlips(call: Call): Iterable<Slip> {
   const isFreeText = (at: number) => call.values().some((each) => each.valueAt === at && /=.$|^.$/s.test(each.value));
   const mendEach = (mendWord: (word: string, at: number) => string | readonly string[]) => {
     const mended = argv.flatMap((word, at) => (isFreeText(at) ? word : mendWord(word, at)));
-    return mended.join('\n') === argv.join('\n') ? undefined : call.withArgv(mended);
+    return mended.join('\n') === argv.join('\n') ? undefined : certain(call.withArgv(mended));
   };
 
   const withSpaces = mendEach((word) =>
@@ -43,6 +44,6 @@ export function* characterSlips(call: Call): Iterable<Slip> {
   const quoted = argv.slice(from, to + 1).join(' ');
   yield {
     text: ['The shell does not know curly quotes, so they are a part of the value.'],
-    mended: call.spliced(from, to - from + 1, quoted.replace(openingQuote, '').replace(closingQuote, '')),
+    mended: certain(call.spliced(from, to - from + 1, quoted.replace(openingQuote, '').replace(closingQuote, ''))),
   };
 }

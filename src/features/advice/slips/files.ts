@@ -13,9 +13,10 @@ import { hasActiveLeader } from '../../../sim/log/replication';
 import { findPartition } from '../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { Call, OptionWithValue } from './call';
+import { certain, withGuessedObject } from './correction';
 import { nearestTopic, unknownBroker, unknownPartition } from './names';
 import { optionOfLevel } from './settingPlaces';
-import { type Situation, type Slip, withGuess } from './slip';
+import { type Situation, type Slip, withSimilar } from './slip';
 
 /** The smallest file for each option. A file must have its fields, with values of the same kinds. */
 const examples: ReadonlyMap<string, unknown> = new Map([
@@ -31,7 +32,7 @@ export function* fileSlips(call: Call, { view, unreadFile }: Situation): Iterabl
   if (withSetting) {
     const text: Phrase = ['--{0} takes the name of a file, not its content.', withSetting.name];
     const right = optionOfLevel(call, 'producer') ?? optionOfLevel(call, 'consumer');
-    yield { text, mended: right ? call.replacing(withSetting, `--${right}`, withSetting.value) : undefined };
+    yield { text, mended: right ? certain(call.replacing(withSetting, `--${right}`, withSetting.value)) : undefined };
   }
   for (const option of call.values(...examples.keys())) {
     const { name, value: path } = option;
@@ -54,8 +55,8 @@ function missingFile(call: Call, option: OptionWithValue): Slip {
   const typed = basename(path);
   const nearest = names.find((each) => each === `${typed}.json`) ?? nearestWord(typed, names, 2);
   const meant = nearest === undefined || nearest === typed ? undefined : path.slice(0, -typed.length) + nearest;
-  const text = withGuess(['The tool cannot read the file {0}.', path], meant);
-  return { text, mended: meant === undefined ? undefined : call.withValue(option, meant) };
+  const text = withSimilar(['The tool cannot read the file {0}.', path], meant);
+  return { text, mended: meant === undefined ? undefined : withGuessedObject(call.withValue(option, meant)) };
 }
 
 /** @param position the number of characters that the parser has read. The last of them is the wrong one */
@@ -107,7 +108,7 @@ function unknownName(view: StoredCluster, root: JsonNode): Phrase | undefined {
     const topic = fieldOf(item, 'topic');
     if (topic?.kind !== 'string') continue;
     const name = topic.value;
-    if (!view.topic(name)) return withGuess(['There is no topic {0}.', name], nearestTopic(view, name));
+    if (!view.topic(name)) return withSimilar(['There is no topic {0}.', name], nearestTopic(view, name));
     const text =
       unknownPartition(view, name, numberOf(fieldOf(item, 'partition'))) ??
       unknownBroker(view, itemsOf(fieldOf(item, 'replicas')).map(numberOf));

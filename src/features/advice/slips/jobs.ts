@@ -1,9 +1,11 @@
+import { configCatalog } from '../../../base/profiles/configs/configCatalog';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { requiredIsrSize } from '../../../sim/log/replication';
 import { isBroker } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { usesZooKeeper } from '../explain/hints/hintFacts';
 import type { Call, OptionWithValue, Words } from './call';
+import { type Correction, certain } from './correction';
 import { entityOf, settingsOf } from './settingPlaces';
 import type { Situation, Slip } from './slip';
 
@@ -12,18 +14,13 @@ import type { Situation, Slip } from './slip';
 export const topicOptionOf = (call: Call): OptionWithValue | undefined =>
   call.values('topic', ...(entityOf(call) === 'topic' ? ['entity-name'] : []))[0];
 
-/** The words of another tool for the same topic. */
-function alterWith(tool: string, call: Call, ...words: Words): Words {
-  const [server = 'HOST:PORT', topic = 'TOPIC'] = [call.value('bootstrap-server'), topicOptionOf(call)?.value];
+/** The same change of the same topic with another tool. */
+function alterWith(tool: string, call: Call, ...words: Words): Correction | undefined {
+  const [server, topic] = [call.value('bootstrap-server'), topicOptionOf(call)?.value];
+  if (server === undefined || topic === undefined) return undefined;
   const login = call.values('command-config').flatMap(({ name, value }) => [`--${name}`, value]);
-  return [tool, '--bootstrap-server', server, ...login, '--alter', '--topic', topic, ...words];
+  return certain([tool, '--bootstrap-server', server, ...login, '--alter', '--topic', topic, ...words]);
 }
-
-/** A command is a correction only if it has no placeholder, and does all that the learner asked for. */
-const wayTo = (words: Words, isWhole: boolean): Pick<Slip, 'mended' | 'otherWay'> =>
-  isWhole && !words.some((word) => ['HOST:PORT', 'TOPIC', 'N'].includes(word))
-    ? { mended: words }
-    : { otherWay: words };
 
 const changeReplicas = (): Slip => ({
   text: ['To change the replication factor, give kafka-reassign-partitions --execute a plan with the new replicas.'],
@@ -31,19 +28,20 @@ const changeReplicas = (): Slip => ({
 });
 
 /** The numbers of replicas and of partitions look like settings of a topic, but are none. */
-export function jobOfSetting(call: Call, name: string, value = 'N', option?: OptionWithValue): Slip | undefined {
+export function jobOfSetting(call: Call, name: string, value?: string, option?: OptionWithValue): Slip | undefined {
   const isReplicas = /^(?:default\.)?replica(?:tion[.-]factor|s)$/.test(name);
   if (!isReplicas && !/^(?:num\.)?partitions$/.test(name)) return undefined;
   if (option && call.has('create')) {
     const right = isReplicas ? '--replication-factor' : '--partitions';
     const text: Phrase = ['{0} Use {1}.', ['{0} is no setting of {1}.', name, ['a topic']], right];
-    return { text, mended: call.replacing(option, right, value) };
+    return { text, mended: value ? certain(call.replacing(option, right, value)) : undefined };
   }
   if (!call.has('alter')) return undefined;
   if (isReplicas) return changeReplicas();
+  const isOnlyChange = value !== undefined && settingsOf(call).length === (option ? 1 : 0);
   return {
     text: ['The number of partitions is no setting. kafka-topics --alter --partitions raises it.'],
-    ...wayTo(alterWith('kafka-topics', call, '--partitions', value), settingsOf(call).length <= 1),
+    mended: isOnlyChange ? alterWith('kafka-topics', call, '--partitions', value) : undefined,
   };
 }
 
@@ -61,7 +59,13 @@ const expectedOptions: readonly (readonly [tool: string, options: RegExp, way: P
     ['The order of the replicas decides who is elected. kafka-reassign-partitions changes it.'],
   ],
   ['kafka-topics', /^(?:rename|new-name)$/, ['Kafka cannot rename a topic.']],
-  ['kafka-topics', /^(?:purge|truncate|clear)$/, ['kafka-delete-records removes the records of a topic.']],
+  [
+    'kafka-topics',
+    /^(?:purge|truncate|clear|empty)|^(?:delete|remove)-(?:message|record|data)/,
+    ['kafka-delete-records removes the records of a topic.'],
+  ],
+  ['kafka-topics', /^(?:delete|remove)-partition/, ['Kafka cannot remove a partition from a topic.']],
+  ['kafka-configs', /^(?:delete|remove|reset|unset)$/, ['--alter --delete-config NAME removes a setting.']],
 ];
 
 export function jobOfOption(call: Call, name: string): Slip | undefined {
@@ -79,6 +83,7 @@ export function* jobSlips(call: Call, { view, hasFailed, firstOffset }: Situatio
     view?.nodes().every(isBroker)
   )
     yield { text: ['This tool needs KRaft, but the cluster uses ZooKeeper.'] };
+  if (hasFailed && call.tool === 'kafka-configs') yield* entitySlips(call);
   if (!hasFailed || call.tool !== 'kafka-topics' || !call.has('alter')) return;
   if (call.has('replication-factor') || (call.has('replica-assignment') && !call.has('partitions')))
     yield changeReplicas();
@@ -89,7 +94,7 @@ export function* jobSlips(call: Call, { view, hasFailed, firstOffset }: Situatio
       .filter(([, values]) => values.length > 0)
       .flatMap(([option, values]) => [option, values.join(',')]);
     const text: Phrase = ['kafka-configs changes the settings of an existing topic.'];
-    yield { text, ...wayTo(alterWith('kafka-configs', call, ...changes), !call.has('partitions')) };
+    yield { text, mended: call.has('partitions') ? undefined : alterWith('kafka-configs', call, ...changes) };
   }
   const topic = view?.topic(name);
   const count = topic && view!.partitionCount(topic);
@@ -97,6 +102,21 @@ export function* jobSlips(call: Call, { view, hasFailed, firstOffset }: Situatio
   if (count && !hasGrown && Number(call.value('partitions')) <= count) {
     const sentence = '{0} has {1}. --partitions is the new total, which can only grow. Fewer need a new topic.';
     yield { text: [sentence, name, countPhrase(count, 'partition')] };
+  }
+}
+
+function* entitySlips(call: Call): Iterable<Slip> {
+  const [type] = call.values('entity-type');
+  if (type?.value === 'topics' && call.has('entity-default')) {
+    const text: Phrase = ['Topics get their defaults from the brokers: --entity-type brokers --entity-default.'];
+    const { topic } = configCatalog(call.profile.id);
+    const names = settingsOf(call).flatMap(({ name }) => topic.get(name)?.brokerConfigName ?? []);
+    yield { text: names.length === 0 ? text : ['{0} There, use {1}.', text, names.join(', ')] };
+  }
+  const [short] = call.values('topic', 'broker', 'user', 'client', 'group');
+  if (type && short && !call.isAccepted) {
+    const text: Phrase = ['--{0} replaces both --entity-type and --entity-name.', short.name];
+    yield { text, mended: type.value === `${short.name}s` ? certain(call.replacing(type)) : undefined };
   }
 }
 

@@ -1,6 +1,7 @@
 import { joinPhrases, type Phrase } from '../../../base/text/phrase';
 import { suggestedServer } from '../../common/command/suggestedServer';
 import { type Call, type KnownOption, optionNameIn, type Words } from './call';
+import { certain, guessed } from './correction';
 import type { Situation, Slip } from './slip';
 
 /** With these, a tool skips its checks, or connects in another way. */
@@ -15,6 +16,15 @@ export function* missingValueSlips(call: Call): Iterable<Slip> {
       yield { text: ['--{0} has no value, so Kafka takes {1} for it.', name, value] };
   }
   if (withoutValue !== undefined) yield { text: ['--{0} needs a value.', withoutValue] };
+}
+
+/** A value ends with the next option, as in `localhost:9092--list`. */
+export function* missingSpaceSlips(call: Call): Iterable<Slip> {
+  for (const { valueAt } of call.values()) {
+    const [, value = '', next = ''] = /^(.+?)(--[a-z].*)$/.exec(call.argv[valueAt]!) ?? [];
+    if (call.option(optionNameIn(next)))
+      yield { text: ['A space is missing before {0}.', next], mended: guessed(call.spliced(valueAt, 1, value, next)) };
+  }
 }
 
 /** Why the tool refuses options that it knows. Its own checks show which further option would satisfy it. */
@@ -35,7 +45,8 @@ export async function* missingOptionSlips(call: Call, situation: Situation): Asy
   if (!option) return;
   const text: Phrase = ['The command also needs {0}.', shown[0]!];
   const value = evidentValue(call, option, situation);
-  yield { text, mended: value && withOption(call, option, value) };
+  const correction = option.name === 'bootstrap-server' ? certain : guessed;
+  yield { text, mended: value && correction(withOption(call, option, value)) };
 }
 
 /** The options, and the pairs of options, with which the tool accepts the command. */

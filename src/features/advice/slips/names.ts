@@ -3,12 +3,15 @@ import { nearestWord } from '../../../base/text/nearestWord';
 import type { Phrase } from '../../../base/text/phrase';
 import { isBroker } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { isInternalTopic } from '../../../sim/model/topicNames';
 import { storedGroups } from '../../views/status/groups';
 import { offsetProblems } from '../../views/status/offsetProblems';
 import type { Call, OptionWithValue } from './call';
+import { guessed, withGuessedObject } from './correction';
 import { topicOptionOf } from './jobs';
+import { onlyReads } from './lastingEffects';
 import { entityOf } from './settingPlaces';
-import { type Situation, type Slip, withGuess } from './slip';
+import { type Situation, type Slip, withSimilar } from './slip';
 
 const legalName = /^[\w.-]+$/;
 
@@ -57,11 +60,12 @@ function* topicSlips(call: Call, option: OptionWithValue, view: StoredCluster, s
   const ofPartition = createsTopics ? undefined : view.topic(name.replace(/-\d+$/, ''));
   if (ofPartition) return yield { text: ['{0} names a partition. Its topic is {1}.', name, ofPartition.name] };
   const nearest = nearestTopic(view, name);
-  const mended = nearest === undefined ? undefined : call.withValue(option, [nearest, ...partitions].join(':'));
+  const mended =
+    nearest === undefined ? undefined : withGuessedObject(call.withValue(option, [nearest, ...partitions].join(':')));
   const fact: Phrase = isNew
     ? ['There was no topic {0}, so Kafka has created it.', name]
     : ['There is no topic {0}.', name];
-  if (mended) yield { text: withGuess(fact, nearest), mended };
+  if (mended) yield { text: withSimilar(fact, nearest), mended };
   else if (!createsTopics && !call.has('list')) yield { text: fact, otherWay: listWith('kafka-topics', call) };
 }
 
@@ -70,18 +74,21 @@ function* patternSlips(call: Call, option: OptionWithValue, view: StoredCluster)
   const { name, value } = option;
   const takesPattern = name === 'include' || /^kafka-(?:topics|get-offsets)$/.test(call.tool);
   if (takesPattern && !call.has('create')) {
-    const matchesSome = (pattern: string) => {
+    const matchesSome = (pattern: string, topics = view.topics()) => {
       const filter = topicFilter(pattern);
-      return filter.ok && view.topics().some((topic) => filter.value.matches(topic.name));
+      return filter.ok && topics.some((topic) => filter.value.matches(topic.name));
     };
     const meant = value.replaceAll(/(?<![.\])])\*/g, '.*');
     if (meant === value || matchesSome(value) || !matchesSome(meant)) return;
-    const text: Phrase = ['--{0} takes a regular expression here, in which .* stands for any text.', name];
-    return yield { text, mended: call.withValue(option, meant) };
+    let text: Phrase = ['--{0} takes a regular expression here, in which .* stands for any text.', name];
+    const internalTopics = view.topics().filter((topic) => isInternalTopic(topic.name));
+    if (!onlyReads(call) && matchesSome(meant, internalTopics))
+      text = ["{0} Careful, {1} also matches Kafka's internal topics.", text, meant];
+    return yield { text, mended: withGuessedObject(call.withValue(option, meant)) };
   }
   const include = /[,|*]/.test(value) ? call.firstKnown('include', 'whitelist') : undefined;
   if (include) {
-    const mended = call.replacing(option, `--${include}`, value.replaceAll(',', '|'));
+    const mended = guessed(call.replacing(option, `--${include}`, value.replaceAll(',', '|')));
     yield { text: ['--topic takes one name here. --{0} takes a pattern.', include], mended };
   } else if (name !== 'topic-list') {
     yield { text: ["'{0}' is no topic name, which has only ASCII letters, digits, '.', '_' and '-'.", value] };
@@ -95,7 +102,8 @@ function* groupSlips(call: Call, option: OptionWithValue, view: StoredCluster, s
   if (offsetProblems(view).some(({ group, kind }) => group === option.value && kind === 'lost')) return;
   const fact: Phrase = ['There is no group {0}.', option.value];
   const nearest = nearestName(option.value, names);
-  if (nearest !== undefined) yield { text: withGuess(fact, nearest), mended: call.withValue(option, nearest) };
+  if (nearest !== undefined)
+    yield { text: withSimilar(fact, nearest), mended: withGuessedObject(call.withValue(option, nearest)) };
   // The failure may have its cause in the cluster too.
   else if (!call.has('reset-offsets')) yield { text: fact, effect: 'ignored', otherWay: listWith(call.tool, call) };
 }

@@ -41,6 +41,17 @@ export function optionOfLevel(call: Call, level: Level): string | undefined {
   return names.find((name) => call.has(name)) ?? current ?? names[0];
 }
 
+/** A tool overwrites these settings with the value of an option, or with that option's default. */
+const overwrittenSettings = [
+  ['kafka-console-producer', 'compression.type', 'compression-codec'],
+  ['kafka-consumer-perf-test', 'group.id', 'group'],
+  ['kafka-consumer-perf-test', 'max.partition.fetch.bytes', 'fetch-size'],
+  ['kafka-consumer-perf-test', 'receive.buffer.bytes', 'socket-buffer-size'],
+] as const;
+
+export const overwritingOption = (call: Call, setting: string): string | undefined =>
+  overwrittenSettings.find(([tool, name]) => tool === call.tool && name === setting)?.[2];
+
 export function settingsOf(call: Call): readonly TypedSetting[] {
   return call.values().flatMap((option) => {
     const level = levelOfOption(call, option.name);

@@ -4,18 +4,22 @@ import type { Phrase } from '../../../base/text/phrase';
 import { currentCommand } from '../../../host/process/commandState';
 import { parseConfig } from '../../../sim/cluster/configs/configValue';
 import type { Call } from './call';
+import { certain, guessed } from './correction';
 import { settingNameSlip, twinAtLevel } from './settingNames';
-import { settingsOf, type TypedSetting } from './settingPlaces';
+import { overwritingOption, settingsOf, type TypedSetting } from './settingPlaces';
 import type { Situation, Slip } from './slip';
+import { baseUnitOf } from './units';
 import {
+  certainly,
   clientChoices,
-  isSizeName,
-  isTimeName,
+  slipOfValue,
   type WrongValue,
   wrongBoolean,
   wrongChoice,
   wrongNumber,
 } from './values';
+
+const maxInt = 2 ** 31 - 1;
 
 export function* settingSlips(call: Call, situation: Situation): Iterable<Slip> {
   const settings = settingsOf(call);
@@ -23,7 +27,7 @@ export function* settingSlips(call: Call, situation: Situation): Iterable<Slip> 
   if (first && second) {
     const rest = call.argv.toSpliced(second.at, second.valueAt - second.at + 1);
     const argv = rest.with(first.valueAt, `${rest[first.valueAt]},${second.value}`);
-    yield { text: ['This tool takes --{0} only once.', second.name], mended: call.withArgv(argv) };
+    yield { text: ['This tool takes --{0} only once.', second.name], mended: certain(call.withArgv(argv)) };
   }
   for (const [at, setting] of settings.entries()) {
     const slip = formSlip(call, setting, settings[at - 1]);
@@ -31,6 +35,7 @@ export function* settingSlips(call: Call, situation: Situation): Iterable<Slip> 
   }
   for (const setting of settings.filter((each) => !isDeleted(each, situation))) {
     const slip =
+      overwrittenSlip(call, setting) ??
       settingNameSlip(call, setting, situation) ??
       (situation.hasFailed ? updateModeSlip(call, setting) : undefined) ??
       valueSlip(call, setting, situation);
@@ -41,7 +46,7 @@ export function* settingSlips(call: Call, situation: Situation): Iterable<Slip> 
   const { subject = {} } = currentCommand().toolFailure ?? {};
   const lacksSeparator = 'missingInLine' in subject && subject.missingInLine === 'key separator';
   if (separator && !ofReader('parse.key') && !call.has('reader-config')) {
-    const mended = call.spliced(separator.option.at, 0, `--${separator.option.name}`, 'parse.key=true');
+    const mended = guessed(call.spliced(separator.option.at, 0, `--${separator.option.name}`, 'parse.key=true'));
     yield { text: ['Without parse.key=true, the records have no key.'], effect: 'ignored', mended };
   }
   if (lacksSeparator && !separator && !call.has('reader-config'))
@@ -63,7 +68,7 @@ function formSlip(call: Call, setting: TypedSetting, previous: TypedSetting | un
   const { option, name, value, changedTo } = setting;
   if (option.name === 'delete-config') {
     if (value === undefined) return undefined;
-    return { text: ['--delete-config takes only names, without values.'], mended: changedTo(name, undefined) };
+    return { text: ['--delete-config takes only names, without values.'], mended: guessed(changedTo(name, undefined)) };
   }
   if (value === undefined && previous?.option === option) {
     const isNumber = /^\d{3}$/.test(name);
@@ -75,7 +80,7 @@ function formSlip(call: Call, setting: TypedSetting, previous: TypedSetting | un
       text: isNumber
         ? ['{0} takes a whole number.', previous.name]
         : ['A comma begins the next setting, so a list needs brackets.'],
-      mended: mended === option.value ? undefined : call.withValue(option, mended),
+      mended: mended === option.value ? undefined : certain(call.withValue(option, mended)),
     };
   }
   const effect = call.isAccepted ? 'ignored' : undefined;
@@ -84,7 +89,7 @@ function formSlip(call: Call, setting: TypedSetting, previous: TypedSetting | un
     return {
       text: ['A setting has the form NAME=VALUE.'],
       effect,
-      mended: before ? changedTo(before, after) : undefined,
+      mended: before ? certain(changedTo(before, after)) : undefined,
     };
   }
   // These values have settings of their own in them.
@@ -92,16 +97,23 @@ function formSlip(call: Call, setting: TypedSetting, previous: TypedSetting | un
   const pairs = option.value.split(/(?<!=)[,; ]+(?=(?:acks|retries|\w+\.[\w.]+)=)/);
   if (pairs.length === 1 || !value.includes('=')) return undefined;
   if (option.name === 'add-config')
-    return { text: ['Only a comma separates two settings.'], mended: call.withValue(option, pairs.join(',')) };
+    return { text: ['Only a comma separates two settings.'], mended: certain(call.withValue(option, pairs.join(','))) };
   const text: Phrase = ['Kafka reads this as one setting.'];
   if (option.name === 'producer-props' || call.tool === 'kafka-producer-perf-test')
-    return { text, mended: call.spliced(option.valueAt, 1, ...pairs) };
-  const mended = call.replacing(option, ...pairs.flatMap((pair) => [`--${option.name}`, pair]));
+    return { text, mended: certain(call.spliced(option.valueAt, 1, ...pairs)) };
+  const mended = certain(call.replacing(option, ...pairs.flatMap((pair) => [`--${option.name}`, pair])));
   return { text: ['{0} Each setting needs its own --{1}.', text, option.name], mended };
 }
 
+function overwrittenSlip(call: Call, { name, value = '', option }: TypedSetting): Slip | undefined {
+  const own = overwritingOption(call, name);
+  if (own === undefined || call.value(own) === value) return undefined;
+  const mended = call.has(own) ? undefined : certain(call.replacing(option, `--${own}`, value));
+  return { text: ['This tool takes {0} only from --{1}.', name, own], effect: 'ignored', mended };
+}
+
 function updateModeSlip(call: Call, setting: TypedSetting): Slip | undefined {
-  const { level, name, changedTo } = setting;
+  const { level, name } = setting;
   if (level !== 'broker') return undefined;
   const { broker, dynamicBroker } = configCatalog(call.profile.id);
   if (dynamicBroker.perBroker.has(name) && call.has('entity-default', 'broker-defaults'))
@@ -110,7 +122,7 @@ function updateModeSlip(call: Call, setting: TypedSetting): Slip | undefined {
   const text: Phrase = ['A broker reads {0} only from server.properties, so a change needs a restart.', name];
   const twin = twinAtLevel(setting, call.profile);
   if (!twin) return { text, otherWay: ['kafka-lab', 'explain', name] };
-  return { text: ['{0} Use {1}.', text, twin.name], mended: changedTo(twin.name, twin.value) };
+  return { text: ['{0} Use {1}.', text, twin.name], mended: twin.mended };
 }
 
 function valueSlip(call: Call, setting: TypedSetting, { hasFailed }: Situation): Slip | undefined {
@@ -120,8 +132,7 @@ function valueSlip(call: Call, setting: TypedSetting, { hasFailed }: Situation):
   const isSwitch = (level === 'reader' || level === 'formatter') && /^(?:print|parse|ignore)\./.test(name);
   const wrong = isSwitch ? wrongBoolean(name, value.trim()) : hasFailed && refusedValue(call, setting, value.trim());
   if (!wrong) return undefined;
-  const mended = wrong.meant === undefined ? undefined : changedTo(name, wrong.meant);
-  return { text: wrong.text, effect: isSwitch ? 'ignored' : undefined, mended };
+  return { ...slipOfValue(wrong, (meant) => changedTo(name, meant)), effect: isSwitch ? 'ignored' : undefined };
 }
 
 function refusedValue({ profile }: Call, { level, name, option }: TypedSetting, value: string): WrongValue | undefined {
@@ -130,14 +141,16 @@ function refusedValue({ profile }: Call, { level, name, option }: TypedSetting, 
     const definition = catalog[level].get(name) ?? catalog.dynamicOnlyBroker.get(name);
     const bare = value.replace(/^\[(.*)\]$/, '$1');
     if (option.name === 'config' && bare !== value)
-      return { text: ['Only kafka-configs needs brackets around a list.'], meant: bare };
+      return { text: ['Only kafka-configs needs brackets around a list.'], meant: certainly(bare) };
     const wrong = definition && !parseConfig(definition, bare).ok ? wrongForCatalog(definition, bare) : undefined;
-    return wrong?.meant && bare !== value ? { ...wrong, meant: `[${wrong.meant}]` } : wrong;
+    return wrong?.meant && bare !== value
+      ? { ...wrong, meant: { ...wrong.meant, value: `[${wrong.meant.value}]` } }
+      : wrong;
   }
   const choices = clientChoices.get(name);
   if (choices) return value.startsWith('by_duration:') ? undefined : wrongChoice(name, value, choices);
   if (name.startsWith('enable.')) return wrongBoolean(name, value);
-  return isTimeName(name) || isSizeName(name) ? wrongNumber(name, value) : undefined;
+  return baseUnitOf(name) ? wrongNumber(name, value) : undefined;
 }
 
 function wrongForCatalog({ name, type, validator }: ConfigDefinition, value: string): WrongValue | undefined {
@@ -146,9 +159,15 @@ function wrongForCatalog({ name, type, validator }: ConfigDefinition, value: str
     const items = type === 'LIST' ? value.split(',').map((item) => item.trim()) : [value];
     const at = items.findIndex((item) => !validator.values.includes(item));
     const wrong = at < 0 ? undefined : wrongChoice(name, items[at]!, validator.values);
-    return wrong && { ...wrong, meant: wrong.meant && items.with(at, wrong.meant).join(',') };
+    return (
+      wrong && {
+        ...wrong,
+        meant: wrong.meant && { ...wrong.meant, value: items.with(at, wrong.meant.value).join(',') },
+      }
+    );
   }
   const wrong = ['INT', 'SHORT', 'LONG'].includes(type) ? wrongNumber(name, value) : undefined;
+  if (type === 'INT' && Number(value) > maxInt) return { text: ['{0} can be at most {1}.', name, maxInt] };
   if (wrong || validator?.kind !== 'range' || !(Number(value) < validator.min!)) return wrong;
   return { text: ['{0} must be at least {1} in this release.', name, validator.min!] };
 }

@@ -2,8 +2,10 @@ import { nearestWord } from '../../../base/text/nearestWord';
 import type { Phrase } from '../../../base/text/phrase';
 import { isForZooKeeper } from './addresses';
 import { type Call, type OptionWithValue, optionNameIn } from './call';
+import { certain, guessed, withKnownName } from './correction';
 import { levelOfOption } from './settingPlaces';
 import { type Slip, withGuess } from './slip';
+import { unitNamed } from './units';
 
 /** The options that a word of this form probably lacks. The first row that matches counts. */
 const optionsForValue: readonly (readonly [form: RegExp, ...names: string[]])[] = [
@@ -28,16 +30,19 @@ function* explanations(call: Call, at: number): Iterable<Slip> {
   const [word, next = ''] = [call.argv[at]!, call.argv[at + 1]];
   if (/^--?$/.test(word) && call.option(optionNameIn(next))) {
     const text: Phrase = ['{0} must have no space in it.', `--${optionNameIn(next)}`];
-    yield { text, mended: call.spliced(at, 2, next.replace(/^-*/, '--')) };
+    yield { text, mended: certain(call.spliced(at, 2, next.replace(/^-*/, '--'))) };
   }
   if (call.option(optionNameIn(word))) {
     const text: Phrase = ['{0} is an option only with two hyphens: --{0}.', optionNameIn(word)];
-    yield { text, mended: call.spliced(at, 1, `--${word}`) };
+    yield { text, mended: certain(call.spliced(at, 1, `--${word}`)) };
   }
   if (call.commands.length > 0 && call.commandAt < 0 && /^[a-z-]+$/i.test(word)) {
     const nearest = nearestWord(word, call.commands);
     const text = withGuess(['This tool has no command {0}.', word], nearest);
-    yield { text, mended: nearest === undefined ? undefined : call.spliced(at, 1, nearest) };
+    yield {
+      text,
+      mended: nearest === undefined ? undefined : withKnownName(word, nearest, call.spliced(at, 1, nearest)),
+    };
   }
   const stray: Phrase =
     'arguments' in call.reading.grammar
@@ -46,15 +51,15 @@ function* explanations(call: Call, at: number): Iterable<Slip> {
   const previous = call.reading.given.find((each) => (each.valueAt ?? each.at) === at - 1);
   if (previous && call.option(`${previous.name}-${word}`) && previous.value === undefined) {
     const whole = `--${previous.name}-${word}`;
-    yield { text: ['{0} must have no space in it.', whole], mended: call.spliced(at - 1, 2, whole) };
+    yield { text: ['{0} must have no space in it.', whole], mended: certain(call.spliced(at - 1, 2, whole)) };
   }
   if (previous?.value !== undefined) yield* restOfValue(call, previous as OptionWithValue, stray);
   else if (previous && /^(?:true|false)$/.test(word)) {
     const text: Phrase = ['--{0} takes no value. It applies whenever it is there.', previous.name];
-    yield { text, mended: word === 'true' ? call.spliced(at, 1) : call.spliced(at - 1, 2) };
+    yield { text, mended: word === 'true' ? certain(call.spliced(at, 1)) : guessed(call.spliced(at - 1, 2)) };
   }
   for (const name of lackingOptions(call, word))
-    yield { text: ['{0} Put --{1} before it.', stray, name], mended: call.spliced(at, 0, `--${name}`) };
+    yield { text: ['{0} Put --{1} before it.', stray, name], mended: guessed(call.spliced(at, 0, `--${name}`)) };
   yield { text: stray };
 }
 
@@ -62,16 +67,16 @@ function* explanations(call: Call, at: number): Iterable<Slip> {
 function* restOfValue(call: Call, option: OptionWithValue, stray: Phrase): Iterable<Slip> {
   const { name, value, valueAt } = option;
   const word = call.argv[valueAt + 1]!;
-  const joined = (separator: string) => call.withValue(option, value + separator + word, 1);
+  const joined = (separator: string) => certain(call.withValue(option, value + separator + word, 1));
   const isSetting = levelOfOption(call, name) !== undefined && name !== 'delete-config';
   if (isSetting && name !== 'add-config' && value.includes('=') && /^[\w.]+=/.test(word)) {
-    const mended = call.replacing(option, `--${name}`, value.replace(/(?<!=),$/, ''), `--${name}`);
+    const mended = certain(call.replacing(option, `--${name}`, value.replace(/(?<!=),$/, ''), `--${name}`));
     yield { text: ['{0} Each setting needs its own --{1}.', stray, name], mended };
   } else if (/[,=:]$/.test(value) || /^[,=:]/.test(word)) {
     yield { text: ['A space has ended the value of --{0} too early.', name], mended: joined('') };
   } else if (isSetting && !value.includes('=')) {
     yield { text: ['A setting has the form NAME=VALUE.'], mended: joined('=') };
-  } else if (isSetting && /\d$/.test(value) && /^(?:ms|[smhd]|[kmg]i?b|(?:second|minute|hour|day)s?)$/i.test(word)) {
+  } else if (isSetting && /\d$/.test(value) && unitNamed(word)) {
     yield { text: stray, mended: joined('') };
   } else if (isSetting ? word.includes('=') : isNextItem(name, value, word)) {
     yield { text: ['{0} Join the values of --{1} with commas.', stray, name], mended: joined(',') };

@@ -7,11 +7,12 @@ import { suggestedServer } from '../../common/command/suggestedServer';
 import { nearestProfiles, usesZooKeeper } from '../explain/hints/hintFacts';
 import { isForZooKeeper } from './addresses';
 import { type Call, optionNameIn, type Words } from './call';
+import { type Correction, certain, guessed, withKnownName } from './correction';
 import { jobOfOption, jobOfSetting } from './jobs';
 import { missingOptionSlips } from './missingOptions';
 import { settingNames } from './settingNames';
 import { levelOfOption } from './settingPlaces';
-import { type Situation, type Slip, withGuess } from './slip';
+import { type Situation, type Slip, withGuess, withSimilar } from './slip';
 
 /** Names that tools, releases or habits have for the same thing. */
 const synonyms: readonly (readonly string[])[] = [
@@ -24,6 +25,7 @@ const synonyms: readonly (readonly string[])[] = [
   ['add-config', 'config', 'set-config', 'set'],
   ['delete-config', 'remove-config'],
   ['request-required-acks', 'acks'],
+  ['compression-codec', 'compression-type', 'compression.type'],
   ['group', 'group-id', 'consumer-group'],
   ['topic', 'topic-list', 'topic-name', 'name'],
   ['replication-factor', 'replicas', 'rf'],
@@ -66,12 +68,20 @@ export async function* unknownOptionSlips(call: Call, situation: Situation): Asy
   // A drill cannot change its release.
   if (otherProfile && situation.view)
     fact = ['Kafka {0} has no --{1} here, but a cluster with --profile {2} has.', version, name, otherProfile];
-  if (needlessOptions.test(name)) yield { text: ['{0} Leave it out.', fact], mended: call.spliced(at, wordCount) };
+  if (needlessOptions.test(name))
+    yield { text: ['{0} Leave it out.', fact], mended: certain(call.spliced(at, wordCount)) };
   yield* serverSlips(call, unknown, fact, situation);
-  const guess = (other: string, mended: Words) => ({ text: withGuess(fact, other), mended });
-  const renamed = (other: string) => guess(`--${other}`, call.spliced(at, 1, withName(call.argv[at]!, other)));
+  const guess = (other: string, words: Words): Slip => ({ text: withGuess(fact, other), mended: guessed(words) });
+  const wordsWith = (other: string) => call.spliced(at, 1, withName(call.argv[at]!, other));
+  const renamed = (other: string): Slip => {
+    const mended = withKnownName(name, other, wordsWith(other));
+    return { text: (mended ? withGuess : withSimilar)(fact, `--${other}`), mended };
+  };
   const fits = (other: string) => fitsInPlace(call, unknown, other);
-  yield* (synonyms.find((row) => row.includes(name)) ?? []).filter(fits).map(renamed);
+  // If another release of this tool has the option, the synonym is its name in this release.
+  const withSynonym = otherProfile ? certain : guessed;
+  for (const other of (synonyms.find((row) => row.includes(name)) ?? []).filter(fits))
+    yield { text: withGuess(fact, `--${other}`), mended: withSynonym(wordsWith(other)) };
   if (otherProfile) return yield { text: fact };
   const names = call.options.map((each) => each.name);
   const almostSame = nearestWord(name, names, 1);
@@ -122,22 +132,25 @@ function fitsInPlace(call: Call, { value }: Unknown, name: string): boolean {
 function misplacedSlip(call: Call, { name, at, wordCount }: Unknown): Slip | undefined {
   const { argv, commandAt } = call;
   if (commandAt < 0 && call.commands.includes(name))
-    return { text: ['{0} is a command of this tool, so it has no hyphens.', name], mended: call.spliced(at, 1, name) };
+    return {
+      text: ['{0} is a command of this tool, so it has no hyphens.', name],
+      mended: certain(call.spliced(at, 1, name)),
+    };
   const option = call.option(name);
   if (!option) return undefined;
   if (!argv[at]!.startsWith('--')) {
     const text: Phrase = ['{0} is an option only with two hyphens: --{0}.', name];
-    return { text, mended: call.spliced(at, 1, `-${argv[at]}`) };
+    return { text, mended: certain(call.spliced(at, 1, `-${argv[at]}`)) };
   }
   const [moved, rest] = [argv.slice(at, at + wordCount), argv.toSpliced(at, wordCount)];
   if (option.command === undefined) {
-    const mended = call.withArgv(rest.includes(moved[0]!) ? rest : [...moved, ...rest]);
+    const mended = certain(call.withArgv(rest.includes(moved[0]!) ? rest : [...moved, ...rest]));
     return { text: ['--{0} must stand before the command {1}.', name, argv[commandAt] ?? ''], mended };
   }
   const commands = call.options.filter((each) => each.name === name).map(({ command }) => command);
   const text: Phrase = ['--{0} must stand after the command {1}.', name, commands.join('|')];
-  if (commandAt >= 0) return { text, mended: call.withArgv([...rest, ...moved]) };
-  return { text, mended: commands.length === 1 ? call.spliced(at, 0, option.command) : undefined };
+  if (commandAt >= 0) return { text, mended: certain(call.withArgv([...rest, ...moved])) };
+  return { text, mended: commands.length === 1 ? guessed(call.spliced(at, 0, option.command)) : undefined };
 }
 
 /** The nearest release in which this tool has the option. */
@@ -160,14 +173,14 @@ function* serverSlips(call: Call, unknown: Unknown, fact: Phrase, { view }: Situ
   if (option === undefined || !(namesBrokers || otherServerOptions.includes(name))) return;
   const isSetting = option === 'producer-props';
   if (call.has(option) && !isSetting)
-    return yield { text: ['{0} Leave it out.', fact], mended: call.spliced(at, wordCount) };
+    return yield { text: ['{0} Leave it out.', fact], mended: certain(call.spliced(at, wordCount)) };
   const address = namesBrokers ? value : view && suggestedServer(view);
   const words = [`--${option}`, `${isSetting ? 'bootstrap.servers=' : ''}${address ?? 'HOST:PORT'}`];
   // argparse4j keeps only the last --producer-props.
   const rest = call.argv.toSpliced(at, wordCount);
   const earlier = rest.indexOf(words[0]!);
   const argv = earlier < 0 ? rest.toSpliced(at, 0, ...words) : rest.toSpliced(earlier, 1, ...words);
-  yield { text: ['{0} Use {1}.', fact, words.join(' ')], mended: address ? call.withArgv(argv) : undefined };
+  yield { text: ['{0} Use {1}.', fact, words.join(' ')], mended: address ? certain(call.withArgv(argv)) : undefined };
 }
 
 /** A space too many or too few: the number of typed words, and the words for them. */
@@ -200,7 +213,7 @@ interface Owner {
   readonly tool: string;
   readonly option: string;
   /** The command with that tool, if the learner has called the wrong tool, and not only added a wrong option. */
-  readonly mended: Words | undefined;
+  readonly mended: Correction | undefined;
 }
 
 /** Of the tools that have the option, the one that knows most of the typed options. */
@@ -218,5 +231,5 @@ async function likeliestOwner(call: Call, name: string): Promise<Owner | undefin
   const { at, wordCount } = unknownOf(call);
   const worksWithout = (await call.parse(call.spliced(at, wordCount)))?.isAccepted;
   const words = [best.tool, ...call.argv.with(at, withName(call.argv[at]!, best.option))];
-  return { ...best, mended: !worksWithout && (await call.parse(words))?.isAccepted ? words : undefined };
+  return { ...best, mended: !worksWithout && (await call.parse(words))?.isAccepted ? guessed(words) : undefined };
 }

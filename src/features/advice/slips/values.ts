@@ -1,54 +1,37 @@
 import { nearestWord } from '../../../base/text/nearestWord';
 import type { Phrase } from '../../../base/text/phrase';
+import type { Words } from './call';
+import { type Certainty, certaintyOfName } from './correction';
+import type { Slip } from './slip';
+import { amountIn, baseUnitOf } from './units';
 
 // What is wrong with the value of an option or a setting. `name` is the one that the learner has typed.
 
 export interface WrongValue {
   readonly text: Phrase;
-  /** The value that was clearly meant. */
-  readonly meant?: string | undefined;
+  readonly meant?: { readonly value: string; readonly certainty: Certainty } | undefined;
 }
 
-type Units = readonly (readonly [spellings: RegExp, factor: number])[];
+export const certainly = (value: string): WrongValue['meant'] => ({ value, certainty: 'certain' });
 
-const timeUnits: Units = [
-  [/^(?:ms|millis(?:econds?)?)$/, 1],
-  [/^(?:s|secs?|seconds?)$/, 1000],
-  [/^(?:m|mins?|minutes?)$/, 60_000],
-  [/^(?:h|hrs?|hours?)$/, 3_600_000],
-  [/^(?:d|days?)$/, 86_400_000],
-  [/^(?:w|weeks?)$/, 604_800_000],
-];
-
-const sizeUnits: Units = [
-  [/^(?:b|bytes?)$/, 1],
-  [/^ki?b?$/, 2 ** 10],
-  [/^mi?b?$/, 2 ** 20],
-  [/^gi?b?$/, 2 ** 30],
-  [/^ti?b?$/, 2 ** 40],
-];
-
-function amountOf(text: string, units: Units): number | undefined {
-  const plain = text.toLowerCase().replaceAll(/(?<=\d)[_,](?=\d{3})| |\/s$/g, '');
-  const [, product, unit = ''] = /^(\d+(?:\.\d+)?(?:e\d+)?(?:\*\d+)*)([a-z]*)$/.exec(plain) ?? [];
-  const factor = unit === '' ? 1 : units.find(([spellings]) => spellings.test(unit))?.[1];
-  const amount = factor && product?.split('*').reduce((result, each) => result * Number(each), factor);
-  return Number.isSafeInteger(amount) ? amount : undefined;
+/** @param withValue gives the command with another value */
+export function slipOfValue({ text, meant }: WrongValue, withValue: (value: string) => Words): Slip {
+  return { text, mended: meant && { words: withValue(meant.value), certainty: meant.certainty } };
 }
 
-/** 604800000 for "7d" or "7 days". */
-export const millisecondsIn = (text: string): number | undefined => amountOf(text, timeUnits);
-
-export const isTimeName = (name: string): boolean => /[.-](?:ms|timeout)$/.test(name);
-export const isSizeName = (name: string): boolean => /[._-](?:bytes|size|memory|throttle|rate)$/.test(name);
+export function numberRule(name: string): Phrase {
+  const base = baseUnitOf(name);
+  if (base === undefined) return ['{0} takes a whole number.', name];
+  return [base === 'ms' ? '{0} takes milliseconds, as a plain number.' : '{0} takes bytes, as a plain number.', name];
+}
 
 export function wrongNumber(name: string, value: string): WrongValue | undefined {
   if (/^\s*[-+]?\d+\s*$/.test(value)) return undefined;
-  let [text, units]: [Phrase, Units] = [['{0} takes a whole number.', name], []];
-  if (isTimeName(name)) [text, units] = [['{0} takes milliseconds, as a plain number.', name], timeUnits];
-  if (isSizeName(name)) [text, units] = [['{0} takes bytes, as a plain number.', name], sizeUnits];
-  const amount = amountOf(value, units);
-  return amount === undefined ? { text } : { text: ['{0} {1} is {2}.', text, value, amount], meant: String(amount) };
+  const amount = amountIn(baseUnitOf(name), value);
+  if (amount === undefined) return { text: numberRule(name) };
+  // An m may stand for minutes, months or megabytes.
+  const certainty = /\dm$/.test(value) ? 'guess' : 'certain';
+  return { text: ['{0} {1} is {2}.', numberRule(name), value, amount], meant: { value: String(amount), certainty } };
 }
 
 export function wrongChoice(name: string, value: string, choices: readonly string[]): WrongValue | undefined {
@@ -61,16 +44,18 @@ export function wrongChoice(name: string, value: string, choices: readonly strin
         choices.filter((each) => /[a-z]/i.test(each)),
       )
     : undefined;
+  const meant = nearest ?? (begun.length === 1 ? begun[0] : undefined);
+  const certainty = meant === undefined ? undefined : certaintyOfName(value, meant);
   return {
     text: ["'{1}' is no value of {0}. It takes {2}.", name, value, choices.join(', ')],
-    meant: nearest ?? (begun.length === 1 ? begun[0] : undefined),
+    meant: certainty && { value: meant!, certainty },
   };
 }
 
 export function wrongBoolean(name: string, value: string): WrongValue | undefined {
   const wrong = wrongChoice(name, value.toLowerCase(), ['true', 'false']);
-  if (/^(?:yes|y|on|1|enabled?)$/i.test(value)) return { ...wrong!, meant: 'true' };
-  return /^(?:no|n|off|0|disabled?)$/i.test(value) ? { ...wrong!, meant: 'false' } : wrong;
+  if (/^(?:yes|y|on|1|enabled?)$/i.test(value)) return { ...wrong!, meant: certainly('true') };
+  return /^(?:no|n|off|0|disabled?)$/i.test(value) ? { ...wrong!, meant: certainly('false') } : wrong;
 }
 
 /** The settings of clients whose values are words. A client has no catalog. */

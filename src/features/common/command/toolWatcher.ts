@@ -1,3 +1,4 @@
+import { shortened } from '../../../base/text/columns';
 import type { Streams } from '../../../host/terminal/streams';
 import type { StartedClient } from '../../../kafka/clients/environment';
 import type { ParseOutcome } from '../../../kafka/parsing/parseOutcome';
@@ -54,6 +55,11 @@ export function refusalOf(parsed: ParseOutcome<unknown>): string | undefined {
   if (parsed.kind === 'ok') return undefined;
   return parsed.kind === 'usage' ? parsed.refusal : (parsed.message ?? parsed.exception);
 }
+
+/** Three rows of a small screen. */
+const maxErrorLength = 200;
+
+export const shortError = (error: string): string => shortened(error.trim().split('\n')[0]!, maxErrorLength);
 
 const maxLines = 30;
 /** An exit code above this one means that a signal ended the tool. */
@@ -173,6 +179,12 @@ export class ToolWatcher {
     // The records that came after the hint show that its cause is gone.
     if (this.printedHint !== undefined && this.hasReadRecords) await this.printHint(true, true);
     else this.printLine(this.printedHint ?? (await this.searches.repetition(reason)));
+  }
+
+  /** Kafka's error, if the tool has failed. A trial calls it in place of `atEnd`. */
+  errorAfter(exitCode: number): string | undefined {
+    this.exitCode = exitCode;
+    return this.hasFailed ? (this.lastError ?? this.lines.at(-1) ?? '') : undefined;
   }
 
   private get hasFailed(): boolean {

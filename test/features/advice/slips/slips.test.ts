@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
+import { profiles } from '../../../../src/base/profiles/profiles';
+import { settingNames } from '../../../../src/features/advice/slips/settingNames';
 import { terminalFolder } from '../explain/terminalFolder';
+import realSettings from './facts/clientSettings.json';
 
 // property/slips has generated slips. These are the kinds that it does not make.
 
@@ -34,7 +37,7 @@ test.each(['2.8-zk', '4.3-kraft'])('a slip gets one note in %s, and a right comm
     [`${topics} --alter --topic orders --replication-factor 2`, 'kafka-reassign-partitions'],
     [`${topics} --alter --topic orders --partitions 1`, 'orders has 2 partitions'],
     [`${topics} --alter --topic orders --config flush.ms=5`, `Try: ${alter} --topic orders --add-config flush.ms=5`],
-    [`${topics} --delete --topic ordres`, 'Did you mean orders? Careful, this can remove records.'],
+    [`${topics} --delete --topic ordres`, 'There is no topic ordres. Similar: orders.'],
     [`${topics} --list --topic ord*`, "--topic 'ord.*'"],
     [`${topics} --describe --topic orders-1`, 'names a partition'],
     ['kafka-topics --bootstrap-server localhost:2181 --list', `needs a broker. Try: ${topics} --list`],
@@ -47,7 +50,7 @@ test.each(['2.8-zk', '4.3-kraft'])('a slip gets one note in %s, and a right comm
     [`${produce} orders --property parse.key=true`, 'needs a tab'],
     [`${produce} orders --partition 1`, 'key decides'],
     [`${produce} orders2`],
-    [`${produce} ordres`, 'so Kafka has created it. Did you mean orders?'],
+    [`${produce} ordres`, 'so Kafka has created it. Similar: orders.'],
     [`${consume} orders`, 'ones, add --from-beginning'],
     [`${consume} orders --group billing`, 'use a new group and add --from-beginning'],
     [`${consume} orders --from-beginning`],
@@ -61,13 +64,48 @@ test.each(['2.8-zk', '4.3-kraft'])('a slip gets one note in %s, and a right comm
     [`${move} broker.json`, 'There is no broker 7. The brokers are 1, 2, 3.'],
     [`${move} field.json`, 'lacks "replicas"'],
     [`${move} list.json`, '--generate'],
-    [`${move} lsit.json`, 'Did you mean list.json?'],
+    [`${move} lsit.json`, 'Similar: list.json.'],
     [`${alter} --topic orders --add-config cleanup.policy=[compact,delete],retention.ms=900000`],
     [`${topics} --help`],
   ]) {
     const { hints, err } = await run(line, { input: 'x\n' });
     expect.soft(hints, `${line}\n${err.slice(0, 300)}`).toEqual(part ? [expect.stringContaining(part)] : []);
   }
+});
+
+test('a note ends with a command only if that does what was meant, and works', async () => {
+  const { run } = await withOrders();
+  const set = `${alter} --topic orders --add-config`;
+  for (const [line, end] of [
+    [`${topics} --delete --topic my-orders`, 'Similar: orders.'],
+    [`${topics} --describe --topic my-orders`, `Try: ${topics} --describe --topic orders`],
+    [`${topics} --delet --topic orders`, 'Careful, such a command deletes the whole topic with its records.'],
+    [`${topics} —delete --topic orders`, `with its records. Try: ${topics} --delete --topic orders`],
+    [`${set} retention.hrs=24`, `Careful, this can remove records. Try: ${set} retention.ms=86400000`],
+    [`${set} retention.days=30`, `Use retention.ms. Try: ${set} retention.ms=2592000000`],
+    [`${set} retention.mb=500`, `Try: ${set} retention.bytes=524288000`],
+    [`${set} retention.ms=6M`, 'retention.ms takes milliseconds, as a plain number.'],
+    [`${set} segment.s=60`, 'Similar: segment.ms. segment.ms takes milliseconds, as a plain number.'],
+    [`${set} unclean.leader.election.disable=false`, 'Similar: unclean.leader.election.enable.'],
+    [`${set} segment.bytes=2GB`, 'segment.bytes can be at most 2147483647.'],
+    [`${topics} --create --topic x --replicaton-factor 9`, /After that correction, Kafka says: .*factor of 9/],
+    [`${topics} --alter --topic orders --delete retention.ms`, /no option. Kafka's error was: .*exactly one action/],
+    [`${topics} --create --if-not-exists --topic orders —partitions 3`, /two hyphens\. Try: /],
+    [`${alter} --entity-type topics --entity-default --add-config retention.ms=9`, 'There, use log.retention.ms.'],
+    [`${produce} orders --property compression.type=gzip`, `Try: ${produce} orders --compression-codec gzip`],
+    [`${produce} orders --command-property batch.size=4GB`, /After that correction, Kafka says: Invalid value/],
+    [`${set} retention.ms=7 days`, /expire after 7 ms\. kafka-lab undo [^.]*\. Try: .*=604800000$/],
+    [`${topics} --topic orders --delete retention.ms`, /has deleted the whole topic orders\. kafka-lab undo/],
+  ] as const) {
+    const note = (await run(line, { input: 'x\n' })).hints.join('\n');
+    if (typeof end === 'string') expect.soft(note.slice(-end.length), note).toBe(end);
+    else expect.soft(note).toMatch(end);
+  }
+});
+
+test.each(['producer', 'consumer'] as const)('the notes know each setting of a real %s', (client) => {
+  const known = new Set(Object.values(profiles).flatMap((profile) => settingNames(client, profile, process.cwd())));
+  expect([...known].sort()).toEqual(realSettings[client].filter((name) => !/^(?:ssl|sasl)\./.test(name)));
 });
 
 test('a slip that Kafka ignores does not hide the cause in the cluster', async () => {
