@@ -60,7 +60,7 @@ async function findingsIn(context: CliContext, exercise: Exercise, text: string)
 }
 
 async function* problemsOf(sandbox: Sandbox, exercise: Exercise, profile: ProfileId): AsyncIterable<Problem> {
-  for (const field of ['goal', 'after', 'ko', 'answer', 'checks', 'changes'] as const) {
+  for (const field of ['goal', 'hint', 'after', 'ko', 'answer', 'checks', 'changes'] as const) {
     const [unknown] = JSON.stringify(exercise[field] ?? '').match(placeholderPattern) ?? [];
     if (unknown) return yield [field, ['the placeholder {0} has no value', unknown]];
   }

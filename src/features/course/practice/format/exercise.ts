@@ -25,7 +25,7 @@ import { CliRefusal } from '../../../common/command/context';
 const lines = optional(array(string()), []);
 const commands = pipe(array(string()), minLength(1));
 const numberFrom = (min: number, max: number) => pipe(string(), transform(Number), wholeNumber(min, max));
-const texts = { title: string(), goal: string(), after: optional(string()) };
+const texts = { title: string(), goal: string(), hint: optional(string()), after: optional(string()) };
 
 const exerciseSchema = strictObject({
   ...texts,
