@@ -3,6 +3,7 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { type Check, evaluateCheck, isBrokenForGood, parseCheck } from '../../../common/checks/check';
 import { CliRefusal } from '../../../common/command/context';
 import type { Exercise } from '../format/exercise';
+import { isRightAnswer } from './answer';
 import { type Change, changesBetween, type Facts, factsOf } from './facts';
 
 /** The cluster after the set-up, as far as the verdict needs it. */
@@ -77,7 +78,7 @@ export function verdictOn(view: StoredCluster, exercise: Exercise, start: Start,
 
   const isReached = exercise.answer ? answer !== undefined : failed.length === 0;
   if (unwanted[0]) return { kind: isReached ? 'wrong' : 'open', reason: sideEffect(unwanted[0]) };
-  if (answer !== undefined && !exercise.answer?.some((right) => isSameAnswer(answer, right)))
+  if (answer !== undefined && !isRightAnswer(answer, exercise))
     return { kind: 'wrong', reason: ['The answer is not {0}.', answer] };
   if (isReached) return { kind: 'right' };
   const moved = failed.find(({ message, atStart }) => english(message) !== atStart);
@@ -112,19 +113,4 @@ const timeUnits = [
 function withDuration(reason: Phrase, name: string, value: string): Phrase {
   const [unit, unitMs] = (name.endsWith('.ms') && timeUnits.find(([, ms]) => Number(value) > ms)) || [];
   return unit ? ['That is {0}. {1}', [unit, Number((Number(value) / unitMs).toFixed(2))], reason] : reason;
-}
-
-/** The words around a value: "broker 2", "2 and 3", and the same in Korean. */
-const fillerWords =
-  /\b(?:brokers?|partitions?|records?|and|ms|bytes)(?=\s|$)|\ube0c\ub85c\ucee4|\ud30c\ud2f0\uc158|[\ubc88\uac1c]/g;
-
-function isSameAnswer(given: string, right: string): boolean {
-  const itemsOf = (text: string) => text.split(/[\s,]+/).filter((item) => item !== '');
-  const plain = given.toLowerCase().replaceAll(/["'`[\]]|\.$/g, '');
-  const expected = itemsOf(right.toLowerCase());
-  const isSame = (items: readonly string[]) =>
-    items.length === expected.length &&
-    expected.every((each) => items.includes(each) || items.includes(each.replace(/^.+-(?=\d+$)/, '')));
-  const asOneNumber = plain.replaceAll(/(?<=\d),(?=\d{3}\b)/g, '');
-  return [plain, asOneNumber.replace(fillerWords, ' ')].map(itemsOf).some(isSame);
 }
