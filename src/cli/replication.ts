@@ -2,11 +2,13 @@ import type { Command } from 'commander';
 import type { TopicPartition } from '../base/protocol/topicPartition';
 import type { CliContext } from '../features/common/command/context';
 import type { FormatOption } from '../features/common/command/output';
-import { setReplicationMode, showReplication } from '../features/views/replication';
-import { formatOption, partitionName } from './arguments';
+import { chooseCatchUpTime, setReplicationMode, showReplication } from '../features/views/replication';
+import { maxCatchUpTimeMs } from '../sim/model/catchUp';
+import { parseDuration } from '../sim/model/time';
+import { formatOption, invalidValue, partitionName } from './arguments';
 import { example } from './help';
 
-/** `kafka-lab replication`: draws the replicas' logs, and sets whether followers fetch at once or step by step. */
+/** `kafka-lab replication`: draws the replicas' logs, and sets how followers fetch. */
 export function addReplicationCommand(program: Command, context: CliContext): void {
   const replication = program
     .command('replication')
@@ -29,4 +31,17 @@ export function addReplicationCommand(program: Command, context: CliContext): vo
       .addHelpText('after', example(`kafka-lab replication ${mode}`))
       .action(() => setReplicationMode(context, mode));
   }
+  replication
+    .command('catch-up')
+    .argument('<duration>', 'such as 45s; 0s means at once, as in a new cluster', parseCatchUpTime)
+    .description('let a broker that starts need this long to return to the ISRs, as in a busy cluster')
+    .addHelpText('after', example('kafka-lab replication catch-up 45s'))
+    .action((durationMs: number) => chooseCatchUpTime(context, durationMs));
+}
+
+function parseCatchUpTime(text: string): number {
+  const ms = parseDuration(text);
+  if (ms === undefined || ms > maxCatchUpTimeMs)
+    throw invalidValue(['Write a duration with its unit, at most 1h, such as 45s, 5m or 0s.']);
+  return ms;
 }

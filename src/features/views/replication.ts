@@ -2,6 +2,7 @@ import type { TopicPartition } from '../../base/protocol/topicPartition';
 import { displayWidth, padEnd } from '../../base/text/columns';
 import { printEnvelope } from '../../base/text/envelope';
 import { countPhrase, english, type Phrase } from '../../base/text/phrase';
+import { setCatchUpTime } from '../../sim/cluster/catchUp';
 import { isFetching, isFetchingFrom } from '../../sim/log/replication';
 import { type FetchStep, runFetchStep } from '../../sim/log/stepwiseFetches';
 import { noLeader, type Partition } from '../../sim/model/cluster';
@@ -50,6 +51,11 @@ export async function showReplication(context: CliContext, name: TopicPartition,
 /** `kafka-lab replication stepwise` and `replication settled` */
 export function setReplicationMode(context: CliContext, mode: 'stepwise' | 'settled'): void {
   context.open().change(causeOf(context), (turn) => setStepwiseReplication(turn, mode === 'stepwise'));
+}
+
+/** `kafka-lab replication catch-up` */
+export function chooseCatchUpTime(context: CliContext, durationMs: number): void {
+  context.open().change(causeOf(context), (turn) => setCatchUpTime(turn, durationMs));
 }
 
 /** `kafka-lab clock step` */

@@ -15,6 +15,7 @@ import { faultRecord } from '../model/records';
 import type { ClusterView, Turn } from '../model/turn';
 import { isZooKeeperStopped, zooKeeperOutage } from '../model/zooKeeperState';
 import { addressProblem } from './brokerAddresses';
+import { beginCatchUp, resumeCatchUp } from './catchUp';
 import { earlierClusterProblem } from './containers/earlierCluster';
 import { endDirFaults, fullDiskProblem } from './fullDisks';
 import { formatCommand, loadDirectoryId, type StorageProblem, storageProblem } from './metaProperties';
@@ -167,6 +168,7 @@ export function pauseNode(turn: Turn, node: ClusterNode): Refusal | undefined {
 export function resumeNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (node.process !== 'paused') return wrongState(node, 'not frozen');
   setProcess(turn, node, 'running');
+  resumeCatchUp(turn, node);
   turn.controller.sessions.resume(turn, node);
   if (isBroker(node)) startCatchUp(turn, node.id);
   return undefined;
@@ -194,6 +196,7 @@ export function nextRegistrationMs(view: ClusterView, node: ClusterNode): number
 /** Opens a running broker's session. Its followers start to fetch. */
 export function registerBroker(turn: Turn, node: ClusterNode): void {
   turn.controller.sessions.open(turn, node);
+  if (!node.incarnationRegistered) beginCatchUp(turn, node.id);
   turn.brokersToCatchUp.add(node.id);
 }
 

@@ -2,6 +2,7 @@ import type { ClusterNode, ProcessState } from '../model/cluster';
 import { hasProcess, isSameIncarnation } from '../model/liveness';
 import { faultRecord, type NodeProcessRecord } from '../model/records';
 import type { ClusterView, Turn } from '../model/turn';
+import { endCatchUp } from './catchUp';
 import { dirsWithFault, endDirFaults } from './fullDisks';
 
 /** The simulated start-up time of a broker: from the start of its process until it registers. */
@@ -14,7 +15,10 @@ export function setProcess(
   process: ProcessState,
   details: Pick<NodeProcessRecord, 'hasExitedWithError' | 'hasLostPower' | 'lacksCleanMarker'> = {},
 ): void {
-  if (!hasProcess({ process })) endWaitsForController(turn, node);
+  if (!hasProcess({ process })) {
+    endWaitsForController(turn, node);
+    endCatchUp(turn, node.id);
+  }
   const lacksCleanMarker = process === 'stopped' && hasUnwritableDir(turn, node);
   const wasCutOff = isSameIncarnation(node) && node.sessionCutSinceMs !== undefined;
   turn.emit({

@@ -1,4 +1,5 @@
 import { hasOldEffect } from '../../base/oldEffects';
+import { isCatchingUp } from '../model/catchUp';
 import { noLeader, type Partition } from '../model/cluster';
 import { allowedLagMs, minInsyncReplicas } from '../model/effectiveConfig';
 import { knowsEpoch } from '../model/linkedNodes';
@@ -76,6 +77,7 @@ export function isFetchingFrom(view: ClusterView, partition: Partition, brokerId
     !view.isOffline(partition, brokerId) &&
     reachesBroker(view, brokerId, partition.leader) &&
     knowsEpoch(view, partition, brokerId) &&
+    !isCatchingUp(view, partition, brokerId) &&
     view.faultSinceMs('slow-follower', String(brokerId)) === undefined
   );
 }
@@ -106,6 +108,7 @@ export function recordFetch(turn: Turn, partition: Partition, follower: ReplicaL
 
 /** Whether a follower reaches its leader and has enough of its log to join the ISR. */
 export function isCaughtUp(view: ClusterView, partition: Partition, brokerId: number): boolean {
+  if (isCatchingUp(view, partition, brokerId)) return false;
   if (!reachesBroker(view, brokerId, partition.leader) || !knowsEpoch(view, partition, brokerId)) return false;
   const logs = view.replicaLogs(partition);
   if (!logs.has(partition.leader) && (!logs.has(brokerId) || hasOldEffect(view, 'emptyLeaderAdmitsAnyLog')))

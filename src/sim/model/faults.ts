@@ -14,6 +14,10 @@ interface FaultFields {
   readonly 'lose-ack': TopicPartition;
   /** Followers fetch one at a time, so that a learner can watch the replication. This fault has no fields. */
   readonly stepwise: unknown;
+  /** The time that a started broker needs to catch up. See `catchUpKinds`. */
+  readonly 'catch-up-time': { readonly durationMs: number };
+  /** This broker has started, and its time to catch up is not over. See `catchUpKinds`. */
+  readonly 'catching-up': { readonly broker: number };
   /** This log directory of a broker gives errors. */
   readonly 'failed-dir': BrokerDir;
   /** The disk of this log directory has no free space. */
@@ -51,6 +55,9 @@ type AffectedPeer = 'brokers' | 'controller' | 'new-controller';
 export type LinkGroup = 'controllers' | 'zookeeper' | 'clients';
 
 export type FaultKind = keyof FaultFields;
+
+/** These are stored like faults, but a healthy cluster has them too. So `view.faults()` leaves them out. */
+export const catchUpKinds: readonly FaultKind[] = ['catch-up-time', 'catching-up'];
 
 export type FaultOf<Kind extends FaultKind> = { readonly kind: Kind } & FaultFields[Kind];
 
@@ -106,6 +113,11 @@ const targetFormats: {
     },
   },
   stepwise: { write: () => '', read: () => ({}) },
+  'catch-up-time': {
+    write: ({ durationMs }) => String(durationMs),
+    read: (target) => ({ durationMs: Number(target) }),
+  },
+  'catching-up': brokerTargetFormat,
   'zookeeper-down': {
     write: ({ process }) => process,
     read: (target) => ({ process: target as FaultOf<'zookeeper-down'>['process'] }),

@@ -119,6 +119,8 @@ export interface LogView {
    */
   faultSinceMs(kind: FaultKind, target: string): number | undefined;
   faults(): readonly ActiveFault[];
+  /** The time (ms) of `kafka-lab replication catch-up`. It is 0 in a new cluster. */
+  catchUpTimeMs(): number;
   /** Partitions for which some replica has a stored log, sorted by topic key and partition. */
   partitionsHoldingRecords(): readonly Partition[];
   /** The first id of the next block of producer ids. */

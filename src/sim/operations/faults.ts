@@ -65,6 +65,8 @@ const clearHandlers: FaultReaders<[Turn, readonly number[]], void> = {
   // With this fault, one follower fetches once at each `kafka-lab clock step`, or after replica.fetch.wait.max.ms.
   // `kafka-lab replication settled` ends the fault.
   stepwise: 'nothing',
+  'catch-up-time': 'nothing',
+  'catching-up': 'nothing',
   'full-disk': (fault, turn, ids) => {
     if (isSelected(ids, fault.broker)) endFault(turn, fault);
   },

@@ -1,3 +1,4 @@
+import { durationPhrase } from '../../base/text/durations';
 import { nodePhrase, type Phrase } from '../../base/text/phrase';
 import { type FaultKind, type FaultOf, readFault } from '../model/faults';
 import type { FaultRecord } from '../model/records';
@@ -89,6 +90,18 @@ const faultEventBuilders: {
     const what = sinceMs === null ? 'fetch immediately again' : 'now fetch step by step';
     return basicEvent('fault', ['followers'], [what], what);
   },
+  'catch-up-time': ({ durationMs }, { sinceMs, isReplaced }) => {
+    if (isReplaced) return undefined;
+    const what: Phrase =
+      sinceMs === null
+        ? ['catch up at once after a start']
+        : ['need {0} to catch up after a start', durationPhrase(durationMs)];
+    return basicEvent('config', ['followers'], what, 'time to catch up');
+  },
+  'catching-up': ({ broker }, { sinceMs }, facts) =>
+    sinceMs === null
+      ? undefined
+      : nodeEvent('node', facts, broker, ['is catching up: it answers, but is not in sync yet'], 'catching up'),
   cut: ({ node, other, isOutgoing }, { sinceMs }, facts) => {
     const peer = peerPhrase(other, facts);
     if (sinceMs === null) return nodeEvent('fault', facts, node, ['can reach {0} again', peer], 'link repaired');

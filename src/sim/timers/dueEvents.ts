@@ -1,5 +1,6 @@
 import { spendWork, workUnitsPer } from '../../base/workBudget';
 import { forwardRequest } from '../broker/forwardRequest';
+import { endCatchUp } from '../cluster/catchUp';
 import { nextForwardedRequest } from '../cluster/forwardedRequests';
 import { joinIsrs, leaveIsrs, nextShrink } from '../cluster/isr';
 import { nextExpiryMs, nextRegistrationMs, registerBroker } from '../cluster/nodes';
@@ -7,6 +8,7 @@ import { deleteEphemerals } from '../cluster/zookeeper/znodeChanges';
 import { groupEvents } from '../coordinators/groupDeadlines';
 import { transactionEvents } from '../coordinators/transactionEvents';
 import { copyReplicas, nextCopyMs } from '../log/dirMoves';
+import { catchUpEndMs } from '../model/catchUp';
 import { controllerProfile } from '../model/controllerProfile';
 import { controllerSetting, decidingController } from '../model/effectiveConfig';
 import { canCatchUp, isBroker } from '../model/liveness';
@@ -139,6 +141,13 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
           ...(node.incarnationRegistered && { wasRunning: true }),
         },
         run: (turn) => registerBroker(turn, turn.node(node.id)!),
+      };
+    const caughtUpMs = catchUpEndMs(view, node.id);
+    if (caughtUpMs !== undefined)
+      yield {
+        atMs: caughtUpMs,
+        cause: { kind: 'due', rule: 'caught-up', throttled: false, ...causeBroker(node.id) },
+        run: (turn) => endCatchUp(turn, node.id),
       };
     // The broker catches up on partitions where it is outside the ISR, except throttled ones.
     if (node.catchUpSinceMs !== null && canCatchUp(node) && canChangeIsrs) {

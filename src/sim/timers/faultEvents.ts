@@ -44,6 +44,9 @@ const eventsByFault: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
   // `controllerWaitEvents` has the timers of these two, because they must run before the broker gets a new session.
   'unreported-dir': 'nothing',
   'pending-shutdown': 'nothing',
+  // `nodeEvents` has the timer of a broker that is catching up.
+  'catch-up-time': 'nothing',
+  'catching-up': 'nothing',
   // A broker may lag if it gets no metadata updates, or if the cut separates it from another broker.
   cut: (fault, view) =>
     brokers(view)

@@ -132,6 +132,10 @@ export class PendingBrokerWork {
     'slow-follower': ({ broker }) => {
       this.recoveredBrokers.add(broker);
     },
+    'catch-up-time': 'nothing',
+    'catching-up': ({ broker }) => {
+      this.recoveredBrokers.add(broker);
+    },
     'lose-ack': 'nothing',
     stepwise: () => {
       this.replicatesAll = true;

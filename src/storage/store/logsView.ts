@@ -1,5 +1,5 @@
 import type { Partition } from '../../sim/model/cluster';
-import type { ActiveFault, FaultKind } from '../../sim/model/faults';
+import { type ActiveFault, catchUpKinds, type FaultKind } from '../../sim/model/faults';
 import type { GroupMetadata } from '../../sim/model/groups';
 import type { ReplicaLog } from '../../sim/model/log';
 import type { LogView } from '../../sim/model/logView';
@@ -136,6 +136,14 @@ export class LogsView extends BatchReader implements LogView {
   }
 
   faults(): readonly ActiveFault[] {
+    return this.faultRows().filter(({ kind }) => !catchUpKinds.includes(kind));
+  }
+
+  catchUpTimeMs(): number {
+    return Number(this.faultRows().find(({ kind }) => kind === 'catch-up-time')?.target ?? 0);
+  }
+
+  private faultRows(): readonly ActiveFault[] {
     const read = () => this.sql('SELECT kind, target, since_ms AS sinceMs FROM fault ORDER BY kind, target').all();
     return this.cached('fault', 'all', read) as ActiveFault[];
   }

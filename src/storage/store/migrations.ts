@@ -81,6 +81,8 @@ const migrations: Readonly<Record<number, Migration>> = {
   14: () => undefined,
   // Version 16 has the same tables. Earlier releases cannot read its recipes and its short rows of history.
   15: () => undefined,
+  // Version 17 has the same tables. Earlier releases cannot read its time to catch up.
+  16: () => undefined,
 };
 
 /**

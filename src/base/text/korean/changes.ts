@@ -99,4 +99,6 @@ export const changeSentences = {
   "Port {0} can't be opened: {1}": '포트 {0}{을/를} 열 수 없습니다: {1}',
   'The cluster as a page: {0}': '브라우저에서 클러스터 보기: {0}',
   'Ctrl-C ends it.': '끝내려면 Ctrl-C를 누르세요.',
+  'Write a duration with its unit, at most 1h, such as 45s, 5m or 0s.':
+    '45s, 5m, 0s처럼 단위를 붙여 1h 이하의 시간을 쓰세요.',
 } as const;

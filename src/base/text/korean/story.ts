@@ -179,4 +179,7 @@ export const storySentences = {
   'the new coordinator loaded group {0}': '새 코디네이터가 그룹 {0}{을/를} 로드함',
   'a member of group {0} did not release its partitions in time': '그룹 {0}의 멤버가 제때 파티션을 반납하지 않음',
   'time passed': '시간이 지남',
+  'catch up at once after a start': '시작 후 바로 따라잡음',
+  'need {0} to catch up after a start': '시작 후 따라잡는 데 {0} 걸림',
+  'is catching up: it answers, but is not in sync yet': '따라잡는 중: 응답은 하지만 아직 동기화되지 않음',
 } as const;

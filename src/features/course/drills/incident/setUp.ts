@@ -18,12 +18,12 @@ const defaultTopic = '--replica-assignment {a}:{b}:{c},{b}:{c}:{a},{c}:{a}:{b} -
 const timeUntilAlertMs = 30_000;
 
 /** The commands of kafka-lab that a set-up may use besides the learner's. They change only the cluster. */
-const setupCommands: readonly string[] = ['fault', 'produce', 'settle'];
+const setupCommands: readonly string[] = ['fault', 'produce', 'settle', 'replication catch-up'];
 
 function isSetupMove({ words }: Move): boolean {
   return (
     !['closed', 'free', 'look'].includes(kindOf(words)) ||
-    (words[0] === 'kafka-lab' && setupCommands.includes(words[1]!))
+    (words[0] === 'kafka-lab' && setupCommands.some((name) => name === words[1] || name === `${words[1]} ${words[2]}`))
   );
 }
 

@@ -100,6 +100,8 @@ export class KafkaLabReplacement {
   /** Handles one call of `kafka-lab` from the lab's shell. It prints nothing. */
   readonly answer = async ({ argv }: ToolCall): Promise<ToolResult> => {
     const words = argv.filter((word) => !word.startsWith('-'));
+    // Real brokers need their own time to catch up.
+    if (words[0] === 'replication' && words[1] === 'catch-up') return { texts: [], exitCode: 0 };
     const fault = faults[words.slice(0, 2).join(' ')];
     const advanceMs = words[1] === 'advance' ? parseDuration(words[2] ?? '') : undefined;
     const waitMs = words[0] === 'settle' ? settleTimeoutMs : advanceMs;
