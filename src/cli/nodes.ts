@@ -68,9 +68,7 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
   const start = command
     .command('start')
     .argument('<id...>', `ids of ${role}s`, nodeIds)
-    .description(
-      role === 'broker' ? 'start the process, and wait until it has joined and caught up' : 'start the process',
-    )
+    .description(role === 'broker' ? 'start the process, and wait until it has joined' : 'start the process')
     .option('--no-wait', 'do not wait until the node has joined')
     .addHelpText('after', example(`kafka-lab ${role} start ${exampleId}`))
     .addOption(afterOption().conflicts(['asDuplicate', 'brokerConfig']))

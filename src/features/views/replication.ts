@@ -5,6 +5,7 @@ import { countPhrase, english, type Phrase } from '../../base/text/phrase';
 import { setCatchUpTime } from '../../sim/cluster/catchUp';
 import { isFetching, isFetchingFrom } from '../../sim/log/replication';
 import { type FetchStep, runFetchStep } from '../../sim/log/stepwiseFetches';
+import { isCatchingUp } from '../../sim/model/catchUp';
 import { noLeader, type Partition } from '../../sim/model/cluster';
 import { isLinked, roundTripMs } from '../../sim/model/linkedNodes';
 import { emptyLog, type ReplicaLog } from '../../sim/model/log';
@@ -166,6 +167,7 @@ function roleOf(view: ClusterView, partition: Partition, id: number): Phrase {
   if (!isFetching(view, id)) return ['{0}, down', syncState];
   if (view.partitionKnownTo(id, partition)?.leader === id) return ['{0}, still leads', syncState];
   if (!isLinked(view, id, partition.leader)) return ['{0}, link cut', syncState];
+  if (isCatchingUp(view, partition, id)) return ['{0}, catching up', syncState];
   return isFetchingFrom(view, partition, id) && roundTripMs(view, id, partition.leader) === 0
     ? syncState
     : ['{0}, slow', syncState];

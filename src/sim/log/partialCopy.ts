@@ -2,6 +2,7 @@ import type { Partition } from '../model/cluster';
 import { emptyLog, originalBytes, type ReplicaLog } from '../model/log';
 import type { ClusterView } from '../model/turn';
 import { commonEndOffset } from '../rules/lineage';
+import { cleanedUpTo } from '../rules/truncation';
 import { logAfterFetch } from './replication';
 import { batchPositions, bytesFrom } from './segments';
 
@@ -46,11 +47,7 @@ export function copyPart(
 ): { readonly log: ReplicaLog; readonly bytes: number } {
   const { leader, follower, fetchOffset, missingOriginalBytes } = logsOf(view, partition, followerId);
   const fetchUpTo = (endOffset: number): ReplicaLog => {
-    const cleaned = leader.cleaned && {
-      ...leader.cleaned,
-      endOffset: Math.min(leader.cleaned.endOffset, endOffset),
-      segments: leader.cleaned.segments.filter((baseOffset) => baseOffset < endOffset),
-    };
+    const cleaned = cleanedUpTo(leader, endOffset);
     return { ...logAfterFetch(view, { ...leader, endOffset, cleaned }, follower), fetchedOffset: endOffset };
   };
   const originalEnd = Math.max(fetchOffset, leader.original?.endOffset ?? 0);

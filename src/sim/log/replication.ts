@@ -15,7 +15,7 @@ import {
   unknownOffset,
 } from '../rules/highWatermark';
 import { mayJoinIsr } from '../rules/isr';
-import { truncateAndFetch } from '../rules/truncation';
+import { truncateAndFetch, truncateOnly } from '../rules/truncation';
 import { minIsrForWrites } from '../rules/writes';
 import { type LogChangeReason, sameLog, writeLogs } from './logChanges';
 import { throttledFetchRate } from './replicationThrottle';
@@ -69,15 +69,18 @@ export function resetFollowerOffsets(turn: Turn, partition: Partition): void {
   writeLogs(turn, partition, logs, after);
 }
 
-/** Whether a replica is a follower that now fetches from its leader. */
+/** Whether a replica is a follower that now gets records from its leader. */
 export function isFetchingFrom(view: ClusterView, partition: Partition, brokerId: number): boolean {
+  return followsLeader(view, partition, brokerId) && !isCatchingUp(view, partition, brokerId);
+}
+
+function followsLeader(view: ClusterView, partition: Partition, brokerId: number): boolean {
   return (
     brokerId !== partition.leader &&
     isFetching(view, brokerId) &&
     !view.isOffline(partition, brokerId) &&
     reachesBroker(view, brokerId, partition.leader) &&
     knowsEpoch(view, partition, brokerId) &&
-    !isCatchingUp(view, partition, brokerId) &&
     view.faultSinceMs('slow-follower', String(brokerId)) === undefined
   );
 }
@@ -158,6 +161,10 @@ export function replicateFrom(
   dueFollowerId?: number,
 ): void {
   const logs = new Map(before);
+  // Only the copying takes time. A follower truncates with its first fetch.
+  for (const [id, log] of before)
+    if (isCatchingUp(turn, partition, id) && followsLeader(turn, partition, id))
+      logs.set(id, truncateOnly(newLeaderLog, log));
   const isHeld = isWatermarkHeld(turn, partition);
   const mustWait = (id: number) =>
     id !== dueFollowerId &&

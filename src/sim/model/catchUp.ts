@@ -28,3 +28,9 @@ export function hasReplicaOutsideIsr(view: ClusterView, brokerId: number): boole
   for (const page of view.partitionsOnBroker(brokerId, 'out-of-sync')) if (page.length > 0) return true;
   return false;
 }
+
+/** Like `catchUpEndMs`, but undefined if elections or moves have left the broker nothing to copy. */
+export function catchingUpUntilMs(view: ClusterView, brokerId: number): number | undefined {
+  const endMs = catchUpEndMs(view, brokerId);
+  return endMs !== undefined && hasReplicaOutsideIsr(view, brokerId) ? endMs : undefined;
+}

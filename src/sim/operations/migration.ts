@@ -28,7 +28,7 @@ import { zooKeeperPort } from '../model/ports';
 import type { MigrationPhase } from '../model/records';
 import type { ClusterView, Turn } from '../model/turn';
 import { isZooKeeperEmptied, zooKeeperProcess } from '../model/zooKeeperState';
-import { changeNodes, waitForJoin, waitForShutdown } from './nodes';
+import { changeNodes, waitForCatchUp, waitForShutdown } from './nodes';
 import { type OperatedCluster, RefusedOperation } from './operation';
 
 /** A cluster whose profile can change. It keeps the profile with which it was opened. */
@@ -176,9 +176,11 @@ function* restartBrokers(
       .filter(isBroker)
       .map(({ id }) => id),
   );
+  // A broker that has just started may not be in sync yet.
+  if (session.read((view) => view.catchUpTimeMs() > 0)) for (const id of brokers) yield* waitForCatchUp(session, id);
   for (const [done, id] of brokers.entries()) {
     migration.onRestart(done, brokers.length);
-    yield* restart(session, migration.cause, id, configure, () => waitForJoin(session, [id]));
+    yield* restart(session, migration.cause, id, configure, () => waitForCatchUp(session, id));
   }
 }
 

@@ -36,6 +36,29 @@ export function truncateAndFetch(
   };
 }
 
+/** A follower's log without the records that the leader does not have, before it copies the missing ones. */
+export function truncateOnly(leader: ReplicaLog, follower: ReplicaLog): ReplicaLog {
+  const endOffset = commonEndOffset(leader, follower);
+  if (endOffset >= follower.endOffset) return follower;
+  return {
+    ...follower,
+    startOffset: Math.min(follower.startOffset, endOffset),
+    endOffset,
+    highWatermark: Math.min(follower.highWatermark, endOffset),
+    fetchedOffset: endOffset,
+    lineage: truncateLineage(follower.lineage, endOffset),
+    firstSegment: Math.min(follower.firstSegment, endOffset),
+    cleaned: cleanedUpTo(follower, endOffset),
+  };
+}
+
+/** The compacted part of a log that is cut at this offset. */
+export function cleanedUpTo({ cleaned }: ReplicaLog, endOffset: number): ReplicaLog['cleaned'] {
+  if (!cleaned) return cleaned;
+  const segments = cleaned.segments.filter((baseOffset) => baseOffset < endOffset);
+  return { ...cleaned, endOffset: Math.min(cleaned.endOffset, endOffset), segments };
+}
+
 /** The records at the end of `before` that the same replica's log `after` lacks. Undefined if there are none. */
 export function truncationBetween(before: ReplicaLog, after: ReplicaLog): Truncation | undefined {
   const commonEnd = commonEndOffset(after, before);

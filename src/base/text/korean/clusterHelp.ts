@@ -13,8 +13,7 @@ export const clusterHelpSentences = {
   'do not wait until the shutdown is complete': '종료가 끝날 때까지 기다리지 않습니다',
   'kill the process (SIGKILL); the cluster notices later':
     '프로세스를 강제 종료합니다(SIGKILL). 클러스터는 나중에야 감지합니다',
-  'start the process, and wait until it has joined and caught up':
-    '프로세스를 시작하고, 클러스터에 참여해 복제를 따라잡을 때까지 기다립니다',
+  'start the process, and wait until it has joined': '프로세스를 시작하고, 클러스터에 참여할 때까지 기다립니다',
   'do not wait until the node has joined': '노드가 클러스터에 참여할 때까지 기다리지 않습니다',
   'start a second process with the id of a running broker; Kafka refuses it':
     '실행 중인 브로커와 같은 ID로 프로세스를 하나 더 시작합니다. Kafka는 이를 거부합니다',

@@ -98,6 +98,7 @@ export const pageSentences = {
   '{0} Find the cause with kafka-lab ledger.': '{0} 원인은 kafka-lab ledger로 확인하세요.',
 
   slow: '느림',
+  'catching up': '따라잡는 중',
   'link cut': '링크 끊김',
   'slow link': '링크 느림',
   'disk failed': '디스크 고장',

@@ -71,6 +71,7 @@ export const recordSentences = {
   'out of sync': '동기화 안 됨',
   '{0}, down': '{0}, 종료됨',
   '{0}, slow': '{0}, 느림',
+  '{0}, catching up': '{0}, 따라잡는 중',
   'Each character is one record and shows its leader epoch.': '숫자 하나가 레코드 하나이고, 그 값은 리더 에포크입니다.',
   '"|" marks the high watermark of the replica. "." marks a deleted record.':
     '"|"는 그 레플리카가 아는 하이 워터마크, "."은 삭제된 레코드입니다.',

@@ -75,4 +75,6 @@ export const rehearsalSentences = {
   'No broker is running. Start one: {0}': '실행 중인 브로커가 없습니다. 시작하기: {0}',
   ' (save the file as UTF-8 without a byte order mark)': ' (BOM 없는 UTF-8로 저장하세요)',
   'kafka-reassign-partitions refuses {0}{1}: {2}': 'kafka-reassign-partitions가 {0}{을/를} 거부합니다{1}: {2}',
+  'After each start, the rehearsal waits {0} for the broker to catch up. You must wait for full ISRs too.':
+    '리허설은 브로커를 시작할 때마다 따라잡도록 {0} 동안 기다립니다. 실제 작업에서도 ISR이 모두 복구될 때까지 기다리세요.',
 } as const;

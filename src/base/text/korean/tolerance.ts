@@ -286,4 +286,6 @@ export const toleranceSentences = {
   'The fewest that stop writes or lose a record (kafka-lab tolerance {0}).':
     '쓰기가 멈추거나 레코드가 유실되는 최소 장애 횟수를 찾습니다(kafka-lab tolerance {0}).',
   'play the accident': '사고 재생',
+  'The search leaves out the time that a starting broker needs to catch up.':
+    '시작 중인 브로커가 따라잡는 데 걸리는 시간은 탐색에 반영하지 않습니다.',
 } as const;

@@ -54,7 +54,7 @@ export function* lossLines(loss: BrokerLoss, canvas: Canvas, showAll: boolean): 
 /** What is interrupted while the brokers restart one after another. */
 export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: boolean): Iterable<string> {
   const { paint } = canvas;
-  const { restarts, waitedMs, startFirst, hasBetterOrder } = result;
+  const { restarts, waitedMs, catchUpMs, startFirst, hasBetterOrder } = result;
   const idsOf = (some: readonly Restart[]) => some.map(({ broker }) => broker).join(', ');
   if (waitedMs > 0)
     yield* sentenceLines(canvas, [
@@ -90,6 +90,11 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
   if (hasBetterOrder)
     yield* sentenceLines(canvas, [
       'Lagging brokers should restart earlier. Try: kafka-lab rehearse restart --safe-order',
+    ]);
+  if (catchUpMs)
+    yield* sentenceLines(canvas, [
+      'After each start, the rehearsal waits {0} for the broker to catch up. You must wait for full ISRs too.',
+      durationPhrase(catchUpMs),
     ]);
   const longestMs = Math.max(...restarts.map(({ durationMs }) => durationMs));
   yield* sentenceLines(canvas, [

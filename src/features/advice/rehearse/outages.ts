@@ -1,5 +1,6 @@
 import { brokerIdList } from '../../../base/protocol/fields';
 import { hasActiveLeader, requiredIsrSize } from '../../../sim/log/replication';
+import { catchUpStartMs } from '../../../sim/model/catchUp';
 import { noLeader, type Topic } from '../../../sim/model/cluster';
 import type { HistoryEntry } from '../../../sim/model/history';
 import { isOpenToClients } from '../../../sim/model/linkedNodes';
@@ -110,7 +111,9 @@ export class OutageTracker {
     this.runningIds = new Set(brokers.map(({ id }) => id));
     // A broker that is catching up or is throttled has a known reason to be outside an ISR.
     const idsWithoutReasonToLag = new Set(
-      brokers.filter((node) => (node.catchUpSinceMs ?? node.throttledSinceMs) === null).map(({ id }) => id),
+      brokers
+        .filter((node) => (catchUpStartMs(view, node.id) ?? node.catchUpSinceMs ?? node.throttledSinceMs) === null)
+        .map(({ id }) => id),
     );
     for (const { id } of view.nodes()) this.byBroker.set(id, []);
     for (const topic of view.topics()) {

@@ -3,6 +3,7 @@ import { partitionText } from '../../../base/protocol/topicPartition';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { dirsWithFault } from '../../../sim/cluster/fullDisks';
 import { requiredIsrSize } from '../../../sim/log/replication';
+import { catchingUpUntilMs } from '../../../sim/model/catchUp';
 import type { ClusterNode } from '../../../sim/model/cluster';
 import { roundTripMs } from '../../../sim/model/linkedNodes';
 import { isBroker, isConsideredAlive, servingBrokerIds } from '../../../sim/model/liveness';
@@ -90,6 +91,15 @@ export function brokerRisks(view: ClusterView, isAffected: (id: number) => boole
     return undefined;
   };
   return brokers.map(riskOf).filter((risk) => risk !== undefined);
+}
+
+/** A simulated broker may catch up just in time to replace a lost one. An operator cannot count on that. */
+export function catchUpRisks(view: ClusterView, lostIds: readonly number[]): readonly Phrase[] {
+  const ids = view
+    .nodes()
+    .map(({ id }) => id)
+    .filter((id) => !lostIds.includes(id) && catchingUpUntilMs(view, id) !== undefined);
+  return ids.length > 0 ? [['Broker {0} is still catching up. Wait until it is in sync.', ids.join(', ')]] : [];
 }
 
 /** Unfinished reassignments. The new replicas copy from the brokers in the ISR, so a restart of these disturbs them. */

@@ -7,13 +7,13 @@ import { type ClusterNode, noLeader } from '../../../sim/model/cluster';
 import { type FactKind, knowledgeOf } from '../../../sim/model/knowledge';
 import { isBroker, isController, servingBrokerIds } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
-import { changeNodes, leadsPartitions, waitForJoin, waitForShutdown } from '../../../sim/operations/nodes';
+import { changeNodes, leadsPartitions, waitForCatchUp, waitForShutdown } from '../../../sim/operations/nodes';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { CliRefusal } from '../../common/command/context';
 import { safeOrder, shrunkPartitions } from './order';
 import { type Outage, OutageTracker } from './outages';
 import { worstFirst } from './ranking';
-import { brokerRisks, outageRisks, reassignmentRisks, surveyPartitions } from './risks';
+import { brokerRisks, catchUpRisks, outageRisks, reassignmentRisks, surveyPartitions } from './risks';
 import { TestWrites } from './testWrites';
 import {
   followersOn,
@@ -62,6 +62,8 @@ export interface RollingRestart {
    * throttle. It is 0 if there was no such broker.
    */
   readonly waitedMs: number;
+  /** The time (ms) of `kafka-lab replication catch-up`. Missing if it is 0. */
+  readonly catchUpMs?: number;
   /** Dead brokers that the user should start first, because their partitions or the quorum cannot lose another one. */
   readonly startFirst: readonly number[];
   /** Another order would interrupt fewer partitions, because lagging brokers would catch up earlier. */
@@ -75,7 +77,10 @@ export function loseBrokers(session: ClusterSession, cause: CommandCause, broker
   const survey = session.read((view) => surveyPartitions(view, brokers));
   // A broker outside all ISRs does not replace a lost broker, so its faults do not matter.
   const canReplace = (id: number): boolean => survey.inSyncIds.has(id) && !brokers.includes(id);
-  const risks = [...outageRisks(survey), ...session.read((view) => brokerRisks(view, canReplace))];
+  const risks = [
+    ...outageRisks(survey),
+    ...session.read((view) => [...brokerRisks(view, canReplace), ...catchUpRisks(view, brokers)]),
+  ];
   changeNodes(session, cause, 'broker', brokers, killNode);
   session.settle();
   const writes = new TestWrites(session, cause);
@@ -193,7 +198,7 @@ export function restartBrokers(
     writes.writeTo(session.read((view) => tracker.changedSinceLastCall(view)));
     if (mayBeThrottled) throttled.push(session.read((view) => slowestFollower(view, followersOn(view, broker))));
     changeNodes(session, cause, 'broker', [broker], startNode);
-    atOnce(waitForJoin(session, [broker]));
+    atOnce(waitForCatchUp(session, broker));
     return session.read((view) => ({
       broker,
       durationMs: view.nowMs - startMs,
@@ -232,10 +237,12 @@ export function restartBrokers(
     }
     return judge(hasInterruption(restarts), risks, unknowns, writes.risks);
   });
+  const catchUpMs = session.read((view) => view.catchUpTimeMs());
   return {
     judgement,
     restarts,
     waitedMs,
+    ...(catchUpMs > 0 && { catchUpMs }),
     startFirst: [...neededIds].filter((id) => !ids.includes(id)).sort((one, other) => one - other),
     // `safeOrder` moves the controller to the end. That does not count as better, so pass -1 (`noLeader`) as its id.
     hasBetterOrder: order !== 'safe' && safeOrder(shrunkIsrs, restartOrder, noLeader).join() !== restartOrder.join(),

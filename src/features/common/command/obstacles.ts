@@ -7,6 +7,7 @@ import { isUsedUp } from '../../../sim/log/emptyAnswers';
 import { missingBytes } from '../../../sim/log/partialCopy';
 import { effectiveMinIsr, hasActiveLeader, isFetchingFrom } from '../../../sim/log/replication';
 import { quotasOf, throttledFetchRate, throttleRate } from '../../../sim/log/replicationThrottle';
+import { isCatchingUp } from '../../../sim/model/catchUp';
 import { isByCommand } from '../../../sim/model/causes';
 import type { ClusterNode, Partition } from '../../../sim/model/cluster';
 import { allowedLagMs } from '../../../sim/model/effectiveConfig';
@@ -43,7 +44,7 @@ export function nodeProblem(view: StoredCluster, id: number): Phrase | undefined
   return ['{0} is running, but has not joined the cluster yet', subject];
 }
 
-/** The condition that keeps a replica out of the ISR now, without its history. Undefined if it needs only time. */
+/** The condition that keeps a replica out of the ISR now, without its history. Undefined if it is about to join. */
 export function presentObstacle(view: StoredCluster, partition: Partition, id: number): Phrase | undefined {
   return nodeProblem(view, id) ?? obstacleOf(view, partition, id)?.text;
 }
@@ -55,7 +56,7 @@ export interface Obstacle {
   readonly sinceMs?: number | undefined;
 }
 
-/** Undefined if the replica needs only time. The caller checks the broker's process and its session. */
+/** Undefined if the replica is about to join. The caller checks the broker's process and its session. */
 export function obstacleOf(view: ClusterView, partition: Partition, id: number): Obstacle | undefined {
   const { leader } = partition;
   if (view.isOffline(partition, id))
@@ -74,6 +75,7 @@ export function obstacleOf(view: ClusterView, partition: Partition, id: number):
   if (zooKeeperFailure) return { text: zooKeeperProblem(zooKeeperFailure) };
   if (!view.controller.isAvailable(view) || !servingBrokerIds(view).has(leader))
     return { text: ['the leader cannot add broker {0} to the ISR, because it reaches no active controller', id] };
+  if (isCatchingUp(view, partition, id)) return { text: ['broker {0} has started, but is still catching up', id] };
   const throttle = throttleText(view, partition, id);
   if (throttle) return { text: throttle, sinceMs: 0 };
   const tripMs = roundTripMs(view, id, leader);

@@ -1,4 +1,5 @@
 import { nextExpiryMs } from '../../../sim/cluster/nodes';
+import { catchingUpUntilMs } from '../../../sim/model/catchUp';
 import type { ClusterNode } from '../../../sim/model/cluster';
 import { isOpenToClients } from '../../../sim/model/linkedNodes';
 import { isConsideredAlive, isSameIncarnation } from '../../../sim/model/liveness';
@@ -28,11 +29,14 @@ export interface BrokerOverview extends PartitionRoles {
   readonly sessionLeftMs: number | null;
   /** A cut link blocks the heartbeats of a silent broker, but it runs, and clients reach it. */
   readonly answersClients?: true;
+  /** The cluster time (ms) at which a started broker's time to catch up ends. Missing unless it is catching up. */
+  readonly catchingUpUntilMs?: number | undefined;
 }
 
 /** @param roles the number of the broker's replicas, and of the partitions that it leads */
 export function brokerOverview(view: ClusterView, node: ClusterNode, roles: PartitionRoles): BrokerOverview {
   const expiryMs = nextExpiryMs(view, node);
+  const untilMs = catchingUpUntilMs(view, node.id);
   return {
     id: node.id,
     address: `${node.host}:${node.port}`,
@@ -43,6 +47,7 @@ export function brokerOverview(view: ClusterView, node: ClusterNode, roles: Part
     ...(stateOf(view, node) === 'silent' &&
       isSameIncarnation(node) &&
       isOpenToClients(view, node.id) && { answersClients: true }),
+    ...(untilMs !== undefined && { catchingUpUntilMs: untilMs }),
     ...roles,
   };
 }

@@ -11,6 +11,7 @@ import type { Canvas } from '../../common/command/canvas';
 import { keepsOldText } from '../../common/command/oldText';
 import { usesWindowsShell } from '../../common/command/shownCommands';
 import type { BrokerOverview } from './brokers';
+import { catchUpTexts } from './catchingUp';
 import { mistakeTexts, remarkTexts, repairLines } from './compose/adviceText';
 import type { Effect } from './effects';
 import { eventLines } from './events';
@@ -127,6 +128,7 @@ export function headerTexts(
     ...(compose ? mistakeTexts(compose) : []).map((text) => paint.bad(translate(text))),
     ...impossibleTopics.map((topic) => paint.bad(translate(impossibleTopicText(topic)))),
     ...traps.map((trap) => paint.bad(translate(trapText(trap)))),
+    ...catchUpTexts(overview).map((text) => translate(text)),
     ...reassignmentTexts(overview.reassignments ?? []).map((text) => paint.warning(translate(text))),
     // A stale leader does not know yet that another broker was elected.
     ...staleLeaderTexts(overview.staleLeaders ?? []).map((text) => paint.bad(translate(text))),

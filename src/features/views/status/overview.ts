@@ -61,6 +61,8 @@ export interface ClusterOverview extends PartitionCounts {
   readonly internal: PartitionCounts;
   /** Active faults from `kafka-lab fault` and `kafka-lab replication stepwise`. */
   readonly faults: readonly ActiveFault[];
+  /** The time (ms) of `kafka-lab replication catch-up`. Missing if it is 0. */
+  readonly catchUpMs?: number;
   /** Commands with `--after`, earliest first. Missing if there are none. */
   readonly scheduled?: readonly ScheduledOverview[];
   /** Brokers that still lead listed partitions although another leader was elected. Missing if there are none. */
@@ -120,6 +122,7 @@ export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}):
     ),
   ];
   const zooKeeperFailure = zooKeeperFailureOf(view);
+  const catchUpMs = view.catchUpTimeMs();
   const exitedIds = exitedNodeIds(view);
   const exitOf = (node: ClusterNode) => (exitedIds.has(node.id) ? { hasExited: true as const } : {});
   return {
@@ -144,6 +147,7 @@ export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}):
     ...partitions,
     // Wrong addresses are stored as faults, but the overview has a separate field for them.
     faults: view.faults().filter(({ kind }) => kind !== 'wrong-address'),
+    ...(catchUpMs > 0 && { catchUpMs }),
     ...(scheduled.length > 0 && { scheduled }),
     ...(badAddresses.length > 0 && { wrongAddresses: badAddresses }),
     ...(advice && { compose: translatedAdvice(advice, translate) }),

@@ -18,6 +18,7 @@ import { clientPlace } from '../../../../storage/sessions/clientPlace';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { partitionAtRisk } from '../../../common/command/lossRisk';
 import { lossWarning } from '../../../common/command/lossWarning';
+import { catchingUpNotes } from '../../../views/status/catchingUp';
 import { translatedAdvice } from '../../../views/status/compose/adviceText';
 import { replacedBrokers } from '../../../views/status/replacedBrokers';
 import { diagnose } from '../diagnosis/diagnosis';
@@ -90,7 +91,7 @@ export async function explainBroker(context: CliContext, id: number, { format, l
       );
     for (const { old, successor, text } of replacedBrokers(view))
       if (old.id === id || successor.id === id) printer.printText(["A broker's id has changed: {0}.", text]);
-    for (const line of linkProblems(view, broker)) printer.printText(line);
+    for (const line of [...linkProblems(view, broker), ...catchingUpNotes(view, [id])]) printer.printText(line);
     const hasRepair = diagnosis !== undefined && diagnosis.repairs.length > 0;
     const isAbsent = diagnosis?.kind === 'absent-node';
     const untested = isAbsent && hasRepair ? [] : [...faultRepairs(view, broker)];

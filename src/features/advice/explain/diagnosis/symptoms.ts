@@ -3,6 +3,7 @@ import { partitionText } from '../../../../base/protocol/topicPartition';
 import { countPhrase, nodePhrase, type Phrase } from '../../../../base/text/phrase';
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
 import { writesAboveThrottle } from '../../../../sim/log/throttledCopies';
+import { isCatchingUp } from '../../../../sim/model/catchUp';
 import { noLeader, type Partition } from '../../../../sim/model/cluster';
 import { projectOf } from '../../../../sim/model/containers';
 import { findPartition } from '../../../../sim/model/findPartition';
@@ -83,7 +84,7 @@ const partitionFacts = {
         ['Writes to {0} with acks=all wait. Still in the ISR, but not keeping up: {1}.', name, hanging],
       ];
     const sentence = 'The leader refuses acks=all: the ISR of {0} has {1}, but min.insync.replicas requires {2}.';
-    return [...facts, [sentence, name, countPhrase(isr.length, 'broker'), minIsr]];
+    return [...facts, [sentence, name, countPhrase(isr.length, 'broker'), minIsr], ...whoCatchesUp(view, partition)];
   },
   'waiting-move'(view, partition) {
     const move = reassignmentOf(partition);
@@ -102,6 +103,11 @@ const partitionFacts = {
         ];
       }),
 } satisfies Record<string, (view: StoredCluster, partition: Partition) => readonly Phrase[]>;
+
+function whoCatchesUp(view: StoredCluster, partition: Partition): readonly Phrase[] {
+  const ids = partition.replicas.filter((id) => isCatchingUp(view, partition, id) && servingBrokerIds(view).has(id));
+  return ids.length > 0 ? [['Started, but still catching up: {0}.', brokersPhrase(ids)]] : [];
+}
 
 function whyNoneTakesOver(view: StoredCluster, partition: Partition): readonly Phrase[] {
   if (partition.replicas.length === 1) return [['It has only one replica, so no other broker can take over.']];

@@ -1,6 +1,7 @@
 import type { NumberSetting } from '../../../../base/profiles/settingValues';
 import type { Phrase } from '../../../../base/text/phrase';
 import { isElrEnabled } from '../../../../sim/cluster/kraft/features';
+import type { ClusterNode } from '../../../../sim/model/cluster';
 import { brokerSetting } from '../../../../sim/model/effectiveConfig';
 import { parseFault } from '../../../../sim/model/faults';
 import { type FactKind, type Knowledge, knowledgeOf } from '../../../../sim/model/knowledge';
@@ -39,6 +40,8 @@ export function* doubtsAbout(view: ClusterView, places: Places, isAboutAllTopics
   const knowledge = knowledgeOf(view);
   if (knowledge) yield* doubtsAboutCopy(view, knowledge, isAboutAllTopics);
   if (hasOtherFaults(view)) yield { text: ['The search leaves out slow links, cut-off clients and faults of disks.'] };
+  if (view.catchUpTimeMs() > 0 && view.nodes().some(isStartingBroker))
+    yield { text: ['The search leaves out the time that a starting broker needs to catch up.'] };
   yield* doubtsAboutTimeouts(view);
   if (places.lacksRacksOfVoters)
     yield {
@@ -97,4 +100,8 @@ function hasOtherFaults(view: ClusterView): boolean {
       if (fault.kind === 'cut') return brokers.some((broker) => isCutBy(fault, 'clients', broker));
       return fault.kind === 'delay' || 'dir' in fault;
     });
+}
+
+function isStartingBroker(node: ClusterNode): boolean {
+  return isBroker(node) && node.process === 'running' && !node.incarnationRegistered;
 }

@@ -1,4 +1,5 @@
 import { unsavedRecords } from '../../../../sim/log/pageCaches';
+import { isCatchingUp } from '../../../../sim/model/catchUp';
 import type { ClusterNode, Partition } from '../../../../sim/model/cluster';
 import { knowledgeOf } from '../../../../sim/model/knowledge';
 import { isLinked } from '../../../../sim/model/linkedNodes';
@@ -56,7 +57,11 @@ export class TroubleReader {
     const isCutOff = isCutFromStore || cutTo.length > 0 || oldView !== undefined;
     // A running replica that could join the ISR but has not stays behind until a repair.
     const lags = isServing && hasSession && !isInSync && !isCutOff && this.isServing(partition.leader);
-    const isSlow = hasReplica && (lags || this.view.faultSinceMs('slow-follower', String(id)) !== undefined);
+    const isSlow =
+      hasReplica &&
+      (lags ||
+        isCatchingUp(this.view, partition, id) ||
+        this.view.faultSinceMs('slow-follower', String(id)) !== undefined);
     if (isServing && hasSession && isInSync === hasReplica && !isSlow && !isCutOff) return undefined;
     const outside = partition.elr.includes(id) ? 'elr' : 'none';
     return {

@@ -23,7 +23,9 @@ function troubleOf(broker: SceneBroker, isQuestionOpen: boolean): Phrase | undef
     return ['{0}, noticed in {1} s', ending, Math.ceil(sessionLeftMs / 1000)];
   if (isCutOff(broker)) return ['cut off'];
   if (process !== 'running') return ending;
-  return (fault && faultLabels[fault]) ?? (state === 'alive' ? undefined : ['joining']);
+  if (fault && faultLabels[fault]) return faultLabels[fault];
+  if (state !== 'alive') return ['joining'];
+  return broker.catchingUpUntilMs === undefined ? undefined : ['catching up'];
 }
 
 const actionHints = {
@@ -64,9 +66,10 @@ export function Broker({ role, isStale, isLeader, shown, onAction, isQuestionOpe
   const { id, container } = broker;
   const { controller, controllers } = shown.scene;
   const name: Phrase = ['broker {0}', id];
-  // A leader fetches nothing, so it is not slow.
+  // A leader fetches nothing, so it is neither slow nor catching up.
   const fault = isLeader && broker.fault === 'slow-follower' ? undefined : broker.fault;
-  const ownTrouble = troubleOf({ ...broker, fault }, isQuestionOpen);
+  const catchingUpUntilMs = isLeader ? undefined : broker.catchingUpUntilMs;
+  const ownTrouble = troubleOf({ ...broker, fault, catchingUpUntilMs }, isQuestionOpen);
   const trouble: Phrase | undefined = ownTrouble && isStale ? ['{0}, still leads', ownTrouble] : ownTrouble;
   const items = actionsFor(broker).map((action) => ({
     label: [action] as const,
