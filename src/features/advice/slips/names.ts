@@ -13,6 +13,7 @@ import { onlyReads } from './lastingEffects';
 import { entityOf } from './settingPlaces';
 import { type Situation, type Slip, withSimilar } from './slip';
 
+const patternOptions = ['include', 'whitelist'];
 const legalName = /^[\w.-]+$/;
 
 /** The options whose values are ids of brokers. In other tools, --broker-list has addresses. */
@@ -28,7 +29,7 @@ export function* nameSlips(call: Call, situation: Situation): Iterable<Slip> {
   if (!view || call.has('if-exists') || call.tool === 'kafka-acls') return;
   const topic = topicOptionOf(call) ?? call.values('topic-list')[0];
   if (topic) yield* topicSlips(call, topic, view, situation);
-  for (const pattern of call.values('include')) yield* patternSlips(call, pattern, view);
+  for (const pattern of call.values(...patternOptions)) yield* patternSlips(call, pattern, view);
   const [group] = call.tool === 'kafka-consumer-groups' ? call.values('group') : [];
   if (group) yield* groupSlips(call, group, view, situation);
   const lists = call
@@ -72,7 +73,7 @@ function* topicSlips(call: Call, option: OptionWithValue, view: StoredCluster, s
 /** A name that no topic can have. Some tools take it for a regular expression. */
 function* patternSlips(call: Call, option: OptionWithValue, view: StoredCluster): Iterable<Slip> {
   const { name, value } = option;
-  const takesPattern = name === 'include' || /^kafka-(?:topics|get-offsets)$/.test(call.tool);
+  const takesPattern = patternOptions.includes(name) || /^kafka-(?:topics|get-offsets)$/.test(call.tool);
   if (takesPattern && !call.has('create')) {
     const matchesSome = (pattern: string, topics = view.topics()) => {
       const filter = topicFilter(pattern);
@@ -86,7 +87,7 @@ function* patternSlips(call: Call, option: OptionWithValue, view: StoredCluster)
       text = ["{0} Careful, {1} also matches Kafka's internal topics.", text, meant];
     return yield { text, mended: withGuessedObject(call.withValue(option, meant)) };
   }
-  const include = /[,|*]/.test(value) ? call.firstKnown('include', 'whitelist') : undefined;
+  const include = /[,|*]/.test(value) ? call.firstKnown(...patternOptions) : undefined;
   if (include) {
     const mended = guessed(call.replacing(option, `--${include}`, value.replaceAll(',', '|')));
     yield { text: ['--topic takes one name here. --{0} takes a pattern.', include], mended };
