@@ -124,7 +124,8 @@ export function printDebriefing(context: CliContext, printer: DrillOutput, resul
     if (hasDetails && repairs.length > 1) printer.markdown(`**${drill.title}** (\`${diagnosis}\`)`);
     printer.markdown(filled(drill.texts.solution));
     printer.lines('');
-    printer.commands([...drill.solution, ...drill.prevention].map(filled));
+    const { solution, prevention } = keepsOldText(context) ? drill : drill.withLooks;
+    printer.commands([...solution, ...prevention].map(filled));
     if (drill.texts.prevention && !keepsOldText(context))
       printer.markdown(printer.translate(['**Prevention:** {0}', filled(drill.texts.prevention)]));
   }

@@ -30,7 +30,7 @@ export function summaryPages(printer: DrillPrinter, result: Result, hints: numbe
         printer.markdown(translate(['**Cause:** {0} (`{1}`)', drill.title, diagnosis]));
         if (hasStory) printer.markdown(firstParagraph(filled(drill.texts.happened)));
         printer.markdown(translate(['**Best repair:** {0}', firstParagraph(filled(drill.texts.solution))]));
-        printer.commands([...drill.solution, ...drill.prevention].map(filled));
+        printer.commands([...drill.withLooks.solution, ...drill.withLooks.prevention].map(filled));
         if (drill.texts.prevention)
           printer.markdown(translate(['**Prevention:** {0}', filled(drill.texts.prevention)]));
       }

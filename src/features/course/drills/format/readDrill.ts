@@ -57,6 +57,9 @@ export function isDrillText(text: string): boolean {
   return /^symptom:/m.test(yaml) || (hasHeading && !/^minutes:/m.test(yaml));
 }
 
+/** Ends a command of a solution that only checks the work. */
+const lookMark = / +# look$/;
+
 /** Parses a drill's file. `drill` is undefined if there are problems. */
 export function readDrill(text: string): { readonly drill?: Drill; readonly problems: readonly Problem[] } {
   const { yaml = '', bodyStart } = splitFrontMatter(text);
@@ -70,18 +73,22 @@ export function readDrill(text: string): { readonly drill?: Drill; readonly prob
       .flatMap((block) => block.split('\n'))
       .map((line) => line.trim())
       .filter((line) => line !== '' && !line.startsWith('#'));
+  const commands = (name: SectionName) => entries(name).map(({ command }) => command);
+  const withoutLooks = (name: SectionName) => commands(name).filter((command) => !lookMark.test(command));
+  const withLooks = (name: SectionName) => commands(name).map((command) => command.replace(lookMark, ''));
   const body = {
     setup: lines('setup', 'setup'),
     checks: lines('solution', 'check'),
     evidence: entries('visible'),
-    solution: entries('solution').map(({ command }) => command),
-    prevention: entries('prevention').map(({ command }) => command),
+    solution: withoutLooks('solution'),
+    prevention: withoutLooks('prevention'),
+    withLooks: { solution: withLooks('solution'), prevention: withLooks('prevention') },
   };
-  for (const [name, commands] of [
+  for (const [name, block] of [
     ['visible', body.evidence],
     ['solution', body.solution],
   ] as const)
-    if (commands.length === 0)
+    if (block.length === 0)
       problems.push({ line: 1, message: ['the section "{0}" needs a console block', sectionNames[name][0]] });
   const texts = textsOf(sections, problems);
   return front && problems.length === 0 ? { drill: { ...front, ...body, texts }, problems } : { problems };

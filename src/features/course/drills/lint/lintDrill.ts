@@ -23,7 +23,7 @@ import {
 } from '../incident/scenario';
 import { kindOf, type Move, movesOf, moveText } from '../playing/moves';
 import type { Play } from '../playing/play';
-import { failedChecks, Stage } from '../scoring/replay';
+import { failedChecks, Stage, solutionOf } from '../scoring/replay';
 import { blindStrategies, blindStrategyErrors, type StrategyName } from './blindStrategies';
 import { shortcuts } from './shortcuts';
 
@@ -131,10 +131,13 @@ async function playErrors(
       for (const each of scenario.incidents) errors.push(...(await evidenceErrors(stage.copy(), each)));
       errors.push(...(await firstCommandErrors(stage, incident)));
       errors.push(...conditionErrors(stage.copy(), incident).map((message) => finding(message)));
-      const prevention = incident.file.drill.prevention.map((command) => fill(command, incident.values));
-      const moves = movesOf([...stage.solution, ...prevention]);
+      // A look does not depend on distractions or a second fault, so one level is enough to try it.
+      const { drill } = incident.file;
+      const { solution, prevention } = scenario.level === 1 ? drill.withLooks : drill;
+      const shown = [...solution, ...prevention].map((command) => fill(command, incident.values));
+      const moves = movesOf([...solutionOf(scenario.incidents.slice(1)), ...shown]);
       errors.push(...closedCommandErrors(moves));
-      const best = await (prevention.length > 0 ? stage.play(moves) : stage.playSolution());
+      const best = await (shown.length > drill.solution.length ? stage.play(moves) : stage.playSolution());
       for (const { move } of best.steps.filter(({ hasFailed }) => hasFailed))
         errors.push(finding(['this command of the solution fails: {0}', moveText(move)]));
       for (const problem of best.problems) errors.push(finding(['after the solution: {0}', problem]));
@@ -178,7 +181,7 @@ function placeholderErrors({ file: { drill }, values }: Incident): readonly Find
     ...drill.sensible,
     ...drill.setup,
     ...drill.checks,
-    ...drill.solution,
+    ...drill.withLooks.solution,
     ...Object.values(drill.texts),
   ];
   return [...placeholdersIn(texts)]
