@@ -47,12 +47,22 @@ test('the docker lines of docs/guide/docker.md reach the simulated container', (
   expect(answer.stdout).toMatch(/Created topic orders\..*apache\/kafka:4\.3\.1/s);
 });
 
+const blocksIn = (wanted: string) =>
+  tokensOf('docs/guide/testing.md')
+    .filter(({ lang }) => lang === wanted)
+    .map(({ text }) => text)
+    .join('\n');
+
+test('the first test of docs/guide/testing.md catches a script that waits only until the broker answers', () => {
+  const wait = 'until kafka-topics.sh --bootstrap-server localhost:$((9091 + id)) --list; do sleep 5; done';
+  const files = { 'rolling-restart.sh': blocksIn('bash').replace(/while true.*?done/s, wait) };
+  const argv = [...vitestArgv, '-t', 'three replicas'];
+  expect(() => runJavaScript(sandbox, 'docs/guide/testing.md', 'hasty.test.mjs', argv, files)).toThrow(
+    expect.objectContaining({ stdout: expect.stringContaining("expected [ 'stop 1' ] to deeply equal") }),
+  );
+});
+
 test('the tests of docs/guide/testing.md pass', () => {
-  const blocksIn = (wanted: string) =>
-    tokensOf('docs/guide/testing.md')
-      .filter(({ lang }) => lang === wanted)
-      .map(({ text }) => text)
-      .join('\n');
   const files = { 'rolling-restart.sh': blocksIn('bash'), 'restart.test.mjs': blocksIn('js') };
   const report = JSON.parse(runJavaScript(sandbox, 'docs/guide/testing.md', 'restart.test.mjs', vitestArgv, files));
   expect(report).toMatchObject({ numPassedTests: 5, snapshot: { added: 1 } });
