@@ -255,6 +255,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'features/common/commandsOnPath',
   ],
   'features/waysIn/completion/drillWords': [...forCommands, 'features/waysIn/completion', 'features/course/drills'],
+  'features/waysIn/completion/inRound': [...forCommands, 'features/waysIn/completion', 'features/course/practice'],
   'features/waysIn/serve': [
     ...forCommands,
     'features/advice/explain/glossary/entries',

@@ -14,10 +14,10 @@ const verbs = [
   ['status', 'show the exercise again'],
   ['check', 'judge the exercise: exit code 0, or 1 with the reason'],
   ['answer', 'answer the question of the exercise'],
-  ['hint', 'name the tool, then the options, then the command'],
+  ['hint', 'name the tool, then the hard part, then the command'],
   ['solution', 'show the usual commands; the exercise then returns soon'],
   ['next', 'go on to the next exercise if this one is done'],
-  ['skip', 'show the usual commands and go on; the exercise returns soon'],
+  ['skip', 'give up and see the solution; the exercise returns soon'],
   ['reset', 'begin the exercise again'],
   ['quit', 'leave the round; commands use your lab or cluster again'],
 ] as const;

@@ -70,7 +70,7 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
     await expect.poll(isRunning).toBe(false);
   });
 
-  test('practice judges each line, goes on by itself, and ends with its round', async () => {
+  test('practice judges each line, keeps the cluster until Enter, and ends with its round', async () => {
     writeFileSync(
       join(sandbox.folder, 'a.yaml'),
       '{title: a, goal: Two?, answer: 2, solution: [c], other: [d], wrong: [e]}',
@@ -80,8 +80,12 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
     const alter = `kafka-configs --bootstrap-server localhost:9092 --alter --topic ${topic} --add-config retention.ms=`;
     expect(await terminal.type(`${alter}25920000`)).toContain('✗ That is 7.2 hours.');
     expect(await terminal.type('hint')).not.toContain('✗');
-    expect(await terminal.type(`${alter}$((${days} * 86400000))`)).toMatch(/✓ Right\.[\s\S]*2\/2 .*Two\?/);
-    child!.stdin!.write('2\n');
+    expect(await terminal.type(`${alter}$((${days} * 86400000))`)).toMatch(/✓ Right\.[\s\S]*Enter goes on/);
+    expect(await terminal.type('kafka-topics --bootstrap-server localhost:9092 --list')).toContain(topic);
+    expect(await terminal.type('')).toMatch(/2\/2 .*Two\?/);
+    expect(await terminal.type('')).not.toContain('skip');
+    expect(await terminal.type('broker 2')).toContain('✓ Right.');
+    child!.stdin!.write('\n');
     // The first exercise had a wrong try.
     await terminal.shows('You knew 1 of 2.');
     await expect.poll(() => child!.exitCode).toBe(0);

@@ -293,13 +293,18 @@ describe.skipIf(!browserPath)('the page', () => {
     await terminal.waitForText('The answer is not 99');
     expect(await accessibilityProblems(page)).toEqual([]);
     await terminal.run('skip');
+    await terminal.waitForText('Enter goes on');
     await page.reload();
+    await visitor.press('Next exercise');
     await visitor.waitForText(guide, 'Exercise 2 of 2');
     await visitor.press('Picture');
     await visitor.waitForText(picture, 'closed during practice');
     const { output } = await runInEngine(page, 'kafka-lab practice solution --format json');
     await terminal.run(JSON.parse(output).data.exercise.solution.join('; '));
-    await terminal.waitForText(/✓ Right[\s\S]*You knew 0 of 2/);
+    await terminal.waitForText('✓ Right');
+    await visitor.waitForText(guide, 'Finish the round');
+    await terminal.run('');
+    await terminal.waitForText('You knew 0 of 2');
     await visitor.waitForText(guide, '1. Create a topic');
   });
 

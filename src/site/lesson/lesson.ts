@@ -167,6 +167,8 @@ export interface PracticeLesson {
   readonly serverOption: string;
   readonly goal: RichText;
   readonly isQuestion: boolean;
+  /** The learner has solved or skipped the exercise. */
+  readonly isDone: boolean;
   /** The next hint shows the commands. */
   readonly isSolutionNext: boolean;
 }

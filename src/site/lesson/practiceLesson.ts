@@ -25,6 +25,7 @@ export function practiceLesson(context: CliContext): PracticeLesson {
     serverOption: practiceServer,
     goal: richText(textsIn(exercise, language).goal),
     isQuestion: exercise.answer !== undefined,
+    isDone: item.isDone,
     isSolutionNext: item.hints + 1 >= lastHint,
   };
 }

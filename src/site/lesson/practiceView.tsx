@@ -33,7 +33,15 @@ export function PracticeView({ round }: { readonly round: PracticeLesson }) {
       </div>
       <div class="site-guide-foot site-actions">
         <RunButton command="kafka-lab practice hint" label={[round.isSolutionNext ? 'Show the command' : 'Hint']} />
-        <RunButton command="kafka-lab practice skip" label={['Skip the exercise']} look="quiet" />
+        {round.isDone ? (
+          <RunButton
+            command="kafka-lab practice next"
+            label={[round.number < round.steps.length ? 'Next exercise' : 'Finish the round']}
+            look="primary"
+          />
+        ) : (
+          <RunButton command="kafka-lab practice skip" label={['Skip the exercise']} look="quiet" />
+        )}
       </div>
     </>
   );

@@ -78,11 +78,11 @@ export const helpSentences = {
     '문제를 채점합니다. 맞으면 종료 코드 0, 틀리면 이유와 함께 1',
   'answer the question of the exercise': '문제의 질문에 답합니다',
   'the value that the exercise asks for': '문제에서 묻는 값',
-  'name the tool, then the options, then the command': '도구, 옵션, 명령 순으로 알려 줍니다',
+  'name the tool, then the hard part, then the command': '도구, 핵심 단서, 명령 순으로 알려 줍니다',
   'show the usual commands; the exercise then returns soon': '보통 쓰는 명령을 보여 줍니다. 이 문제는 곧 다시 나옵니다',
   'go on to the next exercise if this one is done': '이 문제를 풀었으면 다음 문제로 넘어갑니다',
-  'show the usual commands and go on; the exercise returns soon':
-    '명령을 보여 주고 넘어갑니다. 이 문제는 곧 다시 나옵니다',
+  'give up and see the solution; the exercise returns soon':
+    '풀이를 포기하고 해답을 봅니다. 이 문제는 곧 다시 나옵니다',
   'begin the exercise again': '이 문제를 처음부터 다시 합니다',
   'leave the round; commands use your lab or cluster again': '연습을 멈추고 원래 실습이나 클러스터로 돌아갑니다',
   'show the next hint': '다음 힌트를 보여 줍니다',

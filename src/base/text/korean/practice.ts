@@ -4,7 +4,18 @@ export const practiceSentences = {
   'For brokers and time: {0}': '브로커와 시간: {0}',
   'Then: {0}': '다음: {0}',
   'Answer: {0}': '답하기: {0}',
-  'show the solution, and go on': '해답을 보고 넘어가기',
+  'give up, and see the solution': '포기하고 해답 보기',
+  'The answer is {0}.': '정답은 {0}입니다.',
+  'Look at {0}.': '{0} 설정을 살펴보세요.',
+  'The JSON has this shape: {0}': 'JSON 형식: {0}',
+  'That answer is unclear, and does not count. Give only the value that the question asks for.':
+    '답이 분명하지 않아 채점하지 않았습니다. 문제에서 묻는 값만 입력하세요.',
+  'This exercise is over, but you can still look at its cluster. Enter goes on.':
+    '문제는 끝났지만 클러스터는 더 살펴볼 수 있습니다. Enter를 누르면 넘어갑니다.',
+  'You have learned all exercises of this set. Further rounds only repeat them.':
+    '이 범위의 문제를 모두 익혔습니다. 이제부터는 익힌 문제만 다시 나옵니다.',
+  'You have tried all exercises of this set, and none is due. See when they return: kafka-lab practice list':
+    '이 범위의 문제를 모두 풀어 봤고, 지금 복습할 문제는 없습니다. 복습 일정: kafka-lab practice list',
   'leave the round': '연습 멈추기',
   'Right.': '맞았습니다.',
   'Not yet. {0}': '아직 끝나지 않았습니다. {0}',

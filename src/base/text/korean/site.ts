@@ -240,6 +240,8 @@ export const siteSentences = {
   'The terminal shows hints and verdicts.': '힌트와 채점 결과는 터미널에 나옵니다.',
   'Start the exercise again': '문제 다시 시작',
   'Leave the round': '연습 멈추기',
+  'Next exercise': '다음 문제',
+  'Finish the round': '연습 마치기',
   'Skip the exercise': '문제 건너뛰기',
   'A round of practice is running. Leave it first: kafka-lab practice quit':
     '연습이 진행 중입니다. 먼저 연습을 멈추세요: kafka-lab practice quit',

@@ -5,6 +5,7 @@ import { currentHost } from '../../../host/host';
 import { join } from '../../../host/paths';
 import { snapshotsOf } from '../../../storage/files/snapshots';
 import { baseHome, openedLinkNames } from '../../../storage/locations/clusterPaths';
+import { isPractising } from '../../../storage/locations/practiceFolder';
 import type { CliContext } from '../../common/command/context';
 import { requireInstalledTool } from '../../common/command/installedTool';
 import { userLanguage, userTranslator } from '../../common/command/language';
@@ -77,7 +78,10 @@ export async function completeLine(line: string, ownHelp: OwnHelp, context: CliC
   const { words, isOpen: endsInsideWord } = splitShellWords(line.split(/\|\|?|&&|;/).at(-1)!);
   const current = endsInsideWord ? words.at(-1)! : '';
   const before = endsInsideWord ? words.slice(0, -1) : words;
-  const completions = await complete({ before, current }, completionSources(ownHelp, context));
+  const sources = completionSources(ownHelp, context);
+  const completions = isPractising()
+    ? await (await import('./inRound')).completeInRound({ before, current }, sources, context)
+    : await complete({ before, current }, sources);
   return completions === 'files' ? completions : completions.filter(({ text }) => isPlainWord(text));
 }
 

@@ -32,7 +32,8 @@ const practiceRows: readonly HelpRow[] = [
   ['answer', ['answer the open question']],
   ['undo', ['take back the last change']],
   ['reset', ['begin the exercise again']],
-  ['skip', ['show the solution, and go on']],
+  ['skip', ['give up, and see the solution']],
+  ['next', ['go on to the next exercise if this one is done']],
   ['quit', ['leave the round']],
 ];
 

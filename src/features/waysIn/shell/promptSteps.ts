@@ -22,8 +22,13 @@ export async function readCommand(context: CliContext, prompt: Prompt): Promise<
   const answer = await prompt.ask(text);
   if (answer === undefined) return undefined;
   if (answer === 'interrupted') return '';
+  if (answer.line.trim() === '' && (await isExerciseOver(context))) return 'next';
   // A line that is copied from the page of a lab may begin with its "$".
   return readFullCommand(answer.line.trim().replace(/^\$ +/, ''), prompt);
+}
+
+async function isExerciseOver(context: CliContext): Promise<boolean> {
+  return isPractising() && (await import('../../course/practice/commands/coach')).waitsForEnter(context);
 }
 
 /** Reads the further lines of an incomplete command. Returns the whole command, or '' if the user cancels. */

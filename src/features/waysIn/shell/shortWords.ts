@@ -23,8 +23,9 @@ export function withLongCommands(context: CliContext, line: string): string {
 
 function commandInRound(line: string): string | undefined {
   if (line === 'goal') return 'kafka-lab practice status';
-  // No program has a name such as 2,3 or orders-1.
-  if (/^(?:[\d, ]+|[a-z]+-\d+)$/.test(line)) return `kafka-lab practice answer ${line}`;
+  // No program has a name such as "2,3", "30 h", "Isr: 2", "broker 2" or "orders-1".
+  if (/^(?:(?:\w+: *|brokers? |partitions? )?\d[\d, ]*\p{L}*|[a-z]+-\d+)$/u.test(line))
+    return `kafka-lab practice answer ${line}`;
   return roundVerbs.includes(line) ? `kafka-lab practice ${line}` : undefined;
 }
 

@@ -18,6 +18,7 @@ import { textsIn } from '../format/exercise';
 import { practiceServer } from '../format/variation';
 import { exerciseOf, lastHint, type Round } from '../round/round';
 import type { Verdict } from '../verdict/verdict';
+import { hardPartOf } from './hardPart';
 
 /** Whether the command was typed at one of our prompts, which judge each line and know the short words. */
 export const isAtPrompt = (): boolean => !currentHost().isInstalled || !!currentCommand().environment.KAFKA_LAB_PROMPT;
@@ -46,6 +47,15 @@ export class RoundPrinter {
     return new RoundPrinter(context, round, await loadPaint(context.colour), userLanguage(context), format === 'json');
   }
 
+  /** Whether a finished exercise stays until Enter. For a script, `skip` goes on at once. */
+  get waits(): boolean {
+    return this.hasShortWords && this.isOnTerminal;
+  }
+
+  private get isOnTerminal(): boolean {
+    return !this.isJson && this.context.streams.isTerminal(1);
+  }
+
   print(...phrases: readonly Phrase[]): void {
     this.printLines(phrases.flatMap((phrase) => wrapLine(this.translate(phrase), this.columns)));
   }
@@ -70,6 +80,18 @@ export class RoundPrinter {
     this.print('');
     this.printMarkdown(`**${number}/${items.length}  Kafka ${release}.** ${textsIn(exercise, this.language).goal}`);
     if (exercise.answer) this.print(['Answer: {0}', `${this.verb('answer')} VALUE`]);
+    if (item.isDone && this.waits) this.printWayOn();
+  }
+
+  printWayOn(): void {
+    if (this.waits) this.print(['This exercise is over, but you can still look at its cluster. Enter goes on.']);
+    else if (!this.hasShortWords) this.print(['Then: {0}', this.verb('next')]);
+  }
+
+  printSkipped(): void {
+    this.print(['Skipped. It returns with other values.']);
+    this.printSolution();
+    if (this.isOnTerminal && this.explanation()) this.printMarkdown(this.explanation());
   }
 
   printVerdict(verdict: Verdict): void {
@@ -87,8 +109,7 @@ export class RoundPrinter {
         ]);
       return;
     }
-    const { after = '' } = textsIn(round.exercise, this.language);
-    const [first, ...rest] = markdownLines(`${translate(['Right.'])} ${after}`, this.columns - 2, paint);
+    const [first, ...rest] = markdownLines(`${translate(['Right.'])} ${this.explanation()}`, this.columns - 2, paint);
     this.printLines([`${paint.good('\u2713')} ${first}`, ...rest.map((line) => `  ${line}`)]);
     if (!round.usedUsualWay) this.printSolution();
   }
@@ -122,6 +143,16 @@ export class RoundPrinter {
       this.print(['Questions of labs that are due: {0}. Answer them: kafka-lab lab review', questionCount]);
   }
 
+  printEndOfAll(): void {
+    const { progress } = this.round;
+    if (!this.isOnTerminal || !progress || progress.new + progress.due > 0) return;
+    this.print(
+      progress.later === 0
+        ? ['You have learned all exercises of this set. Further rounds only repeat them.']
+        : ['You have tried all exercises of this set, and none is due. See when they return: kafka-lab practice list'],
+    );
+  }
+
   printData(verdict?: Verdict): void {
     if (!this.isJson) return;
     const { number, items, item, exercise } = this.round;
@@ -134,17 +165,43 @@ export class RoundPrinter {
       isQuestion: exercise.answer !== undefined,
       hint: item.hints > 0 ? this.hintText() : null,
       solution: item.hints === lastHint || item.isDone ? exercise.solution : null,
+      hardPart: (item.hints > 1 && this.hardPart()) || null,
     };
     printEnvelope(this.context.print, 'practice', {
       exercise: isPractising() ? current : null,
       verdict: verdict ? { kind: verdict.kind, says: verdict.reason ? english(verdict.reason) : null } : null,
       round: items.map(({ id, subject, isDone, isMissed }) => ({ id, subject, isDone, isMissed })),
+      answers: items
+        .filter(({ isDone }) => isDone)
+        .map((done) => {
+          const own = exerciseOf(done);
+          return { id: done.id, answer: own.answer?.[0] ?? null, after: textsIn(own, this.language).after ?? null };
+        }),
+      progress: this.round.progress ?? null,
     });
   }
 
+  /** The answer to a question, and the sentence of why. */
+  private explanation(): string {
+    const { exercise } = this.round;
+    const answer =
+      this.isOnTerminal && exercise.answer && this.translate(['The answer is {0}.', `\`${exercise.answer[0]}\``]);
+    return [answer, textsIn(exercise, this.language).after].filter(Boolean).join(' ');
+  }
+
   private hintText(): string {
-    const calls = this.round.exercise.solution.filter((command) => shapeOfCommand(command).tool !== undefined);
-    return toolHint(this.round.item.hints === 1 ? calls.map((call) => outlineOf(call).tool) : calls, this.translate);
+    const { exercise, item } = this.round;
+    const calls = exercise.solution.filter((command) => shapeOfCommand(command).tool !== undefined);
+    const tools = calls.map((call) => outlineOf(call).tool);
+    if (item.hints === 1) return toolHint(tools, this.translate);
+    const hardPart = this.isOnTerminal || exercise.hint ? this.hardPart() : '';
+    return `${toolHint(calls, this.translate)} ${hardPart}`.trim();
+  }
+
+  private hardPart(): string {
+    const { exercise } = this.round;
+    const derived = hardPartOf(exercise).map((phrase) => this.translate(phrase));
+    return textsIn(exercise, this.language).hint ?? exercise.hint ?? derived.join(' ');
   }
 
   private printMarkdown(text: string): void {

@@ -2,7 +2,7 @@ import { isPractising } from '../../../../storage/locations/practiceFolder';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import type { FormatOption } from '../../../common/command/output';
 import { type ConsentOptions, requireConsent } from '../../labs/commands/consent';
-import { exercisesNamed } from '../format/catalog';
+import { cardKeyOf, exercisesNamed } from '../format/catalog';
 import { readPractice } from '../round/practiceFile';
 import { Round } from '../round/round';
 import { itemsOfRound, type RoundChoices } from '../round/schedule';
@@ -28,6 +28,7 @@ export async function practise(
   const printer = await RoundPrinter.of(context, round, options.format);
   const needsPrompt = context.isInteractive && options.format !== 'json' && !isAtPrompt();
   printer.hasShortWords ||= needsPrompt;
+  if (!unfinished) printer.printEndOfAll();
   printer.printIntro();
   printer.printExercise();
   printer.printData();
@@ -48,5 +49,6 @@ async function beginRound(context: CliContext, names: readonly string[], options
   await requireConsent(context, names.join(', '), [...new Set(foreignCommands)], options);
   const isHandPicked = named.every(({ id, path }) => names.includes(id) || names.includes(path));
   const { cards } = readPractice(context.home);
-  return Round.begin(context, itemsOfRound(files, cards, { ...options, isHandPicked }, context.wallClock()));
+  const items = itemsOfRound(files, cards, { ...options, isHandPicked }, context.wallClock());
+  return Round.begin(context, items, isHandPicked ? undefined : files.map(cardKeyOf));
 }

@@ -4,6 +4,7 @@ import { isPractising } from '../../../../storage/locations/practiceFolder';
 import { CheckFailed, type CliContext, CliRefusal } from '../../../common/command/context';
 import type { FormatOption } from '../../../common/command/output';
 import { lastHint, Round } from '../round/round';
+import { readAnswer } from '../verdict/answer';
 import type { Verdict } from '../verdict/verdict';
 import { RoundPrinter } from './printer';
 
@@ -25,19 +26,31 @@ function verb(
 }
 
 /** Shows the next exercise, or the end of the round. */
-export async function goOn(round: Round, printer: RoundPrinter): Promise<void> {
+async function goOn(round: Round, printer: RoundPrinter): Promise<void> {
   if (await round.goOn()) return printer.printExercise();
   printer.printSummary();
+  printer.printEndOfAll();
   printer.print(['Another round: kafka-lab practice']);
 }
 
 function judge(round: Round, printer: RoundPrinter, answer?: string): Verdict {
+  // The learner may have changed the cluster since the verdict, so it is not repeated.
+  if (round.isSolved && printer.waits) {
+    printer.printWayOn();
+    return { kind: 'right' };
+  }
+  if (answer !== undefined && !round.isSolved && readAnswer(answer, round.exercise) === 'unclear') {
+    const reason = [
+      'That answer is unclear, and does not count. Give only the value that the question asks for.',
+    ] as const;
+    printer.print(reason);
+    return { kind: 'open', reason };
+  }
   const verdict = round.judge(answer);
   const lacksAnswer = verdict.kind === 'open' && !verdict.reason && round.exercise.answer;
   if (lacksAnswer) printer.print(['Answer: {0}', `${printer.verb('answer')} VALUE`]);
   else printer.printVerdict(verdict);
-  // A prompt goes on by itself.
-  if (verdict.kind === 'right' && !printer.hasShortWords) printer.print(['Then: {0}', printer.verb('next')]);
+  if (verdict.kind === 'right') printer.printWayOn();
   return verdict;
 }
 
@@ -61,6 +74,7 @@ export const solution = verb(async (round, printer) => {
 });
 
 export const next = verb(async (round, printer) => {
+  if (round.item.isFreeTry) return void (await goOn(round, printer));
   const wasDone = round.item.isDone;
   const verdict = round.judge();
   if (!wasDone) printer.printVerdict(verdict);
@@ -71,19 +85,22 @@ export const next = verb(async (round, printer) => {
 
 export const skip = verb(async (round, printer) => {
   // A skip must also lead out of a cluster that cannot be read.
-  if (unlessFailed(() => round.judge().kind) !== 'right') {
-    printer.print(['Skipped. It returns with other values.']);
-    printer.printSolution();
-  }
-  await goOn(round, printer);
+  const isSkipped = !round.item.isDone && unlessFailed(() => round.judge().kind) !== 'right';
+  if (isSkipped) printer.printSkipped();
+  if (isSkipped && printer.waits) {
+    round.beginFreeTry();
+    printer.printWayOn();
+  } else await goOn(round, printer);
 });
 
 export const reset = verb(async (round, printer) => {
   await round.prepare();
+  if (round.item.isDone && printer.waits) round.beginFreeTry();
   printer.printExercise();
 });
 
 const leave = verb(async (round, printer) => {
+  if (round.isLast && round.item.isDone && printer.waits) return void (await goOn(round, printer));
   round.leave();
   printer.printSummary();
   printer.print(['You have left the round. To go on with it: kafka-lab practice']);

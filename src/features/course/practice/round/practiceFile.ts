@@ -46,6 +46,8 @@ const itemSchema = object({
   /** The learner has skipped it, seen the solution or made a mistake. */
   isMissed: boolean(),
   isDone: boolean(),
+  /** It is done, but the learner may try it after a skip or a reset. That try gets verdicts, and does not count. */
+  isFreeTry: optional(boolean()),
 });
 
 const roundSchema = pipe(
@@ -54,6 +56,8 @@ const roundSchema = pipe(
     /** The lab that was active before. */
     earlierLab: optional(pipe(string(), check(isLabId))),
     items: array(itemSchema),
+    /** The keys of all exercises from which the items were drawn. */
+    pool: optional(array(string())),
     position: wholeNumber(0),
     start: object({ facts: record(string(), string()), failures: array(nullable(string())) }),
   }),

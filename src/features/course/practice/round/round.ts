@@ -12,10 +12,10 @@ import { type Exercise, readExercise } from '../format/exercise';
 import { filled } from '../format/variation';
 import { type Verdict, verdictOn } from '../verdict/verdict';
 import { type Card, type Item, readPractice, type StoredRound, writePractice } from './practiceFile';
-import { cardAfter } from './schedule';
+import { cardAfter, type Progress, progressOf } from './schedule';
 import { setUp } from './setUp';
 
-/** The hints name the tool, then the options, and then the command. */
+/** The hints name the tool, then the options and the hard part, and then the command. */
 export const lastHint = 3;
 
 export const exerciseOf = ({ text, id, values }: Item): Exercise => filled(readExercise(text, id), values);
@@ -44,13 +44,14 @@ export class Round {
   }
 
   /** Replaces an unfinished round. */
-  static async begin(context: CliContext, items: Item[]): Promise<Round> {
+  static async begin(context: CliContext, items: Item[], pool?: string[]): Promise<Round> {
     const { home } = context;
     const { round: earlier, cards } = readPractice(home);
     const stored = {
       language: userLanguage(context),
       earlierLab: earlier?.earlierLab,
       items,
+      pool,
       position: 0,
       start: { facts: {}, failures: [] },
     };
@@ -75,6 +76,20 @@ export class Round {
 
   get exercise(): Exercise {
     return exerciseOf(this.item);
+  }
+
+  get isLast(): boolean {
+    return this.number === this.items.length;
+  }
+
+  get isSolved(): boolean {
+    return this.item.isDone && !this.item.isFreeTry;
+  }
+
+  /** Undefined if the learner has named each exercise. */
+  get progress(): Progress | undefined {
+    const { pool } = this.stored;
+    return pool && progressOf(pool, this.cards, this.context.wallClock());
   }
 
   get typedCalls(): readonly CallShape[] {
@@ -118,7 +133,7 @@ export class Round {
   }
 
   judge(answer?: string): Verdict {
-    if (this.item.isDone) return { kind: 'right' };
+    if (this.isSolved) return { kind: 'right' };
     const verdict = this.context.withCluster(clusterFileIn(practiceFolder(this.home)), (session) =>
       session.read((view) => verdictOn(view, this.exercise, this.stored.start, answer)),
     );
@@ -130,17 +145,21 @@ export class Round {
 
   takeHints(count: number): void {
     this.item.hints = Math.min(lastHint, this.item.hints + count);
-    if (this.item.hints === lastHint && !this.item.isDone) this.miss();
+    if (this.item.hints === lastHint) this.miss();
     else this.save();
+  }
+
+  /** An exercise that is not done counts as skipped. Its cluster stays. */
+  beginFreeTry(): void {
+    this.giveUp();
+    this.item.isFreeTry = true;
+    this.save();
   }
 
   /** An exercise that is not done counts as skipped. Returns false after the last one, and then ends the round. */
   async goOn(): Promise<boolean> {
-    if (!this.item.isDone) {
-      this.miss();
-      this.finishExercise();
-    }
-    if (this.number === this.items.length) {
+    this.giveUp();
+    if (this.isLast) {
       this.leave();
       writePractice(this.home, { cards: this.cards });
       return false;
@@ -150,16 +169,24 @@ export class Round {
     return true;
   }
 
+  private giveUp(): void {
+    if (this.item.isDone) return;
+    this.miss();
+    this.finishExercise();
+  }
+
   private miss(): void {
-    this.item.isMissed = true;
+    if (!this.item.isDone) this.item.isMissed = true;
     this.save();
   }
 
   private finishExercise(): void {
     const { item, cards } = this;
     const earlier = cards.find(({ key }) => key === item.key);
-    this.cards = [...cards.filter((card) => card !== earlier), cardAfter(earlier, item, this.context.wallClock())];
+    if (!item.isDone)
+      this.cards = [...cards.filter((card) => card !== earlier), cardAfter(earlier, item, this.context.wallClock())];
     item.isDone = true;
+    item.isFreeTry = undefined;
     this.save();
   }
 

@@ -11,6 +11,8 @@ import { type Card, type Item, readPractice } from './practiceFile';
 const roundLength = 10;
 /** A small subject fills its round with other values, but asks an exercise at most so often. */
 const maxTries = 3;
+/** A newcomer gets so many exercises of a subject, and then the next subject. */
+const firstOfSubject = 4;
 
 /** In the order in which a round takes them. */
 const states = ['due', 'new', 'later', 'learned'] as const;
@@ -19,6 +21,16 @@ export function stateOf(card: Card | undefined, nowMs: number): (typeof states)[
   if (!card) return 'new';
   if (card.dueMs === null) return 'learned';
   return card.dueMs <= nowMs ? 'due' : 'later';
+}
+
+/** The number of exercises in each state. */
+export type Progress = Record<(typeof states)[number], number>;
+
+export function progressOf(keys: readonly string[], cards: readonly Card[], nowMs: number): Progress {
+  const cardsByKey = new Map(cards.map((card) => [card.key, card]));
+  const progress = { due: 0, new: 0, later: 0, learned: 0 };
+  for (const key of keys) progress[stateOf(cardsByKey.get(key), nowMs)]++;
+  return progress;
 }
 
 /** The number of built-in exercises that are due. */
@@ -43,7 +55,36 @@ export interface RoundChoices {
   readonly isHandPicked: boolean;
 }
 
-/** What is due comes first, and then what is new, from easy to hard. */
+type Files = readonly ExerciseFile[];
+
+const levelOf = ({ exercise }: ExerciseFile): number => exercise.level;
+
+/** The first rank decides, and each further one breaks ties. */
+const sortedBy = (files: Files, ...ranks: readonly ((file: ExerciseFile) => number)[]): Files =>
+  files.toSorted((one, other) => ranks.reduce((order, rank) => order || rank(one) - rank(other), 0));
+
+/** @param catalog it has the order of the subjects */
+function easyFirst(files: Files, catalog: Files): Files {
+  const placeInSubject = (file: ExerciseFile) =>
+    files.filter((each) => each.subject === file.subject && levelOf(each) === levelOf(file)).indexOf(file);
+  return sortedBy(
+    files,
+    levelOf,
+    (file) => Math.floor(placeInSubject(file) / firstOfSubject),
+    (file) => catalog.findIndex(({ subject }) => subject === file.subject),
+  );
+}
+
+/** Spreads each level evenly over the list. */
+function withMixedLevels(files: Files): Files {
+  const placeInLevel = (file: ExerciseFile) => {
+    const peers = files.filter((each) => levelOf(each) === levelOf(file));
+    return peers.indexOf(file) / peers.length;
+  };
+  return sortedBy(files, placeInLevel, levelOf);
+}
+
+/** What is due comes first, and then what is new. A newcomer gets easy exercises, and later rounds mix the levels. */
 export function itemsOfRound(
   files: readonly ExerciseFile[],
   cards: readonly Card[],
@@ -51,14 +92,16 @@ export function itemsOfRound(
   nowMs: number,
 ): Item[] {
   const cardOf = (file: ExerciseFile) => (seed ? undefined : cards.find(({ key }) => key === cardKeyOf(file)));
-  const rankOf = (file: ExerciseFile) => states.indexOf(stateOf(cardOf(file), nowMs));
   const dueMsOf = (file: ExerciseFile) => cardOf(file)?.dueMs ?? 0;
   const roundSeed = seed ?? randomSeed();
   const shuffled = randomFor(roundSeed, 'round').shuffled(files);
-  const sorted = (seed ? shuffled.slice(0, roundLength) : shuffled).sort(
-    (one, other) =>
-      rankOf(one) - rankOf(other) || dueMsOf(one) - dueMsOf(other) || one.exercise.level - other.exercise.level,
-  );
+  const isNewcomer = files.filter(cardOf).length < roundLength;
+  const inState = (state: keyof Progress): Files => {
+    const own = sortedBy(shuffled, dueMsOf).filter((file) => stateOf(cardOf(file), nowMs) === state);
+    if (state === 'due') return own;
+    return state === 'new' && isNewcomer ? easyFirst(own, files) : withMixedLevels(own);
+  };
+  const sorted = seed ? sortedBy(shuffled.slice(0, roundLength), levelOf) : states.flatMap(inState);
   const chosen = isHandPicked ? files : sorted;
   const length = isHandPicked ? files.length : Math.min(roundLength, maxTries * files.length);
   return Array.from({ length }, (_, position) => {
