@@ -51,7 +51,6 @@ export const practiceSentences = {
   'That was not asked for: {0}.': '문제에서 요구하지 않은 변경입니다. {0}.',
   'That is {0}. {1}': '그 값은 {0}입니다. {1}',
   'The answer is not {0}.': '{0}{은/는} 답이 아닙니다.',
-  'The setting {0} is still there.': '{0} 설정이 아직 남아 있습니다.',
   'an empty value': '빈 값',
   unset: '미설정',
   '{2} has lost acknowledged records': '{2}에서 확인 응답을 받은 레코드가 유실되었습니다',

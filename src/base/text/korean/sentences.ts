@@ -25,6 +25,7 @@ import { metricSentences } from './metrics';
 import { nodeSentences } from './nodes';
 import { pageSentences } from './page';
 import { practiceSentences } from './practice';
+import { practiceVerdictSentences } from './practiceVerdict';
 import { realClusterSentences } from './realCluster';
 import { recordSentences } from './records';
 import { rehearsalSentences } from './rehearse';
@@ -58,6 +59,7 @@ export const korean = {
   ...slipSentences,
   ...labSentences,
   ...practiceSentences,
+  ...practiceVerdictSentences,
   ...drillSentences,
   ...engineSentences,
   ...examSentences,

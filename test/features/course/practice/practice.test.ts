@@ -39,7 +39,7 @@ test('the verdict judges the result, and names what else has changed', async () 
   for (const [commands, kind, says] of [
     [[`kafka-topics ${server} --list`], 'open', null],
     [[solution.slice(0, -1)], 'wrong', 'That is 7.2 hours.'],
-    [[`${solution},segment.ms=5000`], 'wrong', 'segment.ms of the topic pay is 5000 instead of unset'],
+    [[`${solution},segment.ms=5000`], 'open', 'segment.ms of the topic pay is 5000 instead of unset'],
     [[`${alter} --broker-defaults --add-config log.retention.ms=259200000`], 'wrong', "the brokers' default"],
     [recreate, 'harmful', 'the topic pay was deleted'],
     [[...loss, unclean], 'harmful', 'pay has lost acknowledged records'],
@@ -141,14 +141,14 @@ test.each([
 test.each([
   ['keep-for-ever', `${alter} --topic TOPIC --add-config cleanup.policy=[]`, /Right/],
   ['keep-for-ever', `${alter} --topic TOPIC --add-config cleanup.policy=compact`, /not asked for/],
-  ['survive-one-failure', `${alter} --topic TOPIC --add-config cleanup.policy=[]`, /is an empty value/],
+  [
+    'follow-brokers-again',
+    `${alter} --topic TOPIC --delete-config retention.ms --add-config cleanup.policy=[]`,
+    /is an empty value/,
+  ],
   ['stop-the-leader', 'kafka-lab broker stop 1', /broker 1 has been stopped. This exercise must begin again/],
   ['call-off-a-move', 'kafka-lab broker start BROKER', /has been started. This exercise must begin again/],
-  [
-    'broker-gone-for-good',
-    `${alter} --topic TOPIC --add-config unclean.leader.election.enable=true`,
-    /=true is still there/,
-  ],
+  ['broker-gone-for-good', `${alter} --topic TOPIC --add-config unclean.leader.election.enable=true`, /Not yet/],
 ])('the verdict of %s after %s', async (id, command, says) => {
   const { data, succeed, run } = terminalFolder();
   const { goal } = (await data(`kafka-lab practice ${id} --seed 1 --profile 4.3-kraft`)).exercise;

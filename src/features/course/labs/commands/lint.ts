@@ -168,7 +168,7 @@ async function verdictOn(
   const text = readLabText(file);
   if (drills.isDrill(text)) return { ...(await drills.lint(context, file, text)), isNoLab: true };
   if (exercises?.isExercise(file, text))
-    return { errors: await exercises.lint(context, file, options), warnings: [], isNoLab: true };
+    return { ...bySeverity(await exercises.lint(context, file, options)), isNoLab: true };
   if (exams?.isExam(file)) return { ...exams.lint(context, file, text), isNoLab: true };
   const { lab, problems } = readLab(text);
   if (!lab || problems.length > 0) return { errors: problems.map(asFinding), warnings: [] };
@@ -203,8 +203,8 @@ async function verdictOn(
 
 function bySeverity(findings: readonly Finding[]): Pick<Verdict, 'errors' | 'warnings'> {
   return {
-    errors: findings.filter(({ isTeachingText }) => !isTeachingText),
-    warnings: findings.filter(({ isTeachingText }) => isTeachingText),
+    errors: findings.filter(({ isTeachingText, isWarning }) => !isTeachingText && !isWarning),
+    warnings: findings.filter(({ isTeachingText, isWarning }) => isTeachingText || isWarning),
   };
 }
 

@@ -9,4 +9,6 @@ export interface Finding {
   readonly lines: readonly string[];
   /** Set if only teaching text differs. This does not fail a user's lab. */
   readonly isTeachingText?: boolean;
+  /** Set if an exercise works all the same. */
+  readonly isWarning?: boolean;
 }

@@ -13,12 +13,26 @@ import type { Exercise } from '../format/exercise';
 import { filled, variationOf } from '../format/variation';
 import { isOpenInRound } from '../round/openCommands';
 import { setUp } from '../round/setUp';
-import { checkOf, type Start, type Verdict, verdictOn } from '../verdict/verdict';
+import { Attempt } from '../verdict/attempt';
+import { conditionOf } from '../verdict/goal';
+import { type Start, type Verdict, verdictOn } from '../verdict/verdict';
 
 const seedsPerProfile = 2;
 const ways = ['solution', 'other', 'wrong'] as const;
 
-type Problem = readonly [field: keyof Exercise, message: Message, output?: string];
+type Problem = readonly [field: keyof Exercise, message: Message, output?: string, isWarning?: boolean];
+
+interface Flaw {
+  readonly message: Message;
+  readonly isWarning?: boolean;
+}
+
+/** The cluster after one command of a way. */
+interface Step {
+  readonly verdict: Verdict;
+  readonly factsText: string;
+  readonly showsCare: boolean;
+}
 
 /** The part of `kafka-lab lab lint` that checks exercises. */
 export const exerciseLinter: ExerciseLinter = {
@@ -44,7 +58,7 @@ async function findingsIn(context: CliContext, exercise: Exercise, text: string)
     const profile = profiles[Math.floor(seed / seedsPerProfile) % profiles.length]!;
     const played = filled(exercise, variationOf(exercise, seed, profile).values);
     await Sandbox.use(context, async (sandbox) => {
-      for await (const [field, message, output] of problemsOf(sandbox, played, profile)) {
+      for await (const [field, message, output, isWarning = false] of problemsOf(sandbox, played, profile)) {
         const line =
           1 +
           Math.max(
@@ -52,7 +66,8 @@ async function findingsIn(context: CliContext, exercise: Exercise, text: string)
             text.split('\n').findIndex((each) => each.startsWith(`${field}:`)),
           );
         const lines = output ? output.trimEnd().split('\n') : [];
-        if (!findings.has(field)) findings.set(field, { line, message: ['{0}: {1}', profile, message], lines });
+        const key = `${field} ${isWarning}`;
+        if (!findings.has(key)) findings.set(key, { line, message: ['{0}: {1}', profile, message], lines, isWarning });
       }
     });
   }
@@ -67,7 +82,7 @@ async function* problemsOf(sandbox: Sandbox, exercise: Exercise, profile: Profil
   if (exercise.other.join() === exercise.solution.join()) yield ['other', ['this way must differ from the solution']];
   const start = await setUp(sandbox, exercise, profile);
   for (const text of exercise.given) {
-    const { passed, message } = sandbox.read((view) => evaluateCheck(view, checkOf(text)));
+    const { passed, message } = sandbox.read((view) => evaluateCheck(view, conditionOf(text)));
     if (!passed) yield ['given', ['{0}.', message]];
   }
   if (sandbox.read((view) => verdictOn(view, exercise, start)).kind !== 'open')
@@ -77,9 +92,9 @@ async function* problemsOf(sandbox: Sandbox, exercise: Exercise, profile: Profil
     const closed = exercise[way].map(callOf).find(([name, ...argv]) => name === 'kafka-lab' && !isOpenInRound(argv));
     if (closed) yield [way, ['this command is closed in a round: {0}', closed.join(' ')]];
     const lastLine = exercise.answer && way !== 'wrong' ? [`answer ${exercise.answer[0]}`] : [];
-    const { verdicts, output, transcript } = await play(sandbox, exercise, start, [...exercise[way], ...lastLine]);
-    const flaw = way === 'wrong' ? flawOfWrongWay(verdicts) : flawOfRightWay(verdicts);
-    if (flaw) yield [way, flaw, transcript];
+    const { steps, output, transcript } = await play(sandbox, exercise, start, [...exercise[way], ...lastLine]);
+    const flaw = way === 'wrong' ? flawOfWrongWay(steps) : flawOfRightWay(steps);
+    if (flaw) yield [way, flaw.message, transcript, flaw.isWarning ?? false];
     const proof = way === 'solution' ? (exercise.shows ?? exercise.answer?.[0]) : undefined;
     const inOneLine = (each: string) => each.replaceAll(/\s+/g, ' ');
     if (proof && !inOneLine(output).includes(inOneLine(proof)))
@@ -90,24 +105,37 @@ async function* problemsOf(sandbox: Sandbox, exercise: Exercise, profile: Profil
 
 /** Runs the commands, and judges the cluster after each one, as a prompt does. */
 async function play(sandbox: Sandbox, exercise: Exercise, start: Start, commands: readonly string[]) {
-  const played = { verdicts: [] as Verdict[], output: '', transcript: '' };
+  const played = { steps: [] as Step[], output: '', transcript: '' };
   for (const command of commands) {
     const answer = /^answer (.*)/.exec(command)?.[1];
     const { output } = answer === undefined ? await sandbox.run(command) : { output: '' };
     const verdict = sandbox.read((view) => verdictOn(view, exercise, start, answer));
-    played.verdicts.push(verdict);
+    sandbox.read((view) => {
+      const attempt = new Attempt(view, exercise, start.facts);
+      const showsCare = attempt.changesRated('care').length > 0;
+      played.steps.push({ verdict, factsText: JSON.stringify(attempt.facts), showsCare });
+    });
     played.output += output;
     played.transcript += `$ ${command}\n${output}(${verdict.kind}) ${english(verdict.reason ?? '')}\n`;
   }
   return played;
 }
 
-function flawOfRightWay(verdicts: readonly Verdict[]): Message | undefined {
-  if (verdicts.at(-1)!.kind !== 'right') return ['this way does not pass'];
-  return verdicts.slice(0, -1).every(({ kind }) => kind === 'open') ? undefined : ['this way is judged before its end'];
+/** After its goal is reached, a way may only look. */
+function flawOfRightWay(steps: readonly Step[]): Flaw | undefined {
+  const last = steps.at(-1)!;
+  if (last.verdict.kind !== 'right') return { message: ['this way does not pass'] };
+  const passing = steps.find(({ verdict }) => verdict.kind === 'right')!;
+  if (passing.factsText !== last.factsText)
+    return { message: ['this way is judged before its end'], isWarning: passing.showsCare };
+  const isMissed =
+    last.verdict.repairedMiss || steps.some(({ verdict }) => ['wrong', 'harmful'].includes(verdict.kind));
+  return isMissed ? { message: ['this way counts as a miss'], isWarning: true } : undefined;
 }
 
-function flawOfWrongWay(verdicts: readonly Verdict[]): Message | undefined {
-  if (verdicts.some(({ kind }) => kind === 'right')) return ['the wrong way passes'];
-  return verdicts.at(-1)!.reason ? undefined : ['the wrong way gets no reason'];
+function flawOfWrongWay(steps: readonly Step[]): Flaw | undefined {
+  const passing = steps.find(({ verdict }) => verdict.kind === 'right');
+  if (passing) return { message: ['the wrong way passes'], isWarning: passing.showsCare };
+  const { verdict, showsCare } = steps.at(-1)!;
+  return verdict.reason ? undefined : { message: ['the wrong way gets no reason'], isWarning: showsCare };
 }

@@ -59,7 +59,11 @@ const roundSchema = pipe(
     /** The keys of all exercises from which the items were drawn. */
     pool: optional(array(string())),
     position: wholeNumber(0),
-    start: object({ facts: record(string(), string()), failures: array(nullable(string())) }),
+    start: object({
+      facts: record(string(), string()),
+      failures: array(nullable(string())),
+      lastOffset: optional(number()),
+    }),
   }),
   check(({ items, position }) => position < items.length),
 );

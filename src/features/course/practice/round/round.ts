@@ -121,12 +121,12 @@ export class Round {
   async prepare(): Promise<void> {
     const folder = practiceFolder(this.home);
     await Sandbox.use(this.context, async (sandbox) => {
-      const { facts, failures } = await setUp(sandbox, this.exercise, this.item.profile);
+      const start = await setUp(sandbox, this.exercise, this.item.profile);
       // This deletes the data for undo, which would take back the set-up.
       this.context.withCluster(sandbox.cluster, (session) => session.store.compact());
       makeTrustedFolder(folder);
       restoreCluster(sandbox.cluster, clusterFileIn(folder));
-      this.stored.start = { facts, failures: [...failures] };
+      this.stored.start = { ...start, failures: [...start.failures] };
     });
     resetStepRuns(folder);
     this.save();
@@ -134,9 +134,12 @@ export class Round {
 
   judge(answer?: string): Verdict {
     if (this.isSolved) return { kind: 'right' };
+    // The learner has seen the first miss, so the history needs no second look.
+    const start = { ...this.stored.start, ...(this.item.isMissed && { lastOffset: undefined }) };
     const verdict = this.context.withCluster(clusterFileIn(practiceFolder(this.home)), (session) =>
-      session.read((view) => verdictOn(view, this.exercise, this.stored.start, answer)),
+      session.read((view) => verdictOn(view, this.exercise, start, answer)),
     );
+    if (verdict.kind === 'right' && verdict.repairedMiss) this.miss();
     if (verdict.kind === 'right') this.finishExercise();
     // The verdict names the right value, and with three brokers the third guess is always right.
     else if (verdict.kind !== 'open') this.miss();

@@ -12,6 +12,8 @@ export type Facts = Readonly<Record<string, string>>;
 
 export interface Change {
   readonly name: string;
+  readonly before: string | undefined;
+  readonly after: string | undefined;
   readonly text: Phrase;
   /** No later command hides that it has happened. */
   readonly isLasting: boolean;
@@ -97,11 +99,12 @@ export function changesBetween(before: Facts, after: Facts): readonly Change[] {
       .filter((name) => form.test(name))
       .map((name): Change => {
         const parts = form.exec(name)!.slice(1);
+        const values = { name, before: before[name], after: after[name] };
         if (name === `topic ${parts[0]}` && before[name] === undefined)
-          return { name, text: ['the topic {0} was created', ...parts], isLasting: false };
+          return { ...values, text: ['the topic {0} was created', ...parts], isLasting: false };
         const isStart = name === `node ${parts[0]}` && !before[name]?.startsWith('up');
         return {
-          name,
+          ...values,
           text: [isStart ? 'broker {2} has been started' : sentence, shown(before[name]), shown(after[name]), ...parts],
           isLasting,
         };

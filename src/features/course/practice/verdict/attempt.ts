@@ -1,0 +1,76 @@
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { evaluateCheck } from '../../../common/checks/check';
+import type { Exercise } from '../format/exercise';
+import { type Change, changesBetween, type Facts, factsOf } from './facts';
+import { type Condition, conditionOf, Goal } from './goal';
+import { isThrottle, type TopicSetting, topicSettingOf, uncleanElection } from './settings';
+
+/** `care` may stay. A `detour` is no miss either, but the learner must take it back. */
+type Rating = 'asked' | 'care' | 'detour' | 'miss';
+
+/** The cluster at one moment, compared with the set-up and with the goal. */
+export class Attempt {
+  readonly facts: Facts;
+  readonly changes: readonly Change[];
+  readonly goal: Goal;
+  readonly failed: readonly Condition[];
+
+  constructor(
+    readonly view: StoredCluster,
+    private readonly exercise: Exercise,
+    readonly startFacts: Facts,
+  ) {
+    const [checks, alternative] = [exercise.checks.map(conditionOf), exercise.alternative?.map(conditionOf)];
+    const otherEnd = alternative?.every((each) => this.holds(each)) ? alternative : undefined;
+    this.facts = factsOf(view);
+    this.changes = changesBetween(startFacts, this.facts);
+    this.goal = new Goal([...checks, ...(otherEnd ?? [])], exercise.changes);
+    this.failed = otherEnd ? [] : checks.filter((each) => !this.holds(each));
+  }
+
+  changesRated(rating: Rating): readonly Change[] {
+    return this.changes.filter((change) => this.ratingOf(change) === rating);
+  }
+
+  private holds(condition: Condition): boolean {
+    return evaluateCheck(this.view, condition).passed;
+  }
+
+  private ratingOf(change: Change): Rating {
+    const { name, before, after, isLasting } = change;
+    if (this.goal.allows(name, before !== undefined)) return 'asked';
+    if (/^records \S+ written$/.test(name)) return this.hasSameAnswer() ? 'care' : 'miss';
+    if (isLasting) return 'miss';
+    if (isThrottle(change) || name === 'access') return 'detour';
+    if (name.endsWith(` config ${uncleanElection}`) && before === undefined && after === 'false') return 'care';
+    const setting = topicSettingOf(this.view, change);
+    if (setting) return this.ratingOfSetting(change, setting);
+    // A further topic is there for a test, unless it is the goal's topic with a wrong name.
+    if (/^topic \S+$/.test(name)) return this.lacksTopic() ? 'miss' : 'detour';
+    const followsRestart = name.endsWith(' leader') && this.changes.some((each) => /^node \d+$/.test(each.name));
+    return followsRestart && after !== 'none' ? 'detour' : 'miss';
+  }
+
+  private ratingOfSetting({ before, after }: Change, { topic, setting, isSame, isLessSafe }: TopicSetting): Rating {
+    const { goal, startFacts } = this;
+    if (!(`topic ${topic}` in startFacts)) return isLessSafe && goal.isAboutTopic(topic) ? 'miss' : 'care';
+    if (goal.deletes(`topic ${topic}`)) return 'care';
+    if (isSame) return after === undefined ? 'detour' : 'care';
+    if (setting === uncleanElection && goal.allows(`records ${topic} lost`) && !this.forbidsLoss()) return 'detour';
+    return isLessSafe || before !== undefined || !goal.isAboutTopic(topic) ? 'miss' : 'detour';
+  }
+
+  /** A test write can change what a question asks for, such as a lag. */
+  private hasSameAnswer(): boolean {
+    const { answer, given } = this.exercise;
+    return !answer || given.every((text) => this.holds(conditionOf(text)));
+  }
+
+  private lacksTopic(): boolean {
+    return this.failed.some(({ owner }) => owner.startsWith('topic ') && !(owner in this.facts));
+  }
+
+  private forbidsLoss(): boolean {
+    return this.goal.conditions.some(({ property, pattern }) => property === 'lost' && pattern.operator === 'none');
+  }
+}

@@ -1,0 +1,43 @@
+import { topicConfigDescriber } from '../../../../sim/cluster/configs/describeTopicConfigs';
+import { brokerConfigState, catalogOf, firstLiveBroker } from '../../../../sim/cluster/nodeConfigs';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import type { Change } from './facts';
+
+export const uncleanElection = 'unclean.leader.election.enable';
+
+/** A change of the value that applies to a topic, which is that of the brokers if the topic has none. */
+export interface TopicSetting {
+  readonly topic: string;
+  readonly setting: string;
+  readonly isSame: boolean;
+  /** The topic can now lose or refuse records that it would have kept. */
+  readonly isLessSafe: boolean;
+}
+
+/** Undefined for any other kind of change. */
+export function topicSettingOf(view: StoredCluster, { name, before, after }: Change): TopicSetting | undefined {
+  const [, topic, setting] = /^topic (\S+) config (.+)$/s.exec(name) ?? [];
+  if (!topic || !setting) return undefined;
+  const describe = topicConfigDescriber(catalogOf(view), brokerConfigState(view, firstLiveBroker(view)));
+  const inherited = describe(new Map()).find((each) => each.name === setting)?.value ?? '';
+  const [old, now] = [before ?? inherited, after ?? inherited];
+  const replicaCount = view.partitions(view.topic(topic)!)[0]?.replicas.length ?? 0;
+  return {
+    topic,
+    setting,
+    isSame: old === now,
+    isLessSafe: old !== now && isLessSafe(setting, old, now, replicaCount),
+  };
+}
+
+const limitOf = (value: string): number => (Number(value) < 0 ? Number.POSITIVE_INFINITY : Number(value));
+
+function isLessSafe(setting: string, old: string, now: string, replicaCount: number): boolean {
+  if (setting === uncleanElection) return now.toLowerCase() === 'true';
+  if (setting === 'min.insync.replicas') return Number(now) < Number(old) || Number(now) > replicaCount;
+  if (setting === 'cleanup.policy') return now.split(',').some((policy) => !old.includes(policy.trim()));
+  return /retention\.(?:ms|bytes)$|^max\.message\.bytes$/.test(setting) && limitOf(now) < limitOf(old);
+}
+
+export const isThrottle = ({ name }: Change): boolean =>
+  /\.replication\.throttled\.(?:rate|replicas)$|log\.dirs\.io\.max\.bytes\.per\.second$/.test(name);
