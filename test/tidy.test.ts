@@ -200,6 +200,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     ...forCommands,
     'features/advice/explain',
     'features/views/status',
+    'kafka/clients',
     'kafka/parsing',
     'kafka/tools',
   ],

@@ -11,8 +11,8 @@ import { restorableTerminal, type Terminal } from './slips/terminal';
 import { isWellFormed, optionsIn } from './slips/wellFormed';
 import { setUp, wishesByKind } from './slips/wishes';
 
-// Damages the right commands of labs, guides and recordings, types wishes for something else, and judges what a terminal
-// shows. It uses no code of the hints, so it also runs in a checkout of an earlier release.
+// Damages the right commands of labs, guides and recordings, types wishes for something else, and judges what a
+// terminal shows. It uses no code of the hints, so it also runs in a checkout of an earlier release.
 
 const commandsPerSource = isLong ? Infinity : 20;
 const commandsPerScript = isLong ? Infinity : 3;
@@ -121,7 +121,8 @@ test.each(isLong ? ['2.8-zk', '3.9-kraft', '4.3-kraft'] : ['4.3-kraft'])(
   { timeout: 3_600_000 },
   async (profile) => {
     const terminal = restorableTerminal();
-    const init = `kafka-lab init --seed 7 --clock manual --profile ${profile} --broker-config offsets.topic.num.partitions=1`;
+    const small = '--broker-config offsets.topic.num.partitions=1';
+    const init = `kafka-lab init --seed 7 --clock manual --profile ${profile} ${small}`;
     for (const line of [init, ...setUp]) expect((await terminal.run(line)).exitCode, line).toBe(0);
     terminal.save();
     const deletion = 'kafka-topics --bootstrap-server localhost:9092 --delete --topic';

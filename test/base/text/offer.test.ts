@@ -21,6 +21,7 @@ const withoutWarnings = [
   'base/text/korean/',
   'base/profiles/configFiles.ts',
   'cli/',
+  'features/waysIn/shell/promptHelp.ts',
   'site/lesson/story.ts',
   'features/views/picture/',
   'features/course/labs/format/template.ts',
@@ -34,6 +35,8 @@ const withoutWarnings = [
   'features/views/status/compose/adviceText.ts',
   'features/advice/explain/diagnosis/symptoms.ts',
   'features/advice/explain/cluster/brokerPage.ts: printer.printCommands',
+  // It names the loss itself.
+  'features/advice/explain/hints/reasons/uncleanSetting.ts',
   // What to type in place of a program that is not simulated
   'features/waysIn/shell/missingPrograms.ts',
   'features/operations/clock/scriptDate.ts',
