@@ -14,12 +14,12 @@ const firstNumber = seed ?? Math.floor(Math.random() * 1e9);
 /**
  * The short run has few walks that meet many kinds. Walk 8 fails if records are matched without their epochs, walk 18
  * if the disks of another partition are shown, and walk 3760 if acks=1 is offered while a broker names an old leader.
- * In walk 12, ZooKeeper fails. In walk 100138576, it loses its data.
+ * In walk 12, ZooKeeper fails. In walk 100138576, it loses its data. In walk 13, a broker needs time to catch up.
  */
 const numbers =
   count > 0
     ? Array.from({ length: count }, (_, index) => firstNumber + index)
-    : [7, 8, 9, 10, 11, 12, 15, 16, 18, 3760, 100138576];
+    : [7, 8, 9, 10, 11, 12, 13, 15, 16, 18, 3760, 100138576];
 
 /** The lines of a walk with its false claims. Empty if all claims are true. */
 async function findingsOf(walk: Walk, verdicts: Verdicts): Promise<readonly string[]> {

@@ -76,6 +76,7 @@ const changingCommands: Readonly<Record<string, number>> = {
   'kafka-lab fault cut (101|102|103|1) (|controllers|101|102|103 --outgoing|--outgoing)': 3,
   'kafka-lab fault delay {broker} (||{broker}|clients) (0ms|200ms|3s|12s|40s)': 4,
   'kafka-lab replication (stepwise|settled)': 1,
+  'kafka-lab replication catch-up (45s|5s|0s)': 2,
   'kafka-lab clock advance {time}': 12,
   'kafka-lab clock (manual|live|step)': 1,
   'kafka-lab settle': 4,

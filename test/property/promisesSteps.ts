@@ -111,6 +111,7 @@ const steps = {
   ],
   // Ends all faults of the steps slow, cut, delay and stepwise.
   quick: [1, step<'quick', object>('quick', {})],
+  catchUp: [2, step<'catchUp', { ms: number }>('catchUp', { ms: fc.constantFrom(0, 5000, 45_000) })],
   // Turns stepwise replication on or off. The step `fetch` runs single fetches of followers.
   stepwise: [3, step<'stepwise', { isOn: boolean }>('stepwise', { isOn: fc.constantFrom(true, true, false) })],
   fetch: [3, step<'fetch', { times: number }>('fetch', { times: fc.integer({ min: 1, max: 6 }) })],

@@ -1,4 +1,5 @@
 import type { ProfileId } from '../../src/base/profiles/profile';
+import { setCatchUpTime } from '../../src/sim/cluster/catchUp';
 import { cutLink, delayLink, repairLink } from '../../src/sim/cluster/linkChanges';
 import { killNode, pauseNode, resumeNode, startNode, stopNode } from '../../src/sim/cluster/nodes';
 import { runFetchStep } from '../../src/sim/log/stepwiseFetches';
@@ -155,6 +156,8 @@ export class PromisedWorld {
         return this.clearFaults();
       case 'stepwise':
         return this.fault('stepwise', '', step.isOn);
+      case 'catchUp':
+        return this.change((turn) => setCatchUpTime(turn, step.ms));
       case 'fetch':
         return this.fetch(step.times);
       case 'advance':
@@ -214,6 +217,7 @@ export class PromisedWorld {
   private clearFaults(): void {
     for (const id of brokers) this.fault('slow-follower', String(id), false);
     this.fault('stepwise', '', false);
+    this.change((turn) => setCatchUpTime(turn, 0));
     for (const { kind, target } of this.lab.session.read((view) => view.faults()))
       if (kind === 'delay') this.fault(kind, target, false);
     this.change((turn) => {

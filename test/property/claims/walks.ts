@@ -32,6 +32,7 @@ export function walkOf(number: number): Walk {
     steps.write(steps.judged),
     steps.write(),
     ...dice.subset(steps.read(), steps.read()),
+    ...(number % 13 < 2 ? steps.slowRestart() : []),
     ...Array.from({ length: dice.between(1, 10) }, () => steps.next()).flat(),
     ...(dice.one(true, false, false) ? steps.ending() : []),
     ...(layout.sessionPeer === 'zookeeper' && number % 7 >= 5 ? steps.zooKeeperFailure() : []),
@@ -50,6 +51,17 @@ class Steps {
     private readonly layout: Layout,
   ) {
     this.judged = this.anyPartition();
+  }
+
+  /** From here on, started brokers need time to catch up. */
+  slowRestart(): readonly string[] {
+    const [time, id] = [this.dice.one('45s', '1h'), this.broker()];
+    return [
+      `kafka-lab replication catch-up ${time}`,
+      `kafka-lab broker stop ${id}`,
+      this.write(this.judged),
+      `kafka-lab broker start ${id}`,
+    ];
   }
 
   next(): readonly string[] {

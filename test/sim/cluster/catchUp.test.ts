@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { User } from '../../features/course/share/user';
 import { Console } from '../../property/console';
 
 const plan = JSON.stringify({ version: 1, partitions: [{ topic: 'moved', partition: 0, replicas: [3, 1] }] });
@@ -54,6 +55,20 @@ test.each(['replication catch-up 0s', 'replication catch-up 1s', 'settle'])('%s 
   await startBehind('2.8-zk');
   await lab('clock advance 2s', command);
   expect(isr()).toEqual([1, 2, 3]);
+});
+
+test('a link keeps the time that is left', async () => {
+  const [sender, receiver] = [new User(), new User()];
+  for (const line of [
+    'kafka-lab init --seed 7',
+    `kafka-topics ${server} --create --topic pay --replica-assignment 1:2:3`,
+    ...['replication catch-up 45s', 'broker stop 1', 'broker start 1', 'clock advance 5s'].map(
+      (each) => `kafka-lab ${each}`,
+    ),
+  ])
+    await sender.run(line);
+  await receiver.run('kafka-lab open - --yes', { input: (await sender.run('kafka-lab share')).stdout });
+  expect((await receiver.run('kafka-lab status')).stdout).toContain('It needs at least 40.0 s more');
 });
 
 test('a broker that returns without a start needs no time', async () => {
