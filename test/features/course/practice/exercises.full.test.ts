@@ -6,10 +6,10 @@ import { terminalFolder } from '../../advice/explain/terminalFolder';
 
 const files = exercisesNamed(projectFolder, []);
 
-test('each exercise has an id of its own, and a translation with the same placeholders', () => {
+test('each exercise has an id of its own, a hint, a reason, and a translation with the same placeholders', () => {
   expect(new Set(files.map(({ id }) => id)).size).toBe(files.length);
   const placeholdersIn = (texts) =>
-    [texts.goal, texts.after].map((text) => text && new Set(text.match(/\{[a-z.]+\}/g)));
+    [texts.goal, texts.hint, texts.after].map((text) => new Set(text.match(/\{[a-z.]+\}/g)));
   for (const { id, exercise } of files) expect(placeholdersIn(exercise.ko), id).toEqual(placeholdersIn(exercise));
 });
 
