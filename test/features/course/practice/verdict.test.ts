@@ -7,6 +7,7 @@ const alter = `kafka-configs ${server} --alter`;
 const set = (setting: string) => `${alter} --topic pay --add-config ${setting}`;
 const unset = (name: string) => `${alter} --topic pay --delete-config ${name}`;
 const create = (options: string) => `${topics} --create --topic new --replication-factor ${options}`;
+const grow = `${topics} --alter --topic pay --partitions 2`;
 const reassign = `kafka-reassign-partitions ${server} --reassignment-json-file`;
 const move = (replicas: string, options = '') => [
   `${reassign} ${replicas}.json --execute ${options}`,
@@ -60,9 +61,12 @@ test.each([
     'right',
   ],
   ['removing first', 'pay-0 replicas 2,4', [...move('2'), ...move('2,4')], 'right, missed'],
+  ['a wrong placement', 'pay-1 replicas 4,2', [`${grow} --replica-assignment 2:3,2:4`], 'wrong, missed'],
+  ["Kafka's placement", 'pay-1 replicas 4,2', [grow], 'open'],
+  ['a wrong setting', 'topic pay retention-ms 9000000', [set('segment.ms=9000000')], 'wrong, missed'],
   ['a part of the work', 'topic new partitions 7', [create('2')], 'open'],
 ])('one verdict at the end judges %s', async (_, check, commands, expected) => {
-  const { succeed, run } = folderWith({ checks: [check] });
+  const { succeed, run } = folderWith({ checks: [check], changes: ['topic pay partitions'] });
   for (const command of ['kafka-lab practice mine.yaml --yes', ...commands]) await succeed(command);
   const { verdict, round } = JSON.parse((await run('kafka-lab practice check --format json')).out).data;
   expect(`${verdict.kind}${round[0].isMissed ? ', missed' : ''}`, verdict.says).toBe(expected);

@@ -98,10 +98,10 @@ export class RoundPrinter {
     const { kind, reason } = verdict;
     const { paint, round, translate } = this;
     if (kind === 'open') return this.print(reason ? ['Not yet. {0}', reason] : ['The goal is not reached yet.']);
-    if (kind === 'right' && verdict.repairedMiss)
-      this.print(
-        `${paint.bad('\u2717')} ${translate(['You have repaired a mistake, but it counts. {0}', verdict.repairedMiss])}`,
-      );
+    if (kind === 'right' && verdict.repairedMiss) {
+      const text = translate(['You have repaired a mistake, but it counts. {0}', verdict.repairedMiss]);
+      this.print(`${paint.bad('\u2717')} ${text}`);
+    }
     if (reason) {
       this.print(`${paint.bad('\u2717')} ${translate(reason)}`);
       if (kind === 'harmful')

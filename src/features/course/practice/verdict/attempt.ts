@@ -1,3 +1,4 @@
+import type { History } from '../../../../sim/model/history';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { evaluateCheck } from '../../../common/checks/check';
 import type { Exercise } from '../format/exercise';
@@ -19,6 +20,7 @@ export class Attempt {
     readonly view: StoredCluster,
     private readonly exercise: Exercise,
     readonly startFacts: Facts,
+    readonly history: History = view.past,
   ) {
     const [checks, alternative] = [exercise.checks.map(conditionOf), exercise.alternative?.map(conditionOf)];
     const otherEnd = alternative?.every((each) => this.holds(each)) ? alternative : undefined;
@@ -57,7 +59,10 @@ export class Attempt {
     if (goal.deletes(`topic ${topic}`)) return 'care';
     if (isSame) return after === undefined ? 'detour' : 'care';
     if (setting === uncleanElection && goal.allows(`records ${topic} lost`) && !this.forbidsLoss()) return 'detour';
-    return isLessSafe || before !== undefined || !goal.isAboutTopic(topic) ? 'miss' : 'detour';
+    const isInWrongSetting = this.failed.some(
+      ({ property, pattern }) => property.startsWith('config ') && pattern.values[0] === after,
+    );
+    return isLessSafe || isInWrongSetting || before !== undefined || !goal.isAboutTopic(topic) ? 'miss' : 'detour';
   }
 
   /** A test write can change what a question asks for, such as a lag. */

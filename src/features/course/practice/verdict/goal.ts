@@ -101,6 +101,9 @@ export class Goal {
   }
 
   isAboutTopic(topic: string): boolean {
-    return this.conditions.some(({ owner }) => owner === `topic ${topic}` || owner.replace(/-[\d*]+$/, '') === topic);
+    const isItsPartition = (name: string) => name.replace(/-[\d*]+$/, '') === topic;
+    return this.conditions.some(
+      ({ owner, target }) => owner === `topic ${topic}` || [owner, target.argument].some(isItsPartition),
+    );
   }
 }

@@ -49,7 +49,7 @@ export function whyMissed(view: StoredCluster, failed: Condition): Phrase {
   return failed.property.endsWith('.ms') ? withDuration(reason, Number(queryValue(view, failed))) : reason;
 }
 
-/** What is left to do. It names neither the expected value nor a broker, topic or setting that the learner must find. */
+/** What is left to do. It names neither the expected value nor anything that the learner must find. */
 export function whatRemains(view: StoredCluster, failed: Condition): Phrase {
   const { property, target, pattern } = failed;
   const needsSync = ['isr', 'under-replicated', 'under-min-isr', 'replicas'].includes(property);

@@ -21,20 +21,20 @@ export function topicSettingOf(view: StoredCluster, { name, before, after }: Cha
   const describe = topicConfigDescriber(catalogOf(view), brokerConfigState(view, firstLiveBroker(view)));
   const inherited = describe(new Map()).find((each) => each.name === setting)?.value ?? '';
   const [old, now] = [before ?? inherited, after ?? inherited];
-  const replicaCount = view.partitions(view.topic(topic)!)[0]?.replicas.length ?? 0;
+  const smallestIsr = Math.min(...view.partitions(view.topic(topic)!).map(({ isr }) => isr.length));
   return {
     topic,
     setting,
     isSame: old === now,
-    isLessSafe: old !== now && isLessSafe(setting, old, now, replicaCount),
+    isLessSafe: old !== now && isLessSafe(setting, old, now, smallestIsr),
   };
 }
 
 const limitOf = (value: string): number => (Number(value) < 0 ? Number.POSITIVE_INFINITY : Number(value));
 
-function isLessSafe(setting: string, old: string, now: string, replicaCount: number): boolean {
+function isLessSafe(setting: string, old: string, now: string, smallestIsr: number): boolean {
   if (setting === uncleanElection) return now.toLowerCase() === 'true';
-  if (setting === 'min.insync.replicas') return Number(now) < Number(old) || Number(now) > replicaCount;
+  if (setting === 'min.insync.replicas') return Number(now) < Number(old) || Number(now) > smallestIsr;
   if (setting === 'cleanup.policy') return now.split(',').some((policy) => !old.includes(policy.trim()));
   return /retention\.(?:ms|bytes)$|^max\.message\.bytes$/.test(setting) && limitOf(now) < limitOf(old);
 }

@@ -37,7 +37,7 @@ function failuresOf(view: StoredCluster, { checks }: Exercise): Start['failures'
   return results.map(({ passed, message }) => (passed ? null : english(message)));
 }
 
-/** Judges the cluster, and never the commands. @param answer the learner's answer to a question */
+/** Judges the cluster, whichever commands led to it. @param answer the learner's answer to a question */
 export function verdictOn(view: StoredCluster, exercise: Exercise, start: Start, answer?: string): Verdict {
   const attempt = new Attempt(view, exercise, start.facts);
   const harm = harmIn(attempt);
@@ -91,7 +91,7 @@ function earlierMiss(view: StoredCluster, exercise: Exercise, { facts, lastOffse
   try {
     for (const { offset } of past.moments(view, () => {})) {
       if (offset <= lastOffset || offset === present) continue;
-      const reason = mistakeIn(new Attempt(past.view, exercise, facts));
+      const reason = mistakeIn(new Attempt(past.view, exercise, facts, view.past));
       if (reason) return reason;
     }
     return undefined;

@@ -1,3 +1,4 @@
+import type { TopicPartition } from '../../../../base/protocol/topicPartition';
 import type { Attempt } from './attempt';
 import type { Change } from './facts';
 import { type Condition, readsFact } from './goal';
@@ -6,9 +7,14 @@ import { topicSettingOf } from './settings';
 /** Whether a check fails because the learner has chosen a value that is no step towards the goal. */
 export function hasWrongValue(attempt: Attempt, failed: Condition): boolean {
   const { owner, property } = failed;
-  if (property === 'replication-factor') return owner in attempt.facts && !(owner in attempt.startFacts);
+  const isNew = owner in attempt.facts && !(owner in attempt.startFacts);
+  if (property === 'replication-factor') return isNew;
+  // One partition is what a topic gets if the learner has not chosen yet.
+  if (property === 'partitions' && isNew) return attempt.facts[`${owner} partitions`] !== '1';
   if (property === 'replicas') return hasWrongReplicas(attempt, failed);
-  return attempt.changesRated('asked').some((change) => readsFact(failed, change.name) && isChoice(attempt, change));
+  const changes = attempt.changesRated('asked').filter(({ name }) => readsFact(failed, name));
+  if (property === 'overrides') return changes.some(({ after }) => after !== undefined);
+  return changes.some((change) => isChoice(attempt, change));
 }
 
 /** One command sets each of these values, so no way needs another value first. */
@@ -18,12 +24,20 @@ function isChoice({ view }: Attempt, change: Change): boolean {
 }
 
 /** A move may go in steps, such as adding a replica before removing one. */
-function hasWrongReplicas({ facts, startFacts }: Attempt, { owner, pattern }: Condition): boolean {
+function hasWrongReplicas(attempt: Attempt, { owner, pattern, target }: Condition): boolean {
+  const { facts, startFacts } = attempt;
   const [before, now] = [startFacts, facts].map((each) => each[`${owner} replicas`]?.split(','));
   if (!now || pattern.operator !== 'is') return false;
   const lists = [...pattern.values.map((each) => each.split(',')), ...(before ? [before] : [])];
   if (lists.every(({ length }) => now.length < length)) return true;
-  // Kafka may have placed a new partition, which the learner then moves.
-  if (!before) return false;
+  if (!before) return isPlacedByHand(attempt, target.subject as TopicPartition);
   return now.some((id) => !lists.flat().includes(id)) || !lists.some(([preferred]) => preferred === now[0]);
+}
+
+/** Otherwise Kafka has placed the new partition, and the learner may move it next. */
+function isPlacedByHand({ view, history }: Attempt, { topic, partition }: TopicPartition): boolean {
+  const creations = history.records({ type: 'PartitionRecord', topicId: view.topic(topic)!.topicId, partition });
+  return [...creations].some(
+    ({ cause }) => cause.kind === 'command' && cause.words.some((word) => word.startsWith('--replica-assignment')),
+  );
 }
