@@ -17,10 +17,8 @@ export const practiceVerdictSentences = {
   'A setting still overrides the default.': '기본값을 덮어쓰는 설정이 남아 있습니다.',
   'A setting still needs another value.': '값을 바꿔야 할 설정이 남아 있습니다.',
   'An offset of the group still has to move.': '옮겨야 할 그룹 오프셋이 남아 있습니다.',
-  'A broker runs, but is not in sync yet. To wait: {0}':
-    '실행 중이지만 동기화되지 않은 브로커가 있습니다. 기다리기: {0}',
-  'Time passes only by commands here. If you need to wait: {0}':
-    '여기서는 명령으로만 시간이 흐릅니다. 기다려야 한다면: {0}',
+  'A broker is still catching up. To wait: {0}': '복제를 따라잡는 중인 브로커가 있습니다. 기다리기: {0}',
+  'If you need to let time pass: {0}': '기다려야 한다면: {0}',
   'A broker has not completed its restart.': '재시작을 마치지 않은 브로커가 있습니다.',
   'A broker still has to be shut down.': '종료해야 할 브로커가 남아 있습니다.',
   'There is more to delete.': '삭제할 대상이 남아 있습니다.',

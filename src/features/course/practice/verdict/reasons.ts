@@ -56,8 +56,8 @@ export function whatRemains(view: StoredCluster, failed: Condition): Phrase {
   // Naming the next stop or election now would invite haste.
   if (isCatchingUp(view))
     return needsSync
-      ? ['A broker runs, but is not in sync yet. To wait: {0}', waitCommand]
-      : ['Time passes only by commands here. If you need to wait: {0}', waitCommand];
+      ? ['A broker is still catching up. To wait: {0}', waitCommand]
+      : ['If you need to let time pass: {0}', waitCommand];
   if (target.aspect === clusterChecks.aspects.throttles && queryValue(view, failed) !== '0') return throttleIsSet;
   if (eventOf(failed)?.name === 'restart') return ['A broker has not completed its restart.'];
   if (property === 'process' && pattern.values[0] === 'stopped') return ['A broker still has to be shut down.'];
