@@ -3,6 +3,7 @@ import { english } from './base/text/phrase';
 import { ColourCodes } from './base/text/visible';
 import { unlessFailed } from './base/unlessFailed';
 import { printNoticeForNodes } from './features/advice/explain/hints/notices';
+import { activityIn, currentActivity } from './features/common/activity/current';
 import { bashScriptAround } from './features/common/command/bashScript';
 import { flushBeforeWait, pause, terminalColumns, wholeInput } from './features/common/command/commandStreams';
 import type { CliContext } from './features/common/command/context';
@@ -25,8 +26,7 @@ import { runCli } from './runCli';
 import { runTool } from './runTool';
 import { runToolWithHint } from './runToolWithHint';
 import { addStepRun, outcomeOfRun } from './storage/files/stepRuns';
-import { activeLab, clusterHome, currentPaths, foregroundFolderOf } from './storage/locations/clusterPaths';
-import { isDrillRunning } from './storage/locations/drillFolder';
+import { clusterHome, currentPaths, foregroundFolderOf } from './storage/locations/clusterPaths';
 import { CommandRecorder } from './storage/sessions/commandRecorder';
 import { closeSessions, openSession, openSessions, withRecorder, withSession } from './storage/sessions/openSessions';
 
@@ -188,7 +188,7 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
       const { runClockProgram } = await import('./features/operations/clock/scriptClock');
       return await runClockProgram(argv.slice(1), streams, (own) => runNamedCommand(name, own, streams));
     }
-    if (isDrillRunning()) {
+    if (currentActivity().recordsMoves) {
       if (isTool) streams = { ...streams, hidesHints: true };
       const { runInDrill } = await import('./features/course/drills/playing/learnerCommand');
       const exitCode = await runInDrill(await cliContext(argv, streams, words), words, streams);
@@ -224,7 +224,7 @@ function letServeFollow(): void {
 function noteRunInLab(words: readonly string[], exitCode: number): void {
   try {
     const home = clusterHome();
-    const id = activeLab(home);
+    const id = activityIn(home).clusterId;
     if (id === undefined) return;
     addStepRun(home, id, { words: storedWords(words), ...outcomeOfRun(words[0]!, exitCode, currentCommand()) });
   } catch {

@@ -1,4 +1,5 @@
 import { english } from './base/text/phrase';
+import { currentActivity } from './features/common/activity/current';
 import { ignoreFailedSearch, printHintLine, showsHints } from './features/common/command/hint';
 import { localized } from './features/common/command/language';
 import { reportFailure } from './features/common/command/reportFailure';
@@ -11,7 +12,6 @@ import { currentCommand } from './host/process/commandState';
 import type { Streams } from './host/terminal/streams';
 import { tools } from './kafka/tools/registry';
 import { type OpenContext, runTool } from './runTool';
-import { isPractising } from './storage/locations/practiceFolder';
 import { isReplayed, openSessions } from './storage/sessions/openSessions';
 
 const speedNotice = ['The speed figures come from a simulation, and say nothing about the speed of Kafka.'] as const;
@@ -76,7 +76,7 @@ function noteSearches(streams: Streams, openContext: OpenContext): NoteSearches 
       const note = needlessElectionNote(view, run);
       if (note) return localized(context, note);
     }
-    if (run.words[0] === 'kafka-configs' && view?.hasPartitionWithoutLeader() && !isPractising()) {
+    if (run.words[0] === 'kafka-configs' && view?.hasPartitionWithoutLeader() && !currentActivity().isFromMemory) {
       const { uncleanSettingNote } = await import('./features/advice/explain/hints/reasons/uncleanSetting');
       const note = uncleanSettingNote(view, run.firstOffset);
       if (note && !(await isClusterHidden(streams))) return localized(context, note);
@@ -85,7 +85,7 @@ function noteSearches(streams: Streams, openContext: OpenContext): NoteSearches 
   };
   const hint = async (run: ToolRun) => {
     // In a round, a cause may be the answer.
-    if (isPractising() || (await isClusterHidden(streams))) return undefined;
+    if (currentActivity().isFromMemory || (await isClusterHidden(streams))) return undefined;
     const [name, ...argv] = run.words;
     const context = await openContext(streams);
     const view = name === 'kafka-topics' ? currentView() : undefined;

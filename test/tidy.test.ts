@@ -32,6 +32,7 @@ const forCommands = [
   'storage/sessions',
   ...clusterFiles,
   'kafka/tools/registry',
+  'features/common/activity',
   'features/common/command',
   'features/common/checks',
 ];
@@ -122,6 +123,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     ...inSim('model/listeners', 'model/time', 'model/topicNames'),
   ],
 
+  'features/common/activity': ['base', 'host', 'storage/files', 'storage/locations'],
   'features/common/checks': forCommands,
   'features/common/command': [
     ...forCommands,
@@ -276,7 +278,6 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
 
   // Besides the features, the definitions of commands need only the names and limits of values.
   cli: [
-    'storage/locations/practiceFolder',
     'base',
     'features',
     'host/interfaces',
@@ -411,6 +412,14 @@ describe('the folders of src', () => {
     const text = "import { fileSystem } from '../host';\nimport { pathToOpen } from '../process/commandState';";
     expect(lookups({ path: 'host/shell/madeUp.ts', text })).toEqual(['fileSystem', 'pathToOpen']);
     expect(files.filter(({ path }) => isIn(path, ['host/shell'])).flatMap(lookups)).toEqual([]);
+  });
+
+  test('code outside the course asks for the properties of an activity, and never for its kind', () => {
+    const asksForKind =
+      /\b(?:activeLab|isDrillRunning|isPractising|hasSitting)\(|\b(?:drill|practice)LabId\b|activityKind(?!\])/;
+    const mayAsk = ['storage', 'features/common/activity', 'features/course'];
+    const asking = files.filter(({ path, code }) => !isIn(path, mayAsk) && asksForKind.test(code));
+    expect(asking.map(({ path }) => path)).toEqual([]);
   });
 
   test('only sim emits records', () => {
@@ -576,6 +585,7 @@ describe('the folders of src', () => {
 test("only replaceUserFile replaces a user's file", () => {
   const below = (folder: string, names: string) => names.split(' ').map((name) => `${folder}/${name}.ts`);
   const inOwnFolders = [
+    'storage/files/stateFile.ts',
     ...below('features/advice', 'explain/diagnosis/trials rehearse/reassign'),
     ...below('features/common', 'commandsOnPath/programEnvironment'),
     ...below('features/course', 'exams/sitting practice/round/practiceFile'),

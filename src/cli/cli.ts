@@ -3,13 +3,13 @@ import { profiles } from '../base/profiles/profiles';
 import { wrapWords } from '../base/text/columns';
 import { languageCodes } from '../base/text/language';
 import type { Phrase } from '../base/text/phrase';
+import { currentActivity } from '../features/common/activity/current';
 import { CheckFailed, type CliContext, CliExit, CliRefusal, CliUsageError } from '../features/common/command/context';
 import { printHintLine } from '../features/common/command/hint';
 import { localized, userTranslator } from '../features/common/command/language';
 import { warnOfLoss } from '../features/common/command/lossWarning';
 import { refuseIfClosedByExam } from '../features/course/exams/closedCommands';
 import { printWaitingWork } from '../features/course/exams/waitingWork';
-import { requireOpenInRound, withPracticeForLab } from '../features/course/practice/round/openCommands';
 import { refusedIdsHint, type TypedCommand } from '../features/operations/nodes/refusedIds';
 import type { OwnHelp } from '../features/waysIn/completion/commandLine';
 import { fileSystem } from '../host/host';
@@ -17,7 +17,6 @@ import { ShellEndedError } from '../host/interfaces/shell';
 import { join } from '../host/paths';
 import { tools } from '../kafka/tools/registry';
 import { RefusedOperation } from '../sim/operations/operation';
-import { isPractising } from '../storage/locations/practiceFolder';
 import { languageOption } from './arguments';
 import { addAssertCommand } from './assert';
 import { addClockCommand } from './clock';
@@ -230,8 +229,8 @@ export async function cli(context: CliContext): Promise<number> {
     return exitCode;
   };
   const failUsage = (problem: Phrase) => fail(['error: {0} (see --help)', problem], usageExitCode);
-  const isInRound = isPractising();
-  const argv = isInRound ? withPracticeForLab(context.argv) : context.argv;
+  const activity = currentActivity();
+  const argv = activity.redirect?.(context.argv) ?? context.argv;
   let typed: TypedCommand | undefined;
   const program = emptyProgram()
     .description("Learn how Kafka keeps data safe, on a simulated cluster with Kafka's own commands.")
@@ -248,7 +247,8 @@ export async function cli(context: CliContext): Promise<number> {
     .configureHelp(helpWithMainTools(context))
     .hook('preAction', (_, command) => {
       typed = { names: namesOf(command), list: command.registeredArguments[0]?.variadic ? command.args : [] };
-      if (isInRound) requireOpenInRound(namesOf(command));
+      const refusal = activity.refusalOf?.(namesOf(command));
+      if (refusal) throw new CliRefusal(refusal);
       return refuseIfClosedByExam(namesOf(command));
     })
     .addHelpText('after', () => toolsSection(context))

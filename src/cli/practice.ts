@@ -3,7 +3,7 @@ import { profileIds } from '../base/profiles/releases';
 import type { CliContext } from '../features/common/command/context';
 import type { FormatOption } from '../features/common/command/output';
 import type { StartOptions } from '../features/course/practice/commands/start';
-import { runPracticePrompt } from '../features/waysIn/shell/shell';
+import { runPrompt } from '../features/waysIn/shell/shell';
 import { formatOption, wholeNumber } from './arguments';
 import { cliHelp } from './completion';
 import { example } from './help';
@@ -39,7 +39,8 @@ export function addPracticeCommand(program: Command, context: CliContext): void 
     .addHelpText('after', example('kafka-lab practice', 'kafka-lab practice configs elections --seed 42'))
     .action(async (names: readonly string[], options: StartOptions) => {
       const { practise } = await import('../features/course/practice/commands/start');
-      const openPrompt = () => runPracticePrompt(context, (words) => cliHelp(program, words, context));
+      const openPrompt = (goesOn: () => boolean) =>
+        runPrompt(context, (words) => cliHelp(program, words, context), goesOn);
       return practise(context, names, options, openPrompt);
     });
   const add = (name: string, description: string, words = name) =>

@@ -1,10 +1,10 @@
 import { type Command, Option } from 'commander';
 import { printNoticeForClients } from '../features/advice/explain/hints/notices';
 import { produceReason } from '../features/advice/explain/hints/reasons/produceReason';
+import { currentActivity } from '../features/common/activity/current';
 import type { CliContext } from '../features/common/command/context';
 import { isClusterHidden } from '../features/course/labs/attempt/hiddenCluster';
 import { type ProduceOptions, produceRecords, warnOfTransactionOptions } from '../features/operations/produce';
-import { isPractising } from '../storage/locations/practiceFolder';
 import { wholeNumber } from './arguments';
 import { example } from './help';
 
@@ -51,7 +51,7 @@ export function addProduceCommand(program: Command, context: CliContext): void {
       const given = ['end', 'epoch'].filter((name) => command.getOptionValueSource(name) === 'cli');
       if (options.transactionalId === undefined) warnOfTransactionOptions(context, given);
       await produceRecords(context, topic, values, options, async (view, trace, firstOffset) => {
-        if (isPractising() || (await isClusterHidden(context.streams))) return undefined;
+        if (currentActivity().isFromMemory || (await isClusterHidden(context.streams))) return undefined;
         return produceReason(view, { topic, partition: options.partition, trace, firstOffset });
       });
       printNoticeForClients(context, { ...options, topic });

@@ -3,6 +3,7 @@ import type { Result } from '../../base/result';
 import { type Phrase, PhraseError } from '../../base/text/phrase';
 import { rewrittenText } from '../../base/text/rewrittenText';
 import { decodedText, encodingMessage, isUnicodeText } from '../../base/text/textEncoding';
+import { activityIn, currentActivity } from '../../features/common/activity/current';
 import { homeFolder } from '../../host/browser/browserHost';
 import { withFileErrors } from '../../host/files/fileErrors';
 import { inScratchFolder } from '../../host/files/scratchFolder';
@@ -11,9 +12,7 @@ import { basename, dirname, join } from '../../host/paths';
 import { absolutePath, currentCommand } from '../../host/process/commandState';
 import { snapshotsOf } from '../../storage/files/snapshots';
 import { replaceUserFile } from '../../storage/files/userFile';
-import { activeLab, activeLink, baseHome, clusterFileIn } from '../../storage/locations/clusterPaths';
-import { drillLabId, isDrillRunning } from '../../storage/locations/drillFolder';
-import { isPractising } from '../../storage/locations/practiceFolder';
+import { activeLink, baseHome, clusterFileIn } from '../../storage/locations/clusterPaths';
 import { asCommand, type Place, runUnseen } from '../worker/serviceCommand';
 import { type FileKind, fileKindOf } from './fileKinds';
 
@@ -101,8 +100,7 @@ export class FileService {
   exported(place: Place, language: string): Answer<{ readonly name: string; readonly content: Uint8Array }> {
     return asCommand(place, ({ home }) =>
       inScratchFolder('export', async (folder) => {
-        const id = activeLab(home);
-        const name = `${id === undefined || id === drillLabId ? 'cluster' : id}.klab`;
+        const name = `${activityIn(home).labId ?? 'cluster'}.klab`;
         await runUnseen(['kafka-lab', 'export', join(folder, name)], language);
         return { name, content: read(join(folder, name)) };
       }),
@@ -112,12 +110,10 @@ export class FileService {
   safeguard(place: Place): Answer<Safeguard> {
     return asCommand(place, () => {
       const home = baseHome();
-      if (isDrillRunning())
-        throw new PhraseError(['A drill is running. End it first: kafka-lab drill finish, or kafka-lab drill quit']);
-      if (isPractising())
-        throw new PhraseError(['A round of practice is running. Leave it first: kafka-lab practice quit']);
+      const { leaveFirst } = currentActivity();
+      if (leaveFirst) throw new PhraseError(leaveFirst);
       const leavesLink = activeLink(home) !== undefined;
-      const leavesLab = activeLab(home) !== undefined;
+      const leavesLab = activityIn(home).clusterId !== undefined;
       const snapshot = fileSystem().exists(clusterFileIn(home)) ? newSnapshotName(clusterFileIn(home)) : undefined;
       const commands: string[][] = [];
       if (leavesLink) commands.push(['kafka-lab', 'open', '--back']);

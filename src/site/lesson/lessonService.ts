@@ -1,6 +1,8 @@
 import { profiles } from '../../base/profiles/profiles';
 import type { Result } from '../../base/result';
 import type { Phrase } from '../../base/text/phrase';
+import type { ByActivity } from '../../features/common/activity/activity';
+import { activityIn } from '../../features/common/activity/current';
 import type { CliContext } from '../../features/common/command/context';
 import { currentCatalog, type ListedDrill, listedDrills } from '../../features/course/drills/commands/list';
 import { minutesText } from '../../features/course/drills/commands/printer';
@@ -17,15 +19,9 @@ import { fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
 import { progressName } from '../../storage/files/labProgress';
 import { stepRunsName } from '../../storage/files/stepRuns';
-import { activeLab, baseHome } from '../../storage/locations/clusterPaths';
-import {
-  drillLabId,
-  hasSitting,
-  isDrillRunning,
-  runningDrillFile,
-  sittingFile,
-} from '../../storage/locations/drillFolder';
-import { isPractising, practiceFile } from '../../storage/locations/practiceFolder';
+import { baseHome } from '../../storage/locations/clusterPaths';
+import { runningDrillFile, sittingFile } from '../../storage/locations/drillFolder';
+import { practiceFile } from '../../storage/locations/practiceFolder';
 import { asCommand, type Place } from '../worker/serviceCommand';
 import { labLesson, needsInstalledTool } from './labLesson';
 import { LabReview } from './labReview';
@@ -60,23 +56,28 @@ export class LessonService {
       const labFiles = [progressName, stepRunsName].map((name) => join(dirname(path), name));
       const files = [...labFiles, runningDrillFile(home), sittingFile(home), practiceFile(home)];
       // The story's progress is in the cluster itself.
-      if (activeLab(home) === undefined) files.push(path);
+      if (activityIn(home).clusterId === undefined) files.push(path);
       return [path, fileSystem().exists(path), ...files.map((file) => fileSystem().changeMark(file))].join();
     });
   }
 
   current(place: Place): Promise<Result<Lesson, Phrase>> {
     return asCommand(place, async (context): Promise<Lesson> => {
-      const { home } = context;
-      if (isPractising()) return (await import('./practiceLesson')).practiceLesson(context);
-      if (isDrillRunning()) return this.drillLesson(context);
-      const id = activeLab(home);
-      if (id === drillLabId) return finishedDrill(context);
-      const attempt = activeAttempt(context);
-      if (attempt) return labLesson(attempt, context.wallClock());
-      const sitting = hasSitting(home) ? loadSitting(home) : undefined;
-      if (sitting && !sitting.isHandedIn) return examLesson(sitting);
-      return ownCluster(context);
+      const lessons = {
+        own: () => undefined,
+        lab: () => {
+          const attempt = activeAttempt(context);
+          return attempt && labLesson(attempt, context.wallClock());
+        },
+        round: async () => (await import('./practiceLesson')).practiceLesson(context),
+        drill: () => this.drillLesson(context),
+        debriefing: () => finishedDrill(context),
+        exam: () => {
+          const sitting = loadSitting(context.home);
+          return sitting.isHandedIn ? undefined : examLesson(sitting);
+        },
+      };
+      return lessons[activityIn(context.home).activityKind]() ?? ownCluster(context);
     });
   }
 
@@ -120,8 +121,11 @@ export class LessonService {
   /** Continues the active lab or round in another language, as `kafka-lab lab start --lang` does. */
   async switchLanguage(place: Place, language: string): Promise<void> {
     await asCommand(place, async (context) => {
-      if (isPractising()) (await import('./practiceLesson')).switchLanguageOfRound(context, language);
-      else activeAttempt(context)?.withLanguage(language);
+      const switches: ByActivity<() => unknown> = {
+        lab: () => activeAttempt(context)?.withLanguage(language),
+        round: async () => (await import('./practiceLesson')).switchLanguageOfRound(context, language),
+      };
+      await switches[activityIn(context.home).activityKind]?.();
     });
   }
 

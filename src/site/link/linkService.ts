@@ -1,6 +1,7 @@
 import type { Result } from '../../base/result';
 import type { Message, Phrase } from '../../base/text/phrase';
-import { requireNoPractice } from '../../features/common/command/clusterPath';
+import { currentActivity } from '../../features/common/activity/current';
+import { requireOpenViews } from '../../features/common/command/clusterPath';
 import { drillLinks } from '../../features/course/drillLinks';
 import { NoLinkPossible } from '../../features/course/share/clusterLink';
 import type { Link } from '../../features/course/share/link';
@@ -45,7 +46,7 @@ export class LinkService {
     return asCommand(place, async (context): Promise<Shared> => {
       const site = place?.environment.KAFKA_LAB_SITE || siteVariables.KAFKA_LAB_SITE;
       try {
-        requireNoPractice();
+        if (currentActivity().isFromMemory) requireOpenViews();
         const { fragment, notes } = await makeLink(context, subject === 'lab' ? { lab: true } : {}, drillLinks);
         return { link: `${site ?? pageFileName}#${fragment}`, notes, hasSite: site !== undefined };
       } catch (error) {

@@ -1,6 +1,7 @@
 import {
   array,
   boolean,
+  custom,
   finite,
   is,
   literal,
@@ -19,9 +20,9 @@ import { unlessFailed } from '../../base/unlessFailed';
 import { withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { replaceText } from '../../host/files/wholeText';
-import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
 import { clusterFileIn, labFolder } from '../locations/clusterPaths';
+import { StateFile } from './stateFile';
 
 export interface GivenAnswer {
   readonly text: string;
@@ -128,11 +129,6 @@ export function writeProgress(path: string, progress: Progress): void {
   withFileErrors(path, 'written', () => replaceText(path, `${JSON.stringify(progress, null, 2)}\n`));
 }
 
-/** Reads the stored progress from the text that `read` returns. Undefined if there is none, or if it is damaged. */
-export function readProgress(read: () => string | undefined): Progress | undefined {
-  return unlessFailed(() => parseProgress(JSON.parse(read() ?? '')));
-}
-
 const finiteNumber = pipe(number(), finite());
 
 const stepSchema = object({
@@ -200,5 +196,13 @@ export function progressOfLab(home: string, id: string): Progress | undefined {
 
 /** The progress that is stored in a lab's folder. Undefined if there is none, or if it is damaged. */
 export function progressIn(folder: string): Progress | undefined {
-  return readProgress(() => fileSystem().readText(join(folder, progressName)));
+  return unlessFailed(() => progressFileIn(folder).state);
+}
+
+/** @throws ClusterFileError */
+export function progressFileIn(folder: string): StateFile<Progress> {
+  return new StateFile(
+    join(folder, progressName),
+    custom<Progress>((value) => is(progressSchema, value)),
+  );
 }

@@ -1,4 +1,3 @@
-import { unlessFailed } from '../../base/unlessFailed';
 import { ClusterFileError } from '../../host/files/fileErrors';
 import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
@@ -37,9 +36,4 @@ export function sittingFile(home: string): string {
 /** Whether an exam was started in this folder. */
 export function hasSitting(home: string): boolean {
   return fileSystem().exists(sittingFile(home));
-}
-
-export function languageOfDrill(home: string): string | undefined {
-  const language: unknown = unlessFailed(() => JSON.parse(fileSystem().readText(runningDrillFile(home))).language);
-  return typeof language === 'string' ? language : undefined;
 }

@@ -1,5 +1,4 @@
 import { unlessFailed } from '../../base/unlessFailed';
-import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
 import { activeLab, clusterHome, labFolder } from './clusterPaths';
 
@@ -15,9 +14,4 @@ export const practiceFile = (home: string): string => join(practiceFolder(home),
 export function isPractising(): boolean {
   // Without a working directory there is no round. Commands that need the directory report the error themselves.
   return unlessFailed(() => activeLab(clusterHome())) === practiceLabId;
-}
-
-export function languageOfPractice(home: string): string | undefined {
-  const language: unknown = unlessFailed(() => JSON.parse(fileSystem().readText(practiceFile(home))).round.language);
-  return typeof language === 'string' ? language : undefined;
 }

@@ -20,6 +20,7 @@ import { findingSentences } from './findings';
 import { helpSentences } from './help';
 import { labSentences } from './lab';
 import { labQualitySentences } from './labQuality';
+import { learnSentences } from './learn';
 import { lintSentences } from './lint';
 import { metricSentences } from './metrics';
 import { nodeSentences } from './nodes';
@@ -58,6 +59,7 @@ export const korean = {
   ...toolReasonSentences,
   ...slipSentences,
   ...labSentences,
+  ...learnSentences,
   ...practiceSentences,
   ...practiceVerdictSentences,
   ...drillSentences,

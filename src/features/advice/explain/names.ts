@@ -5,10 +5,9 @@ import { fileSystem } from '../../../host/host';
 import { findPartition } from '../../../sim/model/findPartition';
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import { existingPartition } from '../../../sim/operations/operation';
-import { isDrillRunning } from '../../../storage/locations/drillFolder';
 import { pathExists } from '../../../storage/store/clusterFile';
+import { currentActivity } from '../../common/activity/current';
 import { inEnglish } from '../../common/command/claimData';
-import { requireNoPractice } from '../../common/command/clusterPath';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { userLanguage } from '../../common/command/language';
 import { withOtherFolders } from '../../common/command/noCluster';
@@ -60,11 +59,8 @@ function requireCluster(context: CliContext): void {
 }
 
 function refuseIfClusterIsHidden(): void {
-  requireNoPractice();
-  if (isDrillRunning())
-    throw new CliRefusal([
-      'During a drill, explain knows only words, settings and errors. Stuck? kafka-lab drill hint',
-    ]);
+  const { closedViews } = currentActivity();
+  if (closedViews) throw new CliRefusal(closedViews.explain);
 }
 
 /** The name in a question ("what is the ISR?", "ISR이란") or in a setting with its value ("retention.ms=1000"). */

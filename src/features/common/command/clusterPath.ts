@@ -1,9 +1,7 @@
 import type { Phrase } from '../../../base/text/phrase';
 import { whyClusterUntrusted } from '../../../host/files/ownership';
-import { activeLab } from '../../../storage/locations/clusterPaths';
-import { isDrillRunning } from '../../../storage/locations/drillFolder';
-import { isPractising } from '../../../storage/locations/practiceFolder';
 import { pathExists } from '../../../storage/store/clusterFile';
+import { activityIn, currentActivity } from '../activity/current';
 import { type CliContext, CliRefusal } from './context';
 import { usesWindowsShell } from './shownCommands';
 
@@ -16,7 +14,7 @@ import { usesWindowsShell } from './shownCommands';
  * @throws CliRefusal if commands here use a trusted cluster of a parent folder
  */
 export function newClusterPath({ path, ownPath, home }: CliContext): string {
-  if (path === ownPath || activeLab(home) !== undefined || whyClusterUntrusted(path, home) !== undefined)
+  if (path === ownPath || activityIn(home).clusterId !== undefined || whyClusterUntrusted(path, home) !== undefined)
     return ownPath;
   if (usesWindowsShell())
     throw new CliRefusal([
@@ -31,23 +29,17 @@ export function newClusterPath({ path, ownPath, home }: CliContext): string {
 
 /** @throws CliRefusal if a new cluster would replace the cluster of the active lab */
 export function requireNoLabHere({ path, ownPath, home }: CliContext): void {
-  if (path !== ownPath || activeLab(home) === undefined || !pathExists(path)) return;
+  if (path !== ownPath || activityIn(home).clusterId === undefined || !pathExists(path)) return;
   throw new CliRefusal([
     'There is a cluster already: {0}. It belongs to the active lab. To create your own, first run: kafka-lab lab quit',
     path,
   ]);
 }
 
-/** @throws CliRefusal during a round, in which a view could give an answer away */
-export function requireNoPractice(): void {
-  if (isPractising())
-    throw new CliRefusal(['During practice, only the tools of Kafka show the cluster. Stuck? kafka-lab practice hint']);
-}
-
 /** A view that was opened before a drill must not show its cause. @throws CliRefusal during a drill or a round */
-export function requireNoDrill(): void {
-  requireNoPractice();
-  if (isDrillRunning()) throw new CliRefusal(['A drill is running. This view is closed until its end.']);
+export function requireOpenViews(): void {
+  const { closedViews } = currentActivity();
+  if (closedViews) throw new CliRefusal(closedViews.view);
 }
 
 /** @throws CliRefusal if the cluster is in a parent folder. The user must remove it from that folder */

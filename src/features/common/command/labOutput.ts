@@ -2,9 +2,7 @@ import { translatorFor } from '../../../base/text/language';
 import { fittedOutput } from '../../../base/text/tabs';
 import { currentCommand } from '../../../host/process/commandState';
 import type { Streams } from '../../../host/terminal/streams';
-import { progressOfLab } from '../../../storage/files/labProgress';
-import { activeLab, clusterHome } from '../../../storage/locations/clusterPaths';
-import { drillLabId } from '../../../storage/locations/drillFolder';
+import { currentActivity } from '../activity/current';
 import { terminalColumns } from './commandStreams';
 
 const warning = /^\[.*?\] WARN (.*)$/;
@@ -24,11 +22,10 @@ export class LabOutput {
   /** Call it only if standard error is a terminal. */
   static ifForLearner(streams: Streams): LabOutput | undefined {
     const { KAFKA_LAB_NO_HINTS, KAFKA_LAB_PROMPT } = currentCommand().environment;
-    const id = activeLab(clusterHome());
+    const activity = currentActivity();
     const isInDrill = streams.hidesHints;
-    if (KAFKA_LAB_NO_HINTS || (id === undefined && !isInDrill && !KAFKA_LAB_PROMPT)) return undefined;
-    const progress = id === undefined || id === drillLabId ? undefined : progressOfLab(clusterHome(), id);
-    return new LabOutput(streams, progress?.language ?? streams.language ?? 'en');
+    if (KAFKA_LAB_NO_HINTS || (activity.clusterId === undefined && !isInDrill && !KAFKA_LAB_PROMPT)) return undefined;
+    return new LabOutput(streams, activity.language() ?? streams.language ?? 'en');
   }
 
   /** The text to print for a line of the tool. Undefined for a warning that the terminal shows already. */

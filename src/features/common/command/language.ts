@@ -1,12 +1,8 @@
 import { translatorFor } from '../../../base/text/language';
 import { type Phrase, type Translator, withSentences } from '../../../base/text/phrase';
-import { unlessThrown } from '../../../base/unlessFailed';
-import { ClusterFileError } from '../../../host/files/fileErrors';
+import { unlessFailed } from '../../../base/unlessFailed';
 import { currentCommand } from '../../../host/process/commandState';
-import { progressOfLab } from '../../../storage/files/labProgress';
-import { activeLab } from '../../../storage/locations/clusterPaths';
-import { drillLabId, languageOfDrill } from '../../../storage/locations/drillFolder';
-import { languageOfPractice, practiceLabId } from '../../../storage/locations/practiceFolder';
+import { activityIn } from '../activity/current';
 import type { CliContext } from './context';
 
 /**
@@ -23,24 +19,18 @@ export function userTranslator(context: CliContext): Translator {
   return replacedSentences ? (phrase) => translate(withSentences(phrase, replacedSentences)) : translate;
 }
 
-/** The language of --lang, or else of the active lab, of `shell --lang`, or of the locale. */
+/** The language of --lang, or else of the activity, of `shell --lang`, or of the locale. */
 export function userLanguage(context: CliContext): string {
   return (
     context.chosenLanguage ??
-    languageOfLab(context) ??
+    languageOfActivity(context) ??
     currentCommand().environment.KAFKA_LAB_PROMPT_LANG ??
     context.language ??
     'en'
   );
 }
 
-function languageOfLab(context: CliContext): string | undefined {
-  // Without a working directory there is no lab. Commands that need the directory report the error themselves.
-  return unlessThrown(ClusterFileError, () => {
-    const { home } = context;
-    const id = activeLab(home);
-    if (id === drillLabId) return languageOfDrill(home);
-    if (id === practiceLabId) return languageOfPractice(home);
-    return id === undefined ? undefined : progressOfLab(home, id)?.language;
-  });
+function languageOfActivity(context: CliContext): string | undefined {
+  // Without a working directory there is none. Commands that need the directory report the error themselves.
+  return unlessFailed(() => activityIn(context.home).language());
 }

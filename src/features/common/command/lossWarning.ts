@@ -1,10 +1,9 @@
 import { partitionText } from '../../../base/protocol/topicPartition';
 import { offeredChange, type Phrase } from '../../../base/text/phrase';
 import type { Partition } from '../../../sim/model/cluster';
-import { isDrillRunning } from '../../../storage/locations/drillFolder';
-import { isPractising } from '../../../storage/locations/practiceFolder';
 import { isReplayed, openSessions } from '../../../storage/sessions/openSessions';
 import { pathExists } from '../../../storage/store/clusterFile';
+import { currentActivity } from '../activity/current';
 import type { CliContext } from './context';
 import { ignoreFailedSearch, printHintLine, showsHints } from './hint';
 import { localized } from './language';
@@ -20,7 +19,7 @@ function warningAbout(context: CliContext, texts: readonly Phrase[]): string | u
   if (!showsHints(context.streams) || isReplayed()) return undefined;
   const change = offeredChange(texts);
   try {
-    if (!change || isDrillRunning() || isPractising() || !pathExists(context.path)) return undefined;
+    if (!change || currentActivity().closedViews || !pathExists(context.path)) return undefined;
     const partition = partitionAtRisk((openSessions().at(-1) ?? context.open()).view, change);
     return partition && localized(context, lossWarning(partition));
   } catch (error) {

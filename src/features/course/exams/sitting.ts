@@ -1,9 +1,10 @@
-import { unlessFailed } from '../../../base/unlessFailed';
+import { array, boolean, literal, number, object, string, variant } from 'valibot';
+import { wholeNumber } from '../../../base/schemas';
 import { ClusterFileError, withFileErrors } from '../../../host/files/fileErrors';
 import { replaceText } from '../../../host/files/wholeText';
-import { fileSystem } from '../../../host/host';
 import { unseededRandom } from '../../../host/process/commandState';
 import { makeTrustedFolder } from '../../../storage/files/createCluster';
+import { StateFile } from '../../../storage/files/stateFile';
 import { drillFolder, hasSitting, sittingFile } from '../../../storage/locations/drillFolder';
 import { CliRefusal } from '../../common/command/context';
 import { type DrillPath, drillPathOf, presentPathOf } from '../drills/format/drillPath';
@@ -81,22 +82,28 @@ export function inLanguage(sitting: Sitting, language: string): Sitting {
 export function loadSitting(home: string): Sitting {
   if (!hasSitting(home))
     throw new CliRefusal(['No exam was started in this folder. Start one: kafka-lab exam start FILE']);
-  const path = sittingFile(home);
-  const sitting = parseSitting(withFileErrors(path, 'read', () => fileSystem().readText(path)));
+  const { path, state: sitting } = storedSitting(home);
   if (!sitting) throw new ClusterFileError(['{0} is damaged. Begin again: kafka-lab exam start FILE --again', path]);
-  return sitting;
+  const tasks = sitting.tasks.map((task) => (task.kind === 'drill' ? { ...task, path: presentPathOf(task) } : task));
+  return { ...sitting, tasks };
 }
 
-function parseSitting(text: string): Sitting | undefined {
-  return unlessFailed(() => {
-    const sitting = JSON.parse(text) as Sitting;
-    const isTask = (task: AskedQuestion | AskedDrill) =>
-      task.kind === 'drill' ? typeof task.path === 'string' : Array.isArray(task.choices);
-    if (!sitting.tasks.every(isTask) || !Number.isInteger(sitting.current)) return undefined;
-    const tasks = sitting.tasks.map((task) => (task.kind === 'drill' ? { ...task, path: presentPathOf(task) } : task));
-    return { ...sitting, tasks };
-  });
-}
+const taskSchema = variant('kind', [
+  object({ kind: literal('drill'), path: string(), id: string(), seed: number(), level: number() }),
+  object({ kind: literal('question'), text: string(), choices: array(object({ text: string(), original: string() })) }),
+]);
+
+const sittingSchema = object({
+  exam: string(),
+  title: string(),
+  language: string(),
+  tasks: array(taskSchema),
+  current: wholeNumber(0),
+  isHandedIn: boolean(),
+});
+
+/** @throws ClusterFileError */
+export const storedSitting = (home: string): StateFile<Sitting> => new StateFile(sittingFile(home), sittingSchema);
 
 /** @throws ClusterFileError */
 export function saveSitting(home: string, sitting: Sitting): void {

@@ -11,9 +11,18 @@ import { DrillPrinter } from '../drills/commands/printer';
 import { printBriefing } from '../drills/commands/start';
 import { DrillCatalog } from '../drills/format/catalog';
 import { endDrill, RunningDrill } from '../drills/playing/runningDrill';
+import { keepIfDamaged } from '../labs/attempt/damagedFiles';
 import { askedText } from './exam';
 import { readExam } from './readExam';
-import { type AskedDrill, inLanguage, loadSitting, newSitting, type Sitting, saveSitting } from './sitting';
+import {
+  type AskedDrill,
+  inLanguage,
+  loadSitting,
+  newSitting,
+  type Sitting,
+  saveSitting,
+  storedSitting,
+} from './sitting';
 
 export interface StartOptions extends FormatOption {
   readonly lang?: string;
@@ -36,6 +45,7 @@ export function startExam(context: CliContext, name: string, options: StartOptio
     leaveDrill(home);
   }
   const tasks = exam.tasks.map((task) => (task.kind === 'question' ? { ...task, text: askedText(task) } : task));
+  keepIfDamaged(context, storedSitting(home));
   saveSitting(home, newSitting({ ...exam, tasks }, language));
   return showTask(context, options);
 }

@@ -6,11 +6,11 @@ import { activeLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId, hasSitting, isDrillRunning } from '../../../storage/locations/drillFolder';
 import { isPractising } from '../../../storage/locations/practiceFolder';
 import { pathExists } from '../../../storage/store/clusterFile';
+import { activityIn, currentActivity } from '../../common/activity/current';
+import { roundVerbs } from '../../common/activity/round';
 import type { CliContext } from '../../common/command/context';
-import { isInLab } from '../../common/command/labAdvice';
 import { kindOf } from '../drills/playing/moves';
 import { RunningDrill } from '../drills/playing/runningDrill';
-import { isOpenInRound, roundVerbs, withPracticeForLab } from '../practice/round/openCommands';
 import { isClosedByExam } from './closedCommands';
 import { loadSitting } from './sitting';
 
@@ -19,21 +19,21 @@ import { loadSitting } from './sitting';
  * @param argv the words after `kafka-lab`. With `--help`, the command that the help describes counts
  */
 export function worksNow(argv: readonly string[], context: CliContext): boolean {
-  const words = (isPractising() ? withPracticeForLab(argv) : argv).filter((word) => word !== '--help');
+  const words = (currentActivity().redirect?.(argv) ?? argv).filter((word) => word !== '--help');
   // The command itself reports a damaged file.
   return unlessFailed(() => isOpen(words) && fitsLesson(words, context) && fitsCluster(words, context)) ?? true;
 }
 
 function isOpen(words: readonly string[]): boolean {
   if (isDrillRunning()) return kindOf(['kafka-lab', ...words]) !== 'closed';
-  return !isClosedByExam(words) && (!isPractising() || isOpenInRound(words));
+  return !isClosedByExam(words) && !currentActivity().refusalOf?.(words);
 }
 
 function fitsLesson([name, verb = '']: readonly string[], context: CliContext): boolean {
   const { home } = context;
   switch (name) {
     case 'lab':
-      return ![...roundVerbs, 'back', 'goto'].includes(verb) || (isInLab() && !isPractising());
+      return ![...roundVerbs, 'back', 'goto'].includes(verb) || activityIn(home).labId !== undefined;
     case 'practice':
       return !roundVerbs.includes(verb) || isPractising();
     case 'drill':

@@ -9,6 +9,7 @@ import { withOtherFolders } from '../../common/command/noCluster';
 import { printWrapped } from '../../common/command/output';
 import { handedInMoves } from '../drills/playing/storedMoves';
 import { finishedDrills, lastFinishedDrill } from '../drills/scoring/results';
+import { warnOfDamagedLabs } from '../labs/attempt/damagedFiles';
 import { LabAttempt } from '../labs/attempt/labAttempt';
 import { type HandInOptions, labHandIn, learnerName, writeHandIn } from '../labs/commands/handIn';
 import { bundleKind, handInKind } from '../labs/handIns/handIn';
@@ -44,6 +45,7 @@ export async function handInDrill(context: CliContext, options: HandInOptions): 
 export async function handInAll(context: CliContext, options: HandInOptions): Promise<void> {
   const { home } = context;
   const labs = startedLabIds(home).flatMap((id) => LabAttempt.find(context, home, id) ?? []);
+  warnOfDamagedLabs(context);
   const playedDrills = finishedDrills(home).filter(isPlayedDrill);
   const sitting = hasSitting(home) ? loadSitting(home) : undefined;
   if (labs.length + playedDrills.length === 0 && !sitting)

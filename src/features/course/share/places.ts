@@ -5,13 +5,13 @@ import { join } from '../../../host/paths';
 import { removeEmptyFolder } from '../../../storage/files/createCluster';
 import { removeEmptyHome } from '../../../storage/files/removeCluster';
 import {
-  activeLab,
   activeLink,
   clusterFileIn,
   linkHome,
   linksFolderName,
   setActiveLink,
 } from '../../../storage/locations/clusterPaths';
+import { activityIn } from '../../common/activity/current';
 import { type Link, withoutReleases } from './link';
 import { linkToJson } from './linkJson';
 import { shortHash } from './linkText';
@@ -26,7 +26,7 @@ export function placeNameOf(link: Link): string {
 /** Whether commands would find a cluster in this place. */
 export function isOpened(base: string, name: string): boolean {
   const home = linkHome(base, name);
-  return fileSystem().exists(clusterFileIn(home)) || activeLab(home) !== undefined;
+  return fileSystem().exists(clusterFileIn(home)) || activityIn(home).clusterId !== undefined;
 }
 
 /** Deletes a place with everything in it, and the folders that are empty then. @throws ClusterFileError */

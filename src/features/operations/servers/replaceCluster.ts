@@ -8,10 +8,10 @@ import { zooKeeperSecurityMeta } from '../../../sim/model/zooKeeperSecurity';
 import { zooKeeperStartsMeta, zooKeeperStoppedMeta } from '../../../sim/model/zooKeeperState';
 import { createCluster, type NewCluster } from '../../../storage/files/createCluster';
 import { restoreSnapshot, saveSnapshot, snapshotsOf } from '../../../storage/files/snapshots';
-import { isDrillRunning } from '../../../storage/locations/drillFolder';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { closeSessions, isReplayed } from '../../../storage/sessions/openSessions';
 import { stretchesLostInFreshStart, stretchesMetaName } from '../../../storage/sessions/stretches';
+import { currentActivity } from '../../common/activity/current';
 import { printHint, type ScriptContext } from './scriptContext';
 
 // A history describes one cluster, so a fresh start needs a new file. That file inherits the formatted directories,
@@ -48,7 +48,7 @@ export function switchCluster(
   if (isReplayed()) return false;
   const { path, wallClock, withCluster } = script.cli;
   const other = withCluster(path, (session) => session.read(otherOf));
-  if (!other || isDrillRunning()) return false;
+  if (!other || currentActivity().recordsMoves) return false;
   closeSessions();
   const snapshots = snapshotsOf(path).map(({ name }) => name);
   const restored = snapshots.find((name) => name === other.keptIn);

@@ -4,7 +4,8 @@ import { dirname, join } from '../../../host/paths';
 import { removeCluster, removeEmptyHome, requireRemovable } from '../../../storage/files/removeCluster';
 import { ShellHistory } from '../../../storage/files/shellHistory';
 import { removeSnapshots, snapshotsOf } from '../../../storage/files/snapshots';
-import { activeLab, activeLink, baseHome } from '../../../storage/locations/clusterPaths';
+import { activeLink, baseHome } from '../../../storage/locations/clusterPaths';
+import { activityIn } from '../../common/activity/current';
 import { confirm } from '../../common/command/ask';
 import { requireLocalCluster } from '../../common/command/clusterPath';
 import { type CliContext, CliRefusal } from '../../common/command/context';
@@ -14,7 +15,7 @@ import { linkFolderName, removeLinks } from '../../common/commandsOnPath/links';
 /** `kafka-lab destroy` */
 export async function destroyCluster(context: CliContext, options: { yes?: boolean }): Promise<void> {
   const { path, home } = context; // The cluster's file, and the folder of the user's own cluster (.kafka-lab).
-  if (activeLab(home) !== undefined)
+  if (activityIn(home).clusterId !== undefined)
     throw new CliRefusal(['A lab is active and needs its cluster. Leave the lab first: kafka-lab lab quit']);
   requireRemovable(path);
   requireLocalCluster(context);

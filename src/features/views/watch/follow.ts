@@ -7,7 +7,7 @@ import type { WakeUp } from '../../../host/files/wakeUp';
 import type { Screen } from '../../../host/interfaces/terminal';
 import { LogTail } from '../../../sim/nodeLogs/logTail';
 import { withRecentFolders } from '../../../storage/locations/userFolder';
-import { requireNoDrill } from '../../common/command/clusterPath';
+import { requireOpenViews } from '../../common/command/clusterPath';
 import type { CliContext } from '../../common/command/context';
 import { sleepUntilChange } from '../../common/command/sleepUntilChange';
 import type { ClusterOverview } from '../status/overview';
@@ -110,7 +110,7 @@ class WatchedCluster {
     this.rows = rows;
     this.lastReadMs = nowMs;
     try {
-      requireNoDrill();
+      requireOpenViews();
       this.data = context.withCluster(this.path, (session) =>
         session.read((view) => readScreenData(view, this.past, options, rows, this.translate, this.logs)),
       );

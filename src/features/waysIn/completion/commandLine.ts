@@ -5,7 +5,7 @@ import { currentHost } from '../../../host/host';
 import { join } from '../../../host/paths';
 import { snapshotsOf } from '../../../storage/files/snapshots';
 import { baseHome, openedLinkNames } from '../../../storage/locations/clusterPaths';
-import { isPractising } from '../../../storage/locations/practiceFolder';
+import { currentActivity } from '../../common/activity/current';
 import type { CliContext } from '../../common/command/context';
 import { requireInstalledTool } from '../../common/command/installedTool';
 import { userLanguage, userTranslator } from '../../common/command/language';
@@ -79,7 +79,7 @@ export async function completeLine(line: string, ownHelp: OwnHelp, context: CliC
   const current = endsInsideWord ? words.at(-1)! : '';
   const before = endsInsideWord ? words.slice(0, -1) : words;
   const sources = completionSources(ownHelp, context);
-  const completions = isPractising()
+  const completions = currentActivity().isFromMemory
     ? await (await import('./inRound')).completeInRound({ before, current }, sources, context)
     : await complete({ before, current }, sources);
   return completions === 'files' ? completions : completions.filter(({ text }) => isPlainWord(text));

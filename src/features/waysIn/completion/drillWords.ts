@@ -1,4 +1,4 @@
-import { isDrillRunning } from '../../../storage/locations/drillFolder';
+import { currentActivity } from '../../common/activity/current';
 import type { CliContext } from '../../common/command/context';
 import { userLanguage } from '../../common/command/language';
 import { currentCatalog } from '../../course/drills/commands/list';
@@ -9,9 +9,10 @@ import { candidatesOf, type DrillWords } from './candidates';
 
 /** Reads the drills only when a word is needed. */
 export function drillWords(context: CliContext): DrillWords {
-  const applications = () => (isDrillRunning() ? RunningDrill.load(context).record.state.applications : []);
+  const applications = () =>
+    currentActivity().recordsMoves ? RunningDrill.load(context).record.state.applications : [];
   return {
-    isClosed: (command) => isDrillRunning() && kindOf(command) === 'closed',
+    isClosed: (command) => !!currentActivity().recordsMoves && kindOf(command) === 'closed',
     drills() {
       const catalog = new DrillCatalog(context.packageFolder);
       const language = userLanguage(context);

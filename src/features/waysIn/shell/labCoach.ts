@@ -1,7 +1,8 @@
 import { phraseOf } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { stepRunsIn } from '../../../storage/files/stepRuns';
-import { isPractising } from '../../../storage/locations/practiceFolder';
+import type { ByActivity } from '../../common/activity/activity';
+import { currentActivity } from '../../common/activity/current';
 import { terminalCanvas } from '../../common/command/canvas';
 import type { CliContext } from '../../common/command/context';
 import { isBesideGuide } from '../../common/command/guide';
@@ -34,7 +35,14 @@ export class LabCoach {
   }
 
   async afterLine(context: CliContext, line: string, exitCode: number): Promise<void> {
-    if (isPractising()) return this.judgeExercise(context);
+    const judges: ByActivity<() => Promise<void>> = {
+      lab: () => this.judgeStep(context, line, exitCode),
+      round: () => this.judgeExercise(context),
+    };
+    await judges[currentActivity().activityKind]?.();
+  }
+
+  private async judgeStep(context: CliContext, line: string, exitCode: number): Promise<void> {
     const attempt = activeAttempt(context);
     if (!attempt) return;
     const hasError = exitCode !== 0 || this.hasToolProblem(attempt);

@@ -1,46 +1,10 @@
 import { wrapWords } from '../../../base/text/columns';
 import type { Message, Translator } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
-import { isDrillRunning } from '../../../storage/locations/drillFolder';
-import { isPractising } from '../../../storage/locations/practiceFolder';
+import type { HelpRow } from '../../common/activity/activity';
+import { currentActivity } from '../../common/activity/current';
 import type { CliContext } from '../../common/command/context';
 import { userTranslator } from '../../common/command/language';
-
-export type HelpRow = readonly [command: string, purpose: Message];
-
-const labRows: readonly HelpRow[] = [
-  ['kafka-lab lab start 1', ['start the first lab']],
-  ['kafka-lab lab', ['show the step again']],
-  ['hint', ['get a hint']],
-  ['answer', ['answer the open question']],
-  ['check', ['check the step, and say what is missing']],
-  ['next', ['go on to the next step']],
-  ['undo', ['take back the last change']],
-  ['kafka-lab status', ['show the state of the cluster']],
-];
-
-const drillRows: readonly HelpRow[] = [
-  ['kafka-lab drill', ['show the alert again']],
-  ['hint', ['get a hint']],
-  ['kafka-lab drill causes', ['list the possible causes']],
-  ['kafka-lab drill finish', ['end the drill, and get the score']],
-];
-
-const practiceRows: readonly HelpRow[] = [
-  ['goal', ['show the exercise again']],
-  ['hint', ['get a hint']],
-  ['answer', ['answer the open question']],
-  ['undo', ['take back the last change']],
-  ['reset', ['begin the exercise again']],
-  ['skip', ['give up, and see the solution']],
-  ['next', ['go on to the next exercise if this one is done']],
-  ['quit', ['leave the round']],
-];
-
-function lessonRows(): readonly HelpRow[] {
-  if (isPractising()) return practiceRows;
-  return isDrillRunning() ? drillRows : labRows;
-}
 
 const installedRows: readonly HelpRow[] = [
   ['kafka-topics --help', ['show the options of a tool']],
@@ -58,7 +22,7 @@ const tableColumns = 78;
 /** What `help` prints at a prompt. `ownRows` has the commands that differ between the command line and the page. */
 export function helpLines(translate: Translator, columns: number, ownRows: readonly HelpRow[]): readonly string[] {
   const rows: readonly HelpRow[] = [
-    ...lessonRows(),
+    ...currentActivity().help(),
     ['kafka-lab --help', ["list all commands of kafka-lab, and Kafka's tools"]],
     ...ownRows,
   ];

@@ -3,10 +3,8 @@ import { scanShell } from '../../../base/text/typedWords';
 import { currentHost } from '../../../host/host';
 import type { Prompt } from '../../../host/interfaces/terminal';
 import { isBroker } from '../../../sim/model/liveness';
-import { activeLab } from '../../../storage/locations/clusterPaths';
-import { isDrillRunning } from '../../../storage/locations/drillFolder';
-import { isPractising } from '../../../storage/locations/practiceFolder';
 import { pathExists } from '../../../storage/store/clusterFile';
+import { activityIn, currentActivity } from '../../common/activity/current';
 import type { CliContext } from '../../common/command/context';
 import { localized } from '../../common/command/language';
 import { LabAttempt } from '../../course/labs/attempt/labAttempt';
@@ -22,13 +20,9 @@ export async function readCommand(context: CliContext, prompt: Prompt): Promise<
   const answer = await prompt.ask(text);
   if (answer === undefined) return undefined;
   if (answer === 'interrupted') return '';
-  if (answer.line.trim() === '' && (await isExerciseOver(context))) return 'next';
+  if (answer.line.trim() === '' && currentActivity().waitsForEnter?.()) return 'next';
   // A line that is copied from the page of a lab may begin with its "$".
   return readFullCommand(answer.line.trim().replace(/^\$ +/, ''), prompt);
-}
-
-async function isExerciseOver(context: CliContext): Promise<boolean> {
-  return isPractising() && (await import('../../course/practice/commands/coach')).waitsForEnter(context);
 }
 
 /** Reads the further lines of an incomplete command. Returns the whole command, or '' if the user cancels. */
@@ -62,7 +56,7 @@ function promptText(context: CliContext): string {
       })),
     );
     const running = brokers.filter(({ process }) => process === 'running').length;
-    const place: Phrase = lessonPlace(context) ?? ['{0} brokers', `${running}/${brokers.length}`];
+    const place: Phrase = activityIn(context.home).place() ?? ['{0} brokers', `${running}/${brokers.length}`];
     return `${dim(`${time} ${localized(context, place)}`)} $ `;
   } catch (error) {
     context.err(localized(context, phraseOf(error)));
@@ -70,15 +64,8 @@ function promptText(context: CliContext): string {
   }
 }
 
-function lessonPlace(context: CliContext): Phrase | undefined {
-  if (isPractising()) return ['practice'];
-  if (isDrillRunning()) return ['drill'];
-  const attempt = activeAttempt(context);
-  return attempt && ['step {0}', attempt.step.number];
-}
-
 /** The lab that commands use here. Undefined if there is none. */
 export function activeAttempt(context: CliContext): LabAttempt | undefined {
-  const id = activeLab(context.home);
+  const id = activityIn(context.home).labId;
   return id === undefined ? undefined : LabAttempt.find(context, context.home, id);
 }

@@ -4,9 +4,7 @@ import { currentHost } from '../../../host/host';
 import type { PromptShell, ScriptFile } from '../../../host/interfaces/shell';
 import { currentCommand } from '../../../host/process/commandState';
 import { ShellHistory } from '../../../storage/files/shellHistory';
-import { activeLab } from '../../../storage/locations/clusterPaths';
-import { drillLabId } from '../../../storage/locations/drillFolder';
-import { isPractising } from '../../../storage/locations/practiceFolder';
+import { activityIn } from '../../common/activity/current';
 import { type CliContext, CliExit } from '../../common/command/context';
 import { fileBytes } from '../../common/command/fileBytes';
 import { printHintLine, showsHints } from '../../common/command/hint';
@@ -25,20 +23,16 @@ import { type Call, needsOwnProcess, type PromptTools, shellTools, toolCall } fr
 export async function runShell(context: CliContext, ownHelp: OwnHelp): Promise<void> {
   if (!context.isInteractive) return runScript(context, await context.readInput());
   printOtherFolders(context);
-  let firstCommand = activeLab(context.home) === undefined ? 'kafka-lab lab start 1' : 'kafka-lab lab';
-  if (activeLab(context.home) === drillLabId) firstCommand = 'kafka-lab drill';
+  const { labId, help } = activityIn(context.home);
+  const [firstCommand] = labId === undefined ? help()[0]! : ['kafka-lab lab'];
   context.out(localized(context, ['Tab completes. Leave with exit or Ctrl-D.']));
   context.out(localized(context, ['Short words: {0}', shortWords.join(', ')]));
   context.out(localized(context, ['Start here: {0}', firstCommand]));
   return runPrompt(context, ownHelp, () => true);
 }
 
-/** The prompt of `kafka-lab practice`, which ends with its round. */
-export function runPracticePrompt(context: CliContext, ownHelp: OwnHelp): Promise<void> {
-  return runPrompt(context, ownHelp, isPractising);
-}
-
-function runPrompt(context: CliContext, ownHelp: OwnHelp, goesOn: () => boolean): Promise<void> {
+/** The prompt of all activities. It reads commands as long as `goesOn`. */
+export function runPrompt(context: CliContext, ownHelp: OwnHelp, goesOn: () => boolean): Promise<void> {
   // For `LabOutput`. A variable also reaches the tools that run as processes of their own.
   Object.assign(currentCommand().environment, { KAFKA_LAB_PROMPT: '1' });
   if (context.chosenLanguage)

@@ -1,9 +1,10 @@
 import { translatorFor } from '../../../base/text/language';
 import type { Message, Translator } from '../../../base/text/phrase';
 import { decodedText } from '../../../base/text/textEncoding';
+import type { HelpRow } from '../../../features/common/activity/activity';
 import { commandNames } from '../../../features/common/commandsOnPath/links';
 import { missingProgramHints } from '../../../features/waysIn/shell/missingPrograms';
-import { type HelpRow, helpLines } from '../../../features/waysIn/shell/promptHelp';
+import { helpLines } from '../../../features/waysIn/shell/promptHelp';
 import { fileSystem } from '../../../host/host';
 import { dirname } from '../../../host/paths';
 import { isTerminal } from '../../../host/shell/channels';

@@ -16,8 +16,7 @@ import type { ClusterEvent } from '../../../../sim/model/event';
 import { isBroker } from '../../../../sim/model/liveness';
 import { logDirsOf } from '../../../../sim/model/logDirs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import { isDrillRunning } from '../../../../storage/locations/drillFolder';
-import { isPractising } from '../../../../storage/locations/practiceFolder';
+import { currentActivity } from '../../../common/activity/current';
 import type { CliContext } from '../../../common/command/context';
 import { suggestedServer } from '../../../common/command/suggestedServer';
 import type { ComposeAdvice } from '../../../views/status/compose/advice';
@@ -49,7 +48,7 @@ export class ExampleCluster {
   /** Runs `action` with the cluster of this folder. @throws ClusterFileError if the file is not a cluster */
   static use<T>(context: CliContext, action: (cluster: ExampleCluster) => T): T {
     if (!fileSystem().exists(context.path)) return action(new ExampleCluster(profiles[defaultProfileId], undefined));
-    const isHidden = isDrillRunning() || isPractising();
+    const isHidden = currentActivity().closedViews !== undefined;
     return context
       .open()
       .read((view) => action(new ExampleCluster(view.profile, isHidden ? undefined : view, isHidden)));

@@ -21,7 +21,7 @@ import { allDirsOf } from '../../../../sim/model/logDirs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { offsetsTopic } from '../../../../sim/model/topicNames';
 import { pathExists } from '../../../../storage/store/clusterFile';
-import { isInLab } from '../../../common/command/labAdvice';
+import { currentActivity } from '../../../common/activity/current';
 import { partitionAtRisk } from '../../../common/command/lossRisk';
 import { usesWindowsShell } from '../../../common/command/shownCommands';
 import { suggestedCommand } from '../../../common/command/suggestedCommand';
@@ -67,7 +67,7 @@ export function fileFacts({ words, unreadFile }: ToolRun, view: StoredCluster | 
 
 /** A lab stops nodes on purpose, and needs its cluster. So only the lab may advise to change them. */
 export function fittedToLab(facts: Facts, { words }: ToolRun): Facts {
-  if (!isInLab()) return facts;
+  if (!currentActivity().canReset) return facts;
   const { lowerReplicas, zooKeeperReturn, replaceByKafkaHome, ...others } = facts;
   const ownStart = offering(
     'recovery',

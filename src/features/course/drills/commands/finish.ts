@@ -53,7 +53,7 @@ export async function finishDrill(context: CliContext, { format, giveUp, full }:
   printDebriefing(context, markdown, result, hints.length);
   const incidentMs = result.eventsOfFault[0]?.first.timeMs ?? 0;
   const debriefing = { language, markdown: markdown.text(), incidentMs };
-  saveFinishedDrill(context.home, attempt, hints.length, debriefing);
+  saveFinishedDrill(context, attempt, hints.length, debriefing);
   // A kill must not end the drill before the learner has got the debriefing.
   context.flush();
   const { total, passed } = result.score;

@@ -1,7 +1,7 @@
+import { array, custom, is, number, object, string, unknown } from 'valibot';
 import { thisRelease, unnamedReleases } from '../../../../base/oldEffects';
-import { unlessFailed, unlessThrown } from '../../../../base/unlessFailed';
 import { Box } from '../../../../host/box/box';
-import { ClusterFileError, NoClusterError, withFileErrors } from '../../../../host/files/fileErrors';
+import { ClusterFileError, withFileErrors } from '../../../../host/files/fileErrors';
 import { requireTrusted } from '../../../../host/files/ownership';
 import { waitForLock } from '../../../../host/files/processLock';
 import { inScratchFolder } from '../../../../host/files/scratchFolder';
@@ -9,6 +9,7 @@ import { replaceText } from '../../../../host/files/wholeText';
 import { fileSystem } from '../../../../host/host';
 import type { FileLock } from '../../../../host/interfaces/files';
 import { makeTrustedFolder } from '../../../../storage/files/createCluster';
+import { StateFile } from '../../../../storage/files/stateFile';
 import { activeLab, clusterFileIn, isPartOfCluster, setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { drillFolder, drillLabId, isDrillRunning, runningDrillFile } from '../../../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
@@ -107,10 +108,10 @@ export class RunningDrill {
   static load(context: CliContext): RunningDrill {
     requireRunningDrill(context.home);
     const path = runningDrillFile(context.home);
-    const next = parseRecord(textIfPresent(nextRecordFile(context.home)));
+    const next = recordIn(nextRecordFile(context.home));
     const moved = next && new RunningDrill(context, next, /* isFromNextFile */ true);
     if (moved && moved.play.position === next.position) return moved;
-    const record = parseRecord(withFileErrors(path, 'read', () => fileSystem().readText(path)));
+    const record = recordIn(path);
     if (!record) throw new ClusterFileError(['{0} is damaged. End the drill: kafka-lab drill quit', path]);
     return new RunningDrill(context, record);
   }
@@ -225,21 +226,31 @@ function nextRecordFile(home: string): string {
   return `${runningDrillFile(home)}.next`;
 }
 
-/** Empty if the file is missing. Another command may rename it at any time. */
-function textIfPresent(path: string): string {
-  return unlessThrown(NoClusterError, () => withFileErrors(path, 'read', () => fileSystem().readText(path))) ?? '';
-}
-
 function removeFile(path: string): void {
   withFileErrors(path, 'written', () => fileSystem().removeIfExists(path));
 }
 
-function parseRecord(text: string): DrillRecord | undefined {
-  return unlessFailed(() => {
-    const record = JSON.parse(text) as DrillRecord;
-    if (!isMoveList(record.moves) || !Array.isArray(record.state.applications)) return undefined;
-    return { ...record, path: presentPathOf(record) };
-  });
+const recordSchema = object({
+  path: string(),
+  seed: number(),
+  level: number(),
+  language: string(),
+  alert: string(),
+  moves: custom(isMoveList),
+  state: object({ applications: array(unknown()) }),
+});
+
+/** @throws ClusterFileError */
+export function storedDrill(path: string): StateFile<DrillRecord> {
+  return new StateFile(
+    path,
+    custom<DrillRecord>((value) => is(recordSchema, value)),
+  );
+}
+
+function recordIn(path: string): DrillRecord | undefined {
+  const record = storedDrill(path).state;
+  return record && { ...record, path: presentPathOf(record) };
 }
 
 /** Opens all commands again. They still use the drill's cluster. */

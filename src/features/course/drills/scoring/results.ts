@@ -1,11 +1,13 @@
-import { jsonValueOf } from '../../../../base/schemas';
+import { array, is, number, object, string, unknown } from 'valibot';
+import { unlessFailed } from '../../../../base/unlessFailed';
 import { withFileErrors } from '../../../../host/files/fileErrors';
 import { replaceText } from '../../../../host/files/wholeText';
 import { join } from '../../../../host/paths';
 import { makeFolder } from '../../../../storage/files/createCluster';
+import { StateFile } from '../../../../storage/files/stateFile';
 import { drillFolder } from '../../../../storage/locations/drillFolder';
 import type { CliContext } from '../../../common/command/context';
-import { textIfUsable } from '../../labs/catalog/labCatalog';
+import { keepIfDamaged } from '../../labs/attempt/damagedFiles';
 import type { Attempt } from './score';
 
 /** A drill that the learner has finished. */
@@ -24,13 +26,15 @@ function folderOf({ userFolder, home }: CliContext): string {
   return userFolder ?? home;
 }
 
-const fileName = 'drills.json';
+const resultSchema = object({ id: string(), total: number(), level: number() });
+
+const storedResults = (context: CliContext): StateFile<unknown[]> =>
+  new StateFile(join(folderOf(context), 'drills.json'), array(unknown()));
 
 /** The learner's results, oldest first. A damaged file counts as empty. */
 export function pastResults(context: CliContext): readonly PastResult[] {
-  const results = jsonValueOf(textIfUsable(join(folderOf(context), fileName)) ?? '');
-  if (!Array.isArray(results)) return [];
-  return results.filter((each) => typeof each?.id === 'string' && [each.total, each.level].every(Number.isInteger));
+  const results = unlessFailed(() => storedResults(context).state) ?? [];
+  return results.filter((each): each is PastResult => is(resultSchema, each));
 }
 
 /**
@@ -41,15 +45,17 @@ export function addResult(context: CliContext, result: PastResult, earlierCount:
   const isRepeated = ({ id, seed, level }: PastResult, index: number) =>
     index === earlierCount && id === result.id && seed === result.seed && level === result.level;
   const others = pastResults(context).filter((each, index) => !isRepeated(each, index));
-  const path = join(folderOf(context), fileName);
+  const stored = storedResults(context);
+  const { path } = stored;
+  keepIfDamaged(context, stored);
   withFileErrors(path, 'written', () => {
     makeFolder(folderOf(context));
     replaceText(path, `${JSON.stringify([...others, result])}\n`);
   });
 }
 
-function finishedDrillFile(home: string): string {
-  return join(drillFolder(home), 'finished.json');
+function storedFinishedDrill(home: string): StateFile<{ drill: string }> {
+  return new StateFile(join(drillFolder(home), 'finished.json'), object({ drill: string() }));
 }
 
 export interface Debriefing {
@@ -62,9 +68,12 @@ export interface Debriefing {
 const maxEarlierDrills = 100;
 
 /** Keeps a finished drill's commands for a hand-in, and its debriefing for the site. @throws ClusterFileError */
-export function saveFinishedDrill(home: string, attempt: Attempt, hints: number, debriefing: Debriefing): void {
+export function saveFinishedDrill(context: CliContext, attempt: Attempt, hints: number, debriefing: Debriefing): void {
   const { file, seed, level, moves, release } = attempt;
-  const path = finishedDrillFile(home);
+  const { home } = context;
+  const stored = storedFinishedDrill(home);
+  const { path } = stored;
+  keepIfDamaged(context, stored);
   const drill = { drill: file.drill.id, number: file.name, seed, level, moves, hints, release };
   // `drill finish` may have been killed after it had stored this drill.
   const earlier = finishedDrills(home).filter((each) => JSON.stringify(each) !== JSON.stringify(drill));
@@ -74,7 +83,7 @@ export function saveFinishedDrill(home: string, attempt: Attempt, hints: number,
 
 /** The fields that `saveFinishedDrill` wrote, without validation. A missing or damaged file has none. */
 export function lastFinishedDrill(home: string): Readonly<Record<string, unknown>> {
-  return { ...Object(jsonValueOf(textIfUsable(finishedDrillFile(home)) ?? '')) };
+  return unlessFailed(() => storedFinishedDrill(home).state) ?? {};
 }
 
 /** The drills that were finished in this folder, oldest first, without validation. */

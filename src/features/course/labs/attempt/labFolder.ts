@@ -1,4 +1,5 @@
 import { toText } from '../../../../base/bytes';
+import { jsonValueOf } from '../../../../base/schemas';
 import { normalizedText } from '../../../../base/text/textEncoding';
 import { ClusterFileError, withFileErrors } from '../../../../host/files/fileErrors';
 import { requireTrusted } from '../../../../host/files/ownership';
@@ -7,9 +8,10 @@ import { join } from '../../../../host/paths';
 import { makeTrustedFolder } from '../../../../storage/files/createCluster';
 import {
   type Progress,
+  parseProgress,
+  progressFileIn,
   progressIn,
   progressName,
-  readProgress,
   writeProgress,
 } from '../../../../storage/files/labProgress';
 import {
@@ -134,7 +136,7 @@ export class LabFolder {
     const attemptFiles = Object.entries(files).flatMap(([name, text]) =>
       isAttemptFile(name) ? [{ name: swapName(name), text }] : [],
     );
-    const progress = readProgress(() => files[progressName] && toText(files[progressName]));
+    const progress = parseProgress(jsonValueOf(toText(files[progressName] ?? Uint8Array.of())));
     const { lab } = readLab(normalizedText(files[markdownName] ?? Uint8Array.of()));
     const cluster = files[swapName(presentName)];
     if (!progress || !cluster || !lab) return false;
@@ -148,6 +150,7 @@ export class LabFolder {
     this.replaceFiles(attemptFiles.filter(({ name }) => name !== presentName));
     const prepared = Object.entries(files).filter(([name]) => name.startsWith(preparedPrefix));
     keepPreparedFiles(this.path, new Map(prepared.map(([name, bytes]) => [name.slice(preparedPrefix.length), bytes])));
+    progressFileIn(this.path).keepIfDamaged();
     this.writeProgress({ ...progress, id: this.id });
     return true;
   }

@@ -10,6 +10,7 @@ import { withOtherFolders } from '../../../common/command/noCluster';
 import { keepsOldText } from '../../../common/command/oldText';
 import type { FormatOption } from '../../../common/command/output';
 import { gradeGuesses } from '../attempt/answers';
+import { requireIntactProgress } from '../attempt/damagedFiles';
 import { commandsToRepeat } from '../attempt/failedCommand';
 import { LabAttempt, type StepResult } from '../attempt/labAttempt';
 import type { Question } from '../format/lab';
@@ -37,6 +38,7 @@ export interface LabContext {
 export function requireAttempt(context: CliContext): LabAttempt {
   const id = activeLab(context.home);
   const attempt = id === undefined ? undefined : LabAttempt.find(context, context.home, id);
+  if (!attempt && id !== undefined) requireIntactProgress(context.home, id);
   if (!attempt)
     throw new CliRefusal(
       withOtherFolders(context, [

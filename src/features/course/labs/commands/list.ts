@@ -7,6 +7,7 @@ import { localized, userLanguage } from '../../../common/command/language';
 import { printOtherFolders } from '../../../common/command/noCluster';
 import { keepsOldText } from '../../../common/command/oldText';
 import type { FormatOption } from '../../../common/command/output';
+import { warnOfDamagedLabs } from '../attempt/damagedFiles';
 import { courseLabs, ownLabsFolder } from '../catalog/course';
 import { type ListedLab, withLabProgress } from '../catalog/listedLab';
 import { askForLab } from './askLearner';
@@ -28,6 +29,7 @@ export async function list(
   const language = options.lang ?? userLanguage(context);
   const labs = listedLabs(context, language);
   warnIfNoOwnLab(context, labs);
+  warnOfDamagedLabs(context);
   if (options.format === 'json') return printEnvelope(context.print, 'labs', labs.map(labJson));
   const translate = translatorFor(language);
   const canvas: Canvas = { paint: await loadPaint(context.colour), translate, columns: context.columns };
@@ -41,6 +43,7 @@ export async function list(
 export function chooseLab(context: CliContext): Promise<string | undefined> {
   const labs = listedLabs(context, userLanguage(context));
   warnIfNoOwnLab(context, labs);
+  warnOfDamagedLabs(context);
   printOtherLabs(context, labs);
   const lines = labs.map(({ lab: { number, front, track } }) => ({
     id: front.id,

@@ -3,13 +3,16 @@ import { translatorFor } from '../../../../base/text/language';
 import { type Phrase, verbatim } from '../../../../base/text/phrase';
 import { encodingMessage } from '../../../../base/text/textEncoding';
 import { absolutePath, unseededRandom } from '../../../../host/process/commandState';
-import { activeLab, setActiveLab } from '../../../../storage/locations/clusterPaths';
-import { drillLabId } from '../../../../storage/locations/drillFolder';
+import { progressFileIn } from '../../../../storage/files/labProgress';
+import { setActiveLab } from '../../../../storage/locations/clusterPaths';
+import { activityIn } from '../../../common/activity/current';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { printHintLine } from '../../../common/command/hint';
 import { localized, userLanguage } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/output';
+import { keepIfDamaged, requireIntactProgress } from '../attempt/damagedFiles';
 import { LabAttempt } from '../attempt/labAttempt';
+import { LabFolder } from '../attempt/labFolder';
 import { isCompleted } from '../attempt/score';
 import { labToStart } from '../catalog/attemptId';
 import { courseLabs } from '../catalog/course';
@@ -31,7 +34,7 @@ interface StartOptions extends FormatOption, ConsentOptions, LanguageOption {
 
 /** `kafka-lab lab` without a subcommand: shows the active lab, or the list of labs. */
 export async function overview(context: CliContext, options: FormatOption): Promise<void> {
-  if (![undefined, drillLabId].includes(activeLab(context.home))) return status(context, options);
+  if (activityIn(context.home).labId !== undefined) return status(context, options);
   if (options.format === 'json' || !context.isInteractive) return list(context, options);
   const chosenId = await chooseLab(context);
   return chosenId === undefined ? undefined : start(context, chosenId, options);
@@ -70,6 +73,9 @@ export async function start(context: CliContext, name: string, options: StartOpt
   let attempt: LabAttempt;
   if (isResumed) attempt = lastAttempt.withLanguage(language);
   else {
+    const folder = new LabFolder(home, id);
+    folder.requireNoUserFilesToOverwrite();
+    if (!options.again) requireIntactProgress(home, id);
     // A variant is one scenario of the lab: a list of set-up commands.
     const setups = [...variants[variant]!, ...labFile.lab.steps.flatMap((step) => step.setup)];
     await requireConsent(context, labFile.path, setups, options);
@@ -77,6 +83,7 @@ export async function start(context: CliContext, name: string, options: StartOpt
     const allowShell = options.shell === true;
     if (!allowShell && setups.length > 0 && !isBundledLab(labFile.path, context.packageFolder))
       await namingLineIn(found.path, tryFirstSetup(context, labFile.lab, labOptions));
+    keepIfDamaged(context, progressFileIn(folder.path));
     try {
       attempt = await LabAttempt.begin(context, home, labFile.path, labFile.lab, labOptions, allowShell);
     } catch (error) {
@@ -117,8 +124,10 @@ function findLabFile(context: CliContext, name: string): LabFile {
   if (!/\.md$/i.test(name)) {
     const ownLab = courseLabs(context.packageFolder, 'en').find(({ front }) => front.id === name);
     if (ownLab) return readLabFile(ownLab.path);
-    const attempt = LabAttempt.find(context, context.home, name);
-    if (attempt) return { path: attempt.folder.markdownPath, lab: attempt.lab };
+    const folder = new LabFolder(context.home, name);
+    const { state, isDamaged } = progressFileIn(folder.path);
+    const lab = (state || isDamaged) && folder.lab(state?.language ?? 'en');
+    if (lab) return { path: folder.markdownPath, lab };
     throw new CliRefusal(['There is no lab {0}. See the labs: kafka-lab lab list', name]);
   }
   return readLabFile(name);

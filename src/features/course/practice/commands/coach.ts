@@ -1,11 +1,7 @@
 import { english } from '../../../../base/text/phrase';
-import { unlessFailed } from '../../../../base/unlessFailed';
 import type { CliContext } from '../../../common/command/context';
 import { Round } from '../round/round';
 import { RoundPrinter } from './printer';
-
-export const waitsForEnter = (context: CliContext): boolean =>
-  unlessFailed(() => Round.active(context).item.isDone) === true;
 
 /** Judges the cluster after each line of a prompt. */
 export class PracticeCoach {

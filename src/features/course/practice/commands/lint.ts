@@ -1,5 +1,6 @@
 import type { ProfileId } from '../../../../base/profiles/profile';
 import { english, type Message, PhraseError } from '../../../../base/text/phrase';
+import { isOpenInRound } from '../../../common/activity/round';
 import { evaluateCheck } from '../../../common/checks/check';
 import type { CliContext } from '../../../common/command/context';
 import { placeholderPattern } from '../../drills/incident/scenario';
@@ -11,7 +12,6 @@ import { callOf } from '../../labs/verdict/callShape';
 import { exerciseAt } from '../format/catalog';
 import type { Exercise } from '../format/exercise';
 import { filled, variationOf } from '../format/variation';
-import { isOpenInRound } from '../round/openCommands';
 import { setUp } from '../round/setUp';
 import { Attempt } from '../verdict/attempt';
 import { conditionOf } from '../verdict/goal';

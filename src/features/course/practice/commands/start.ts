@@ -19,7 +19,7 @@ export async function practise(
   context: CliContext,
   names: readonly string[],
   options: StartOptions,
-  openPrompt: () => Promise<void>,
+  openPrompt: (goesOn: () => boolean) => Promise<void>,
 ): Promise<void> {
   const wantsNew = names.length > 0 || options.seed !== undefined || options.profile !== undefined;
   const unfinished = wantsNew ? undefined : Round.find(context);
@@ -34,7 +34,7 @@ export async function practise(
   printer.printData();
   if (!needsPrompt) return;
   try {
-    await openPrompt();
+    await openPrompt(isPractising);
   } finally {
     if (isPractising()) await quit(context, options);
   }

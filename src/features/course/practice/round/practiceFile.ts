@@ -3,7 +3,6 @@ import {
   boolean,
   check,
   type InferOutput,
-  is,
   nullable,
   number,
   object,
@@ -14,12 +13,13 @@ import {
   string,
 } from 'valibot';
 import { profileIds } from '../../../../base/profiles/releases';
-import { jsonValueOf, wholeNumber } from '../../../../base/schemas';
+import { wholeNumber } from '../../../../base/schemas';
 import { ClusterFileError, withFileErrors } from '../../../../host/files/fileErrors';
 import { requireTrusted } from '../../../../host/files/ownership';
 import { replaceText } from '../../../../host/files/wholeText';
 import { fileSystem } from '../../../../host/host';
 import { makeTrustedFolder } from '../../../../storage/files/createCluster';
+import { StateFile } from '../../../../storage/files/stateFile';
 import { clusterFileIn, isLabId } from '../../../../storage/locations/clusterPaths';
 import { practiceFile, practiceFolder } from '../../../../storage/locations/practiceFolder';
 
@@ -80,9 +80,9 @@ export function readPractice(home: string): StoredPractice {
   const path = practiceFile(home);
   if (!fileSystem().exists(path)) return { cards: [] };
   requireTrusted(clusterFileIn(practiceFolder(home)), home);
-  const data = jsonValueOf(withFileErrors(path, 'read', () => fileSystem().readText(path)));
-  if (is(practiceSchema, data)) return data;
-  throw new ClusterFileError(['{0} is not a file of kafka-lab. Move it away, then try again', path]);
+  const { state = { cards: [] }, isDamaged } = new StateFile(path, practiceSchema);
+  if (!isDamaged) return state;
+  throw new ClusterFileError(['{0} is damaged. Repair it or move it away, then try again', path]);
 }
 
 /** @throws ClusterFileError */

@@ -4,7 +4,7 @@ import { isBroker } from '../../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { isZooKeeperStopped } from '../../../../../sim/model/zooKeeperState';
 import { zooKeeperFailureOf } from '../../../../../sim/story/zooKeeperFailure';
-import { isInLab } from '../../../../common/command/labAdvice';
+import { currentActivity } from '../../../../common/activity/current';
 import { partitionAtRisk } from '../../../../common/command/lossRisk';
 import type { ToolRun } from '../../../../common/command/toolWatcher';
 import { nodeCondition } from '../../diagnosis/conditions';
@@ -29,7 +29,7 @@ export function bootstrapReason(view: StoredCluster, run: ToolRun): Reason | und
   const first = nodes[0]!;
   // A lab stops nodes on purpose.
   const needsOnlyStart =
-    !isInLab() &&
+    !currentActivity().canReset &&
     ['not-running', 'frozen'].includes(nodeCondition(view, first).kind) &&
     !isZooKeeperStopped(view) &&
     !zooKeeperFailureOf(view);

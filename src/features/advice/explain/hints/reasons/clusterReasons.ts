@@ -7,7 +7,7 @@ import { isBroker, isConsideredAlive, registeredBrokerIds } from '../../../../..
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { offsetsTopic } from '../../../../../sim/model/topicNames';
 import { zooKeeperFailureOf, zooKeeperFailureText, zooKeeperReturn } from '../../../../../sim/story/zooKeeperFailure';
-import { isInLab } from '../../../../common/command/labAdvice';
+import { currentActivity } from '../../../../common/activity/current';
 import { partitionAtRisk } from '../../../../common/command/lossRisk';
 import { suggestedServer } from '../../../../common/command/suggestedServer';
 import { lostMajority } from '../../../../views/status/effects';
@@ -33,7 +33,8 @@ export function controllerReason(view: StoredCluster, askedIds: readonly number[
   const failure = zooKeeperFailureOf(view);
   if (failure) {
     const [text, [start]] = [zooKeeperFailureText(failure), zooKeeperReturn(view)];
-    if (!start || failure.isEmptied || isInLab() || partitionAtRisk(view, 'recovery')) return explained(text);
+    if (!start || failure.isEmptied || currentActivity().canReset || partitionAtRisk(view, 'recovery'))
+      return explained(text);
     return { text: ['{0} Bring it back: {1}', text, start.join(' ')] };
   }
   let effect: Phrase = ['No controller is active'];

@@ -7,7 +7,7 @@ import { isBroker } from '../../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../../sim/model/topicNames';
 import { isElectionNeeded } from '../../../../../sim/rules/election';
-import { isPractising } from '../../../../../storage/locations/practiceFolder';
+import { currentActivity } from '../../../../common/activity/current';
 import type { ToolRun } from '../../../../common/command/toolWatcher';
 import { explained, firstReason, inOneText, type Reason, reasonText } from './reason';
 
@@ -23,7 +23,7 @@ export function needlessElectionNote(view: StoredCluster, run: ToolRun): Phrase 
   if (topicPartitions !== null && results.length === 0) return undefined;
   const only = results.length === 1 ? findPartition(view, results[0]!) : undefined;
   const note = only ? noteOnPartition(only, electionType) : notesOnSeveral[electionType];
-  if (!note || electionType !== 'preferred' || isPractising()) return note;
+  if (!note || electionType !== 'preferred' || currentActivity().isFromMemory) return note;
   const topics = view
     .topics()
     .filter(({ name }) => (topicPartitions ? results.some(({ topic }) => topic === name) : !isInternalTopic(name)));
