@@ -198,6 +198,8 @@ export const labSentences = {
   'So far, so good. Still to run:': '여기까지 잘했습니다. 남은 명령:',
   'Then read on: {0}': '이어서 읽기: {0}',
   'You have run that command too often.': '이 명령을 필요한 횟수보다 많이 실행했습니다.',
+  '{0} is only one address. The step needs at least two.':
+    '주소가 {0} 하나뿐입니다. 이 단계에서는 두 개 이상 적어야 합니다.',
   '{0} does not answer. Use a broker that runs, such as {1}.':
     '{0}에서 응답이 없습니다. {1}처럼 실행 중인 브로커를 사용하세요.',
   '{0} leaves out what the step asks for.': '{0} 옵션을 쓰면 이 단계에서 봐야 할 내용이 빠집니다.',

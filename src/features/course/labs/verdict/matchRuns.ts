@@ -1,6 +1,15 @@
 import type { StepRun } from '../../../../storage/files/stepRuns';
 import { type CallShape, shapeOf } from './callShape';
-import { distance, missingKeys, otherFilter, otherServer, otherTarget, type Slip, unmatchedOption } from './slips';
+import {
+  distance,
+  missingKeys,
+  onlyOneAddress,
+  otherFilter,
+  otherServer,
+  otherTarget,
+  type Slip,
+  unmatchedOption,
+} from './slips';
 
 /** A command that is `mistyped` has failed with a slip. One that has `failed` was typed as the step has it. */
 export type CommandState = 'open' | 'mistyped' | 'failed' | 'worked';
@@ -51,7 +60,8 @@ export function matchRuns(commands: readonly CallShape[], runs: readonly StepRun
     }
     for (const { position, hasWorked, isRepeated, slip } of own) {
       if (hasWorked) states[position] = 'worked';
-      else if (!isRepeated && run.problem !== undefined) states[position] = slip ? 'mistyped' : 'failed';
+      else if (!isRepeated && (run.problem !== undefined || slip?.kind === 'oneAddress'))
+        states[position] = slip ? 'mistyped' : 'failed';
     }
     matches.push(...own);
   }
@@ -105,7 +115,7 @@ function compare(
 ): Pick<Match, 'hasWorked' | 'slip'> {
   const target = otherTarget(typed, meant) ?? otherFilter(typed, meant);
   if (target || problem === undefined) {
-    const slip = target ?? missingKeys(typed, meant);
+    const slip = target ?? missingKeys(typed, meant) ?? onlyOneAddress(typed, meant);
     return { hasWorked: !slip, slip };
   }
   const server = otherServer(typed, meant);

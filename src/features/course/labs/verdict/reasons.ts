@@ -24,7 +24,8 @@ export function missIn({ matches, commands }: JudgedLine): Match | undefined {
   return matches.find(({ hasWorked, run, typed, position, slip }) => {
     const { state, isAsked } = commands.all[position]!;
     if (hasWorked || state === 'worked') return false;
-    const missesNextLook = slip?.kind === 'filter' && commands.ahead[0] === commands.all[position];
+    const showsLess = slip?.kind === 'filter' || slip?.kind === 'oneAddress';
+    const missesNextLook = showsLess && commands.ahead[0] === commands.all[position];
     return run.problem !== undefined || ((typed.changes || missesNextLook) && isAsked);
   });
 }
@@ -83,6 +84,7 @@ export function slipPhrase(slip: Slip): Phrase {
     return ['{0} {1}', ['That command writes records without a key, but the step needs keys.'], advice];
   }
   if (slip.kind === 'filter') return ['{0} leaves out what the step asks for.', slip.typed];
+  if (slip.kind === 'oneAddress') return ['{0} is only one address. The step needs at least two.', slip.typed];
   if (slip.kind === 'server')
     return ['{0} does not answer. Use a broker that runs, such as {1}.', slip.typed, slip.meant];
   return ['You typed {0}, but the step needs {1}.', slip.typed, slip.meant];

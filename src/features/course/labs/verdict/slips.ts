@@ -3,7 +3,11 @@ import { spellingOf } from './optionSpelling';
 
 /** A difference between a typed call and the lab's one. It is a mistake only if the result is wrong too. */
 export type Slip =
-  | { readonly kind: 'target' | 'server' | 'value' | 'filter'; readonly typed: string; readonly meant: string }
+  | {
+      readonly kind: 'target' | 'server' | 'value' | 'filter' | 'oneAddress';
+      readonly typed: string;
+      readonly meant: string;
+    }
   | { readonly kind: 'missing'; readonly option: string }
   | { readonly kind: 'keys'; readonly isConsoleProducer: boolean };
 
@@ -41,6 +45,14 @@ function covers(typed: string, meant: string): boolean {
 export function otherServer({ server: typed }: CallShape, { server: meant }: CallShape): Slip | undefined {
   if (typed === undefined || meant === undefined || typed === meant || meant.includes('$')) return undefined;
   return { kind: 'server', typed, meant };
+}
+
+/** One running broker gives the same output, but a lab's command lists several to show why a client needs them. */
+export function onlyOneAddress({ server: typed }: CallShape, { server: meant, changes }: CallShape): Slip | undefined {
+  // A change has had its effect, so the learner must not repeat it.
+  if (changes) return undefined;
+  const hasSeveral = (list: string) => new Set(list.match(/[^,\s]+/g)).size > 1;
+  return typed && meant && hasSeveral(meant) && !hasSeveral(typed) ? { kind: 'oneAddress', typed, meant } : undefined;
 }
 
 /** Of another tool's options, only the acks can be compared. */

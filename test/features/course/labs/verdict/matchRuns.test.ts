@@ -108,3 +108,11 @@ test.each([
 ])('in place of a write with keys, %s has the slip %s', (typed, kind) => {
   expect(match(['kafka-console-producer --reader-property parse.key=true'], [typed]).matches[0]!.slip?.kind).toBe(kind);
 });
+
+test.each([
+  ['b:2', 'mistyped'],
+  ['b:2,b:2,', 'mistyped'],
+  ['c:3,b:2', 'worked'],
+])('a look with two addresses, typed with %s, is %s', (list, state) => {
+  expect(match([show.replace('a:1', 'a:1,b:2')], [show.replace('a:1', list)]).states).toEqual([state]);
+});
