@@ -47,17 +47,32 @@ export class StepPicture {
     if (isAwaited && !hasDescribed) return [];
     const atStart = hasDescribed ? attempt.readStepStart((view) => statesOf(view, attempt)) : undefined;
     return attempt.read((view) => {
-      const changed = watchedPartitions(view, attempt).filter((each) => hasChanged(view, each, atStart ?? this.states));
+      const watched = watchedPartitions(view, attempt);
+      const changed = watched.filter((each) => hasChanged(view, each, atStart ?? this.states));
+      const drawn = withSubjectFirst(changed, watched, attempt);
       const lines: string[] = [];
-      for (const [index, each] of changed.entries()) {
+      for (const [index, each] of drawn.entries()) {
         const drawing = [headingOf(each, canvas), ...logDrawing(view, { ...each, showsLoss: true }, canvas)];
         if (index > 0 && (isBelowError || hasDescribed || lines.length + drawing.length > maxRows))
-          return [...lines, canvas.translate(['Other partitions that have changed: {0}', changed.length - index])];
+          return [...lines, canvas.translate(['Other partitions that have changed: {0}', drawn.length - index])];
         lines.push(...drawing);
       }
       return lines;
     });
   }
+}
+
+/** The step's section "Watch" may name a partition. It can be the lesson that this one does not change. */
+function withSubjectFirst(
+  changed: readonly Watched[],
+  watched: readonly Watched[],
+  { folder, step }: LabAttempt,
+): readonly Watched[] {
+  if (changed.length === 0 || watched.length === 1) return changed;
+  const original = folder.lab('en')?.steps.find(({ number }) => number === step.number);
+  const index = /\bpartition\s+(\d+)/i.exec(original?.watch ?? '')?.[1];
+  const subject = watched.find(({ name }) => changed.some(({ topic }) => name === `${topic.name}-${index}`));
+  return subject ? [subject, ...changed.filter((each) => each !== subject)] : changed;
 }
 
 /** How many of the step's `kafka-topics --describe` the learner has run, and whether one is still to come. */
