@@ -8,6 +8,7 @@ import { bashScriptAround } from './features/common/command/bashScript';
 import { flushBeforeWait, pause, terminalColumns, wholeInput } from './features/common/command/commandStreams';
 import type { CliContext } from './features/common/command/context';
 import { reportOldFile } from './features/common/command/oldFileHint';
+import { ownRows, printOwnMessage } from './features/common/command/ownText';
 import { reportFailure, reportLostOutput } from './features/common/command/reportFailure';
 import { shellClocks } from './features/common/command/shellClock';
 import { runInTimeLimit } from './features/common/command/timeLimit';
@@ -46,6 +47,7 @@ export async function cliContext(
   const { userFolder } = await import('./storage/locations/userFolder');
   // The random text marks kafka-lab's own colour codes, so that they differ from colour codes in a user's data.
   const codes = new ColourCodes(String(Math.random()).slice(2));
+  const columns = terminalColumns(streams);
   const print = (lines: string) => {
     if (pager) return pager.add(`${lines}\n`);
     // Throws BrokenPipeError if the program that reads standard output has closed the pipe.
@@ -87,16 +89,18 @@ export async function cliContext(
     readInput: () => wholeInput(streams),
     userFolder: userFolder(),
     wallClock: Date.now,
-    out: (line) => print(codes.forTerminal(line)),
+    out: (line) => {
+      for (const row of ownRows(line, columns)) print(codes.forTerminal(row));
+    },
     print,
-    err: output.printMessage,
+    err: (line) => printOwnMessage(streams, line),
     get isInteractive() {
       return isTerminal(0) && isTerminal(1);
     },
     get colour() {
       return !currentCommand().environment.NO_COLOR && isTerminal(1) ? codes : undefined;
     },
-    columns: terminalColumns(streams),
+    columns,
     get home() {
       return clusterHome();
     },

@@ -6,6 +6,7 @@ import { terminalCanvas } from '../common/command/canvas';
 import type { CliContext } from '../common/command/context';
 import { keepsOldText } from '../common/command/oldText';
 import type { FormatOption } from '../common/command/output';
+import { printCode } from '../common/command/output';
 import { requireTopic, type TopicPattern } from '../common/command/topicPattern';
 import { type EventOverview, eventLine, eventLines, eventOverview, isProblem } from './status/events';
 import { withTimerPlan } from './status/scheduled';
@@ -25,7 +26,7 @@ export async function printEvents(context: CliContext, options: EventsOptions): 
     const events = selectedEvents(view, options, options.format === 'json' ? english : canvas.translate);
     if (options.format === 'json') return printEnvelope(context.print, 'events', events);
     const shown = keepsOldText(canvas) ? events : mapped(events, (each) => withTimerPlan(view, each, canvas.translate));
-    if (options.oneline) for (const event of shown) context.out(eventLine(event, canvas));
+    if (options.oneline) for (const event of shown) printCode(context, eventLine(event, canvas));
     else for (const line of eventLines(shown, canvas)) context.out(line);
   });
 }

@@ -7,6 +7,7 @@ import type { ClusterView } from '../../sim/model/turn';
 import { unknownNode } from '../../sim/operations/operation';
 import { type CliContext, CliRefusal } from '../common/command/context';
 import type { FormatOption } from '../common/command/output';
+import { printCode } from '../common/command/output';
 
 export interface MetadataLogOptions extends FormatOption {
   from?: number;
@@ -21,7 +22,7 @@ export function printMetadataLog(context: CliContext, options: MetadataLogOption
     if (options.format === 'json') printEnvelope(context.print, 'metadata-log', entries);
     else {
       const formatTime = timeFormatter();
-      for (const entry of entries) context.out(entryLine(entry, formatTime(entry.timeMs)));
+      for (const entry of entries) printCode(context, entryLine(entry, formatTime(entry.timeMs)));
     }
   });
 }

@@ -47,11 +47,14 @@ export interface CliContext {
    * user ends the command.
    */
   readonly pause: (ms: number, isWoken?: () => boolean) => Promise<'slept' | 'interrupted'>;
-  /** Prints a line to standard output. Control characters, including line breaks, become visible text. */
+  /**
+   * Prints a line to standard output. Control characters, including line breaks, become visible text. On a terminal,
+   * `fitLine` wraps it.
+   */
   out(line: string): void;
   /** Prints lines to standard output as they are. The caller must escape control characters in untrusted text. */
   print(lines: string): void;
-  /** Prints a line to standard error. Control characters become visible text. */
+  /** Like `out`, but to standard error. */
   err(line: string): void;
   /** Standard input and output are a terminal, so the command can ask the user. */
   readonly isInteractive: boolean;

@@ -4,6 +4,7 @@ import { currentCommand } from '../../../host/process/commandState';
 import type { Streams } from '../../../host/terminal/streams';
 import { currentActivity } from '../activity/current';
 import { terminalColumns } from './commandStreams';
+import { printOwnMessage } from './ownText';
 
 const warning = /^\[.*?\] WARN (.*)$/;
 /** The parts of a warning that change with each retry. */
@@ -46,7 +47,7 @@ export class LabOutput {
   endFolding(): void {
     if (this.foldedCount > 0) {
       const text = translatorFor(this.language)(['repeated warnings left out: {0}', this.foldedCount]);
-      this.streams.output.printMessage(`kafka-lab: ${text}`);
+      printOwnMessage(this.streams, `kafka-lab: ${text}`);
     }
     this.foldedCount = 0;
     this.shownWarnings.clear();

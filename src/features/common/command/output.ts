@@ -1,4 +1,4 @@
-import { wrapLine } from '../../../base/text/columns';
+import { keptWhole } from '../../../base/text/fitLine';
 import type { Phrase } from '../../../base/text/phrase';
 import type { CliContext } from './context';
 import { localized } from './language';
@@ -9,6 +9,10 @@ export interface FormatOption {
 
 /** Prints a phrase in the user's language. On a narrow terminal, the line is wrapped between words. */
 export function printWrapped(context: CliContext, phrase: Phrase): void {
-  const columns = context.columns ?? Number.POSITIVE_INFINITY;
-  for (const line of wrapLine(localized(context, phrase), columns)) context.out(line);
+  context.out(localized(context, phrase));
+}
+
+/** Prints a line of code or data, which is never wrapped. */
+export function printCode(context: CliContext, line: string): void {
+  context.out(keptWhole(line));
 }

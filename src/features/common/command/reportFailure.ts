@@ -10,13 +10,11 @@ import { withRecentFolders } from '../../../storage/locations/userFolder';
 import { failureText } from '../../../storage/sessions/failureText';
 import { openSessions } from '../../../storage/sessions/openSessions';
 import { withLabAdvice } from './labAdvice';
+import { printOwnMessage } from './ownText';
 
 /** Prints the error that ended a command, and returns the exit code. */
-export function reportFailure(
-  error: unknown,
-  { output, isTerminal, language }: Streams,
-  translate: Translator,
-): number {
+export function reportFailure(error: unknown, streams: Streams, translate: Translator): number {
+  const { isTerminal, language } = streams;
   if (error instanceof BrokenPipeError) return 0;
   if (error instanceof DeadlineReached) return error.signal;
   if (error instanceof InputInterrupted) return interruptedExitCode;
@@ -25,11 +23,11 @@ export function reportFailure(
     const message = isNamed
       ? error.phrase
       : withRecentFolders(['There is no cluster here. Create one with: kafka-lab init'], true);
-    output.printMessage(translatorFor(language ?? 'en')(message));
+    printOwnMessage(streams, translatorFor(language ?? 'en')(message));
     return 1;
   }
   for (const line of failureText(error, openSessions(), currentCommand().environment.KAFKA_LAB_DEBUG !== undefined))
-    output.printMessage(isTerminal(2) ? withLabAdvice(translate(line)) : translate(line));
+    printOwnMessage(streams, isTerminal(2) ? withLabAdvice(translate(line)) : translate(line));
   return 1;
 }
 

@@ -8,6 +8,7 @@ import { type CliContext, CliRefusal } from '../command/context';
 import { printHintLine } from '../command/hint';
 import { requireInstalledTool } from '../command/installedTool';
 import { localized } from '../command/language';
+import { printCode } from '../command/output';
 import { shellClocks } from '../command/shellClock';
 import { putFirstInSh } from './env';
 import { launcherOf, linkFolder } from './links';
@@ -32,9 +33,10 @@ export function printClockLines(context: CliContext, shell: EnvShell = 'sh'): vo
   requireInstalledTool('env');
   if (usesScripts() || !['sh', 'bash', 'zsh'].includes(shell)) throw unsupportedShell();
   // In a subshell, $$ is the parent's id, and bash 3.2 has no BASHPID.
-  context.out(`_kl_shell=$(exec /bin/sh -c 'echo $PPID')`);
+  printCode(context, `_kl_shell=$(exec /bin/sh -c 'echo $PPID')`);
   const launcher = [currentHost().processes.programSupport?.().nodePath ?? 'node', launcherOf(context)];
-  context.out(
+  printCode(
+    context,
     `eval "$(${launcher.map((each) => shellQuote(each)).join(' ')} env --clock-for "$_kl_shell" || echo false)"`,
   );
 }
@@ -48,13 +50,13 @@ export function printClockVariables(context: CliContext, shellId: number): void 
   const outer = home === outerHome ? folders.find((each) => currentHost().processes.scriptOnPath?.(each)) : undefined;
   if (outer === undefined) {
     // A job that outlives the temporary folder must not find Kafka's real tools.
-    context.out(putFirstInSh(shellQuote(`${writeCommands(shellId)}:${linkFolder(context)}`)));
-  } else if (outer !== folders[0]) context.out(putFirstInSh(shellQuote(outer)));
-  context.out(`export ${homeVariable}=${shellQuote(home)}`);
+    printCode(context, putFirstInSh(shellQuote(`${writeCommands(shellId)}:${linkFolder(context)}`)));
+  } else if (outer !== folders[0]) printCode(context, putFirstInSh(shellQuote(outer)));
+  printCode(context, `export ${homeVariable}=${shellQuote(home)}`);
   const zone = shellClocks.user(context.streams.output)?.timeZone;
-  if (zone) context.out(`export TZ=${shellQuote(zone)}`);
+  if (zone) printCode(context, `export TZ=${shellQuote(zone)}`);
   // Without TZ, `date` shows the zone of the cluster that the script will create.
-  else if (!fileSystem().exists(context.path)) context.out('unset TZ');
+  else if (!fileSystem().exists(context.path)) printCode(context, 'unset TZ');
 }
 
 /** Returns the folder for the PATH. */

@@ -5,6 +5,7 @@ import { absolutePath, currentCommand } from '../../../host/process/commandState
 import { type CliContext, CliRefusal } from '../command/context';
 import { requireInstalledTool } from '../command/installedTool';
 import { localized } from '../command/language';
+import { printCode } from '../command/output';
 import { fillFirstFolder, folderCandidates, launcherOf, linkFolder, writeLinks } from './links';
 import { realToolInFront } from './realTools';
 import { type EnvShell, type PathShell, probableEnvShell, probableShell, usesScripts } from './userShell';
@@ -55,7 +56,7 @@ function addOnceInFish(quotedFolder: string): string {
 
 function printForUnixShell(context: CliContext, shell: 'bash' | 'zsh' | 'fish'): void {
   const addOnce = shell === 'fish' ? addOnceInFish : addOnceInSh;
-  context.out((usesScripts() ? lineForGitBash : lineForUnix)(context, addOnce));
+  printCode(context, (usesScripts() ? lineForGitBash : lineForUnix)(context, addOnce));
   printUsage(context, 'sh', `eval "$(kafka-lab completion ${shell})"`);
 }
 
@@ -78,13 +79,13 @@ function printForPowerShell(context: CliContext): void {
     `$env:PATH = ${powerShellQuote(entry)} | ForEach-Object { $_ + $env:PATH.Replace($_, '') }`;
   if (usesScripts()) {
     const folder = scriptFolder(context, ['cmd', 'powershell']);
-    context.out(putFirst(`${join(folder, 'cmd')};`));
+    printCode(context, putFirst(`${join(folder, 'cmd')};`));
     const mayRunScripts = `"$(Get-ExecutionPolicy)" -in 'RemoteSigned', 'Unrestricted', 'Bypass'`;
-    context.out(`if (${mayRunScripts}) { ${putFirst(`${join(folder, 'powershell')};`)} }`);
+    printCode(context, `if (${mayRunScripts}) { ${putFirst(`${join(folder, 'powershell')};`)} }`);
     // The commands read and write UTF-8. Setting the console's encoding fails in a window without a console.
-    context.out('$global:OutputEncoding = New-Object Text.UTF8Encoding $false');
-    context.out('try { [Console]::OutputEncoding = $global:OutputEncoding } catch {}');
-  } else context.out(putFirst(`${linkFolder(context)}:`));
+    printCode(context, '$global:OutputEncoding = New-Object Text.UTF8Encoding $false');
+    printCode(context, 'try { [Console]::OutputEncoding = $global:OutputEncoding } catch {}');
+  } else printCode(context, putFirst(`${linkFolder(context)}:`));
   printUsage(context, 'powershell', 'kafka-lab completion powershell | Out-String | Invoke-Expression');
 }
 
@@ -94,7 +95,7 @@ function printForCmd(context: CliContext): void {
   const isPlain = (folder: string) => /^[ -~]*$/.test(withVariable(folder)) && !/[%^]/.test(folder);
   const candidates = folderCandidates(context).toSorted((a, b) => Number(isPlain(b)) - Number(isPlain(a)));
   const folder = scriptFolder(context, ['cmd'], candidates);
-  context.out(`set "PATH=${withVariable(join(folder, 'cmd'))};%PATH%"`);
+  printCode(context, `set "PATH=${withVariable(join(folder, 'cmd'))};%PATH%"`);
   // Inside the loop of `pathCommand`, cmd would interpret parts of a comment.
   if (context.isInteractive) context.out(localized(context, ['rem Run it with: {0}', pathCommand(context, 'cmd')]));
 }

@@ -2,6 +2,7 @@ import { stringify } from 'yaml';
 import { atLine, findingText, isRefusal } from '../../../sim/model/composeFile';
 import { CliRefusal } from '../../common/command/context';
 import { localized } from '../../common/command/language';
+import { printCode } from '../../common/command/output';
 import { readComposeFiles, textOfFile } from '../../otherClusters/compose/composeFiles';
 import type { YamlValue } from '../../otherClusters/compose/yamlValues';
 import type { DockerCall } from './call';
@@ -34,7 +35,7 @@ export function config(call: DockerCall): number {
   if (options.has('--services')) lines = started.map(({ name }) => name);
   else if (options.has('--volumes')) lines = [...(section('volumes')?.keys() ?? [])];
   else if (options.has('--profiles')) lines = [...new Set(source.services.flatMap(({ profiles }) => profiles))].sort();
-  for (const text of lines) context.out(text);
+  for (const text of lines) printCode(context, text);
   return 0;
 }
 

@@ -2,6 +2,7 @@ import { offering } from '../../../base/text/phrase';
 import { type Container, isUp } from '../../../sim/model/containers';
 import { isBroker, isConsideredAlive } from '../../../sim/model/liveness';
 import { CliRefusal } from '../../common/command/context';
+import { printCode } from '../../common/command/output';
 import type { DockerCall } from './call';
 
 const fields: Readonly<Record<string, (container: Container, call: DockerCall) => string | boolean>> = {
@@ -19,7 +20,7 @@ export function inspect(call: DockerCall): number {
   const format = options.get('--format')?.at(-1);
   const isOtherType = options.get('--type')?.some((type) => type !== 'container');
   if (!format?.includes('{{') || isOtherType) throw notSimulated();
-  for (const container of containers) call.context.out(filled(call, format, container));
+  for (const container of containers) printCode(call.context, filled(call, format, container));
   return 0;
 }
 

@@ -1,4 +1,5 @@
 import type { Terminal, TerminalQuestion } from '../../interfaces/terminal';
+import { wrappedQuestion } from '../../terminal/wrappedQuestion';
 import { pagerFor } from './pager';
 import { isTerminal } from './processStreams';
 import { ShellPrompt } from './shellPrompt';
@@ -39,7 +40,8 @@ export const nodeTerminal: Terminal = {
   },
   ask: async (questions) => {
     takeKeyboard();
-    return (await import('inquirer')).default.prompt(questions.map(withKeysHelp));
+    const shown = questions.map((question) => withKeysHelp(wrappedQuestion(question, nodeTerminal.columns)));
+    return (await import('inquirer')).default.prompt(shown);
   },
   openPrompt: (history, completer) => {
     const prompt = new ShellPrompt(history, completer);

@@ -1,14 +1,18 @@
 import { escapeControls } from '../../../base/text/visible';
+import { currentHost } from '../../../host/host';
 import type { TerminalQuestion } from '../../../host/interfaces/terminal';
+import { wrappedQuestion } from '../../../host/terminal/wrappedQuestion';
 import type { Reading } from '../messages';
 import type { PageLink } from './pageLink';
 
 const faint = (text: string) => `\u001b[2m${text}\u001b[22m`;
 
 /** Asks one question, and leaves a line with its answer. @throws an Error with the name ExitPromptError */
-export async function askQuestion(link: PageLink, question: TerminalQuestion): Promise<string> {
+export async function askQuestion(link: PageLink, asked: TerminalQuestion): Promise<string> {
+  const question = wrappedQuestion(asked, currentHost().terminal.columns);
   const title = `? \u001b[1m${question.message}\u001b[22m`;
-  const printAnswer = (answer: string) => link.print(`${title} \u001b[36m${escapeControls(answer)}\u001b[39m\n`);
+  const printAnswer = (answer: string) =>
+    link.print(`${title} \u001b[36m${answer.split('\n').map(escapeControls).join('\n')}\u001b[39m\n`);
   if (question.type === 'select') {
     const { choices, keysHelp } = question;
     const selected = Math.max(

@@ -63,6 +63,11 @@ describe('the drawing', () => {
     expect(await shell.type('kafka-lab clock advance 1m')).toMatch(/ISR 1,3\n.*2 \(not in sync\).*Step 4 is done/s);
   });
 
+  test('shows the partition that the step is about', async () => {
+    const shell = await shellIn(1, 4, 'kafka-lab broker start 2');
+    expect((await shell.type(describeOrders)).match(/orders-\d(?=: leader)/g)).toEqual(['orders-1']);
+  });
+
   test('strikes out a lost record, also after its last copy is gone', async () => {
     const shell = await inFreeLab(
       'kafka-lab produce orders paid',
@@ -98,8 +103,18 @@ describe('a guess', () => {
     expect(await shell.type(describeOrders)).toContain(verdict);
   });
 
-  test('is judged if its step is skipped', async () => {
+  test('is judged although the last command has failed', async () => {
     const shell = await shellIn(6, 1, 'kafka-lab lab answer 2');
-    expect(await shell.type('kafka-lab lab skip')).toMatch(/^You said .*The right answer is.*Step 1 is skipped/s);
+    await shell.typeAll(
+      'kafka-lab fault slow-follower 3',
+      'kafka-lab produce orders one two --acks 1',
+      `${describeOrders}s`,
+    );
+    expect(await shell.type('kafka-lab lab next')).toMatch(/^You said .*The right answer is.*did not work/s);
+  });
+
+  test.each(['skip', 'goto 2'])('is judged by lab %s', async (verb) => {
+    const shell = await shellIn(6, 1, 'kafka-lab lab answer 2');
+    expect(await shell.type(`kafka-lab lab ${verb}`)).toMatch(/^You said .*The right answer is.*Step 1 is skipped/s);
   });
 });

@@ -56,11 +56,9 @@ export function isGuess({ parts }: Step, question: Question): boolean {
   return question.choices.length > 0 && parts.slice(parts.indexOf(question)).some(({ kind }) => kind === 'console');
 }
 
-/** Grades the guesses of a step that may have open questions. */
-export function gradeGuesses(step: Step, answers: readonly GivenAnswer[]): readonly AnswerResult[] {
-  return questionsOf(step).flatMap((question, index) =>
-    answers[index] && isGuess(step, question) ? [gradeChoice(question, answers[index])] : [],
-  );
+/** Whether the learner gets the verdict only at the end of the step. */
+export function isPrediction(step: Step, question: Question): boolean {
+  return Boolean(question.query) || isGuess(step, question);
 }
 
 function gradeChoice(question: Question, { text, isRight }: GivenAnswer): AnswerResult {
@@ -74,16 +72,18 @@ function gradeChoice(question: Question, { text, isRight }: GivenAnswer): Answer
   };
 }
 
-/** Compares the answers of a step with what the cluster shows now. */
+/** Compares the given answers of a step with what the cluster shows now. */
 export function gradeAnswers(
   view: StoredCluster,
   step: Step,
   answers: readonly GivenAnswer[],
 ): readonly AnswerResult[] {
-  return questionsOf(step).map((question, index): AnswerResult => {
-    if (!question.query) return gradeChoice(question, answers[index]!);
-    const givenAnswer = answers[index]!.text;
-    const rightAnswer = queryValue(view, question.query) ?? '';
-    return { question, givenAnswer, isRight: isRightAnswer(view, question.query, givenAnswer), rightAnswer };
-  });
+  return questionsOf(step)
+    .slice(0, answers.length)
+    .map((question, index): AnswerResult => {
+      if (!question.query) return gradeChoice(question, answers[index]!);
+      const givenAnswer = answers[index]!.text;
+      const rightAnswer = queryValue(view, question.query) ?? '';
+      return { question, givenAnswer, isRight: isRightAnswer(view, question.query, givenAnswer), rightAnswer };
+    });
 }

@@ -172,16 +172,18 @@ export class LabAttempt {
 
   /**
    * Skips the step: runs its solution from its beginning, then begins the next step. A done step stays done.
-   * @returns the commands that were run
+   * @returns the commands that were run, and the results of the answers. These are not stored, and earn no point
    * @throws LabError if the solution needs --shell
    */
-  async skip(allowShell: boolean): Promise<readonly string[]> {
+  async skip(allowShell: boolean): Promise<SkippedStep> {
     const { step, nextStep, folder } = this;
     const commands = await this.namingLine(this.advisor.runSolution(folder, step, allowShell));
-    if (this.stepProgress.doneMs === null) this.updateStep({ isSkipped: true });
+    const { doneMs, answers } = this.stepProgress;
+    const answerResults = doneMs === null ? this.read((view) => gradeAnswers(view, step, answers)) : [];
+    if (doneMs === null) this.updateStep({ isSkipped: true });
     if (nextStep) await this.beginStep(nextStep.number, allowShell);
     else this.save({ finishedMs: this.progress.finishedMs ?? this.host.wallClock() });
-    return commands;
+    return { commands, answerResults };
   }
 
   /** Whether this is a later step that the learner has never reached. */
@@ -352,6 +354,11 @@ export class LabAttempt {
     this.progress = { ...this.progress, ...changes };
     this.folder.writeProgress(this.progress);
   }
+}
+
+interface SkippedStep {
+  readonly commands: readonly string[];
+  readonly answerResults: readonly AnswerResult[];
 }
 
 /** The result of checking the current step. */

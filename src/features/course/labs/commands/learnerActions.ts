@@ -9,7 +9,6 @@ import { userTranslator } from '../../../common/command/language';
 import { withOtherFolders } from '../../../common/command/noCluster';
 import { keepsOldText } from '../../../common/command/oldText';
 import type { FormatOption } from '../../../common/command/output';
-import { gradeGuesses } from '../attempt/answers';
 import { requireIntactProgress } from '../attempt/damagedFiles';
 import { commandsToRepeat } from '../attempt/failedCommand';
 import { LabAttempt, type StepResult } from '../attempt/labAttempt';
@@ -109,6 +108,7 @@ export function next(context: CliContext, { format, shell }: FormatOption & Cons
     if (format === 'json') printLabJson(context, attempt, result);
     else {
       if (repeats.length > 0) {
+        printer.printPredictions(oldStep, result.answerResults);
         printer.print([
           'A command of step {0} did not work. To try it again: {1}',
           oldStep.number,
@@ -138,11 +138,10 @@ export function skip(context: CliContext, options: FormatOption & ConsentOptions
     if (await attempt.hasReachedGoal()) return next(context, options);
     const { step } = attempt;
     const wasDone = attempt.stepProgress.doneMs !== null;
-    const guesses = gradeGuesses(step, attempt.stepProgress.answers);
     const takesWorkBack = attempt.readStepStart(clusterFingerprint) !== attempt.read(clusterFingerprint);
-    const commands = await attempt.skip(/* allowShell */ shell === true);
+    const { commands, answerResults } = await attempt.skip(/* allowShell */ shell === true);
     if (format === 'json') return printLabJson(context, attempt);
-    if (!wasDone && !keepsOldText(context)) printer.printAnswerResults(guesses);
+    printer.printPredictions(step, answerResults);
     printer.print([wasDone ? 'Step {0} is done.' : 'Step {0} is skipped.', step.number]);
     if (takesWorkBack) printer.print(['Everything that you changed in the cluster during this step is taken back.']);
     printSkippedCommands({ attempt, printer }, commands, step.number);
@@ -172,11 +171,13 @@ export function goTo(context: CliContext, number: number, options: FormatOption 
     const commands: string[] = [];
     while (attempt.step.number !== number) {
       const { step, stepProgress } = attempt;
-      const hasPassed = (await attempt.hasReachedGoal()) && (await attempt.next(allowShell)).isDone;
-      if (!hasPassed) commands.push(...(await attempt.skip(allowShell)));
-      const isDone = hasPassed || stepProgress.doneMs !== null;
-      if (options.format !== 'json')
-        printer.print([isDone ? 'Step {0} is done.' : 'Step {0} is skipped.', step.number]);
+      const checked = (await attempt.hasReachedGoal()) ? await attempt.next(allowShell) : undefined;
+      const left = checked?.isDone ? { ...checked, commands: [] } : await attempt.skip(allowShell);
+      commands.push(...left.commands);
+      if (options.format === 'json') continue;
+      const isDone = checked?.isDone || stepProgress.doneMs !== null;
+      printer.printPredictions(step, left.answerResults);
+      printer.print([isDone ? 'Step {0} is done.' : 'Step {0} is skipped.', step.number]);
     }
     if (options.format === 'json') return printLabJson(context, attempt);
     printSkippedCommands({ attempt, printer }, commands, number - 1);

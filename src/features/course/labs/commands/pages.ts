@@ -1,9 +1,9 @@
 import { displayWidth } from '../../../../base/text/columns';
-
 import type { Translator } from '../../../../base/text/phrase';
 import { currentHost } from '../../../../host/host';
 import type { Key } from '../../../../host/interfaces/terminal';
 import type { CliContext } from '../../../common/command/context';
+import { ownRows } from '../../../common/command/ownText';
 import { canOfferShell } from '../../../common/command/shellOffer';
 
 export interface ScreenSize {
@@ -11,9 +11,11 @@ export interface ScreenSize {
   readonly rows: number;
 }
 
-/** The rows that lines take on a screen. The terminal wraps a line that is too wide. */
+/** The rows that lines take on a screen. The terminal wraps code that is too wide. */
 export function heightOf(lines: readonly string[], { columns }: Pick<ScreenSize, 'columns'>): number {
-  return lines.reduce((rows, line) => rows + Math.max(1, Math.ceil(displayWidth(line) / columns)), 0);
+  return lines
+    .flatMap((line) => ownRows(line, columns))
+    .reduce((rows, line) => rows + Math.max(1, Math.ceil(displayWidth(line) / columns)), 0);
 }
 
 /**

@@ -1,5 +1,6 @@
 import { profiles } from '../../../../base/profiles/profiles';
 import { wrapCommand, wrapLine } from '../../../../base/text/columns';
+import { keptWhole } from '../../../../base/text/fitLine';
 import { checkTranslatorFor } from '../../../../base/text/language';
 import { markdownLines } from '../../../../base/text/markdownLines';
 import type { Paint } from '../../../../base/text/paint';
@@ -11,7 +12,7 @@ import { isBesideGuide } from '../../../common/command/guide';
 import { warnOfLoss } from '../../../common/command/lossWarning';
 import { keepsOldText } from '../../../common/command/oldText';
 import { ShownCommands } from '../../../common/command/shownCommands';
-import { type AnswerResult, isGuess, isRightChoice } from '../attempt/answers';
+import { type AnswerResult, isGuess, isPrediction, isRightChoice } from '../attempt/answers';
 import { isStillHidden } from '../attempt/hiddenBlocks';
 import type { Stuck } from '../attempt/labAdvisor';
 import type { LabAttempt, StepResult } from '../attempt/labAttempt';
@@ -217,7 +218,13 @@ export class LabPrinter {
     this.print(...lines.map((line, at) => `${at === 0 ? mark : ' '} ${line}`));
   }
 
-  printAnswerResults(answerResults: readonly AnswerResult[]): void {
+  /** For a step that the learner leaves without its conclusion. */
+  printPredictions(step: Step, answerResults: readonly AnswerResult[]): void {
+    if (!keepsOldText(this.context))
+      this.printAnswerResults(answerResults.filter(({ question }) => isPrediction(step, question)));
+  }
+
+  private printAnswerResults(answerResults: readonly AnswerResult[]): void {
     const { translate, paint } = this;
     for (const { givenAnswer, isRight, rightAnswer } of answerResults)
       this.printSentence(
@@ -514,7 +521,7 @@ const codeIndent = '    ';
  */
 function bashLines(command: string, columns: number, paint: Paint): readonly string[] {
   const hasLineBreakInText = /(?<! \\)\n/.test(command);
-  if (hasLineBreakInText) return command.split('\n');
+  if (hasLineBreakInText) return command.split('\n').map(keptWhole);
   const width = columns - codeIndent.length - '$ '.length;
   const lines = command.includes('\n') ? command.split('\n') : wrapCommand(command, width);
   return lines.map((line, at) => `${codeIndent}${at === 0 ? paint.good('$') : ' '} ${line}`);

@@ -4,6 +4,7 @@ import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { localized } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/output';
+import { printCode } from '../../../common/command/output';
 import { writeUserFile } from '../../../common/command/outputFile';
 import { isBundledLab } from '../catalog/labCatalog';
 import { splitFrontMatter } from '../format/frontMatter';
@@ -159,5 +160,5 @@ export function showDifference(
   paint: Paint,
 ): void {
   context.out(`${file}:${line}: ${profile === '' ? '' : `${profile}: `}$ ${command}`);
-  for (const each of lines) context.out(differenceLine(each, paint));
+  for (const each of lines) printCode(context, differenceLine(each, paint));
 }

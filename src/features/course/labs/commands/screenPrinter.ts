@@ -4,7 +4,7 @@ import { currentHost } from '../../../../host/host';
 import { type CliContext, CliExit } from '../../../common/command/context';
 import { isBesideGuide } from '../../../common/command/guide';
 import { canOfferShell, shellOffer } from '../../../common/command/shellOffer';
-import { isGuess } from '../attempt/answers';
+import { isPrediction } from '../attempt/answers';
 import type { LabAttempt, StepResult } from '../attempt/labAttempt';
 import {
   type ConsoleEntry,
@@ -98,7 +98,7 @@ export class ScreenPrinter extends LabPrinter {
   override printChecks(result: StepResult, step: Step = this.attempt.step): void {
     if (!result.isDone) return super.printChecks(result, step);
     const answerResults = result.answerResults.filter(
-      ({ question, isRight }) => question.query || !isRight || isGuess(step, question),
+      ({ question, isRight }) => !isRight || isPrediction(step, question),
     );
     const shownWhenDone = [...explanationOf(step), ...step.shownWhenDone];
     const checkResults = this.showsGoalsOf(step) ? result.checkResults : [];

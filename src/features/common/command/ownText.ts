@@ -1,0 +1,15 @@
+import { fitLine } from '../../../base/text/fitLine';
+import type { Streams } from '../../../host/terminal/streams';
+import { terminalColumns } from './commandStreams';
+import { usesWindowsShell } from './shownCommands';
+
+/** The rows for a line of kafka-lab's own text. A terminal would break a long line inside a word. */
+export function ownRows(line: string, columns: number | undefined): readonly string[] {
+  return fitLine(line, columns, columns === undefined || !usesWindowsShell());
+}
+
+/** Prints a line of kafka-lab's own text on standard error. */
+export function printOwnMessage(streams: Streams, line: string): void {
+  const columns = streams.isTerminal(2) ? terminalColumns(streams) : undefined;
+  for (const row of ownRows(line, columns)) streams.output.printMessage(row);
+}
