@@ -8,6 +8,7 @@ import { CheckFailed, type CliContext, CliExit, CliRefusal, CliUsageError } from
 import { printHintLine } from '../features/common/command/hint';
 import { localized, userTranslator } from '../features/common/command/language';
 import { warnOfLoss } from '../features/common/command/lossWarning';
+import { keepsOldText } from '../features/common/command/oldText';
 import { refuseIfClosedByExam } from '../features/course/exams/closedCommands';
 import { printWaitingWork } from '../features/course/exams/waitingWork';
 import { refusedIdsHint, type TypedCommand } from '../features/operations/nodes/refusedIds';
@@ -47,6 +48,7 @@ import { addResetCommand } from './reset';
 import { addServeCommand } from './serve';
 import { addOpenCommand, addShareCommand } from './share';
 import { addShellCommand } from './shell';
+import { shortHelpLines } from './shortHelp';
 import { addSnapshotCommand } from './snapshot';
 import { addStatusCommand } from './status';
 import { addTimelineCommand } from './timeline';
@@ -157,6 +159,18 @@ const nextSteps: readonly Phrase[] = [
   ['Help for a command: kafka-lab help COMMAND    Version: kafka-lab --version'],
 ];
 
+/** On a terminal, the beginning of the whole help would scroll away. */
+function addMainHelp(program: Command, context: CliContext): void {
+  if (!keepsOldText(context) && !context.argv.includes('--all')) {
+    program.helpInformation = () => shortHelpLines(program, userTranslator(context), context.columns).join('\n');
+    return;
+  }
+  program
+    .addHelpText('after', () => toolsSection(context))
+    .addHelpText('after', commandSection('A first lesson:', firstLesson))
+    .addHelpText('after', () => nextSteps.map(userTranslator(context)).join('\n'));
+}
+
 /** The package's version, and the Kafka releases that it simulates. It is not translated, because scripts read it. */
 function versionText({ packageFolder }: CliContext): string {
   const { version } = JSON.parse(fileSystem().readText(join(packageFolder, 'package.json'))) as { version: string };
@@ -250,10 +264,8 @@ export async function cli(context: CliContext): Promise<number> {
       const refusal = activity.refusalOf?.(namesOf(command));
       if (refusal) throw new CliRefusal(refusal);
       return refuseIfClosedByExam(namesOf(command));
-    })
-    .addHelpText('after', () => toolsSection(context))
-    .addHelpText('after', commandSection('A first lesson:', firstLesson))
-    .addHelpText('after', () => nextSteps.map(userTranslator(context)).join('\n'));
+    });
+  addMainHelp(program, context);
   const [first, ...rest] = argv;
   // The Tab completion of a prompt needs all commands.
   addCommands(

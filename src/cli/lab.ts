@@ -177,14 +177,16 @@ function addClassCommands(lab: Command, context: CliContext): void {
     .command('hand-in')
     .argument('[lab]', 'the number or id of a lab that you have begun; default: the current one')
     .description('write a file for your trainer: your progress, the results of the checks, your commands')
-    .option('--all', 'put all labs, finished drills and the exam of this folder into one file')
+    .option('--all', 'put all labs, practice, finished drills and the exam of this folder into one file')
     .option('--name <name>', 'your name; default: a terminal asks once, else your user name')
     .option('--out <file>', 'the file to write; default: NAME-LAB.json in this folder')
     .addHelpText('after', example('kafka-lab lab hand-in --name kim', 'kafka-lab lab hand-in --all --name kim'))
     .action(async (name: string | undefined, options) => {
-      if (!options.all) return (await import('../features/course/labs/commands/handIn')).handIn(context, name, options);
+      const practice = (await import('../features/course/practice/round/schedule')).practiceState(context);
+      if (!options.all)
+        return (await import('../features/course/labs/commands/handIn')).handIn(context, name, options, practice);
       if (name !== undefined) throw new CliUsageError(['name a lab or use --all, but not both']);
-      return (await import('../features/course/exams/writeHandIn')).handInAll(context, options);
+      return (await import('../features/course/exams/writeHandIn')).handInAll(context, options, practice);
     });
   lab
     .command('report')
@@ -198,8 +200,8 @@ function addClassCommands(lab: Command, context: CliContext): void {
     .addOption(
       new Option(
         '--by <subject>',
-        'show only the learners or only the questions; default: both as text in a pipe, else the learners',
-      ).choices(['learner', 'question']),
+        'what gets a row of its own; default: lab, and as text in a pipe also question',
+      ).choices(['learner', 'lab', 'question']),
     )
     .option('--out <file>', 'write a CSV file that a spreadsheet opens with the right encoding')
     .option('--exam <file>', "the exam's file with the answers, to grade its hand-ins")

@@ -6,7 +6,7 @@ import type { CliContext } from '../../src/features/common/command/context';
 export async function help(command: string, language = 'en', columns = 80): Promise<string> {
   const lines: string[] = [];
   const context = {
-    argv: `${command} --help`.trim().split(' '),
+    argv: `${command || '--all'} --help`.split(' '),
     language,
     columns,
     out: (line: string) => lines.push(line),

@@ -38,6 +38,21 @@ describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of
     ]);
   });
 
+  test('--help begins with the course, and names every command on one screen', async () => {
+    const text = await show('kafka-lab --help');
+    expectOneScreen(text);
+    expect(text.split('\n')[1]).toContain('kafka-lab learn');
+    const names = (await show('kafka-lab help --all')).match(/(?<=^ {2})[a-z]+(?= \[)/gm)!;
+    expect(names.length).toBeGreaterThan(40);
+    expect(text.match(/[a-z]+/g)).toEqual(expect.arrayContaining(names));
+  });
+
+  test('a long error is wrapped', async () => {
+    const lines = (await show('kafka-lab init --profile none')).split('\n');
+    expect(lines.length).toBeGreaterThan(1);
+    expect(tooWide(lines)).toEqual([]);
+  });
+
   test('each step of the tour fits, and no list of brokers is split', async () => {
     const text = await show('kafka-lab tour --no-wait');
     const steps = text.split(/\n\n(?=\d+\. |Your turn|이제 직접)/);
@@ -47,11 +62,12 @@ describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of
     expect(text).toContain('Leader: 1   Replicas: 1,2,3   Isr: 1,2,3');
   });
 
-  test('the list of labs begins with the next lab, and lab 1 begins on one screen', async () => {
+  test('the list of labs begins with the core path, and lab 1 begins on one screen', async () => {
     const list = await show('kafka-lab lab list');
     expectOneScreen(list);
-    expect(list.split('\n')[1]).toMatch(/: kafka-lab lab(?: start 1)?$/);
-    expect(list).toContain('9*, 21, 19*, 15, 10, 42, 43, 37');
+    expect(list).toMatch(/: kafka-lab lab(?: start 1)? {4}/);
+    expect(list.match(/^\d+/gm)!.join(' ')).toBe('1 2 3 4 5 6 7 9 19');
+    expect(list).toContain('21, 15, 10, 42, 43, 37');
     const all = (await show('kafka-lab lab list --all')).split('\n');
     expect(tooWide(all)).toEqual([]);
     expect(all.filter((line) => /^(?:Lab .*Progress|실습 .*진행 상황)$/.test(line))).toHaveLength(7);

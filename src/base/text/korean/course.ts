@@ -14,11 +14,8 @@ export const courseSentences = {
   'type commands from memory (ten minutes)': '명령을 보지 않고 입력하는 연습 (10분)',
   'Exercise {0} of {1} is waiting. Go on: kafka-lab practice':
     '연습 문제 {1}개 중 {0}번을 풀 차례입니다. 이어서 하기: kafka-lab practice',
-  'Your next lab: {0}': '다음 실습: {0}',
-  'Your current lab: {0}': '진행 중인 실습: {0}',
   'Other tracks': '다른 트랙',
-  '* The core path. All titles: kafka-lab lab list --all':
-    '* 핵심 코스입니다. 전체 제목 보기: kafka-lab lab list --all',
+  'All titles: kafka-lab lab list --all': '전체 제목: kafka-lab lab list --all',
   'Begin with: {0}': '시작하기: {0}',
   'KAFKA_LAB_LABS is {0}, but this is not a folder with labs of your own':
     'KAFKA_LAB_LABS({0})에서 직접 만든 실습을 찾지 못했습니다',
@@ -54,8 +51,8 @@ export const courseSentences = {
   '{0} minutes': '{0}분',
 
   // The report.
-  'show only the learners or only the questions; default: both as text in a pipe, else the learners':
-    '학습자별 또는 질문별 결과만 표시. 기본값: text 형식은 둘 다, 그 밖에는 학습자별',
+  'what gets a row of its own; default: lab, and as text in a pipe also question':
+    '학습자별, 학습자의 실습별, 질문별로 표시. 기본은 lab이며, text 형식을 파이프로 출력하면 question도 표시',
   Score: '점수',
   Attempt: '시도 횟수',
   '{0}, step {1}, question {2}': '{0}, {1}단계, 질문 {2}',

@@ -107,8 +107,13 @@ export const examSentences = {
     '{0} 파일을 만들었습니다(실습 {1}개, 훈련 {2}개, 시험 {3}개). 답안과 입력한 명령이 들어 있습니다. 강사에게 전달하세요.',
   'name a lab or use --all, but not both': '실습 이름과 --all은 함께 쓸 수 없습니다',
   'A part of {0} has no score: {1}': '{0}의 일부는 채점하지 못했습니다: {1}',
-  'For the answers, add --by question. For all columns, add --out class.csv':
-    '문제별 답안은 --by question, 모든 열은 --out class.csv로 확인하세요.',
-  'put all labs, finished drills and the exam of this folder into one file':
-    '이 폴더의 모든 실습, 완료한 훈련, 시험을 파일 하나에 저장',
+  'Other views: --by learner, --by question    All columns: --out class.csv':
+    '학습자별: --by learner    질문별: --by question    모든 열: --out class.csv',
+  'The hand-ins contain only practice. Add --by learner': '제출 파일에 연습 기록만 있습니다. --by learner를 붙이세요',
+  'Labs: done/begun. Exercises: learned/tried. Drills: passed/played.':
+    '실습: 완료/시작, 연습 문제: 다 익힘/풀어 봄, 훈련: 통과/시도',
+  Exercises: '연습 문제',
+  Exam: '시험',
+  'put all labs, practice, finished drills and the exam of this folder into one file':
+    '이 폴더의 모든 실습, 연습 기록, 완료한 훈련, 시험을 파일 하나에 저장',
 } as const;

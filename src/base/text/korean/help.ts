@@ -30,6 +30,10 @@ export const helpSentences = {
   'run a preferred or an unclean election': '선호 리더 선출이나 언클린 선출을 실행합니다',
   'All commands: kafka-lab --help    One command: kafka-lab help COMMAND':
     '전체 명령: kafka-lab --help    명령별 도움말: kafka-lab help 명령',
+  'begin the course, or go on with it': '코스를 시작하거나 이어서 합니다',
+  "All commands with descriptions, and all of Kafka's tools: kafka-lab help --all":
+    '전체 명령 설명과 Kafka 도구 목록: kafka-lab help --all',
+  'Main commands:': '주요 명령:',
   'Learning:': '배우기:',
   'Set-up:': '준비와 정리:',
   'Going back:': '되돌리기:',

@@ -13,6 +13,7 @@ import { warnOfDamagedLabs } from '../labs/attempt/damagedFiles';
 import { LabAttempt } from '../labs/attempt/labAttempt';
 import { type HandInOptions, labHandIn, learnerName, writeHandIn } from '../labs/commands/handIn';
 import { bundleKind, handInKind } from '../labs/handIns/handIn';
+import type { PracticeState } from '../labs/handIns/practiceState';
 import { type DrillHandIn, type ExamHandIn, isPlayedDrill, type PlayedDrill, replayedKinds, type Work } from './handIn';
 import { loadSitting, type Sitting, saveSitting } from './sitting';
 import { drillOf } from './takeExam';
@@ -41,14 +42,18 @@ export async function handInDrill(context: CliContext, options: HandInOptions): 
   for (const note of notesOn([data])) context.out(localized(context, note));
 }
 
-/** `kafka-lab lab hand-in --all`: the labs, the finished drills and the exam of this folder in one file. */
-export async function handInAll(context: CliContext, options: HandInOptions): Promise<void> {
+/** `kafka-lab lab hand-in --all`: the labs, practice, the finished drills and the exam of this folder in one file. */
+export async function handInAll(
+  context: CliContext,
+  options: HandInOptions,
+  practice: PracticeState | undefined,
+): Promise<void> {
   const { home } = context;
   const labs = startedLabIds(home).flatMap((id) => LabAttempt.find(context, home, id) ?? []);
   warnOfDamagedLabs(context);
   const playedDrills = finishedDrills(home).filter(isPlayedDrill);
   const sitting = hasSitting(home) ? loadSitting(home) : undefined;
-  if (labs.length + playedDrills.length === 0 && !sitting)
+  if (labs.length + playedDrills.length === 0 && !sitting && !practice)
     throw new CliRefusal(withOtherFolders(context, ['This folder has no lab, finished drill or exam to hand in']));
   const name = await learnerName(context, options);
   const drills = playedDrills.map((played) => drillHandIn(played, name));
@@ -58,7 +63,7 @@ export async function handInAll(context: CliContext, options: HandInOptions): Pr
     ...drills.map((data) => ({ kind: replayedKinds.drill, data })),
     ...exams.map((data) => ({ kind: replayedKinds.exam, data })),
   ];
-  const bundle = { name, handIns };
+  const bundle = { name, handIns, practice };
   const file = writeHandIn(context, bundleKind, bundle, 'all', options.out);
   if (sitting) saveSitting(home, { ...sitting, isHandedIn: true });
   printWrapped(context, [

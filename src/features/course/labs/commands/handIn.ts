@@ -17,6 +17,7 @@ import { LabAttempt } from '../attempt/labAttempt';
 import { bundledLab, textIfUsable } from '../catalog/labCatalog';
 import { handInQuestions } from '../handIns/classAnswers';
 import { commandHistory, type HandIn, handInKind } from '../handIns/handIn';
+import type { PracticeState } from '../handIns/practiceState';
 import { requireAttempt } from './learnerActions';
 
 export interface HandInOptions {
@@ -30,10 +31,16 @@ export interface HandInOptions {
  * @param lab the lab's number or id; undefined for the active lab
  * @throws CliRefusal if no lab was started, or if the file cannot be written
  */
-export async function handIn(context: CliContext, lab: string | undefined, options: HandInOptions): Promise<void> {
+export async function handIn(
+  context: CliContext,
+  lab: string | undefined,
+  options: HandInOptions,
+  practice: PracticeState | undefined,
+): Promise<void> {
   const attempt = lab === undefined ? requireAttempt(context) : namedAttempt(context, lab);
   const name = await learnerName(context, options);
-  const file = writeHandIn(context, handInKind, labHandIn(attempt, name), attempt.progress.id, options.out);
+  const data = { ...labHandIn(attempt, name), practice };
+  const file = writeHandIn(context, handInKind, data, attempt.progress.id, options.out);
   printWrapped(context, [
     'Wrote {0}. It contains your progress, the results of the checks, and your commands. Give it to your trainer.',
     file,

@@ -1,4 +1,4 @@
-import { wrapLine } from '../../../../base/text/columns';
+import { cutLine, displayWidth } from '../../../../base/text/columns';
 import type { Phrase } from '../../../../base/text/phrase';
 import { tableLines } from '../../../../base/text/table';
 import type { Canvas } from '../../../common/command/canvas';
@@ -9,6 +9,7 @@ import type { ListedLab } from '../catalog/listedLab';
 
 /** A narrower terminal has no room for the columns Id and Profile. */
 const columnsForAllDetails = 120;
+const minTitleColumns = 20;
 
 export function* courseLines(labs: readonly ListedLab[], canvas: Canvas, nowMs: number): Iterable<string> {
   for (const track of tracksOf(labs)) yield* [...trackLines(track, canvas), ''];
@@ -23,34 +24,46 @@ export function* courseLines(labs: readonly ListedLab[], canvas: Canvas, nowMs: 
   yield* notes.map(canvas.translate);
 }
 
-/** One screen: the next lab, its track, and a row for each other track. */
+/** One screen: the core path, a row for each track, and the next lab. After the core path, that lab's track leads. */
 export function* currentTrackLines(labs: readonly ListedLab[], canvas: Canvas, nowMs: number): Iterable<string> {
-  const { paint, translate, columns = Number.POSITIVE_INFINITY } = canvas;
-  const current = labs.find(isInProgress) ?? firstOpenLab(labs);
-  const title = translate([
-    isInProgress(current) ? 'Your current lab: {0}' : 'Your next lab: {0}',
-    current.lab.front.title,
-  ]);
-  yield* wrapLine(title, columns).map((line) => paint.heading(line));
-  yield* [nextAction(current), ...reviewNotes(labs, nowMs), ''].map(translate);
-  const tracks = tracksOf(labs);
-  yield* trackLines(tracks.find((track) => track.includes(current))!, canvas);
+  const { paint, translate, columns } = canvas;
+  const core = labs.filter(({ lab }) => lab.isCore);
+  const others = labs.filter(({ lab }) => !lab.isCore);
+  const current = labs.find(isInProgress) ?? firstOpenLab([...core, ...others]);
+  const tracks = tracksOf(others);
+  const currentTrack = core.every(isDone) ? tracks.find((track) => track.includes(current)) : undefined;
+  if (currentTrack) yield* [translate(['You have finished the core path.']), ...trackLines(currentTrack, canvas)];
+  else yield* corePathLines(core, canvas);
   yield '';
   const rows = tracks
-    .filter((track) => !track.includes(current))
+    .filter((track) => track !== currentTrack)
     .map((track) => [
       translate(track[0]!.lab.track.title),
-      track.map(labelOf).join(', '),
-      translate(['{0} of {1} done', track.filter(({ state }) => state === 'done').length, track.length]),
+      track.map(nameOf).join(', '),
+      translate(['{0} of {1} done', track.filter(isDone).length, track.length]),
     ]);
   const head = (['Other tracks', 'Labs', 'Progress'] as const).map((name) => translate([name]));
   yield* tableLines(paint, head, () => rows, columns);
-  yield paint.faint(translate(['* The core path. All titles: kafka-lab lab list --all']));
+  yield* reviewNotes(labs, nowMs).map(translate);
+  const allTitles = paint.faint(translate(['All titles: kafka-lab lab list --all']));
+  yield `${paint.heading(translate(nextAction(current)))}    ${allTitles}`;
 }
 
 function tracksOf(labs: readonly ListedLab[]): readonly (readonly ListedLab[])[] {
   const ids = new Set(labs.map(({ lab }) => lab.track.id));
   return [...ids].map((id) => labs.filter(({ lab }) => lab.track.id === id));
+}
+
+/** One row for each lab, because wrapped titles would push the first labs off the screen. */
+function* corePathLines(core: readonly ListedLab[], canvas: Canvas): Iterable<string> {
+  const { paint, translate, columns = Number.POSITIVE_INFINITY } = canvas;
+  const head = (['Lab', 'Title', 'Progress'] as const).map((name) => translate([name]));
+  const progress = core.map((listed) => progressText(listed, canvas, []));
+  const otherColumns = Math.max(...[head[2], ...progress].map((text) => displayWidth(`${head[0]}    ${text}`)));
+  const titleColumns = Math.max(minTitleColumns, columns - otherColumns);
+  const rows = core.map((listed, at) => [nameOf(listed), cutLine(listed.lab.front.title, titleColumns), progress[at]!]);
+  yield paint.heading(translate(['{0} ({1} minutes)', ['Core path'], minutesOf(core)]));
+  yield* tableLines(paint, head, () => rows, columns);
 }
 
 function* trackLines(track: readonly ListedLab[], canvas: Canvas): Iterable<string> {
@@ -67,7 +80,7 @@ function* trackLines(track: readonly ListedLab[], canvas: Canvas): Iterable<stri
       Id: front.id,
       Minutes: String(front.minutes),
       Profile: front.profiles[0] ?? '',
-      Progress: progressText(listed, canvas),
+      Progress: progressText(listed, canvas, helpTaken(listed)),
     };
     return head.map((name) => cells[name]);
   });
@@ -76,9 +89,18 @@ function* trackLines(track: readonly ListedLab[], canvas: Canvas): Iterable<stri
   yield* tableLines(paint, titles, () => rows, columns);
 }
 
-/** The name that `lab start` takes. A star marks the core path. */
-function labelOf({ lab: { number, front, isCore } }: ListedLab): string {
-  return `${number ?? front.id}${isCore ? '*' : ''}`;
+/** The name that `lab start` takes. */
+function nameOf({ lab: { number, front } }: ListedLab): string {
+  return String(number ?? front.id);
+}
+
+/** A star marks the core path. */
+function labelOf(listed: ListedLab): string {
+  return `${nameOf(listed)}${listed.lab.isCore ? '*' : ''}`;
+}
+
+function isDone({ state }: ListedLab): boolean {
+  return state === 'done';
 }
 
 function isInProgress({ isActive, progress }: ListedLab): boolean {
@@ -102,12 +124,20 @@ function minutesOf(labs: readonly ListedLab[]): number {
   return labs.reduce((sum, { lab }) => sum + lab.front.minutes, 0);
 }
 
-function progressText({ state, outcome, isActive }: ListedLab, { paint, translate }: Canvas): string {
-  if (state === 'new') return '-';
-  if (state === 'skipped') return paint.warning(translate(['skipped']));
+function helpTaken({ outcome }: ListedLab): readonly Phrase[] {
   const details: Phrase[] = [];
   if (outcome?.stepsSkipped) details.push(['skipped steps: {0}', outcome.stepsSkipped]);
   if (outcome?.solutions) details.push(['opened solutions: {0}', outcome.solutions]);
+  return details;
+}
+
+function progressText(
+  { state, outcome, isActive }: ListedLab,
+  { paint, translate }: Canvas,
+  details: readonly Phrase[],
+): string {
+  if (state === 'new') return '-';
+  if (state === 'skipped') return paint.warning(translate(['skipped']));
   const withDetails = (...first: readonly Phrase[]) => [...first, ...details].map(translate).join(', ');
   if (state === 'begun') return isActive ? paint.warning(withDetails(['in progress'])) : withDetails(['begun']);
   const score: Phrase = ['score {0}', scoreText(outcome?.score ?? null)];

@@ -21,14 +21,17 @@ import { courseLabs } from '../catalog/course';
 import { maxFileBytes, tooLargeMessage } from '../format/limits';
 import { byQuestion } from '../handIns/classAnswers';
 import { bundleKind, type HandInResult, handInKind, parseHandIn, resultOf, textsInBundle } from '../handIns/handIn';
+import { byLearner, type ClassWork, type LearnerResult } from '../handIns/learners';
+import { type LearnerPractice, practiceInHandIn } from '../handIns/practiceState';
 import { type Grader, type ReplayedResult, withHints } from '../handIns/replayedResult';
+import { type LearnerColumn, learnerCsvColumns, learnerLegend, learnerTextColumns } from './learnerColumns';
 import { printQuestions, questionRows } from './questionReport';
 
 interface ReportOptions {
   readonly format: 'text' | 'csv' | 'json';
   /** Path of a CSV file for a spreadsheet. */
   readonly out?: string;
-  readonly by?: 'learner' | 'question';
+  readonly by?: 'learner' | 'lab' | 'question';
 }
 
 type Row = readonly (Phrase | number)[];
@@ -89,6 +92,7 @@ export async function report(
 ): Promise<void> {
   const results: HandInResult[] = [];
   const replayed: ReplayedResult[] = [];
+  const practice: LearnerPractice[] = [];
   const kinds = [handInKind, bundleKind, ...grader.kinds];
   // CSV and JSON are always English, because programs read them.
   const language = options.format === 'text' && options.out === undefined ? userLanguage(context) : 'en';
@@ -101,6 +105,8 @@ export async function report(
     const isTooLarge = fileSystem().status(pathToOpen(file)).size > maxFileBytes;
     const text = isTooLarge ? '' : normalizedText(readBytes(file));
     const parts = textsInBundle(text);
+    const practised = practiceInHandIn(text);
+    if (practised) practice.push(practised);
     hasBundle ||= parts !== undefined;
     for (const part of parts ?? [text]) {
       const handIn = parseHandIn(part);
@@ -132,23 +138,51 @@ export async function report(
   }
   for (const list of [results, replayed])
     list.sort((one, other) => compareTexts(one.name, other.name) || compareTexts(one.lab, other.lab));
-  if (results.length + replayed.length === 0)
-    throw new CliRefusal(
-      unreadableCount > 0
-        ? ['No hand-in has a result. The lines above give the reasons']
-        : ['There is no hand-in. A learner writes one with: kafka-lab lab hand-in'],
-    );
+  if (results.length + replayed.length + (options.by === 'learner' ? practice.length : 0) === 0)
+    throw new CliRefusal(whyNoResult(unreadableCount > 0, practice.length > 0));
   // A learner may have handed in the same work alone, and again with --all.
   const distinct = <T>(list: readonly T[]) =>
     hasBundle ? [...new Map(list.map((result) => [JSON.stringify(result), result])).values()] : list;
-  await printResults(context, distinct(results), distinct(replayed), options);
+  const work = { results: distinct(results), replayed: distinct(replayed), practice };
+  if (options.by === 'learner') await printLearners(context, byLearner(work), options);
+  else await printResults(context, work, options);
   if (unreadableCount > 0) throw new CheckFailed();
+}
+
+function whyNoResult(hasUnreadable: boolean, hasPractice: boolean): Message {
+  if (hasUnreadable) return ['No hand-in has a result. The lines above give the reasons'];
+  if (hasPractice) return ['The hand-ins contain only practice. Add --by learner'];
+  return ['There is no hand-in. A learner writes one with: kafka-lab lab hand-in'];
+}
+
+async function printLearners(
+  context: CliContext,
+  learners: readonly LearnerResult[],
+  { format, out }: ReportOptions,
+): Promise<void> {
+  if (out === undefined && format === 'json') return printEnvelope(context.print, 'lab-report', learners);
+  const isCsv = out !== undefined || format === 'csv';
+  const shown: readonly LearnerColumn[] = isCsv ? [...columns, ...learnerCsvColumns] : learnerTextColumns;
+  const titles = shown.map(([title]) => title);
+  const rows = learners.map((learner) => shown.map(([, cell]) => cell(learner)));
+  if (isCsv) return printCsv(context, [titles, ...rows], out);
+  return printTable(context, await loadPaint(context.colour), titles, rows, '', localized(context, learnerLegend));
+}
+
+/** @param out the file that gets the rows in place of standard output */
+function printCsv(context: CliContext, rows: readonly Row[], out: string | undefined): void {
+  const lines = rows.map((row) => row.map(csvCell).join());
+  if (out === undefined) return context.print(lines.join('\n'));
+  // An existing file is replaced only if it has this marker: the titles of the first two columns.
+  const marker = '\ufeffName,Lab';
+  // Excel reads a file as UTF-8 only if it begins with a byte order mark.
+  writeOutput(context, out, `\ufeff${lines.join('\r\n')}\r\n`, marker);
+  return context.out(localized(context, ['Wrote {0}', absolutePath(out)]));
 }
 
 async function printResults(
   context: CliContext,
-  results: readonly HandInResult[],
-  replayed: readonly ReplayedResult[],
+  { results, replayed }: ClassWork,
   { format, out, by }: ReportOptions,
 ): Promise<void> {
   const questions = byQuestion([...results, ...replayed]);
@@ -158,21 +192,9 @@ async function printResults(
   }
   const titles = columns.map(([title]) => title);
   const cells = results.map((result) => columns.map(([, cell]) => cell(result)));
-  const csvLines = () =>
-    (by === 'question' ? questionRows(questions) : [titles, ...cells, ...replayed.map(replayedCells)]).map((row) =>
-      row.map(csvCell).join(),
-    );
-  if (out !== undefined) {
-    // Excel reads a file as UTF-8 only if it begins with a byte order mark.
-    const csv = `\ufeff${csvLines().join('\r\n')}\r\n`;
-    // An existing file is replaced only if it has this marker: the titles of the first two columns.
-    const marker = `\ufeff${english(titles[0]!)},${english(titles[1]!)}`;
-    writeOutput(context, out, csv, marker);
-    return context.out(localized(context, ['Wrote {0}', absolutePath(out)]));
-  }
-  if (format === 'csv') {
-    for (const line of csvLines()) context.print(line);
-    return undefined;
+  if (out !== undefined || format === 'csv') {
+    const rows = by === 'question' ? questionRows(questions) : [titles, ...cells, ...replayed.map(replayedCells)];
+    return printCsv(context, rows, out);
   }
   const paint = await loadPaint(context.colour);
   if (by === 'question') return printQuestions(context, paint, questions);
@@ -180,7 +202,7 @@ async function printResults(
   printTable(context, paint, titles, cells);
   if (results.length > 0 && replayed.length > 0) context.out('');
   if (replayed.length > 0) printReplayed(context, paint, replayed);
-  if (by === 'learner' || questions.length === 0) return undefined;
+  if (by === 'lab' || questions.length === 0) return undefined;
   context.out('');
   return printQuestions(context, paint, questions);
 }
@@ -212,7 +234,7 @@ function printForTerminal(
     withHints(`${score}%${kind === 'drill' && drills[0]!.score.passed ? ' ✓' : ''}`, hints),
   ]);
   printTable(context, paint, [['Name'], ['Exam or drill'], ['Score']], replayedRows, '');
-  printWrapped(context, ['For the answers, add --by question. For all columns, add --out class.csv']);
+  printWrapped(context, ['Other views: --by learner, --by question    All columns: --out class.csv']);
 }
 
 /** Exams and drills have a table of their own, because their scores are computed here and those of labs are not. */

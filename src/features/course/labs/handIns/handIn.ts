@@ -1,4 +1,4 @@
-import { array, literal, minLength, object, objectWithRest, optional, pipe, safeParse, string, unknown } from 'valibot';
+import { array, literal, object, objectWithRest, optional, safeParse, string, unknown } from 'valibot';
 import { jsonValueOf, wholeNumber } from '../../../../base/schemas';
 import { shellText } from '../../../../base/text/shell';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
@@ -6,6 +6,7 @@ import { type Outcome, type Progress, parseProgress } from '../../../../storage/
 import { isLabId } from '../../../../storage/locations/clusterPaths';
 import { isCompleted, isSkippedCompletely, outcomeOf } from '../attempt/score';
 import { type HandInQuestion, type LearnerAnswer, learnerAnswers } from './classAnswers';
+import { practiceInHandIn } from './practiceState';
 
 /** The results of a lab that a learner submits (hands in) to a trainer. */
 export interface HandIn {
@@ -26,13 +27,14 @@ export const handInKind = 'lab-hand-in';
 export const bundleKind = 'all-hand-ins';
 const bundleSchema = object({
   kind: literal(bundleKind),
-  data: object({ handIns: pipe(array(unknown()), minLength(1)) }),
+  data: object({ handIns: array(unknown()) }),
 });
 
 /** The text of each hand-in in such a file. Undefined for any other text. */
 export function textsInBundle(text: string): readonly string[] | undefined {
   const { success, output } = safeParse(bundleSchema, jsonValueOf(text));
-  return success ? output.data.handIns.map((handIn) => JSON.stringify(handIn)) : undefined;
+  if (!success || (output.data.handIns.length === 0 && !practiceInHandIn(text))) return undefined;
+  return output.data.handIns.map((handIn) => JSON.stringify(handIn));
 }
 
 /** The commands that changed a cluster. A command that caused several records of the history is listed once. */

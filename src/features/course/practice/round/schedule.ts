@@ -4,6 +4,7 @@ import type { CliContext } from '../../../common/command/context';
 import { randomSeed } from '../../drills/incident/newSeed';
 import { randomFor } from '../../drills/incident/random';
 import { afterReview } from '../../labs/attempt/review';
+import type { PracticeState } from '../../labs/handIns/practiceState';
 import { cardKeyOf, type ExerciseFile } from '../format/catalog';
 import { variationOf } from '../format/variation';
 import { type Card, type Item, readPractice } from './practiceFile';
@@ -37,6 +38,14 @@ export function progressOf(keys: readonly string[], cards: readonly Card[], nowM
 export function dueExerciseCount({ home, wallClock }: CliContext): number {
   const cards = unlessFailed(() => readPractice(home).cards) ?? [];
   return cards.filter((card) => !card.key.includes('/') && stateOf(card, wallClock()) === 'due').length;
+}
+
+/** What a hand-in says about practice. A damaged file must not keep the learner from handing in the labs. */
+export function practiceState({ home, wallClock }: CliContext): PracticeState | undefined {
+  const cards = unlessFailed(() => readPractice(home).cards) ?? [];
+  const atMs = wallClock();
+  const exercises = cards.map((card) => ({ id: card.key, state: stateOf(card, atMs) }));
+  return exercises.length > 0 ? { atMs, exercises } : undefined;
 }
 
 /** The intervals are those of `lab review`. A right answer before its time does not lengthen them. */

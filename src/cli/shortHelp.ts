@@ -1,0 +1,31 @@
+import type { Command } from 'commander';
+import { groupBy } from '../base/protocol/perTopic';
+import { displayWidth, padEnd, wrapWords } from '../base/text/columns';
+import type { Sentence } from '../base/text/korean/sentences';
+import type { Translator } from '../base/text/phrase';
+import { mainToolLines } from './frontDoor';
+import { startHeading } from './help';
+
+/** `kafka-lab --help` on a terminal. It names every command, and fits 80 × 24. */
+export function shortHelpLines({ commands }: Command, translate: Translator, columns = 80): readonly string[] {
+  const others = commands.filter((command) => command.name() !== 'learn');
+  const groups = [...groupBy(others, (command) => command.helpGroup())].map(([heading, members]) => ({
+    title: translate([heading === startHeading ? 'Main commands:' : (heading as Sentence)]),
+    names: members.map((command) => command.name()).join(', '),
+  }));
+  const titleColumns = Math.max(...groups.map(({ title }) => displayWidth(title))) + 1;
+  return [
+    translate([startHeading]),
+    `  kafka-lab learn    ${translate(['begin the course, or go on with it'])}`,
+    '',
+    ...groups.flatMap(({ title, names }) =>
+      wrapWords(names, columns - titleColumns).map((line, at) => padEnd(at === 0 ? title : '', titleColumns) + line),
+    ),
+    '',
+    ...mainToolLines(translate),
+    '',
+    translate(["All commands with descriptions, and all of Kafka's tools: kafka-lab help --all"]),
+    translate(['Help for a command: kafka-lab help COMMAND    Version: kafka-lab --version']),
+    translate(['For Korean, add --lang ko to a command of kafka-lab, or set LANG=ko_KR.UTF-8']),
+  ];
+}
