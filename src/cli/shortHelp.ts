@@ -7,8 +7,11 @@ import { mainToolLines } from './frontDoor';
 import { startHeading } from './help';
 
 /** `kafka-lab --help` on a terminal. It names every command, and fits 80 × 24. */
-export function shortHelpLines({ commands }: Command, translate: Translator, columns = 80): readonly string[] {
-  const others = commands.filter((command) => command.name() !== 'learn');
+export function shortHelpLines(program: Command, translate: Translator, columns = 80): readonly string[] {
+  const others = program
+    .createHelp()
+    .visibleCommands(program)
+    .filter((command) => command.name() !== 'learn');
   const groups = [...groupBy(others, (command) => command.helpGroup())].map(([heading, members]) => ({
     title: translate([heading === startHeading ? 'Main commands:' : (heading as Sentence)]),
     names: members.map((command) => command.name()).join(', '),

@@ -43,6 +43,7 @@ describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of
     expectOneScreen(text);
     expect(text.split('\n')[1]).toContain('kafka-lab learn');
     const names = (await show('kafka-lab help --all')).match(/(?<=^ {2})[a-z]+(?= \[)/gm)!;
+    expect(text).not.toContain('accompany');
     expect(names.length).toBeGreaterThan(40);
     expect(text.match(/[a-z]+/g)).toEqual(expect.arrayContaining(names));
   });

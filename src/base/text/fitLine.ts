@@ -7,14 +7,16 @@ const wholeLineMark = '\ufdd0';
 const noBreakMark = '\ufdd1';
 
 const wordStart = /(?<=^|[ (`]|\u001b\[[\d;]*m)/;
-const program =
-  /(?=(?:(?:kafka|zookeeper)-[\w.-]+|docker|cd|cat|echo|eval|export|printf|mv|rm|npm|&|for \/f) |[A-Z_]+=)/;
+const program = /(?:(?:kafka|zookeeper)-[\w.-]+|docker|cd|cat|echo|eval|export|printf|seq|grep|mv|rm|npm) /;
+const shellSyntax = /[A-Z_]+=|& |for \/f |(?:until|while) (?:[[!]|kafka-)/;
 const shellWord = /(?:(?<![a-z])'[^']*'|"(?:\\.|[^"\\])*"|\S)+/;
 /** A command ends at punctuation, a gap, another script, or a word that only sentences have. */
 const spaceInCommand =
   /(?<![\w'")][.,:?]|`) (?![( \u0080-\uffff]|(?:the|is|are|does|has|can|cannot|that|to|of|and|or|with) )/;
+const commandStart = `${wordStart.source}(?=${program.source}|${shellSyntax.source})`;
+const afterPrompt = /(?<=^ *(?:\u001b\[[\d;]*m)*\$(?:\u001b\[[\d;]*m)* ).+/;
 const commands = new RegExp(
-  `${wordStart.source}${program.source}${shellWord.source}(?:${spaceInCommand.source}${shellWord.source})*`,
+  `${afterPrompt.source}|${commandStart}${shellWord.source}(?:${spaceInCommand.source}${shellWord.source})*`,
   'g',
 );
 
@@ -31,7 +33,7 @@ export function keptWhole(line: string): string {
  */
 export function fitLine(line: string, columns: number | undefined, continuesCommands = true): readonly string[] {
   if (line.startsWith(wholeLineMark)) return [line.slice(wholeLineMark.length)];
-  if (!columns || displayWidth(line) <= columns || line.startsWith(codeIndent) || line.endsWith(' \\')) return [line];
+  if (!columns || displayWidth(line) <= columns || line.startsWith(codeIndent)) return [line];
   const commandColumns = columns - codeIndent.length;
   const rows: string[] = [];
   let start = 0;
@@ -44,7 +46,7 @@ export function fitLine(line: string, columns: number | undefined, continuesComm
     const isOffered = before.endsWith(': ') && index + command.length === line.length;
     if (!isOffered && displayWidth(command) <= commandColumns) continue;
     const parts = continuesCommands ? wrapCommand(command, commandColumns) : [command];
-    const beginsLine = start === 0 && /^ *(?:\$ )?$/.test(before);
+    const beginsLine = start === 0 && displayWidth(before) <= codeIndent.length;
     if (!beginsLine) addText(before);
     rows.push(...parts.map((part, at) => (at === 0 && beginsLine ? before : codeIndent) + part));
     start = index + command.length;

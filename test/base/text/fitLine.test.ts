@@ -15,6 +15,8 @@ test.each([
   [`Create it: ${long}`, ['Create it:', ...longRows]],
   [`먼저 ${long} 명령을 실행하세요`, ['먼저', ...longRows, '    명령을 실행하세요']],
   [`    ${long}`, [`    ${long}`]],
+  ['  $ for id in 1 2 3; do echo to $id; done', ['  $ for id in 1 2 3; do echo to $id; done']],
+  [`  ${long} \\`, ['  kafka-topics --create \\', longRows[1], `${longRows[2]} \\`]],
   [keptWhole(long), [long]],
 ])('%s in 40 columns', (line, rows) => {
   expect(fitLine(line, 40)).toEqual(rows);

@@ -1,4 +1,4 @@
-import { cutLine, displayWidth } from '../../../../base/text/columns';
+import { displayWidth, wrapWords } from '../../../../base/text/columns';
 import type { Phrase } from '../../../../base/text/phrase';
 import { tableLines } from '../../../../base/text/table';
 import type { Canvas } from '../../../common/command/canvas';
@@ -61,9 +61,17 @@ function* corePathLines(core: readonly ListedLab[], canvas: Canvas): Iterable<st
   const progress = core.map((listed) => progressText(listed, canvas, []));
   const otherColumns = Math.max(...[head[2], ...progress].map((text) => displayWidth(`${head[0]}    ${text}`)));
   const titleColumns = Math.max(minTitleColumns, columns - otherColumns);
-  const rows = core.map((listed, at) => [nameOf(listed), cutLine(listed.lab.front.title, titleColumns), progress[at]!]);
+  const rows = core.map((listed, at) => [
+    nameOf(listed),
+    firstWords(listed.lab.front.title, titleColumns),
+    progress[at]!,
+  ]);
   yield paint.heading(translate(['{0} ({1} minutes)', ['Core path'], minutesOf(core)]));
   yield* tableLines(paint, head, () => rows, columns);
+}
+
+function firstWords(text: string, columns: number): string {
+  return displayWidth(text) <= columns ? text : `${wrapWords(text, columns - ' …'.length)[0]} …`;
 }
 
 function* trackLines(track: readonly ListedLab[], canvas: Canvas): Iterable<string> {
