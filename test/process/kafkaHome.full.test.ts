@@ -40,6 +40,29 @@ test("Confluent's layout has the tools without .sh, and the settings in etc/kafk
   ]);
 });
 
+test.each(['init --kafka-home --force', 'env --bin bin'])('%s replaces an old link, and keeps an edit', (command) => {
+  const script = 'bin/kafka-storage.sh';
+  write('old/bin/kafka-lab.cjs', 'launcher');
+  mkdirSync(at('bin'));
+  symlinkSync(at('old/bin/kafka-lab.cjs'), at(script));
+  sandbox.run(`kafka-lab ${command}`);
+  write(script, read(script).replace('\n\n', '\necho edited\n'));
+  sandbox.run(`kafka-lab ${command}`);
+  expect(read('old/bin/kafka-lab.cjs')).toBe('launcher');
+  const { stdout } = sandbox.shell(
+    `ln -s ${script} other; ./other random-uuid; cd bin; sh kafka-storage.sh random-uuid`,
+  );
+  expect(stdout).toMatch(/^(?:edited\n[\w-]{22}\n){2}$/);
+});
+
+test('an edited batch file stays too', () => {
+  const script = 'bin/windows/kafka-server-start.bat';
+  sandbox.run('kafka-lab init --kafka-home');
+  write(script, `set JMX_PORT=9999\r\n${read(script)}`);
+  sandbox.run('kafka-lab init --kafka-home --force');
+  expect(read(script)).toContain('JMX_PORT');
+});
+
 test('the logs show each failed start', () => {
   sandbox.run('kafka-lab init --kafka-home --seed 1');
   for (const _ of [1, 2]) sandbox.run('kafka-server-start -daemon config/server.properties');

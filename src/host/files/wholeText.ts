@@ -90,10 +90,10 @@ const draftMark = '.kafka-lab-new-';
  * Replaces the text of one of kafka-lab's small files. If the process is killed, the file has either the old text or
  * the new one. A symbolic link is replaced, not followed.
  */
-export function replaceText(path: string, text: string): void {
+export function replaceText(path: string, text: string, mode = 0o644): void {
   const draft = freeDraftPath(path);
   try {
-    fileSystem().write(draft, text, { mode: 0o644, ifExists: 'fail' });
+    fileSystem().write(draft, text, { mode, ifExists: 'fail' });
   } catch (error) {
     // A full disk leaves an empty draft. An existing one belongs to another writer.
     if ((error as SystemError).code !== 'EEXIST') fileSystem().removeIfExists(draft);

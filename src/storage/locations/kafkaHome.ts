@@ -9,6 +9,9 @@ import { baseHome, clusterFileIn, homeFolderName } from './clusterPaths';
 /** A folder is a Kafka home if it has this file. */
 export const kafkaHomeMarker = (folder: string): string => join(folder, 'bin', '.kafka-lab-home');
 
+/** The folder in `bin` whose links lead to the installation. The scripts in `bin` start them. */
+export const binLinksName = '.kafka-lab-links';
+
 /** kafka-lab writes logs only into a folder that is empty or has this file. So real logs never change. */
 export const logsMarkerName = '.kafka-lab-logs';
 
@@ -33,7 +36,8 @@ export function kafkaHomeAround(folder: string): string | undefined {
  * @param tool the absolute path by which the tool was started
  */
 export function clusterHomeOfTool(tool: string): string | undefined {
-  const folder = dirname(dirname(tool));
+  const parent = dirname(tool);
+  const folder = dirname(parent.endsWith(binLinksName) ? dirname(parent) : parent);
   if (!fileSystem().exists(kafkaHomeMarker(folder))) return undefined;
   const home = join(folder, homeFolderName);
   // The command itself reports a working directory that was deleted.

@@ -6,7 +6,8 @@ import { type CliContext, CliRefusal } from '../command/context';
 import { requireInstalledTool } from '../command/installedTool';
 import { localized } from '../command/language';
 import { printCode } from '../command/output';
-import { fillFirstFolder, folderCandidates, launcherOf, linkFolder, writeLinks } from './links';
+import { writeBinScripts } from './binScripts';
+import { fillFirstFolder, folderCandidates, launcherOf, linkFolder } from './links';
 import { realToolInFront } from './realTools';
 import { type EnvShell, type PathShell, probableEnvShell, probableShell, usesScripts } from './userShell';
 import { writeScripts } from './windowsScripts';
@@ -124,7 +125,7 @@ function scriptFolder(
 
 /** `env --bin`. Other files in the folder are kept. */
 function createBinFolder(folder: string, context: CliContext): void {
-  writeLinks(absolutePath(folder), context);
+  writeBinScripts(absolutePath(folder), context);
   context.out(
     localized(context, [
       "{0} has all commands now, like Kafka's bin folder. Try: cd {1} && ./kafka-topics.sh",
@@ -137,8 +138,8 @@ function createBinFolder(folder: string, context: CliContext): void {
 /** `env --bin` on Windows. As in Kafka, the batch files are in the subfolder `windows`. */
 function createWindowsBinFolder(given: string, context: CliContext): void {
   const folder = basename(given).toLowerCase() === 'windows' ? dirname(given) : given;
-  writeScripts(absolutePath(join(folder, 'windows')), 'cmd', launcherOf(context));
-  if (folder === given) writeScripts(absolutePath(folder), 'sh', launcherOf(context));
+  writeScripts(absolutePath(join(folder, 'windows')), 'cmd', launcherOf(context), { keepsEdits: true });
+  if (folder === given) writeScripts(absolutePath(folder), 'sh', launcherOf(context), { keepsEdits: true });
   const example = join(folder, 'windows', 'kafka-topics.bat');
   context.out(localized(context, ["{0} has all commands now, like Kafka's bin folder. Try: {1}", given, example]));
 }

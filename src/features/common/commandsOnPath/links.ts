@@ -10,7 +10,7 @@ import { type CliContext, CliRefusal } from '../command/context';
 import { pathShells, usesScripts } from './userShell';
 import { removeScripts } from './windowsScripts';
 
-const linkNames = ['kafka-lab', ...toolNames].flatMap((name) => [name, `${name}.sh`]);
+export const linkNames: readonly string[] = ['kafka-lab', ...toolNames].flatMap((name) => [name, `${name}.sh`]);
 
 /** Name of the folder with the links. It is in `userFolder` (~/.local/share/kafka-lab) or beside the cluster's file. */
 export const linkFolderName = 'path';

@@ -75,18 +75,27 @@ function scriptFiles(
   return files;
 }
 
-/**
- * Creates or updates the scripts with which a shell starts the commands. Other files in the folder are kept.
- * @param fileNames default: all commands in all spellings
- */
-export function writeScripts(folder: string, shell: PathShell, launcher: string, fileNames?: readonly string[]): void {
+interface ScriptOptions {
+  /** Default: all commands in all spellings. */
+  readonly fileNames?: readonly string[];
+  /** The user may have edited the scripts, so only the starter is updated. */
+  readonly keepsEdits?: boolean;
+}
+
+/** Creates or updates the scripts with which a shell starts the commands. Other files in the folder are kept. */
+export function writeScripts(
+  folder: string,
+  shell: PathShell,
+  launcher: string,
+  { fileNames, keepsEdits }: ScriptOptions = {},
+): void {
   makeFolder(folder);
   const outdated = [...scriptFiles(folder, shell, launcher)].filter(([path, text]) => {
     if (fileNames && ![starterName, ...fileNames].includes(basename(path))) return false;
     const oldText = textIfExists(path);
     if (oldText?.includes(scriptMark) === false)
       throw new CliRefusal(['{0} is not a script that kafka-lab wrote: move it away', path]);
-    return oldText !== text;
+    return keepsEdits && basename(path) !== starterName ? oldText === undefined : oldText !== text;
   });
   for (const [path, text] of outdated) {
     try {
