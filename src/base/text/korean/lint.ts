@@ -140,4 +140,6 @@ export const lintSentences = {
   'this goal has no check below it': '이 목표 아래에 검사가 없습니다',
   '{0} is hidden, but neither this lab nor a required one has shown it':
     '{0}{을/를} 숨겼지만, 이 실습이나 선수 실습에서 보여 준 적이 없습니다',
+  '{0}: this console block does not run, because it is indented. Move it to the left margin.':
+    '{0}: 이 console 블록은 들여쓰기되어 있어서 실행되지 않습니다. 들여쓰기를 없애세요.',
 } as const;

@@ -2,6 +2,7 @@ import { printEnvelope } from '../../../../base/text/envelope';
 import { loadPaint, type Paint } from '../../../../base/text/paint';
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
+import { printHintLine } from '../../../common/command/hint';
 import { localized } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/output';
 import { printCode } from '../../../common/command/output';
@@ -9,6 +10,7 @@ import { writeUserFile } from '../../../common/command/outputFile';
 import { isBundledLab } from '../catalog/labCatalog';
 import { splitFrontMatter } from '../format/frontMatter';
 import { commandsOf } from '../format/lab';
+import { indentedConsoleBlocks, markdownBlocksOf } from '../format/markdown';
 import { readConsoleGroups, readLab } from '../format/readLab';
 import { hasIdOfOriginal, languageOf, originalOf, translationsOf } from '../format/translation';
 import { unfinishedCommandProblem } from '../format/unfinishedCommand';
@@ -39,6 +41,7 @@ export async function run(context: CliContext, file: string, options: RunOptions
   const commands = lab
     ? commandsOf(lab)
     : groups.flatMap(({ blocks }) => blocks.flatMap(({ entries }) => entries.map(({ command }) => command)));
+  hintAtIndentedBlocks(context, file, text);
   if (commands.length === 0) throw new CliRefusal(['{0} has no console block with a command: ```console', file]);
   // Throws unless the commands may run. The user must agree if the file is not one of kafka-lab's own labs.
   await requireConsent(context, file, commands, options);
@@ -72,6 +75,14 @@ export async function run(context: CliContext, file: string, options: RunOptions
       diffAdvice(file),
     ]);
   if (options.update) await update(context, file, text, updatedText(text, groups, results), options);
+}
+
+function hintAtIndentedBlocks(context: CliContext, file: string, text: string): void {
+  const blocks = markdownBlocksOf(text, splitFrontMatter(text).bodyStart);
+  for (const line of indentedConsoleBlocks(blocks)) {
+    const sentence = '{0}: this console block does not run, because it is indented. Move it to the left margin.';
+    printHintLine(context.streams, localized(context, [sentence, `${file}:${line}`]));
+  }
 }
 
 /** A lab that shows the shell's message about such a command has no difference there, and still passes. */

@@ -70,3 +70,11 @@ export function nestedConsoleBlocks(blocks: readonly MarkdownBlock[]): readonly 
       : [],
   );
 }
+
+/** The lines at which a console block begins that is not at the top level, for whichever reason. */
+export function indentedConsoleBlocks(blocks: readonly MarkdownBlock[]): readonly number[] {
+  const opening = /^[\s>*+\d.)-]*(?:`{3,}|~{3,}) *console\b/;
+  return blocks
+    .filter((block) => !fenceOf(block) && block.token.type !== 'html')
+    .flatMap(({ token, line }) => token.raw.split('\n').flatMap((each, at) => (opening.test(each) ? [line + at] : [])));
+}

@@ -21,6 +21,9 @@ interface Mistake {
 /** Learners confuse `kafka-lab broker stop` with `kafka-lab broker kill`. */
 const confusedVerbs: Readonly<Record<string, string>> = { stop: 'kill', kill: 'stop' };
 
+/** Such a command has its effect only while a later one runs. */
+const controlsJob = (command: string): boolean => /(?<![&>|])&(?![&>])|\$!|^(?:wait|kill)\b/.test(command);
+
 /** Variations of a step's solution, with one change each. */
 function likelyMistakes(solution: readonly string[], brokers: number): readonly Mistake[] {
   return solution.flatMap((command, index): readonly Mistake[] => {
@@ -68,7 +71,7 @@ export async function findDeadEnds(sandbox: Sandbox, lab: Lab, scenario: Scenari
   for (const step of lab.steps) {
     await runAll(sandbox, step.setup);
     const restoreBeginning = sandbox.checkpoint(`begin-${step.number}`);
-    const solution = await runAndListChanges(sandbox, solutionOf(step, scenario));
+    const solution = await runAndListChanges(sandbox, solutionOf(step, scenario), controlsJob);
     solvedSteps.push({ step, solution, restoreBeginning, endFingerprint: sandboxFingerprint(sandbox) });
   }
   // Leave out commands that only read: they take most of the time.
@@ -77,6 +80,8 @@ export async function findDeadEnds(sandbox: Sandbox, lab: Lab, scenario: Scenari
   for (const [index, { step, solution, restoreBeginning, endFingerprint }] of solvedSteps.slice(0, -1).entries()) {
     // The cluster states that were tried already. The state after the correct solution needs no test.
     const seen = new Set([endFingerprint]);
+    const tryLaterSteps = () =>
+      firstUnsolvableStepIn(sandbox, lab.steps.slice(index + 1), (each) => commandsByStep.get(each)!);
     for (const { description, commands } of likelyMistakes(solution, lab.frontMatter.brokers)) {
       restoreBeginning();
       await runAll(sandbox, commands);
@@ -89,12 +94,13 @@ export async function findDeadEnds(sandbox: Sandbox, lab: Lab, scenario: Scenari
       const fingerprint = sandboxFingerprint(sandbox);
       if (seen.has(fingerprint)) continue;
       seen.add(fingerprint);
-      const deadEnd = await firstUnsolvableStepIn(
-        sandbox,
-        lab.steps.slice(index + 1),
-        (each) => commandsByStep.get(each)!,
-      );
-      if (deadEnd) findings.push(findingOf(step, mistakeText, deadEnd.step, deadEnd.failedCheckResult.check));
+      const deadEnd = await tryLaterSteps();
+      if (!deadEnd) continue;
+      // A trial lacks the jobs of earlier steps. If it also fails without the mistake, it proves nothing.
+      restoreBeginning();
+      await runAll(sandbox, solution);
+      if ((await tryLaterSteps())?.step !== deadEnd.step)
+        findings.push(findingOf(step, mistakeText, deadEnd.step, deadEnd.failedCheckResult.check));
     }
   }
   return findings;

@@ -61,14 +61,21 @@ export async function firstUnsolvableStepIn(
   return undefined;
 }
 
-/** Runs commands and returns those that change something: the cluster, its clock, or a file. */
-export async function runAndListChanges(sandbox: Sandbox, solution: readonly string[]): Promise<readonly string[]> {
+/**
+ * Runs commands and returns those that change something: the cluster, its clock, or a file.
+ * @param isNeeded selects further commands
+ */
+export async function runAndListChanges(
+  sandbox: Sandbox,
+  solution: readonly string[],
+  isNeeded?: (command: string) => boolean,
+): Promise<readonly string[]> {
   const changes: string[] = [];
   let before = sandboxFingerprint(sandbox);
   for (const command of solution) {
     await sandbox.runSilently(command);
     const after = sandboxFingerprint(sandbox);
-    if (after !== before || writesFile(command)) changes.push(command);
+    if (after !== before || writesFile(command) || isNeeded?.(command)) changes.push(command);
     before = after;
   }
   return changes;

@@ -50,6 +50,15 @@ const run = (command: string) => sandbox.run(command);
 const jsonDataOf = (command: string) => JSON.parse(run(`${command} --format json`).stdout).data;
 
 describe('lab lint tries the mistakes that learners make', () => {
+  test('and runs the job of a later step', () => {
+    const text = labText('').replace('setup:', 'clock: script\nsetup:');
+    const withJob = text.replace('kafka-lab broker stop 3', '(sleep 10; $&) &\n$ wait');
+    writeFileSync(file, withJob);
+    expect(run(`kafka-lab lab lint ${file} --yes`).stdout).not.toContain('impossible');
+    writeFileSync(file, withJob.replace('3 stopped\n', '$&records orders count 1'));
+    expect(run(`kafka-lab lab lint ${file} --yes`).stdout).toContain('"records orders count 1" never passes');
+  });
+
   test('and warns of a command after which the lab cannot be finished', () => {
     writeFileSync(file, labText('records orders count 1'));
     const { stdout, exitCode } = run(`kafka-lab lab lint ${file} --yes`);
