@@ -22,6 +22,7 @@ export const hasGnuShell =
 export const hasTablePrograms =
   versionOf('awk').includes('GNU Awk') && ['jq', 'bc', 'column'].every((program) => versionOf(program) !== '');
 
+export const hasAccessLists = versionOf('setfacl') !== '';
 export const hasZsh = versionOf('zsh') !== '';
 export const hasBats = versionOf('bats') !== '';
 export const hasFish = versionOf('fish') !== '';

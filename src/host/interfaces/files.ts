@@ -64,6 +64,8 @@ export interface FileSystem {
   /** A text that changes with each write or replacement; '' if there is no file. It opens no file. */
   changeMark(path: string): string;
   requireAccess(path: string, access: 'read' | 'write'): void;
+  /** Whether the file is known to have a POSIX access list. A box and the page do not ask. */
+  hasAccessList?(path: string): boolean;
 
   read(path: string): Uint8Array;
   readText(path: string): string;

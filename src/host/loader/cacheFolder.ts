@@ -17,10 +17,10 @@ const maxNameLength = 200;
 
 /** The folder for all caches of the user. It is a relative path if the environment names none. */
 export function userCacheFolder(): string {
-  const { HOME = '', XDG_CACHE_HOME } = process.env;
+  const { HOME = '', XDG_CACHE_HOME = '' } = process.env;
   // WSL can inherit the variables of Windows.
   const windowsFolder = process.platform === 'win32' && process.env.LOCALAPPDATA;
-  return XDG_CACHE_HOME || windowsFolder || join(HOME, '.cache');
+  return isAbsolute(XDG_CACHE_HOME) ? XDG_CACHE_HOME : windowsFolder || join(HOME, '.cache');
 }
 
 /**

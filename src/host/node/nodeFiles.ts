@@ -17,6 +17,12 @@ export const nodeFiles: FileSystem = {
     return stats ? `${stats.ino} ${stats.size} ${stats.mtimeNs}` : '';
   },
   requireAccess: (path, access) => fs.accessSync(path, access === 'read' ? fs.constants.R_OK : fs.constants.W_OK),
+  hasAccessList: (path) => {
+    if (process.platform === 'win32') return false;
+    // Node cannot read the list. ls prints a plus after the mode.
+    const { spawnSync } = process.getBuiltinModule('node:child_process');
+    return spawnSync('/bin/ls', ['-ldn', '--', path], { encoding: 'utf8', env: {} }).stdout?.[10] === '+';
+  },
 
   read: (path) => fs.readFileSync(path),
   readText: (path) => fs.readFileSync(path, 'utf8'),

@@ -14,8 +14,11 @@ export type FileContent = string | Uint8Array | (() => Iterable<Uint8Array>);
 /** Who wrote the new content. It is 'user' if any part is the user's, as in an updated lab. */
 export type Author = 'kafka-lab' | 'user';
 
-/** With these errors, no other file can take a file's place: its folder is read-only, or it is mounted or shared. */
-const fixedFileCodes: readonly unknown[] = ['EACCES', 'EPERM', 'EROFS', 'EBUSY'];
+/**
+ * With these errors, no other file can take a file's place: its folder is read-only, it is mounted or shared, or its
+ * owner has no id in this container.
+ */
+const fixedFileCodes: readonly unknown[] = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EINVAL'];
 const openStream = /^\/(?:dev\/std(?:out|err)$|(?:dev|proc\/\w+)\/fd\/)/;
 const pieceBytes = 1 << 16;
 
@@ -81,6 +84,11 @@ function targetOf(path: string): string {
 const beside = (path: string, name: string): string => dirname(path) + currentHost().paths.sep + name;
 
 function putInPlace(path: string, pieces: () => Iterable<Uint8Array>, old: FileStatus | undefined): void {
+  // With an access list, the mode's bits for the group are the list's mask. A new file would give them to the group.
+  if (old && fileSystem().hasAccessList?.(path)) {
+    writeInPlace(path, pieces());
+    return;
+  }
   // The file's own name may be too long for a suffix.
   const draft = freeDraftPath(beside(path, `.${keyOfPath(path)}`));
   try {

@@ -11,9 +11,11 @@ const maxRecentFolders = 10;
 
 /** The user's folder for kafka-lab (XDG base directory specification, or LOCALAPPDATA on Windows). */
 export function userFolder(): string {
-  const { user } = currentHost();
-  const { XDG_DATA_HOME } = currentCommand().environment;
-  return join(XDG_DATA_HOME || user.dataFolder || join(user.homeFolder, '.local', 'share'), 'kafka-lab');
+  const { user, paths } = currentHost();
+  const { XDG_DATA_HOME = '' } = currentCommand().environment;
+  // The specification says to ignore a relative path.
+  if (paths.isAbsolute(XDG_DATA_HOME)) return join(XDG_DATA_HOME, 'kafka-lab');
+  return join(user.dataFolder || join(user.homeFolder, '.local', 'share'), 'kafka-lab');
 }
 
 const listFile = (): string => join(userFolder(), 'clusters');

@@ -3,6 +3,9 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { fileSystem } from '../../../src/host/host';
 import { replaceUserFile } from '../../../src/storage/files/userFile';
+import { userFolder } from '../../../src/storage/locations/userFolder';
+import { execFileSync, spawnSync } from '../../childProcess.mjs';
+import { hasAccessLists } from '../../machine';
 import { isRoot, Sandbox } from '../../process/sandbox';
 
 let sandbox: Sandbox;
@@ -91,4 +94,27 @@ test('a mounted file is written in place, and a failure names its backup', () =>
     failWith('EIO')();
   });
   expect(() => replace('newer')).toThrow(/Its old content is in .*backups/);
+});
+
+test('a file is written in place if its owner has no id in this container', () => {
+  const files = fileSystem();
+  const { open, status } = files;
+  vi.spyOn(files, 'status').mockImplementation((path) => Object.assign(status(path), { gid: 65534 }));
+  vi.spyOn(files, 'open').mockImplementation((...all) => ({ ...open(...all), setOwner: failWith('EINVAL') }));
+  const { ino } = fs.statSync(at('file'));
+  expect([textOf(replace('new')), textOf(), fs.statSync(at('file')).ino]).toEqual(['old', 'new', ino]);
+});
+
+test.runIf(hasAccessLists)('an access list stays, so the group does not get its mask', ({ skip }) => {
+  skip(spawnSync('setfacl', ['-m', 'u:0:rw,g::-', at('file')]).status !== 0, 'this disk has no access lists');
+  replace('new');
+  expect(textOf()).toBe('new');
+  expect(execFileSync('getfacl', ['-np', at('file')], { encoding: 'utf8' })).toContain('user:0:rw-\ngroup::---');
+});
+
+test('a relative XDG_DATA_HOME is ignored', () => {
+  vi.stubEnv('XDG_DATA_HOME', '');
+  const usual = userFolder();
+  vi.stubEnv('XDG_DATA_HOME', '~/.local/share');
+  expect(userFolder()).toBe(usual);
 });

@@ -148,12 +148,14 @@ function bsdAsOwn(parsed: Arguments): readonly string[] | undefined {
 }
 
 async function gnuDate(clock: ShellClock, parsed: Arguments): Promise<ProgramResult> {
-  const now = `@${clock.nowMs / 1000}`;
+  // BusyBox takes only whole seconds.
+  const takesFractions = (await computersDate(clock, ['-d', '@0.5'])).exitCode === 0;
+  const now = `@${takesFractions ? clock.nowMs / 1000 : Math.floor(clock.nowMs / 1000)}`;
   const printed = (text: string) => computersDate(clock, ['-d', text, ...wordsWithout(['d'], parsed)]);
   const given = parsed.options.get('d');
   if (given === undefined) return printed(now);
   const [prefix = '', zone = parsed.options.has('u') ? 'UTC0' : undefined] = /^\s*TZ="([^"]*)"/.exec(given) ?? [];
-  const local = await computersDate(clock, ['-d', now, '+%F %T.%N'], zone);
+  const local = await computersDate(clock, ['-d', now, takesFractions ? '+%F %T.%N' : '+%F %T'], zone);
   if (local.exitCode !== 0) return local;
   const [day = '', time = ''] = wordsOf(local);
   for (const text of completedDates(given.slice(prefix.length), day, time)) {

@@ -54,3 +54,13 @@ test.each([
     stderr: '',
   });
 });
+
+test("BusyBox's date gets whole seconds", () => {
+  const sandbox = newSandbox();
+  mkdirSync(join(sandbox.folder, 'busy'));
+  const printsItsCall = '#!/bin/sh\ncase $* in --* | -v* | *@*.*) exit 1 ;; esac; echo "$*"\n';
+  writeFileSync(join(sandbox.folder, 'busy/date'), printsItsCall, { mode: 0o755 });
+  sandbox.run('kafka-lab init --seed 1 --clock script --force');
+  const { stdout } = sandbox.shell('PATH=$PWD/busy:$PATH; eval "$(kafka-lab env --clock)"; sleep 1.5; TZ=KST-9 date');
+  expect(stdout).toBe('-d @1767225601\n');
+});
