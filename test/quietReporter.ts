@@ -1,8 +1,19 @@
+import { appendFileSync } from 'node:fs';
 import { DefaultReporter, type TestCase, type TestModule, type TestSpecification } from 'vitest/node';
 import { isLong } from './long';
 
 /** Without a terminal, a run reports its progress this many times. */
 const progressLines = 10;
+
+/** `.ci/run` prints this list at its end. A skipped suite stands for all its tests. */
+function listSkippedTests(module: TestModule): void {
+  const file = process.env.SKIPPED_TESTS_FILE;
+  if (!file) return;
+  for (const { parent, fullName } of module.children.allTests('skipped')) {
+    const name = parent.type === 'suite' && parent.state() === 'skipped' ? parent.fullName : fullName;
+    appendFileSync(file, `${module.relativeModuleId}: ${name}\n`);
+  }
+}
 
 /** Prints the progress and the summary of a run, and details only for the tests that fail. */
 export default class QuietReporter extends DefaultReporter {
@@ -18,6 +29,7 @@ export default class QuietReporter extends DefaultReporter {
   override onTestModuleEnd(module: TestModule): void {
     super.onTestModuleEnd(module);
     this.endedFiles++;
+    listSkippedTests(module);
     // On a terminal, the default reporter keeps its own counters up to date.
     if (this.isTTY || this.files < progressLines) return;
     if (this.endedFiles % Math.ceil(this.files / progressLines) === 0) {

@@ -48,7 +48,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - name: Allow the network namespaces of the tests
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: sudo apt-get update && sudo apt-get install --yes gawk kcat zsh fish strace
+      - run: sudo apt-get update && sudo .ci/install
       - if: matrix.name == 'windows'
         run: sudo apt-get install --yes wine
       - if: matrix.name == 'page'

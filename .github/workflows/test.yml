@@ -22,14 +22,13 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - run: npm ci
-      - run: npm test
       - name: Allow the namespaces of the tests
         if: runner.os == 'Linux'
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - if: runner.os == 'Linux'
-        run: sudo apt-get update && sudo apt-get install --yes gawk kcat zsh fish strace
-      - run: npm run test:full
+        run: sudo .ci/install && .ci/run
+      - if: runner.os == 'macOS'
+        run: npm ci && npm test && npm run test:full
   windows:
     strategy:
       fail-fast: false
