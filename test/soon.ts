@@ -14,9 +14,9 @@ const maxStretch = { processor: 4, wall: 10 };
 export type Clock = keyof typeof quietStartMs;
 
 /**
- * Checks that a duration (ms) is below a limit that is meant for a quiet machine. A stress test raises the limit by the
- * measured slowness of the machine, up to `maxStretch`. Other runs always allow `maxStretch`, because they are no
- * benchmark: they look for work that grows without bounds.
+ * Guards against a hang, or work that grows without bounds. Speed is a matter of `npm run bench`.
+ * `limitMs` is meant for a quiet machine, and a usual run allows `maxStretch` times as much. A stress test raises it
+ * only by the measured slowness of the machine.
  * @param what names the measured action in the failure message
  * @param clock whether `tookMs` is processor time or real time
  */

@@ -8,7 +8,10 @@ export const justBashFile = 'justBash.cjs';
 /** The name with which the portable shell imports the library. */
 export const justBashImport = 'just-bash/browser';
 
-/** Bundles just-bash, which the shell needs only on Windows. Returns the paths of the bundled files. */
+/**
+ * Bundles just-bash for our own shell, in which labs, containers and `cluster.shell` run on every system.
+ * Returns the paths of the bundled files.
+ */
 export async function writeJustBash() {
   const { outputFiles, metafile } = await build({
     stdin: { contents: `export { Bash, createCommandContext } from '${justBashImport}';`, resolveDir: '.' },

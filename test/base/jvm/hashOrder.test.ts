@@ -49,7 +49,7 @@ test("a copied map has Java's table size", () => {
   }
 });
 
-test("ordering many names is fast, and gives Java's order", () => {
+test("ordering many names does not hang, and gives Java's order", () => {
   for (const [n, javaDigest] of facts.many as [number, number][]) {
     const names = Array.from({ length: n }, (_, i) => `topic-${(i * 7919) % 1000003}`);
     const indexOfName = new Map(names.map((name, i) => [name, i]));

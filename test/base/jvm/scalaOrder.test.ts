@@ -50,7 +50,7 @@ test('a set that has shrunk keeps the order of a trie', () => {
   ).toBe(facts.shrunkText);
 });
 
-test('ordering 100,000 items takes less than 2 seconds of wall-clock time', () => {
+test('ordering 100,000 items does not hang', () => {
   const names = Array.from({ length: 100_000 }, (_, i) => `topic-${i}`);
   const start = performance.now();
   scalaSetOrder(names, javaStringHash);

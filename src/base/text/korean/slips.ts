@@ -115,6 +115,8 @@ export const slipSentences = {
     '{0} 설정에는 클러스터 기본값을 둘 수 없습니다. 브로커마다 설정하세요.',
   'A broker reads {0} only from server.properties, so a change needs a restart.':
     '브로커는 {0} 설정을 server.properties에서만 읽으므로 바꾸려면 재시작해야 합니다.',
+  'The controller reads {0} only from its properties file, so a change needs a restart of the controllers.':
+    '{0} 설정은 컨트롤러가 자신의 설정 파일에서만 읽으므로 바꾸려면 컨트롤러를 재시작해야 합니다.',
   '{0} can be at most {1}.': '{0} 값은 {1} 이하여야 합니다.',
   'This tool takes {0} only from --{1}.': '이 도구는 {0} 값을 --{1} 옵션으로만 받습니다.',
   'Topics get their defaults from the brokers: --entity-type brokers --entity-default.':

@@ -3,6 +3,9 @@ import type { ConfigDefinition } from '../../../base/profiles/configs/configDefi
 import type { Phrase } from '../../../base/text/phrase';
 import { currentCommand } from '../../../host/process/commandState';
 import { parseConfig } from '../../../sim/cluster/configs/configValue';
+import { readTable } from '../explain/glossary/entries';
+import { kafkaClassThatReads } from '../explain/glossary/readers';
+import { usesZooKeeper } from '../explain/hints/hintFacts';
 import type { Call } from './call';
 import { certain, guessed } from './correction';
 import { settingNameSlip, twinAtLevel } from './settingNames';
@@ -37,7 +40,7 @@ export function* settingSlips(call: Call, situation: Situation): Iterable<Slip> 
     const slip =
       overwrittenSlip(call, setting) ??
       settingNameSlip(call, setting, situation) ??
-      (situation.hasFailed ? updateModeSlip(call, setting) : undefined) ??
+      (situation.hasFailed ? updateModeSlip(call, setting, situation) : undefined) ??
       valueSlip(call, setting, situation);
     if (slip) return yield slip;
   }
@@ -112,14 +115,22 @@ function overwrittenSlip(call: Call, { name, value = '', option }: TypedSetting)
   return { text: ['This tool takes {0} only from --{1}.', name, own], effect: 'ignored', mended };
 }
 
-function updateModeSlip(call: Call, setting: TypedSetting): Slip | undefined {
+function updateModeSlip(call: Call, setting: TypedSetting, { packageFolder }: Situation): Slip | undefined {
   const { level, name } = setting;
   if (level !== 'broker') return undefined;
   const { broker, dynamicBroker } = configCatalog(call.profile.id);
   if (dynamicBroker.perBroker.has(name) && call.has('entity-default', 'broker-defaults'))
     return { text: ['{0} has no default for the cluster. Set it for each broker.', name] };
   if (!broker.has(name) || dynamicBroker.names.includes(name)) return undefined;
-  const text: Phrase = ['A broker reads {0} only from server.properties, so a change needs a restart.', name];
+  const reader = kafkaClassThatReads(readTable(packageFolder, 'settings'), name)?.node;
+  // With ZooKeeper, the controller is one of the brokers.
+  const text: Phrase =
+    reader === 'controller' && !usesZooKeeper(call.profile.id)
+      ? [
+          'The controller reads {0} only from its properties file, so a change needs a restart of the controllers.',
+          name,
+        ]
+      : ['A broker reads {0} only from server.properties, so a change needs a restart.', name];
   const twin = twinAtLevel(setting, call.profile);
   if (!twin) return { text, otherWay: ['kafka-lab', 'explain', name] };
   return { text: ['{0} Use {1}.', text, twin.name], mended: twin.mended };

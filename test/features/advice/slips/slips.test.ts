@@ -87,6 +87,7 @@ test('a note ends with a command only if that does what was meant, and works', a
     [`${set} retention.ms=6M`, 'retention.ms takes milliseconds, as a plain number.'],
     [`${set} segment.s=60`, 'Similar: segment.ms. segment.ms takes milliseconds, as a plain number.'],
     [`${set} unclean.leader.election.disable=false`, 'Similar: unclean.leader.election.enable.'],
+    [`${alter} --broker 1 --add-config auto.leader.rebalance.enable=false`, /^kafka-lab: The controller reads/],
     [`${set} segment.bytes=2GB`, 'segment.bytes can be at most 2147483647.'],
     [`${topics} --create --topic x --replicaton-factor 9`, /After that correction, Kafka says: .*factor of 9/],
     [`${topics} --alter --topic orders --delete retention.ms`, /no option. Kafka's error was: .*exactly one action/],

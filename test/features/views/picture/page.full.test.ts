@@ -88,7 +88,7 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     await caption.filter({ hasText: 'orders-1: The follower on broker' }).waitFor();
   });
 
-  test('shows a failover within a second, and can be dragged back to the time before it', async () => {
+  test('shows a failover without a reload, and can be dragged back to the time before it', async () => {
     sandbox.run('kafka-lab broker kill 1');
     sandbox.run('kafka-lab clock advance 20s');
     const movedMs = performance.now();

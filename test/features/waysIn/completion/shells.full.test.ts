@@ -93,7 +93,7 @@ function bash(lines: string, environment: Readonly<Record<string, string>> = {})
 }
 
 describe('Tab completion in bash', () => {
-  test('is fast', () => {
+  test('does not hang when Tab is repeated', () => {
     const { stdout } = bash('tab "kafka-topics --topic o"; warm; timed "kafka-topics --topic p" 7');
     const [first, ...times] = stdout.trim().split('\n');
     expect([first, times.length]).toEqual(['orders', 7]);
