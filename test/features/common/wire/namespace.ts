@@ -1,4 +1,5 @@
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -76,6 +77,16 @@ export class ServedNamespace {
     const program = asProgram(spawn('nsenter', nsenterArguments, { cwd: this.folder, env: this.environment }));
     this.programs.push(program);
     return program;
+  }
+
+  /** Saves the cluster and the output of each program, so that the ledger can explain a failure. Returns the folder. */
+  keepEvidence(): string {
+    const folder = join(projectFolder, 'node_modules', '.cache', `failed-cluster-${Date.now()}`);
+    mkdirSync(folder, { recursive: true });
+    for (const [at, { lines }] of [this.server, ...this.programs].entries())
+      writeFileSync(join(folder, `program-${at}.txt`), lines.join('\n'));
+    this.sandbox.run(['kafka-lab', 'export', join(folder, 'cluster.db')]);
+    return folder;
   }
 
   /** Ends the running programs and the server. */

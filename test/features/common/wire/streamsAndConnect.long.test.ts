@@ -80,6 +80,9 @@ describe.skipIf(skipReason !== undefined)(
             committed(served, 'to').toSorted((a, b) => a - b),
             lastOutputOf(streamsApp),
           ).toEqual(written);
+        } catch (error) {
+          console.log(`The cluster and the programs' output are in ${served.keepEvidence()}`);
+          throw error;
         } finally {
           await served.close();
         }
