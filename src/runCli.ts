@@ -11,7 +11,7 @@ import { clusterHome, currentPaths } from './storage/locations/clusterPaths';
 import { pathExists } from './storage/store/clusterFile';
 
 /** These commands use the terminal themselves, or work for other programs until the user stops them. */
-const commandsWithoutProgress: ReadonlySet<string> = new Set(['shell', 'watch', 'web', 'serve']);
+const commandsWithoutProgress: ReadonlySet<string> = new Set(['learn', 'shell', 'watch', 'web', 'serve']);
 
 /** Runs a command of kafka-lab, such as `kafka-lab status`, and returns its exit code. */
 export async function runCli(

@@ -217,7 +217,15 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'features/views/status/groups',
     'kafka/tools/console-producer/versions',
   ],
+  'features/course/learn': [
+    ...forCommands,
+    'features/common/commandsOnPath',
+    'features/course/drills',
+    'features/course/labs',
+    'features/course/practice',
+  ],
   'features/course/exams': [
+    'features/course/learn/workElsewhere',
     ...forCommands,
     'features/course/practice/round',
     'features/course/drills',
@@ -274,6 +282,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'features/common/commandsOnPath',
     'features/course/practice',
     'features/course/tour/logDrawing',
+    'features/course/learn/workElsewhere',
   ],
 
   // Besides the features, the definitions of commands need only the names and limits of values.
@@ -585,6 +594,7 @@ describe('the folders of src', () => {
 test("only replaceUserFile replaces a user's file", () => {
   const below = (folder: string, names: string) => names.split(' ').map((name) => `${folder}/${name}.ts`);
   const inOwnFolders = [
+    'features/course/learn/learnerHome.ts',
     'storage/files/stateFile.ts',
     ...below('features/advice', 'explain/diagnosis/trials rehearse/reassign'),
     ...below('features/common', 'commandsOnPath/programEnvironment'),

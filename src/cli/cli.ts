@@ -5,12 +5,13 @@ import { languageCodes } from '../base/text/language';
 import type { Phrase } from '../base/text/phrase';
 import { currentActivity } from '../features/common/activity/current';
 import { CheckFailed, type CliContext, CliExit, CliRefusal, CliUsageError } from '../features/common/command/context';
-import { printHintLine } from '../features/common/command/hint';
+import { printHintLine, showsHints } from '../features/common/command/hint';
 import { localized, userTranslator } from '../features/common/command/language';
 import { warnOfLoss } from '../features/common/command/lossWarning';
 import { keepsOldText } from '../features/common/command/oldText';
 import { refuseIfClosedByExam } from '../features/course/exams/closedCommands';
 import { printWaitingWork } from '../features/course/exams/waitingWork';
+import { hintAtCourseElsewhere } from '../features/course/learn/workElsewhere';
 import { refusedIdsHint, type TypedCommand } from '../features/operations/nodes/refusedIds';
 import type { OwnHelp } from '../features/waysIn/completion/commandLine';
 import { fileSystem } from '../host/host';
@@ -34,6 +35,7 @@ import { frontDoorLines, mainToolLines } from './frontDoor';
 import { commandSection, startHeading, translatedHelp } from './help';
 import { addInitCommand } from './init';
 import { addLabCommand } from './lab';
+import { addLearnCommand } from './learn';
 import { addLedgerCommand } from './ledger';
 import { addLogCommand } from './log';
 import { addMetadataCommand } from './metadata';
@@ -70,6 +72,7 @@ type AddCommand = (program: Command, context: CliContext) => void;
  */
 const commandGroups: Readonly<Record<string, Readonly<Record<string, () => AddCommand>>>> = {
   [startHeading]: {
+    learn: () => addLearnCommand,
     tour: () => addTourCommand,
     lab: () => addLabCommand,
     init: () => addInitCommand,
@@ -263,6 +266,7 @@ export async function cli(context: CliContext): Promise<number> {
       typed = { names: namesOf(command), list: command.registeredArguments[0]?.variadic ? command.args : [] };
       const refusal = activity.refusalOf?.(namesOf(command));
       if (refusal) throw new CliRefusal(refusal);
+      if (showsHints(context.streams)) hintAtCourseElsewhere(context, namesOf(command));
       return refuseIfClosedByExam(namesOf(command));
     });
   addMainHelp(program, context);
@@ -271,7 +275,7 @@ export async function cli(context: CliContext): Promise<number> {
   addCommands(
     program,
     context,
-    first === 'shell' || (first === 'practice' && context.isInteractive) ? undefined : first,
+    first === 'shell' || (['learn', 'practice', 'tour'].includes(first!) && context.isInteractive) ? undefined : first,
   );
   addLanguageOption(program, context);
   try {

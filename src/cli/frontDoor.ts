@@ -4,11 +4,7 @@ import { startHeading } from './help';
 
 type Row = readonly [command: string, purpose: Message];
 
-const learningRows: readonly Row[] = [
-  ['kafka-lab tour', ['watch how a record gets lost (five minutes)']],
-  ['kafka-lab lab start 1', ['take the first lab (ten minutes)']],
-  ['kafka-lab practice', ['type commands from memory (ten minutes)']],
-];
+const learningRows: readonly Row[] = [['kafka-lab learn', ['take the course, or go on with it']]];
 
 const clusterRows: readonly Row[] = [
   ['kafka-lab init', ['create a cluster of three brokers in this folder']],

@@ -43,7 +43,8 @@ const ofNode = (kind: string): readonly Meaning[] => [
 
 /** Directly after `kafka-lab` and without an argument, these words are about the whole cluster. */
 export const meaningsAlone: readonly Meaning[] = [
-  [`start begin ${startWords}`, 'init', 'broker start', 'lab list'],
+  ['start begin', 'learn', 'init', 'broker start'],
+  [startWords, 'init', 'broker start', 'learn'],
   ['setup create new', 'init'],
   [`${deleteWords} clean wipe teardown`, 'destroy --help'],
   ['brokers nodes', 'broker list'],
@@ -76,7 +77,8 @@ export const meanings: Readonly<Record<string, readonly Meaning[]>> = {
     ['chaos break inject', 'fault'],
     ['revert', 'undo'],
     ['backup checkpoint', 'snapshot save'],
-    ['tutorial demo learn lesson lessons', 'tour', 'lab list'],
+    ['tutorial course study lesson lessons continue menu', 'learn'],
+    ['demo', 'tour'],
     ['exercise exercises quiz', 'practice'],
     [leaveWords, 'lab quit', 'drill quit --help', 'exam hand-in --help'],
     [hintWords, 'lab hint'],

@@ -3,10 +3,9 @@ import { profileIds } from '../base/profiles/releases';
 import type { CliContext } from '../features/common/command/context';
 import type { FormatOption } from '../features/common/command/output';
 import type { StartOptions } from '../features/course/practice/commands/start';
-import { runPrompt } from '../features/waysIn/shell/shell';
 import { formatOption, wholeNumber } from './arguments';
-import { cliHelp } from './completion';
 import { example } from './help';
+import { promptOf } from './shell';
 
 const maxSeed = 1_000_000_000;
 
@@ -39,9 +38,7 @@ export function addPracticeCommand(program: Command, context: CliContext): void 
     .addHelpText('after', example('kafka-lab practice', 'kafka-lab practice configs elections --seed 42'))
     .action(async (names: readonly string[], options: StartOptions) => {
       const { practise } = await import('../features/course/practice/commands/start');
-      const openPrompt = (goesOn: () => boolean) =>
-        runPrompt(context, (words) => cliHelp(program, words, context), goesOn);
-      return practise(context, names, options, openPrompt);
+      return practise(context, names, options, promptOf(program, context));
     });
   const add = (name: string, description: string, words = name) =>
     practice

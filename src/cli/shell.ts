@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
+import type { OpenPrompt } from '../features/common/activity/promptGuide';
 import type { CliContext } from '../features/common/command/context';
-import { runScriptFile, runShell } from '../features/waysIn/shell/shell';
+import { runPrompt, runScriptFile, runShell } from '../features/waysIn/shell/shell';
 import { cliHelp } from './completion';
 import { example } from './help';
 
@@ -18,4 +19,8 @@ export function addShellCommand(program: Command, context: CliContext): void {
         ? runShell(context, (names) => cliHelp(program, names, context))
         : runScriptFile(context, { path, args }),
     );
+}
+
+export function promptOf(program: Command, context: CliContext): OpenPrompt {
+  return (guide) => runPrompt(context, (names) => cliHelp(program, names, context), guide);
 }

@@ -2,8 +2,10 @@ import { type Command, Option } from 'commander';
 import type { ProfileId } from '../base/profiles/profile';
 import { defaultProfileId, profiles } from '../base/profiles/profiles';
 import type { CliContext } from '../features/common/command/context';
+import { learn } from '../features/course/learn/learn';
 import { runTour } from '../features/course/tour/tour';
 import { example } from './help';
+import { promptOf } from './shell';
 
 /** `kafka-lab tour`: a first lesson that runs automatically, on a temporary cluster. */
 export function addTourCommand(program: Command, context: CliContext): void {
@@ -17,5 +19,7 @@ export function addTourCommand(program: Command, context: CliContext): void {
     )
     .option('--no-wait', 'show all steps at once')
     .addHelpText('after', example('kafka-lab tour', 'kafka-lab tour --profile 2.8-zk'))
-    .action((options: { profile: ProfileId; wait: boolean }) => runTour(context, options));
+    .action((options: { profile: ProfileId; wait: boolean }) =>
+      runTour(context, options, () => learn(context, { format: 'text' }, promptOf(program, context))),
+    );
 }

@@ -31,8 +31,8 @@ describe('kafka-lab --help', () => {
 
   test('begins with the commands for newcomers', () => {
     const names = helps.get('')!.match(/(?<=^ {2})[a-z][a-z-]+/gm)!;
-    expect(names.slice(0, 9).join(' ')).toBe(
-      'tour lab init broker status explain kafka-topics kafka-configs kafka-leader-election',
+    expect(names.slice(0, 10).join(' ')).toBe(
+      'learn tour lab init broker status explain kafka-topics kafka-configs kafka-leader-election',
     );
   });
 

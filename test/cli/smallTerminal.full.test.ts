@@ -33,7 +33,7 @@ describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of
     const text = await show('kafka-lab');
     expectOneScreen(text);
     expect(text.match(/(?<=^ {2}(?:kafka-lab )?)[a-z-]+(?<!kafka-lab)(?= )/gm)).toEqual([
-      ...['tour', 'lab', 'practice', 'init', 'broker', 'status', 'explain'],
+      ...['learn', 'init', 'broker', 'status', 'explain'],
       ...['kafka-topics', 'kafka-configs', 'kafka-leader-election'],
     ]);
   });

@@ -157,7 +157,7 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
   test('reports when the step of a lab is done', async () => {
     sandbox.run('kafka-lab lab start 1');
     const terminal = new Terminal();
-    expect(await terminal.prompt()).toMatch(/Start here: kafka-lab lab\n.*00:00:00 step 1 \$ /);
+    expect(await terminal.prompt()).toMatch(/Create a topic.*00:00:00 lab 1\.1 \$ /s);
     const create = 'kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replica-assignment';
     expect(await terminal.type(`${create} 1:2:3,2:3:1,3:1:2`)).toContain('Step 1 is done.');
     expect(await terminal.type('kafka-lab status')).not.toContain('Step 1 is done.');

@@ -57,10 +57,12 @@ test.runIf(hasScript)('on a terminal each step waits for a key, and q quits', as
     ['(Step 1 of 12', 'x'],
     ['(Step 2 of 12', 'q'],
   ] as const;
+  keys.push(['go on with the course', '\r'], ['lab 1.1', 'quit\r']);
   const output = await sandbox.onTerminal('kafka-lab tour', keys, { TMPDIR: sandbox.folder });
+  expect(output).toContain('Core path: 0 of 9 labs.');
   expect(output).toContain('(Step 2 of 12. Press any key to go on, q to quit)');
   expect(output).not.toContain('(Step 3 of 12');
-  expect(output).toContain('kafka-lab lab start 1');
+  expect(output).toContain('kafka-lab learn');
 });
 
 test('the tour does not say that a fresh record is on the disk, and offers the shell', () => {
@@ -69,13 +71,15 @@ test('the tour does not say that a fresh record is on the disk, and offers the s
   expect(text).toMatch(/kafka-lab lab start 1 .*: kafka-lab shell /);
 });
 
-test.runIf(hasScript)('on a terminal, the learner may guess before the three main results', async () => {
+test.runIf(hasScript)('on a terminal, the learner may guess before the three main results, and go on', async () => {
   const guesses = { 6: '2', 10: '1', 12: '' };
   const keys = Array.from({ length: 12 }, (_, index) => index + 1).flatMap((step) => [
     ...(step in guesses ? [['Just show me', `${guesses[step]}\r`] as const] : []),
     [`(Step ${step} of 12`, 'x'] as const,
   ]);
+  keys.push(['go on with the course', '\r'], ['lab 1.1', 'quit\r']);
   const output = await sandbox.onTerminal('kafka-lab tour', keys, { TMPDIR: sandbox.folder });
+  expect(output).toContain('Core path: 0 of 9 labs.');
   expect(output.match(/(?:You guessed right|Your guess was not right)\. Broker 2 \w+/g)).toEqual([
     'You guessed right. Broker 2 leads',
     'Your guess was not right. Broker 2 has',

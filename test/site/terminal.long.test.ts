@@ -80,7 +80,7 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
       `$ kafka-topics ${server} --create \\\n` +
         '  --topic orders --replica-assignment 1:2:3,2:3:1,3:1:2\nCreated topic orders.\n',
     );
-    await terminal.waitForText(/step 1 \$ kafka-topics .*\n.*3:1:2$/);
+    await terminal.waitForText(/lab 1\.1 \$ kafka-topics .*\n.*3:1:2$/);
     await terminal.press('Enter');
     await terminal.waitForText('Step 1 is done.');
   });

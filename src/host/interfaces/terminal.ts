@@ -44,6 +44,8 @@ export type TerminalQuestion = {
       readonly type: 'select';
       /** Names the keys of the menu, in the language of the question. */
       readonly keysHelp: string;
+      /** A menu with more entries may scroll. */
+      readonly pageSize?: number;
       readonly default?: string;
       /** After the answer, `short` replaces the `name` of the chosen entry. */
       readonly choices: readonly { readonly value: string; readonly name: string; readonly short?: string }[];

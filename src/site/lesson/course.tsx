@@ -8,7 +8,6 @@ import { activePlace, runInTerminal } from '../terminal/page/openTerminals';
 import { RunButton } from './commands';
 import { currentLesson } from './currentLesson';
 import type { CourseEntry } from './lesson';
-import { isCorePathDone, nextInCourse } from './nextInCourse';
 
 /** The labs of the course with their progress. Undefined until the engine has answered. */
 export function useCourse() {
@@ -18,48 +17,33 @@ export function useCourse() {
 
 /** The way from the user's own cluster into the course. */
 export function CourseCard() {
-  const course = useCourse();
-  const labs = course?.ok ? course.value : [];
   return (
     <div class="site-card site-stack">
       <h4>{translate(['Learn how Kafka keeps data safe'])}</h4>
-      {!isCorePathDone(labs) && (
-        <p>{translate(['The labs of the core path guide you step by step, and check your work.'])}</p>
-      )}
-      <div class="site-actions">{course?.ok && <NextButtons labs={labs} />}</div>
+      <p>{translate(['The labs of the core path guide you step by step, and check your work.'])}</p>
+      <div class="site-actions">
+        <ContinueCourse />
+      </div>
     </div>
   );
 }
 
-/** What the learner can do at the end of a lab. */
-export function AfterLab({ id }: { readonly id: string }) {
-  const course = useCourse();
-  return course?.ok ? <NextButtons labs={course.value} after={id} /> : null;
-}
-
-function NextButtons({ labs, after }: { readonly labs: readonly CourseEntry[]; readonly after?: string }) {
-  const { lab, endsCorePath } = nextInCourse(labs, after);
-  const sentence = lab?.state === 'begun' ? 'Continue lab {0}: {1}' : 'Start lab {0}: {1}';
+/** The progress, and the button for what `kafka-lab learn` would do. A repetition need not delay the next lab. */
+export function ContinueCourse() {
+  const lesson = useObservable(currentLesson);
+  const answer = useEngineAnswer(
+    ({ lessons }) => lessons.wayOn(activePlace.value, language.value),
+    [lesson, language.value],
+  );
+  if (!answer?.ok) return null;
+  const { progress, offers } = answer.value;
+  const next = offers[0]!;
+  const lab = offers.find(({ kind }) => kind === 'lab');
   return (
     <>
-      {endsCorePath && (
-        <p class="site-good site-whole-line">
-          ✓ {translate(['You have finished the core path. Now practise its commands, try a drill, or take more labs.'])}
-        </p>
-      )}
-      {(endsCorePath || !lab) && (
-        <>
-          <RunButton command="kafka-lab practice" label={['Practise the commands']} look="primary" />
-          <RunButton command="kafka-lab drill start" label={['Start a random drill']} />
-        </>
-      )}
-      {lab && (
-        <RunButton
-          command={lab.startCommand}
-          label={[sentence, lab.number ?? lab.id, lab.title]}
-          look={endsCorePath ? undefined : 'primary'}
-        />
-      )}
+      <p class="site-faint site-whole-line">{progress.map((sentence) => translate(sentence)).join(' ')}</p>
+      <RunButton command={next.command} label={next.title} look="primary" />
+      {lab && lab !== next && <RunButton command={lab.command} label={lab.title} look="quiet" />}
     </>
   );
 }

@@ -3,6 +3,7 @@ import { translate } from '../page/preferences';
 import { unbrokenWords } from '../page/unbrokenWords';
 import { runInTerminal } from '../terminal/page/openTerminals';
 import { Command, Folded, HandInForm, RunButton, withFields } from './commands';
+import { ContinueCourse } from './course';
 import type { DrillLesson, FinishedDrill } from './lesson';
 import { Prose } from './text';
 
@@ -135,7 +136,7 @@ export function FinishedDrillView({ drill: { result, debriefing } }: { readonly 
         <Command command="kafka-lab events" />
       </div>
       <div class="site-guide-foot site-actions">
-        <RunButton command="kafka-lab drill start" label={['Start a random drill']} look="primary" />
+        <ContinueCourse />
         <RunButton command="kafka-lab drill quit" label={['Leave the drill']} />
       </div>
     </>

@@ -22,7 +22,7 @@ import { Welcome } from './welcome';
 const tabs = ['Now', 'Labs', 'Practice', 'Drills'] as const;
 
 /** Such a command may leave its text to the guide. */
-const refersToGuide = /\bkafka-lab\s+(?:lab|practice|drill|exam)\b(?!\s+list)/;
+const refersToGuide = /\bkafka-lab\s+(?:learn|lab|practice|drill|exam)\b(?!\s+list)/;
 
 /** The text of the current lab, exercise, drill or exam, and the lists to choose from. */
 export function Guide() {

@@ -2,7 +2,6 @@ import { translatorFor } from '../../base/text/language';
 import { isGuess } from '../../features/course/labs/attempt/answers';
 import { hintCountOf, toolHint } from '../../features/course/labs/attempt/hiddenBlocks';
 import type { LabAttempt } from '../../features/course/labs/attempt/labAttempt';
-import { dueCards } from '../../features/course/labs/attempt/review';
 import { hadHelp, outcomeOf } from '../../features/course/labs/attempt/score';
 import { textIfUsable } from '../../features/course/labs/catalog/labCatalog';
 import { withoutBackticksAndFullStop } from '../../features/course/labs/commands/askLearner';
@@ -19,7 +18,7 @@ import type { LabLesson, QuestionPart, ShownEntry, ShownPart, ShownStep } from '
 import { inlineRichText, richText, visibleText } from './richText';
 
 /** What the guide shows of a started lab. */
-export async function labLesson(attempt: LabAttempt, nowMs: number): Promise<LabLesson> {
+export async function labLesson(attempt: LabAttempt): Promise<LabLesson> {
   const { lab, progress, step, folder } = attempt;
   const isDone = (number: number) => (progress.steps[number]?.doneMs ?? null) !== null;
   const previous = lab.steps[lab.steps.indexOf(step) - 1];
@@ -35,7 +34,6 @@ export async function labLesson(attempt: LabAttempt, nowMs: number): Promise<Lab
     recap: previous && isDone(previous.number) ? shownParts(attempt, previous.shownWhenDone) : [],
     step: shownStep(attempt, await StepCommands.of(attempt)),
     end: attempt.isFinished ? { parts: shownParts(attempt, lab.closing), outcome: outcomeOf(progress) } : undefined,
-    dueQuestions: dueCards(progress, nowMs).length,
   };
 }
 

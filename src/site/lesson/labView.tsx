@@ -4,7 +4,7 @@ import type { Message } from '../../base/text/phrase';
 import { largePane } from '../frame/largePane';
 import { translate } from '../page/preferences';
 import { Folded, HandInForm, RunButton, StepBar } from './commands';
-import { AfterLab } from './course';
+import { ContinueCourse } from './course';
 import { commandsIn, type LabLesson, type ShownPart, type ShownStep } from './lesson';
 import { Parts } from './parts';
 import { SolutionButton } from './solutionButton';
@@ -235,15 +235,10 @@ function Summary({ lab, end, actions }: SummaryProps) {
         <h3 tabIndex={-1}>{translate(title)}</h3>
         {score !== null && <p class="site-card site-success">{translate(['{0}: {1}', ['Score'], `${score}%`])}</p>}
         <Parts parts={end.parts} />
-        {lab.dueQuestions > 0 && (
-          <div class="site-actions">
-            <RunButton command="kafka-lab lab review" label={['Review the missed questions']} />
-          </div>
-        )}
         {actions}
       </div>
       <div class="site-guide-foot site-actions">
-        <AfterLab id={lab.id} />
+        <ContinueCourse />
       </div>
     </>
   );

@@ -61,7 +61,6 @@ export interface LabLesson {
   readonly step: ShownStep;
   /** Undefined until the lab is finished. */
   readonly end: { readonly parts: readonly ShownPart[]; readonly outcome: Outcome } | undefined;
-  readonly dueQuestions: number;
 }
 
 export interface ShownStep {

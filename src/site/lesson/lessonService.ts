@@ -1,6 +1,6 @@
 import { profiles } from '../../base/profiles/profiles';
 import type { Result } from '../../base/result';
-import type { Phrase } from '../../base/text/phrase';
+import type { Message, Phrase } from '../../base/text/phrase';
 import type { ByActivity } from '../../features/common/activity/activity';
 import { activityIn } from '../../features/common/activity/current';
 import type { CliContext } from '../../features/common/command/context';
@@ -14,10 +14,11 @@ import { lastDebriefing, pastResults } from '../../features/course/drills/scorin
 import { loadSitting, type Sitting } from '../../features/course/exams/sitting';
 import { type CourseLab, courseLabs, ownLabsFolder, startCommand } from '../../features/course/labs/catalog/course';
 import { withLabProgress } from '../../features/course/labs/catalog/listedLab';
+import { coursePlan, type Offer, progressSentences } from '../../features/course/learn/coursePlan';
 import { activeAttempt } from '../../features/waysIn/shell/promptSteps';
 import { fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
-import { progressName } from '../../storage/files/labProgress';
+import { latestLab, progressName } from '../../storage/files/labProgress';
 import { stepRunsName } from '../../storage/files/stepRuns';
 import { baseHome } from '../../storage/locations/clusterPaths';
 import { runningDrillFile, sittingFile } from '../../storage/locations/drillFolder';
@@ -67,7 +68,7 @@ export class LessonService {
         own: () => undefined,
         lab: () => {
           const attempt = activeAttempt(context);
-          return attempt && labLesson(attempt, context.wallClock());
+          return attempt && labLesson(attempt);
         },
         round: async () => (await import('./practiceLesson')).practiceLesson(context),
         drill: () => this.drillLesson(context),
@@ -105,6 +106,25 @@ export class LessonService {
         }),
       ),
     );
+  }
+
+  hasBegunCourse(place: Place): Promise<Result<boolean, Phrase>> {
+    return asCommand(place, ({ home }) => latestLab(home) !== undefined);
+  }
+
+  /** The learner's progress, and what comes next. */
+  wayOn(
+    place: Place,
+    language: string,
+  ): Promise<Result<{ progress: readonly Message[]; offers: readonly Offer[] }, Phrase>> {
+    return asCommand(place, (context) => {
+      const plan = coursePlan(context, this.courseLabs(context, language));
+      // A lab or a round continues in the language in which it began.
+      const offers = plan.offers.map((offer) =>
+        offer.isUnfinished ? { ...offer, command: `${offer.command} --lang ${language}` } : offer,
+      );
+      return { progress: progressSentences(plan), offers };
+    });
   }
 
   drills(place: Place, language: string): Promise<Result<readonly ListedDrill[], Phrase>> {

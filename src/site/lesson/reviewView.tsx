@@ -1,6 +1,6 @@
 import { engine } from '../page/engineClient';
 import { Observable } from '../page/observable';
-import { translate } from '../page/preferences';
+import { language, translate } from '../page/preferences';
 import { activePlace, onCommandEnd } from '../terminal/page/openTerminals';
 import type { Review, ReviewedQuestion } from './lesson';
 import { Parts, Question } from './parts';
@@ -10,12 +10,18 @@ import { Prose } from './text';
 export const openReview = new Observable<Review | undefined>(undefined);
 
 onCommandEnd(async ({ line, exitCode }) => {
-  const subcommand = /\bkafka-lab\s+lab\b\s*(\w*)/.exec(line)?.[1];
+  const subcommand = (await hasLearnBegunReview(line)) ? 'review' : /\bkafka-lab\s+lab\b\s*(\w*)/.exec(line)?.[1];
   if (exitCode !== 0 || subcommand === undefined) return;
   if (subcommand !== 'review') return openReview.set(undefined);
   const review = await engine().lessons.review(activePlace.value);
   openReview.set(review.ok && (review.value.previous || review.value.next) ? review.value : undefined);
 });
+
+async function hasLearnBegunReview(line: string): Promise<boolean> {
+  if (!/\bkafka-lab\s+learn\b/.test(line)) return false;
+  const answer = await engine().lessons.wayOn(activePlace.value, language.value);
+  return answer.ok && answer.value.offers[0]!.kind === 'review';
+}
 
 /** The reason for the last answer, and the next missed question. */
 export function ReviewView({ review: { previous, next } }: { readonly review: Review }) {

@@ -1,9 +1,11 @@
 import { useEffect, useState } from 'preact/hooks';
 import { translate } from '../page/preferences';
 import { unbrokenWords } from '../page/unbrokenWords';
+import { useEngineAnswer } from '../page/useEngineAnswer';
 import { waitForLoadedPicture } from '../picture/progress';
-import { onCommandEnd, runInTerminal } from '../terminal/page/openTerminals';
+import { activePlace, onCommandEnd, runInTerminal } from '../terminal/page/openTerminals';
 import { Command, Folded, RunButton, StepBar } from './commands';
+import { ContinueCourse } from './course';
 import { type StoryPlace, type StoryStep, storyEnd, storySteps } from './story';
 
 const firstLab = 'kafka-lab lab start 1';
@@ -18,6 +20,8 @@ interface StoryProps {
 export function StoryView({ place: { step: index, commandsDone }, isPlaying }: StoryProps) {
   const step = storySteps[index];
   const { title, sentences, report } = step ?? storyEnd;
+  const answer = useEngineAnswer(({ lessons }) => lessons.hasBegunCourse(activePlace.value), []);
+  const hasBegun = answer?.ok && answer.value;
   return (
     <div class="site-guide-text site-stack site-story">
       <StepBar
@@ -36,7 +40,7 @@ export function StoryView({ place: { step: index, commandsDone }, isPlaying }: S
         <StepButton step={step} commandsDone={commandsDone} isPlaying={isPlaying} />
       ) : (
         <div class="site-actions">
-          <RunButton command={firstLab} label={['Start lab 1']} look="primary" />
+          {hasBegun ? <ContinueCourse /> : <RunButton command={firstLab} label={['Start lab 1']} look="primary" />}
         </div>
       )}
       <div class="site-stack site-aside">
@@ -44,7 +48,7 @@ export function StoryView({ place: { step: index, commandsDone }, isPlaying }: S
         {report && <Command command={report} />}
         {step && (
           <div class="site-actions">
-            <RunButton command={firstLab} label={['Skip to lab 1']} />
+            {hasBegun ? <ContinueCourse /> : <RunButton command={firstLab} label={['Skip to lab 1']} />}
           </div>
         )}
         <CourseFoldersOffer />

@@ -21,7 +21,7 @@ import { withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { replaceText } from '../../host/files/wholeText';
 import { join } from '../../host/paths';
-import { clusterFileIn, labFolder } from '../locations/clusterPaths';
+import { clusterFileIn, labFolder, startedLabIds } from '../locations/clusterPaths';
 import { StateFile } from './stateFile';
 
 export interface GivenAnswer {
@@ -205,4 +205,16 @@ export function progressFileIn(folder: string): StateFile<Progress> {
     join(folder, progressName),
     custom<Progress>((value) => is(progressSchema, value)),
   );
+}
+
+/** The real time at which the learner last began or finished a step, ms. */
+function lastWorkMs({ startedMs, steps }: Progress): number {
+  return Math.max(startedMs, ...Object.values(steps).map((step) => step.doneMs ?? step.startedMs));
+}
+
+/** The progress in the lab that the learner has worked on last. */
+export function latestLab(home: string): Progress | undefined {
+  return startedLabIds(home)
+    .flatMap((id) => unlessFailed(() => progressOfLab(home, id)) ?? [])
+    .sort((one, other) => lastWorkMs(other) - lastWorkMs(one))[0];
 }

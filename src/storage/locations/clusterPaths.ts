@@ -122,7 +122,8 @@ export function openedLinkNames(base: string): readonly string[] {
   return withFileErrors(folder, 'read', () => fileSystem().list(folder).filter(isLinkName).sort());
 }
 
-function homeInUse(base: string): string {
+/** The folder of the open link, or else `base`. */
+export function homeInUse(base: string): string {
   const name = activeLink(base);
   return name === undefined ? base : linkHome(base, name);
 }

@@ -11,7 +11,6 @@ export const courseSentences = {
   'Practise its commands from memory: kafka-lab practice': '배운 명령을 보지 않고 입력해 보세요: kafka-lab practice',
   'More labs: kafka-lab lab list    Leave the lab: kafka-lab lab quit':
     '다른 실습: kafka-lab lab list    실습 나가기: kafka-lab lab quit',
-  'type commands from memory (ten minutes)': '명령을 보지 않고 입력하는 연습 (10분)',
   'Exercise {0} of {1} is waiting. Go on: kafka-lab practice':
     '연습 문제 {1}개 중 {0}번을 풀 차례입니다. 이어서 하기: kafka-lab practice',
   'Other tracks': '다른 트랙',

@@ -17,8 +17,6 @@ export const helpSentences = {
   'Learn how Kafka keeps data safe, on a simulated cluster.':
     '시뮬레이션 클러스터에서 Kafka가 데이터를 지키는 원리를 배웁니다.',
   'Start here:': '처음이라면:',
-  'watch how a record gets lost (five minutes)': '레코드가 유실되는 과정을 봅니다(5분)',
-  'take the first lab (ten minutes)': '첫 실습을 시작합니다(10분)',
   'Your own cluster:': '내 클러스터:',
   'create a cluster of three brokers in this folder': '이 폴더에 브로커 3개로 된 클러스터를 만듭니다',
   'stop a broker; also: start, kill': '브로커를 종료합니다. 시작은 start, 강제 종료는 kill',

@@ -130,7 +130,6 @@ export const labSentences = {
   'kafka-lab shell needs bash, which cannot be started: {0}': 'kafka-lab shell에 필요한 bash를 실행할 수 없습니다: {0}',
   'kafka-lab shell cannot write to {0}. Set TMPDIR to a writable folder':
     'kafka-lab shell이 {0}에 쓸 수 없습니다. TMPDIR을 쓰기 가능한 폴더로 설정하세요',
-  'step {0}': '{0}단계',
   Name: '이름',
   'Steps done': '마친 단계',
   Finished: '완료',

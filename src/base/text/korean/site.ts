@@ -25,8 +25,6 @@ export const siteSentences = {
   'You have no cluster of your own. Create one:': '내 클러스터가 없습니다. 이 명령으로 만드세요:',
   'This cluster came with a link. This command shows its state and its problems:':
     '링크로 받은 클러스터입니다. 현재 상태와 문제는 이 명령으로 봅니다:',
-  'You have finished the core path. Now practise its commands, try a drill, or take more labs.':
-    '핵심 코스를 마쳤습니다. 이제 명령을 연습하거나, 훈련이나 다른 실습을 해 보세요.',
   'Learn how Kafka keeps data safe': 'Kafka가 데이터 유실을 막는 원리 배우기',
   'The labs of the core path guide you step by step, and check your work.':
     '핵심 코스의 실습이 한 단계씩 안내하고 결과를 검사합니다.',

@@ -23,7 +23,6 @@ export const terminalSentences = {
   "This terminal has kafka-lab, Kafka's tools, and a shell like bash.":
     '이 터미널에는 kafka-lab, Kafka 도구, bash와 비슷한 셸이 있습니다.',
   'show the state of the cluster': '클러스터 상태 보기',
-  'start the first lab': '첫 실습 시작',
   "list all commands of kafka-lab, and Kafka's tools": 'kafka-lab의 모든 명령과 Kafka 도구 보기',
   'show the options of a tool': '도구의 옵션 보기',
   "edit a file in the page's editor": '페이지의 편집기로 파일 편집',

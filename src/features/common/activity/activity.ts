@@ -24,9 +24,16 @@ export interface Activity {
   /** Its name and position, for the prompt. */
   place(): Phrase | undefined;
   language(): string | undefined;
+  clusterName(): Message;
+  /** Whether the learner has something left to do in it. */
+  isUnfinished(): boolean;
+  /** The lab that it has interrupted, if commands do not return there by themselves. */
+  interruptedLab?(): string | undefined;
 
   /** The words after `kafka-lab` for each short word of the prompt that applies. */
   verbs(): Readonly<Record<string, string>>;
+  /** Follows the answer to a short word that does not apply. */
+  wayOn?(): Message | undefined;
   help(): readonly HelpRow[];
   /** Whether an empty line means `next`. */
   waitsForEnter?(): boolean;
@@ -51,3 +58,6 @@ export interface Activity {
 }
 
 export type ByActivity<Part> = Partial<Record<Activity['activityKind'], Part>>;
+
+/** Every prompt knows these words. One that does not apply says which do. */
+export const shortWords: readonly string[] = 'goal hint check answer next skip undo reset menu quit'.split(' ');

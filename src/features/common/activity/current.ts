@@ -17,7 +17,7 @@ export function activityIn(home: string): Activity {
     return hasSitting(home) ? withExam(home, { ...ownActivity, activityKind: 'exam' }) : ownActivity;
   if (id === practiceLabId) return roundActivity(home);
   if (id !== drillLabId) return labActivity(home, id);
-  return withExam(home, fileSystem().exists(runningDrillFile(home)) ? drillActivity(home) : debriefingActivity);
+  return withExam(home, fileSystem().exists(runningDrillFile(home)) ? drillActivity(home) : debriefingActivity(home));
 }
 
 /** The activity for the working directory. Commands that need a removed directory report the error themselves. */

@@ -1,34 +1,44 @@
 import { object, string } from 'valibot';
 import { unlessFailed } from '../../../base/unlessFailed';
+import { latestLab } from '../../../storage/files/labProgress';
 import { StateFile } from '../../../storage/files/stateFile';
 import { drillLabId, runningDrillFile } from '../../../storage/locations/drillFolder';
 import type { Activity, HelpRow } from './activity';
 import { ownActivity } from './lab';
 
 const help: readonly HelpRow[] = [
-  ['kafka-lab drill', ['show the alert again']],
+  ['goal', ['show the alert again']],
   ['hint', ['get a hint']],
   ['kafka-lab drill causes', ['list the possible causes']],
   ['kafka-lab drill finish', ['end the drill, and get the score']],
 ];
 
 /** The drill has ended, and commands still use its cluster. */
-export const debriefingActivity: Activity = {
-  ...ownActivity,
-  activityKind: 'debriefing',
-  clusterId: drillLabId,
-  hidesCauses: true,
-};
+export function debriefingActivity(home: string): Activity {
+  return {
+    ...ownActivity,
+    activityKind: 'debriefing',
+    clusterId: drillLabId,
+    place: () => ['drill'],
+    clusterName: () => ['the cluster of the drill'],
+    interruptedLab() {
+      const latest = latestLab(home);
+      return latest?.finishedMs === null ? latest.id : undefined;
+    },
+    hidesCauses: true,
+  };
+}
 
 export function drillActivity(home: string): Activity {
   const stored = () => unlessFailed(() => new StateFile(runningDrillFile(home), object({ language: string() })).state);
   return {
-    ...debriefingActivity,
+    ...debriefingActivity(home),
     activityKind: 'drill',
-    place: () => ['drill'],
+    isUnfinished: () => true,
     language: () => stored()?.language,
     // `drill finish` cannot be taken back, so no short word runs it.
-    verbs: () => ({ hint: 'drill hint', undo: 'undo' }),
+    verbs: () => ({ goal: 'drill', hint: 'drill hint' }),
+    wayOn: () => ['A drill has no steps. After the repair: kafka-lab drill finish'],
     help: () => help,
     closedViews: {
       view: ['A drill is running. This view is closed until its end.'],

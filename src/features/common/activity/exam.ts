@@ -1,7 +1,42 @@
-import { hasSitting } from '../../../storage/locations/drillFolder';
-import type { Activity } from './activity';
+import { array, boolean, number, object, string, unknown } from 'valibot';
+import { unlessFailed } from '../../../base/unlessFailed';
+import { StateFile } from '../../../storage/files/stateFile';
+import { runningDrillFile, sittingFile } from '../../../storage/locations/drillFolder';
+import type { Activity, HelpRow } from './activity';
 
-/** An exam has no cluster. It adds its verbs to the activity of its task. */
+const help: readonly HelpRow[] = [
+  ['goal', ['show the task again']],
+  ['answer', ['answer the open question']],
+  ['next', ['end this task for good, and go on to the next one']],
+];
+
+/** An exam has no cluster. Until it is handed in, it gives its place and verbs to the activity of its task. */
 export function withExam(home: string, task: Activity): Activity {
-  return { ...task, verbs: () => ({ ...task.verbs(), ...(hasSitting(home) && { answer: 'exam answer' }) }) };
+  const active = (): Activity => unlessFailed(() => examActivity(home, task)) ?? task;
+  return {
+    ...task,
+    place: () => active().place(),
+    isUnfinished: () => active().isUnfinished(),
+    verbs: () => active().verbs(),
+    wayOn: () => active().wayOn?.(),
+    help: () => active().help(),
+  };
+}
+
+function examActivity(home: string, task: Activity): Activity | undefined {
+  const schema = object({ current: number(), tasks: array(unknown()), isHandedIn: boolean() });
+  const sitting = new StateFile(sittingFile(home), schema).state;
+  if (!sitting || sitting.isHandedIn) return undefined;
+  const isInDrill = task.recordsMoves;
+  if (isInDrill && !new StateFile(runningDrillFile(home), object({ exam: string() })).state) return undefined;
+  const count = sitting.tasks.length;
+  return {
+    ...task,
+    place: () => ['exam {0}/{1}', Math.min(sitting.current + 1, count), count],
+    isUnfinished: () => true,
+    // No short word gives up a task, or ends a drill.
+    verbs: () => ({ goal: 'exam', ...(!isInDrill && { answer: 'exam answer', next: 'exam next' }) }),
+    wayOn: () => ['To end this task for good: kafka-lab exam next'],
+    help: () => (isInDrill ? help.slice(0, 1) : help),
+  };
 }

@@ -1,16 +1,21 @@
 import { unlessFailed } from '../../../base/unlessFailed';
-import { progressOfLab } from '../../../storage/files/labProgress';
+import { currentHost, fileSystem } from '../../../host/host';
+import { join } from '../../../host/paths';
+import { type Progress, progressOfLab } from '../../../storage/files/labProgress';
 import type { Activity, HelpRow } from './activity';
 
+const statusRow: HelpRow = ['kafka-lab status', ['show the state of the cluster']];
+
 const help: readonly HelpRow[] = [
-  ['kafka-lab lab start 1', ['start the first lab']],
-  ['kafka-lab lab', ['show the step again']],
+  ['goal', ['show the step again']],
   ['hint', ['get a hint']],
   ['answer', ['answer the open question']],
   ['check', ['check the step, and say what is missing']],
   ['next', ['go on to the next step']],
+  ['skip', ['let kafka-lab do the step']],
   ['undo', ['take back the last change']],
-  ['kafka-lab status', ['show the state of the cluster']],
+  ['reset', ['begin the step again']],
+  statusRow,
 ];
 
 /** The user works on their own cluster, or has none. */
@@ -18,22 +23,49 @@ export const ownActivity: Activity = {
   activityKind: 'own',
   place: () => undefined,
   language: () => undefined,
-  verbs: () => ({ answer: 'lab answer', check: 'lab check', hint: 'lab hint', next: 'lab next', undo: 'undo' }),
-  help: () => help,
+  clusterName: () => ['your own cluster'],
+  isUnfinished: () => false,
+  verbs: () => ({ undo: 'undo' }),
+  wayOn: () => ['Go on with the course: {0}', 'kafka-lab learn'],
+  help: () => [
+    ['kafka-lab learn', ['take the course, or go on with it']],
+    ['undo', ['take back the last change']],
+    statusRow,
+  ],
 };
 
+/** The number of a built-in lab, or else its id. */
+export function labName(id: string): string {
+  const names = unlessFailed(() => fileSystem().list(join(currentHost().packageFolder, 'fixtures', 'labs')));
+  const name = names?.find((each) => each.replace(/^\d+-/, '') === `${id}.md`);
+  return /^0*(\d+)-/.exec(name ?? '')?.[1] ?? id;
+}
+
+/** A learner may go back to a step of a finished lab. */
+const isAtEnd = ({ finishedMs, step, steps }: Progress): boolean =>
+  finishedMs !== null && Object.keys(steps).every((each) => Number(each) <= step);
+
 export function labActivity(home: string, id: string): Activity {
-  const progress = () => unlessFailed(() => progressOfLab(home, id));
+  const fromProgress = <T>(read: (progress: Progress) => T): T | undefined => {
+    const progress = unlessFailed(() => progressOfLab(home, id));
+    return progress && read(progress);
+  };
   return {
-    ...ownActivity,
     activityKind: 'lab',
     clusterId: id,
     labId: id,
-    place() {
-      const step = progress()?.step;
-      return step === undefined ? undefined : ['step {0}', step];
-    },
-    language: () => progress()?.language,
+    place: () => ['lab {0}', labName(id) + (fromProgress(({ step }) => `.${step}`) ?? '')],
+    language: () => fromProgress(({ language }) => language),
+    clusterName: () => ['the cluster of lab {0}', labName(id)],
+    isUnfinished: () => fromProgress(isAtEnd) === false,
+    verbs: () => ({
+      ...Object.fromEntries(
+        ['hint', 'check', 'answer', 'next', 'skip', 'reset', 'solution'].map((verb) => [verb, `lab ${verb}`]),
+      ),
+      goal: 'lab status',
+      undo: 'undo',
+    }),
+    help: () => help,
     canReset: true,
   };
 }

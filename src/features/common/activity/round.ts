@@ -7,7 +7,7 @@ import type { Activity, HelpRow } from './activity';
 
 /** The learner practises Kafka's tools, and our views would give answers away. A later command is closed too. */
 const openCommands: readonly string[] = [
-  ...['practice', 'lab', 'drill', 'exam', 'open', 'shell', 'env', 'completion', 'complete', 'explain'],
+  ...['learn', 'practice', 'lab', 'drill', 'exam', 'open', 'shell', 'env', 'completion', 'complete', 'explain'],
   ...['broker stop', 'broker start', 'broker kill', 'clock advance', 'clock show', 'settle', 'produce', 'undo', 'redo'],
 ];
 
@@ -62,7 +62,12 @@ export function roundActivity(home: string): Activity {
   return {
     activityKind: 'round',
     clusterId: practiceLabId,
-    place: () => ['practice'],
+    place() {
+      const round = stored();
+      return round ? ['practice {0}/{1}', round.position + 1, round.items.length] : ['practice'];
+    },
+    clusterName: () => ['the cluster of the exercise'],
+    isUnfinished: () => true,
     language: () => stored()?.language,
     verbs: () => ({
       ...Object.fromEntries(roundVerbs.map((verb) => [verb, `practice ${verb}`])),

@@ -8,3 +8,9 @@ export const shellOffer = 'A prompt that checks your work after each command: {0
 export function canOfferShell(): boolean {
   return currentHost().isInstalled && !currentCommand().environment.KAFKA_LAB_PROMPT;
 }
+
+/** The value of KAFKA_LAB_PROMPT at the prompt of `kafka-lab learn`. */
+export const coursePrompt = 'learn';
+
+/** That prompt offers the next thing, so the end of a lab, a round or a drill names none. */
+export const isAtCoursePrompt = (): boolean => currentCommand().environment.KAFKA_LAB_PROMPT === coursePrompt;

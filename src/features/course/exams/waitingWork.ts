@@ -1,3 +1,4 @@
+import { wrapLine } from '../../../base/text/columns';
 import type { Message } from '../../../base/text/phrase';
 import { activeLab } from '../../../storage/locations/clusterPaths';
 import { isDrillRunning } from '../../../storage/locations/drillFolder';
@@ -7,15 +8,18 @@ import { ignoreFailedSearch } from '../../common/command/hint';
 import { localized } from '../../common/command/language';
 import { LabAttempt } from '../labs/attempt/labAttempt';
 import { placeOnCorePath } from '../labs/catalog/corePath';
+import { courseElsewhere } from '../learn/workElsewhere';
 import { readPractice } from '../practice/round/practiceFile';
 import { dueExerciseCount } from '../practice/round/schedule';
 import { isQuestionOpen } from './closedCommands';
 
-/** Says where the learner is in this folder. The screen has room for two lines. */
+/** Says where the learner is in this folder, and where their course is. */
 export function printWaitingWork(context: CliContext): void {
   try {
-    const lines = waitingWork(context);
-    if (lines.length > 0) for (const line of ['', ...lines]) context.err(localized(context, line));
+    const lines = [...waitingWork(context), courseElsewhere()].filter((line) => line !== undefined);
+    if (lines.length > 0) context.err('');
+    for (const line of lines)
+      for (const row of wrapLine(localized(context, line), context.columns || Infinity)) context.err(row);
   } catch (error) {
     ignoreFailedSearch(error);
   }

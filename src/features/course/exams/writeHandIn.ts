@@ -14,6 +14,7 @@ import { LabAttempt } from '../labs/attempt/labAttempt';
 import { type HandInOptions, labHandIn, learnerName, writeHandIn } from '../labs/commands/handIn';
 import { bundleKind, handInKind } from '../labs/handIns/handIn';
 import type { PracticeState } from '../labs/handIns/practiceState';
+import { hintAtOtherWork } from '../learn/workElsewhere';
 import { type DrillHandIn, type ExamHandIn, isPlayedDrill, type PlayedDrill, replayedKinds, type Work } from './handIn';
 import { loadSitting, type Sitting, saveSitting } from './sitting';
 import { drillOf } from './takeExam';
@@ -51,6 +52,7 @@ export async function handInAll(
   const { home } = context;
   const labs = startedLabIds(home).flatMap((id) => LabAttempt.find(context, home, id) ?? []);
   warnOfDamagedLabs(context);
+  hintAtOtherWork(context);
   const playedDrills = finishedDrills(home).filter(isPlayedDrill);
   const sitting = hasSitting(home) ? loadSitting(home) : undefined;
   if (labs.length + playedDrills.length === 0 && !sitting && !practice)

@@ -9,7 +9,7 @@ import { join } from '../../../host/paths';
 import { clusterFileIn } from '../../../storage/locations/clusterPaths';
 import { terminalCanvas } from '../../common/command/canvas';
 import { type CliContext, CliRefusal } from '../../common/command/context';
-import { userLanguage } from '../../common/command/language';
+import { localized, userLanguage } from '../../common/command/language';
 import { keepsOldText } from '../../common/command/oldText';
 import { canOfferShell, shellOffer } from '../../common/command/shellOffer';
 import { ShownCommands } from '../../common/command/shownCommands';
@@ -44,6 +44,7 @@ interface Step extends Translations<StepText> {
 export async function runTour(
   context: CliContext,
   { profile, wait }: { profile: ProfileId; wait: boolean },
+  openCourse: () => Promise<void>,
 ): Promise<void> {
   const canvas = await terminalCanvas(context);
   const { paint, translate } = canvas;
@@ -54,7 +55,7 @@ export async function runTour(
   const printParagraph = (lines: readonly string[]) => {
     for (const line of ['', ...lines]) context.out(line);
   };
-  await inScratchFolder('tour', async (folder) => {
+  const isAtEnd = await inScratchFolder('tour', async (folder) => {
     for (const [index, step] of steps.entries()) {
       const { title, notes, guess, result } = translationOf(step, userLanguage(context)) ?? step.en;
       if (index > 0) context.out('');
@@ -64,7 +65,7 @@ export async function runTour(
       if (guess && isStepwise) {
         printParagraph(wrapWords(guess.question, columns));
         choice = await askForGuess(context, guess, translate);
-        if (choice === undefined) return;
+        if (choice === undefined) return false;
       }
       context.out('');
       for (const command of step.commands) {
@@ -91,8 +92,9 @@ export async function runTour(
       context.out(
         paint.faint(translate(['(Step {0} of {1}. Press any key to go on, q to quit)', index + 1, steps.length])),
       );
-      if ((await context.nextKey()) === /* the user quits */ 'end') return;
+      if ((await context.nextKey()) === /* the user quits */ 'end') return false;
     }
+    return true;
   });
   const needsPath = currentHost().isInstalled && !areOwnCommandsOnPath();
   // Without the option, the next command would follow the locale again.
@@ -101,6 +103,7 @@ export async function runTour(
   const tolerance = `kafka-lab tolerance --replication-factor 3 --config min.insync.replicas=2${languageOption}`;
   for (const line of new ShownCommands().lines(tolerance, columns - continuationColumns)) context.out(`    ${line}`);
   context.out('');
+  if (isAtEnd && isStepwise && canOfferShell() && (await wantsCourse(context))) return openCourse();
   context.out(
     translate([
       needsPath
@@ -110,10 +113,18 @@ export async function runTour(
   );
   context.out('');
   if (needsPath) context.out(`    ${pathCommand(context)}`);
-  context.out(`    kafka-lab lab start 1${languageOption}`);
+  context.out(`    kafka-lab ${keepsOldText(context) ? 'lab start 1' : 'learn'}${languageOption}`);
   context.out('');
-  if (canOfferShell()) context.out(translate([shellOffer, `kafka-lab shell${languageOption}`]));
+  if (canOfferShell() && keepsOldText(context))
+    context.out(translate([shellOffer, `kafka-lab shell${languageOption}`]));
   context.out(translate(['Or create your own cluster: {0}', `kafka-lab init${languageOption}`]));
+}
+
+async function wantsCourse(context: CliContext): Promise<boolean> {
+  context.out(localized(context, ['Your turn. Press Enter to go on with the course, or q to quit.']));
+  const key = await context.nextKey();
+  context.out('');
+  return key !== 'end';
 }
 
 /** Runs a command on the cluster in `folder`, and returns the lines of its output. */

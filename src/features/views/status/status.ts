@@ -2,6 +2,8 @@ import { wrapWords } from '../../../base/text/columns';
 import { printEnvelope } from '../../../base/text/envelope';
 import type { Phrase } from '../../../base/text/phrase';
 import type { ClusterView } from '../../../sim/model/turn';
+import { startedLabIds } from '../../../storage/locations/clusterPaths';
+import { activityIn } from '../../common/activity/current';
 import { type Canvas, terminalCanvas } from '../../common/command/canvas';
 import { inEnglish } from '../../common/command/claimData';
 import type { CliContext } from '../../common/command/context';
@@ -85,7 +87,7 @@ export async function printStatus(
         risks,
       };
       const events = overview.events.map((each) => (isComplete ? withTimerPlan(view, each, canvas.translate) : each));
-      const summary = [...summaryLines(overview, canvas, advice)];
+      const summary = [...clusterLines(context, canvas), ...summaryLines(overview, canvas, advice)];
       const details = [...detailLines({ ...overview, events }, canvas, advice)];
       if (notEnforced.length > 0) details.push('', ...notEnforcedLines(notEnforced, canvas));
       const [first, last] = scrollsAway(context, summary.length + 1 + details.length)
@@ -94,6 +96,12 @@ export async function printStatus(
       for (const line of [...first, '', ...last]) context.out(line);
     }
   });
+}
+
+/** Names the cluster on a terminal, if the folder may have several. */
+function clusterLines({ home, streams }: CliContext, { paint, translate }: Canvas): readonly string[] {
+  if (!streams.isTerminal(1) || startedLabIds(home).length === 0) return [];
+  return [paint.faint(translate(['This is {0}.', activityIn(home).clusterName()]))];
 }
 
 /** Listeners, ACLs and users come first, because they stand for most of the security settings. */

@@ -4,11 +4,11 @@ import { currentHost, fileSystem } from '../../../host/host';
 import type { Completer } from '../../../host/interfaces/terminal';
 import { join } from '../../../host/paths';
 import { absolutePath } from '../../../host/process/commandState';
+import { shortWords } from '../../common/activity/activity';
 import type { CliContext } from '../../common/command/context';
 import { commandNames } from '../../common/commandsOnPath/links';
 import type { Candidate } from '../completion/candidates';
 import { completeLine, type OwnHelp } from '../completion/commandLine';
-import { shortWords } from './shortWords';
 
 /**
  * Completes the last word at a prompt. If only one complete word fits, a space is added after it.
@@ -22,7 +22,7 @@ export function completer(ownHelp: OwnHelp, context: CliContext, otherCommands: 
     const before = isTypingLastWord ? words.slice(0, -1) : words;
     const completions = expectsFile(before) ? 'files' : await completeLine(line, ownHelp, context);
     const others =
-      before.length === 0 ? [...shortWords, ...otherCommands].filter((name) => name.startsWith(current)) : [];
+      before.length === 0 ? [...shortWords, 'help', ...otherCommands].filter((name) => name.startsWith(current)) : [];
     const files = () => (windowsPath ? windowsFileCandidates(windowsPath) : fileCandidates(current));
     const candidates = completions === 'files' ? files() : completions;
     const texts = [...new Set([...candidates.map(({ text }) => text), ...others])];

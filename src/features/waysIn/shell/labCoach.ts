@@ -35,6 +35,8 @@ export class LabCoach {
   }
 
   async afterLine(context: CliContext, line: string, exitCode: number): Promise<void> {
+    // These commands leave a cluster that is not the learner's work.
+    if (/^kafka-lab (?:learn|lab skip)\b/.test(line)) return;
     const judges: ByActivity<() => Promise<void>> = {
       lab: () => this.judgeStep(context, line, exitCode),
       round: () => this.judgeExercise(context),

@@ -23,6 +23,7 @@ const tableColumns = 78;
 export function helpLines(translate: Translator, columns: number, ownRows: readonly HelpRow[]): readonly string[] {
   const rows: readonly HelpRow[] = [
     ...currentActivity().help(),
+    ['menu', ['show the whole course, and choose']],
     ['kafka-lab --help', ["list all commands of kafka-lab, and Kafka's tools"]],
     ...ownRows,
   ];

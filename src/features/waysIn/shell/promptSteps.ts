@@ -14,13 +14,13 @@ import { toolCall } from './toolCall';
 export const continuationPrompt = '> ';
 
 /** Shows the prompt and reads a whole command. Returns '' after Ctrl-C, and undefined at the end of input. */
-export async function readCommand(context: CliContext, prompt: Prompt): Promise<string | undefined> {
+export async function readCommand(context: CliContext, prompt: Prompt, hasOffer = false): Promise<string | undefined> {
   const text = promptText(context);
   context.flush();
   const answer = await prompt.ask(text);
   if (answer === undefined) return undefined;
   if (answer === 'interrupted') return '';
-  if (answer.line.trim() === '' && currentActivity().waitsForEnter?.()) return 'next';
+  if (answer.line.trim() === '' && (hasOffer || currentActivity().waitsForEnter?.())) return 'next';
   // A line that is copied from the page of a lab may begin with its "$".
   return readFullCommand(answer.line.trim().replace(/^\$ +/, ''), prompt);
 }
@@ -43,10 +43,11 @@ function isIncomplete(command: string): boolean {
   return command !== '' && !toolCall(command) && currentHost().shell.needsMoreInput(command);
 }
 
-/** Shows the cluster's time, and then the lab's step or the running brokers. Commands need the rest of the line. */
+/** Shows the cluster's time, and then the activity's place or the running brokers. */
 function promptText(context: CliContext): string {
   const dim = (text: string) => (context.colour ? `\u001b[2m${text}\u001b[22m` : text);
-  if (!pathExists(context.path)) return `${dim(localized(context, ['no cluster yet']))} $ `;
+  const activityPlace = currentActivity().place();
+  if (!pathExists(context.path)) return `${dim(localized(context, activityPlace ?? ['no cluster yet']))} $ `;
   try {
     // Close the file again: a command that replaces it waits until no process has it open.
     const { time, brokers } = context.withCluster(context.path, (session) =>
@@ -56,7 +57,7 @@ function promptText(context: CliContext): string {
       })),
     );
     const running = brokers.filter(({ process }) => process === 'running').length;
-    const place: Phrase = activityIn(context.home).place() ?? ['{0} brokers', `${running}/${brokers.length}`];
+    const place: Phrase = activityPlace ?? ['{0} brokers', `${running}/${brokers.length}`];
     return `${dim(`${time} ${localized(context, place)}`)} $ `;
   } catch (error) {
     context.err(localized(context, phraseOf(error)));

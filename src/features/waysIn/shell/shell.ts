@@ -4,41 +4,52 @@ import { currentHost } from '../../../host/host';
 import type { PromptShell, ScriptFile } from '../../../host/interfaces/shell';
 import { currentCommand } from '../../../host/process/commandState';
 import { ShellHistory } from '../../../storage/files/shellHistory';
-import { activityIn } from '../../common/activity/current';
+import { shortWords } from '../../common/activity/activity';
+import { currentActivity } from '../../common/activity/current';
+import type { PromptGuide } from '../../common/activity/promptGuide';
 import { type CliContext, CliExit } from '../../common/command/context';
 import { fileBytes } from '../../common/command/fileBytes';
 import { printHintLine, showsHints } from '../../common/command/hint';
 import { localized } from '../../common/command/language';
 import { printOtherFolders } from '../../common/command/noCluster';
+import { printWrapped } from '../../common/command/output';
+import { canOfferShell } from '../../common/command/shellOffer';
+import { courseElsewhere } from '../../course/learn/workElsewhere';
 import type { OwnHelp } from '../completion/commandLine';
 import { completer } from './completer';
 import { LabCoach } from './labCoach';
 import { missingProgramHints } from './missingPrograms';
 import { withOwnHelp } from './promptHelp';
 import { readCommand } from './promptSteps';
-import { shortWords, withLongCommands } from './shortWords';
+import { withLongCommands } from './shortWords';
 import { type Call, needsOwnProcess, type PromptTools, shellTools, toolCall } from './toolCall';
 
 /** `kafka-lab shell` */
 export async function runShell(context: CliContext, ownHelp: OwnHelp): Promise<void> {
   if (!context.isInteractive) return runScript(context, await context.readInput());
   printOtherFolders(context);
-  const { labId, help } = activityIn(context.home);
-  const [firstCommand] = labId === undefined ? help()[0]! : ['kafka-lab lab'];
   context.out(localized(context, ['Tab completes. Leave with exit or Ctrl-D.']));
   context.out(localized(context, ['Short words: {0}', shortWords.join(', ')]));
-  context.out(localized(context, ['Start here: {0}', firstCommand]));
-  return runPrompt(context, ownHelp, () => true);
+  const activity = currentActivity();
+  if (activity.isUnfinished()) return runPrompt(context, ownHelp, { firstLine: 'goal' });
+  const elsewhere = courseElsewhere();
+  printWrapped(
+    context,
+    elsewhere
+      ? ['This prompt stays in its folder until you leave it. {0}', elsewhere]
+      : ['Start here: {0}', 'kafka-lab learn'],
+  );
+  return runPrompt(context, ownHelp, {});
 }
 
-/** The prompt of all activities. It reads commands as long as `goesOn`. */
-export function runPrompt(context: CliContext, ownHelp: OwnHelp, goesOn: () => boolean): Promise<void> {
+/** The prompt of all activities. */
+export function runPrompt(context: CliContext, ownHelp: OwnHelp, guide: PromptGuide): Promise<void> {
   // For `LabOutput`. A variable also reaches the tools that run as processes of their own.
-  Object.assign(currentCommand().environment, { KAFKA_LAB_PROMPT: '1' });
+  if (canOfferShell()) Object.assign(currentCommand().environment, { KAFKA_LAB_PROMPT: '1' });
   if (context.chosenLanguage)
     Object.assign(currentCommand().environment, { KAFKA_LAB_PROMPT_LANG: context.chosenLanguage });
   const tools = shellTools(context);
-  return currentHost().shell.withPromptShell(tools, (bash) => promptLoop(ownHelp, context, bash, tools, goesOn));
+  return currentHost().shell.withPromptShell(tools, (bash) => promptLoop(ownHelp, context, bash, tools, guide));
 }
 
 /** `kafka-lab shell FILE` */
@@ -51,16 +62,18 @@ async function promptLoop(
   context: CliContext,
   bash: PromptShell,
   tools: PromptTools,
-  goesOn: () => boolean,
+  guide: PromptGuide,
 ): Promise<void> {
   const prompt = currentHost().terminal.openPrompt(new ShellHistory(context.home), completer(ownHelp, context));
   const coach = new LabCoach();
   let exitCode = 0;
-  while (goesOn()) {
-    const typed = await readCommand(context, prompt);
+  let { firstLine } = guide;
+  while (guide.goesOn?.() ?? true) {
+    const typed = firstLine ?? (await readCommand(context, prompt, guide.offer?.()));
+    firstLine = undefined;
     if (typed === undefined) return; // End of input (Ctrl-D).
-    const line = withOwnHelp(context, withLongCommands(context, typed));
-    const [exitCommand, givenCode = '0'] = /^(?:exit|quit|logout)(?![\w=-])\s*(\d+)?/.exec(line) ?? [];
+    const line = withOwnHelp(context, withLongCommands(context, guide.lineFor?.(typed) ?? typed));
+    const [exitCommand, givenCode = '0'] = /^(?:exit|logout)(?![\w=-])\s*(\d+)?/.exec(line) ?? [];
     if (exitCommand) throw new CliExit(Number(givenCode) % 256);
     if (line === '') continue;
     coach.beforeLine(context);
@@ -78,8 +91,8 @@ async function promptLoop(
 function runsAtPrompt(call: Call): boolean {
   // Users end these tools with Ctrl-C, and a process remembers that signal for all its later commands.
   if (/^(?:kafka-console-|zookeeper-shell)/.test(call.name)) return false;
-  // `kafka-lab lab` needs its own process only in a script.
-  return !needsOwnProcess(call) || (call.name === 'kafka-lab' && call.argv[0] === 'lab');
+  // `kafka-lab lab` and `learn` need their own process only in a script.
+  return !needsOwnProcess(call) || (call.name === 'kafka-lab' && ['lab', 'learn'].includes(call.argv[0] ?? ''));
 }
 
 /**

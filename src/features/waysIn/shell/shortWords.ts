@@ -1,26 +1,31 @@
 import { shellText } from '../../../base/text/shell';
+import { type Activity, shortWords } from '../../common/activity/activity';
 import { currentActivity } from '../../common/activity/current';
 import type { CliContext } from '../../common/command/context';
 import { localized } from '../../common/command/language';
 
-/** The commands that only a prompt has. */
-export const shortWords: readonly string[] = ['answer', 'check', 'help', 'hint', 'next', 'undo'];
-
-/** A lab's word in the place of a command. It may be the name of a function that the line defines. */
-const labWord = /(?<=^|(?:&&|\|\||;) *)(?:answer|check|hint|next|undo)(?=$|[ ;&|>])(?! *\()/g;
+/** A short word in the place of a command. It may be the name of a function that the line defines. */
+const shortWord = new RegExp(`(?<=^|(?:&&|\\|\\||;) *)(?:${shortWords.join('|')})(?=$|[ ;&|>])(?! *\\()`, 'g');
 
 /** Replaces words such as `hint` by their commands, in a line that begins with one of them. */
 export function withLongCommands(context: CliContext, line: string): string {
   const activity = currentActivity();
-  const verbs = activity.verbs();
-  const whole = Object.hasOwn(verbs, line) ? `kafka-lab ${verbs[line]}` : activity.answerCommand?.(line);
+  const commands = commandsOf(activity);
+  const whole = commands.get(line) ?? activity.answerCommand?.(line);
   if (whole) return whole;
-  if (line.search(labWord) !== 0) return line;
+  if (line.search(shortWord) !== 0) return line;
+  const refusal = (word: string) => {
+    const others = shortWords.filter((each) => commands.has(each)).join(', ');
+    const sentences = [['"{0}" does not apply here. These do: {1}', word, others] as const, activity.wayOn?.()];
+    const lines = sentences.flatMap((sentence) => (sentence ? localized(context, sentence) : []));
+    // `false` also takes the word's arguments.
+    return `${shellText(['printf', '%s\\n', ...lines])} && false`;
+  };
   // After a quote or a line break, such a word may be data.
-  return line.replace(/^[^'"\n]*/, (start) => start.replace(labWord, (word) => commandFor(context, verbs[word])));
+  return line.replace(/^[^'"\n]*/, (start) => start.replace(shortWord, (word) => commands.get(word) ?? refusal(word)));
 }
 
-function commandFor(context: CliContext, verb: string | undefined): string {
-  if (verb) return `kafka-lab ${verb}`;
-  return shellText(['echo', localized(context, ['A drill has no steps. After the repair: kafka-lab drill finish'])]);
+function commandsOf(activity: Activity): ReadonlyMap<string, string> {
+  const verbs = Object.entries({ menu: 'learn --menu', ...activity.verbs() });
+  return new Map([['quit', 'exit'], ...verbs.map(([word, verb]) => [word, `kafka-lab ${verb}`] as const)]);
 }

@@ -33,7 +33,16 @@ const endlessTools: ReadonlySet<string> = new Set([
   'kafka-verifiable-consumer',
 ]);
 /** Commands of kafka-lab that open ports, use the terminal or start programs. */
-const processCommands: ReadonlySet<string> = new Set(['completion', 'lab', 'serve', 'shell', 'tour', 'watch', 'web']);
+const processCommands: ReadonlySet<string> = new Set([
+  'completion',
+  'lab',
+  'learn',
+  'serve',
+  'shell',
+  'tour',
+  'watch',
+  'web',
+]);
 
 /** Whether a call usually runs until a signal ends it, or needs more of a process than its streams. */
 export function needsOwnProcess({ name, argv }: Call): boolean {

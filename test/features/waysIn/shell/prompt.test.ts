@@ -32,7 +32,7 @@ describe('short words', () => {
 
   test('help is ours, and fits the terminal in both languages', async () => {
     const shell = await TypedShell.open();
-    expect(await shell.type('help | grep hint')).toMatch(/^ +hint +get a hint\n$/);
+    expect(await shell.type('help | grep undo')).toMatch(/^ +undo +take back the last change\n$/);
     await shell.type('kafka-lab lab start 6 --lang ko');
     const lines = (await shell.type('help')).split('\n');
     expect(lines.join()).toContain('힌트 보기');

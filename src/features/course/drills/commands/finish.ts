@@ -3,7 +3,9 @@ import { translatorFor } from '../../../../base/text/language';
 import { english } from '../../../../base/text/phrase';
 import { activeLab } from '../../../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning } from '../../../../storage/locations/drillFolder';
+import { activityIn } from '../../../common/activity/current';
 import { confirm } from '../../../common/command/ask';
+import { hintAtWayBack } from '../../../common/command/clusterSwitch';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { isBesideGuide } from '../../../common/command/guide';
 import { keepsOldText } from '../../../common/command/oldText';
@@ -65,6 +67,7 @@ export async function finishDrill(context: CliContext, { format, giveUp, full }:
     passed,
     hints: hints.length || undefined,
   });
+  hintAtWayBack(context, activityIn(context.home));
 }
 
 async function printSummary(context: CliContext, language: string, result: Result, hints: number): Promise<void> {

@@ -6,6 +6,8 @@ import { fileSystem } from '../../../../host/host';
 import { absolutePath } from '../../../../host/process/commandState';
 import { activeLab, setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning, runningDrillFile } from '../../../../storage/locations/drillFolder';
+import { activityIn } from '../../../common/activity/current';
+import { announceCluster, hintAtWayBack } from '../../../common/command/clusterSwitch';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { isBesideGuide } from '../../../common/command/guide';
 import { localized, userLanguage } from '../../../common/command/language';
@@ -46,6 +48,7 @@ export async function startDrill(context: CliContext, name: string | undefined, 
   const resultId = resultIdOf(context.packageFolder, file);
   const tellsStory = named !== undefined || !pastResults(context).some(({ id }) => id === resultId);
   const drill = await RunningDrill.begin(context, catalog, file, { seed, level, language, tellsStory });
+  announceCluster(context);
   return printBriefing(context, drill, options);
 }
 
@@ -245,9 +248,11 @@ export function showDrill(context: CliContext, options: FormatOption): Promise<v
 export function quitDrill(context: CliContext): void {
   const { home } = context;
   if (activeLab(home) !== drillLabId) throw new CliRefusal(['No drill is running. Start one: kafka-lab drill start']);
+  const activity = activityIn(home);
   const message = localized(context, ['You have left the drill. Commands use your own cluster again.']);
   keepIfDamaged(context, storedDrill(runningDrillFile(home)));
   endDrill(home);
   setActiveLab(home, undefined);
   context.out(message);
+  hintAtWayBack(context, activity);
 }

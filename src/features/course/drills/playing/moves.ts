@@ -38,7 +38,7 @@ export type MoveKind = 'free' | 'look' | 'run' | 'wait' | 'request' | 'closed';
 /** The open commands of kafka-lab. Everything else is closed, also a command that is added later. */
 const openCommands: ReadonlyMap<string, MoveKind> = new Map([
   ...withKind('free', 'drill', 'exam', 'shell', 'env', 'completion', 'complete', '--version'),
-  ...withKind('free', 'share', 'open'),
+  ...withKind('free', 'learn', 'share', 'open'),
   ...withKind('look', 'log', 'metrics', 'clock show', 'broker list', 'broker config'),
   ...withKind('look', 'controller list', 'controller config'),
   ...withKind('run', 'broker start', 'broker stop', 'broker kill', 'broker add', 'broker remove'),

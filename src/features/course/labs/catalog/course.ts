@@ -10,6 +10,8 @@ export interface CourseLab extends LabHead {
   readonly track: { readonly id: string; readonly title: Phrase };
   /** The lab belongs to the path for one evening. */
   readonly isCore: boolean;
+  /** The ids of the exercises on what it teaches. */
+  readonly exercises?: readonly string[] | undefined;
 }
 
 const otherLabs: CourseLab['track'] = { id: 'other', title: ['Other labs'] };
@@ -22,7 +24,7 @@ export function ownLabsFolder(): string | undefined {
 /** The built-in labs and the trainer's own labs, in the order in which a learner takes them. */
 export function courseLabs(packageFolder: string, language: string): readonly CourseLab[] {
   const folder = bundledLabsFolder(packageFolder);
-  const { tracks, core } = readTracks(folder);
+  const { tracks, core, exercises } = readTracks(folder);
   const builtInLabs = labHeadsIn(folder, language).map((head): CourseLab => {
     const number = labNumber(head.path);
     const track = tracks.find(({ labs }) => labs.includes(number));
@@ -31,6 +33,7 @@ export function courseLabs(packageFolder: string, language: string): readonly Co
       number,
       track: track ? { id: track.id, title: translationOf(track.title, language) ?? track.title.en } : otherLabs,
       isCore: core.includes(number),
+      exercises: exercises[number],
     };
   });
   const order = tracks.flatMap(({ labs }) => labs);

@@ -15,6 +15,8 @@ interface Tracks {
   readonly tracks: readonly Track[];
   /** The numbers of the labs for one evening. */
   readonly core: readonly number[];
+  /** The ids of the exercises on what a lab teaches, by the lab's number. */
+  readonly exercises: Readonly<Record<number, readonly string[]>>;
 }
 
 export function readTracks(labsFolder: string): Tracks {

@@ -49,6 +49,9 @@ export async function askQuestion(
   });
 }
 
+const minMenuRows = 7;
+const rowsAroundMenu = 6;
+
 /** Lets the user choose a lab from a menu that shows each lab's `line`. Returns undefined if the user chooses none. */
 export async function askForLab(
   context: CliContext,
@@ -61,6 +64,7 @@ export async function askForLab(
         type: 'select',
         keysHelp: localized(context, menuKeys),
         name: 'id',
+        pageSize: Math.max(minMenuRows, (currentHost().terminal.rows ?? 0) - rowsAroundMenu),
         message,
         choices: labs.map(({ id: value, line }) => ({ value, name: escapeControls(line) })),
       },

@@ -5,7 +5,7 @@ import { activeLab, clusterFileIn, setActiveLab } from '../../../../storage/loca
 import { drillLabId } from '../../../../storage/locations/drillFolder';
 import { pathExists } from '../../../../storage/store/clusterFile';
 import { CheckFailed, type CliContext, CliRefusal } from '../../../common/command/context';
-import { userTranslator } from '../../../common/command/language';
+import { userLanguage, userTranslator } from '../../../common/command/language';
 import { withOtherFolders } from '../../../common/command/noCluster';
 import { keepsOldText } from '../../../common/command/oldText';
 import type { FormatOption } from '../../../common/command/output';
@@ -239,12 +239,15 @@ export function quit(context: CliContext, { format }: FormatOption): void {
   const id = activeLab(home);
   if (id === undefined) throw new CliRefusal(withOtherFolders(context, ['No lab is active here']));
   const translate = userTranslator(context);
+  const language = userLanguage(context);
   setActiveLab(home, undefined);
   if (format === 'json') return printEnvelope(context.print, 'lab-quit', { lab: id });
   if (id === drillLabId)
     return context.out(translate(['You have left the drill. Commands use your own cluster again.']));
+  // Without the option, the list would follow the locale again.
+  const option = keepsOldText(context) || language === (context.language ?? 'en') ? '' : ` --lang ${language}`;
   if (progressOfLab(home, id)?.finishedMs)
-    return context.out(translate(['You left the finished lab. Choose the next one: kafka-lab lab list']));
+    return context.out(translate(['You left the finished lab. Choose the next one: kafka-lab lab list']) + option);
   context.out(
     translate([
       pathExists(clusterFileIn(home))

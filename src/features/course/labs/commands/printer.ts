@@ -11,6 +11,7 @@ import type { CliContext } from '../../../common/command/context';
 import { isBesideGuide } from '../../../common/command/guide';
 import { warnOfLoss } from '../../../common/command/lossWarning';
 import { keepsOldText } from '../../../common/command/oldText';
+import { isAtCoursePrompt } from '../../../common/command/shellOffer';
 import { ShownCommands } from '../../../common/command/shownCommands';
 import { type AnswerResult, isGuess, isPrediction, isRightChoice } from '../attempt/answers';
 import { isStillHidden } from '../attempt/hiddenBlocks';
@@ -77,7 +78,13 @@ export class LabPrinter {
       variants.length > 1
         ? ['about {0} minutes. To get the same scenario again: --seed {1}', minutes, seed]
         : ['about {0} minutes', minutes],
-      ['This lab runs Kafka {0} ({1}).', kafkaVersion, id],
+      [
+        keepsOldText(this.context)
+          ? 'This lab runs Kafka {0} ({1}).'
+          : 'Commands now use the cluster of this lab: Kafka {0} ({1}).',
+        kafkaVersion,
+        id,
+      ],
       '',
     );
     this.printParts(intro);
@@ -351,6 +358,7 @@ export class LabPrinter {
       stepsSkipped,
       solutions,
     ]);
+    if (isAtCoursePrompt() && !keepsOldText(this.context)) return;
     const dueCount = dueCards(progress, this.context.wallClock()).length;
     if (dueCount > 0) this.print(['Missed questions to review: {0}    Review them: kafka-lab lab review', dueCount]);
     const [current, ...later] = labsFrom(courseLabs(this.context.packageFolder, 'en'), id);

@@ -6,6 +6,7 @@ import { absolutePath, unseededRandom } from '../../../../host/process/commandSt
 import { progressFileIn } from '../../../../storage/files/labProgress';
 import { setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { activityIn } from '../../../common/activity/current';
+import { announceCluster } from '../../../common/command/clusterSwitch';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { printHintLine } from '../../../common/command/hint';
 import { localized, userLanguage } from '../../../common/command/language';
@@ -90,7 +91,10 @@ export async function start(context: CliContext, name: string, options: StartOpt
       throw error instanceof LabError ? refuse(error.phrase) : error;
     }
   }
+  const isSwitch = activityIn(home).labId !== id;
   setActiveLab(home, id);
+  // The intro of a new lab names its cluster.
+  if (isSwitch && isResumed) announceCluster(context);
   if (options.format === 'json') return printLabJson(context, attempt);
   const printer = await printerFor(context, attempt);
   if (!isResumed && lastAttempt && isCompleted(lastAttempt.progress))

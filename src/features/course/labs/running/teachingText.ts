@@ -1,6 +1,6 @@
 import { simpleCommandsOf } from '../../../../base/text/typedWords';
 
-const teachingCommands: ReadonlySet<string> = new Set(['explain', 'help', 'tour', 'lab']);
+const teachingCommands: ReadonlySet<string> = new Set(['explain', 'help', 'tour', 'learn', 'lab']);
 /** The program's name may follow a folder, or the beginning of a subshell. */
 const programName = /(?:^|[/(`])kafka-lab(?:\.\w+)?$/;
 /** The first line of help, in English or Korean. `kafka-lab broker` without a subcommand also prints it. */

@@ -1,4 +1,7 @@
 import { isPractising } from '../../../../storage/locations/practiceFolder';
+import { rememberCluster } from '../../../../storage/locations/userFolder';
+import type { OpenPrompt } from '../../../common/activity/promptGuide';
+import { announceCluster } from '../../../common/command/clusterSwitch';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import type { FormatOption } from '../../../common/command/output';
 import { type ConsentOptions, requireConsent } from '../../labs/commands/consent';
@@ -13,13 +16,12 @@ export type StartOptions = FormatOption & ConsentOptions & Omit<RoundChoices, 'i
 
 /**
  * `kafka-lab practice`: begins a round. Without names and options, an unfinished round goes on.
- * @param openPrompt reads commands as long as the round runs
  */
 export async function practise(
   context: CliContext,
   names: readonly string[],
   options: StartOptions,
-  openPrompt: (goesOn: () => boolean) => Promise<void>,
+  openPrompt: OpenPrompt,
 ): Promise<void> {
   const wantsNew = names.length > 0 || options.seed !== undefined || options.profile !== undefined;
   const unfinished = wantsNew ? undefined : Round.find(context);
@@ -28,13 +30,16 @@ export async function practise(
   const printer = await RoundPrinter.of(context, round, options.format);
   const needsPrompt = context.isInteractive && options.format !== 'json' && !isAtPrompt();
   printer.hasShortWords ||= needsPrompt;
+  if (!needsPrompt) announceCluster(context);
   if (!unfinished) printer.printEndOfAll();
   printer.printIntro();
   printer.printExercise();
   printer.printData();
   if (!needsPrompt) return;
+  // After the round, this folder may have no cluster by which it would be remembered.
+  if (context.streams.belongsToUser) rememberCluster(() => context.home);
   try {
-    await openPrompt(isPractising);
+    await openPrompt({ goesOn: isPractising });
   } finally {
     if (isPractising()) await quit(context, options);
   }

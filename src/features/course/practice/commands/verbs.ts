@@ -1,8 +1,14 @@
 import { unlessFailed } from '../../../../base/unlessFailed';
 import { setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { isPractising } from '../../../../storage/locations/practiceFolder';
+import { activityIn } from '../../../common/activity/current';
+import { labName } from '../../../common/activity/lab';
+import { announceCluster } from '../../../common/command/clusterSwitch';
 import { CheckFailed, type CliContext, CliRefusal } from '../../../common/command/context';
+import { printHintLine } from '../../../common/command/hint';
+import { localized } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/output';
+import { isAtCoursePrompt } from '../../../common/command/shellOffer';
 import { lastHint, Round } from '../round/round';
 import { readAnswer } from '../verdict/answer';
 import type { Verdict } from '../verdict/verdict';
@@ -21,8 +27,19 @@ function verb(
     const printer = await RoundPrinter.of(context, round, format);
     const verdict = await act(round, printer, words);
     printer.printData(verdict);
+    if (!isPractising()) hintAtReturn(context);
     if (verdict && verdict.kind !== 'right') throw new CheckFailed();
   };
+}
+
+function hintAtReturn(context: CliContext): void {
+  const activity = activityIn(context.home);
+  if (activity.labId === undefined || !activity.isUnfinished()) announceCluster(context);
+  else
+    printHintLine(
+      context.streams,
+      localized(context, ['you are back in lab {0}. Show its step: kafka-lab lab', labName(activity.labId)]),
+    );
 }
 
 /** Shows the next exercise, or the end of the round. */
@@ -30,7 +47,7 @@ async function goOn(round: Round, printer: RoundPrinter): Promise<void> {
   if (await round.goOn()) return printer.printExercise();
   printer.printSummary();
   printer.printEndOfAll();
-  printer.print(['Another round: kafka-lab practice']);
+  if (!isAtCoursePrompt()) printer.print(['Another round: kafka-lab practice']);
 }
 
 function judge(round: Round, printer: RoundPrinter, answer?: string): Verdict {

@@ -9,7 +9,7 @@ import { cardKeyOf, type ExerciseFile } from '../format/catalog';
 import { variationOf } from '../format/variation';
 import { type Card, type Item, readPractice } from './practiceFile';
 
-const roundLength = 10;
+export const roundLength = 10;
 /** A small subject fills its round with other values, but asks an exercise at most so often. */
 const maxTries = 3;
 /** A newcomer gets so many exercises of a subject, and then the next subject. */

@@ -13,35 +13,40 @@ import { capturingStreams } from '../../../../../src/host/terminal/streams';
 export class TypedShell {
   readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'kafka-lab-prompt-')));
   readonly home = join(this.folder, 'work', '.kafka-lab');
-  private printed = '';
+  /** The text of the prompt that waits. */
+  prompt = '';
+  printed = '';
+  /** What the learner answers to each question. */
+  answer = '';
+  menuChoices: number[] = [];
   private onPrompt = () => {};
   private giveLine: (line: { line: string } | undefined) => void = () => {};
   private ended: Promise<unknown> = Promise.resolve();
 
-  static async open(variables = {}): Promise<TypedShell> {
+  static async open(variables = {}, argv = ['shell']): Promise<TypedShell> {
     const shell = new TypedShell();
-    await shell.start(variables);
+    await shell.start(variables, argv);
     return shell;
   }
 
-  private start(variables: object): Promise<void> {
+  private start(variables: object, argv: string[]): Promise<void> {
     const host = currentHost();
-    const ask = () =>
+    const ask = (prompt: string) =>
       new Promise((resolve) => {
+        this.prompt = prompt;
         this.giveLine = resolve;
         this.onPrompt();
       });
     const terminal = {
       columns: 80,
       openPrompt: () => ({ ask }),
-      ask: async () => ({ answer: '' }),
+      ask: async () => ({ answer: this.answer, id: this.menuChoices.shift() }),
       readKey: async () => 'on',
       pagerFor: () => undefined,
     };
     useHost(Object.create(host, { terminal: { value: terminal }, shell: { value: portableShell() } }));
     onTestFinished(async () => {
-      this.giveLine(undefined);
-      await this.ended;
+      await this.close();
       useHost(host);
       rmSync(this.folder, { recursive: true });
     });
@@ -58,12 +63,17 @@ export class TypedShell {
     const streams = { ...captured, isTerminal: () => true, shownColumns: 80 };
     return new Promise((resolve, reject) => {
       this.onPrompt = resolve;
-      this.ended = runWithState(state, () => runCommand('kafka-lab', ['shell'], streams));
+      this.ended = runWithState(state, () => runCommand('kafka-lab', argv, streams));
       this.ended.then(() => this.onEnd(), reject);
     });
   }
 
   private onEnd = () => {};
+
+  async close(): Promise<void> {
+    this.giveLine(undefined);
+    await this.ended;
+  }
 
   /** Returns what appears before the next prompt. */
   async type(command: string): Promise<string> {

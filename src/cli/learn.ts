@@ -1,0 +1,17 @@
+import type { Command } from 'commander';
+import type { CliContext } from '../features/common/command/context';
+import { type LearnOptions, learn } from '../features/course/learn/learn';
+import { formatOption } from './arguments';
+import { example } from './help';
+import { promptOf } from './shell';
+
+/** `kafka-lab learn`: the whole course at one prompt. */
+export function addLearnCommand(program: Command, context: CliContext): void {
+  program
+    .command('learn')
+    .description('take the course, or go on with it')
+    .option('--menu', 'show the whole course, and choose')
+    .addOption(formatOption())
+    .addHelpText('after', example('kafka-lab learn', 'kafka-lab learn --format json'))
+    .action((options: LearnOptions) => learn(context, options, promptOf(program, context)));
+}

@@ -1,0 +1,109 @@
+import { languageCodes } from '../../../base/text/language';
+import { currentHost } from '../../../host/host';
+import { latestLab, progressOfLab } from '../../../storage/files/labProgress';
+import { activityIn, currentActivity } from '../../common/activity/current';
+import type { PromptGuide } from '../../common/activity/promptGuide';
+import type { CliContext } from '../../common/command/context';
+import { userLanguage, userTranslator } from '../../common/command/language';
+import { printWrapped } from '../../common/command/output';
+import { courseLabs } from '../labs/catalog/course';
+import { anyRound, type CoursePlan, coursePlan, type Offer, progressSentences } from './coursePlan';
+import { storedChoices, workTimeIn } from './learnerHome';
+
+/** The language of the page, or else the person's. */
+export function courseLanguage(context: CliContext): string {
+  if (!currentHost().isInstalled) return userLanguage(context);
+  const { home } = context;
+  const language =
+    context.chosenLanguage ??
+    storedChoices().language ??
+    activityIn(home).language() ??
+    latestLab(home)?.language ??
+    userLanguage(context);
+  return languageCodes.find((code) => code === language) ?? 'en';
+}
+
+export const planOf = (context: CliContext): CoursePlan =>
+  coursePlan(context, courseLabs(context.packageFolder, userLanguage(context)));
+
+export const progressLine = (context: CliContext, plan: CoursePlan): string =>
+  progressSentences(plan).map(userTranslator(context)).join(' ');
+
+/** A lab or a round would go on in the language in which it began. */
+export const inCourseLanguage = (context: CliContext, command: string): string =>
+  `${command} --lang ${userLanguage(context)}`;
+
+/** Leads the prompt of `kafka-lab learn`. Whenever the learner has finished something, it offers the next thing. */
+export class CourseGuide implements PromptGuide {
+  readonly firstLine: string | undefined;
+  /** The commands of the offers that the learner has skipped at this prompt. */
+  private readonly skipped = new Set<string>();
+  private offered: Offer | undefined;
+  private hasShownStep = false;
+  private shownProgress = '';
+  private storedLanguage = storedChoices().language;
+
+  constructor(
+    private readonly context: CliContext,
+    beginsWithMenu = false,
+  ) {
+    this.firstLine = beginsWithMenu ? 'menu' : this.begin();
+  }
+
+  /** Unfinished work and the first lab need no offer. Returns their command. */
+  private begin(): string | undefined {
+    const { context } = this;
+    const plan = planOf(context);
+    const next = plan.offers[0]!;
+    if (!next.isUnfinished && workTimeIn(context.home) > 0) return undefined;
+    this.printProgress(plan);
+    if (next.isUnfinished) printWrapped(context, next.title);
+    return inCourseLanguage(context, next.command);
+  }
+
+  offer(): boolean {
+    const { context } = this;
+    this.followLanguage();
+    this.offered = undefined;
+    if (currentActivity().isUnfinished()) return this.offerNextStep();
+    const plan = planOf(context);
+    this.offered = plan.offers.find(({ command }) => !this.skipped.has(command)) ?? plan.offers.at(-1)!;
+    context.out('');
+    this.printProgress(plan);
+    printWrapped(context, ['Next: {0}', this.offered.title]);
+    printWrapped(context, ['Press Enter to begin, or type skip, menu or quit.']);
+    return true;
+  }
+
+  lineFor(typed: string): string {
+    const { offered } = this;
+    this.hasShownStep = typed === this.firstLine || ['goal', 'menu'].includes(typed) || offered !== undefined;
+    // The learner leaves a round, and must not get it again at once.
+    if (typed === 'quit') this.skipped.add(anyRound.command);
+    if (!offered || !['next', 'skip', 'goal'].includes(typed)) return typed;
+    if (typed === 'skip') this.skipped.add(offered.command);
+    return typed === 'next' ? inCourseLanguage(this.context, offered.command) : '';
+  }
+
+  /** The text of a step asks for its commands, also if the learner ran them yesterday. */
+  private offerNextStep(): boolean {
+    const { labId } = currentActivity();
+    const progress = labId === undefined ? undefined : progressOfLab(this.context.home, labId);
+    const isDone = typeof progress?.steps[progress.step]?.doneMs === 'number';
+    if (isDone && this.hasShownStep) printWrapped(this.context, ['You have done this step. Enter goes on.']);
+    return isDone;
+  }
+
+  /** `kafka-lab learn --lang` also works at this prompt. */
+  private followLanguage(): void {
+    const { language } = storedChoices();
+    if (language !== undefined && language !== this.storedLanguage) this.context.chosenLanguage = language;
+    this.storedLanguage = language;
+  }
+
+  private printProgress(plan: CoursePlan): void {
+    const line = progressLine(this.context, plan);
+    if (line !== this.shownProgress) printWrapped(this.context, line);
+    this.shownProgress = line;
+  }
+}

@@ -1,0 +1,40 @@
+import type { Message } from '../../../base/text/phrase';
+import { unlessFailed } from '../../../base/unlessFailed';
+import { currentHost } from '../../../host/host';
+import { dirname } from '../../../host/paths';
+import { currentCommand } from '../../../host/process/commandState';
+import { baseHome } from '../../../storage/locations/clusterPaths';
+import { currentActivity } from '../../common/activity/current';
+import type { CliContext } from '../../common/command/context';
+import { printHintLine, showsHints } from '../../common/command/hint';
+import { localized } from '../../common/command/language';
+import { canOfferShell, isAtCoursePrompt } from '../../common/command/shellOffer';
+import { homesWithWork, learnerHome, workTimeIn } from './learnerHome';
+
+/** Names the folder of the person's course, if commands here use another one. */
+export function courseElsewhere(): Message | undefined {
+  if (currentCommand().environment.KAFKA_LAB_HOME || !currentHost().isInstalled) return undefined;
+  const home = learnerHome();
+  if (home === unlessFailed(baseHome) || workTimeIn(home) === 0) return undefined;
+  return ['Your course is in {0}. Go on with it: kafka-lab learn', dirname(home)];
+}
+
+const beginningCommand = /^(?:lab|practice|drill|exam)(?: (?:start|list|review|status|check))?$/;
+
+/** @param names those of a command of kafka-lab that is about to run on a terminal */
+export function hintAtCourseElsewhere(context: CliContext, names: readonly string[]): void {
+  if (!beginningCommand.test(names.join(' ')) || !canOfferShell()) return;
+  const message = (names[1] === 'list' || !currentActivity().isUnfinished()) && courseElsewhere();
+  if (message) printHintLine(context.streams, localized(context, message));
+}
+
+/** A hand-in has the work of one folder. */
+export function hintAtOtherWork(context: CliContext): void {
+  if (!showsHints(context.streams) || !currentHost().isInstalled) return;
+  if (currentCommand().environment.KAFKA_LAB_HOME && !isAtCoursePrompt()) return;
+  for (const home of homesWithWork().filter((each) => each !== baseHome())) {
+    const sentence =
+      'your work in {0} is not included. To hand it in, open a terminal there and run: kafka-lab lab hand-in --all';
+    printHintLine(context.streams, localized(context, [sentence, dirname(home)]));
+  }
+}
