@@ -131,6 +131,7 @@ const kraft: readonly Step[] = [
   'kafka-lab env',
   'kafka-lab completion bash',
   'kafka-lab tour',
+  'kafka-lab learn',
   'kafka-lab reset --yes',
   'kafka-lab init --force --seed 1',
   'kafka-lab destroy --yes',

@@ -57,9 +57,7 @@ test.runIf(hasScript)('on a terminal each step waits for a key, and q quits', as
     ['(Step 1 of 12', 'x'],
     ['(Step 2 of 12', 'q'],
   ] as const;
-  keys.push(['go on with the course', '\r'], ['lab 1.1', 'quit\r']);
   const output = await sandbox.onTerminal('kafka-lab tour', keys, { TMPDIR: sandbox.folder });
-  expect(output).toContain('Core path: 0 of 9 labs.');
   expect(output).toContain('(Step 2 of 12. Press any key to go on, q to quit)');
   expect(output).not.toContain('(Step 3 of 12');
   expect(output).toContain('kafka-lab learn');

@@ -66,7 +66,7 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
 
   test('help, man and history answer, and a command that the page lacks gets advice', async () => {
     expect(await terminal.run('help')).toMatch(/kafka-lab status +show the state of the cluster/);
-    expect(await terminal.run('hint')).toContain('No lab is active here');
+    expect(await terminal.run('hint')).toContain('does not apply here');
     expect(await terminal.run('man kafka-topics 2>&1 | grep -c -e "^--replica-assignment"')).toBe('1');
     expect(await terminal.run('man kafka-server-stop')).toContain('man: There is no such manual');
     expect(await terminal.run('history 2')).toMatch(/^ +\d+ {2}man kafka-server-stop\n +\d+ {2}history 2$/);

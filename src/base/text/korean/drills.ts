@@ -61,7 +61,6 @@ export const drillSentences = {
   'A command costs {0} s of cluster time, and a repair {1} s.':
     '클러스터 시간으로 명령 하나에 {0}초, 수리 한 번에 {1}초가 걸립니다.',
   'Drill "{0}" (seed {1}, level {2})': '훈련 "{0}" (시드 {1}, 레벨 {2})',
-  'Begin with this command:': '이 명령부터 실행해 보세요:',
   'How to repair, name the cause and finish: kafka-lab drill': '복구하고, 원인을 답하고, 끝내는 방법: kafka-lab drill',
   'A hint costs no points: kafka-lab drill hint': '힌트는 감점이 없습니다: kafka-lab drill hint',
   'Time since the alert: {0}': '알람 후 지난 시간: {0}',

@@ -58,4 +58,6 @@ export const learnSentences = {
   'Your turn. Press Enter to go on with the course, or q to quit.':
     '이제 직접 해 보세요. Enter를 누르면 코스로 이어지고, q를 누르면 끝납니다.',
   'You have done this step. Enter goes on.': '이미 마친 단계입니다. Enter를 누르면 다음으로 넘어갑니다.',
+  'Commands now use the cluster of this drill. Begin with this command:':
+    '이제 명령은 훈련용 클러스터에서 실행됩니다. 이 명령으로 시작하세요:',
 } as const;

@@ -4,7 +4,6 @@ import { latestLab } from '../../../storage/files/labProgress';
 import { StateFile } from '../../../storage/files/stateFile';
 import { drillLabId, runningDrillFile } from '../../../storage/locations/drillFolder';
 import type { Activity, HelpRow } from './activity';
-import { ownActivity } from './lab';
 
 const help: readonly HelpRow[] = [
   ['goal', ['show the alert again']],
@@ -13,10 +12,9 @@ const help: readonly HelpRow[] = [
   ['kafka-lab drill finish', ['end the drill, and get the score']],
 ];
 
-/** The drill has ended, and commands still use its cluster. */
-export function debriefingActivity(home: string): Activity {
+/** What remains of a drill after its end, while commands still use its cluster. */
+export function debriefingParts(home: string): Omit<Activity, 'language' | 'isUnfinished' | 'verbs' | 'help'> {
   return {
-    ...ownActivity,
     activityKind: 'debriefing',
     clusterId: drillLabId,
     place: () => ['drill'],
@@ -32,7 +30,7 @@ export function debriefingActivity(home: string): Activity {
 export function drillActivity(home: string): Activity {
   const stored = () => unlessFailed(() => new StateFile(runningDrillFile(home), object({ language: string() })).state);
   return {
-    ...debriefingActivity(home),
+    ...debriefingParts(home),
     activityKind: 'drill',
     isUnfinished: () => true,
     language: () => stored()?.language,

@@ -4,8 +4,6 @@ import { join } from '../../../host/paths';
 import { type Progress, progressOfLab } from '../../../storage/files/labProgress';
 import type { Activity, HelpRow } from './activity';
 
-const statusRow: HelpRow = ['kafka-lab status', ['show the state of the cluster']];
-
 const help: readonly HelpRow[] = [
   ['goal', ['show the step again']],
   ['hint', ['get a hint']],
@@ -15,24 +13,8 @@ const help: readonly HelpRow[] = [
   ['skip', ['let kafka-lab do the step']],
   ['undo', ['take back the last change']],
   ['reset', ['begin the step again']],
-  statusRow,
+  ['kafka-lab status', ['show the state of the cluster']],
 ];
-
-/** The user works on their own cluster, or has none. */
-export const ownActivity: Activity = {
-  activityKind: 'own',
-  place: () => undefined,
-  language: () => undefined,
-  clusterName: () => ['your own cluster'],
-  isUnfinished: () => false,
-  verbs: () => ({ undo: 'undo' }),
-  wayOn: () => ['Go on with the course: {0}', 'kafka-lab learn'],
-  help: () => [
-    ['kafka-lab learn', ['take the course, or go on with it']],
-    ['undo', ['take back the last change']],
-    statusRow,
-  ],
-};
 
 /** The number of a built-in lab, or else its id. */
 export function labName(id: string): string {

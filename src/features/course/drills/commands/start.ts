@@ -7,7 +7,7 @@ import { absolutePath } from '../../../../host/process/commandState';
 import { activeLab, setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning, runningDrillFile } from '../../../../storage/locations/drillFolder';
 import { activityIn } from '../../../common/activity/current';
-import { announceCluster, hintAtWayBack } from '../../../common/command/clusterSwitch';
+import { hintAtWayBack } from '../../../common/command/clusterSwitch';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { isBesideGuide } from '../../../common/command/guide';
 import { localized, userLanguage } from '../../../common/command/language';
@@ -48,7 +48,6 @@ export async function startDrill(context: CliContext, name: string | undefined, 
   const resultId = resultIdOf(context.packageFolder, file);
   const tellsStory = named !== undefined || !pastResults(context).some(({ id }) => id === resultId);
   const drill = await RunningDrill.begin(context, catalog, file, { seed, level, language, tellsStory });
-  announceCluster(context);
   return printBriefing(context, drill, options);
 }
 
@@ -211,7 +210,7 @@ function printStory(printer: DrillPrinter, { alert, exam }: DrillRecord, briefin
   if (levelNote) printer.prose(levelNote);
   printer.markdown(printer.translate(goal));
   printer.lines('', `Kafka ${profiles[profile].kafkaVersion}: --bootstrap-server ${bootstrapServers}`);
-  printer.lines(['Begin with this command:']);
+  printer.lines(['Commands now use the cluster of this drill. Begin with this command:']);
   printer.commands([story.command]);
   printer.lines('', ['How to repair, name the cause and finish: kafka-lab drill']);
   if (exam === undefined) printer.lines(['A hint costs no points: kafka-lab drill hint']);
