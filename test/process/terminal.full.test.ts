@@ -48,7 +48,7 @@ describe('kafka-lab shows control characters as text', () => {
   test.runIf(hasScript)('a narrow terminal does not break words', () => {
     const { stdout } = sandbox.shell('script -qec "stty cols 60; kafka-lab undo 2" /dev/null < /dev/null');
     expect(stdout.replaceAll('\r\n', '\n')).toContain(
-      'Took back: kafka-topics --bootstrap-server\n    localhost:9092 --create --topic a (it ran just now,\n',
+      'Took back:\n    kafka-topics --bootstrap-server localhost:9092 \\\n    --create --topic a\n    (it ran just',
     );
   });
 
