@@ -100,9 +100,11 @@ describe('the tracks', () => {
     }
   });
 
-  test("the trainer's evening is the core path", () => {
+  test("the trainer's evening and its homework are the core path", () => {
     const text = readFileSync(join(projectFolder, 'docs/guide/trainers.md'), 'utf8');
-    expect([...text.matchAll(/^\| \d+–\d+ \| (\d+):/gm)].map((match) => Number(match[1]))).toEqual(core);
+    const inClass = text.match(/(?<=^\| \d+–\d+ \| lab )\d+/gm)!;
+    const atHome = /^Labs .* at home/m.exec(text)![0].match(/\d+(?= \()/g)!;
+    expect([...inClass, ...atHome].map(Number).sort((one, other) => one - other)).toEqual(core);
   });
 
   test("a trainer's lab is listed after the lab that it follows, or at the end", () => {
