@@ -1,3 +1,4 @@
+import { isAtCoursePrompt } from '../../../common/command/shellOffer';
 import { ShownCommands } from '../../../common/command/shownCommands';
 import { pagesOf } from '../../labs/commands/pages';
 import type { Result } from '../scoring/score';
@@ -5,6 +6,8 @@ import { faultsOf, incidentsOf, printScore, retryCommand, whyNotPassed } from '.
 import { type DrillPrinter, screenRows } from './printer';
 
 const maxFaults = 6;
+/** The offer of `kafka-lab learn` must not push the score off the screen. */
+const offerRows = 4;
 
 /** The score, and each cause with its best repair. If one screen is too small, the causes begin a second page. */
 export function summaryPages(printer: DrillPrinter, result: Result, hints: number): readonly (readonly string[])[] {
@@ -35,17 +38,18 @@ export function summaryPages(printer: DrillPrinter, result: Result, hints: numbe
           printer.markdown(translate(['**Prevention:** {0}', filled(drill.texts.prevention)]));
       }
       printer.lines('', ['The clues, and what your commands did: kafka-lab drill finish --full']);
-      printer.lines(['Back to your own cluster: kafka-lab drill quit']);
+      if (!isAtCoursePrompt()) printer.lines(['Back to your own cluster: kafka-lab drill quit']);
       if (result.score.passed) return;
       for (const lab of new Set(incidents.map(({ drill }) => drill.lab)))
         printer.lines(['The lab that teaches this: kafka-lab lab start {0}', lab]);
       printer.lines(['Try again: {0}', new ShownCommands().text(retryCommand(result))]);
     });
-  const fits = (lines: readonly string[]) => printer.fitsScreen(lines);
+  const rowsBelow = isAtCoursePrompt() ? offerRows : 0;
+  const fits = (lines: readonly string[]) => printer.fitsScreen([...lines, ...Array(rowsBelow).fill('')]);
   const [long, short] = [explanation(/* hasStory */ true), explanation(/* hasStory */ false)];
   const onePage = [long, short].map((lines) => [...score, ...lines]).find(fits);
   if (onePage) return [onePage];
-  return [score, ...pagesOf(fits(long) ? long : short, { columns: printer.columns, rows: screenRows }, 1)];
+  return [score, ...pagesOf(fits(long) ? long : short, { columns: printer.columns, rows: screenRows }, 1 + rowsBelow)];
 }
 
 function firstParagraph(markdown: string): string {
