@@ -7,10 +7,10 @@ import { activityIn, currentActivity } from './features/common/activity/current'
 import { bashScriptAround } from './features/common/command/bashScript';
 import { flushBeforeWait, pause, terminalColumns, wholeInput } from './features/common/command/commandStreams';
 import type { CliContext } from './features/common/command/context';
+import { runInTurn } from './features/common/command/inTurn';
 import { reportOldFile } from './features/common/command/oldFileHint';
 import { ownRows, printOwnMessage } from './features/common/command/ownText';
 import { reportFailure, reportLostOutput } from './features/common/command/reportFailure';
-import { shellClocks } from './features/common/command/shellClock';
 import { runInTimeLimit } from './features/common/command/timeLimit';
 import type { DockerContext } from './features/operations/docker/call';
 import { waitForServedPorts } from './features/waysIn/serve/servedPorts';
@@ -239,9 +239,10 @@ function noteRunInLab(words: readonly string[], exitCode: number): void {
 /** Like `runCommand`, but it also finishes the output. If a part of it is lost, the command fails. */
 export async function runAsProgram(name: string, argv: readonly string[], streams: Streams): Promise<number> {
   const script = bashScriptAround();
-  if (script && argv[0] !== scriptClockCommand)
-    await script.waitForStartingJobs(() => !!shellClocks.user(streams.output)?.advance);
-  const exitCode = await runCommand(name, argv, streams);
-  const writeError = streams.output.finish();
-  return writeError === undefined ? exitCode : reportLostOutput(streams, writeError, exitCode);
+  const run = async () => {
+    const exitCode = await runCommand(name, argv, streams);
+    const writeError = streams.output.finish();
+    return writeError === undefined ? exitCode : reportLostOutput(streams, writeError, exitCode);
+  };
+  return script ? runInTurn(script, argv, streams, run) : run();
 }

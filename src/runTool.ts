@@ -11,6 +11,7 @@ import { toolWaits } from './features/common/command/toolWaits';
 import type { ToolWatcher } from './features/common/command/toolWatcher';
 import { waitForStartingServers } from './features/operations/servers/afterStart';
 import { currentHost, fileSystem } from './host/host';
+import type { CommandState } from './host/interfaces/processes';
 import { currentCommand } from './host/process/commandState';
 import type { Streams } from './host/terminal/streams';
 import { missingToolMessage, runClassHint, tools } from './kafka/tools/registry';
@@ -61,9 +62,9 @@ export async function runTool(
   // If the real release has no script for this tool, the hint shows the call with kafka-run-class.
   const hint = runClassHint(name, profile);
   if (hint !== undefined && isTerminal(1)) printHintLine(streams, hint);
-  const pauseAfterHint = async (ms: number, isWoken?: () => boolean) => {
+  const pauseAfterHint = async (ms: number, isWoken?: () => boolean, sleep?: CommandState['sleep']) => {
     if (ms > 0 && watcher?.mayHintBeforeWait) await watcher.beforeWait();
-    return pause(streams, ms, isWoken);
+    return pause(streams, ms, isWoken, sleep);
   };
   const cluster = reachableCluster(session, [name, ...argv], (line) => printLine(2, line), watcher?.trace);
   const context: ToolContext = {

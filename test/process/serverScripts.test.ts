@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, test } from 'vitest';
-import { isStartingServer } from '../../src/host/node/startingServers';
+import { commandIn } from '../../src/host/node/shell/ownCommands';
 import { Sandbox } from './sandbox';
 
 const sandbox = new Sandbox();
@@ -44,14 +44,17 @@ test('a tool waits for a server whose process is still starting', () => {
   expect(answer).toMatchObject({ stdout: 'Created topic t.\n', stderr: '' });
 });
 
+const inNode = { name: 'kafka-server-start', isInNode: true };
+
 test.each([
-  ['S', 'node /my kafka/bin/zookeeper-server-start.sh a', true],
-  ['R', '/bin/sh\0bin/kafka-server-start.sh\0a', true],
-  ['S', '/bin/sh\0bin/kafka-server-start.sh\0a', false],
-  ['S', '/usr/bin/node\0/tmp/start.cjs\0/tmp/sh/kafka-server-start\0a', true],
-  ['T', 'node\0kafka-server-start\0a', false],
-  ['R', 'vi\0bin/kafka-server-start.sh\0', false],
-  ['R', 'zookeeper-server-start.sh a', false],
-])('a process in the state %s with the line %j is a starting server: %s', (state, line, expected) => {
-  expect(isStartingServer({ state, line })).toBe(expected);
+  ['node /my kafka/bin/kafka-server-start.sh /etc/kafka-1', inNode],
+  ['/bin/sh\0bin/kafka-server-start.sh\0a', { ...inNode, isInNode: false }],
+  ['/usr/bin/node-22\0/tmp/kafka-lab-env-1/start.cjs\0/tmp/kafka-lab-env-1/sh/kafka-server-start\0a', inNode],
+  ['/opt/node /tmp/kafka-lab-env-1/start.cjs /tmp/sh/kafka-server-start a', inNode],
+  ['node\0kafka-server-start\0a', inNode],
+  ['vi\0bin/kafka-server-start.sh\0', undefined],
+  ['sh\0-c\0kafka-server-start a\0', undefined],
+  ['zookeeper-server-start.sh a', undefined],
+])('the command line %j runs %j', (line, expected) => {
+  expect(commandIn(line)).toEqual(expected);
 });

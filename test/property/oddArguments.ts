@@ -363,6 +363,7 @@ export async function runHere(session: ClusterSession, { tool, argv, file, input
     write: (text) => parts.push(text),
     writeBytes: (bytes) => parts.push(Buffer.from(bytes).toString('latin1')),
     pause: async () => ctrlCExitCode,
+    pauseUntilNews: async () => ctrlCExitCode,
     hasChanged: () => false,
     waitsInRealTime: false,
     isClockManual: true,

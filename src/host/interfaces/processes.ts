@@ -1,5 +1,6 @@
 import type { Deadline, TimeLimit } from '../../base/deadline';
 import type { JavaException } from '../../base/jvm/exception';
+import type { RealTimeCause } from '../../base/text/realTimeNote';
 import type { WorkBudget } from '../../base/workBudget';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -26,6 +27,10 @@ export interface CommandState {
   readonly script?: (() => ScriptWaits | undefined) | undefined;
   /** The command moves the clock for a `sleep`, which has already waited for the other jobs. */
   readonly isSleepOfScript?: boolean | undefined;
+  /** The command has its turn in a real shell, so the commands inside it need none. */
+  isInTurn?: boolean;
+  /** The tool has other commands beside it that the script cannot see, as in the shell of a container. */
+  readonly takesNoTurns?: boolean | undefined;
   /** Set inside a `timeout` of such a script. */
   timeLimit?: TimeLimit | undefined;
   /** Set for a tool of a script in the shell without bash. It ends that script with a message. */
@@ -62,19 +67,28 @@ export interface ScriptWaits {
   readonly sleep: (ms: number, shouldWake?: () => boolean, ignoresSignals?: boolean) => Promise<number | undefined>;
   /** The other parts need not wait for the tool until its next call. */
   end?(): void;
+  /** Only with a script clock. */
+  readonly turns?: ScriptTurns | undefined;
+}
+
+/** The waits that do not move the clock. See host/process/jobOrder. Each returns the exit code after a signal. */
+export interface ScriptTurns {
+  /** Returns when there is input, or when the script can write none at the present time. */
+  waitForWriters(hasInput: () => boolean): Promise<number | undefined>;
+  /** Returns at the tool's first turn after `hasNews` has become true. */
+  waitForNews(hasNews: () => boolean): Promise<number | undefined>;
+  /** Whether the process with this identity waits in the script, so that it needs no real time to react. */
+  includes?(identity: string): boolean;
 }
 
 /** A script in a real bash whose `sleep` and `date` are ours. */
 export interface BashScript {
   /** The next `sleep` or `date` must ask again whether the cluster has a script clock. */
   forgetClockMode(): void;
-  /**
-   * @param nowMs reads the cluster's time
-   * @param onOverdue is called if a sleep ends in real time, because the script does not stop working
-   */
-  newSleeper(nowMs: () => number, onOverdue: () => void): BashSleeper;
-  /** Returns when each job that began before this process has reached its first wait, or its end. */
-  waitForStartingJobs(hasScriptClock: () => boolean): Promise<void>;
+  /** @param nowMs reads the cluster's time */
+  newSleeper(nowMs: () => number, noteRealTime: (cause: RealTimeCause) => void): BashSleeper;
+  /** Waits for the jobs that come before this command's start or end. False if they do not stop working. */
+  letJobsWork(state: 'starting' | 'ending'): Promise<boolean>;
   /** No `sleep` moves the clock during the action, although this process looks idle. */
   holdClock<T>(action: () => T): T;
   /** The earliest `timeout` around a command with these variables and this cluster file. */
@@ -106,8 +120,11 @@ export interface TimeoutWatch {
 /** This process as a part of a script in a real bash. After a sleep, the others wait until its next one or `end`. */
 export interface BashSleeper extends ScriptWaits {
   end(): void;
-  /** False if this parent process has been killed, or if it no longer belongs to the script. */
-  isInScript(parentId: number): boolean;
+  /**
+   * The wait of our `sleep` program, whose process has this id.
+   * @returns undefined if the clock must move now, 'left-behind' if no shell waits for the program, or the exit code
+   */
+  sleepForProgram(ms: number, programId: number): Promise<number | 'left-behind' | undefined>;
 }
 
 /** The process in which commands run, and the other processes that may use the same files. */

@@ -129,6 +129,8 @@ export interface ShellClock {
   /** The cluster's seed. */
   readonly seed?: string | undefined;
   readonly isLive?: boolean;
+  /** The shell follows a script clock, so its commands work one at a time. */
+  readonly takesTurns?: boolean;
   /** A `sleep` that moves the clock still takes up to this real time, so that a user can follow a loop. */
   readonly realWaitMs?: number;
   /** The words of the command that moves the clock. Undefined if `sleep` does not move it. */

@@ -22,11 +22,11 @@ import {
 import { scriptOnPath } from './shell/clockPrograms';
 import { LabBash } from './shell/labBash';
 import { programSupport } from './shell/programSupport';
+import { startingServers } from './shell/startingJobs';
 import { isOpenInBash, PromptBash, runBashScript } from './shell/userBash';
 import { unixShell, windowsShell } from './shell/withoutBash';
 import { beforeSignalEnd, forgetInterrupt, sleepUntilSignal } from './signals';
 import { keepingSqliteLocks, keepLocksOf } from './sqliteLocks';
-import { startingServers } from './startingServers';
 import { nodeTerminal } from './terminal/nodeTerminal';
 import { closeAllConnections, rememberConnection } from './windows/openConnections';
 import { nameForSqlite, windowsFiles } from './windows/windowsFiles';

@@ -11,47 +11,93 @@ export interface ListedProcess {
   readonly state: string;
   /** The processes of one terminal or script share it. macOS shows no sessions, so there it is the user's id. */
   readonly session: number;
+  /** It only orders the processes of one list. */
+  readonly startTime: number;
   /** /proc separates the words by a zero byte, and `ps` by a space. Empty if the process has ended. */
   readonly commandLine: () => string;
+}
+
+export interface ProcessTree {
+  get(id: number): ListedProcess | undefined;
+  /** The oldest is the first. */
+  childrenOf(id: number): readonly ListedProcess[];
 }
 
 /** Whether a process computes, or waits only for the processor or the disk. */
 export const isWorking = ({ state }: Pick<ListedProcess, 'state'>): boolean => 'RDU'.includes(state);
 
+const readProc = (path: string): string => unlessFailed(() => readFileSync(`/proc/${path}`, 'utf8')) ?? '';
+const threadIdsOf = (id: number): readonly string[] => unlessFailed(() => readdirSync(`/proc/${id}/task`)) ?? [];
+
 export function allProcesses(): readonly ListedProcess[] {
   if (process.platform === 'win32') return [];
-  return existsSync('/proc/self/stat') ? processesIn('/proc') : processesFromPs();
+  if (!existsSync('/proc/self/stat')) return processesFromPs();
+  return readdirSync('/proc').flatMap((name) => (/^\d+$/.test(name) && processAt(name)) || []);
 }
 
-/** Linux gives the state of a process's first thread, which may wait for another one. */
-export function withBusiestThread(listed: ListedProcess): ListedProcess {
-  const threads = unlessFailed(() => processesIn(`/proc/${listed.id}/task`)) ?? [];
-  return { ...listed, state: (threads.find(isWorking) ?? listed).state };
+/** Most Linux kernels list the children of a process, so the other processes need not be read. */
+export function processTree(): ProcessTree {
+  if (!existsSync('/proc/thread-self/children')) return treeOf(allProcesses());
+  return {
+    get: (id) => processAt(`${id}`),
+    childrenOf: (id) =>
+      threadIdsOf(id)
+        .flatMap((thread) => readProc(`${id}/task/${thread}/children`).match(/\d+/g) ?? [])
+        .flatMap((child) => processAt(child) ?? []),
+  };
 }
 
-function processesIn(folder: string): readonly ListedProcess[] {
-  const found: ListedProcess[] = [];
-  for (const id of readdirSync(folder).map(Number).filter(Number.isInteger)) {
-    const read = (name: string) => unlessFailed(() => readFileSync(`${folder}/${id}/${name}`, 'utf8')) ?? '';
-    const text = read('stat');
-    // The fields follow the program's name, which may contain anything.
-    const [state, parentId, , session] = text.slice(text.lastIndexOf(')') + 2).split(' ', 4);
-    const commandLine = () => read('cmdline');
-    if (state) found.push({ id, parentId: Number(parentId), state, session: Number(session), commandLine });
-  }
-  return found;
+function treeOf(processes: readonly ListedProcess[]): ProcessTree {
+  const byAge = [...processes].sort((one, other) => one.startTime - other.startTime);
+  return {
+    get: (id) => byAge.find((each) => each.id === id),
+    childrenOf: (id) => byAge.filter(({ parentId }) => parentId === id),
+  };
+}
+
+/**
+ * Whether any thread of a process works.
+ * @returns also `runs`, a text that changes whenever a thread has run. It is empty if the system does not count that
+ */
+export function activityOf(listed: ListedProcess): { readonly works: boolean; readonly runs: string } {
+  const threads = threadIdsOf(listed.id).map((thread) => `${listed.id}/task/${thread}`);
+  // The parent learns of the end only after the last thread, so an ended process proves nothing.
+  if ('ZX'.includes(listed.state)) return { runs: '', works: threads.length > 1 };
+  const runs = threads.map((path) => readProc(`${path}/schedstat`).replace(/^0 0 0\n/, '')).join('');
+  return { runs, works: [listed, ...threads.flatMap((path) => processAt(path) ?? [])].some(isWorking) };
+}
+
+/** The function of Linux in which the first thread of a process sleeps. Empty on other systems. */
+export const waitChannelOf = (id: number): string => readProc(`${id}/wchan`);
+
+function processAt(path: string): ListedProcess | undefined {
+  const text = readProc(`${path}/stat`);
+  // The fields follow the program's name, which may contain anything.
+  const fields = text.slice(text.lastIndexOf(')') + 2).split(' ', 20);
+  const [state, parentId, , session] = fields;
+  if (!state) return undefined;
+  return {
+    id: Number.parseInt(text, 10),
+    parentId: Number(parentId),
+    state,
+    session: Number(session),
+    startTime: Number(fields.at(-1)),
+    commandLine: () => readProc(`${path}/cmdline`),
+  };
 }
 
 export function processesFromPs(): readonly ListedProcess[] {
-  const columns = ['pid', 'ppid', 'uid', 'stat', 'command'].flatMap((name) => ['-o', `${name}=`]);
+  const columns = ['pid', 'ppid', 'uid', 'etime', 'stat', 'command'].flatMap((name) => ['-o', `${name}=`]);
   // The command lines of Java programs can exceed Node's default limit together.
   const { stdout, pid } = spawnSync('/bin/ps', ['-Aww', ...columns], { encoding: 'utf8', maxBuffer: Infinity });
-  const rows = (stdout ?? '').matchAll(/^ *(\d+) +(\d+) +(-?\d+) +(\S)\S* *(.*)/gm);
-  const found = Array.from(rows, ([, id, parentId, userId, state = '', line = '']) => ({
+  const rows = (stdout ?? '').matchAll(/^ *(\d+) +(\d+) +(-?\d+) +(\S+) +(\S)\S* *(.*)/gm);
+  const found = Array.from(rows, ([, id, parentId, userId, age = '', state = '', line = '']) => ({
     id: Number(id),
     parentId: Number(parentId),
     state,
     session: Number(userId),
+    // The age has the form DAYS-HH:MM:SS.
+    startTime: -Number(age.replace(/\D/g, '')),
     commandLine: () => line,
   }));
   return found.filter(({ id }) => id !== pid);

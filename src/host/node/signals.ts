@@ -34,6 +34,7 @@ class Signals {
   /** Sleeps for this real time (ms), or until a signal comes. It does not sleep if a signal has already come. */
   sleep(ms: number): Promise<void> {
     this.listen();
+    if (ms <= 0) return pollEvents();
     return new Promise((resolve) => {
       const timer = setTimeout(resolve, this.firstExitCode === undefined ? ms : 0);
       this.wake = () => {
@@ -42,6 +43,11 @@ class Signals {
       };
     });
   }
+}
+
+/** Two turns of the event loop include a poll. Unlike with a timer, the process does not look idle to its script. */
+export async function pollEvents(): Promise<void> {
+  for (let turn = 0; turn < 2; turn++) await new Promise((resolve) => setImmediate(resolve));
 }
 
 const signals = new Signals();
@@ -98,8 +104,8 @@ export function beforeSignalEnd(cleanUp: () => void): () => Promise<void> {
   for (const signal of names) process.once(signal, onSignal);
   return async () => {
     if (!isListening) return;
-    // Node forgets a signal whose listener is removed before the event loop has polled. Two turns include a poll.
-    for (let turn = 0; turn < 2; turn++) await new Promise((resolve) => setImmediate(resolve));
+    // Node forgets a signal whose listener is removed before the event loop has polled.
+    await pollEvents();
     stopListening();
   };
 }

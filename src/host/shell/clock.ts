@@ -3,6 +3,7 @@ import { passedSleepNote, realTimeNote } from '../../base/text/realTimeNote';
 import type { ShellClock } from '../interfaces/shell';
 import { type Context, printError } from './context';
 import { CommandError } from './errors';
+import type { Place } from './places';
 import type { Limit } from './tasks';
 import { minBusyMs } from './timers';
 
@@ -32,7 +33,13 @@ export async function sleepFor(context: Context, ms: number): Promise<void> {
         () => task.waitUntil(() => false, Math.min(lengthMs, realWaitMs)),
         'barrier',
       );
-    const timer = await timers.during(startMs, lengthMs, (timer) => task.waitUntil(() => timer.isOver));
+    const timer = await timers.during(
+      startMs,
+      lengthMs,
+      (timer) => task.waitUntil(() => timer.isOver),
+      'sleep',
+      rankOfSleep(context),
+    );
     const lateMs = advance && !isLive ? time.scriptMs(state) - startMs - lengthMs : 0;
     if (lateMs >= 1) printError(context, `${passedSleepNote(context.session.own.streams.language, lateMs)}\n`);
     if (!Number.isFinite(untilMs)) return;
@@ -41,6 +48,12 @@ export async function sleepFor(context: Context, ms: number): Promise<void> {
     expireLimit(context, untilMs);
     task.throwIfSignalled();
   }
+}
+
+/** A real shell cannot know which of two sleeps with the same start was the first. So their places decide. */
+export function rankOfSleep(context: Context): Place | undefined {
+  const { state, task } = context;
+  return clockOf(context).takesTurns ? [state.system.time.scriptMs(state), ...task.place] : undefined;
 }
 
 /** The `timeout` around the command that ends first. */

@@ -26,7 +26,7 @@ export function startJob(context: Context, text: string, action: (context: Conte
     const exitCode = await runToEnd({ ...subshell, task, process: host }, action);
     session.jobTasks.delete(task);
     return exitCode;
-  });
+  }, context.task);
   task.limits = context.task.limits;
   for (const { jobs } of task.limits) jobs.push(task);
   session.jobTasks.set(task, subshell.channels);

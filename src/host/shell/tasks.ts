@@ -1,6 +1,8 @@
 import type { CommandState } from '../interfaces/processes';
 import { currentCommand, runWithState } from '../process/commandState';
+import { type Readiness, readinesses } from '../process/jobOrder';
 import { FatalError, Signalled } from './errors';
+import { comparePlaces, type Place } from './places';
 import { Timers } from './timers';
 
 // The parts of a pipeline run at the same time, as *tasks* inside one process of the host. Only one task runs at a
@@ -18,8 +20,21 @@ const cleanUpMs = 2000;
 const maxTasks = 500;
 /** In a repeatable script, a task that never waits gives way after this many commands or lines. */
 const stepsPerTurn = 1000;
+/** A ready command waits for at most this many turns of other tasks, because they may never stop working. */
+const maxPassedTurns = 5000;
+/** A command's turn, and a turn that ends without a wait, count as this many. */
+const commandWeight = 10;
+const longTurnWeight = 200;
+
+/** A command that goes on when no task has other work. */
+interface ReadyCommand {
+  readonly priority: number;
+  readonly place: Place;
+  readonly lastTurn: number;
+}
 
 interface Wait {
+  readonly ready?: ReadyCommand | undefined;
   readonly condition: () => boolean;
   readonly untilMs: number;
   readonly resume: () => void;
@@ -35,6 +50,8 @@ export class Scheduler {
   private readonly waits: Wait[] = [];
   private endTurn: () => void = () => undefined;
   private sliceEndMs = 0;
+  private startedTasks = 0;
+  private turns = 0;
 
   /** @param isRepeatable the speed of the computer must not change the order of the tasks */
   constructor(
@@ -47,9 +64,9 @@ export class Scheduler {
   }
 
   /** Creates a task. It begins when the running task gives way. The action must not throw. */
-  start(action: (task: Task) => Promise<number>): Task {
+  start(action: (task: Task) => Promise<number>, parent?: Task): Task {
     if (this.tasks.size >= maxTasks) throw new FatalError('fork: Resource temporarily unavailable');
-    const task = new Task(this);
+    const task = new Task(this, [...(parent?.place ?? []), this.startedTasks++]);
     const run = async () => {
       task.exitCode = await action(task);
       this.tasks.delete(task);
@@ -99,10 +116,31 @@ export class Scheduler {
           onSignal(signal);
         }
       }
-      const index = this.waits.findIndex(isOver);
-      if (index >= 0) await this.giveTurn(this.waits.splice(index, 1)[0]!);
+      const next = this.nextWait();
+      if (next) await this.giveTurn(this.waits.splice(this.waits.indexOf(next), 1)[0]!);
     }
     this.timers.busySchedulers.delete(this);
+  }
+
+  private nextWait(): Wait | undefined {
+    const compare = ({ ready: one }: Wait, { ready: other }: Wait) =>
+      one!.priority - other!.priority || comparePlaces(one!.place, other!.place);
+    return (
+      this.waits.find((wait) => (wait.ready ? this.turns > wait.ready.lastTurn : isOver(wait))) ??
+      this.waits.filter(({ ready }) => ready).sort(compare)[0]
+    );
+  }
+
+  /** Lets all tasks work that come before this one. See host/process/jobOrder. */
+  waitAsReady(readiness: Readiness, { place }: Task, command?: CommandState): Promise<void> {
+    const ready = { priority: readinesses.indexOf(readiness), place, lastTurn: this.turns + maxPassedTurns };
+    return this.wait(() => true, 0, command, ready);
+  }
+
+  /** Ends the turn of a task that could go on. */
+  interruptWork(): Promise<void> {
+    this.turns += longTurnWeight;
+    return this.wait(() => true, 0);
   }
 
   get isSliceOver(): boolean {
@@ -110,12 +148,13 @@ export class Scheduler {
   }
 
   /** Ends the turn of the running task, and returns at its next turn. An error of the condition goes to that task. */
-  wait(condition: () => boolean, ms: number, command?: CommandState): Promise<void> {
+  wait(condition: () => boolean, ms: number, command?: CommandState, ready?: ReadyCommand): Promise<void> {
+    this.turns += ready ? commandWeight : 1;
     // A tool expects that each of its sleeps notices a signal.
     if (command) this.sliceEndMs = 0;
     return new Promise((resolve, reject) => {
       const resume = () => (wait.failure ? reject(wait.failure.error) : resolve());
-      const wait: Wait = { condition, untilMs: performance.now() + ms, resume, ...(command && { command }) };
+      const wait: Wait = { condition, untilMs: performance.now() + ms, resume, ready, ...(command && { command }) };
       this.waits.push(wait);
       this.endTurn();
     });
@@ -185,11 +224,14 @@ export class Task {
   private readonly children = new Set<Task>();
   private steps = 0;
 
-  constructor(readonly scheduler: Scheduler) {}
+  constructor(
+    readonly scheduler: Scheduler,
+    readonly place: Place,
+  ) {}
 
   /** Starts a task that gets this task's signals too. Call `join` for it. */
   startChild(action: (task: Task) => Promise<number>): Task {
-    const child = this.scheduler.start(action);
+    const child = this.scheduler.start(action, this);
     child.limits = this.limits;
     this.children.add(child);
     return child;
@@ -219,7 +261,7 @@ export class Task {
   async takeBreak(): Promise<void> {
     const { scheduler } = this;
     const isTurnOver = scheduler.isRepeatable ? ++this.steps % stepsPerTurn === 0 : scheduler.isSliceOver;
-    if (isTurnOver) await scheduler.wait(() => true, 0);
+    if (isTurnOver) await scheduler.interruptWork();
     else if (scheduler.isSliceOver) await scheduler.letHostRun();
     this.throwIfSignalled();
   }

@@ -1,11 +1,13 @@
+import { comparePlaces, type Place } from './places';
+
 /** A wait that takes no real time. */
 export interface Timer {
   /** The script's time at which it ends. It is infinite for a tool that waits for other commands. */
   readonly untilMs: number;
   readonly lengthMs: number;
   readonly kind: TimerKind;
-  /** It orders limits with the same time. */
-  readonly rank: number;
+  /** It orders timers of one kind with the same time. Without it, the oldest is the first. */
+  readonly rank: Place;
   isOver: boolean;
   /** It has ended in real time. */
   isOverdue?: boolean;
@@ -14,9 +16,9 @@ export interface Timer {
 /** A 'limit' ends after the sleeps with the same time. A 'barrier' is a limit that only keeps later timers waiting. */
 type TimerKind = 'sleep' | 'limit' | 'barrier';
 
-const rankOf = ({ kind, rank }: Timer): number => (kind === 'sleep' ? -1 : rank);
+const isLimit = ({ kind }: Timer): number => Number(kind !== 'sleep');
 const isBefore = (one: Timer, other: Timer): boolean =>
-  (one.untilMs - other.untilMs || rankOf(one) - rankOf(other)) < 0;
+  (one.untilMs - other.untilMs || isLimit(one) - isLimit(other) || comparePlaces(one.rank, other.rank)) < 0;
 
 /** A loop without a `sleep` never waits. So a timer beside it ends in real time, but not sooner than this, ms. */
 export const minBusyMs = 10_000;
@@ -49,7 +51,7 @@ export class Timers {
     lengthMs: number,
     wait: (timer: Timer) => Promise<unknown>,
     kind: TimerKind = 'sleep',
-    rank = 0,
+    rank: Place = [0],
   ): Promise<Timer> {
     const timer = { untilMs: nowMs + lengthMs, lengthMs, kind, rank, isOver: false };
     this.running.add(timer);

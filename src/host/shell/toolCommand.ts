@@ -10,7 +10,7 @@ import { type Context, readAll } from './context';
 import { brokenPipeExitCode } from './errors';
 import { scratchFile } from './scratchFiles';
 import { shellPath, toolArgument } from './shellPaths';
-import { waitsOfTool } from './toolWaits';
+import { letJobsWork, waitsOfTool } from './toolWaits';
 import { VisibleFiles } from './visibleFiles';
 
 /** The tool that a command calls, also with a folder and with .sh, .bat or .cmd; undefined if it calls none. */
@@ -38,6 +38,7 @@ export async function runToolInShell(context: Context, name: string, args: reado
   const argv: string[] = [];
   // The paths in a line for docker are those of a container.
   for (const word of args) argv.push(dockerNames.includes(name) ? word : await argumentFor(context, word));
+  if (!context.isSleep) await letJobsWork(context, 'starting');
   const place = placeOf(context);
   const forgetInterrupt = () => {
     task.signal = undefined;
@@ -68,6 +69,7 @@ export async function runToolInShell(context: Context, name: string, args: reado
     countTime(context);
     if (limit?.isReached) expireLimit(context, limit.untilMs);
     if (outerLimit?.isReached) task.kill(outerLimit.deadline.signal);
+    await letJobsWork(context, 'ending');
   }
 }
 

@@ -1,14 +1,18 @@
-import type { CommandState, ScriptWaits } from '../interfaces/processes';
+import type { CommandState, ScriptTurns, ScriptWaits } from '../interfaces/processes';
 import { currentCommand } from '../process/commandState';
 import { interruptedExitCode } from '../process/exitCodes';
-import { clockOf, noteRealTime } from './clock';
+import { quietInputMs } from '../process/jobOrder';
+import { clockOf, noteRealTime, rankOfSleep } from './clock';
 import type { Context } from './context';
 import type { Sleep } from './tasks';
 
 const forever = Number.POSITIVE_INFINITY;
 
 /** How a tool of the shell waits. @param sleepOfTask waits in real time */
-export function waitsOfTool(context: Context, sleepOfTask: Sleep): Pick<CommandState, 'sleep' | 'script'> {
+export function waitsOfTool(
+  context: Context,
+  sleepOfTask: Sleep,
+): Pick<CommandState, 'sleep' | 'script' | 'takesNoTurns'> {
   const { time } = context.state.system;
   const sleep: Sleep = (ms, shouldWake) => {
     time.forgetClock();
@@ -19,7 +23,36 @@ export function waitsOfTool(context: Context, sleepOfTask: Sleep): Pick<CommandS
     // The shell of a container is a part of the script around it.
     return time.isSimulated || clockOf(context).advance ? scriptWaits(context) : context.process.script?.();
   };
-  return { sleep: time.isSimulated ? untilOthersWork(context, sleep) : sleep, script };
+  const takesNoTurns = context.task.scheduler.taskCount > 1 && !clockOf(context).takesTurns;
+  return { sleep: time.isSimulated ? untilOthersWork(context, sleep) : sleep, script, takesNoTurns };
+}
+
+/** Under a script clock, other commands may come before the start or the end of a tool. */
+export async function letJobsWork(context: Context, readiness: 'starting' | 'ending'): Promise<void> {
+  const { task } = context;
+  if (task.scheduler.taskCount > 1 && clockOf(context).takesTurns) await task.scheduler.waitAsReady(readiness, task);
+}
+
+function scriptTurns({ state, task }: Context): ScriptTurns {
+  const { time } = state.system;
+  const { scheduler } = task;
+  return {
+    waitForWriters: async (hasInput) => {
+      time.forgetClock();
+      await scheduler.waitAsReady('reading', task, currentCommand());
+      const ownLimits = task.limits.map(({ untilMs }) => untilMs);
+      const isOver = () => hasInput() || Number.isFinite(scheduler.timers.nextWakeMs(ownLimits));
+      // A program of the computer may still write.
+      return time.isSimulated || isOver() ? task.signal : task.sleep(quietInputMs, isOver);
+    },
+    waitForNews: async (hasNews) => {
+      let signal: number | undefined;
+      do signal = await currentCommand().sleep(forever, hasNews);
+      while (signal === undefined && !hasNews());
+      await scheduler.waitAsReady('woken', task, currentCommand());
+      return signal ?? task.signal;
+    },
+  };
 }
 
 /** A tool that waits for other commands ends as after Ctrl-C if nothing can wake it. */
@@ -46,13 +79,20 @@ function scriptWaits(context: Context): ScriptWaits {
   const { timers } = scheduler;
   /** A job that never waits would cost real time in each further wait. */
   let hasGivenUp = false;
+  const turns = clockOf(context).takesTurns ? scriptTurns(context) : undefined;
   const sleep: ScriptWaits['sleep'] = async (ms, shouldWake, ignoresSignals) => {
     const signal = () => (ignoresSignals ? undefined : task.signal);
     time.forgetClock();
     timers.noteProgress();
-    const { isOverdue } = await timers.during(time.scriptMs(state), ms, (timer) =>
-      scheduler.wait(() => timer.isOver || signal() !== undefined || !!shouldWake?.(), forever, currentCommand()),
+    const { isOver, isOverdue } = await timers.during(
+      time.scriptMs(state),
+      ms,
+      (timer) =>
+        scheduler.wait(() => timer.isOver || signal() !== undefined || !!shouldWake?.(), forever, currentCommand()),
+      'sleep',
+      rankOfSleep(context),
     );
+    if (turns && !isOver) await scheduler.waitAsReady('woken', task, currentCommand());
     if (isOverdue && !hasGivenUp) noteRealTime(context);
     hasGivenUp ||= isOverdue === true;
     return signal();
@@ -60,6 +100,7 @@ function scriptWaits(context: Context): ScriptWaits {
   return {
     isAlone: () => hasGivenUp || (scheduler.taskCount === 1 && context.session.jobTasks.size === 0),
     sleep,
+    turns,
     msUntilOthersWake: async (ignoresSignals) => {
       // A killed tool notices its signal in its next sleep.
       if ((await sleep(0, undefined, ignoresSignals)) !== undefined) return 0;

@@ -44,7 +44,7 @@ export function* runWithPauses<T>(context: ToolContext, work: PausingWork<T>): W
       const exitCode =
         ms > 0 && context.timeLimitMs !== undefined
           ? yield* context.pauseInScript(grownMs, { endsAtChange: true })
-          : yield* awaited(context.pause(ms, isWoken && (() => step !== paused || isWoken())));
+          : yield* awaited(isWoken ? context.pauseUntilNews(ms, isWoken, () => step !== paused) : context.pause(ms));
       pausedMs = undefined;
       if (errors.length > 0) throw errors[0];
       if (!step.done) step = yield* untilPause(work, exitCode);

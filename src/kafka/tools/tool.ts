@@ -50,6 +50,15 @@ export interface ToolContext {
    * user has pressed Ctrl-C. The tool must then end.
    */
   pause(ms: number, isWoken?: () => boolean): Promise<number | undefined>;
+  /**
+   * The `pause` of a tool that has nothing to do by itself. With a script clock, it has no end in real time, and lasts
+   * until the tool's turn after a change of the cluster or after `hasWork`.
+   */
+  pauseUntilNews(ms: number, isWoken: () => boolean, hasWork: () => boolean): Promise<number | undefined>;
+  /** Undefined if the tool must wait for its input in real time. Call it before the tool's first request. */
+  beginScriptInput?(): ScriptInput | undefined;
+  /** The tool is about to work once in each interval of real time. */
+  noteRealInterval?(): void;
   /** For `runWithPauses`. See the method of `Processes`. */
   workWhileOthersBlock?(work: (blockedMs: number) => void): (() => void) | undefined;
   /**
@@ -101,6 +110,14 @@ export interface ToolContext {
     prompt: string,
     meanwhile?: { readonly intervalMs: number; readonly run: () => void },
   ): Promise<string | undefined>;
+}
+
+/** The waits for a pipe under a script clock. Each ends at new input, and returns the exit code after a signal. */
+export interface ScriptInput {
+  /** Waits until the script has written all that it can at the present time. */
+  waitForWriters(hasInput: () => boolean): Promise<number | undefined>;
+  /** Lets the script go on. A finite wait takes at most this cluster time, and ends at a change of the cluster. */
+  wait(ms: number, hasInput: () => boolean): Waiting<number | undefined>;
 }
 
 /** Runs a tool and returns its exit code. */

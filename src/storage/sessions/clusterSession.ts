@@ -190,7 +190,7 @@ export class ClusterSession implements ClusterHost {
   /** Waits for other processes until `done` is true, at most `wallMs` of real time. Returns whether it became true. */
   waitForOtherProcesses(done: (view: ClusterView) => boolean, wallMs: number): boolean {
     if (this.read(done)) return true;
-    if (this.hooks.replay || this.store.isHeld) return false;
+    if (this.hooks.replay || this.store.isHeld || this.waits.areClientsInScript) return false;
     this.isPolling = true;
     try {
       return pollUntil(() => this.read(done), wallMs, this.wallClock);

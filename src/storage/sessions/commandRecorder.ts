@@ -13,7 +13,7 @@ import { maxStretchesSize, type StoredStretch, stretchesMetaName, stretchTotals,
 /** After this many times in one stretch, a replay lets the live clock stand still until the next stretch. */
 const maxTimesPerStretch = 200;
 /** A client needs up to this many polls to react to a change. Later polls that change nothing are not stored. */
-const pollsToReact = 3;
+export const pollsToReact = 3;
 /** A command that only watches the cluster must not collect stretches for ever. */
 const maxUnstoredStretches = 1000;
 

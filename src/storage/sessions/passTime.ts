@@ -17,9 +17,7 @@ const minStepMs = 3000;
  * @throws LimitReached if the clock would move past the year 9999
  */
 export function* passTime(session: ClusterSession, ms: number, wallClock: () => number): Waiting<void> {
-  const pauses = session.read(() => session.runningMembers.hasOtherProcess)
-    ? Math.min(maxPauses, Math.max(1, Math.floor(ms / minStepMs)))
-    : 1;
+  const pauses = hasOutsideClients(session) ? Math.min(maxPauses, Math.max(1, Math.floor(ms / minStepMs))) : 1;
   for (let pause = 1; pause <= pauses; pause++) {
     yield* session.waits.sleep(Math.floor((ms * pause) / pauses) - Math.floor((ms * (pause - 1)) / pauses));
     waitForClients(session, wallClock);
@@ -28,7 +26,7 @@ export function* passTime(session: ClusterSession, ms: number, wallClock: () => 
 
 /** Waits until consumers in other processes have reacted to the new time. */
 export function waitForClients(session: ClusterSession, wallClock: () => number): void {
-  if (!session.read(() => session.runningMembers.hasOtherProcess)) return;
+  if (!hasOutsideClients(session)) return;
   // `changes.count` grows with every change of the cluster's file.
   let [count, changedMs] = [session.changes.count, wallClock()];
   const areQuiet = () => {
@@ -36,4 +34,8 @@ export function waitForClients(session: ClusterSession, wallClock: () => number)
     return wallClock() - changedMs >= quietMs;
   };
   pollUntil(areQuiet, maxWaitMs, wallClock);
+}
+
+function hasOutsideClients(session: ClusterSession): boolean {
+  return session.read(() => session.runningMembers.hasOtherProcess) && !session.waits.areClientsInScript;
 }

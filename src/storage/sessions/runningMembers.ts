@@ -67,8 +67,17 @@ export class RunningMembers {
 
   /** Whether any member runs in another process. */
   get hasOtherProcess(): boolean {
+    return this.otherProcesses.length > 0;
+  }
+
+  get hasConnectedMembers(): boolean {
+    return this.store.metaValuesWithPrefix(connectedKeyOf('')).length > 0;
+  }
+
+  /** The identities of the other processes in which members run. */
+  get otherProcesses(): readonly string[] {
     const identities = this.store.metaValuesWithPrefix(metaKeyOf(''));
-    return identities.some(
+    return identities.filter(
       (identity) => identity !== currentCommand().identity && currentHost().processes.isRunning(identity),
     );
   }

@@ -7,7 +7,6 @@ import type { ClusterSession } from './clusterSession';
 
 /** The script of a command, in our own shell or in a real one. Undefined if its `sleep` takes real time. */
 export function scriptOf(command: CommandState, session: ClusterSession, output: Output): ScriptWaits | undefined {
-  if (command.isSleepOfScript) return undefined;
   const inOwnShell = command.script?.();
   if (inOwnShell || command.isInner || session.clock().mode !== 'script') return inOwnShell;
   const { processes } = currentHost();
@@ -17,6 +16,6 @@ export function scriptOf(command: CommandState, session: ClusterSession, output:
   );
   return inBash?.newSleeper(
     () => session.currentTimeMs,
-    () => output.printMessage(realTimeNote(localeLanguage())),
+    (cause) => output.printMessage(realTimeNote(localeLanguage(), cause)),
   );
 }

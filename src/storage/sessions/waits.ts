@@ -1,14 +1,12 @@
 import { caughtSignal, DeadlineReached, type TimeLimit } from '../../base/deadline';
-import { awaited, optionalWait, type Waiting } from '../../base/waiting';
-import type { ScriptWaits } from '../../host/interfaces/processes';
+import { awaited, type Waiting } from '../../base/waiting';
+import type { ScriptTurns, ScriptWaits } from '../../host/interfaces/processes';
 import { currentCommand } from '../../host/process/commandState';
 import type { ClockWaits } from '../../sim/model/clockWaits';
-import type { ClusterStore } from '../../sim/model/store';
 import type { ClusterView } from '../../sim/model/turn';
 import type { CommandRecorder } from './commandRecorder';
+import { LiveJobs, type OtherJobs, ReplayedJobs, type SharedCluster, type Sleep } from './otherJobs';
 import type { ReplayControl } from './replayControl';
-import type { RunningMembers } from './runningMembers';
-import { stretchesMetaName } from './stretches';
 
 // A wait ends at the earliest of: its own end, the answer that it waits for, the deadline of a `timeout`, and the next
 // waking of another job of the script. After that job has run, the wait goes on.
@@ -24,13 +22,9 @@ export interface SessionHooks {
 }
 
 /** The part of `ClusterSession` that the waits use. Each move of the clock is one transaction. */
-interface MovableClock {
-  readonly store: ClusterStore;
-  readonly runningMembers: RunningMembers;
-  readonly currentTimeMs: number;
+interface MovableClock extends SharedCluster {
   readonly nextDueMs: number | undefined;
   read<T>(action: (view: ClusterView) => T): T;
-  finishSlice(): void;
   advanceUntil(done: (view: ClusterView) => boolean, limitMs: number): boolean;
   advanceUntilChange(limitMs: number): boolean;
   settle(limitMs?: number): boolean;
@@ -44,13 +38,43 @@ const forever = Number.POSITIVE_INFINITY;
 /** All waits of one command for the cluster's clock. */
 export class Waits implements ClockWaits {
   private readonly script: ScriptWaits | undefined;
-  private nextWakingAtMs = forever;
+  private readonly otherJobs: OtherJobs;
 
   constructor(
     private readonly clock: MovableClock,
     private readonly hooks: SessionHooks,
   ) {
+    const { replay, recorder } = hooks;
     this.script = hooks.script?.();
+    this.otherJobs = replay
+      ? new ReplayedJobs(clock, replay.otherJobs, recorder)
+      : new LiveJobs(clock, currentCommand().isSleepOfScript ? undefined : this.script, recorder, hooks.flush);
+  }
+
+  /** Defined while the commands of the script work one at a time. */
+  get turns(): ScriptTurns | undefined {
+    const turns = this.hooks.replay || currentCommand().takesNoTurns ? undefined : this.script?.turns;
+    return turns && this.clock.store.view.meta('clockMode') === 'script' ? turns : undefined;
+  }
+
+  /** Whether each running consumer gets a turn in the script, so that none needs real time to react. */
+  get areClientsInScript(): boolean {
+    const { turns } = this;
+    const { otherProcesses, hasConnectedMembers } = this.clock.runningMembers;
+    return !!turns && !hasConnectedMembers && otherProcesses.every((identity) => turns.includes?.(identity));
+  }
+
+  /** Returns a test of whether other commands have changed the cluster or its clock since now. */
+  newsDetector(): () => boolean {
+    const { view } = this.clock.store;
+    const state = () => `${view.past.lastOffset()} ${view.meta('nowMs')} ${view.meta('clockMode')}`;
+    const before = state();
+    return () => state() !== before;
+  }
+
+  /** The time until the cluster's next timer, which may bring an answer. */
+  get untilTimerMs(): number {
+    return Math.max(1, (this.clock.nextDueMs ?? forever) - this.clock.currentTimeMs);
   }
 
   *sleep(ms: number): Waiting<void> {
@@ -96,14 +120,15 @@ export class Waits implements ClockWaits {
    */
   *betweenRounds(
     ms: number,
-    { endsAtChange }: { readonly endsAtChange: boolean },
+    { endsAtChange, hasInput }: { readonly endsAtChange: boolean; readonly hasInput?: () => boolean },
     pause: (ms: number, isWoken?: () => boolean, sleep?: ScriptWaits['sleep']) => Promise<number | undefined>,
   ): Waiting<number | undefined> {
     const untilMs = this.clock.read((view) => view.nowMs + ms);
-    const isWoken = endsAtChange ? this.changeDetector() : undefined;
+    const hasChanged = endsAtChange ? this.changeDetector() : undefined;
+    const isWoken = hasInput ? () => hasInput() || !!hasChanged?.() : hasChanged;
     this.clock.runningMembers.storeOwnMembers();
     const signal = yield* awaited(pause(Math.max(1, Math.min(ms, this.leftMs)), isWoken, this.script?.sleep));
-    // Only the cluster's state decides how far the clock moves, so a link repeats that.
+    // Only the cluster's state and the input decide how far the clock moves, so a link repeats that.
     const restMs = this.clock.read((view) => (isWoken?.() ? 0 : Math.min(ms, untilMs - view.nowMs)));
     if (this.leftMs > 0 && (signal !== undefined || restMs <= 0)) return signal;
     this.clock.advanceUntil(() => false, Math.max(0, Math.min(restMs, this.leftMs)));
@@ -118,9 +143,8 @@ export class Waits implements ClockWaits {
   /** @throws DeadlineReached at the deadline, or after a signal */
   private *wait(ms: number, move: Move, { needsAnswer = true } = {}): Waiting<boolean> {
     if (!(ms > 0)) return move(ms);
-    const { clock } = this;
     let restMs = Math.min(ms, this.leftMs);
-    for (let sleep: Parameters<Waits['giveWay']>[0]; ; ) {
+    for (let sleep: Sleep | undefined; ; ) {
       const sinceMs = this.storedTimeMs;
       const wakingMs = yield* this.giveWay(sleep);
       restMs = Math.max(0, restMs - Math.max(0, this.storedTimeMs - sinceMs));
@@ -130,49 +154,18 @@ export class Waits implements ClockWaits {
       if (wakingMs > restMs || wakingMs === forever || restMs === 0) return false;
       restMs -= wakingMs;
       // Another job must not move the clock past a timer that may bring the answer.
-      const timerMs = Math.max(1, (clock.nextDueMs ?? forever) - clock.currentTimeMs);
-      sleep = needsAnswer ? { ms: Math.min(restMs, timerMs), isWoken: this.changeDetector() } : { ms: restMs };
+      sleep = needsAnswer
+        ? { ms: Math.min(restMs, this.untilTimerMs), isWoken: this.changeDetector() }
+        : { ms: restMs };
     }
   }
 
-  /**
-   * Lets the other jobs work until all of them wait. Returns the time until the first one wakes.
-   * @param sleep before that, they may also move the clock by this time
-   */
-  private *giveWay(sleep?: { readonly ms: number; readonly isWoken?: () => boolean }): Waiting<number> {
-    const { clock, script, hooks } = this;
-    if (!sleep) for (const counter of [hooks.recorder, hooks.replay?.otherJobs]) counter?.countClockWait();
-    if (hooks.replay) return yield* this.giveWayAsRecorded(hooks.replay);
-    if (!script || script.isAlone?.()) return forever;
-    clock.finishSlice();
-    // Other commands may move the clock. They must know that this command's consumers are alive.
-    clock.runningMembers.storeOwnMembers();
-    if (sleep) hooks.flush?.();
-    const [atMs, before] = [clock.currentTimeMs, this.workOfCommands];
-    const { isSignalled = false } = currentCommand();
-    const signal = sleep && (yield* optionalWait(() => script.sleep(sleep.ms, sleep.isWoken, isSignalled)));
-    const wakingMs = signal ? 0 : yield* optionalWait(() => script.msUntilOthersWake(isSignalled));
-    // A job that has changed nothing may still have read the time, and act on that later.
-    const nextWakingAtMs = atMs + (wakingMs ?? forever);
-    const haveOthersRun = !!sleep || nextWakingAtMs !== this.nextWakingAtMs || this.workOfCommands !== before;
-    this.nextWakingAtMs = nextWakingAtMs;
-    if (haveOthersRun) hooks.recorder?.noteGivingWay(clock.store, atMs);
-    this.throwIfSignalled(signal);
-    return Math.max(0, wakingMs ?? forever);
-  }
-
-  private *giveWayAsRecorded({ otherJobs }: ReplayControl): Waiting<number> {
-    const { clock } = this;
-    while (otherJobs && otherJobs.wakingMs <= clock.currentTimeMs) {
-      clock.runningMembers.storeOwnMembers();
-      this.hooks.recorder?.noteGivingWay(clock.store, clock.currentTimeMs);
-      this.throwIfSignalled(yield* awaited(otherJobs.letWork()));
-    }
-    return (otherJobs?.wakingMs ?? forever) - clock.currentTimeMs;
-  }
-
-  private throwIfSignalled(signal: number | undefined): void {
-    if (signal === undefined) return;
+  /** See `OtherJobs`. Returns the time until the first one wakes. */
+  private *giveWay(sleep?: Sleep): Waiting<number> {
+    if (!sleep) this.hooks.recorder?.countClockWait();
+    const result = yield* this.otherJobs.giveWay(sleep);
+    if ('wakingMs' in result) return result.wakingMs;
+    const { signal } = result;
     currentCommand().isSignalled = true;
     this.hooks.recorder?.noteSignal(signal);
     this.clock.runningMembers.forgetOwnMembers();
@@ -191,11 +184,6 @@ export class Waits implements ClockWaits {
   private get storedTimeMs(): number {
     this.clock.finishSlice();
     return Number(this.clock.store.view.meta('nowMs'));
-  }
-
-  /** It differs after any command that a link must repeat. */
-  private get workOfCommands(): string {
-    return `${this.clock.store.view.meta(stretchesMetaName)} ${this.storedTimeMs}`;
   }
 
   private changeDetector(): () => boolean {

@@ -46,7 +46,7 @@ function clusterClock(output: Output, movedBySleep: readonly ClockMode[]): Shell
         timeZone: session.view.meta('timeZone'),
         seed: session.view.meta('seed'),
         isLive: mode === 'live',
-        ...(movedBySleep.includes(mode) && { advance }),
+        ...(movedBySleep.includes(mode) && { advance, takesTurns: mode === 'script' }),
       };
     });
   });

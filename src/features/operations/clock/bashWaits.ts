@@ -29,23 +29,26 @@ export async function runSleep(call: WaitCall, startMs: number): Promise<number>
   return sleepUntil(call, startMs, startMs + Math.round(ms));
 }
 
-async function sleepUntil(call: WaitCall, startMs: number, endMs: number, isAfterSignal = false): Promise<number> {
+async function sleepUntil(call: WaitCall, startMs: number, endMs: number): Promise<number> {
   const timeout = bashTimeoutAround();
   const untilMs = Math.min(endMs, timeout?.deadline.atMs ?? endMs);
   if (!Number.isFinite(untilMs)) return realProgramCodes.onlyThisCall;
   let isOverdue = false;
   const sleeper = bashScriptAround()!.newSleeper(
     () => startMs,
-    () => (isOverdue = true),
+    (cause) => {
+      if (cause === 'moved-clock') isOverdue = true;
+      else call.streams.output.printMessage(realTimeNote(call.streams.language, cause));
+      call.streams.output.flush();
+    },
   );
-  const isLeftBehind = () => !sleeper.isInScript(call.parentId);
   try {
-    const signal = await sleeper.sleep(Math.max(0, untilMs - startMs), isAfterSignal ? isLeftBehind : undefined);
-    if (signal !== undefined) return signal;
-    if (isLeftBehind()) {
+    const ending = await sleeper.sleepForProgram(Math.max(0, untilMs - startMs), call.parentId);
+    if (ending === 'left-behind') {
       sleeper.end();
       return (await currentCommand().sleep(Math.min(endMs - startMs, leftBehindWaitMs))) ?? 0;
     }
+    if (ending !== undefined) return ending;
     const exitCode = await moveClockTo(call, untilMs, isOverdue, untilMs - startMs);
     if (exitCode !== 0 || timeout?.deadline.atMs !== untilMs) return exitCode;
     await timeout.expire();
@@ -56,7 +59,7 @@ async function sleepUntil(call: WaitCall, startMs: number, endMs: number, isAfte
   }
   // Node cannot see whether the script ignores the signal. If it does, the parent is still there.
   const withoutSignals = { ...currentCommand(), sleep: async () => undefined };
-  return runWithState(withoutSignals, () => sleepUntil(call, untilMs, endMs, /* isAfterSignal */ true));
+  return runWithState(withoutSignals, () => sleepUntil(call, untilMs, endMs));
 }
 
 /**

@@ -173,6 +173,7 @@ export class ContainerShell {
       },
       readFile: (path) => this.files.files.read(posixPaths.resolve(folder, path)),
       sleep,
+      takesNoTurns: currentCommand().takesNoTurns,
     };
     this.runningTools++;
     const readLine: Streams['readLine'] = async (prompt, meanwhile) => {

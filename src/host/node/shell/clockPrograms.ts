@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
 import { shellQuote } from '../../../base/text/shell';
 import { unlessFailed } from '../../../base/unlessFailed';
+import { useAndClose } from '../../../base/useAndClose';
 import type { BashScript } from '../../interfaces/processes';
 import { interruptedExitCode, notFoundExitCode } from '../../process/exitCodes';
 import { realProgramCodes, scriptClockCommand, timeoutsVariable } from '../../process/scriptClock';
@@ -9,9 +10,10 @@ import { removeIfExists } from '../removal';
 import { isCallOfBats } from './batsCalls';
 import type { ScriptOwner } from './scriptProcesses';
 import { Sleeper } from './sleeper';
-import { waitForStartingJobs } from './startingJobs';
+import { letJobsWork } from './startingJobs';
 import { childFileOf, timeoutAround } from './timeoutFiles';
 import { passedSignals, TimeoutWatcher } from './timeoutWatcher';
+import { TurnQueue } from './turnQueue';
 
 /** It is beside our `sleep` and `date`, and has their files. */
 const folderName = '.kafka-lab-clock';
@@ -56,31 +58,29 @@ export function scriptOnPath(path: string): BashScript | undefined {
     .map((each) => join(each, folderName));
   const folder = folders.find((each) => isAbsolute(each) && existsSync(each));
   if (folder === undefined) return undefined;
-  const owner = (): ScriptOwner => JSON.parse(readFileSync(join(folder, 'owner'), 'utf8'));
-  const newSleeper = (nowMs: () => number, onOverdue?: () => void) =>
-    new Sleeper(join(folder, 'sleepers'), owner(), nowMs, onOverdue);
+  // The script may have ended meanwhile.
+  const owner = unlessFailed((): ScriptOwner => JSON.parse(readFileSync(join(folder, 'owner'), 'utf8')));
+  if (!owner) return undefined;
+  const newQueue = () => new TurnQueue(folder, owner);
+  const hold = () => {
+    const { files } = newQueue();
+    files.announce({ state: 'working' });
+    return { close: () => files.withdraw() };
+  };
   return {
     forgetClockMode: () => unlessFailed(() => removeIfExists(join(folder, otherClockName))),
-    newSleeper,
-    waitForStartingJobs: (hasScriptClock) =>
-      waitForStartingJobs(
-        folder,
-        owner(),
-        newSleeper(() => 0),
-        hasScriptClock,
-      ),
-    holdClock: (action) => {
-      const sleeper = newSleeper(() => 0);
-      sleeper.holdAt(0);
-      try {
-        return action();
-      } finally {
-        sleeper.end();
-      }
+    newSleeper: (nowMs, noteRealTime) => new Sleeper(newQueue(), nowMs, noteRealTime),
+    letJobsWork: (state) => letJobsWork(newQueue(), state),
+    holdClock: (action) => useAndClose(hold(), action),
+    timeoutAround: (environment, clusterPath) => {
+      const timeout = timeoutAround(environment, clusterPath);
+      const expire = () => {
+        const { close } = hold();
+        return timeout!.expire().finally(close);
+      };
+      return timeout && { ...timeout, expire };
     },
-    timeoutAround,
-    watchTimeout: (watch) =>
-      new TimeoutWatcher(timeoutFile(folder, `${watch.parentId}`), newSleeper(watch.nowMs), watch).run(),
+    watchTimeout: (watch) => new TimeoutWatcher(timeoutFile(folder, `${watch.parentId}`), newQueue(), watch).run(),
   };
 }
 

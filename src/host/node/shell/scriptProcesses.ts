@@ -1,6 +1,8 @@
-import { readlinkSync } from 'node:fs';
-import { unlessFailed } from '../../../base/unlessFailed';
-import { allProcesses, type ListedProcess, withBusiestThread } from '../processList';
+import { readdirSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { succeeds, unlessFailed } from '../../../base/unlessFailed';
+import { type ListedProcess, type ProcessTree, processTree } from '../processList';
+import { processIdentity } from '../runningProcess';
 
 /** The process that has started a script, or whose `cluster.env` the script has. */
 export interface ScriptOwner {
@@ -9,56 +11,101 @@ export interface ScriptOwner {
 }
 
 /**
- * The other processes of the script to which this process belongs. Empty on a system that lists no processes.
- * Undefined if this process no longer descends from the owner.
+ * What the commands of a script remember about a job, in the name of a file:
+ * - adopted: its parent has ended, but it still belongs to the script
+ * - noted: it has printed a note about that
+ * - endless: it does not stop working, so only sleeps wait for it
  */
-export function otherProcessesOfScript(owner: ScriptOwner): readonly ListedProcess[] | undefined {
-  const all = new Map(allProcesses().map((each) => [each.id, each]));
-  if (!all.has(process.pid)) return [];
-  let root = all.get(process.pid);
-  // A test may run several scripts, and other programs beside them.
-  while (root && (owner.runsTools ? root.id : root.parentId) !== owner.id) {
-    root = root.id > 1 ? all.get(root.parentId) : undefined;
+type JobMark = 'adopted' | 'noted' | 'endless';
+
+/** The processes of the script around a command, at one moment. On Windows there are none. */
+export class ScriptProcesses {
+  /** In the order of the script: earlier processes come first, and a process comes after all that it has started. */
+  readonly all: readonly ListedProcess[];
+  /** The command's process, its parent, and so on. */
+  readonly ancestry: readonly ListedProcess[];
+  /** The first process of the command's job, if that no longer descends from the owner. */
+  readonly leftJob: ListedProcess | undefined;
+  readonly hasOwner: boolean;
+  private readonly tree = processTree();
+
+  /** @param folder has the marks */
+  constructor(
+    private readonly folder: string,
+    owner: ScriptOwner,
+    commandId: number,
+  ) {
+    const { tree } = this;
+    const isRoot = ({ id, parentId }: ListedProcess) => id === owner.id || (!owner.runsTools && parentId === owner.id);
+    this.ancestry = ancestryOf(tree, commandId, isRoot);
+    // A test may run several scripts, and other programs beside them.
+    let root = this.ancestry.find(isRoot);
+    if (!root) {
+      const ofOwner = ancestryOf(tree, owner.id, () => false);
+      this.ancestry = this.ancestry.filter(({ id }) => !ofOwner.some((each) => each.id === id));
+      this.leftJob = this.ancestry.at(-1);
+      root = ofOwner[0];
+      if (root && this.leftJob) this.mark('adopted', this.leftJob);
+    }
+    this.hasOwner = root !== undefined;
+    this.all = root ? [...this.marked('adopted'), ...withDescendants(tree, root)] : [];
   }
-  if (!root) return undefined;
-  const found = withDescendants(root, [...all.values()]);
-  return found.filter(({ id, state }) => id !== process.pid && state !== 'Z').map(withBusiestThread);
+
+  /** -1 for a process of another script. */
+  placeOf(id: number): number {
+    return this.all.findIndex((each) => each.id === id);
+  }
+
+  isAncestor(id: number): boolean {
+    return this.ancestry.some((each) => each.id === id);
+  }
+
+  /** Returns whether the mark is new. */
+  mark(mark: JobMark, { id }: ListedProcess): boolean {
+    return succeeds(() => writeFileSync(join(this.folder, `${mark}_${processIdentity(id)}`), '', { flag: 'wx' }));
+  }
+
+  /** The processes of the jobs with this mark. */
+  marked(mark: JobMark): readonly ListedProcess[] {
+    return (unlessFailed(() => readdirSync(this.folder)) ?? []).flatMap((name) => {
+      const [prefix, identity = ''] = name.split('_');
+      const first = prefix === mark ? this.tree.get(Number.parseInt(identity, 10)) : undefined;
+      return first && processIdentity(first.id) === identity ? withDescendants(this.tree, first) : [];
+    });
+  }
+
+  /** The processes whose output reaches a process through pipes, also through filters. Only Linux shows that. */
+  writersTo(readerId: number): readonly number[] {
+    const found = new Set([readerId]);
+    for (const reader of found) {
+      const input = pipeAt(reader, 0);
+      for (const { id } of input ? this.all : []) if (pipeAt(id, 1) === input) found.add(id);
+    }
+    return [...found].slice(1);
+  }
 }
 
-/** The jobs that the script has started before this process. Each has its descendants after its first process. */
-export function earlierJobs(owner: ScriptOwner): readonly (readonly ListedProcess[])[] {
-  const others = otherProcessesOfScript(owner) ?? [];
-  const childrenOf = (parent: number) => others.filter(({ parentId }) => parentId === parent);
-  const ancestry = [{ id: process.pid, parentId: process.ppid }];
-  for (const { parentId } of ancestry) ancestry.push(...others.filter(({ id }) => id === parentId));
-  const jobs = ancestry.flatMap((own) => childrenOf(own.parentId).filter(({ id }) => id < own.id));
-  return jobs.map((first) => withDescendants(first, others));
+function pipeAt(id: number, descriptor: number): string | undefined {
+  const status = unlessFailed(() => statSync(`/proc/${id}/fd/${descriptor}`));
+  return status?.isFIFO() ? `${status.dev} ${status.ino}` : undefined;
 }
 
-function withDescendants(first: ListedProcess, all: readonly ListedProcess[]): readonly ListedProcess[] {
-  const found = [first];
-  for (const { id } of found) found.push(...all.filter(({ parentId }) => parentId === id));
-  return found;
+function ancestryOf(tree: ProcessTree, id: number, isLast: (each: ListedProcess) => boolean): ListedProcess[] {
+  const own = tree.get(id);
+  if (!own) return [];
+  return isLast(own) || id <= 1 ? [own] : [own, ...ancestryOf(tree, own.parentId, isLast)];
+}
+
+function withDescendants(tree: ProcessTree, parent: ListedProcess): readonly ListedProcess[] {
+  return [...tree.childrenOf(parent.id).flatMap((child) => withDescendants(tree, child)), parent];
 }
 
 /** The children of a process, except this one. Their own descendants follow, unless `onlyChildren` is true. */
 export function processesBelow(rootId: number, onlyChildren = false): readonly ListedProcess[] {
-  const all = allProcesses().filter(({ id, state }) => id !== process.pid && state !== 'Z');
-  const childrenOf = (parent: number) => all.filter(({ parentId }) => parentId === parent);
+  const tree = processTree();
+  const childrenOf = (parent: number) =>
+    tree.childrenOf(parent).filter(({ id, state }) => id !== process.pid && state !== 'Z');
   const found = childrenOf(rootId);
   if (!onlyChildren) for (const { id } of found) found.push(...childrenOf(id));
   return found;
-}
-
-const toolLine = /(?:sh|node|\.cjs)[\0 ](?!-c)[^\0\n]*\/(?:kafka-|zookeeper-|docker)[\w-]*(?:\.sh|\.cjs)?(?:[\0 ]|$)/m;
-
-/** Whether a process has the name of one of our commands, after that of sh or Node. */
-export const isTool = ({ commandLine }: ListedProcess): boolean => toolLine.test(commandLine());
-
-/** Whether a pipe leads from the output of one process to the input of another. Only Linux shows that. */
-export function writesTo(writerId: number, readerId: number): boolean {
-  const [output, input] = [`${writerId}/fd/1`, `${readerId}/fd/0`].map((end) =>
-    unlessFailed(() => readlinkSync(`/proc/${end}`)),
-  );
-  return output === input && output?.startsWith('pipe:') === true;
 }

@@ -1,39 +1,51 @@
-import { existsSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
-import { unlessFailed } from '../../../base/unlessFailed';
-import { isWorking } from '../processList';
-import { earlierJobs, type ScriptOwner } from './scriptProcesses';
-import { minPatienceMs, pollMs, quietPolls, type Sleeper } from './sleeper';
+import { allProcesses, isWorking, type ListedProcess } from '../processList';
+import { commandIn } from './ownCommands';
+import { Stillness } from './stillness';
+import type { TurnQueue } from './turnQueue';
 
-/**
- * See `BashScript`. A job that has waited once gets a file in the folder, so that it delays no later command.
- * @param sleeper its time is always 0, so it holds the clock, and other processes know that it does not sleep
- */
-export async function waitForStartingJobs(
-  folder: string,
-  owner: ScriptOwner,
-  sleeper: Sleeper,
-  hasScriptClock: () => boolean,
-): Promise<void> {
-  const fileOf = (id: number) => join(folder, `started-${id}`);
-  const startingJobs = () => earlierJobs(owner).filter(([first]) => !existsSync(fileOf(first!.id)));
-  let jobs = startingJobs();
-  if (jobs.length === 0 || !hasScriptClock()) return;
-  sleeper.holdAt(0);
-  const endMs = performance.now() + minPatienceMs;
-  for (let quiet = 0, lastIds = ''; jobs.length > 0 && quiet < quietPolls && performance.now() < endMs; ) {
-    await delay(pollMs);
-    const sleeps = sleeper.otherSleeps();
-    jobs = startingJobs();
-    const works = jobs.flat().some((each) => {
-      const sleep = sleeps.find(({ id }) => id === each.id);
-      return sleep ? sleep.untilMs === 0 : isWorking(each);
-    });
-    const ids = jobs.flatMap((job) => job.map(({ id }) => id)).join();
-    quiet = !works && ids === lastIds ? quiet + 1 : 0;
-    lastIds = ids;
+// A job has started when its processes are still. With a script clock, each command waits for that. With another
+// clock, only a tool that finds no server does.
+
+const serverPollMs = 50;
+/** Kafka's admin client tries this long (default.api.timeout.ms). */
+const maxServerWaitMs = 60_000;
+
+/** See `BashScript`. */
+export async function letJobsWork(queue: TurnQueue, state: 'starting' | 'ending'): Promise<boolean> {
+  const { files } = queue;
+  const mayComeFirst = () => files.others().some((each) => each.isWakeable || /woken|ending/.test(each.state));
+  const isAlone = () => queue.listProcesses().placeOf(files.commandId) <= 0 && files.others().length === 0;
+  if (state === 'ending' ? !mayComeFirst() : isAlone()) return true;
+  const result = await queue.waitForTurn({ state }, { awaits: state === 'starting' ? 'earlier' : 'all' });
+  files.withdraw();
+  // A slow program before a pipe gives the same input, whenever the command begins to read it.
+  if (result === 'turn' || queue.listProcesses().writersTo(files.commandId).length > 0) return true;
+  queue.giveUpOnOtherJobs();
+  return false;
+}
+
+/** See `Processes`. */
+export function startingServers(): Promise<void> | undefined {
+  return startScripts().length > 0 ? waitForStartScripts() : undefined;
+}
+
+async function waitForStartScripts(): Promise<void> {
+  const stillness = new Stillness();
+  for (const endMs = performance.now() + maxServerWaitMs; performance.now() < endMs; ) {
+    const scripts = startScripts();
+    // A broker is also still while it waits for ZooKeeper. After its start, it changes its command line.
+    if (stillness.look(scripts) && !scripts.some(({ commandLine }) => commandIn(commandLine())?.isInNode)) return;
+    await new Promise((resolve) => setTimeout(resolve, serverPollMs));
   }
-  for (const [first] of jobs) unlessFailed(() => writeFileSync(fileOf(first!.id), ''));
-  sleeper.end();
+}
+
+/** Those of the same terminal or script. A command line is empty while the process changes its program. */
+function startScripts(): readonly ListedProcess[] {
+  const all = allProcesses();
+  const ownSession = all.find(({ id }) => id === process.pid)?.session;
+  return all.filter(({ session, state, commandLine }) => {
+    if (session !== ownSession || 'TtZ'.includes(state)) return false;
+    const line = commandLine();
+    return line === '' ? isWorking({ state }) : commandIn(line)?.name.endsWith('-server-start');
+  });
 }

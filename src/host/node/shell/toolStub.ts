@@ -22,6 +22,7 @@ import { signalExitCodes } from '../../process/exitCodes';
 import { Output } from '../../terminal/output';
 import type { InputChunk, Streams } from '../../terminal/streams';
 import { processIdentity, sleepSync } from '../runningProcess';
+import { pollEvents } from '../signals';
 import { mayHaveReader } from '../terminal/processStreams';
 
 // A shell function would be faster than a stub, but `set -x`, traps, `kill` and `xargs` would not treat it as a
@@ -117,10 +118,7 @@ export class ToolStub {
     this.isInputFile = input === 'file';
     this.isErrorTerminal = errors === 'terminal';
     this.orders = openSync(`${at}.orders`, 'r+');
-    // Opening a pipe for reading waits for a writer, and the stub may be dead. So this process is a writer meanwhile.
-    const writer = openSync(`${at}.replies`, 'r+');
-    this.replies = openSync(`${at}.replies`, 'r');
-    closeSync(writer);
+    this.replies = openForReading(`${at}.replies`);
     this.readReply();
   }
 
@@ -135,7 +133,7 @@ export class ToolStub {
       readInput: () => {
         const chunks = new ChunkCollector(['Standard input']);
         for (let chunk = this.takeInput(); chunk !== 'end'; chunk = this.takeInput()) {
-          if (chunk === 'nothing') sleepSync(1);
+          if (chunk === 'nothing') this.blockForInput();
           else chunks.add(chunk);
         }
         return chunks.bytes();
@@ -214,6 +212,13 @@ export class ToolStub {
     return this.readChunk();
   }
 
+  /** Later reads wait for input. A process that polls would look busy to its script. */
+  private blockForInput(): void {
+    const polled = this.input!;
+    this.input = openForReading(`${this.at}.input`);
+    closeSync(polled);
+  }
+
   private readChunk(): InputChunk {
     try {
       const length = readSync(this.input!, this.chunk);
@@ -234,12 +239,20 @@ export class ToolStub {
     }
     const untilMs = performance.now() + ms;
     for (;;) {
-      await delay(Math.min(Math.max(0, untilMs - performance.now()), pollMs));
+      await (ms > 0 ? delay(Math.min(Math.max(0, untilMs - performance.now()), pollMs)) : pollEvents());
       if (!this.order('true')) return killedExitCode;
       if (existsSync(`${this.at}.signal`)) return Number.parseInt(readFileSync(`${this.at}.signal`, 'utf8'), 10);
       if (shouldWake?.() || performance.now() >= untilMs) return undefined;
     }
   }
+}
+
+/** Opening a pipe for reading waits for a writer, and that may be dead. So this process is a writer meanwhile. */
+function openForReading(pipe: string): number {
+  const writer = openSync(pipe, 'r+');
+  const reader = openSync(pipe, 'r');
+  closeSync(writer);
+  return reader;
 }
 
 /** Most calls of a script have the same variables. */

@@ -19,13 +19,10 @@ export const timeout: Command = async (context, args) => {
   const none = { untilMs: Number.POSITIVE_INFINITY, signal: 0 };
   // A tool's wait moves the clock in one step. So of several jobs, that with the shortest limit begins.
   if (usesClock)
-    await task.scheduler.timers.during(
-      startMs,
-      0,
-      (timer) => task.waitUntil(() => timer.isOver),
-      'limit',
-      pending[0]?.untilMs,
-    );
+    await task.scheduler.timers.during(startMs, 0, (timer) => task.waitUntil(() => timer.isOver), 'limit', [
+      pending[0]?.untilMs ?? 0,
+      ...task.place,
+    ]);
   const child = task.startChild((own) =>
     runToEnd(subshellOf(context, { task: own }), (subshell) => subshell.runner.runWords(subshell, call.words)),
   );

@@ -241,6 +241,15 @@ export class ProducerClient {
     return dueMs - ownMs;
   }
 
+  /** The time until `poll` has work again if nothing in the cluster changes, ms. Infinity if all is done. */
+  get timeUntilNextWorkMs(): number {
+    const { ownMs } = this.environment.clock;
+    const lingerEnds = [...this.openBatches.values()].map(
+      ({ createdMs }) => createdMs + this.settings.lingerMs - ownMs,
+    );
+    return Math.max(1, Math.min(...lingerEnds, this.timeUntilDueMs, this.sender.timeUntilNextWorkMs()));
+  }
+
   get isAwaitingAnswer(): boolean {
     return this.sender.isAwaitingAnswer;
   }

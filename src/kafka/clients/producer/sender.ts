@@ -149,7 +149,7 @@ export class Sender {
   }
 
   /** The time until there is work again if nothing in the cluster changes, ms. */
-  private timeUntilNextWorkMs(): number {
+  timeUntilNextWorkMs(): number {
     const { ownMs } = this.metadata.cluster.clientContext.environment.clock;
     const next = [...this.queues.values()].map(([first]) => {
       const { request, notBeforeMs, deadlineMs } = first!;

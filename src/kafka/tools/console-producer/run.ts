@@ -8,7 +8,7 @@ import { printLog } from '../output';
 import { runCommand } from '../runCommand';
 import { InputChunks, LineSplitter } from '../standardInput';
 import { orThrow, Thrown } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { ScriptInput, Tool, ToolContext } from '../tool';
 import { lineReader, ReaderError } from './lineReader';
 import { type ConsoleProducerOptions, parseConsoleProducerOptions } from './options';
 import { versions } from './versions';
@@ -43,8 +43,8 @@ function fail(context: ToolContext, thrown: JavaException): number {
 }
 
 /**
- * Sends lines as they arrive. While more input may come, waiting takes real time. After the end of the input, waiting
- * moves the cluster's clock.
+ * Sends lines as they arrive. While more input may come, waiting takes real time, unless a script's clock decides.
+ * After the end of the input, waiting moves the cluster's clock.
  */
 function* produce(context: ToolContext, options: ConsoleProducerOptions): Waiting<number> {
   const producer = orThrow(ProducerClient.create(context.environment, options.producerProperties));
@@ -81,10 +81,11 @@ function* produce(context: ToolContext, options: ConsoleProducerOptions): Waitin
 /** Reads and sends lines until the input ends. Returns an exit code if the user stopped the tool. */
 function* sendLines(
   context: ToolContext,
-  { topic, sync, isLingerGiven, readerProperties }: ConsoleProducerOptions,
+  options: ConsoleProducerOptions,
   producer: ProducerClient,
   input: InputChunks,
 ): Waiting<number | undefined> {
+  const { topic, sync, isLingerGiven, readerProperties } = options;
   const parseRecords = lineReader(readerProperties, versions[context.profile.toolVersion].readerMessageStyle);
   const splitter = new LineSplitter();
   const prompt = () => context.isTerminal && context.write('>');
@@ -101,10 +102,18 @@ function* sendLines(
   prompt();
   yield* awaited(context.prepareToPoll());
   let isLikeFile = context.isClockManual && !context.isTerminal;
-  for (;;) {
-    // 'nothing' means that no input is available yet.
-    const chunk = input.nextChunk();
+  // 'nothing' means that no input is available yet.
+  let chunk = input.nextChunk();
+  const mayGoOn = () => chunk === 'nothing' || input.peek() !== 'end';
+  const script = isLikeFile && mayGoOn() ? context.beginScriptInput?.() : undefined;
+  for (; ; chunk = input.nextChunk()) {
     if (chunk === 'end') return yield* send(splitter.end());
+    if (script) {
+      const exitCode =
+        chunk === 'nothing' ? yield* waitInScript(script, producer, input, options) : yield* send(splitter.add(chunk));
+      if (exitCode !== undefined) return exitCode;
+      continue;
+    }
     // After the end of the input, the producer may wait by moving the cluster's clock. Before that, it uses real time.
     // No read may come between 'nothing' and its wait, because a link would replay that wait as a quiet one.
     producer.isBlocking = isLikeFile || (chunk !== 'nothing' && input.peek() === 'end');
@@ -115,6 +124,25 @@ function* sendLines(
         : yield* send(splitter.add(chunk));
     if (exitCode !== undefined) return exitCode;
   }
+}
+
+/** Like `waitForInput`, under a script clock. The records are sent before the clock moves, or after their linger. */
+function* waitInScript(
+  script: ScriptInput,
+  producer: ProducerClient,
+  input: InputChunks,
+  { sync, isLingerGiven }: ConsoleProducerOptions,
+): Waiting<number | undefined> {
+  // Only the waits may read, because a link gives the input to the wait before its read.
+  let hasInput = false;
+  const look = () => (hasInput ||= input.peek() !== 'nothing');
+  let exitCode = yield* awaited(script.waitForWriters(look));
+  while (exitCode === undefined && !hasInput) {
+    producer.isBlocking = sync;
+    yield* producer.poll(isLingerGiven);
+    exitCode = yield* script.wait(producer.timeUntilNextWorkMs, look);
+  }
+  return exitCode;
 }
 
 /**

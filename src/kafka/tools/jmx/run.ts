@@ -40,6 +40,7 @@ function* report(context: ToolContext, options: JmxOptions): Waiting<number> {
     if (values.size === expected + 1) printLines(context, reportLines(keys, values, format));
     if (intervalMs === undefined) return 0;
     context.waitsInRealTime = true;
+    context.noteRealInterval?.();
     const exitCode = yield* pauseForInterval(context, intervalMs);
     if (exitCode !== undefined) return exitCode;
   }

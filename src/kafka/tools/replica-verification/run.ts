@@ -47,6 +47,7 @@ function* verify(context: ToolContext, options: ReplicaVerificationOptions): Wai
   context.out(`${now()}: verification process is started${finalPunctuation}`);
   context.waitsInRealTime = true;
   for (;;) {
+    context.noteRealInterval?.();
     const exitCode = yield* pauseForInterval(context, options.reportIntervalMs);
     if (exitCode !== undefined) return exitCode;
     const maxLag = yield* findMaxLag(admin, partitions);

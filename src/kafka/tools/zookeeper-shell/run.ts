@@ -58,7 +58,8 @@ function* runShell(context: ToolContext, release: ShellRelease): Waiting<number>
     const chunk = input.nextChunk();
     // 'nothing' means that no new input has arrived yet.
     if (chunk === 'nothing') {
-      const ctrlCExitCode = yield* awaited(context.pause(watchPollMs, () => input.peek() !== 'nothing'));
+      const hasInput = () => input.peek() !== 'nothing';
+      const ctrlCExitCode = yield* awaited(context.pauseUntilNews(watchPollMs, hasInput, hasInput));
       if (ctrlCExitCode !== undefined) return ctrlCExitCode;
       shell.printChanges();
       continue;
