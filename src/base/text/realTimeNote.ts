@@ -6,7 +6,7 @@ const notes = {
     "Real time has moved the cluster's clock, because a command took too long. Another run may give other results.",
   'busy-job': 'This command no longer waits for a job that keeps working. Another run may give other results.',
   'left-job':
-    'The script that started this job has ended, so its sleep may end early or late. Another run may give other results.',
+    'The parent of this job has ended, so its sleep may end early or late. Another run may give other results.',
   interval: "Without timeout, this tool's interval is real time. Another run may give other results.",
 } as const;
 

@@ -71,7 +71,7 @@ export interface ScriptWaits {
   readonly turns?: ScriptTurns | undefined;
 }
 
-/** The waits that do not move the clock. See host/process/jobOrder. Each returns the exit code after a signal. */
+/** The waits that do not move the clock. See base/jobOrder. Each returns the exit code after a signal. */
 export interface ScriptTurns {
   /** Returns when there is input, or when the script can write none at the present time. */
   waitForWriters(hasInput: () => boolean): Promise<number | undefined>;

@@ -1,6 +1,6 @@
+import { type Readiness, readinesses } from '../../base/jobOrder';
 import type { CommandState } from '../interfaces/processes';
 import { currentCommand, runWithState } from '../process/commandState';
-import { type Readiness, readinesses } from '../process/jobOrder';
 import { FatalError, Signalled } from './errors';
 import { comparePlaces, type Place } from './places';
 import { Timers } from './timers';
@@ -131,7 +131,7 @@ export class Scheduler {
     );
   }
 
-  /** Lets all tasks work that come before this one. See host/process/jobOrder. */
+  /** Lets all tasks work that come before this one. See base/jobOrder. */
   waitAsReady(readiness: Readiness, { place }: Task, command?: CommandState): Promise<void> {
     const ready = { priority: readinesses.indexOf(readiness), place, lastTurn: this.turns + maxPassedTurns };
     return this.wait(() => true, 0, command, ready);

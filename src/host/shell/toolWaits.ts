@@ -1,7 +1,7 @@
+import { quietInputMs } from '../../base/jobOrder';
 import type { CommandState, ScriptTurns, ScriptWaits } from '../interfaces/processes';
 import { currentCommand } from '../process/commandState';
 import { interruptedExitCode } from '../process/exitCodes';
-import { quietInputMs } from '../process/jobOrder';
 import { clockOf, noteRealTime, rankOfSleep } from './clock';
 import type { Context } from './context';
 import type { Sleep } from './tasks';

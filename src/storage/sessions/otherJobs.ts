@@ -38,14 +38,14 @@ export class LiveJobs implements OtherJobs {
 
   constructor(
     private readonly cluster: SharedCluster,
-    private readonly script: ScriptWaits | undefined,
+    private readonly script: ScriptWaits,
     private readonly recorder: CommandRecorder | undefined,
     private readonly flush: (() => void) | undefined,
   ) {}
 
   *giveWay(sleep?: Sleep): Waiting<AfterOthers> {
     const { cluster, script } = this;
-    if (!script || script.isAlone?.()) return { wakingMs: forever };
+    if (script.isAlone?.()) return { wakingMs: forever };
     cluster.finishSlice();
     // Other commands may move the clock. They must know that this command's consumers are alive.
     cluster.runningMembers.storeOwnMembers();
@@ -73,13 +73,12 @@ export class LiveJobs implements OtherJobs {
 export class ReplayedJobs implements OtherJobs {
   constructor(
     private readonly cluster: SharedCluster,
-    private readonly recorded: RecordedJobs | undefined,
+    private readonly recorded: RecordedJobs,
     private readonly recorder: CommandRecorder | undefined,
   ) {}
 
   *giveWay(sleep?: Sleep): Waiting<AfterOthers> {
     const { cluster, recorded } = this;
-    if (!recorded) return { wakingMs: forever };
     if (!sleep) recorded.countClockWait();
     while (recorded.wakingMs <= cluster.currentTimeMs) {
       cluster.runningMembers.storeOwnMembers();

@@ -38,17 +38,13 @@ const forever = Number.POSITIVE_INFINITY;
 /** All waits of one command for the cluster's clock. */
 export class Waits implements ClockWaits {
   private readonly script: ScriptWaits | undefined;
-  private readonly otherJobs: OtherJobs;
+  private otherJobs: OtherJobs | undefined;
 
   constructor(
     private readonly clock: MovableClock,
     private readonly hooks: SessionHooks,
   ) {
-    const { replay, recorder } = hooks;
     this.script = hooks.script?.();
-    this.otherJobs = replay
-      ? new ReplayedJobs(clock, replay.otherJobs, recorder)
-      : new LiveJobs(clock, currentCommand().isSleepOfScript ? undefined : this.script, recorder, hooks.flush);
   }
 
   /** Defined while the commands of the script work one at a time. */
@@ -163,6 +159,8 @@ export class Waits implements ClockWaits {
   /** See `OtherJobs`. Returns the time until the first one wakes. */
   private *giveWay(sleep?: Sleep): Waiting<number> {
     if (!sleep) this.hooks.recorder?.countClockWait();
+    this.otherJobs ??= this.findOtherJobs();
+    if (!this.otherJobs) return forever;
     const result = yield* this.otherJobs.giveWay(sleep);
     if ('wakingMs' in result) return result.wakingMs;
     const { signal } = result;
@@ -170,6 +168,13 @@ export class Waits implements ClockWaits {
     this.hooks.recorder?.noteSignal(signal);
     this.clock.runningMembers.forgetOwnMembers();
     throw new DeadlineReached(signal);
+  }
+
+  private findOtherJobs(): OtherJobs | undefined {
+    const { clock, script } = this;
+    const { replay, recorder, flush } = this.hooks;
+    if (replay) return replay.otherJobs && new ReplayedJobs(clock, replay.otherJobs, recorder);
+    return script && !currentCommand().isSleepOfScript ? new LiveJobs(clock, script, recorder, flush) : undefined;
   }
 
   private reachDeadline(): DeadlineReached {

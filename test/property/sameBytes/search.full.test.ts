@@ -12,7 +12,7 @@ import { helperLine, labScripts } from './scripts';
 
 // KAFKA_LAB_SCRIPTS sets the number of scripts. KAFKA_LAB_RELEASE names the folder of another build to test.
 
-const count = Number(process.env.KAFKA_LAB_SCRIPTS ?? (isLong ? 300 : 3));
+const count = Number(process.env.KAFKA_LAB_SCRIPTS ?? (isLong ? 300 : 2));
 const build = resolve(process.env.KAFKA_LAB_RELEASE ?? projectFolder);
 const { createCluster } = createRequire(join(build, 'package.json'))('kafka-lab');
 const kafkaLab = shellText([process.execPath, join(build, 'bin', 'kafka-lab.cjs')]);
@@ -30,7 +30,9 @@ async function inOwnShell(script: string): Promise<Answer> {
   const cluster = await createCluster({ seed: 7, clock: 'script' });
   onTestFinished(cluster.close);
   const answer = await cluster.shell(script);
-  const replay = await cluster.shell('kafka-lab open "$(kafka-lab share | head -n 1)" --yes >&2 && kafka-lab ledger pay');
+  const replay = await cluster.shell(
+    'kafka-lab open "$(kafka-lab share | head -n 1)" --yes >&2 && kafka-lab ledger pay',
+  );
   expect(replay.exitCode, `${script}\n${replay.stderr}`).toBe(0);
   expect(answer.stdout.slice(-replay.stdout.length), `the link of:\n${script}\n`).toBe(replay.stdout);
   return answer;

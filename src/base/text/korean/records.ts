@@ -87,8 +87,8 @@ export const recordSentences = {
   '{0} (manual: it stands still between commands)': '{0}, 수동(manual): 명령으로 진행할 때까지 멈춰 있음',
   'This command no longer waits for a job that keeps working. Another run may give other results.':
     '쉬지 않고 실행 중인 작업이 있어 더 기다리지 않고 진행합니다. 다시 실행하면 결과가 달라질 수 있습니다.',
-  'The script that started this job has ended, so its sleep may end early or late. Another run may give other results.':
-    '이 작업을 시작한 스크립트가 종료되어 sleep이 일찍 또는 늦게 끝날 수 있습니다. 다시 실행하면 결과가 달라질 수 있습니다.',
+  'The parent of this job has ended, so its sleep may end early or late. Another run may give other results.':
+    '이 작업의 부모 프로세스가 종료되어 sleep이 일찍 또는 늦게 끝날 수 있습니다. 다시 실행하면 결과가 달라질 수 있습니다.',
   "Without timeout, this tool's interval is real time. Another run may give other results.":
     'timeout 없이 실행하면 이 도구의 주기는 실제 시간을 따릅니다. 다시 실행하면 결과가 달라질 수 있습니다.',
   'A sleep has ended {0} late, because another command has moved the clock without waiting for it.':

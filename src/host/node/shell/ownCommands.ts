@@ -2,8 +2,10 @@ import { basename } from 'node:path';
 import type { ListedProcess } from '../processList';
 
 /** The program, our launcher if the command has come from `env --clock` or `cluster.env`, and the command. */
-const commandPattern =
-  /^(?<program>[^\0]+?)[\0 ](?!-)(?:[^\0]*\/start\.cjs\0)?(?:[^\0]*?\/)??(?<name>(?:kafka-|zookeeper-|docker)[\w-]*)(?:\.sh|\.cjs)?(?:[\0 ]|$)/;
+const commandPattern = new RegExp(
+  String.raw`^(?<program>[^\0]+?)[\0 ](?!-)(?:[^\0]*/start\.cjs\0)?(?:[^\0]*?/)??` +
+    String.raw`(?<name>(?:kafka-|zookeeper-|docker)[\w-]*)(?:\.sh|\.cjs)?(?:[\0 ]|$)`,
+);
 
 /** Our command that sh or Node runs with this command line. */
 export function commandIn(line: string): { readonly name: string; readonly isInNode: boolean } | undefined {

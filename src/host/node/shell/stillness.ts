@@ -24,7 +24,8 @@ export class Stillness {
     const runs = activities.map((each) => each.runs).join();
     const works = activities.some((each) => each.works) || processes.some(isHeldUp);
     const isNew = works || ids !== this.ids;
-    this.isExact = !works && activities.every((each) => each.runs !== '') && (isNew || runs === this.runs);
+    const hasCounts = process.platform !== 'win32' && activities.every((each) => each.runs !== '');
+    this.isExact = !works && hasCounts && (isNew || runs === this.runs);
     if (isNew) this.doubtfulPolls = 0;
     // A program that polls, such as a server, runs between any two looks. It is still if no look finds it at work.
     const isStill = !isNew && (this.isExact || ++this.doubtfulPolls > quietPolls);

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { quietInputMs } from '../../process/jobOrder';
+import { quietInputMs } from '../../../base/jobOrder';
 import type { ListedProcess } from '../processList';
 import { type ScriptOwner, ScriptProcesses } from './scriptProcesses';
 import { Stillness, systemMs } from './stillness';

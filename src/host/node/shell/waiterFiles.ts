@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readinesses } from '../../../base/jobOrder';
 import { succeeds, unlessFailed } from '../../../base/unlessFailed';
 import { currentCommand } from '../../process/commandState';
-import { readinesses } from '../../process/jobOrder';
 import { waitChannelOf } from '../processList';
 import { removeIfExists } from '../removal';
 import { isRunning, processExists } from '../runningProcess';
