@@ -47,6 +47,8 @@ const maxCollectedMegabytes = 128;
 export class Pipe implements Source, Sink {
   isWriterDone = false;
   isReaderGone = false;
+  /** Its data comes from a writer that sleeps on a script clock. */
+  isPaced = false;
   private chunks: Uint8Array[] = [];
   private size = 0;
 

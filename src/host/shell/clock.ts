@@ -1,6 +1,7 @@
 import type { TimeLimit } from '../../base/deadline';
 import { passedSleepNote, realTimeNote } from '../../base/text/realTimeNote';
 import type { ShellClock } from '../interfaces/shell';
+import { Pipe } from './channels';
 import { type Context, printError } from './context';
 import { CommandError } from './errors';
 import type { Place } from './places';
@@ -16,7 +17,9 @@ export function clockOf({ state }: Context): ShellClock {
 export async function sleepFor(context: Context, ms: number): Promise<void> {
   const { state, task } = context;
   const { time } = state.system;
-  const { advance, realWaitMs, isLive } = clockOf(context);
+  const { advance, realWaitMs, isLive, takesTurns } = clockOf(context);
+  const output = context.channels.get(1)?.sink;
+  if (takesTurns && output instanceof Pipe) output.isPaced = true;
   if (!time.isSimulated && !(advance && (Number.isFinite(ms) || firstLimit(context))))
     return task.waitUntil(() => false, ms);
   const endMs = time.scriptMs(state) + ms;

@@ -3,7 +3,7 @@ import { unlessFailed } from '../../base/unlessFailed';
 import type { CommandState } from '../interfaces/processes';
 import type { ShellTools } from '../interfaces/shell';
 import type { Streams } from '../terminal/streams';
-import { type Channels, Collector, type Source } from './channels';
+import { type Channels, Collector, Pipe, type Source } from './channels';
 import { brokenPipeExitCode, CommandError, FatalError, Signalled } from './errors';
 import type { ShellState } from './shellState';
 import type { CommandNode, Statement } from './syntax';
@@ -164,13 +164,17 @@ export async function* chunksOf(
   source: Source,
   { onlyForOutput = false } = {},
 ): AsyncIterable<Uint8Array> {
-  const isUseless = () => onlyForOutput && channels.get(1)?.sink?.isReaderGone === true;
+  const sink = channels.get(1)?.sink;
+  // A real filter ends only at its next write, and that decides how long a paced writer goes on.
+  const isPaced = () => source instanceof Pipe && source.isPaced;
+  const isUseless = () => onlyForOutput && sink?.isReaderGone === true && !isPaced();
   for (;;) {
     await task.takeBreak();
     await task.waitUntil(() => source.isReady() || isUseless());
     const chunk = source.take();
     if (chunk === 'end') return;
     if (chunk === 'nothing') throw new Signalled(brokenPipeExitCode);
+    if (isPaced() && sink instanceof Pipe) sink.isPaced = true;
     yield chunk;
   }
 }

@@ -41,11 +41,13 @@ const filter = fc.constantFrom('cat', 'tee fed.out', 'grep --line-buffered .', '
 const writer = fc.tuple(records, fc.constantFrom(5, 10), producer, filter).chain(([print, pause, produce, through]) => {
   const loop = (body: string) => `for i in 1 2 3; do ${body}; sleep ${pause}; done`;
   const feed = loop(print);
+  // With --sync, a failure ends the producer. In any real shell, the end of a filter then races with the next lines.
+  const filtered = produce.includes('--sync') && print.startsWith('for') ? feed : `${feed} | ${through}`;
   return fc.constantFrom(
     `${feed} | ${produce}`,
-    `${feed} | ${through} | ${produce}`,
+    `${filtered} | ${produce}`,
     `${feed} | ${produce} & wait $!`,
-    `${feed} | ${through} | timeout ${2 * pause + 2} ${produce}`,
+    `${filtered} | timeout ${2 * pause + 2} ${produce}`,
     // Our own shell has no named pipes.
     `if command -v mkfifo >/dev/null; then mkfifo in; ${feed} > in & ${produce} < in; else ${feed} | ${produce}; fi`,
     loop(`${print} | ${produce}`),

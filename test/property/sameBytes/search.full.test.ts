@@ -30,11 +30,12 @@ async function inOwnShell(script: string): Promise<Answer> {
   const cluster = await createCluster({ seed: 7, clock: 'script' });
   onTestFinished(cluster.close);
   const answer = await cluster.shell(script);
+  const ledger = await cluster.run('kafka-lab ledger pay');
   const replay = await cluster.shell(
     'kafka-lab open "$(kafka-lab share | head -n 1)" --yes >&2 && kafka-lab ledger pay',
   );
   expect(replay.exitCode, `${script}\n${replay.stderr}`).toBe(0);
-  expect(answer.stdout.slice(-replay.stdout.length), `the link of:\n${script}\n`).toBe(replay.stdout);
+  expect(replay.stdout, `the link of:\n${script}\n`).toBe(ledger.stdout);
   return answer;
 }
 

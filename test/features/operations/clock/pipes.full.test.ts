@@ -18,3 +18,8 @@ test("a helper's job follows the clock, with a note", async () => {
   const script = `exec 3< <(sh -c '(sleep 600; date +%R) &' 2>&1); read -r note <&3; sleep 900; echo "$note"; cat <&3`;
   expect(inBash(await newCluster(), script).stdout).toBe(`${realTimeNote('en', 'left-job')}\n00:10\n`);
 });
+
+test('a filter behind a paced loop outlives its reader until its next write', async () => {
+  const script = 'for i in 1 2 3 4; do echo $i; sleep 10; done | cat | head -n 1; date +%S';
+  expect(await outputInFourWays(script)).toBe('1\n20\n');
+});
