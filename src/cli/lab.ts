@@ -200,8 +200,8 @@ function addClassCommands(lab: Command, context: CliContext): void {
     .addOption(
       new Option(
         '--by <subject>',
-        'what gets a row of its own; default: lab, and as text in a pipe also question',
-      ).choices(['learner', 'lab', 'question']),
+        'show only the learners or only the questions; person, and learner on a terminal, give one row for each name',
+      ).choices(['learner', 'person', 'question']),
     )
     .option('--out <file>', 'write a CSV file that a spreadsheet opens with the right encoding')
     .option('--exam <file>', "the exam's file with the answers, to grade its hand-ins")

@@ -50,8 +50,8 @@ export const courseSentences = {
   '{0} minutes': '{0}분',
 
   // The report.
-  'what gets a row of its own; default: lab, and as text in a pipe also question':
-    '학습자별, 학습자의 실습별, 질문별로 표시. 기본은 lab이며, text 형식을 파이프로 출력하면 question도 표시',
+  'show only the learners or only the questions; person, and learner on a terminal, give one row for each name':
+    '학습자 또는 질문만 표시합니다. person은 이름마다 한 행을 보여 주고, 터미널에서는 learner도 같습니다',
   Score: '점수',
   Attempt: '시도 횟수',
   '{0}, step {1}, question {2}': '{0}, {1}단계, 질문 {2}',

@@ -109,7 +109,7 @@ export const examSentences = {
   'A part of {0} has no score: {1}': '{0}의 일부는 채점하지 못했습니다: {1}',
   'Other views: --by learner, --by question    All columns: --out class.csv':
     '학습자별: --by learner    질문별: --by question    모든 열: --out class.csv',
-  'The hand-ins contain only practice. Add --by learner': '제출 파일에 연습 기록만 있습니다. --by learner를 붙이세요',
+  'The hand-ins contain only practice. Add --by person': '제출 파일에 연습 기록만 있습니다. --by person을 붙이세요',
   'Labs: done/begun. Exercises: learned/tried. Drills: passed/played.':
     '실습: 완료/시작, 연습 문제: 다 익힘/풀어 봄, 훈련: 통과/시도',
   Exercises: '연습 문제',

@@ -24,7 +24,7 @@ test('one file has all labs, drills and the exam, and the report lists each of t
   ]);
 });
 
-test('--by learner has one row for each person, with their practice', async () => {
+test('--by person has one row for each person, with their practice', async () => {
   const user = new User();
   await user.ok(
     'kafka-lab practice find-stopped-brokers',
@@ -34,7 +34,7 @@ test('--by learner has one row for each person, with their practice', async () =
   expect((await user.run('kafka-lab lab report ann-all.json')).stderr).toContain('only practice');
   await user.ok('kafka-lab lab start 1', 'kafka-lab lab hand-in --name kim', 'kafka-lab lab hand-in --name lee');
   await user.ok('kafka-lab lab solution', 'kafka-lab lab start 2', 'kafka-lab lab hand-in --all --name kim');
-  const report = (format: string) => user.ok(`kafka-lab lab report . --by learner --format ${format}`);
+  const report = (format: string) => user.ok(`kafka-lab lab report . --by person --format ${format}`);
   const practice = { tried: 1, due: 1, learned: 0 };
   expect(JSON.parse(await report('json')).data).toMatchObject([
     { name: 'ann', labsBegun: 0, score: null, practice },
@@ -43,6 +43,7 @@ test('--by learner has one row for each person, with their practice', async () =
   ]);
   expect((await report('csv')).split('\n')[2]).toMatch(/^kim,a-topic finding-the-cluster,.*,2,0,1,1,0,0,0,$/);
   expect(await report('text')).toMatch(/^kim +0\/2 +0% +0 +1 +0\/1 +- +-$/m);
+  expect(await user.ok('kafka-lab lab report . --by learner --format csv')).toContain('\nkim,finding-the-cluster,');
 });
 
 test('every command takes --lang', async () => {

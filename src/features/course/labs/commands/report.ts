@@ -31,7 +31,7 @@ interface ReportOptions {
   readonly format: 'text' | 'csv' | 'json';
   /** Path of a CSV file for a spreadsheet. */
   readonly out?: string;
-  readonly by?: 'learner' | 'lab' | 'question';
+  readonly by?: 'learner' | 'person' | 'question';
 }
 
 type Row = readonly (Phrase | number)[];
@@ -138,20 +138,23 @@ export async function report(
   }
   for (const list of [results, replayed])
     list.sort((one, other) => compareTexts(one.name, other.name) || compareTexts(one.lab, other.lab));
-  if (results.length + replayed.length + (options.by === 'learner' ? practice.length : 0) === 0)
+  // Scripts rely on the rows of --by learner, one for each lab. So only a terminal's table sums them up.
+  const isOnScreen = !keepsOldText(context) && options.out === undefined && (options.format ?? 'text') === 'text';
+  const sumsUp = options.by === 'person' || (options.by === 'learner' && isOnScreen);
+  if (results.length + replayed.length + (sumsUp ? practice.length : 0) === 0)
     throw new CliRefusal(whyNoResult(unreadableCount > 0, practice.length > 0));
   // A learner may have handed in the same work alone, and again with --all.
   const distinct = <T>(list: readonly T[]) =>
     hasBundle ? [...new Map(list.map((result) => [JSON.stringify(result), result])).values()] : list;
   const work = { results: distinct(results), replayed: distinct(replayed), practice };
-  if (options.by === 'learner') await printLearners(context, byLearner(work), options);
+  if (sumsUp) await printLearners(context, byLearner(work), options);
   else await printResults(context, work, options);
   if (unreadableCount > 0) throw new CheckFailed();
 }
 
 function whyNoResult(hasUnreadable: boolean, hasPractice: boolean): Message {
   if (hasUnreadable) return ['No hand-in has a result. The lines above give the reasons'];
-  if (hasPractice) return ['The hand-ins contain only practice. Add --by learner'];
+  if (hasPractice) return ['The hand-ins contain only practice. Add --by person'];
   return ['There is no hand-in. A learner writes one with: kafka-lab lab hand-in'];
 }
 
@@ -202,7 +205,7 @@ async function printResults(
   printTable(context, paint, titles, cells);
   if (results.length > 0 && replayed.length > 0) context.out('');
   if (replayed.length > 0) printReplayed(context, paint, replayed);
-  if (by === 'lab' || questions.length === 0) return undefined;
+  if (by === 'learner' || questions.length === 0) return undefined;
   context.out('');
   return printQuestions(context, paint, questions);
 }
