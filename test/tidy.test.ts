@@ -610,7 +610,7 @@ test("only replaceUserFile replaces a user's file", () => {
   // These check first that the path is free, or that it has a cluster, an export or a generated file of kafka-lab.
   const onlyOwnFiles = [
     ...below('features', 'course/labs/attempt/packedLab operations/setup/kafkaHome'),
-    ...below('features/common/commandsOnPath', 'releaseBin windowsScripts'),
+    ...below('features/common/commandsOnPath', 'binScripts windowsScripts'),
     ...below('site', 'files/fileService'),
     ...below('storage', 'files/createCluster'),
   ];

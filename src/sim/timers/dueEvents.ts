@@ -142,7 +142,8 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
         },
         run: (turn) => registerBroker(turn, turn.node(node.id)!),
       };
-    const caughtUpMs = catchUpEndMs(view, node.id);
+    // The condition keeps most commands from loading the code.
+    const caughtUpMs = view.catchUpTimeMs() > 0 ? catchUpEndMs(view, node.id) : undefined;
     if (caughtUpMs !== undefined)
       yield {
         atMs: caughtUpMs,

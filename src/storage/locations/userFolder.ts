@@ -24,7 +24,7 @@ const listFile = (): string => join(userFolder(), 'clusters');
  * Folders of the clusters and labs that the user worked with last, newest first. A cluster selected by KAFKA_LAB_HOME
  * is not listed.
  */
-function recentFolders(): readonly string[] {
+export function recentFolders(): readonly string[] {
   return unlessFailed(() => fileSystem().readText(listFile()).split('\n').filter(Boolean)) ?? [];
 }
 

@@ -16,7 +16,7 @@ import {
   startedLabIds,
 } from '../../../storage/locations/clusterPaths';
 import { practiceFile } from '../../../storage/locations/practiceFolder';
-import { userFolder } from '../../../storage/locations/userFolder';
+import { recentFolders, userFolder } from '../../../storage/locations/userFolder';
 import type { CliContext } from '../../common/command/context';
 import { keepIfDamaged } from '../labs/attempt/damagedFiles';
 
@@ -59,12 +59,11 @@ export function workTimeIn(home: string): number {
 
 /** The known folders with labs or practice, the latest first. */
 export function homesWithWork(): readonly string[] {
-  const recent = unlessFailed(() => fileSystem().readText(join(userFolder(), 'clusters')).split('\n')) ?? [];
   const homes = [
     unlessFailed(baseHome),
     storedChoices().home,
     newHome(),
-    ...recent.map((folder) => folder && join(folder, homeFolderName)),
+    ...recentFolders().map((folder) => join(folder, homeFolderName)),
   ];
   return [...new Set(homes)]
     .flatMap((home) => (home ? [{ home, timeMs: workTimeIn(home) }] : []))

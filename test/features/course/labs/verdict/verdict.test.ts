@@ -133,7 +133,10 @@ test('a step about acks=1 refuses acks=0, and a forbidden shortcut is no possibl
 test('the next command follows the output, or the request for it if it is hidden', async () => {
   const shell = await shellIn(19, 5);
   const alter = `kafka-configs ${server} --alter --topic`;
-  expect(oneLine(await shell.type('kafka-lab broker start 2'))).toMatch(/Go on with the step: The last order [^$]*$/);
+  await shell.type('kafka-lab broker start 2');
+  expect(oneLine(await shell.type(`kafka-topics ${server} --describe --topic orders`))).toMatch(
+    /Go on with the step: The last order [^$]*$/,
+  );
   expect(oneLine(await shell.type(`${alter} orders --add-config min.insync.replicas=2`))).toMatch(
     /next command: \$ kafka-configs .*--delete-config/,
   );
