@@ -24,7 +24,7 @@ test.each(['README.md', 'README.ko.md'])('the first 30 lines of %s start the pro
 test.each(['README.md', 'README.ko.md'])('%s shows typing, a lab, a script and a test before tolerance', (page) => {
   const [beforeTolerance] = read(page).match(/^.*?kafka-lab tolerance/s);
   expect(beforeTolerance).toMatch(
-    /(?:is the tour|둘러보기).*Leader: none.*1 lost.*none of these lost.*lab start 1.*env --clock.*toMatchSnapshot/s,
+    /(?:is a tour|둘러보기).*Leader: none.*1 lost.*none of these lost.*kafka-lab learn.*env --clock.*toMatchSnapshot/s,
   );
 });
 
