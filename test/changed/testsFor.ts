@@ -35,6 +35,7 @@ export const distantTests: Readonly<Record<string, readonly string[]>> = {
 
 /** The nearest tests of the sources that have no folder in `test`. Both sides are beginnings of paths. */
 export const testsWithoutFolder: Readonly<Record<string, readonly string[]>> = {
+  'src/features/common/activity/': ['test/features/course/learn/', 'test/features/waysIn/shell/'],
   'src/features/course/drillLinks': ['test/features/course/share/', 'test/features/course/share/open'],
   'src/features/course/tour/': ['test/process/tour', 'test/docs/readme'],
   'src/features/operations/faults/': ['test/sim/scenarios', 'test/sim/cluster/', 'test/features/operations/'],
@@ -55,6 +56,7 @@ export const testsWithoutFolder: Readonly<Record<string, readonly string[]>> = {
   'src/host/loader/': ['test/scripts/moduleTable', 'test/scripts/start', 'test/process/launcher'],
   'src/runBeforeInit': ['test/features/advice/explain/hints/hints'],
   'src/runCli': ['test/cli/', 'test/released/'],
+  'src/runOnCopy': ['test/features/advice/slips/'],
   'src/runTool.ts': ['test/kafka/', 'test/conformance/', 'test/released/'],
   'src/runToolWithHint': [
     'test/features/advice/explain/hints/',

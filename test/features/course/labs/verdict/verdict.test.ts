@@ -98,7 +98,7 @@ test('a number may be a word', async () => {
 });
 
 test('the next lab is none that the learner has finished', async () => {
-  const shell = await shellIn(2, 1, 'answer 1', 'next', ...skips(4), 'kafka-lab lab start 1');
+  const shell = await shellIn(2, 1, 'answer 1', 'kafka-lab produce orders one', ...skips(4), 'kafka-lab lab start 1');
   expect(await shell.typeAll(...skips(5))).toContain('The next one: kafka-lab lab start 3');
 });
 
