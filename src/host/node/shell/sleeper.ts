@@ -2,6 +2,7 @@ import type { RealTimeCause } from '../../../base/text/realTimeNote';
 import type { BashSleeper, ScriptTurns } from '../../interfaces/processes';
 import { currentCommand } from '../../process/commandState';
 import { interruptedExitCode } from '../../process/exitCodes';
+import { timeoutsVariable } from '../../process/scriptClock';
 import { processExists } from '../runningProcess';
 import type { TurnOptions, TurnQueue, TurnResult } from './turnQueue';
 import { isTimed, type Wish } from './waiterFiles';
@@ -58,9 +59,11 @@ export class Sleeper implements BashSleeper {
     const script = this.queue.listProcesses();
     const { leftJob, ancestry } = script;
     if (leftJob && (!script.hasOwner || [programId, process.pid].includes(leftJob.id))) return 'left-behind';
-    if (leftJob && script.mark('noted', leftJob)) this.noteRealTime('left-job');
-    const parentIds = ancestry.slice(1).map(({ id }) => id);
     if (process.ppid !== programId) return 'left-behind';
+    const noteLeftJob = () => leftJob && script.mark('noted', leftJob) && this.noteRealTime('left-job');
+    // `timeout` ends a parent a moment before its children. There, only a sleep that survives gets the note.
+    if (!currentCommand().environment[timeoutsVariable]) noteLeftJob();
+    const parentIds = ancestry.slice(1).map(({ id }) => id);
     const { result, signal } = await this.waitOrSignal(
       { ...this.sleepOf(ms), isPassive: leftJob !== undefined },
       { lengthMs: ms, endsEarly: () => process.ppid !== programId || !parentIds.every(processExists) },
@@ -70,6 +73,7 @@ export class Sleeper implements BashSleeper {
     // A parent may have ended without being collected yet.
     if (result === 'early' || (!leftJob && this.queue.listProcesses().leftJob))
       return this.sleepForProgram(ms, programId);
+    if (process.ppid === programId) noteLeftJob();
     return leftJob && result !== 'turn' ? 0 : undefined;
   }
 
