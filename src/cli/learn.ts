@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../features/common/command/context';
-import { type LearnOptions, learn } from '../features/course/learn/learn';
+import type { LearnOptions } from '../features/course/learn/learn';
 import { formatOption } from './arguments';
 import { example } from './help';
 import { promptOf } from './shell';
@@ -13,5 +13,7 @@ export function addLearnCommand(program: Command, context: CliContext): void {
     .option('--menu', 'show the whole course, and choose')
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab learn', 'kafka-lab learn --format json'))
-    .action((options: LearnOptions) => learn(context, options, promptOf(program, context)));
+    .action(async (options: LearnOptions) =>
+      (await import('../features/course/learn/learn')).learn(context, options, promptOf(program, context)),
+    );
 }

@@ -1,6 +1,5 @@
 import { type Command, Option } from 'commander';
 import { printNoticeForClients } from '../features/advice/explain/hints/notices';
-import { produceReason } from '../features/advice/explain/hints/reasons/produceReason';
 import { currentActivity } from '../features/common/activity/current';
 import type { CliContext } from '../features/common/command/context';
 import { isClusterHidden } from '../features/course/labs/attempt/hiddenCluster';
@@ -52,6 +51,7 @@ export function addProduceCommand(program: Command, context: CliContext): void {
       if (options.transactionalId === undefined) warnOfTransactionOptions(context, given);
       await produceRecords(context, topic, values, options, async (view, trace, firstOffset) => {
         if (currentActivity().isFromMemory || (await isClusterHidden(context.streams))) return undefined;
+        const { produceReason } = await import('../features/advice/explain/hints/reasons/produceReason');
         return produceReason(view, { topic, partition: options.partition, trace, firstOffset });
       });
       printNoticeForClients(context, { ...options, topic });
