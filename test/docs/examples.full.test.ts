@@ -16,7 +16,10 @@ const guide = namesIn(join(projectFolder, 'docs/guide'))
 const otherLanguages = {
   'docs/guide/install.md': 'sh', // readme.full.test.ts
   'docs/guide/follow-a-course.md': 'sh', // test/process/kafkaHome.full.test.ts
-  'docs/guide/practice.md': 'text', // test/process/shell.full.test.ts
+  'docs/guide/learn.md': 'sh', // test/features/course/learn/wholeCourse.full.test.ts, also for the next three
+  'docs/guide/labs.md': 'sh',
+  'docs/guide/practice.md': 'sh',
+  'docs/guide/trainers.md': 'sh',
   'docs/guide/docker.md': 'sh', // this file
   'docs/guide/testing.md': 'bash', // this file
   'docs/guide/clients.md': 'js', // this file

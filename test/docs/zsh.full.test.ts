@@ -106,7 +106,8 @@ const sources: Readonly<Record<string, () => Promise<readonly string[]> | readon
   'the READMEs': () => inPages('.'),
   'the manual': () => inPages('docs'),
   'labs and their hints': () => [...inPages('fixtures/labs'), ...inYaml('fixtures/labs')],
-  drills: () => inPages('fixtures/drills'),
+  // A learner sees a look without its mark.
+  drills: () => inPages('fixtures/drills').map((command) => command.replace(/ # look$/, '')),
   explain: () => inYaml('fixtures/explain'),
   'hints of commands': () =>
     Object.keys(korean)

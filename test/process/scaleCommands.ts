@@ -76,6 +76,8 @@ const kraft: readonly Step[] = [
   'kafka-lab produce t1 d --acks 1',
   'kafka-lab clock step',
   'kafka-lab replication settled',
+  'kafka-lab replication catch-up 45s',
+  'kafka-lab replication catch-up 0s',
   'kafka-lab ledger',
   'kafka-lab ledger --format json',
   'kafka-lab ledger --summary',
