@@ -159,9 +159,10 @@ export function testDrillsExamsAndPasswords(layout: string): void {
   });
 
   // Later layouts store no passwords.
-  test.runIf(layout === '10')('a saved cluster loses its passwords in the export of a lab', () => {
-    const path = join(sandbox.folder, 'passwords-export.db');
-    expect(readFileSync(path, 'latin1')).toMatch(/fake-\w+-secret/);
-    expect(Buffer.from(bytesToExport(path)).toString('latin1')).not.toMatch(/fake-\w+-secret/);
-  });
+  if (layout === '10')
+    test('a saved cluster loses its passwords in the export of a lab', () => {
+      const path = join(sandbox.folder, 'passwords-export.db');
+      expect(readFileSync(path, 'latin1')).toMatch(/fake-\w+-secret/);
+      expect(Buffer.from(bytesToExport(path)).toString('latin1')).not.toMatch(/fake-\w+-secret/);
+    });
 }
