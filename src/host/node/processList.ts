@@ -67,8 +67,20 @@ export function activityOf(listed: ListedProcess): { readonly works: boolean; re
   return { runs, works: [listed, ...threads.flatMap((path) => processAt(path) ?? [])].some(isWorking) };
 }
 
+const hiddenChannel = '0';
+
 /** The function of Linux in which the first thread of a process sleeps. Empty on other systems. */
 export const waitChannelOf = (id: number): string => readProc(`${id}/wchan`);
+
+/**
+ * Whether a process waits for a lock or for a fixed time, or may do so. On a busy computer, Linux hides the function
+ * for a while after the process has fallen asleep. Some kernels always hide it, also for Node's idle threads.
+ */
+export function mayBeBlocked(id: number): boolean {
+  const channel = waitChannelOf(id);
+  if (channel !== hiddenChannel) return /futex|nanosleep/.test(channel);
+  return threadIdsOf(process.pid).some((thread) => /\D/.test(readProc(`self/task/${thread}/wchan`)));
+}
 
 function processAt(path: string): ListedProcess | undefined {
   const text = readProc(`${path}/stat`);

@@ -1,4 +1,4 @@
-import { activityOf, type ListedProcess, waitChannelOf } from '../processList';
+import { activityOf, type ListedProcess, mayBeBlocked } from '../processList';
 import { isTool } from './ownCommands';
 
 /** Without a count of their runs, one list of processes can miss the moment between two commands. */
@@ -42,4 +42,4 @@ export class Stillness {
 }
 
 /** One of our commands that blocks, for example on the cluster's lock, goes on by itself. */
-const isHeldUp = (listed: ListedProcess): boolean => /futex|nanosleep/.test(waitChannelOf(listed.id)) && isTool(listed);
+const isHeldUp = (listed: ListedProcess): boolean => mayBeBlocked(listed.id) && isTool(listed);
