@@ -61,14 +61,22 @@ export interface CommandState {
 export interface ScriptWaits {
   /** A quick test that saves the other calls. */
   isAlone?(): boolean;
-  /** Lets the other parts work until they wait. Returns the time until the first one wakes, or Infinity. */
-  msUntilOthersWake(ignoresSignals: boolean): Promise<number>;
+  /** Lets the other parts work until they wait. */
+  letOthersWork(ignoresSignals: boolean): Promise<OtherWaits>;
   /** Returns when no other part can work before the end of this cluster time. The tool then moves the clock. */
   readonly sleep: (ms: number, shouldWake?: () => boolean, ignoresSignals?: boolean) => Promise<number | undefined>;
   /** The other parts need not wait for the tool until its next call. */
   end?(): void;
   /** Only with a script clock. */
   readonly turns?: ScriptTurns | undefined;
+}
+
+/** The waits in the other parts of a script. */
+export interface OtherWaits {
+  /** The time until the first one ends, or Infinity. */
+  readonly wakingMs: number;
+  /** It changes when one of them ends or begins. Without any, it is empty. */
+  readonly ids: string;
 }
 
 /** The waits that do not move the clock. See base/jobOrder. Each returns the exit code after a signal. */

@@ -2,6 +2,7 @@ import { comparePlaces, type Place } from './places';
 
 /** A wait that takes no real time. */
 export interface Timer {
+  readonly id: number;
   /** The script's time at which it ends. It is infinite for a tool that waits for other commands. */
   readonly untilMs: number;
   readonly lengthMs: number;
@@ -29,13 +30,16 @@ export class Timers {
   round = 0;
   /** The job of a typed line has a scheduler of its own. */
   readonly busySchedulers = new Set<object>();
+  /** The ids of the waits that only another command can end. */
+  readonly waitsForNews = new Set<number>();
   private readonly running = new Set<Timer>();
+  private startedWaits = 0;
   private haveToolsLooked = false;
 
-  /** The script's time at which the first wait ends, or Infinity. @param ownLimits the times of limits to leave out */
-  nextWakeMs(ownLimits: readonly number[]): number {
-    const counts = ({ kind, untilMs }: Timer) => kind === 'sleep' || !ownLimits.includes(untilMs);
-    return Math.min(...[...this.running].filter((each) => !each.isOver && counts(each)).map(({ untilMs }) => untilMs));
+  /** The timers that end at a time. @param ownLimits the limits to leave out */
+  pending(ownLimits: readonly Pick<Timer, 'untilMs'>[]): readonly Timer[] {
+    const isOwn = ({ kind, untilMs }: Timer) => kind !== 'sleep' && ownLimits.some((each) => each.untilMs === untilMs);
+    return [...this.running].filter((each) => !each.isOver && Number.isFinite(each.untilMs) && !isOwn(each));
   }
 
   /** Whether a timer is next that needs no real time, and no other scheduler has work. */
@@ -53,10 +57,16 @@ export class Timers {
     kind: TimerKind = 'sleep',
     rank: Place = [0],
   ): Promise<Timer> {
-    const timer = { untilMs: nowMs + lengthMs, lengthMs, kind, rank, isOver: false };
+    const timer = { id: this.startedWaits++, untilMs: nowMs + lengthMs, lengthMs, kind, rank, isOver: false };
     this.running.add(timer);
     await wait(timer).finally(() => this.running.delete(timer));
     return timer;
+  }
+
+  /** Returns its id. */
+  beginWaitForNews(): number {
+    this.waitsForNews.add(this.startedWaits);
+    return this.startedWaits++;
   }
 
   /** A waiting tool may now have work. */

@@ -40,15 +40,16 @@ function scriptTurns({ state, task }: Context): ScriptTurns {
     waitForWriters: async (hasInput) => {
       time.forgetClock();
       await scheduler.waitAsReady('reading', task, currentCommand());
-      const ownLimits = task.limits.map(({ untilMs }) => untilMs);
-      const isOver = () => hasInput() || Number.isFinite(scheduler.timers.nextWakeMs(ownLimits));
+      const isOver = () => hasInput() || scheduler.timers.pending(task.limits).length > 0;
       // A program of the computer may still write.
       return time.isSimulated || isOver() ? task.signal : task.sleep(quietInputMs, isOver);
     },
     waitForNews: async (hasNews) => {
       let signal: number | undefined;
+      const id = scheduler.timers.beginWaitForNews();
       do signal = await currentCommand().sleep(forever, hasNews);
       while (signal === undefined && !hasNews());
+      scheduler.timers.waitsForNews.delete(id);
       await scheduler.waitAsReady('woken', task, currentCommand());
       return signal ?? task.signal;
     },
@@ -101,10 +102,15 @@ function scriptWaits(context: Context): ScriptWaits {
     isAlone: () => hasGivenUp || (scheduler.taskCount === 1 && context.session.jobTasks.size === 0),
     sleep,
     turns,
-    msUntilOthersWake: async (ignoresSignals) => {
+    letOthersWork: async (ignoresSignals) => {
+      const signal = await sleep(0, undefined, ignoresSignals);
+      const others = timers.pending(task.limits);
+      const wakingMs = Math.min(...others.map(({ untilMs }) => untilMs)) - time.scriptMs(state);
       // A killed tool notices its signal in its next sleep.
-      if ((await sleep(0, undefined, ignoresSignals)) !== undefined) return 0;
-      return timers.nextWakeMs(task.limits.map(({ untilMs }) => untilMs)) - time.scriptMs(state);
+      return {
+        wakingMs: signal === undefined ? wakingMs : 0,
+        ids: [...others.map(({ id }) => id), ...timers.waitsForNews].join(),
+      };
     },
   };
 }

@@ -34,7 +34,7 @@ const forever = Number.POSITIVE_INFINITY;
 
 /** The jobs of a running script. The recorder learns at which times they have worked. */
 export class LiveJobs implements OtherJobs {
-  private nextWakingAtMs = forever;
+  private knownWaitIds = '';
 
   constructor(
     private readonly cluster: SharedCluster,
@@ -54,10 +54,11 @@ export class LiveJobs implements OtherJobs {
     const [atMs, before] = [cluster.currentTimeMs, this.workOfCommands];
     const { isSignalled = false } = currentCommand();
     const signal = sleep && (yield* optionalWait(() => script.sleep(sleep.ms, sleep.isWoken, isSignalled)));
-    const wakingMs = signal ? 0 : ((yield* optionalWait(() => script.msUntilOthersWake(isSignalled))) ?? forever);
+    const others = signal ? undefined : yield* optionalWait(() => script.letOthersWork(isSignalled));
+    const { wakingMs = forever, ids = '' } = others ?? {};
     // A job that has changed nothing may still have read the time, and act on that later.
-    const haveOthersRun = !!sleep || atMs + wakingMs !== this.nextWakingAtMs || this.workOfCommands !== before;
-    this.nextWakingAtMs = atMs + wakingMs;
+    const haveOthersRun = !!sleep || ids !== this.knownWaitIds || this.workOfCommands !== before;
+    this.knownWaitIds = ids;
     if (haveOthersRun) this.recorder?.noteGivingWay(cluster.store, atMs);
     return signal === undefined ? { wakingMs: Math.max(0, wakingMs) } : { signal };
   }

@@ -35,6 +35,7 @@ async function inOwnShell(script: string): Promise<Answer> {
     'kafka-lab open "$(kafka-lab share | head -n 1)" --yes >&2 && kafka-lab ledger pay',
   );
   expect(replay.exitCode, `${script}\n${replay.stderr}`).toBe(0);
+  expect(replay.stderr, script).not.toContain('in the history differ');
   expect(replay.stdout, `the link of:\n${script}\n`).toBe(ledger.stdout);
   return answer;
 }

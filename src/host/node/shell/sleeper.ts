@@ -1,11 +1,11 @@
 import type { RealTimeCause } from '../../../base/text/realTimeNote';
-import type { BashSleeper, ScriptTurns } from '../../interfaces/processes';
+import type { BashSleeper, OtherWaits, ScriptTurns } from '../../interfaces/processes';
 import { currentCommand } from '../../process/commandState';
 import { interruptedExitCode } from '../../process/exitCodes';
 import { timeoutsVariable } from '../../process/scriptClock';
 import { processExists } from '../runningProcess';
 import type { TurnOptions, TurnQueue, TurnResult } from './turnQueue';
-import { isTimed, type Wish } from './waiterFiles';
+import { isTimed, namesOf, type Wish } from './waiterFiles';
 
 /** See `BashSleeper`. */
 export class Sleeper implements BashSleeper {
@@ -29,7 +29,7 @@ export class Sleeper implements BashSleeper {
     },
   };
 
-  async msUntilOthersWake(): Promise<number> {
+  async letOthersWork(): Promise<OtherWaits> {
     const { queue } = this;
     await this.wait(this.sleepOf(0), {});
     const others = queue.files.others().filter(isTimed);
@@ -39,7 +39,7 @@ export class Sleeper implements BashSleeper {
     const isOwnTimeout = (watcherId: number) =>
       script?.all.some(({ id, parentId }) => id === watcherId && script.isAncestor(parentId));
     const wakings = others.filter(({ state, id }) => state === 'sleep' || !isOwnTimeout(id));
-    return Math.min(...wakings.map(({ untilMs }) => untilMs)) - this.nowMs();
+    return { wakingMs: Math.min(...wakings.map(({ untilMs }) => untilMs)) - this.nowMs(), ids: namesOf(wakings) };
   }
 
   readonly sleep: BashSleeper['sleep'] = async (ms, shouldWake, ignoresSignals) => {

@@ -3,7 +3,7 @@ import { quietInputMs } from '../../../base/jobOrder';
 import type { ListedProcess } from '../processList';
 import { type ScriptOwner, ScriptProcesses } from './scriptProcesses';
 import { Stillness, systemMs } from './stillness';
-import { compareWaiters, isTimed, type Waiter, WaiterFiles, type Wish } from './waiterFiles';
+import { compareWaiters, isTimed, namesOf, type Waiter, WaiterFiles, type Wish } from './waiterFiles';
 
 // In a real shell, a command has its turn if it is the first of the waiters, the script's other processes are still,
 // and each sleeper has looked for a reason to wake since then. So a slow computer only delays a turn.
@@ -24,7 +24,6 @@ export interface TurnOptions {
 /** 'unneeded' ends a passive wait. */
 export type TurnResult = 'turn' | 'early' | 'overdue' | 'unneeded';
 
-const namesOf = (waiters: readonly Waiter[]): string => waiters.map(({ name }) => name).join();
 const needsTurn = ({ state, untilMs, isPassive }: Waiter): boolean =>
   state !== 'barrier' && Number.isFinite(untilMs) && !isPassive;
 

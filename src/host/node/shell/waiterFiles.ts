@@ -36,6 +36,7 @@ export interface Waiter extends Required<Wish> {
   readonly identity: string;
 }
 
+export const namesOf = (waiters: readonly Waiter[]): string => waiters.map(({ name }) => name).join();
 export const isTimed = ({ state }: Wish): boolean => state === 'sleep' || state === 'barrier';
 
 /** If the result is 0, the places in the script decide. */
