@@ -76,10 +76,13 @@ async function reactToFailure(context: Context, { hadErrorTrap = true } = {}): P
 }
 
 async function runPipeline(context: Context, pipeline: Pipeline): Promise<number> {
+  const { task } = context;
   const { variables, options } = context.state;
   const { commands } = pipeline;
   const startMs = performance.now();
+  task.isInLoop = context.loopDepth > 0;
   const exitCodes = commands.length > 1 ? await runPiped(context, pipeline) : [await runCommand(context, commands[0]!)];
+  if (task.lateSignal !== undefined) [task.signal, task.lateSignal] = [task.lateSignal, undefined];
   if (failsByItself(pipeline)) variables.setList('PIPESTATUS', exitCodes.map(String));
   if (pipeline.isTimed) printError(context, timeText(performance.now() - startMs, variables.get('TIMEFORMAT')));
   const exitCode = exitCodes.findLast((each) => each !== 0 || !options.has('pipefail')) ?? 0;

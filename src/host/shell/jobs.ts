@@ -1,6 +1,7 @@
 import { currentCommand } from '../process/commandState';
 import { notFoundExitCode } from '../process/exitCodes';
 import { nullChannel, OwnInput, OwnOutput } from './channels';
+import { clockOf } from './clock';
 import { parseOptions } from './commands/options';
 import { type Command, type Context, printError, printLines } from './context';
 import { CommandError, Unsupported, usageExitCode } from './errors';
@@ -58,7 +59,7 @@ const shownJobs = ({ jobs }: ShellState): Job[] => jobs.filter(({ isReported }) 
 
 /** Describes a job. A job that has ended is described only once. */
 function report(job: Job): string {
-  const { exitCode, signal } = job.task;
+  const { exitCode, lateSignal, signal = lateSignal } = job.task;
   if (exitCode === undefined) return `[${job.number}]  ${'Running'.padEnd(24)}${job.text} &`;
   job.isReported = true;
   const ending = exitCode === 0 ? 'Done' : `Exit ${exitCode}`;
@@ -135,15 +136,17 @@ export function exitCodeOfSignal(signal: string): number {
   return exitCodeFor(name);
 }
 
-function signalJob({ task }: Job, signal: string): void {
+function signalJob({ task }: Job, signal: string, { sparesTool }: { sparesTool: boolean }): void {
   const shells = shellsIn(task);
   if (signal === 'KILL') for (const { traps } of shells) traps.clear();
   const catcher = shells.find(({ traps }) => traps.has(signal));
   if (catcher) catcher.pendingSignals.push(signal);
+  else if (sparesTool) task.killOnlyLoop(exitCodeOfSignal(signal));
   else task.kill(exitCodeOfSignal(signal));
 }
 
-const kill: Command = ({ state }, args) => {
+const kill: Command = (context, args) => {
+  const { state } = context;
   const names = [...args];
   let signal = 'TERM';
   if (names[0] === '-s' || names[0] === '-n') signal = names.splice(0, 2)[1] ?? '';
@@ -159,7 +162,9 @@ const kill: Command = ({ state }, args) => {
     if (!job || hasEnded(job.task)) {
       throw new CommandError(name.startsWith('%') ? `${name}: no such job` : `(${name}) - No such process`);
     }
-    if (signal !== '0') signalJob(job, signalNamed(signal));
+    if (signal === '0') continue;
+    // A script clock promises the same result in each shell. At a prompt of bash, `%1` reaches the whole job.
+    signalJob(job, signalNamed(signal), { sparesTool: !name.startsWith('%') && !!clockOf(context).takesTurns });
   }
   return 0;
 };

@@ -68,7 +68,8 @@ export class Scheduler {
     if (this.tasks.size >= maxTasks) throw new FatalError('fork: Resource temporarily unavailable');
     const task = new Task(this, [...(parent?.place ?? []), this.startedTasks++]);
     const run = async () => {
-      task.exitCode = await action(task);
+      const exitCode = await action(task);
+      task.exitCode ??= exitCode;
       this.tasks.delete(task);
       this.endTurn();
     };
@@ -219,6 +220,11 @@ export class Task {
   /** Undefined while the task runs. */
   exitCode: number | undefined;
   signal: number | undefined;
+  /** The signal that the task gets after its present command. See `killOnlyLoop`. */
+  lateSignal: number | undefined;
+  /** Its present command is inside a loop. */
+  isInLoop = false;
+  isInTool = false;
   /** The outermost is the first. */
   limits: readonly Limit[] = [];
   private readonly children = new Set<Task>();
@@ -248,6 +254,13 @@ export class Task {
   kill(signal: number): void {
     this.signal ??= signal;
     for (const child of this.children) child.kill(signal);
+  }
+
+  /** Like `kill`, but as in bash, the tool that a loop has started goes on. The task counts as ended at once. */
+  killOnlyLoop(signal: number): void {
+    if (this.isInLoop && [this, ...this.children].some(({ isInTool }) => isInTool))
+      [this.exitCode, this.lateSignal] = [signal, signal];
+    else this.kill(signal);
   }
 
   /** Waits until the condition is true, but at most `ms`. @throws Signalled */

@@ -38,6 +38,7 @@ export async function runToolInShell(context: Context, name: string, args: reado
   const argv: string[] = [];
   // The paths in a line for docker are those of a container.
   for (const word of args) argv.push(dockerNames.includes(name) ? word : await argumentFor(context, word));
+  task.isInTool = !context.isSleep;
   if (!context.isSleep) await letJobsWork(context, 'starting');
   const place = placeOf(context);
   const forgetInterrupt = () => {
@@ -63,6 +64,7 @@ export async function runToolInShell(context: Context, name: string, args: reado
   try {
     return await runWithState(command, () => session.tools.run(call, streams));
   } finally {
+    task.isInTool = false;
     streams.output.flush();
     task.scheduler.timers.noteProgress();
     time.forgetClock();

@@ -20,7 +20,8 @@ const tee: Command = async (context, args) => {
     outputs.push({ ...context, channels: new Map([[1, openToWrite(context, name, { append: options.has('a') })]]) });
   });
   for await (const chunk of chunksOf(context, inputOf(context))) {
-    for (const output of [...outputs, context]) await print(output, chunk);
+    // GNU's tee begins with its standard output, so a file lacks the line that meets a closed pipe.
+    for (const output of [context, ...outputs]) await print(output, chunk);
   }
   return exitCode;
 };

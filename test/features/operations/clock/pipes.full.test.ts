@@ -23,3 +23,27 @@ test('a filter behind a paced loop outlives its reader until its next write', as
   const script = 'for i in 1 2 3 4; do echo $i; sleep 10; done | cat | head -n 1; date +%S';
   expect(await outputInFourWays(script)).toBe('1\n20\n');
 });
+
+test('tee does not store the line that meets a closed pipe', async () => {
+  const script = 'for i in 1 2 3; do echo $i; sleep 10; done | tee copy | head -n 1 >/dev/null; cat copy';
+  expect(await outputInFourWays(script)).toBe('1\n');
+});
+
+test('kill ends a loop at once, and the tool that it has started goes on', async () => {
+  const script = `while sleep 1; do kafka-console-consumer $B --topic pay --max-messages 1 | cat; echo next; done >got 2>/dev/null &
+    sleep 5; kill $!; wait $!; date "+$? %S"
+    kafka-lab produce pay late >/dev/null; sleep 5; cat got`;
+  expect(await outputInFourWays(script)).toBe('143 05\nlate\n');
+});
+
+test('a link has the same history if a consumer wakes during the waits of a producer', async () => {
+  const cluster = await newCluster();
+  await cluster.shell(`pay='--bootstrap-server localhost:9094 --topic pay'
+    kafka-lab broker kill 1 --after 2s
+    kafka-console-consumer $pay --group g &
+    kafka-verifiable-producer $pay --throughput 5 --max-messages 100; kill $!`);
+  expect(await cluster.run('kafka-lab share')).toMatchObject({
+    stderr: expect.not.stringContaining('in the history differ'),
+    exitCode: 0,
+  });
+});
