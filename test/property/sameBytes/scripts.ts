@@ -49,7 +49,8 @@ const writer = fc.tuple(records, fc.constantFrom(5, 10), producer, filter).chain
     `${feed} | ${produce} & wait $!`,
     `${filtered} | timeout ${2 * pause + 2} ${produce}`,
     // Our own shell has no named pipes. Like a pipeline, the first branch waits for both sides.
-    `if command -v mkfifo >/dev/null; then mkfifo in; ${feed} > in & ${produce} < in; code=$?; wait $!; (exit $code); else ${feed} | ${produce}; fi`,
+    `if command -v mkfifo >/dev/null; then mkfifo in; ${feed} > in & ${produce} < in; code=$?; wait $!; (exit $code)
+    else ${feed} | ${produce}; fi`,
     loop(`${print} | ${produce}`),
     loop(`said=$(${print} | ${produce} 2>&1); echo "$said"`),
   );

@@ -30,7 +30,8 @@ test('tee does not store the line that meets a closed pipe', async () => {
 });
 
 test('kill ends a loop at once, and the tool that it has started goes on', async () => {
-  const script = `while sleep 1; do kafka-console-consumer $B --topic pay --max-messages 1 | cat; echo next; done >got 2>/dev/null &
+  const script = `while sleep 1; do kafka-console-consumer $B --topic pay --max-messages 1 | cat; echo next
+    done >got 2>/dev/null &
     sleep 5; kill $!; wait $!; date "+$? %S"
     kafka-lab produce pay late >/dev/null; sleep 5; cat got`;
   expect(await outputInFourWays(script)).toBe('143 05\nlate\n');
