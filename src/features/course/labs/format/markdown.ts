@@ -71,7 +71,10 @@ export function nestedConsoleBlocks(blocks: readonly MarkdownBlock[]): readonly 
   );
 }
 
-/** The lines at which a console block begins that is not at the top level, for whichever reason. */
+/**
+ * The lines at which a console block begins that is not at the top level, for whichever reason. They only get a hint,
+ * because a lab that an earlier release has accepted must stay valid.
+ */
 export function indentedConsoleBlocks(blocks: readonly MarkdownBlock[]): readonly number[] {
   const opening = /^[\s>*+\d.)-]*(?:`{3,}|~{3,}) *console\b/;
   return blocks
