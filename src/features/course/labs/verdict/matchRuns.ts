@@ -99,10 +99,11 @@ function positionsMeantBy(
   const nearest = candidates.filter((at) => typed.action === 'wait' || distance(typed, commands[at]!) === least);
   const pending = nearest.filter((at) => states[at] !== 'worked');
   const lastChange = commands.findLastIndex(({ changes }, at) => changes && states[at] === 'worked');
-  // A failed change was probably meant as one that is still open. That includes a second `broker stop 3`.
-  const mayMeanOther = hasFailed && typed.changes && (least > 0 || nodes.length > 0);
-  const openChange = mayMeanOther ? candidates.find((at) => states[at] !== 'worked') : undefined;
-  const position = pending.find((at) => at > lastChange) ?? pending[0] ?? openChange ?? nearest.at(-1);
+  // A failed command was probably meant as one that is still open. That includes a second `broker stop 3`.
+  const mayMeanOther = hasFailed && (least > 0 || nodes.length > 0);
+  const isLikely = (at: number) => states[at] !== 'worked' && (typed.changes || otherTarget(typed, commands[at]!));
+  const open = mayMeanOther ? candidates.find(isLikely) : undefined;
+  const position = pending.find((at) => at > lastChange) ?? pending[0] ?? open ?? nearest.at(-1);
   return position === undefined ? [] : [position];
 }
 

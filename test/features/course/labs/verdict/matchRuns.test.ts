@@ -116,3 +116,8 @@ test.each([
 ])('a look with two addresses, typed with %s, is %s', (list, state) => {
   expect(match([show.replace('a:1', 'a:1,b:2')], [show.replace('a:1', list)]).states).toEqual([state]);
 });
+
+test('a look at a mistyped topic belongs to the open command that names a topic', () => {
+  const showAll = 'kafka-topics --bootstrap-server a:1 --describe';
+  expect(match([showAll, show], [showAll, `! ${show}s`]).states).toEqual(['worked', 'mistyped']);
+});

@@ -6,8 +6,10 @@ type Commands = readonly string[];
 export const liveServer = 'LIVE_SERVER';
 
 const broker = (...lines: Commands): Commands => lines.map((line) => `kafka-lab broker ${line}`);
-const restart = (id: number): Commands =>
-  broker(`stop ${id}`, `start ${id} --broker-config replica.lag.time.max.ms=20000`);
+const restart = (id: number): Commands => [
+  ...broker(`stop ${id}`, `start ${id} --broker-config replica.lag.time.max.ms=20000`),
+  'kafka-lab clock advance 50s',
+];
 const elect = `kafka-leader-election --bootstrap-server ${liveServer} --election-type preferred --all-topic-partitions`;
 const stopBroker2First = (all: Commands): Commands => [all[0]!, ...broker('stop 2', 'stop 3'), ...all.slice(3)];
 const instead =
