@@ -1,12 +1,24 @@
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
+import { recordsOfRecipe } from '../../../src/storage/store/batchRecipe';
 import { terminalFolder } from '../../features/advice/explain/terminalFolder';
 import { dumpOf } from '../dump';
 import { columns, type Outcome } from './judge';
 import type { Call } from './scripts';
 
 export type Terminal = ReturnType<typeof restorableTerminal>;
+
+/** Earlier loads of this process decide whether the same records are stored as a recipe or in full. */
+function batchesOf(db: Database.Database) {
+  return db
+    .prepare('SELECT * FROM batch')
+    .all()
+    .map(({ records, ...header }) => ({
+      ...header,
+      records: Buffer.from((typeof records === 'string' ? recordsOfRecipe(records) : records) ?? '').toString('base64'),
+    }));
+}
 
 /** A terminal whose folder can go back to a saved state. */
 export function restorableTerminal() {
@@ -32,7 +44,7 @@ export function restorableTerminal() {
       texts.push(text.startsWith('kafka-lab: ') && texts.at(-1)?.endsWith('\n') === false ? `\n${text}` : text);
     const { exitCode, out } = await run(words, { input, shownColumns: columns, onText });
     // These tables have the command's words, which a correction may spell in another way.
-    const state = { ...read(dumpOf), cause: '', event: '', meta: '' };
+    const state = { ...read(dumpOf), batch: read(batchesOf), cause: '', event: '', meta: '' };
     const output = out.replace(/^.*deprecated.*\n/gim, '');
     return { exitCode, printed: texts.join(''), effect: JSON.stringify([output, state]) };
   };
