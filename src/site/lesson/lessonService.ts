@@ -4,7 +4,12 @@ import type { Message, Phrase } from '../../base/text/phrase';
 import type { ByActivity } from '../../features/common/activity/activity';
 import { activityIn } from '../../features/common/activity/current';
 import type { CliContext } from '../../features/common/command/context';
-import { currentCatalog, type ListedDrill, listedDrills } from '../../features/course/drills/commands/list';
+import {
+  currentCatalog,
+  type ListedDrill,
+  listedDrills,
+  offeredCauses,
+} from '../../features/course/drills/commands/list';
 import { minutesText } from '../../features/course/drills/commands/printer';
 import { briefingOf, drillTitle } from '../../features/course/drills/commands/start';
 import { DrillCatalog } from '../../features/course/drills/format/catalog';
@@ -172,7 +177,7 @@ export class LessonService {
       hints: hints.map((hint) => richText(hint)),
       faultCount: level === maxLevel ? 2 : 1,
       diagnoses: state.diagnoses.map(({ cause, where }) => (where ? `${cause}:${where}` : cause)),
-      causes: this.causes(context, drill),
+      causes: offeredCauses(this.causes(context, drill), drill.record),
     };
   }
 

@@ -26,6 +26,8 @@ export const learnSentences = {
   'back to your lab: kafka-lab lab start {0}': '하던 실습으로 돌아가기: kafka-lab lab start {0}',
   'you are back in lab {0}. Show its step: kafka-lab lab': '{0}번 실습으로 돌아왔습니다. 현재 단계 보기: kafka-lab lab',
   'Start your first drill: find the cause of an incident': '첫 훈련 시작: 장애 원인 찾기',
+  'You know the cause from the core path. The choices: kafka-lab drill causes':
+    '원인은 핵심 코스에서 배운 것 중 하나입니다. 후보 보기: kafka-lab drill causes',
   'Repeat the exercises that are due': '복습할 연습 문제 풀기',
   'Practise what lab {0} has taught': '실습 {0}에서 배운 내용 연습하기',
   'Continue the exam': '시험 이어서 보기',

@@ -5,6 +5,7 @@ import { latestLab } from '../../../storage/files/labProgress';
 import { activityIn } from '../../common/activity/current';
 import { labName } from '../../common/activity/lab';
 import type { CliContext } from '../../common/command/context';
+import { firstDrill } from '../drills/format/firstDrill';
 import { pastResults } from '../drills/scoring/results';
 import { LabAttempt } from '../labs/attempt/labAttempt';
 import { dueCards } from '../labs/attempt/review';
@@ -40,11 +41,10 @@ export interface CoursePlan {
 
 export const anyRound: Offer = { kind: 'practice', title: ['Practise the commands'], command: 'kafka-lab practice' };
 export const anyDrill: Offer = { kind: 'drill', title: ['Start a random drill'], command: 'kafka-lab drill start' };
-/** The core path teaches its cause. */
-const firstDrill: Offer = {
+export const firstDrillOffer: Offer = {
   kind: 'drill',
   title: ['Start your first drill: find the cause of an incident'],
-  command: 'kafka-lab drill start 1',
+  command: `kafka-lab drill start ${firstDrill.name}`,
 };
 
 /** Where the learner is in the course, and what comes next. It is calculated from the files of their work. */
@@ -89,7 +89,7 @@ export function coursePlan(context: CliContext, course: readonly CourseLab[]): C
     roundOf(dueIds, ['Repeat the exercises that are due']),
     latest && roundOf(newIds, ['Practise what lab {0} has taught', nameOf(latest)]),
     ...core.filter(isOpen).map(labOffer),
-    progress.drillsFinished === 0 && firstDrill,
+    progress.drillsFinished === 0 && firstDrillOffer,
     ...others.filter(isOpen).map(labOffer),
     ...onwards.filter(({ state }) => state === 'skipped').map(labOffer),
     anyDrill,

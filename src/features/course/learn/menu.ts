@@ -5,7 +5,7 @@ import { userTranslator } from '../../common/command/language';
 import { startCommand } from '../labs/catalog/course';
 import type { ListedLab } from '../labs/catalog/listedLab';
 import { askForLab } from '../labs/commands/askLearner';
-import { anyDrill, anyRound, type CoursePlan, type Offer } from './coursePlan';
+import { anyDrill, anyRound, type CoursePlan, firstDrillOffer, type Offer } from './coursePlan';
 
 interface Entry {
   readonly name: string;
@@ -51,7 +51,9 @@ export function chooseFromCourse(
         labs.filter(({ lab }) => lab.isCore),
       ),
       offered(anyRound, ['{0} to repeat', progress.exercisesDue]),
-      offered(anyDrill, ['{0} finished', progress.drillsFinished]),
+      progress.drillsFinished === 0
+        ? offered(firstDrillOffer)
+        : offered(anyDrill, ['{0} finished', progress.drillsFinished]),
       ...Array.from(
         groupBy(labs, ({ lab }) => translate(lab.track.title)),
         ([title, own]) => group(title, own),

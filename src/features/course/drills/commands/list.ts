@@ -7,8 +7,9 @@ import { userLanguage } from '../../../common/command/language';
 import { keepsOldText } from '../../../common/command/oldText';
 import type { FormatOption } from '../../../common/command/output';
 import { DrillCatalog, inLanguage } from '../format/catalog';
+import { firstDrill } from '../format/firstDrill';
 import { maxLevel } from '../incident/scenario';
-import { RunningDrill } from '../playing/runningDrill';
+import { type DrillRecord, RunningDrill } from '../playing/runningDrill';
 import { resultIdOf } from '../scoring/resultId';
 import { type PastResult, pastResults } from '../scoring/results';
 import { DrillPrinter } from './printer';
@@ -96,16 +97,30 @@ export function currentCatalog(context: CliContext): DrillCatalog {
   );
 }
 
+type Causes = ReturnType<DrillCatalog['causes']>;
+
+/** The causes from which the learner chooses. A diagnosis may also name one of the others. */
+export function offeredCauses(all: Causes, record: DrillRecord | undefined): Causes {
+  return record?.isFirst ? all.filter(({ cause }) => cause in firstDrill.causes) : all;
+}
+
+/** The running drill, if it may change what a command lists. A pipe always gets all causes. */
+export function drillOnTerminal(context: CliContext): DrillRecord | undefined {
+  return isDrillRunning() && !keepsOldText(context) ? RunningDrill.load(context).record : undefined;
+}
+
 /** `kafka-lab drill causes` */
 export async function listCauses(context: CliContext, options: ListOptions): Promise<void> {
   const language = options.lang ?? userLanguage(context);
   const causes = currentCatalog(context).causes(language);
   if (options.format === 'json') return printEnvelope(context.print, 'drill-causes', causes);
   const printer = await DrillPrinter.create(context, language);
+  const record = drillOnTerminal(context);
   printer.table(
     [['Cause'], ['Meaning']],
-    causes.map(({ cause, title }) => [cause, title]),
+    offeredCauses(causes, record).map(({ cause, title }) => [cause, title]),
   );
   printer.lines('', ['Name the cause, and the node, topic or group that has it: kafka-lab drill diagnose CAUSE:WHERE']);
-  printer.lines(['In WHERE, write a link or several nodes with commas, such as cut-link:2,3.']);
+  if (record?.isFirst) printer.lines(['How to repair, name the cause and finish: kafka-lab drill']);
+  else printer.lines(['In WHERE, write a link or several nodes with commas, such as cut-link:2,3.']);
 }

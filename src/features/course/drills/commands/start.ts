@@ -16,6 +16,7 @@ import type { FormatOption } from '../../../common/command/output';
 import { usesWindowsShell } from '../../../common/command/shownCommands';
 import { keepIfDamaged } from '../../labs/attempt/damagedFiles';
 import { DrillCatalog, type DrillFile } from '../format/catalog';
+import { firstDrill } from '../format/firstDrill';
 import { randomSeed, seedOfNewDrill } from '../incident/newSeed';
 import { maxLevel } from '../incident/scenario';
 import { commandCostMs, repairCostMs } from '../playing/play';
@@ -47,7 +48,8 @@ export async function startDrill(context: CliContext, name: string | undefined, 
   // A learner who recognizes a random drill by its story would know the cause.
   const resultId = resultIdOf(context.packageFolder, file);
   const tellsStory = named !== undefined || !pastResults(context).some(({ id }) => id === resultId);
-  const drill = await RunningDrill.begin(context, catalog, file, { seed, level, language, tellsStory });
+  const isFirst = catalog.isBundled && named?.name === firstDrill.name && level === 1 && !pastResults(context).length;
+  const drill = await RunningDrill.begin(context, catalog, file, { seed, level, language, tellsStory, isFirst });
   return printBriefing(context, drill, options);
 }
 
@@ -107,6 +109,8 @@ const levelNotes: Readonly<Record<number, Message>> = {
   [maxLevel]: ['At this level, there are two faults. Name and repair both.'],
 };
 
+const firstDrillNote: Message = ['You know the cause from the core path. The choices: kafka-lab drill causes'];
+
 /** Reading the briefing costs the learner no time. */
 export function briefingOf({ record, play }: RunningDrill): Briefing {
   const { profile, nowMs } = play.read((view) => ({ profile: view.profile.id, nowMs: view.nowMs }));
@@ -122,7 +126,7 @@ export function briefingOf({ record, play }: RunningDrill): Briefing {
     // A repeated address would show that a broker has come back with another id.
     bootstrapServers: [...new Set(addresses)].join(),
     elapsedMs: nowMs - record.alertMs,
-    levelNote: levelNotes[record.level],
+    levelNote: record.isFirst ? firstDrillNote : levelNotes[record.level],
     goal: [
       'To pass, name and remove the cause, so that all applications work. {0}',
       ['Do not make the cluster less safe. No record may be lost or processed twice.'],
@@ -152,7 +156,7 @@ export async function printBriefing(
 ): Promise<void> {
   const { seed, level, language, alert, state } = drill.record;
   const briefing = briefingOf(drill);
-  const { story, profile, bootstrapServers, elapsedMs, levelNote, commands, rules } = briefing;
+  const { story, profile, bootstrapServers, elapsedMs, commands, rules } = briefing;
   if (format === 'json') {
     const { diagnoses } = state;
     return printEnvelope(context.print, 'drill', {
@@ -184,7 +188,7 @@ export async function printBriefing(
     bootstrapServers,
   ]);
   if (usesWindowsShell()) printer.lines(['In PowerShell, a value with commas needs double quotes: "1,2,3"']);
-  if (levelNote) printer.prose(levelNote);
+  if (levelNotes[level]) printer.prose(levelNotes[level]);
   printer.lines('');
   for (const [command, purpose] of commands.filter((row) => row !== hintRow))
     printer.lines(`  ${command.padEnd(38)}${printer.translate(purpose)}`);
@@ -217,8 +221,8 @@ function printStory(printer: DrillPrinter, { alert, exam }: DrillRecord, briefin
 }
 
 /** If the alert is long, the lines that matter least give way. */
-function printCommands(printer: DrillPrinter, { alert }: DrillRecord, briefing: Briefing): void {
-  const { profile, bootstrapServers, elapsedMs, levelNote, commands, rules, goal } = briefing;
+function printCommands(printer: DrillPrinter, { alert, level }: DrillRecord, briefing: Briefing): void {
+  const { profile, bootstrapServers, elapsedMs, commands, rules, goal } = briefing;
   const short = (message: Message) => printer.translate(withSentences(message, shortSentences));
   const page = (ruleCount: number, hasGoal: boolean) =>
     printer.linesOf(() => {
@@ -227,7 +231,7 @@ function printCommands(printer: DrillPrinter, { alert }: DrillRecord, briefing: 
       if (usesWindowsShell()) printer.lines(['In PowerShell, a value with commas needs double quotes: "1,2,3"']);
       if (elapsedMs > 0) printer.lines(['Time since the alert: {0}', minutesText(elapsedMs)]);
       printer.lines(`Kafka ${profiles[profile].kafkaVersion}: --bootstrap-server ${bootstrapServers}`);
-      if (levelNote) printer.prose(levelNote);
+      if (levelNotes[level]) printer.prose(levelNotes[level]);
       printer.markdown(alert);
       if (hasGoal) printer.markdown(printer.translate(goal));
     });

@@ -36,6 +36,8 @@ export interface DrillRecord extends DrillPath {
   readonly alertMs: number;
   /** The exam that the drill belongs to. Then `kafka-lab exam` ends the drill. */
   readonly exam?: string;
+  /** It is the learner's first drill, and offers only the causes of `firstDrill`. */
+  readonly isFirst?: boolean;
   readonly state: PlayState;
   readonly moves: Move[];
   /** The Markdown of the hints that the learner has seen. */
@@ -48,7 +50,7 @@ export interface DrillRecord extends DrillPath {
   earlierResults?: number;
 }
 
-export type DrillChoice = Pick<DrillRecord, 'seed' | 'level' | 'language' | 'exam'> & {
+export type DrillChoice = Pick<DrillRecord, 'seed' | 'level' | 'language' | 'exam' | 'isFirst'> & {
   readonly tellsStory?: boolean;
 };
 
