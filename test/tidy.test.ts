@@ -595,6 +595,7 @@ test("only replaceUserFile replaces a user's file", () => {
   const below = (folder: string, names: string) => names.split(' ').map((name) => `${folder}/${name}.ts`);
   const inOwnFolders = [
     'features/course/learn/learnerHome.ts',
+    'features/course/practice/round/skippedOffers.ts',
     'storage/files/stateFile.ts',
     ...below('features/advice', 'explain/diagnosis/trials rehearse/reassign'),
     ...below('features/common', 'commandsOnPath/programEnvironment'),

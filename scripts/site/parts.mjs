@@ -25,6 +25,12 @@ function fixtureTexts() {
     });
 }
 
+/** The page for real clusters in each language. The course shows it without a network. */
+function realClusterTexts() {
+  const names = readdirSync(join(projectFolder, 'docs/guide')).filter((name) => name.startsWith('real-cluster.'));
+  return Object.fromEntries(names.sort().map((name) => [`docs/guide/${name}`, read(`docs/guide/${name}`).toString()]));
+}
+
 /** Builds the parts for src/host/browser/parts.ts. Also returns the source files that they contain. */
 export async function buildParts() {
   const late = await buildLateModules();
@@ -49,6 +55,7 @@ export async function buildParts() {
   const { name, version } = JSON.parse(read('package.json').toString());
   const folders = [
     ...fixtureTexts().map(({ folder, texts }) => ({ name: folder.replace('/', '-'), texts })),
+    { name: 'real-cluster', texts: realClusterTexts() },
     { name: 'film', texts: { 'dist/page.js': film.script, 'dist/page.css': film.styles } },
     { name: 'manifest', texts: { 'package.json': JSON.stringify({ name, version }) } },
   ];

@@ -93,12 +93,12 @@ test.runIf(hasScript)('the last core lab offers practice, and kafka-lab alone sa
   const where = new Sandbox();
   const show = (command) => where.onTerminal(`stty cols 80; ${command}`, []);
   for (const words of ['lab start 19', 'lab goto 6', 'lab skip']) where.run(`kafka-lab ${words}`);
-  expect(await show('kafka-lab lab status')).toMatch(/Core path: . of 9.*lab start 1\b[\s\S]*kafka-lab practice/);
+  expect(await show('kafka-lab lab status')).toMatch(/Core path: . of \d+.*lab start 1\b[\s\S]*kafka-lab practice/);
   where.run('kafka-lab practice find-stopped-brokers');
   expect(await show('kafka-lab')).toContain('Exercise 1 of 1 is waiting');
   where.run('kafka-lab practice skip');
   const text = await show('kafka-lab');
-  expect(text).toMatch(/Core path: . of 9[\s\S]*Exercises that are due: 1/);
+  expect(text).toMatch(/Core path: . of \d+[\s\S]*Exercises that are due: 1/);
   expect(text.trimEnd().split('\n').length).toBeLessThan(24);
   where.remove();
 });

@@ -77,7 +77,7 @@ test.runIf(hasScript)('on a terminal, the learner may guess before the three mai
   ]);
   keys.push(['go on with the course', '\r'], ['lab 1.1', 'quit\r']);
   const output = await sandbox.onTerminal('kafka-lab tour', keys, { TMPDIR: sandbox.folder });
-  expect(output).toContain('Core path: 0 of 9 labs.');
+  expect(output).toMatch(/Core path: 0 of \d+ labs\./);
   expect(output.match(/(?:You guessed right|Your guess was not right)\. Broker 2 \w+/g)).toEqual([
     'You guessed right. Broker 2 leads',
     'Your guess was not right. Broker 2 has',

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { courseLabs } from '../../src/features/course/labs/catalog/course';
+import { projectFolder } from '../process/sandbox';
 import { accessibilityProblems } from './accessibility';
 import { browserPath, SiteBrowser } from './browser';
 import { Visitor } from './visitor';
@@ -36,15 +38,19 @@ describe.skipIf(!browserPath)('a new user with only the HTML file', () => {
     const visitor = new Visitor(await browser.open());
     const { guide, terminal } = visitor;
     await visitor.playStory();
-    for (const number of [1, 2, 3, 4, 5, 6, 7, 9, 19]) {
-      const end = guide.getByRole('heading', { name: /^".*" is done\.$/ });
+    const core = courseLabs(projectFolder, 'en').filter(({ isCore }) => isCore);
+    for (const { number } of core) {
+      const end = guide.getByRole('heading', { name: /^".*" is done\.$|^You are at the end of "/ });
       await visitor.press(new RegExp(`^Start lab ${number}(?::|$)`));
       await visitor.press('Begin the lab');
       const summary = guide.getByRole('button', { name: 'Show the summary' });
       while (!(await summary.isVisible())) {
         const title = await guide.locator('h3').textContent();
-        await doStep(visitor);
-        const output = await terminal.run('kafka-lab lab next');
+        const lesson = await visitor.lesson();
+        // That step needs the lab's own folder, and its waits are no buttons.
+        const skips = lesson.id === 'rolling-restart' && lesson.step.number === lesson.steps.length;
+        if (!skips) await doStep(visitor);
+        const output = await terminal.run(`kafka-lab lab ${skips ? 'skip' : 'next'}`);
         await expect
           .poll(async () => (await summary.isVisible()) || (await guide.locator('h3').textContent()) !== title, {
             timeout: 120_000,
@@ -55,8 +61,9 @@ describe.skipIf(!browserPath)('a new user with only the HTML file', () => {
       await summary.click();
       await end.waitFor();
     }
+    await visitor.waitForText(guide, 'You have finished the core path.');
     await visitor.press('Labs');
-    await visitor.waitForText(guide, 'Core path 9 of 9 done');
+    await visitor.waitForText(guide, `Core path ${core.length} of ${core.length} done`);
     expect(await accessibilityProblems(visitor.page)).toEqual([]);
   });
 

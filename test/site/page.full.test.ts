@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { courseLabs } from '../../src/features/course/labs/catalog/course';
+import { projectFolder } from '../process/sandbox';
 import { accessibilityProblems } from './accessibility';
 import { browserPath, openTab, runInEngine, SiteBrowser } from './browser';
 import { Visitor } from './visitor';
@@ -79,6 +81,23 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.waitForText(guide, /3\. 브로커/);
     expect(await page.getAttribute('html', 'lang')).toBe('ko');
     expect(await guide.locator('[data-state="finished"] summary').textContent()).toContain('broker stop 2');
+  });
+
+  test('shows the end of the core path, and the page for real clusters', async () => {
+    const visitor = new Visitor(await browser.open());
+    const { guide, terminal, page } = visitor;
+    const ids = courseLabs(projectFolder, 'en').flatMap(({ isCore, front }) => (isCore ? [front.id] : []));
+    await terminal.run('kafka-lab lab start 1');
+    await terminal.run('until kafka-lab lab skip | grep -q Score; do :; done');
+    const copy = 'cp -r a-topic $id; sed -i "s/a-topic/$id/" $id/progress.json';
+    await terminal.run(`(cd .kafka-lab/labs; for id in ${ids.slice(1).join(' ')}; do ${copy}; done)`);
+    await visitor.press('Labs');
+    await visitor.waitForText(guide, /the end of the core path[\s\S]*A real cluster has no kafka-lab/);
+    await guide.locator('summary', { hasText: 'Read the page for real clusters' }).click();
+    await visitor.waitForText(guide, '--under-min-isr-partitions');
+    expect(await accessibilityProblems(page)).toEqual([]);
+    await visitor.press('한국어');
+    await visitor.waitForText(guide, /핵심 코스가 끝났지만[\s\S]*실제 클러스터 작업 안내 읽기[^a-z]*[가-힣]/);
   });
 
   test("shows a drill's debriefing and its incident, and lets the user resize the guide", async () => {

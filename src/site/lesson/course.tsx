@@ -6,6 +6,7 @@ import { Problem } from '../page/problem';
 import { useEngineAnswer } from '../page/useEngineAnswer';
 import { activePlace, runInTerminal } from '../terminal/page/openTerminals';
 import { RunButton } from './commands';
+import { CourseEnd, RealClusterPage } from './courseEnd';
 import { currentLesson } from './currentLesson';
 import type { CourseEntry } from './lesson';
 
@@ -83,6 +84,8 @@ export function LabList({ onStart }: { readonly onStart: () => void }) {
           </ul>
         </details>
       ))}
+      <CourseEnd />
+      <RealClusterPage />
     </div>
   );
 }

@@ -5,6 +5,7 @@ import { largePane } from '../frame/largePane';
 import { translate } from '../page/preferences';
 import { Folded, HandInForm, RunButton, StepBar } from './commands';
 import { ContinueCourse } from './course';
+import { CourseEnd } from './courseEnd';
 import { commandsIn, type LabLesson, type ShownPart, type ShownStep } from './lesson';
 import { Parts } from './parts';
 import { SolutionButton } from './solutionButton';
@@ -235,6 +236,7 @@ function Summary({ lab, end, actions }: SummaryProps) {
         <h3 tabIndex={-1}>{translate(title)}</h3>
         {score !== null && <p class="site-card site-success">{translate(['{0}: {1}', ['Score'], `${score}%`])}</p>}
         <Parts parts={end.parts} />
+        <CourseEnd afterLab={lab.id} />
         {actions}
       </div>
       <div class="site-guide-foot site-actions">

@@ -4,6 +4,7 @@ import type { PastResult } from '../../features/course/drills/scoring/results';
 import type { LabSubject } from '../../features/course/labs/attempt/labSubject';
 import type { ListedLab } from '../../features/course/labs/catalog/listedLab';
 import type { ConsoleEntry } from '../../features/course/labs/format/lab';
+import type { Offer } from '../../features/course/learn/coursePlan';
 import type { GivenAnswer, Outcome } from '../../storage/files/labProgress';
 import type { RichText } from './richText';
 import type { StoryPlace } from './story';
@@ -182,6 +183,13 @@ export interface PracticeOverview {
     readonly tried: number;
     readonly due: number;
   }[];
+}
+
+export interface EndOfCorePath {
+  readonly text: RichText;
+  /** The labs of the core path. */
+  readonly labIds: readonly string[];
+  readonly catchUp: Offer | undefined;
 }
 
 export interface CourseEntry extends Pick<ListedLab, 'state' | 'isActive'> {

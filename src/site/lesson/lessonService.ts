@@ -1,5 +1,6 @@
 import { profiles } from '../../base/profiles/profiles';
 import type { Result } from '../../base/result';
+import { translatorFor } from '../../base/text/language';
 import type { Message, Phrase } from '../../base/text/phrase';
 import type { ByActivity } from '../../features/common/activity/activity';
 import { activityIn } from '../../features/common/activity/current';
@@ -20,6 +21,8 @@ import { loadSitting, type Sitting } from '../../features/course/exams/sitting';
 import { type CourseLab, courseLabs, ownLabsFolder, startCommand } from '../../features/course/labs/catalog/course';
 import { withLabProgress } from '../../features/course/labs/catalog/listedLab';
 import { coursePlan, type Offer, progressSentences } from '../../features/course/learn/coursePlan';
+import { realClusterPage, withoutLinks } from '../../features/course/learn/realClusterPage';
+import { summaryOf } from '../../features/course/learn/summary';
 import { activeAttempt } from '../../features/waysIn/shell/promptSteps';
 import { fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
@@ -34,6 +37,7 @@ import { LabReview } from './labReview';
 import type {
   CourseEntry,
   DrillLesson,
+  EndOfCorePath,
   ExamLesson,
   FinishedDrill,
   Lesson,
@@ -41,7 +45,7 @@ import type {
   PracticeOverview,
   Review,
 } from './lesson';
-import { inlineRichText, richText, visibleText } from './richText';
+import { inlineRichText, type RichText, richText, visibleText } from './richText';
 import { storyPlaceOf } from './storyPlace';
 
 // The page gets only what the command line shows at the same moment. The guide's buttons replace a cluster or advance a
@@ -130,6 +134,20 @@ export class LessonService {
       );
       return { progress: progressSentences(plan), offers };
     });
+  }
+
+  /** Undefined while a core lab is open. */
+  courseEnd(place: Place, language: string): Promise<Result<EndOfCorePath | undefined, Phrase>> {
+    return asCommand(place, (context) => {
+      const plan = coursePlan(context, this.courseLabs(context, language));
+      if (!plan.progress.isAtEndOfCorePath) return undefined;
+      const labIds = plan.labs.filter(({ lab }) => lab.isCore).map(({ lab }) => lab.front.id);
+      return { text: richText(summaryOf(plan, translatorFor(language))), labIds, catchUp: plan.catchUp };
+    });
+  }
+
+  realClusterPage(place: Place, language: string): Promise<Result<RichText, Phrase>> {
+    return asCommand(place, ({ packageFolder }) => richText(withoutLinks(realClusterPage(packageFolder, language))));
   }
 
   drills(place: Place, language: string): Promise<Result<readonly ListedDrill[], Phrase>> {

@@ -30,6 +30,33 @@ export const learnSentences = {
     '원인은 핵심 코스에서 배운 것 중 하나입니다. 후보 보기: kafka-lab drill causes',
   'Repeat the exercises that are due': '복습할 연습 문제 풀기',
   'Practise what lab {0} has taught': '실습 {0}에서 배운 내용 연습하기',
+  'Practise what lab {0} and earlier labs have taught': '실습 {0} 및 이전 실습에서 배운 내용 연습하기',
+  'Practise the exercises that you have not played': '아직 풀지 않은 연습 문제 풀기',
+  'See what you can do now, and what you have missed': '지금까지 배운 것과 놓친 것 보기',
+  'Read the page for real clusters': '실제 클러스터 작업 안내 읽기',
+  'show what you can do now, and what you have missed': '지금까지 배운 것과 놓친 것 보기',
+  'show the page for real clusters; a pipe gets Markdown': '실제 클러스터 작업 안내 보기. 파이프에는 Markdown으로 출력',
+  'You are at the end of the core path, but you skipped labs.': '핵심 코스가 끝났지만 건너뛴 실습이 있습니다.',
+  'You can now:': '이제 할 수 있는 일:',
+  'read the leaders and ISRs of a topic, and write and read its records':
+    '토픽의 리더와 ISR 확인하기, 레코드 쓰고 읽기',
+  'tell a slow broker from a stopped one, and give leadership back':
+    '느린 브로커와 멈춘 브로커 구별하기, 리더 되돌리기',
+  'end an outage, and say what an unclean election would lose':
+    '파티션 장애 복구하기, 언클린 선출로 무엇이 유실되는지 판단하기',
+  'change a setting, and choose acks and min.insync.replicas': '설정 변경하기, acks와 min.insync.replicas 정하기',
+  'restart the brokers in turn while a producer writes': '프로듀서가 쓰는 동안 브로커를 한 대씩 재시작하기',
+  'You have missed:': '놓친 것:',
+  'Labs with skipped steps: {0}. Repeat one: `{1}`': '단계를 건너뛴 실습: {0}. 다시 하기: `{1}`',
+  'Wrong answers: {0}. Review them: `kafka-lab lab review`': '틀린 질문 {0}개. 복습하기: `kafka-lab lab review`',
+  'Exercises not played: {0}. Choose them in `kafka-lab learn --menu`':
+    '풀지 않은 연습 문제 {0}개. 메뉴에서 고르기: `kafka-lab learn --menu`',
+  'Where to go on:': '다음에 할 일:',
+  "A real cluster has no `kafka-lab` and no undo, only Kafka's own programs.":
+    '실제 클러스터에는 `kafka-lab`도 undo도 없고 Kafka의 도구만 있습니다.',
+  'One page to take to work: `kafka-lab learn --real-cluster`': '실제 작업에 쓸 안내: `kafka-lab learn --real-cluster`',
+  'An incident with a hidden cause: `{0}`': '장애 원인을 찾는 훈련: `{0}`',
+  'The other labs: `kafka-lab lab list`': '나머지 실습: `kafka-lab lab list`',
   'Continue the exam': '시험 이어서 보기',
   'Continue the drill': '훈련 이어서 하기',
   'Lab {0}, step {1} of {2}: {3}': '실습 {0}, {2}단계 중 {1}단계: {3}',

@@ -27,6 +27,8 @@ export interface Activity {
   clusterName(): Message;
   /** Whether the learner has something left to do in it. */
   isUnfinished(): boolean;
+  /** The drill or exam that is running. A drill of an exam counts as the exam. */
+  assessment?(): 'drill' | 'exam' | undefined;
   /** The lab that it has interrupted, if commands do not return there by themselves. */
   interruptedLab?(): string | undefined;
 

@@ -33,6 +33,7 @@ export function drillActivity(home: string): Activity {
     ...debriefingParts(home),
     activityKind: 'drill',
     isUnfinished: () => true,
+    assessment: () => 'drill',
     language: () => stored()?.language,
     // `drill finish` cannot be taken back, so no short word runs it.
     verbs: () => ({ goal: 'drill', hint: 'drill hint' }),

@@ -17,6 +17,7 @@ export function withExam(home: string, task: Activity): Activity {
     ...task,
     place: () => active().place(),
     isUnfinished: () => active().isUnfinished(),
+    assessment: () => active().assessment?.(),
     verbs: () => active().verbs(),
     wayOn: () => active().wayOn?.(),
     help: () => active().help(),
@@ -34,6 +35,7 @@ function examActivity(home: string, task: Activity): Activity | undefined {
     ...task,
     place: () => ['exam {0}/{1}', Math.min(sitting.current + 1, count), count],
     isUnfinished: () => true,
+    assessment: () => 'exam',
     // No short word gives up a task, or ends a drill.
     verbs: () => ({ goal: 'exam', ...(!isInDrill && { answer: 'exam answer', next: 'exam next' }) }),
     wayOn: () => ['To end this task for good: kafka-lab exam next'],

@@ -7,8 +7,19 @@ import type { CliContext } from '../../common/command/context';
 import { userLanguage, userTranslator } from '../../common/command/language';
 import { printWrapped } from '../../common/command/output';
 import { courseLabs } from '../labs/catalog/course';
-import { anyRound, type CoursePlan, coursePlan, type Offer, progressSentences } from './coursePlan';
+import { skipExercises } from '../practice/round/skippedOffers';
+import {
+  anyRound,
+  type CoursePlan,
+  coursePlan,
+  type Offer,
+  progressSentences,
+  type Reading,
+  realClusterReading,
+  summaryReading,
+} from './coursePlan';
 import { storedChoices, workTimeIn } from './learnerHome';
+import { endOfCorePath } from './summary';
 
 /** The language of the page, or else the person's. */
 export function courseLanguage(context: CliContext): string {
@@ -33,12 +44,21 @@ export const progressLine = (context: CliContext, plan: CoursePlan): string =>
 export const inCourseLanguage = (context: CliContext, command: string): string =>
   `${command} --lang ${userLanguage(context)}`;
 
+const readings: readonly Reading[] = [summaryReading, realClusterReading];
+
+/** The end of the core path comes before all else, until the learner has gone on to a drill or to another lab. */
+function readingsAtEnd({ labs, progress }: CoursePlan): readonly Reading[] {
+  const active = labs.find(({ isActive }) => isActive);
+  const hasGoneOn = active ? !active.lab.isCore : progress.drillsFinished > 0;
+  return progress.isAtEndOfCorePath && !hasGoneOn ? readings : [];
+}
+
 /** Leads the prompt of `kafka-lab learn`. Whenever the learner has finished something, it offers the next thing. */
 export class CourseGuide implements PromptGuide {
   readonly firstLine: string | undefined;
-  /** The commands of the offers that the learner has skipped at this prompt. */
+  /** The commands of the offers that the learner has skipped or read at this prompt. */
   private readonly skipped = new Set<string>();
-  private offered: Offer | undefined;
+  private offered: (Reading & Pick<Offer, 'owedIds'>) | undefined;
   private hasShownStep = false;
   private shownProgress = '';
   private storedLanguage = storedChoices().language;
@@ -67,8 +87,10 @@ export class CourseGuide implements PromptGuide {
     this.offered = undefined;
     if (currentActivity().isUnfinished()) return this.offerNextStep();
     const plan = planOf(context);
-    this.offered = plan.offers.find(({ command }) => !this.skipped.has(command)) ?? plan.offers.at(-1)!;
+    const offers = [...readingsAtEnd(plan), ...plan.offers];
+    this.offered = offers.find(({ command }) => !this.skipped.has(command)) ?? offers.at(-1)!;
     context.out('');
+    if (this.offered === summaryReading) printWrapped(context, endOfCorePath(plan)!);
     this.printProgress(plan);
     printWrapped(context, ['Next: {0}', this.offered.title]);
     printWrapped(context, ['Press Enter to begin, or type skip, menu or quit.']);
@@ -81,7 +103,9 @@ export class CourseGuide implements PromptGuide {
     // The learner leaves a round, and must not get it again at once.
     if (typed === 'quit') this.skipped.add(anyRound.command);
     if (!offered || !['next', 'skip', 'goal'].includes(typed)) return typed;
-    if (typed === 'skip') this.skipped.add(offered.command);
+    const isRead = typed === 'next' && readings.includes(offered);
+    if (typed === 'skip' || isRead) this.skipped.add(offered.command);
+    if (typed === 'skip' && offered.owedIds) skipExercises(this.context.home, offered.owedIds);
     return typed === 'next' ? inCourseLanguage(this.context, offered.command) : '';
   }
 

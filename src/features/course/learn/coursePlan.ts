@@ -2,6 +2,7 @@ import type { Message } from '../../../base/text/phrase';
 import { escapeControls } from '../../../base/text/visible';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { latestLab } from '../../../storage/files/labProgress';
+import { practiceLabId } from '../../../storage/locations/practiceFolder';
 import { activityIn } from '../../common/activity/current';
 import { labName } from '../../common/activity/lab';
 import type { CliContext } from '../../common/command/context';
@@ -14,6 +15,7 @@ import { type ListedLab, withLabProgress } from '../labs/catalog/listedLab';
 import { exercisesNamed } from '../practice/format/catalog';
 import { type Card, readPractice } from '../practice/round/practiceFile';
 import { roundLength, stateOf } from '../practice/round/schedule';
+import { hasOnlyOlderLeft, owedExercises } from './owedExercises';
 
 /** Something that the learner can do next. */
 export interface Offer {
@@ -23,6 +25,8 @@ export interface Offer {
   readonly command: string;
   /** The learner has begun it. */
   readonly isUnfinished?: boolean;
+  /** The ids of the exercises that the learner no longer owes after skipping it. */
+  readonly owedIds?: readonly string[];
 }
 
 export interface CoursePlan {
@@ -34,17 +38,35 @@ export interface CoursePlan {
     readonly questionsDue: number;
     readonly exercisesDue: number;
     readonly drillsFinished: number;
+    readonly exercisesUnplayed: number;
+    /** The learner has finished or skipped each core lab. */
+    readonly isAtEndOfCorePath: boolean;
   };
   /** The next thing, and then those for a learner who skips it. It is never empty. */
   readonly offers: readonly Offer[];
+  /** A round with the exercises of finished labs that the learner has not played. */
+  readonly catchUp: Offer | undefined;
 }
 
 export const anyRound: Offer = { kind: 'practice', title: ['Practise the commands'], command: 'kafka-lab practice' };
+const unfinishedRound: Offer = { ...anyRound, title: ['Continue the round'], isUnfinished: true };
 export const anyDrill: Offer = { kind: 'drill', title: ['Start a random drill'], command: 'kafka-lab drill start' };
 export const firstDrillOffer: Offer = {
   kind: 'drill',
   title: ['Start your first drill: find the cause of an incident'],
   command: `kafka-lab drill start ${firstDrill.name}`,
+};
+
+/** A text that the prompt and the menu offer. It is no work, so it is never the `next` of a plan. */
+export type Reading = Pick<Offer, 'title' | 'command'>;
+
+export const summaryReading: Reading = {
+  title: ['See what you can do now, and what you have missed'],
+  command: 'kafka-lab learn --summary',
+};
+export const realClusterReading: Reading = {
+  title: ['Read the page for real clusters'],
+  command: 'kafka-lab learn --real-cluster',
 };
 
 /** Where the learner is in the course, and what comes next. It is calculated from the files of their work. */
@@ -61,13 +83,22 @@ export function coursePlan(context: CliContext, course: readonly CourseLab[]): C
 
   const practice = unlessFailed(() => readPractice(home));
   const dueIds = dueExercises(context, practice?.cards ?? []);
-  const taughtIds = (latest?.state === 'done' && latest.lab.exercises) || [];
-  const newIds = taughtIds.filter((id) => !practice?.cards.some(({ key }) => key === id));
+  const owed = owedExercises(home, labs, latest, practice?.cards ?? []);
   const round = practice?.round;
+  const isInRound = activityIn(home).clusterId === practiceLabId;
+  const roundComesFirst = round !== undefined && (isInRound || !hasOnlyOlderLeft(round, owed));
   // A new round would replace the unfinished one.
-  const roundOf = (ids: readonly string[], title: Message): Offer | false =>
-    ids.length > 0 &&
-    !round && { ...anyRound, title, command: [anyRound.command, ...ids.slice(0, roundLength)].join(' ') };
+  const roundOf = (ids: readonly string[], title: Message): Offer | undefined =>
+    ids.length > 0 && !roundComesFirst
+      ? { ...anyRound, title, command: [anyRound.command, ...ids.slice(0, roundLength)].join(' ') }
+      : undefined;
+  const owedRoundOf = (ids: readonly string[], title: Message): Offer | undefined => {
+    const offer = roundOf(ids, title);
+    return offer && { ...offer, owedIds: ids.slice(0, roundLength) };
+  };
+  const catchUpTitle: Message = ['Practise the exercises that you have not played'];
+  const practiseLatest =
+    owed.older.length > 0 ? 'Practise what lab {0} and earlier labs have taught' : 'Practise what lab {0} has taught';
 
   const progress = {
     coreLabs: core.length,
@@ -76,10 +107,12 @@ export function coursePlan(context: CliContext, course: readonly CourseLab[]): C
     questionsDue: labs.flatMap((each) => dueCards(each.progress, context.wallClock())).length,
     exercisesDue: dueIds.length,
     drillsFinished: pastResults(context).length,
+    exercisesUnplayed: owed.unplayed.length,
+    isAtEndOfCorePath: !core.some(isOpen),
   };
   const candidates: readonly (Offer | false | undefined)[] = [
     activeOffer(context, labs),
-    round && { ...anyRound, title: ['Continue the round'], isUnfinished: true },
+    roundComesFirst && unfinishedRound,
     latest?.progress?.finishedMs === null && { ...labOffer(latest), isUnfinished: true },
     progress.questionsDue > 0 && {
       kind: 'review',
@@ -87,17 +120,20 @@ export function coursePlan(context: CliContext, course: readonly CourseLab[]): C
       command: 'kafka-lab lab review',
     },
     roundOf(dueIds, ['Repeat the exercises that are due']),
-    latest && roundOf(newIds, ['Practise what lab {0} has taught', nameOf(latest)]),
+    // Older exercises only join this round, so they never come between the learner and a lab.
+    owed.ofLatestLab.length > 0 && owedRoundOf([...owed.ofLatestLab, ...owed.older], [practiseLatest, nameOf(latest!)]),
     ...core.filter(isOpen).map(labOffer),
     progress.drillsFinished === 0 && firstDrillOffer,
     ...others.filter(isOpen).map(labOffer),
     ...onwards.filter(({ state }) => state === 'skipped').map(labOffer),
+    owedRoundOf(owed.older, catchUpTitle),
     anyDrill,
   ];
-  return { labs, progress, offers: candidates.flatMap((offer) => offer || []) };
+  const catchUp = roundComesFirst && owed.unplayed.length > 0 ? unfinishedRound : roundOf(owed.unplayed, catchUpTitle);
+  return { labs, progress, catchUp, offers: candidates.flatMap((offer) => offer || []) };
 }
 
-const nameOf = ({ lab }: ListedLab): string => String(lab.number ?? lab.front.id);
+export const nameOf = ({ lab }: ListedLab): string => String(lab.number ?? lab.front.id);
 
 function labOffer(listed: ListedLab): Offer {
   const { lab, progress } = listed;
@@ -113,10 +149,9 @@ function labOffer(listed: ListedLab): Offer {
 function activeOffer(context: CliContext, labs: readonly ListedLab[]): Offer | undefined {
   const activity = activityIn(context.home);
   if (!activity.isUnfinished()) return undefined;
-  const { goal } = activity.verbs();
-  const shown = { command: `kafka-lab ${goal}`, isUnfinished: true };
-  if (goal === 'exam') return { ...shown, kind: goal, title: ['Continue the exam'] };
-  if (goal === 'drill') return { ...shown, kind: goal, title: ['Continue the drill'] };
+  const shown = { command: `kafka-lab ${activity.verbs().goal}`, isUnfinished: true };
+  const kind = activity.assessment?.();
+  if (kind) return { ...shown, kind, title: [kind === 'exam' ? 'Continue the exam' : 'Continue the drill'] };
   const attempt = activity.labId && LabAttempt.find(context, context.home, activity.labId);
   if (!attempt) return undefined;
   const { step, lab, progress } = attempt;

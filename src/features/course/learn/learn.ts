@@ -11,7 +11,7 @@ import { baseHome, clusterHome, homeInUse } from '../../../storage/locations/clu
 import { shortWords } from '../../common/activity/activity';
 import type { OpenPrompt } from '../../common/activity/promptGuide';
 import { type CliContext, CliExit, CliRefusal } from '../../common/command/context';
-import { localized, userLanguage } from '../../common/command/language';
+import { localized, userLanguage, userTranslator } from '../../common/command/language';
 import { type FormatOption, printWrapped } from '../../common/command/output';
 import { canOfferShell, coursePrompt } from '../../common/command/shellOffer';
 import { pathCommand } from '../../common/commandsOnPath/env';
@@ -21,16 +21,21 @@ import { readPractice } from '../practice/round/practiceFile';
 import { CourseGuide, courseLanguage, inCourseLanguage, planOf, progressLine } from './courseGuide';
 import { learnerHome, storeChoices, storedChoices, workTimeIn } from './learnerHome';
 import { chooseFromCourse } from './menu';
+import { showText } from './reading';
+import { realClusterPage } from './realClusterPage';
+import { summaryOf } from './summary';
 import { courseElsewhere } from './workElsewhere';
 
 export interface LearnOptions extends FormatOption {
   readonly menu?: true;
+  readonly summary?: true;
+  readonly realCluster?: true;
 }
 
 /** `kafka-lab learn` */
 export async function learn(
   context: CliContext,
-  { format, menu }: LearnOptions,
+  { format, menu, summary, realCluster }: LearnOptions,
   openPrompt: OpenPrompt,
 ): Promise<void> {
   const isForPerson = context.isInteractive && format !== 'json';
@@ -39,9 +44,13 @@ export async function learn(
   // An open prompt keeps its folder.
   const isHomeGiven = !!environment.KAFKA_LAB_HOME || !canOfferShell();
   const home = isHomeGiven ? baseHome() : learnerHome();
-  if (context.chosenLanguage && currentHost().isInstalled) storeChoices(context, { language: context.chosenLanguage });
+  const onlyReads = summary || realCluster;
+  if (context.chosenLanguage && currentHost().isInstalled && !onlyReads)
+    storeChoices(context, { language: context.chosenLanguage });
   const inHome: CliContext = Object.create(context, { home: { value: homeInUse(home) } });
   context.chosenLanguage = courseLanguage(inHome);
+  if (realCluster) return showText(context, realClusterPage(context.packageFolder, userLanguage(context)));
+  if (summary) return showText(context, summaryOf(planOf(inHome), userTranslator(context)));
   if (!isHomeGiven) adopt(context, home);
   warnOfDamagedFiles(inHome);
   if (!isForPerson) return printPlan(inHome, format);

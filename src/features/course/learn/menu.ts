@@ -5,7 +5,15 @@ import { userTranslator } from '../../common/command/language';
 import { startCommand } from '../labs/catalog/course';
 import type { ListedLab } from '../labs/catalog/listedLab';
 import { askForLab } from '../labs/commands/askLearner';
-import { anyDrill, anyRound, type CoursePlan, firstDrillOffer, type Offer } from './coursePlan';
+import {
+  anyDrill,
+  anyRound,
+  type CoursePlan,
+  firstDrillOffer,
+  type Reading,
+  realClusterReading,
+  summaryReading,
+} from './coursePlan';
 
 interface Entry {
   readonly name: string;
@@ -16,7 +24,7 @@ interface Entry {
 /** Shows the whole course with the progress. Returns the command for the learner's choice, if there is one. */
 export function chooseFromCourse(
   context: CliContext,
-  { labs, offers, progress }: CoursePlan,
+  { labs, offers, progress, catchUp }: CoursePlan,
 ): Promise<string | undefined> {
   const translate = userTranslator(context);
   const withNote = (text: string, note?: Message) => (note ? `${text} (${translate(note)})` : text);
@@ -28,7 +36,7 @@ export function chooseFromCourse(
     );
     return entries[Number(index)]?.choose();
   };
-  const offered = ({ title, command }: Offer, note?: Message): Entry => ({
+  const offered = ({ title, command }: Reading, note?: Message): Entry => ({
     name: withNote(translate(title), note),
     choose: () => command,
   });
@@ -54,6 +62,9 @@ export function chooseFromCourse(
       progress.drillsFinished === 0
         ? offered(firstDrillOffer)
         : offered(anyDrill, ['{0} finished', progress.drillsFinished]),
+      ...(catchUp && catchUp.command !== offers[0]!.command ? [offered(catchUp)] : []),
+      ...(progress.labsDone > 0 ? [offered(summaryReading)] : []),
+      offered(realClusterReading),
       ...Array.from(
         groupBy(labs, ({ lab }) => translate(lab.track.title)),
         ([title, own]) => group(title, own),

@@ -1,10 +1,12 @@
 import { existsSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
+import { courseLabs } from '../../../../src/features/course/labs/catalog/course';
 import { bundledLab } from '../../../../src/features/course/labs/catalog/labCatalog';
 import { solutionOf } from '../../../../src/features/course/labs/running/solutions';
 import { projectFolder } from '../../../process/sandbox';
 import { TypedShell } from '../labs/verdict/prompt';
 
+const core = courseLabs(projectFolder, 'en').filter(({ isCore }) => isCore);
 const server = '--bootstrap-server localhost:9092';
 
 /** Does the first step, which makes the lab count, and skips the others. */
@@ -51,13 +53,17 @@ test('learn alone leads through the core path, a round and a drill, in other fol
   expect(await shell.typeAll('', 'skip', '', 'skip', '')).toMatch(/You knew 1 of 3.*Exercises due: 2/s);
 
   await comeBackElsewhere();
-  expect(shell.printed).toMatch(/Core path: 1 of 9 labs.*Exercises due: 3/);
-  for (const number of [2, 3, 4, 5, 6, 7, 9, 19]) {
+  expect(shell.printed).toMatch(/Core path: 1 of \d+ labs.*Exercises due: 3/);
+  for (const { number } of core.slice(1)) {
     await take(shell, `Start lab ${number}:`);
     if (number === 4) await comeBackElsewhere();
     await takeLab(shell, number);
   }
-  expect(shell.printed).toContain('Core path: 9 of 9 labs.');
+  expect(shell.printed).toContain(
+    `You have finished the core path.\nCore path: ${core.length} of ${core.length} labs.`,
+  );
+  expect(await take(shell, 'See what you can do now')).toContain('Labs with skipped steps: 1, 2,');
+  expect(await take(shell, 'Read the page for real clusters')).toContain('kafka-server-stop');
 
   await take(shell, 'Start your first drill');
   await comeBackElsewhere();
